@@ -7,31 +7,31 @@
 use std::net::SocketAddr;
 use std::time::{Duration, Instant};
 
-use crate::shared::servers::{self, block_on, my_part, serve_bare, serving};
-use crate::shared::{Figure, Limit, from_environment, median};
+use crate::shared::servers::{self, block_on, child_role, serve_bare, start_child_server};
+use crate::shared::{BenchmarkResult, Limit, from_environment, median};
 use axum::http::{StatusCode, header};
 use serde_json::json;
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
 use tokio::net::TcpStream;
 
-const CHECK: &str = "/gate/shop/auth-request";
+const CHECK_PATH: &str = "/gate/shop/auth-request";
 const SITES: &str = concat!(
     r#"[{name = "shop", url = "https://shop.example", opening = "premiere-2026", "#,
     r#"on_failure = "closed", done_paths = ["/thanks"], idle_timeout_s = 86400}]"#
 );
 /// One visitor for each connection.
 const VISITORS: u8 = 64;
-const COOKIES: &str = "USHER_BENCH_COOKIES";
-const TURN: Duration = Duration::from_secs(1);
+const COOKIES_VARIABLE: &str = "USHER_BENCH_COOKIES";
+const ROUND_DURATION: Duration = Duration::from_secs(1);
 
 /// Lets the visitors in, and returns their cookies, separated by spaces.
-async fn sessions(address: SocketAddr) -> String {
+async fn create_sessions(address: SocketAddr) -> String {
     let client = reqwest::Client::builder().redirect(reqwest::redirect::Policy::none()).build().unwrap();
     let cookie_from = async |route: &str, cookie: &str| -> String {
         let request =
             client.get(format!("http://{address}/gate/shop/{route}")).header(header::COOKIE, cookie);
-        let answer = request.send().await.unwrap();
-        answer.headers()[header::SET_COOKIE].to_str().unwrap().split(';').next().unwrap().to_owned()
+        let response = request.send().await.unwrap();
+        response.headers()[header::SET_COOKIE].to_str().unwrap().split(';').next().unwrap().to_owned()
     };
     let mut cookies = Vec::new();
     for _ in 0..VISITORS {
@@ -42,45 +42,45 @@ async fn sessions(address: SocketAddr) -> String {
 }
 
 /// How many checks one visitor's requests pass in a turn.
-async fn checks(mut stream: TcpStream, cookie: String, until: Instant) -> u32 {
+async fn count_checks(mut stream: TcpStream, cookie: String, until: Instant) -> u32 {
     stream.set_nodelay(true).unwrap();
     let request = format!(
-        "GET {CHECK} HTTP/1.1\r\nhost: usher\r\naccept: text/html\r\nx-forwarded-method: GET\r\n\
+        "GET {CHECK_PATH} HTTP/1.1\r\nhost: usher\r\naccept: text/html\r\nx-forwarded-method: GET\r\n\
          x-forwarded-uri: /films/7?seat=G7\r\nx-forwarded-for: 192.0.2.7\r\ncookie: theme=dark; {cookie}\r\n\r\n"
     );
-    let (mut answer, mut count) = ([0; 1_024], 0);
+    let (mut response, mut count) = ([0; 1_024], 0);
     while Instant::now() < until {
         stream.write_all(request.as_bytes()).await.unwrap();
         // Answers are small and come whole.
-        let length = stream.read(&mut answer).await.unwrap();
-        assert!(answer.starts_with(b"HTTP/1.1 204"), "{}", String::from_utf8_lossy(&answer[..length]));
+        let length = stream.read(&mut response).await.unwrap();
+        assert!(response.starts_with(b"HTTP/1.1 204"), "{}", String::from_utf8_lossy(&response[..length]));
         count += 1;
     }
     count
 }
 
 /// The part `load`: prints the checks per second.
-async fn load(address: SocketAddr) {
+async fn run_load(address: SocketAddr) {
     let mut visitors = Vec::new();
-    for cookie in std::env::var(COOKIES).unwrap().split(' ') {
+    for cookie in std::env::var(COOKIES_VARIABLE).unwrap().split(' ') {
         visitors.push((TcpStream::connect(address).await.unwrap(), cookie.to_owned()));
     }
-    let until = Instant::now() + TURN;
-    let start = |(stream, cookie)| tokio::spawn(checks(stream, cookie, until));
+    let until = Instant::now() + ROUND_DURATION;
+    let start = |(stream, cookie)| tokio::spawn(count_checks(stream, cookie, until));
     let mut count = 0;
     for visitor in visitors.into_iter().map(start).collect::<Vec<_>>() {
         count += visitor.await.unwrap();
     }
-    println!("{}", f64::from(count) / TURN.as_secs_f64());
+    println!("{}", f64::from(count) / ROUND_DURATION.as_secs_f64());
 }
 
 pub(crate) fn run() {
-    if let Some((part, address)) = my_part() {
+    if let Some((part, address)) = child_role() {
         if part == "load" {
-            return block_on(load(address));
+            return block_on(run_load(address));
         }
         let routes =
-            axum::Router::new().route(CHECK, axum::routing::get(|| async { StatusCode::NO_CONTENT }));
+            axum::Router::new().route(CHECK_PATH, axum::routing::get(|| async { StatusCode::NO_CONTENT }));
         return tokio::runtime::Runtime::new().unwrap().block_on(serve_bare(address, routes));
     }
     let directory = tempfile::tempdir_in(env!("CARGO_TARGET_TMPDIR")).unwrap();
@@ -89,14 +89,15 @@ pub(crate) fn run() {
         "policy": {"capacity": VISITORS, "stay_for_s": 86_400}
     });
     let settings = [("USHER_GATE__ROOM_URL", "https://queue.example"), ("USHER_GATE__SITES", SITES)];
-    let (ours, theirs) = (servers::started(directory.path(), &opening, &settings), serving("bare"));
-    servers::wait_until_open(ours.1);
-    let cookies = [(COOKIES, block_on(sessions(ours.1)))];
-    let turn = |address| servers::run("load", address, &cookies)[0];
+    let (usher, baseline) =
+        (servers::start_with_opening(directory.path(), &opening, &settings), start_child_server("bare"));
+    servers::wait_until_open(usher.1);
+    let cookies = [(COOKIES_VARIABLE, block_on(create_sessions(usher.1)))];
+    let turn = |address| servers::run_child("load", address, &cookies)[0];
     // In turns, because the machine may change its pace from one second to the next.
     let turns = 0..from_environment("USHER_BENCH_SECONDS", 7);
-    let turns: Vec<_> = turns.map(|_| (turn(ours.1), turn(theirs.1))).collect();
-    let figure = Figure {
+    let turns: Vec<_> = turns.map(|_| (turn(usher.1), turn(baseline.1))).collect();
+    let figure = BenchmarkResult {
         what: "Gate checks with a valid cookie / bare handler, 64 connections",
         usher: median(turns.iter().map(|turn| turn.0)),
         baseline: Some(median(turns.iter().map(|turn| turn.1))),

@@ -9,13 +9,15 @@ use reqwest::Method;
 use serde_json::json;
 use usher_events::ids::OpeningId;
 use usher_events::time::Timestamp;
-use usher_rehearsal::load::{Kind, Load};
+use usher_rehearsal::load::{Load, RequestKind};
 
-use crate::shared::servers::{ResourceUsage, block_on, operate, started, tickets, wait_until_status};
-use crate::shared::{Limit, from_environment, tell};
+use crate::shared::servers::{
+    ResourceUsage, block_on, send_operator_request, start_with_opening, ticket_count, wait_until_status,
+};
+use crate::shared::{Limit, from_environment, record_result};
 
 /// Nothing here takes longer.
-const PATIENCE: Duration = Duration::from_secs(600);
+const WAIT_TIMEOUT: Duration = Duration::from_secs(600);
 
 pub(crate) fn run() {
     let count = from_environment("USHER_BENCH_VISITORS", 1_000_000);
@@ -25,22 +27,22 @@ pub(crate) fn run() {
         "title": "A million", "opens_at": in_s(86_400), "closes_at": in_s(2 * 86_400),
         "policy": {"capacity": 200, "enter_within_s": 3_600}
     });
-    let (usher, address) = started(directory.path(), &body, &[]);
+    let (usher, address) = start_with_opening(directory.path(), &body, &[]);
 
-    tell(&format!("Joins into a lobby of {count}"), joins_per_second(address, count), "/s", None);
-    wait_until_status(address, PATIENCE, |status| tickets(status) == count);
+    record_result(&format!("Joins into a lobby of {count}"), joins_per_second(address, count), "/s", None);
+    wait_until_status(address, WAIT_TIMEOUT, |status| ticket_count(status) == count);
 
     let opens_at = Timestamp::now() + Duration::from_secs(1);
-    operate(address, Method::PATCH, "", &json!({"opens_at": opens_at.to_string()}));
-    wait_until_status(address, PATIENCE, |status| status["state"] == "open");
+    send_operator_request(address, Method::PATCH, "", &json!({"opens_at": opens_at.to_string()}));
+    wait_until_status(address, WAIT_TIMEOUT, |status| status["state"] == "open");
     let drawn_s = Timestamp::now().ms_since(opens_at) as f64 / 1e3;
-    tell("Time to draw the lobby, until the status shows it", drawn_s, "s", Limit::AtMost(3.0));
-    tell("Peak memory until all are drawn and waiting", usher.peak_mb(), "MB", Limit::AtMost(400.0));
+    record_result("Time to draw the lobby, until the status shows it", drawn_s, "s", Limit::AtMost(3.0));
+    record_result("Peak memory until all are drawn and waiting", usher.peak_mb(), "MB", Limit::AtMost(400.0));
 
     // Visitors at the front have sent no heartbeat, so some are away by now.
-    operate(address, Method::PATCH, "/policy", &json!({"capacity": count}));
-    wait_until_status(address, PATIENCE, |status| status["waiting"] == 0);
-    tell("Peak memory after admitting all at once", usher.peak_mb(), "MB", None);
+    send_operator_request(address, Method::PATCH, "/policy", &json!({"capacity": count}));
+    wait_until_status(address, WAIT_TIMEOUT, |status| status["waiting"] == 0);
+    record_result("Peak memory after admitting all at once", usher.peak_mb(), "MB", None);
 }
 
 fn joins_per_second(address: SocketAddr, count: u64) -> f64 {
@@ -57,8 +59,10 @@ fn joins_per_second(address: SocketAddr, count: u64) -> f64 {
         linger: Duration::ZERO,
     };
     let (begun, observed) = (Instant::now(), block_on(load.run()).unwrap());
-    let joined =
-        observed.timings.iter().filter(|timing| timing.kind == Kind::Join && timing.status == Some(201));
+    let joined = observed
+        .timings
+        .iter()
+        .filter(|timing| timing.kind == RequestKind::Join && timing.status == Some(201));
     assert_eq!(joined.count() as u64, count, "some joins were refused or got no response");
     count as f64 / begun.elapsed().as_secs_f64()
 }

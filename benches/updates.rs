@@ -14,26 +14,30 @@ use tokio::sync::mpsc;
 use usher_testing::Visitor;
 use uuid::Uuid;
 
-use crate::shared::exchange::{Connection, seat};
-use crate::shared::servers::{hall, started};
-use crate::shared::{Limit, from_environment, percentile, tell};
+use crate::shared::http_client::{Connection, seat_id};
+use crate::shared::servers::{seating_plan, start_with_opening};
+use crate::shared::{Limit, from_environment, percentile, record_result};
 
 const SEATS: usize = 1_000;
 /// How many holds there are, and how far apart.
 const HOLDS: usize = 40;
-const APART: Duration = Duration::from_millis(500);
+const HOLD_INTERVAL: Duration = Duration::from_millis(500);
 /// How long all of them may take to be seen.
-const PATIENCE: Duration = Duration::from_secs(30);
+const DELIVERY_TIMEOUT: Duration = Duration::from_secs(30);
 
-fn listeners() -> usize {
+fn subscriber_count() -> usize {
     usize::try_from(from_environment("USHER_BENCH_LISTENERS", 5_000)).unwrap()
 }
 
 /// Listens, says when it has begun to, and then which seat it saw held when.
-async fn listen(address: SocketAddr, begun: Arc<AtomicUsize>, seen: mpsc::UnboundedSender<(usize, Instant)>) {
+async fn subscribe(
+    address: SocketAddr,
+    subscribed: Arc<AtomicUsize>,
+    seen: mpsc::UnboundedSender<(usize, Instant)>,
+) {
     let mut stream = TcpStream::connect(address).await.unwrap();
-    let ask = "GET /v1/openings/premiere-2026/updates?showing=evening HTTP/1.1\r\nhost: usher\r\n\r\n";
-    stream.write_all(ask.as_bytes()).await.unwrap();
+    let request = "GET /v1/openings/premiere-2026/updates?showing=evening HTTP/1.1\r\nhost: usher\r\n\r\n";
+    stream.write_all(request.as_bytes()).await.unwrap();
     let (mut text, mut next, mut listening) = (Vec::new(), 0, false);
     while next < HOLDS {
         if stream.read_buf(&mut text).await.unwrap() == 0 {
@@ -42,9 +46,9 @@ async fn listen(address: SocketAddr, begun: Arc<AtomicUsize>, seen: mpsc::Unboun
         let now = Instant::now();
         if !listening && text.windows(12).any(|window| window == b"event: seats") {
             listening = true;
-            begun.fetch_add(1, Ordering::Relaxed);
+            subscribed.fetch_add(1, Ordering::Relaxed);
         }
-        while next < HOLDS && find(&text, seat(next).as_bytes()) {
+        while next < HOLDS && contains_bytes(&text, seat_id(next).as_bytes()) {
             seen.send((next, now)).unwrap();
             next += 1;
         }
@@ -54,41 +58,42 @@ async fn listen(address: SocketAddr, begun: Arc<AtomicUsize>, seen: mpsc::Unboun
     }
 }
 
-fn find(text: &[u8], wanted: &[u8]) -> bool {
+fn contains_bytes(text: &[u8], wanted: &[u8]) -> bool {
     text.windows(wanted.len()).any(|window| window == wanted)
 }
 
 /// The times from a hold's request until a listener saw it, in milliseconds.
-async fn load(address: SocketAddr) -> Vec<f64> {
-    let (count, begun) = (listeners(), Arc::new(AtomicUsize::new(0)));
+async fn measure_latencies_ms(address: SocketAddr) -> Vec<f64> {
+    let (count, subscribed) = (subscriber_count(), Arc::new(AtomicUsize::new(0)));
     let (send, mut seen) = mpsc::unbounded_channel();
     for i in 0..count {
-        tokio::spawn(listen(address, Arc::clone(&begun), send.clone()));
+        tokio::spawn(subscribe(address, Arc::clone(&subscribed), send.clone()));
         // As many as wait to be accepted.
-        while i - begun.load(Ordering::Relaxed).min(i) > 100 {
+        while i - subscribed.load(Ordering::Relaxed).min(i) > 100 {
             tokio::time::sleep(Duration::from_millis(1)).await;
         }
     }
-    while begun.load(Ordering::Relaxed) < count {
+    while subscribed.load(Ordering::Relaxed) < count {
         tokio::time::sleep(Duration::from_millis(5)).await;
     }
     let (mut connection, visitor) = (Connection::new(address).await, Visitor::new());
     connection.join(&visitor).await;
     connection.enter(&visitor).await;
-    let mut asked = Vec::new();
+    let mut sent_at = Vec::new();
     for i in 0..HOLDS {
-        tokio::time::sleep(APART).await;
-        let body = format!(r#"{{"showing":"evening","seats":["{}"]}}"#, seat(i));
-        asked.push(Instant::now());
+        tokio::time::sleep(HOLD_INTERVAL).await;
+        let body = format!(r#"{{"showing":"evening","seats":["{}"]}}"#, seat_id(i));
+        sent_at.push(Instant::now());
         let hold = format!("/holds/{}", Uuid::new_v4());
-        assert_eq!(connection.ask("PUT", &hold, &visitor.secret, &body).await, 201);
+        assert_eq!(connection.send("PUT", &hold, &visitor.secret, &body).await, 201);
     }
-    let mut took = Vec::new();
-    while took.len() < count * HOLDS {
-        let (i, at) = tokio::time::timeout(PATIENCE, seen.recv()).await.expect("all see all").unwrap();
-        took.push(at.duration_since(asked[i]).as_secs_f64() * 1e3);
+    let mut latencies_ms = Vec::new();
+    while latencies_ms.len() < count * HOLDS {
+        let (i, at) =
+            tokio::time::timeout(DELIVERY_TIMEOUT, seen.recv()).await.expect("all see all").unwrap();
+        latencies_ms.push(at.duration_since(sent_at[i]).as_secs_f64() * 1e3);
     }
-    took
+    latencies_ms
 }
 
 pub(crate) fn run() {
@@ -96,11 +101,11 @@ pub(crate) fn run() {
     let opening = json!({
         "title": "The premiere", "opens_at": "2020-01-01T10:00:00Z", "closes_at": "2099-01-02T10:00:00Z",
         "policy": {"capacity": 1, "max_seats": HOLDS},
-        "plans": {"hall": hall(SEATS)},
+        "plans": {"hall": seating_plan(SEATS)},
         "showings": [{"showing": "evening", "title": "Evening", "starts_at": "2099-01-01T20:00:00Z", "plan": "hall"}],
     });
-    let (_usher, address) = started(directory.path(), &opening, &[]);
-    let took_ms = tokio::runtime::Runtime::new().unwrap().block_on(load(address));
-    let what = format!("p99 until {} subscribers see a hold", listeners());
-    tell(&what, percentile(took_ms, 0.99), "ms", Limit::AtMost(250.0));
+    let (_usher, address) = start_with_opening(directory.path(), &opening, &[]);
+    let took_ms = tokio::runtime::Runtime::new().unwrap().block_on(measure_latencies_ms(address));
+    let what = format!("p99 until {} subscribers see a hold", subscriber_count());
+    record_result(&what, percentile(took_ms, 0.99), "ms", Limit::AtMost(250.0));
 }

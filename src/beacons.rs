@@ -10,7 +10,7 @@ use std::time::Duration;
 use serde::Deserialize;
 use tokio_util::sync::CancellationToken;
 use tracing::{info, warn};
-use usher_command::http::{CommandState, Round, bring_beacon_as};
+use usher_command::http::{CommandState, Round, submit_beacon_as};
 use usher_command::quicknet;
 use usher_events::event::Beacon;
 use usher_events::ids::OpeningId;
@@ -19,13 +19,13 @@ use usher_reach::backoff::Backoff;
 use usher_reach::fetch::Fetcher;
 
 /// How often to look whether a draw waits for a round that is out.
-const LOOK_EVERY: Duration = Duration::from_millis(500);
+const POLL_INTERVAL: Duration = Duration::from_millis(500);
 /// How long a relay may take to answer.
-const ANSWER_WITHIN: Duration = Duration::from_secs(5);
+const RELAY_TIMEOUT: Duration = Duration::from_secs(5);
 /// The longest answer of a relay, in bytes; a round has some 300.
-const LONGEST_ANSWER: usize = 16 * 1024;
+const MAX_RESPONSE_BYTES: usize = 16 * 1024;
 /// The least and the most time between two tries for one opening.
-const AGAIN_AFTER: Backoff =
+const RETRY_DELAY_RANGE: Backoff =
     Backoff::new(Duration::from_secs(1), Duration::from_secs(60)).with_jitter(0.75, 1.25);
 /// A round that is later than this does not seem to come at all.
 const OVERDUE_AFTER: Duration = Duration::from_secs(600);
@@ -44,11 +44,11 @@ struct Relay {
 }
 
 impl Relay {
-    async fn round(&self, round: u64) -> Result<Round, String> {
+    async fn fetch_round(&self, round: u64) -> Result<Round, String> {
         let url = format!("{}/{}/public/{round}", self.base, quicknet::CHAIN_HASH);
-        let answer = self.fetcher.get(&url, LONGEST_ANSWER, ANSWER_WITHIN).await;
-        let answer = answer.map_err(|error| error.to_string())?;
-        let RelayRound { round, signature } = serde_json::from_slice(&answer)
+        let response = self.fetcher.get(&url, MAX_RESPONSE_BYTES, RELAY_TIMEOUT).await;
+        let response = response.map_err(|error| error.to_string())?;
+        let RelayRound { round, signature } = serde_json::from_slice(&response)
             .map_err(|error| format!("the response is not a beacon round: {error}"))?;
         Ok(Round { round, signature, randomness: None })
     }
@@ -56,20 +56,20 @@ impl Relay {
 
 /// What is known of a draw that waits.
 #[derive(Default)]
-struct Waiting {
+struct PendingDraw {
     tries: u32,
     not_before: Timestamp,
-    told_overdue: bool,
+    warned_overdue: bool,
 }
 
 /// Looks after the draws of this instance that wait for their rounds.
-pub(crate) struct Beacons {
+pub(crate) struct BeaconFetcher {
     state: CommandState,
     relay: Option<Relay>,
-    waiting: HashMap<OpeningId, Waiting>,
+    waiting: HashMap<OpeningId, PendingDraw>,
 }
 
-impl Beacons {
+impl BeaconFetcher {
     /// With the base address of a relay, or with none: then rounds are an
     /// operator's to bring.
     pub(crate) fn new(state: CommandState, relay: &str) -> Result<Self, rustls::Error> {
@@ -84,18 +84,18 @@ impl Beacons {
     pub(crate) async fn run(mut self, stop: CancellationToken) {
         loop {
             tokio::select! {
-                () = tokio::time::sleep(LOOK_EVERY) => {}
+                () = tokio::time::sleep(POLL_INTERVAL) => {}
                 () = stop.cancelled() => return,
             }
             tokio::select! {
-                () = self.look() => {}
+                () = self.poll() => {}
                 () = stop.cancelled() => return,
             }
         }
     }
 
-    async fn look(&mut self) {
-        let awaited = self.state.writers.beacons();
+    async fn poll(&mut self) {
+        let awaited = self.state.writers.awaited_beacons();
         self.waiting.retain(|opening, _| awaited.iter().any(|(waiting, _)| waiting == opening));
         let mut overdue = 0;
         for (opening, beacon) in awaited {
@@ -105,16 +105,16 @@ impl Beacons {
             }
             if now >= beacon.round_at + OVERDUE_AFTER {
                 overdue += 1;
-                self.tell_overdue(&opening, &beacon);
+                self.warn_overdue(&opening, &beacon);
             }
-            self.bring(opening, &beacon, now).await;
+            self.fetch_and_submit(opening, &beacon, now).await;
         }
         metrics::gauge!("usher_beacons_overdue").set(f64::from(overdue));
     }
 
-    fn tell_overdue(&mut self, opening: &OpeningId, beacon: &Beacon) {
+    fn warn_overdue(&mut self, opening: &OpeningId, beacon: &Beacon) {
         let waiting = self.waiting.entry(opening.clone()).or_default();
-        if !std::mem::replace(&mut waiting.told_overdue, true) {
+        if !std::mem::replace(&mut waiting.warned_overdue, true) {
             warn!(
                 %opening, round = beacon.round, round_at = %beacon.round_at,
                 "the beacon round is overdue: the draw cannot run without it, and waits until it arrives or the \
@@ -124,22 +124,22 @@ impl Beacons {
     }
 
     /// Tries to bring the round, unless the last try was a moment ago.
-    async fn bring(&mut self, opening: OpeningId, beacon: &Beacon, now: Timestamp) {
+    async fn fetch_and_submit(&mut self, opening: OpeningId, beacon: &Beacon, now: Timestamp) {
         let Some(relay) = &self.relay else { return };
         let waiting = self.waiting.entry(opening.clone()).or_default();
         if now < waiting.not_before {
             return;
         }
-        let brought = match relay.round(beacon.round).await {
-            Ok(round) => bring_beacon_as("fetch-beacon", &self.state, &opening, &round)
+        let submitted = match relay.fetch_round(beacon.round).await {
+            Ok(round) => submit_beacon_as("fetch-beacon", &self.state, &opening, &round)
                 .await
                 .map_err(|problem| format!("{problem:?}")),
             Err(reason) => Err(reason),
         };
-        match brought {
+        match submitted {
             Ok(()) => info!(%opening, round = beacon.round, "submitted the beacon round from the relay"),
             Err(reason) => {
-                let pause = AGAIN_AFTER.jittered(waiting.tries, rand::random());
+                let pause = RETRY_DELAY_RANGE.jittered(waiting.tries, rand::random());
                 if waiting.tries == 0 {
                     warn!(%opening, round = beacon.round, reason, "cannot use the relay's beacon round; retrying");
                 }
@@ -174,31 +174,31 @@ mod tests {
         "b44679b9a59af2ec876b1a6b1ad52ea9b1615fc3982b19576350f93447cb1125e342b73a8dd2bacbe47e4b6b63ed5e39";
 
     /// A relay that answers with each of `answers`, and then with the last.
-    async fn relay(answers: Vec<Value>) -> (String, Arc<AtomicUsize>) {
-        let asked = Arc::new(AtomicUsize::new(0));
-        let counted = Arc::clone(&asked);
-        let answer = move || {
-            let at = counted.fetch_add(1, Ordering::Relaxed).min(answers.len() - 1);
-            let answer = answers[at].clone();
-            let status = if answer.is_null() { StatusCode::NOT_FOUND } else { StatusCode::OK };
-            std::future::ready((status, answer.to_string()))
+    async fn start_fake_relay(responses: Vec<Value>) -> (String, Arc<AtomicUsize>) {
+        let request_count = Arc::new(AtomicUsize::new(0));
+        let counted = Arc::clone(&request_count);
+        let response = move || {
+            let at = counted.fetch_add(1, Ordering::Relaxed).min(responses.len() - 1);
+            let response = responses[at].clone();
+            let status = if response.is_null() { StatusCode::NOT_FOUND } else { StatusCode::OK };
+            std::future::ready((status, response.to_string()))
         };
         let path = format!("/{}/public/1000", quicknet::CHAIN_HASH);
-        let routes = axum::Router::new().route(&path, get(answer));
+        let routes = axum::Router::new().route(&path, get(response));
         let listener = tokio::net::TcpListener::bind("127.0.0.1:0").await.unwrap();
         let address = format!("http://{}/", listener.local_addr().unwrap());
         tokio::spawn(async move { axum::serve(listener, routes).await });
-        (address, asked)
+        (address, request_count)
     }
 
     /// Writers with one opening, whose draw takes round 1,000.
-    async fn waiting(dir: &tempfile::TempDir) -> (WriterThreads, CommandState) {
+    async fn opening_awaiting_beacon(dir: &tempfile::TempDir) -> (WriterThreads, CommandState) {
         let log = Arc::new(EmbeddedLog::open(&dir.path().join("log.usher"), 1).unwrap());
         let key = SecretString::from("a-draw-key-of-at-least-32-characters");
         let draw_keys = Arc::new(DrawKeys::new(vec![("test".to_owned(), key)]).unwrap());
         let config = WriterConfig::new(1, "http://127.0.0.1:1".to_owned(), Arc::clone(&draw_keys));
         let threads = WriterThreads::start(config, log).unwrap();
-        threads.want(&[0]);
+        threads.set_wanted_partitions(&[0]);
         let keys = Keys::new(Vec::new()).unwrap();
         let pass_key = SecretString::from(format!("{}A", "p".repeat(42)));
         let passes = Arc::new(PassKeys::new("test", vec![("test".to_owned(), pass_key)]).unwrap());
@@ -212,7 +212,7 @@ mod tests {
         });
         let opening = OpeningId::new("concert").unwrap();
         assert!(usher_command::http::schedule_as("test", &state, &opening, &body).await.unwrap());
-        WAIT.until("a request for a beacon", async || !state.writers.beacons().is_empty()).await;
+        WAIT.until("a request for a beacon", async || !state.writers.awaited_beacons().is_empty()).await;
         (threads, state)
     }
 
@@ -221,8 +221,8 @@ mod tests {
     #[tokio::test]
     async fn a_relays_round_is_brought_once_it_is_there_and_right() {
         let dir = tempfile::tempdir().unwrap();
-        let (threads, state) = waiting(&dir).await;
-        let (address, asked) = relay(vec![
+        let (threads, state) = opening_awaiting_beacon(&dir).await;
+        let (address, request_count) = start_fake_relay(vec![
             Value::Null,
             json!("no round"),
             json!({"round": 1_000, "signature": "00".repeat(48)}),
@@ -230,20 +230,20 @@ mod tests {
             json!({"round": 1_000, "randomness": "not looked at", "signature": SIGNATURE}),
         ])
         .await;
-        let mut beacons = Beacons::new(state.clone(), &address).unwrap();
+        let mut beacons = BeaconFetcher::new(state.clone(), &address).unwrap();
         let concert = OpeningId::new("concert").unwrap();
         for tries in 1..=4 {
-            beacons.look().await;
+            beacons.poll().await;
             assert_eq!(beacons.waiting[&concert].tries, tries);
-            beacons.look().await;
-            assert_eq!(asked.load(Ordering::Relaxed) as u32, tries, "not again at once");
+            beacons.poll().await;
+            assert_eq!(request_count.load(Ordering::Relaxed) as u32, tries, "not again at once");
             beacons.waiting.get_mut(&concert).unwrap().not_before = Timestamp(0);
-            assert_eq!(state.writers.beacons().len(), 1, "still waiting");
+            assert_eq!(state.writers.awaited_beacons().len(), 1, "still waiting");
         }
-        beacons.look().await;
-        WAIT.until("the beacon", async || state.writers.beacons().is_empty()).await;
-        beacons.look().await;
-        assert_eq!(asked.load(Ordering::Relaxed), 5);
+        beacons.poll().await;
+        WAIT.until("the beacon", async || state.writers.awaited_beacons().is_empty()).await;
+        beacons.poll().await;
+        assert_eq!(request_count.load(Ordering::Relaxed), 5);
         assert!(beacons.waiting.is_empty());
         threads.stop();
     }
@@ -251,11 +251,11 @@ mod tests {
     #[tokio::test]
     async fn without_a_relay_a_round_that_does_not_come_is_told_once() {
         let dir = tempfile::tempdir().unwrap();
-        let (threads, state) = waiting(&dir).await;
-        let mut beacons = Beacons::new(state.clone(), "").unwrap();
-        beacons.look().await;
-        assert!(beacons.waiting.values().all(|waiting| waiting.told_overdue && waiting.tries == 0));
-        assert_eq!(state.writers.beacons().len(), 1, "never drawn without it");
+        let (threads, state) = opening_awaiting_beacon(&dir).await;
+        let mut beacons = BeaconFetcher::new(state.clone(), "").unwrap();
+        beacons.poll().await;
+        assert!(beacons.waiting.values().all(|waiting| waiting.warned_overdue && waiting.tries == 0));
+        assert_eq!(state.writers.awaited_beacons().len(), 1, "never drawn without it");
         threads.stop();
     }
 
@@ -263,10 +263,10 @@ mod tests {
     async fn an_answer_that_never_ends_is_given_up() {
         let listener = tokio::net::TcpListener::bind("127.0.0.1:0").await.unwrap();
         let address = format!("http://{}", listener.local_addr().unwrap());
-        let endless = "x".repeat(LONGEST_ANSWER + 1);
+        let endless = "x".repeat(MAX_RESPONSE_BYTES + 1);
         let routes = axum::Router::new().fallback(move || std::future::ready(endless.clone()));
         tokio::spawn(async move { axum::serve(listener, routes).await });
-        let read = Fetcher::new().unwrap().get(&address, LONGEST_ANSWER, ANSWER_WITHIN).await;
+        let read = Fetcher::new().unwrap().get(&address, MAX_RESPONSE_BYTES, RELAY_TIMEOUT).await;
         assert!(matches!(read, Err(usher_reach::fetch::FetchError::Body(_))), "{read:?}");
     }
 }

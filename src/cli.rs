@@ -5,20 +5,20 @@ use std::process::ExitCode;
 use std::time::Duration;
 
 use clap::{Args, Parser, Subcommand, ValueEnum};
-use usher_audit_cli::AuditAct;
+use usher_audit_cli::AuditCommand;
 use usher_audit_cli::verify_draw::VerifyDraw;
-use usher_backup::log_copy::{self, LogAct};
+use usher_backup::log_copy::{self, LogCommand};
 use usher_config::Config;
 use usher_events::time::Timestamp;
 use usher_import::PlanCommand;
 use usher_projector::ANALYST;
 use usher_runtime::RoleError;
 use usher_runtime::shutdown::Shutdown;
-use usher_text::terminal::{fail, say};
+use usher_text::terminal::{fail, print};
 
-use crate::roles::signing_keys::SigningKeysAct;
+use crate::roles::signing_keys::SigningKeysAction;
 use crate::sample::sample_opening;
-use crate::{cores, logging, roles};
+use crate::{logging, roles, runtime};
 
 /// Waiting room and seat reservation for ticket onsales: a fair queue, no double bookings, and results that anyone
 /// can verify.
@@ -35,7 +35,7 @@ pub(crate) struct Cli {
 #[derive(Debug, Subcommand)]
 enum Role {
     /// Run all roles in one process, with an embedded log and in-memory views.
-    Serve(roles::serve::Options),
+    Serve(roles::serve::ServeOptions),
     /// Run the command role: process commands and append events to Kafka.
     Command {
         /// Add a sample opening that opens in 30 seconds, once this instance owns all partitions.
@@ -43,7 +43,7 @@ enum Role {
         sample: bool,
     },
     /// Run the projector role: update the views in Redis and Postgres from the log.
-    Projector(Projector),
+    Projector(ProjectorArgs),
     /// Run the query role: serve queries from Redis and Postgres.
     Query,
     /// Create the Kafka topics and apply database migrations.
@@ -71,7 +71,7 @@ enum Role {
     /// Read-only: needs no write access, and is safe to run while usher is running.
     Audit {
         #[command(subcommand)]
-        act: Box<AuditAct>,
+        act: Box<AuditCommand>,
     },
     /// Export openings as tables for spreadsheets and analysis (see docs/analytics.md).
     Export(Box<usher_export::Options>),
@@ -87,17 +87,17 @@ enum Role {
     /// Copy logs, for backups and for migration to other servers.
     Log {
         #[command(subcommand)]
-        act: LogAct,
+        act: LogCommand,
     },
     /// List or destroy the per-opening pseudonymisation keys for entry claims.
     Subjects {
         #[command(subcommand)]
-        act: SubjectsAct,
+        act: SubjectsAction,
     },
     /// List or remove the former signing keys that still verify QR codes, receipts and passes.
     SigningKeys {
         #[command(subcommand)]
-        act: SigningKeysAct,
+        act: SigningKeysAction,
     },
     /// Print the commented default settings.
     Settings,
@@ -127,7 +127,7 @@ pub(crate) enum KeyKind {
 
 /// Manage subject keys. They are stored in Postgres if `postgres.url` is set, otherwise in the data directory.
 #[derive(Debug, Clone, Subcommand)]
-pub(crate) enum SubjectsAct {
+pub(crate) enum SubjectsAction {
     /// List the openings that have a key.
     List,
     /// Permanently destroy an opening's key. Nobody can join it with a claim afterwards, and its tickets can no
@@ -140,14 +140,14 @@ pub(crate) enum SubjectsAct {
 }
 
 #[derive(Debug, Args)]
-pub(crate) struct Projector {
+pub(crate) struct ProjectorArgs {
     #[command(subcommand)]
-    pub(crate) act: Option<ProjectorAct>,
+    pub(crate) act: Option<ProjectorAction>,
 }
 
 /// Inspect and recover stopped projections.
 #[derive(Debug, Clone, Subcommand)]
-pub(crate) enum ProjectorAct {
+pub(crate) enum ProjectorAction {
     /// Show each projection's position, and which have stopped and why.
     Inspect,
     /// Retry the event that stopped a projection.
@@ -186,9 +186,9 @@ impl Cli {
     /// Runs the role until it ends or is told to stop.
     pub(crate) fn run(self) -> ExitCode {
         match &self.role {
-            Role::Settings => return say(usher_config::DEFAULTS),
-            Role::Key { kind } => return roles::key::mint(*kind),
-            Role::Sample => return say(&format!("{}\n", sample_opening(Timestamp::now()))),
+            Role::Settings => return print(usher_config::DEFAULTS),
+            Role::Key { kind } => return roles::key::generate(*kind),
+            Role::Sample => return print(&format!("{}\n", sample_opening(Timestamp::now()))),
             Role::VerifyDraw(verify) => return verify.run(),
             Role::Plan(plan) => return plan.run(),
             _ => {}
@@ -201,8 +201,8 @@ impl Cli {
             return fail(&format!("settings: trace.filter: {error}"));
         }
         let runtime = match self.role {
-            Role::Serve(_) => cores::runtime_kept_apart(),
-            _ => cores::runtime(),
+            Role::Serve(_) => runtime::pinned_runtime(),
+            _ => runtime::unpinned_runtime(),
         };
         let runtime = match runtime {
             Ok(runtime) => runtime,
@@ -224,7 +224,7 @@ impl Cli {
         }
         if let Role::Export(options) = self.role {
             return runtime
-                .block_on(async { usher_audit_cli::exit(usher_export::run(&config, *options).await) });
+                .block_on(async { usher_audit_cli::exit_code(usher_export::run(&config, *options).await) });
         }
         let result = runtime.block_on(run_role(self.role, config));
         usher_trace::stop();
@@ -247,14 +247,14 @@ async fn run_role(role: Role, config: Config) -> Result<(), RoleError> {
         #[cfg(feature = "servers")]
         Role::Command { sample } => roles::command::run(config, sample, shutdown).await,
         #[cfg(feature = "servers")]
-        Role::Projector(Projector { act: None }) => roles::projector::run(config, shutdown).await,
+        Role::Projector(ProjectorArgs { act: None }) => roles::projector::run(config, shutdown).await,
         #[cfg(feature = "servers")]
-        Role::Projector(Projector { act: Some(act) }) => roles::projector::act(config, act).await,
+        Role::Projector(ProjectorArgs { act: Some(act) }) => roles::projector::run_action(config, act).await,
         #[cfg(feature = "servers")]
         Role::Query => roles::query::run(config, shutdown).await,
-        Role::Log { act } => log_copy::act(config, act, shutdown.stop).await,
-        Role::Subjects { act } => roles::subjects::act(config, act).await,
-        Role::SigningKeys { act } => roles::signing_keys::act(config, act).await,
+        Role::Log { act } => log_copy::run_command(config, act, shutdown.stop).await,
+        Role::Subjects { act } => roles::subjects::run_action(config, act).await,
+        Role::SigningKeys { act } => roles::signing_keys::run_action(config, act).await,
         #[cfg(feature = "servers")]
         Role::Migrate { repair, analyst } => roles::migrate::run(config, repair, analyst).await,
         #[cfg(feature = "servers")]

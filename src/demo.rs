@@ -16,14 +16,14 @@ use usher_command::http::{CommandState, JoinRateLimits, schedule_as};
 use usher_events::ids::OpeningId;
 use usher_events::time::Timestamp;
 use usher_rehearsal::demo::{self, ADMISSIONS_PER_MINUTE, Audience, Client};
-use usher_runtime::{RoleError, failed};
-use usher_text::terminal::say;
+use usher_runtime::{RoleError, other_error};
+use usher_text::terminal::print;
 
 use crate::sample;
 
 /// Labels the opening wherever its title appears, and tells it from an operator's own `demo`.
 /// It comes first, because narrow screens cut titles short.
-const LABEL: &str = "Simulated sale";
+const TITLE_PREFIX: &str = "Simulated sale";
 const OPEN_FOR_S: u32 = 30 * 24 * 3600;
 const MAX_OPENINGS: u32 = 1_000;
 const RETRY_AFTER: Duration = Duration::from_secs(10);
@@ -33,21 +33,26 @@ pub(crate) struct Demo {
     state: CommandState,
     client: Client,
     audience: Audience,
-    listening: SocketAddr,
+    listen_address: SocketAddr,
     data: PathBuf,
 }
 
 impl Demo {
-    pub(crate) fn new(state: &CommandState, queries: Router, listening: SocketAddr, data: &Path) -> Self {
+    pub(crate) fn new(
+        state: &CommandState,
+        queries: Router,
+        listen_address: SocketAddr,
+        data: &Path,
+    ) -> Self {
         // With command routes of its own, the crowd counts towards no rate limit of real visitors.
         let state = CommandState { join_rates: Arc::new(JoinRateLimits::unlimited()), ..state.clone() };
         let (commands, _) = usher_command::http::router(state.clone(), None);
         let client = Client::new(commands.merge(queries));
-        Self { state, client, audience: Audience::default(), listening, data: data.to_owned() }
+        Self { state, client, audience: Audience::default(), listen_address, data: data.to_owned() }
     }
 
     /// Makes the public `routes` wake the crowd.
-    pub(crate) fn watch(&self, routes: Router) -> Router {
+    pub(crate) fn track_activity(&self, routes: Router) -> Router {
         let audience = self.audience.clone();
         routes.layer(axum::middleware::map_request(move |request: Request| {
             if is_activity(request.method(), request.uri().path()) {
@@ -58,30 +63,30 @@ impl Demo {
     }
 
     /// The demo opening that is still on sale, or else a new one under the first free id.
-    pub(crate) async fn opening(&self) -> Result<OpeningId, RoleError> {
+    pub(crate) async fn find_or_schedule_opening(&self) -> Result<OpeningId, RoleError> {
         let body = demo_opening(Timestamp::now());
         for number in 1..=MAX_OPENINGS {
             let id = if number == 1 { "demo".to_owned() } else { format!("demo-{number}") };
-            let opening = OpeningId::new(&id).map_err(failed)?;
+            let opening = OpeningId::new(&id).map_err(other_error)?;
             let scheduled = schedule_as("demo", &self.state, &opening, &body).await;
-            if scheduled.map_err(|problem| failed(format!("cannot schedule `{id}`: {problem:?}")))? {
+            if scheduled.map_err(|problem| other_error(format!("cannot schedule `{id}`: {problem:?}")))? {
                 return Ok(opening);
             }
             let status = self.client.status(&opening).await;
-            if status.is_some_and(|status| status.title.starts_with(LABEL) && status.is_on_sale()) {
+            if status.is_some_and(|status| status.title.starts_with(TITLE_PREFIX) && status.is_on_sale()) {
                 return Ok(opening);
             }
         }
-        Err(failed("all ids for demo openings are taken: set another data.dir (USHER_DATA__DIR)"))
+        Err(other_error("all ids for demo openings are taken: set another data.dir (USHER_DATA__DIR)"))
     }
 
     /// Plays `opening`, and a new one whenever the last is over.
     pub(crate) async fn run(&self, mut opening: OpeningId) -> Infallible {
         loop {
-            say(&self.instructions(&opening));
+            print(&self.instructions(&opening));
             demo::play(&self.client, &opening, &self.audience).await;
             opening = loop {
-                match self.opening().await {
+                match self.find_or_schedule_opening().await {
                     Ok(next) => break next,
                     Err(error) => warn!(%error, "the demo has no opening; retrying"),
                 }
@@ -91,22 +96,22 @@ impl Demo {
     }
 
     fn instructions(&self, opening: &OpeningId) -> String {
-        let mut address = self.listening;
+        let mut address = self.listen_address;
         if address.ip().is_unspecified() {
             address.set_ip(Ipv4Addr::LOCALHOST.into());
         }
         // Absolute paths, because another terminal has another directory and none of the settings.
-        let program = quoted(&std::env::current_exe().unwrap_or_else(|_| "usher".into()));
+        let program = shell_quote(&std::env::current_exe().unwrap_or_else(|_| "usher".into()));
         let data = std::path::absolute(&self.data).unwrap_or_else(|_| self.data.clone());
         let key_hash = data.join(OPERATOR_HASH);
         let lost_key = match key_hash.exists() {
             true => format!(
                 "The console's key was printed on the first start. For a new one, delete {} and restart.\n",
-                quoted(&key_hash)
+                shell_quote(&key_hash)
             ),
             false => String::new(),
         };
-        let data = quoted(&data);
+        let data = shell_quote(&data);
         format!(
             "\nThe demo is running. Everyone in it but you is simulated.\n\n  \
              Buy a ticket  http://{address}/openings/{opening}\n  \
@@ -126,8 +131,8 @@ fn is_activity(method: &Method, path: &str) -> bool {
 
 /// The sample, labelled as simulated, with a queue and a long sale.
 fn demo_opening(now: Timestamp) -> Value {
-    let mut body = sample::sample_on_sale_for(now, OPEN_FOR_S);
-    body["title"] = json!(format!("{LABEL}: Northern Lights"));
+    let mut body = sample::sample_with_sale_duration(now, OPEN_FOR_S);
+    body["title"] = json!(format!("{TITLE_PREFIX}: Northern Lights"));
     body["titles"] = json!({
         "de": "Simulierter Verkauf: Northern Lights",
         "es": "Venta simulada: Northern Lights",
@@ -144,7 +149,7 @@ fn demo_opening(now: Timestamp) -> Value {
 }
 
 /// A path as one word of a shell command.
-fn quoted(path: &Path) -> String {
+fn shell_quote(path: &Path) -> String {
     let text = path.display().to_string();
     let is_plain = text.chars().all(|letter| letter.is_alphanumeric() || "/._-".contains(letter));
     if is_plain { text } else { format!("'{}'", text.replace('\'', r"'\''")) }

@@ -10,19 +10,19 @@ use usher_runtime::RoleError;
 pub(crate) fn start(trace: &Trace) -> Result<(), Box<dyn std::error::Error + Send + Sync>> {
     let filter = EnvFilter::try_new(&trace.filter)?;
     let colours = std::io::stderr().is_terminal();
-    let lines =
+    let subscriber =
         tracing_subscriber::fmt().with_env_filter(filter).with_writer(std::io::stderr).with_ansi(colours);
     // That standard error cannot be written would be told there, by a panic in whoever logs.
-    let lines = lines.log_internal_errors(false);
+    let subscriber = subscriber.log_internal_errors(false);
     match trace.format {
-        TraceFormat::Text => lines.with_target(false).try_init(),
-        TraceFormat::Json => lines.json().flatten_event(true).try_init(),
+        TraceFormat::Text => subscriber.with_target(false).try_init(),
+        TraceFormat::Json => subscriber.json().flatten_event(true).try_init(),
     }
 }
 
 /// Follows commands, if the settings say where to tell of them. `role` is what
 /// this process is called there.
-pub(crate) fn follow(trace: &Trace, role: &str) -> Result<(), RoleError> {
+pub(crate) fn start_tracing(trace: &Trace, role: &str) -> Result<(), RoleError> {
     if trace.otlp_endpoint.is_empty() {
         return Ok(());
     }

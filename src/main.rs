@@ -6,11 +6,11 @@
 
 mod beacons;
 mod cli;
-mod cores;
 mod demo;
 mod logging;
 mod pages;
 mod roles;
+mod runtime;
 mod sample;
 
 use std::process::ExitCode;
@@ -28,7 +28,7 @@ static ALLOCATOR: MiMalloc = MiMalloc;
 
 /// How long the process waits for Kafka clients that are being ended, e.g. while a broker
 /// is away.
-const KAFKA_ENDS_WITHIN: Duration = Duration::from_secs(5);
+const KAFKA_SHUTDOWN_TIMEOUT: Duration = Duration::from_secs(5);
 
 fn main() -> ExitCode {
     // Before anything that may speak TLS: several libraries panic without one.
@@ -39,6 +39,6 @@ fn main() -> ExitCode {
     let code = cli::Cli::parse().run();
     // Their threads use what the end of the process takes down.
     #[cfg(feature = "servers")]
-    usher_log::kafka::wait_for_ended(KAFKA_ENDS_WITHIN);
+    usher_log::kafka::wait_for_closed_clients(KAFKA_SHUTDOWN_TIMEOUT);
     code
 }

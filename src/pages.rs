@@ -16,37 +16,37 @@ use bytes::Bytes;
 use include_dir::{Dir, include_dir};
 use maud::html;
 use usher_config::Pages;
-use usher_http::compressed::Compressed;
+use usher_http::compressed::GzipCache;
 use usher_http::etag;
 use usher_http::problem::Problem;
 
-use self::urls::Urls;
+use self::urls::UrlMap;
 
 /// Scripts and styles come from here alone, posters over HTTPS, nothing is inline, and
 /// nobody frames a page. The only scripts that a page names are its workers: for
 /// notifications, and for a door or a ticket without a network.
-const POLICY: &str = "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' https:; \
+const CONTENT_SECURITY_POLICY: &str = "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' https:; \
      connect-src 'self'; form-action 'self'; frame-ancestors 'none'; base-uri 'none'; \
      require-trusted-types-for 'script'; trusted-types worker ticket-worker";
 /// A new version is seen at once; what is unchanged is not sent again.
-const CACHE: &str = "public, max-age=0, must-revalidate";
-const IMMUTABLE: &str = "public, max-age=31536000, immutable";
+const CACHE_REVALIDATE: &str = "public, max-age=0, must-revalidate";
+const CACHE_IMMUTABLE: &str = "public, max-age=31536000, immutable";
 
 /// A file with its kind and ETag.
-struct File {
+struct StaticFile {
     name: String,
-    kind: &'static str,
+    content_type: &'static str,
     text: Cow<'static, str>,
     etag: HeaderValue,
-    compressed: Compressed,
+    compressed: GzipCache,
 }
 
 /// Where the organiser's logo is.
-const LOGO: &str = "/web/logo";
-const CONSOLE: &str = "console/console.html";
+const LOGO_PATH: &str = "/web/logo";
+const CONSOLE_PAGE: &str = "console/console.html";
 const DOOR_WORKER: &str = "console/door-worker.js";
 const TICKET_WORKER: &str = "seats/ticket-worker.js";
-const PERMISSIONS: HeaderName = HeaderName::from_static("permissions-policy");
+const PERMISSIONS_POLICY: HeaderName = HeaderName::from_static("permissions-policy");
 const HTML: &str = "text/html; charset=utf-8";
 const STYLE: &str = "text/css; charset=utf-8";
 const SCRIPT: &str = "text/javascript; charset=utf-8";
@@ -63,9 +63,9 @@ static FOLDERS: [(&str, Dir<'_>); 7] = [
 ];
 
 /// The embedded files as they are served. Names here and in the rest of this module are URLs, not source paths.
-static FILES: LazyLock<Vec<File>> = LazyLock::new(|| {
+static FILES: LazyLock<Vec<StaticFile>> = LazyLock::new(|| {
     let sources: Vec<_> = FOLDERS.iter().flat_map(|(folder, dir)| sources(folder, dir)).collect();
-    let urls = Urls::new(sources.iter().map(|(path, text)| (path.as_str(), *text)));
+    let urls = UrlMap::new(sources.iter().map(|(path, text)| (path.as_str(), *text)));
     let served = |path: &str, text: &'static str| {
         let kind = match path.rsplit('.').next()? {
             "html" => HTML,
@@ -76,7 +76,7 @@ static FILES: LazyLock<Vec<File>> = LazyLock::new(|| {
         };
         let rewritten = urls.rewrite(path, text);
         let body = if rewritten == text { Cow::Borrowed(text) } else { Cow::Owned(rewritten) };
-        Some(File::new(&urls::served_name(path, text), kind, body))
+        Some(StaticFile::new(&urls::served_name(path, text), kind, body))
     };
     sources.iter().filter_map(|(path, text)| served(path, text)).collect()
 });
@@ -90,40 +90,42 @@ fn sources(folder: &str, dir: &'static Dir<'static>) -> Vec<(String, &'static st
 }
 
 /// The scripts that visitors' pages start with or import on demand.
-const ENTRIES: [&str; 3] = ["openings/openings.js", "waiting-room/waiting-room.js", "seats/saved-tickets.js"];
+const ENTRY_SCRIPTS: [&str; 3] =
+    ["openings/openings.js", "waiting-room/waiting-room.js", "seats/saved-tickets.js"];
 
 /// Each entry with its imports. Under `/web/v-{hash}/` a bundle replaces its entry, so a release without bundles
 /// answers the same URL with a script that works too.
-static BUNDLES: LazyLock<Vec<File>> = LazyLock::new(|| {
-    let bundled = |entry| match bundle::bundle(entry, &|name| File::find(name).map(|file| &*file.text)) {
-        Ok(text) => Some(File::new(entry, SCRIPT, text)),
+static BUNDLES: LazyLock<Vec<StaticFile>> = LazyLock::new(|| {
+    let bundled = |entry| match bundle::bundle(entry, &|name| StaticFile::find(name).map(|file| &*file.text))
+    {
+        Ok(text) => Some(StaticFile::new(entry, SCRIPT, text)),
         Err(error) => {
             tracing::warn!(entry, %error, "failed to bundle a script; browsers will load each module separately");
             None
         }
     };
-    ENTRIES.into_iter().filter_map(bundled).collect()
+    ENTRY_SCRIPTS.into_iter().filter_map(bundled).collect()
 });
 
 /// A hash of all files. Visitors' pages load them from `/web/v-{hash}/`, which relative imports inherit.
 static VERSION: LazyLock<String> = LazyLock::new(|| {
     let files = FILES.iter().chain(BUNDLES.iter());
     let all: Vec<u8> = files.flat_map(|file| [file.name.as_bytes(), file.etag.as_bytes()].concat()).collect();
-    let hash = etag::of(&all);
+    let hash = etag::strong(&all);
     let hash = hash.as_bytes().iter().copied().map(char::from).filter(char::is_ascii_alphanumeric);
     format!("v-{}", hash.take(16).collect::<String>())
 });
 
-impl File {
-    fn new(name: &str, kind: &'static str, text: impl Into<Cow<'static, str>>) -> Self {
+impl StaticFile {
+    fn new(name: &str, content_type: &'static str, text: impl Into<Cow<'static, str>>) -> Self {
         let text = text.into();
         // Weak, as it comes compressed, too.
         Self {
             name: name.to_owned(),
-            kind,
+            content_type,
             etag: etag::weak(text.as_bytes()),
             text,
-            compressed: Compressed::default(),
+            compressed: GzipCache::default(),
         }
     }
 
@@ -133,7 +135,7 @@ impl File {
 }
 
 /// The scripts that a file names, by their names here.
-fn imported(file: &File) -> impl Iterator<Item = String> {
+fn imported_scripts(file: &StaticFile) -> impl Iterator<Item = String> {
     let folder = file.name.split('/').next().unwrap_or_default();
     let paths = file.text.split(" from \"").skip(1).filter_map(|rest| rest.split('"').next());
     paths.filter_map(move |path| match path.split_once('/')? {
@@ -145,14 +147,15 @@ fn imported(file: &File) -> impl Iterator<Item = String> {
 
 /// All scripts that a page needs. Named in its head they are loaded at once, and not
 /// each when another one asks for it.
-fn modules(page: &str) -> Vec<&'static str> {
+fn required_modules(page: &str) -> Vec<&'static str> {
     let script =
         page.split("<script type=\"module\" src=\"/web/").nth(1).and_then(|rest| rest.split('"').next());
     let mut found: Vec<&'static str> =
-        script.and_then(File::find).map(|file| &*file.name).into_iter().collect();
+        script.and_then(StaticFile::find).map(|file| &*file.name).into_iter().collect();
     let mut at = 0;
-    while let Some(file) = found.get(at).and_then(|name| File::find(name)) {
-        for name in imported(file).filter_map(|name| File::find(&name).map(|file| &*file.name)) {
+    while let Some(file) = found.get(at).and_then(|name| StaticFile::find(name)) {
+        for name in imported_scripts(file).filter_map(|name| StaticFile::find(&name).map(|file| &*file.name))
+        {
             if !found.contains(&name) {
                 found.push(name);
             }
@@ -164,12 +167,12 @@ fn modules(page: &str) -> Vec<&'static str> {
 
 /// A page that names its scripts. One for visitors also knows whose it is, and where the
 /// organiser's own site goes on.
-fn filled(name: &'static str, settings: &Pages) -> File {
-    let mut text = File::find(name).map(|file| file.text.to_string()).unwrap_or_default();
+fn render_page(name: &'static str, settings: &Pages) -> StaticFile {
+    let mut text = StaticFile::find(name).map(|file| file.text.to_string()).unwrap_or_default();
     let link = |name: &str| html! { link rel="modulepreload" href={ "/web/" (name) }; "\n" }.into_string();
     // The door's service worker stores the console's files under their plain names.
-    if name == CONSOLE {
-        let links: String = modules(&text).into_iter().map(link).collect();
+    if name == CONSOLE_PAGE {
+        let links: String = required_modules(&text).into_iter().map(link).collect();
         text = text.replace("</head>", &format!("{links}</head>"));
     } else {
         text = text.replace("=\"/web/", &format!("=\"/web/{}/", *VERSION));
@@ -182,35 +185,38 @@ fn filled(name: &'static str, settings: &Pages) -> File {
         ("gate-sites", &settings.gate_sites),
         ("organiser", &settings.organiser),
         ("colour", &settings.colour),
-        ("logo", if settings.logo.is_empty() { "" } else { LOGO }),
+        ("logo", if settings.logo.is_empty() { "" } else { LOGO_PATH }),
     ] {
         let meta = |value: &str| html! { meta name={ "usher-" (name) } content=(value); }.into_string();
         text = text.replace(&meta(""), &meta(value));
     }
-    File::new(name, HTML, text)
+    StaticFile::new(name, HTML, text)
 }
 
 /// The pages' routes.
 pub(crate) fn router(settings: &Pages) -> Router {
-    let list = Arc::new(filled("openings/openings.html", settings));
-    let room = Arc::new(filled("waiting-room/waiting-room.html", settings));
+    let list = Arc::new(render_page("openings/openings.html", settings));
+    let room = Arc::new(render_page("waiting-room/waiting-room.html", settings));
     let room = get(move |headers: HeaderMap| async move { send_file(&room, &headers) });
-    let console = Arc::new(filled(CONSOLE, settings));
+    let console = Arc::new(render_page(CONSOLE_PAGE, settings));
     let console = get(move |headers: HeaderMap| async move { send_file(&console, &headers) });
     // The settings were refused where there is none to read.
-    let logo = settings.logo().ok().flatten().map_or_else(Router::new, |(kind, picture)| {
+    let logo = settings.logo().ok().flatten().map_or_else(Router::new, |(content_type, picture)| {
         let (etag, picture) = (etag::weak(&picture), Bytes::from(picture));
-        let answer = get(move || async move { headed(Body::from(picture).into_response(), kind, &etag) });
-        Router::new().route(LOGO, answer)
+        let handler = get(move || async move {
+            with_page_headers(Body::from(picture).into_response(), content_type, &etag)
+        });
+        Router::new().route(LOGO_PATH, handler)
     });
-    let own = settings.qr_scripts().into_iter().fold(logo, |router, (name, text)| {
-        let file = Arc::new(File::new(name, SCRIPT, text));
+    let configured_routes = settings.qr_scripts().into_iter().fold(logo, |router, (name, text)| {
+        let file = Arc::new(StaticFile::new(name, SCRIPT, text));
         router.route(
             &format!("/web/qr/{name}"),
             get(move |headers: HeaderMap| async move { send_file(&file, &headers) }),
         )
     });
-    own.route("/", get(move |headers: HeaderMap| async move { send_file(&list, &headers) }))
+    configured_routes
+        .route("/", get(move |headers: HeaderMap| async move { send_file(&list, &headers) }))
         .route("/console", console.clone())
         .route("/console/", console)
         .route("/openings/{opening}", room.clone())
@@ -218,27 +224,27 @@ pub(crate) fn router(settings: &Pages) -> Router {
         .route("/openings/{opening}/", room)
         .route(
             "/web/{*file}",
-            get(|Path(name): Path<String>, headers: HeaderMap| async move { send(&name, &headers) }),
+            get(|Path(name): Path<String>, headers: HeaderMap| async move { send_asset(&name, &headers) }),
         )
 }
 
 /// During a rolling release, a page from another release asks for its own version. It gets this release's
 /// file, but not as immutable, so that no cache keeps it under the wrong hash.
-fn send(path: &str, headers: &HeaderMap) -> Response {
+fn send_asset(path: &str, headers: &HeaderMap) -> Response {
     let (version, name) =
         path.split_once('/').filter(|(first, _)| first.starts_with("v-")).unwrap_or(("", path));
     let bundle = BUNDLES.iter().find(|bundle| !version.is_empty() && bundle.name == name);
-    let Some(file) = bundle.or_else(|| File::find(name)) else {
+    let Some(file) = bundle.or_else(|| StaticFile::find(name)) else {
         return Problem::not_found("there is no such page").into_response();
     };
     let mut response = send_file(file, headers);
     if version == *VERSION {
-        response.headers_mut().insert(header::CACHE_CONTROL, HeaderValue::from_static(IMMUTABLE));
+        response.headers_mut().insert(header::CACHE_CONTROL, HeaderValue::from_static(CACHE_IMMUTABLE));
     }
     response
 }
 
-fn send_file(file: &File, headers: &HeaderMap) -> Response {
+fn send_file(file: &StaticFile, headers: &HeaderMap) -> Response {
     let known = etag::matches(headers, &file.etag);
     let mut response = Response::new(Body::empty());
     if known {
@@ -248,14 +254,14 @@ fn send_file(file: &File, headers: &HeaderMap) -> Response {
             Cow::Borrowed(text) => Bytes::from_static(text.as_bytes()),
             Cow::Owned(text) => Bytes::copy_from_slice(text.as_bytes()),
         };
-        let body = file.compressed.choose(headers, &text, response.headers_mut());
+        let body = file.compressed.negotiate(headers, &text, response.headers_mut());
         *response.body_mut() = Body::from(body);
     }
-    let response = headed(response, file.kind, &file.etag);
+    let response = with_page_headers(response, file.content_type, &file.etag);
     match &*file.name {
         // The door reads tickets with the camera.
-        CONSOLE => {
-            ([(PERMISSIONS, "camera=(self), geolocation=(), microphone=()")], response).into_response()
+        CONSOLE_PAGE => {
+            ([(PERMISSIONS_POLICY, "camera=(self), geolocation=(), microphone=()")], response).into_response()
         }
         DOOR_WORKER => ([("service-worker-allowed", "/console")], response).into_response(),
         TICKET_WORKER => ([("service-worker-allowed", "/openings/")], response).into_response(),
@@ -263,19 +269,19 @@ fn send_file(file: &File, headers: &HeaderMap) -> Response {
     }
 }
 
-fn headed(mut response: Response, kind: &'static str, etag: &HeaderValue) -> Response {
-    let answer = response.headers_mut();
-    answer.insert(header::ETAG, etag.clone());
+fn with_page_headers(mut response: Response, content_type: &'static str, etag: &HeaderValue) -> Response {
+    let response_headers = response.headers_mut();
+    response_headers.insert(header::ETAG, etag.clone());
     for (name, value) in [
-        (header::CONTENT_TYPE, kind),
-        (header::CACHE_CONTROL, CACHE),
-        (header::CONTENT_SECURITY_POLICY, POLICY),
+        (header::CONTENT_TYPE, content_type),
+        (header::CACHE_CONTROL, CACHE_REVALIDATE),
+        (header::CONTENT_SECURITY_POLICY, CONTENT_SECURITY_POLICY),
         (header::X_CONTENT_TYPE_OPTIONS, "nosniff"),
         (header::REFERRER_POLICY, "no-referrer"),
         (HeaderName::from_static("cross-origin-opener-policy"), "same-origin"),
-        (PERMISSIONS, "camera=(), geolocation=(), microphone=()"),
+        (PERMISSIONS_POLICY, "camera=(), geolocation=(), microphone=()"),
     ] {
-        answer.insert(name, HeaderValue::from_static(value));
+        response_headers.insert(name, HeaderValue::from_static(value));
     }
     response
 }
@@ -310,7 +316,7 @@ mod tests {
             let policy = response.headers()[header::CONTENT_SECURITY_POLICY].to_str().unwrap();
             assert!(policy.contains("script-src 'self';") && !policy.contains("unsafe"), "{policy}");
             let camera = if path.starts_with("/console") { "camera=(self)," } else { "camera=()," };
-            assert!(response.headers()[PERMISSIONS].to_str().unwrap().starts_with(camera), "{path}");
+            assert!(response.headers()[PERMISSIONS_POLICY].to_str().unwrap().starts_with(camera), "{path}");
         }
         assert_eq!(get_at("/web/secret.js", None).await.status(), StatusCode::NOT_FOUND);
     }
@@ -320,10 +326,10 @@ mod tests {
         let file = tempfile::Builder::new().suffix(".png").tempfile().unwrap();
         std::fs::write(file.path(), "a picture").unwrap();
         let settings = Pages { logo: file.path().display().to_string(), ..Pages::default() };
-        let asked = Request::get("/web/logo").body(Body::empty()).unwrap();
-        let answer = router(&settings).oneshot(asked).await.unwrap();
+        let request = Request::get("/web/logo").body(Body::empty()).unwrap();
+        let answer = router(&settings).oneshot(request).await.unwrap();
         assert_eq!(answer.headers()[header::CONTENT_TYPE], "image/png");
-        let page = filled("waiting-room/waiting-room.html", &settings).text;
+        let page = render_page("waiting-room/waiting-room.html", &settings).text;
         assert!(page.contains("<meta name=\"usher-logo\" content=\"/web/logo\">"));
         assert_eq!(get_at("/web/logo", None).await.status(), StatusCode::NOT_FOUND);
     }
@@ -337,11 +343,15 @@ mod tests {
     #[tokio::test]
     async fn visitors_pages_load_immutable_files() {
         for name in ["openings/openings.html", "waiting-room/waiting-room.html"] {
-            let page = filled(name, &Pages::default()).text;
+            let page = render_page(name, &Pages::default()).text;
             let paths: Vec<_> = quoted(&page, "=\"/web/").map(|path| format!("/web/{path}")).collect();
             assert!(paths.len() > 3, "{page}");
             for path in paths {
-                assert_eq!(get_at(&path, None).await.headers()[header::CACHE_CONTROL], IMMUTABLE, "{path}");
+                assert_eq!(
+                    get_at(&path, None).await.headers()[header::CACHE_CONTROL],
+                    CACHE_IMMUTABLE,
+                    "{path}"
+                );
             }
         }
     }
@@ -351,7 +361,7 @@ mod tests {
         for path in ["/web/v-another/shared/words.js", "/web/shared/words.js"] {
             let response = get_at(path, None).await;
             assert_eq!(response.status(), StatusCode::OK, "{path}");
-            assert_eq!(response.headers()[header::CACHE_CONTROL], CACHE, "{path}");
+            assert_eq!(response.headers()[header::CACHE_CONTROL], CACHE_REVALIDATE, "{path}");
         }
     }
 
@@ -389,7 +399,7 @@ mod tests {
             for part in quoted(&file.text, "from \"../") {
                 assert!(known(part), "{} needs {part}", file.name);
             }
-            let elsewhere = quoted(&file.text, "=\"http").next().is_some() && file.kind == HTML;
+            let elsewhere = quoted(&file.text, "=\"http").next().is_some() && file.content_type == HTML;
             assert!(!elsewhere, "{} loads from elsewhere", file.name);
         }
     }
@@ -398,7 +408,8 @@ mod tests {
     fn the_waiting_room_knows_where_the_organisers_site_goes_on_as_text() {
         let url = "https://shop.example/pay?a=\"><script>&hold={hold}".to_owned();
         let page =
-            filled("waiting-room/waiting-room.html", &Pages { payment_url: url, ..Pages::default() }).text;
+            render_page("waiting-room/waiting-room.html", &Pages { payment_url: url, ..Pages::default() })
+                .text;
         let written = "content=\"https://shop.example/pay?a=&quot;&gt;&lt;script&gt;&amp;hold={hold}\"";
         assert!(
             page.contains(written) && page.contains("name=\"usher-continue-url\" content=\"\""),
@@ -408,18 +419,18 @@ mod tests {
 
     #[test]
     fn every_entry_can_be_bundled() {
-        for entry in ENTRIES {
-            bundle::bundle(entry, &|name| File::find(name).map(|file| &*file.text)).unwrap();
+        for entry in ENTRY_SCRIPTS {
+            bundle::bundle(entry, &|name| StaticFile::find(name).map(|file| &*file.text)).unwrap();
         }
     }
 
     #[test]
     fn the_console_names_every_script_that_it_will_ask_for() {
-        let page = filled(CONSOLE, &Pages::default()).text;
+        let page = render_page(CONSOLE_PAGE, &Pages::default()).text;
         let named: Vec<_> = quoted(&page, "<link rel=\"modulepreload\" href=\"/web/").collect();
         assert!(named.contains(&"console/console.js") && named.contains(&"shared/language.js"), "{named:?}");
         for name in &named {
-            for part in imported(File::find(name).unwrap()) {
+            for part in imported_scripts(StaticFile::find(name).unwrap()) {
                 assert!(named.contains(&part.as_str()), "{name} needs {part}");
             }
         }
@@ -427,7 +438,7 @@ mod tests {
 
     #[test]
     fn no_page_has_script_or_style_of_its_own() {
-        for file in FILES.iter().filter(|file| file.kind == HTML) {
+        for file in FILES.iter().filter(|file| file.content_type == HTML) {
             for tag in file.text.split("<script").skip(1) {
                 assert!(tag.contains("></script>"), "{}", file.name);
             }

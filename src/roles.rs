@@ -3,8 +3,8 @@
 mod capabilities;
 mod health;
 pub(crate) mod key;
-mod parts;
 pub(crate) mod serve;
+mod shared;
 pub(crate) mod signing_keys;
 mod staff;
 pub(crate) mod subjects;

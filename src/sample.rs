@@ -51,15 +51,15 @@ const HALLS: [HallPlan; 4] = [
 ];
 
 /// Units between seats, rows and aisles in the drawing.
-const PITCH: u32 = 25;
+const SEAT_SPACING: u32 = 25;
 
 /// The body of `PUT /v1/openings/{opening}` for the sample, as of `now`.
 pub(crate) fn sample_opening(now: Timestamp) -> Value {
-    sample_on_sale_for(now, OPEN_FOR_S)
+    sample_with_sale_duration(now, OPEN_FOR_S)
 }
 
 /// The sample with a sale of another length. Its showings start 20 hours after the sale closes.
-pub(crate) fn sample_on_sale_for(now: Timestamp, open_for_s: u32) -> Value {
+pub(crate) fn sample_with_sale_duration(now: Timestamp, open_for_s: u32) -> Value {
     let opens_at = now.plus_s(OPENS_IN_S);
     let closes_at = opens_at.plus_s(open_for_s);
     let mut plans = serde_json::Map::new();
@@ -95,7 +95,7 @@ pub(crate) fn sample_on_sale_for(now: Timestamp, open_for_s: u32) -> Value {
 }
 
 /// Schedules the sample opening under the first name that is free.
-pub(crate) async fn add(state: &CommandState) -> Result<(), String> {
+pub(crate) async fn schedule_sample(state: &CommandState) -> Result<(), String> {
     let body = sample_opening(Timestamp::now());
     for i in 1..=1_000 {
         let name = if i == 1 { "concert".to_owned() } else { format!("concert-{i}") };
@@ -111,7 +111,7 @@ pub(crate) async fn add(state: &CommandState) -> Result<(), String> {
 }
 
 /// A row's letter: A is nearest to the screen.
-fn letter(row: u32) -> char {
+fn row_letter(row: u32) -> char {
     char::from_u32('A' as u32 + row).unwrap_or('?')
 }
 
@@ -134,8 +134,8 @@ fn seating(hall: &HallPlan) -> Value {
             {"name": "Standard", "color": "#2563eb"},
             {"name": "Prime", "color": "#b45309"},
         ],
-        "zones": [{"name": "Floor", "position": {"x": PITCH, "y": 3 * PITCH}, "rows": rows}],
-        "size": {"width": (across + 2) * PITCH, "height": (hall.rows + 5) * PITCH},
+        "zones": [{"name": "Floor", "position": {"x": SEAT_SPACING, "y": 3 * SEAT_SPACING}, "rows": rows}],
+        "size": {"width": (across + 2) * SEAT_SPACING, "height": (hall.rows + 5) * SEAT_SPACING},
     })
 }
 
@@ -146,9 +146,9 @@ fn row(hall: &HallPlan, row: u32) -> Value {
         for _ in 0..*block {
             number += 1;
             seats.push(json!({
-                "seat_guid": format!("{}{number}", letter(row)),
+                "seat_guid": format!("{}{number}", row_letter(row)),
                 "seat_number": number.to_string(),
-                "position": {"x": x * PITCH, "y": 0},
+                "position": {"x": x * SEAT_SPACING, "y": 0},
                 "category": category(hall, row),
             }));
             x += 1;
@@ -156,13 +156,13 @@ fn row(hall: &HallPlan, row: u32) -> Value {
         // The aisle.
         x += 1;
     }
-    json!({"row_number": letter(row).to_string(), "position": {"x": 0, "y": row * PITCH}, "seats": seats})
+    json!({"row_number": row_letter(row).to_string(), "position": {"x": 0, "y": row * SEAT_SPACING}, "seats": seats})
 }
 
 /// Wheelchair places stand at the ends of the last row, each with a companion
 /// seat beside it.
 fn hall_details(hall: &HallPlan) -> Value {
-    let back = letter(hall.rows - 1);
+    let back = row_letter(hall.rows - 1);
     let last: u32 = hall.blocks.iter().sum();
     let mut kinds = serde_json::Map::new();
     for place in 0..hall.wheelchairs {
@@ -216,8 +216,8 @@ mod tests {
             let of = |kind| plan.details.kinds.values().filter(|known| **known == kind).count();
             assert!(of(SeatKind::Wheelchair) >= 2);
             assert_eq!(of(SeatKind::Wheelchair), of(SeatKind::Companion));
-            let back =
-                SeatId::new(&format!("{}1", letter(plan.seating.zones[0].rows.len() as u32 - 1))).unwrap();
+            let back = SeatId::new(&format!("{}1", row_letter(plan.seating.zones[0].rows.len() as u32 - 1)))
+                .unwrap();
             assert_eq!(plan.details.kinds.get(&back), Some(&SeatKind::Wheelchair));
         }
     }

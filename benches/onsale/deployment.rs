@@ -10,7 +10,7 @@ use usher_log::partition::partition_of;
 use usher_testing::Wait;
 
 use super::namespace::{Instance, Namespace, spawn};
-use super::{Subject, size};
+use super::{MeasuredBinary, size_from_env};
 use crate::shared::servers::wait_until_ready;
 
 /// How long any wait may take. It allows for a million visitors.
@@ -18,12 +18,12 @@ const TIMEOUT: Duration = Duration::from_secs(600);
 pub(super) const WAIT: Wait = Wait::up_to(TIMEOUT).every_ms(20);
 
 /// Sends the benchmark's own requests, as opposed to the visitors'.
-pub(super) struct Control {
+pub(super) struct ControlClient {
     pub(super) runtime: Runtime,
     pub(super) client: Client,
 }
 
-impl Control {
+impl ControlClient {
     pub(super) fn new() -> Self {
         let runtime = tokio::runtime::Builder::new_multi_thread().worker_threads(1).enable_all().build();
         Self { runtime: runtime.unwrap(), client: Client::builder().timeout(TIMEOUT).build().unwrap() }
@@ -31,12 +31,12 @@ impl Control {
 
     /// The response's body. See [`retried`].
     pub(super) fn send(&self, request: RequestBuilder) -> Value {
-        self.runtime.block_on(retried(request))
+        self.runtime.block_on(send_with_retries(request))
     }
 }
 
 /// Repeats a request while usher is unavailable, and fails on any other error.
-pub(super) async fn retried(request: RequestBuilder) -> Value {
+pub(super) async fn send_with_retries(request: RequestBuilder) -> Value {
     let begun = Instant::now();
     loop {
         match request.try_clone().unwrap().send().await {
@@ -51,25 +51,25 @@ pub(super) async fn retried(request: RequestBuilder) -> Value {
 }
 
 /// The path of a queue ticket that nobody has yet.
-pub(super) fn new_ticket(opening: &OpeningId) -> String {
+pub(super) fn new_ticket_path(opening: &OpeningId) -> String {
     format!("/v1/openings/{opening}/tickets/{}", Ticket(rand::random()))
 }
 
 pub(super) struct Deployment {
-    pub(super) subject: Subject,
+    pub(super) subject: MeasuredBinary,
     pub(super) commands: Vec<Instance>,
     pub(super) projector: Instance,
     pub(super) query: Instance,
-    pub(super) control: Control,
+    pub(super) control: ControlClient,
     pub(super) namespace: Namespace,
 }
 
 impl Deployment {
-    pub(super) fn start(subject: &Subject, commands: usize) -> Self {
-        let namespace = Namespace::new(&subject.binary, size("USHER_BENCH_PARTITIONS", 16));
+    pub(super) fn start(subject: &MeasuredBinary, commands: usize) -> Self {
+        let namespace = Namespace::new(&subject.binary, size_from_env("USHER_BENCH_PARTITIONS", 16));
         let [projector, query] =
-            ["projector", "query"].map(|role| spawn(namespace.usher(&subject.binary, &[role])));
-        let (subject, control) = (subject.clone(), Control::new());
+            ["projector", "query"].map(|role| spawn(namespace.command(&subject.binary, &[role])));
+        let (subject, control) = (subject.clone(), ControlClient::new());
         let mut deployment = Self { subject, commands: Vec::new(), projector, query, control, namespace };
         deployment.scale_to(commands);
         wait_until_ready(deployment.projector.address);
@@ -80,7 +80,7 @@ impl Deployment {
     /// Adds `command` instances, and waits until all own an equal share of the partitions.
     pub(super) fn scale_to(&mut self, commands: usize) {
         while self.commands.len() < commands {
-            self.commands.push(spawn(self.namespace.usher(&self.subject.binary, &["command"])));
+            self.commands.push(spawn(self.namespace.command(&self.subject.binary, &["command"])));
         }
         self.commands.iter().for_each(|command| wait_until_ready(command.address));
         let partitions = self.namespace.partitions;
@@ -95,7 +95,7 @@ impl Deployment {
     /// The index of the only instance that decides commands for `partition`.
     pub(super) fn owner(&self, partition: u32) -> Option<usize> {
         let mut unscheduled = (0..).map(|n| OpeningId::new(&format!("unscheduled-{n}")).unwrap());
-        let path = new_ticket(
+        let path = new_ticket_path(
             &unscheduled.find(|id| partition_of(id, self.namespace.partitions) == partition).unwrap(),
         );
         let decides = |index: &usize| {

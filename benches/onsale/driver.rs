@@ -4,33 +4,33 @@ use std::sync::{Arc, mpsc};
 use std::time::Duration;
 
 use usher_command::draw_keys::DrawKeys;
-use usher_command::writer::{Output, Partition, Reply, Submitted, WriterConfig};
+use usher_command::writer::{Output, Partition, Reply, SubmittedCommand, WriterConfig};
 use usher_events::ids::{Actor, OpeningId};
 use usher_events::time::Timestamp;
 use usher_log::kafka::KafkaLog;
 use usher_log::record::{Record, StoredRecord};
-use usher_log::{Log, Report, ReportSink};
+use usher_log::{AppendReport, Log, ReportSink};
 use usher_opening::{Command, Request, schedule_id};
 
 use super::namespace::DRAW_SECRET;
 
 /// The most records that Kafka has not acknowledged yet.
 const MAX_IN_FLIGHT: u64 = 16_384;
-const ACKNOWLEDGED_WITHIN: Duration = Duration::from_secs(60);
+const ACK_TIMEOUT: Duration = Duration::from_secs(60);
 
 /// Tells the writer that its records are durable before they are, and fails later if one is not.
-pub(super) struct Driver {
+pub(super) struct WriterDriver {
     pub(super) now: Timestamp,
     pub(super) draw_keys: Arc<DrawKeys>,
     partition: Partition<()>,
     log: KafkaLog,
     sink: ReportSink,
-    reports: mpsc::Receiver<Vec<Report>>,
+    reports: mpsc::Receiver<Vec<AppendReport>>,
     appended: u64,
     acknowledged: u64,
 }
 
-impl Driver {
+impl WriterDriver {
     pub(super) fn new(log: KafkaLog, now: Timestamp) -> Self {
         let draw_keys = Arc::new(DrawKeys::new(vec![("a".to_owned(), DRAW_SECRET.into())]).unwrap());
         let config = WriterConfig::new(1, "http://127.0.0.1:1".to_owned(), Arc::clone(&draw_keys));
@@ -38,9 +38,9 @@ impl Driver {
         let sink: ReportSink = Arc::new(move |reports| drop(sender.send(reports)));
         let partition = Partition::new(0, Arc::new(config));
         let mut driver = Self { now, draw_keys, partition, log, sink, reports, appended: 0, acknowledged: 0 };
-        driver.partition.want(true, now, 1);
-        driver.settle();
-        assert!(driver.partition.serving());
+        driver.partition.set_wanted(true, now, 1);
+        driver.drain_outputs();
+        assert!(driver.partition.is_serving());
         driver
     }
 
@@ -49,17 +49,21 @@ impl Driver {
         let digest = command.digest(opening);
         let id = command.own_id(&digest).unwrap_or_else(|| schedule_id(opening));
         let request = Request { id, digest, actor, now: self.now, command };
-        let submitted =
-            Submitted { opening: opening.clone(), request, patience_until: Timestamp::MAX, reply_to: () };
+        let submitted = SubmittedCommand {
+            opening: opening.clone(),
+            request,
+            patience_until: Timestamp::MAX,
+            reply_to: (),
+        };
         self.partition.submit(Box::new(submitted), self.now);
     }
 
     /// Completes the submitted commands, and fires the timers that are due by `now`.
     pub(super) fn advance_to(&mut self, now: Timestamp) {
-        self.settle();
+        self.drain_outputs();
         self.now = now;
         self.partition.tick(now, 1);
-        self.settle();
+        self.drain_outputs();
     }
 
     /// Waits until all records are durable.
@@ -67,7 +71,7 @@ impl Driver {
         self.wait_for_kafka(0);
     }
 
-    fn settle(&mut self) {
+    fn drain_outputs(&mut self) {
         loop {
             let outputs = self.partition.take_outputs();
             if outputs.is_empty() {
@@ -79,7 +83,7 @@ impl Driver {
                     Output::Reply((), reply) => assert!(matches!(reply, Reply::Done { .. }), "{reply:?}"),
                     Output::Hash(order) => {
                         let command = order.job.run(order.seed);
-                        self.partition.hashed(order.purpose, &order.opening, command, self.now, 1);
+                        self.partition.on_hash_result(order.purpose, &order.opening, command, self.now, 1);
                     }
                     _ => {}
                 }
@@ -92,22 +96,22 @@ impl Driver {
         let (mut reports, mut takeovers) = (Vec::with_capacity(records.len()), Vec::new());
         for record in &records {
             let (tenure, n, offset) = (record.headers.tenure, record.headers.n, self.appended);
-            reports.push(Report { partition: 0, tenure, n, outcome: Ok(offset) });
+            reports.push(AppendReport { partition: 0, tenure, n, outcome: Ok(offset) });
             if record.stamp().is_takeover() {
                 takeovers.push(StoredRecord { offset, appended_at: self.now, record: record.clone() });
             }
             self.appended += 1;
         }
         self.log.append(0, records, &self.sink);
-        self.partition.reported(reports, self.now, 1);
+        self.partition.on_delivery_reports(reports, self.now, 1);
         if !takeovers.is_empty() {
-            self.partition.followed(takeovers, self.now, 1);
+            self.partition.on_records_read(takeovers, self.now, 1);
         }
     }
 
     fn wait_for_kafka(&mut self, in_flight: u64) {
         while self.appended - self.acknowledged > in_flight {
-            for report in self.reports.recv_timeout(ACKNOWLEDGED_WITHIN).unwrap() {
+            for report in self.reports.recv_timeout(ACK_TIMEOUT).unwrap() {
                 assert_eq!(report.outcome, Ok(self.acknowledged));
                 self.acknowledged += 1;
             }

@@ -7,12 +7,12 @@ use std::thread;
 use std::time::{Duration, Instant};
 
 use serde_json::json;
-use usher_rehearsal::load::{Kind, Load};
+use usher_rehearsal::load::{Load, RequestKind};
 
 use super::deployment::Deployment;
-use super::figures::{Figures, Target, of_kind, p99_ms};
-use super::sale::{Sale, send};
-use super::{Subject, size};
+use super::figures::{Measurements, PerformanceTarget, p99_ms, timings_of_kind};
+use super::sale::{Sale, send_load};
+use super::{MeasuredBinary, size_from_env};
 use crate::shared::rounds;
 
 /// The most visitors who keep the page open. A million pages would need more than the two cores of a trial.
@@ -22,25 +22,26 @@ const LINGER: Duration = Duration::from_secs(3);
 
 pub(crate) fn run() {
     let start = |subject| Deployment::start(subject, 2);
-    let subjects = Subject::all("failover");
+    let subjects = MeasuredBinary::all("failover");
     let mut deployments: Vec<Deployment> = subjects.iter().map(start).collect();
-    let mut figures = Figures::default();
+    let mut figures = Measurements::default();
     for _ in 0..rounds() {
-        deployments.iter_mut().for_each(|deployment| round(deployment, &mut figures));
+        deployments.iter_mut().for_each(|deployment| run_round(deployment, &mut figures));
     }
     deployments.into_iter().for_each(Deployment::audit);
     figures.record();
 }
 
-fn round(deployment: &mut Deployment, figures: &mut Figures) {
+fn run_round(deployment: &mut Deployment, figures: &mut Measurements) {
     deployment.scale_to(2);
-    let visitors = size("USHER_BENCH_VISITORS", 5_000);
-    let arrive_over = Duration::from_secs(visitors.into()) / size("USHER_BENCH_ARRIVALS_PER_SECOND", 500);
+    let visitors = size_from_env("USHER_BENCH_VISITORS", 5_000);
+    let arrive_over =
+        Duration::from_secs(visitors.into()) / size_from_env("USHER_BENCH_ARRIVALS_PER_SECOND", 500);
     let sale = Sale::schedule(deployment, arrive_over * 2 / 5, json!({"capacity": visitors / 10}));
     let open_pages = (visitors / 10).min(MAX_OPEN_PAGES);
-    let load = Load { arrive_over, open_pages, linger: LINGER, ..sale.joins(deployment, visitors) };
+    let load = Load { arrive_over, open_pages, linger: LINGER, ..sale.join_load(deployment, visitors) };
     let (observed, killed) = thread::scope(|scope| {
-        let joining = scope.spawn(|| send(&load));
+        let joining = scope.spawn(|| send_load(&load));
         thread::sleep(arrive_over / 2);
         let owner = sale.owner(deployment);
         let killed = Instant::now();
@@ -48,15 +49,21 @@ fn round(deployment: &mut Deployment, figures: &mut Figures) {
         (joining.join().unwrap(), killed)
     });
 
-    let acknowledged = of_kind(&observed, Kind::Join).map(|join| join.due + join.took);
+    let acknowledged = timings_of_kind(&observed, RequestKind::Join).map(|join| join.due + join.took);
     let mut acknowledged: Vec<Instant> = acknowledged.filter(|at| *at > killed).chain([killed]).collect();
     acknowledged.sort_unstable();
     let pause =
         acknowledged.windows(2).map(|pair| pair[1] - pair[0]).max().expect("no join followed the kill");
-    let (subject, what) = (&deployment.subject, "Longest pause of joins when the owner is killed");
-    figures.add(subject, what, pause.as_secs_f64(), "s", Target::AtMost(3.0));
-    let what = format!("p99 of {visitors} joins across the failover");
-    figures.add(subject, &what, p99_ms(of_kind(&observed, Kind::Join)), "ms", Target::None);
+    let (subject, label) = (&deployment.subject, "Longest pause of joins when the owner is killed");
+    figures.add(subject, label, pause.as_secs_f64(), "s", PerformanceTarget::AtMost(3.0));
+    let label = format!("p99 of {visitors} joins across the failover");
+    figures.add(
+        subject,
+        &label,
+        p99_ms(timings_of_kind(&observed, RequestKind::Join)),
+        "ms",
+        PerformanceTarget::None,
+    );
     println!("  bookings: {}", observed.bookings().count());
     sale.verify(deployment, &[&observed]);
 }

@@ -2,69 +2,84 @@
 
 use std::time::Instant;
 
-use usher_rehearsal::load::{Kind, Observed, Timing};
+use usher_rehearsal::load::{LoadResult, RequestKind, Timing};
 
-use super::Subject;
-use crate::shared::{Figure, Limit, median, percentile};
+use super::MeasuredBinary;
+use crate::shared::{BenchmarkResult, Limit, median, percentile};
 
 /// What a figure's limit applies to.
 #[derive(Debug, Clone, Copy)]
-pub(super) enum Target {
+pub(super) enum PerformanceTarget {
     None,
     AtMost(f64),
     /// The least ratio to the baseline.
     TimesBaseline(f64),
 }
 
-struct Row {
-    what: String,
+struct MetricSamples {
+    label: String,
     unit: &'static str,
-    target: Target,
+    target: PerformanceTarget,
     usher: Vec<f64>,
     baseline: Vec<f64>,
 }
 
 #[derive(Default)]
-pub(super) struct Figures(Vec<Row>);
+pub(super) struct Measurements(Vec<MetricSamples>);
 
-impl Figures {
-    pub(super) fn add(&mut self, of: &Subject, what: &str, value: f64, unit: &'static str, target: Target) {
-        println!("  {what}: {value:.3} {unit}{}", if of.is_baseline { " (baseline)" } else { "" });
-        let index = self.0.iter().position(|row| row.what == what).unwrap_or_else(|| {
-            self.0.push(Row { what: what.to_owned(), unit, target, usher: Vec::new(), baseline: Vec::new() });
+impl Measurements {
+    pub(super) fn add(
+        &mut self,
+        subject: &MeasuredBinary,
+        label: &str,
+        value: f64,
+        unit: &'static str,
+        target: PerformanceTarget,
+    ) {
+        println!("  {label}: {value:.3} {unit}{}", if subject.is_baseline { " (baseline)" } else { "" });
+        let index = self.0.iter().position(|row| row.label == label).unwrap_or_else(|| {
+            self.0.push(MetricSamples {
+                label: label.to_owned(),
+                unit,
+                target,
+                usher: Vec::new(),
+                baseline: Vec::new(),
+            });
             self.0.len() - 1
         });
         let row = &mut self.0[index];
-        if of.is_baseline { &mut row.baseline } else { &mut row.usher }.push(value);
+        if subject.is_baseline { &mut row.baseline } else { &mut row.usher }.push(value);
     }
 
     /// The median so far.
-    pub(super) fn median(&self, of: &Subject, what: &str) -> f64 {
-        let row = self.0.iter().find(|row| row.what == what).expect(what);
-        median(if of.is_baseline { &row.baseline } else { &row.usher }.iter().copied())
+    pub(super) fn median(&self, subject: &MeasuredBinary, label: &str) -> f64 {
+        let row = self.0.iter().find(|row| row.label == label).expect(label);
+        median(if subject.is_baseline { &row.baseline } else { &row.usher }.iter().copied())
     }
 
     pub(super) fn record(self) {
-        for Row { what, unit, target, usher, baseline } in self.0 {
+        for MetricSamples { label, unit, target, usher, baseline } in self.0 {
             let baseline = (!baseline.is_empty()).then(|| median(baseline));
             let (limit, absolute) = match target {
-                Target::None => (None, true),
-                Target::AtMost(most) => (Some(Limit::AtMost(most)), true),
-                Target::TimesBaseline(least) => (baseline.map(|_| Limit::AtLeast(least)), false),
+                PerformanceTarget::None => (None, true),
+                PerformanceTarget::AtMost(max) => (Some(Limit::AtMost(max)), true),
+                PerformanceTarget::TimesBaseline(min_ratio) => {
+                    (baseline.map(|_| Limit::AtLeast(min_ratio)), false)
+                }
             };
-            Figure { what: &what, usher: median(usher), baseline, unit, limit, absolute }.record();
+            BenchmarkResult { what: &label, usher: median(usher), baseline, unit, limit, absolute }.record();
         }
     }
 }
 
-pub(super) fn of_kind(observed: &Observed, kind: Kind) -> impl Iterator<Item = &Timing> {
+pub(super) fn timings_of_kind(observed: &LoadResult, kind: RequestKind) -> impl Iterator<Item = &Timing> {
     observed.timings.iter().filter(move |timing| timing.kind == kind)
 }
 
 /// When the first join was due, and when the last was acknowledged.
-pub(super) fn join_span(observed: &Observed) -> (Instant, Instant) {
-    let first = of_kind(observed, Kind::Join).map(|join| join.due).min();
-    first.zip(of_kind(observed, Kind::Join).map(|join| join.due + join.took).max()).unwrap()
+pub(super) fn join_span(observed: &LoadResult) -> (Instant, Instant) {
+    let first = timings_of_kind(observed, RequestKind::Join).map(|join| join.due).min();
+    first.zip(timings_of_kind(observed, RequestKind::Join).map(|join| join.due + join.took).max()).unwrap()
 }
 
 pub(super) fn p99_ms<'a>(timings: impl Iterator<Item = &'a Timing>) -> f64 {

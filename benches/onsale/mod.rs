@@ -20,19 +20,20 @@ use std::time::Duration;
 use crate::shared::{from_environment, servers};
 
 /// The scenarios that also measure the release, unless `USHER_BENCH_COMPARED` names others.
-const COMPARED: &str = "stampede,forwarding,start";
+const COMPARED_SCENARIOS: &str = "stampede,forwarding,start";
 
 /// A binary to measure.
 #[derive(Debug, Clone)]
-struct Subject {
+struct MeasuredBinary {
     binary: String,
     is_baseline: bool,
 }
 
-impl Subject {
+impl MeasuredBinary {
     /// The binary under test, followed by `USHER_BENCH_RELEASED` if `scenario` compares them.
     fn all(scenario: &str) -> Vec<Self> {
-        let compared = std::env::var("USHER_BENCH_COMPARED").unwrap_or_else(|_| COMPARED.to_owned());
+        let compared =
+            std::env::var("USHER_BENCH_COMPARED").unwrap_or_else(|_| COMPARED_SCENARIOS.to_owned());
         let is_compared = compared.split(',').any(|name| name == scenario);
         let released = std::env::var("USHER_BENCH_RELEASED").ok().filter(|_| is_compared);
         let baseline = released.map(|binary| Self { binary, is_baseline: true });
@@ -40,10 +41,10 @@ impl Subject {
     }
 }
 
-fn size(name: &str, default: u32) -> u32 {
+fn size_from_env(name: &str, default: u32) -> u32 {
     from_environment(name, default.into()).try_into().expect(name)
 }
 
-fn seconds(name: &str, default: u64) -> Duration {
+fn duration_from_env(name: &str, default: u64) -> Duration {
     Duration::from_secs(from_environment(name, default))
 }

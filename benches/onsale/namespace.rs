@@ -47,7 +47,7 @@ impl Namespace {
     }
 
     /// A call of usher, with an empty data directory.
-    pub(super) fn usher(&self, binary: &str, arguments: &[&str]) -> Command {
+    pub(super) fn command(&self, binary: &str, arguments: &[&str]) -> Command {
         let ring = |secret: &str| format!(r#"[{{id = "a", secret = "{secret}"}}]"#);
         let mut command = usher_command(binary);
         command.args(arguments).envs([
@@ -71,7 +71,7 @@ impl Namespace {
 
     /// Runs a subcommand that must succeed.
     pub(super) fn run(&self, binary: &str, arguments: &[&str]) {
-        let output = self.usher(binary, arguments).output().unwrap();
+        let output = self.command(binary, arguments).output().unwrap();
         let printed = [output.stdout, output.stderr].concat();
         assert!(output.status.success(), "usher {arguments:?} failed: {}", String::from_utf8_lossy(&printed));
     }

@@ -7,16 +7,16 @@ use serde_json::{Value, json};
 use usher_events::ids::OpeningId;
 use usher_events::time::Timestamp;
 use usher_log::partition::partition_of;
-use usher_rehearsal::load::{Kind, Load, Observed};
+use usher_rehearsal::load::{Load, LoadResult, RequestKind};
 use usher_testing::OPERATOR_KEY;
 use uuid::Uuid;
 
-use super::deployment::{Deployment, WAIT, new_ticket, retried};
-use super::figures::of_kind;
-use super::size;
-use crate::shared::servers::{block_on, hall, tickets};
+use super::deployment::{Deployment, WAIT, new_ticket_path, send_with_retries};
+use super::figures::timings_of_kind;
+use super::size_from_env;
+use crate::shared::servers::{block_on, seating_plan, ticket_count};
 
-pub(super) const NEVER: Duration = Duration::from_secs(86_400);
+pub(super) const FAR_FUTURE: Duration = Duration::from_secs(86_400);
 const SHOWINGS: usize = 16;
 const SEATS_PER_SHOWING: usize = 1_000;
 const LAG_PROBE_INTERVAL: Duration = Duration::from_millis(100);
@@ -33,13 +33,15 @@ fn showings() -> impl Iterator<Item = String> {
 
 /// How many joins a stampede has.
 pub(super) fn stampede_size() -> u32 {
-    size("USHER_BENCH_JOINS", 80_000)
+    size_from_env("USHER_BENCH_JOINS", 80_000)
 }
 
 /// Sends a load from the current thread. Fails unless every visitor gets a queue ticket.
-pub(super) fn send(load: &Load) -> Observed {
+pub(super) fn send_load(load: &Load) -> LoadResult {
     let observed = block_on(load.run()).unwrap();
-    let joined = of_kind(&observed, Kind::Join).filter(|join| matches!(join.status, Some(200 | 201))).count();
+    let joined = timings_of_kind(&observed, RequestKind::Join)
+        .filter(|join| matches!(join.status, Some(200 | 201)))
+        .count();
     assert_eq!(joined, load.visitors as usize, "some joins were refused or got no response");
     observed
 }
@@ -47,8 +49,8 @@ pub(super) fn send(load: &Load) -> Observed {
 /// Lets the broker's JIT compiler and the connection pools settle. In a broker's first stampedes, the compiler takes a
 /// fifth of both cores.
 pub(super) fn warm_up(deployment: &Deployment) {
-    let sale = Sale::schedule(deployment, NEVER, json!({}));
-    send(&sale.joins(deployment, stampede_size()));
+    let sale = Sale::schedule(deployment, FAR_FUTURE, json!({}));
+    send_load(&sale.join_load(deployment, stampede_size()));
     sale.catch_up(deployment);
 }
 
@@ -57,18 +59,18 @@ impl Sale {
     pub(super) fn schedule(deployment: &Deployment, opens_in: Duration, mut policy: Value) -> Self {
         let id = OpeningId::new(&format!("sale-{}", Uuid::new_v4().simple())).unwrap();
         let (opens, opens_at) = (Instant::now() + opens_in, Timestamp::now() + opens_in);
-        let closes_at = (opens_at + NEVER).to_string();
+        let closes_at = (opens_at + FAR_FUTURE).to_string();
         let showing = |id| json!({"showing": id, "title": id, "starts_at": closes_at, "plan": "hall"});
         policy["payment"] = "none".into();
         let body = json!({
             "title": "The premiere", "opens_at": opens_at.to_string(), "closes_at": closes_at, "policy": policy,
-            "plans": {"hall": hall(SEATS_PER_SHOWING)}, "showings": showings().map(showing).collect::<Vec<_>>(),
+            "plans": {"hall": seating_plan(SEATS_PER_SHOWING)}, "showings": showings().map(showing).collect::<Vec<_>>(),
         });
         let (control, url) =
             (&deployment.control, format!("{}/v1/openings/{id}", deployment.commands[0].url()));
         let scheduled = control.send(control.client.put(url).bearer_auth(OPERATOR_KEY).json(&body));
         let sale = Self { partition: partition_of(&id, deployment.namespace.partitions), id, opens };
-        control.send(sale.query(deployment, &after(&scheduled)));
+        control.send(sale.query(deployment, &after_query(&scheduled)));
         if opens_in.is_zero() {
             WAIT.until_blocking("the opening", || {
                 control.send(sale.query(deployment, ""))["state"] == "open"
@@ -82,7 +84,7 @@ impl Sale {
     }
 
     /// Visitors who only join, all at once, through all instances.
-    pub(super) fn joins(&self, deployment: &Deployment, visitors: u32) -> Load {
+    pub(super) fn join_load(&self, deployment: &Deployment, visitors: u32) -> Load {
         Load {
             opening: self.id.clone(),
             showings: showings().collect(),
@@ -102,7 +104,7 @@ impl Sale {
     }
 
     fn join(&self, deployment: &Deployment) -> RequestBuilder {
-        deployment.control.client.put(deployment.commands[0].url() + &new_ticket(&self.id))
+        deployment.control.client.put(deployment.commands[0].url() + &new_ticket_path(&self.id))
     }
 
     /// Waits until every view has all that is in the log now. Returns the response to a last join.
@@ -128,8 +130,8 @@ impl Sale {
                 // Unlike the status, the draw waits for no other view.
                 let (join, read) = (self.join(deployment), self.query(deployment, "/draw"));
                 probes.push(tokio::spawn(async move {
-                    let (joined, at) = (retried(join).await, Instant::now());
-                    retried(read.query(&[("after", joined["as_of"].as_str())])).await;
+                    let (joined, at) = (send_with_retries(join).await, Instant::now());
+                    send_with_retries(read.query(&[("after", joined["as_of"].as_str())])).await;
                     at.elapsed().as_secs_f64() * 1e3
                 }));
             }
@@ -138,9 +140,9 @@ impl Sale {
     }
 
     /// Fails unless the log and the views have everything that was acknowledged to these loads.
-    pub(super) fn verify(&self, deployment: &Deployment, loads: &[&Observed]) {
-        let (control, after) = (&deployment.control, after(&self.catch_up(deployment)));
-        let in_view = tickets(&control.send(self.query(deployment, &after)));
+    pub(super) fn verify(&self, deployment: &Deployment, loads: &[&LoadResult]) {
+        let (control, after) = (&deployment.control, after_query(&self.catch_up(deployment)));
+        let in_view = ticket_count(&control.send(self.query(deployment, &after)));
         for observed in loads {
             let verified = async { observed.verify(&deployment.namespace.log(), self.partition).await };
             let in_log = control.runtime.block_on(verified).unwrap();
@@ -154,6 +156,6 @@ impl Sale {
 }
 
 /// The query string that waits for a command's effect.
-fn after(response: &Value) -> String {
+fn after_query(response: &Value) -> String {
     format!("?after={}", response["as_of"].as_str().unwrap())
 }

@@ -6,23 +6,23 @@ use std::collections::BTreeMap;
 use std::time::Duration;
 
 use serde_json::json;
-use usher_rehearsal::load::{Kind, Load, Observed};
+use usher_rehearsal::load::{Load, LoadResult, RequestKind};
 
 use super::deployment::Deployment;
-use super::figures::{Figures, Target, of_kind, p99_ms};
-use super::sale::{Sale, send, warm_up};
-use super::{Subject, seconds, size};
+use super::figures::{Measurements, PerformanceTarget, p99_ms, timings_of_kind};
+use super::sale::{Sale, send_load, warm_up};
+use super::{MeasuredBinary, duration_from_env, size_from_env};
 use crate::shared::servers::ResourceUsage;
 
-const INSTANCES: [usize; 3] = [1, 2, 4];
+const INSTANCE_COUNTS: [usize; 3] = [1, 2, 4];
 /// From the last arrival to the draw.
 const LOBBY_MARGIN: Duration = Duration::from_secs(1);
-const HOLDS: &str = "p99 of holds in the minute after the draw";
+const HOLD_LATENCY_LABEL: &str = "p99 of holds in the minute after the draw";
 
 pub(crate) fn run() {
-    let (subjects, mut figures) = (Subject::all("scale-out"), Figures::default());
+    let (subjects, mut figures) = (MeasuredBinary::all("scale-out"), Measurements::default());
     let mut slowest_holds_ms = vec![0f64; subjects.len()];
-    for instances in INSTANCES {
+    for instances in INSTANCE_COUNTS {
         for (subject, slowest_ms) in subjects.iter().zip(&mut slowest_holds_ms) {
             let deployment = Deployment::start(subject, instances);
             warm_up(&deployment);
@@ -31,28 +31,29 @@ pub(crate) fn run() {
         }
     }
     for (subject, slowest_ms) in subjects.iter().zip(slowest_holds_ms) {
-        let [one, four] = [1, 4].map(|instances| figures.median(subject, &cpu_of("the owner", instances)));
-        let what = "Owner's CPU per visitor with 4 instances / with 1";
-        figures.add(subject, what, four / one, "", Target::AtMost(0.5));
-        let what = format!("{HOLDS}, the worst of 1, 2 and 4 instances");
-        figures.add(subject, &what, slowest_ms, "ms", Target::AtMost(100.0));
+        let [one, four] = [1, 4].map(|instances| figures.median(subject, &cpu_label("the owner", instances)));
+        let label = "Owner's CPU per visitor with 4 instances / with 1";
+        figures.add(subject, label, four / one, "", PerformanceTarget::AtMost(0.5));
+        let label = format!("{HOLD_LATENCY_LABEL}, the worst of 1, 2 and 4 instances");
+        figures.add(subject, &label, slowest_ms, "ms", PerformanceTarget::AtMost(100.0));
     }
     figures.record();
 }
 
-fn cpu_of(role: &str, instances: usize) -> String {
+fn cpu_label(role: &str, instances: usize) -> String {
     format!("CPU per visitor with {instances} `command`: {role}")
 }
 
 /// Returns the p99 of holds in milliseconds.
-fn measure(deployment: &Deployment, figures: &mut Figures) -> f64 {
-    let visitors = size("USHER_BENCH_VISITORS", 25_000);
-    let arrive_over = Duration::from_secs(visitors.into()) / size("USHER_BENCH_ARRIVALS_PER_SECOND", 2_000);
+fn measure(deployment: &Deployment, figures: &mut Measurements) -> f64 {
+    let visitors = size_from_env("USHER_BENCH_VISITORS", 25_000);
+    let arrive_over =
+        Duration::from_secs(visitors.into()) / size_from_env("USHER_BENCH_ARRIVALS_PER_SECOND", 2_000);
     // The default window of 200 would produce too few holds for a 99th percentile.
     let policy = json!({"capacity": 2_000, "admissions_per_minute": 2_000});
     let sale = Sale::schedule(deployment, arrive_over + LOBBY_MARGIN, policy);
-    let linger = LOBBY_MARGIN + seconds("USHER_BENCH_AFTER_DRAW_SECONDS", 60);
-    let load = Load { arrive_over, open_pages: visitors, linger, ..sale.joins(deployment, visitors) };
+    let linger = LOBBY_MARGIN + duration_from_env("USHER_BENCH_AFTER_DRAW_SECONDS", 60);
+    let load = Load { arrive_over, open_pages: visitors, linger, ..sale.join_load(deployment, visitors) };
     let (owner, instances) = (sale.owner(deployment), deployment.commands.len());
 
     let cpu_s = || {
@@ -61,24 +62,31 @@ fn measure(deployment: &Deployment, figures: &mut Figures) -> f64 {
         [commands[owner], others, deployment.projector.process.cpu_s(), deployment.query.process.cpu_s()]
     };
     let before = cpu_s();
-    let observed = send(&load);
+    let observed = send_load(&load);
     sale.catch_up(deployment);
     let roles = ["the owner", "each other `command`", "`projector`", "`query`"];
     for (role, (after, before)) in roles.into_iter().zip(cpu_s().into_iter().zip(before)) {
         if role != roles[1] || instances > 1 {
             let per_visitor_us = (after - before) * 1e6 / f64::from(visitors);
-            figures.add(&deployment.subject, &cpu_of(role, instances), per_visitor_us, "µs", Target::None);
+            figures.add(
+                &deployment.subject,
+                &cpu_label(role, instances),
+                per_visitor_us,
+                "µs",
+                PerformanceTarget::None,
+            );
         }
     }
     assert_eq!(sale.owner(deployment), owner, "the owner changed during the measurement");
     sale.verify(deployment, &[&observed]);
-    print_mix(&observed, visitors);
-    let holds_ms = p99_ms(of_kind(&observed, Kind::Hold).filter(|hold| hold.due >= sale.opens));
-    println!("  {HOLDS}: {holds_ms:.1} ms");
+    print_request_mix(&observed, visitors);
+    let holds_ms =
+        p99_ms(timings_of_kind(&observed, RequestKind::Hold).filter(|hold| hold.due >= sale.opens));
+    println!("  {HOLD_LATENCY_LABEL}: {holds_ms:.1} ms");
     holds_ms
 }
 
-fn print_mix(observed: &Observed, visitors: u32) {
+fn print_request_mix(observed: &LoadResult, visitors: u32) {
     let mut counts = BTreeMap::new();
     for timing in &observed.timings {
         *counts.entry((timing.kind, timing.status)).or_insert(0u32) += 1;

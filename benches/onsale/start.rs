@@ -4,20 +4,22 @@ use std::time::Instant;
 
 use uuid::Uuid;
 
-use super::deployment::{Control, new_ticket};
-use super::figures::{Figures, Target};
+use super::deployment::{ControlClient, new_ticket_path};
+use super::figures::{Measurements, PerformanceTarget};
 use super::namespace::{Namespace, spawn};
-use super::{Subject, size, year};
+use super::{MeasuredBinary, size_from_env, year};
 use crate::shared::rounds;
 
-const DAYS: f64 = 365.0;
-const BUYERS_PER_YEAR: f64 = 200_000.0 * DAYS;
-const SNAPSHOT_BYTES: &str = "SELECT coalesce(sum(length(bytes)), 0)::bigint FROM usher_snapshots.chunks";
+const DAYS_PER_YEAR: f64 = 365.0;
+const BUYERS_PER_YEAR: f64 = 200_000.0 * DAYS_PER_YEAR;
+const SNAPSHOT_BYTES_QUERY: &str =
+    "SELECT coalesce(sum(length(bytes)), 0)::bigint FROM usher_snapshots.chunks";
 
 pub(crate) fn run() {
-    let (subjects, mut figures) = (Subject::all("start"), Figures::default());
+    let (subjects, mut figures) = (MeasuredBinary::all("start"), Measurements::default());
     // The default is one cinema's week, in a chain of 163.
-    let (openings, buyers_each) = (size("USHER_BENCH_OPENINGS", 110), size("USHER_BENCH_BUYERS", 8_600));
+    let (openings, buyers_each) =
+        (size_from_env("USHER_BENCH_OPENINGS", 110), size_from_env("USHER_BENCH_BUYERS", 8_600));
     let sizes = [(openings / 10).max(1), openings];
     let buyers = sizes.map(|openings| openings * buyers_each);
     let [small, large] = sizes.map(|openings| measure(&subjects, openings, buyers_each, &mut figures));
@@ -28,50 +30,75 @@ pub(crate) fn run() {
     };
     let build_s = in_a_year(small.build_s, large.build_s);
     for subject in &subjects {
-        let [small, large] = buyers.map(|buyers| figures.median(subject, &start_on(buyers)));
+        let [small, large] = buyers.map(|buyers| figures.median(subject, &startup_label(buyers)));
         // Snapshots are taken daily, so up to a day is replayed after the download.
-        let last_day_s = if subject.is_baseline { 0.0 } else { build_s / DAYS };
-        let what = "Start with an empty disk on a year's log, extrapolated";
-        figures.add(subject, what, in_a_year(small, large) + last_day_s, "s", Target::AtMost(60.0));
+        let last_day_s = if subject.is_baseline { 0.0 } else { build_s / DAYS_PER_YEAR };
+        let label = "Start with an empty disk on a year's log, extrapolated";
+        figures.add(
+            subject,
+            label,
+            in_a_year(small, large) + last_day_s,
+            "s",
+            PerformanceTarget::AtMost(60.0),
+        );
     }
     let gigabytes = in_a_year(small.bytes, large.bytes) / 1e9;
-    figures.add(&subjects[0], "Snapshots of a year's log, extrapolated", gigabytes, "GB", Target::None);
-    figures.add(&subjects[0], "`usher snapshot` on a year's log, extrapolated", build_s, "s", Target::None);
+    figures.add(
+        &subjects[0],
+        "Snapshots of a year's log, extrapolated",
+        gigabytes,
+        "GB",
+        PerformanceTarget::None,
+    );
+    figures.add(
+        &subjects[0],
+        "`usher snapshot` on a year's log, extrapolated",
+        build_s,
+        "s",
+        PerformanceTarget::None,
+    );
     figures.record();
 }
 
-fn start_on(buyers: u32) -> String {
+fn startup_label(buyers: u32) -> String {
     format!("Start with an empty disk on the log of {buyers} buyers")
 }
 
-struct Snapshots {
+struct SnapshotStats {
     build_s: f64,
     bytes: f64,
 }
 
-fn measure(subjects: &[Subject], openings: u32, buyers_each: u32, figures: &mut Figures) -> Snapshots {
+fn measure(
+    subjects: &[MeasuredBinary],
+    openings: u32,
+    buyers_each: u32,
+    figures: &mut Measurements,
+) -> SnapshotStats {
     // With 16 partitions, those of a small log would be too short for snapshots, unlike a year's.
-    let (namespace, control) = (Namespace::new(&subjects[0].binary, 1), Control::new());
-    let newest = year::write(namespace.log(), openings, buyers_each);
+    let (namespace, control) = (Namespace::new(&subjects[0].binary, 1), ControlClient::new());
+    let newest = year::write_log(namespace.log(), openings, buyers_each);
     let begun = Instant::now();
     namespace.run(&subjects[0].binary, &["snapshot"]);
-    let (build_s, bytes) = (begun.elapsed().as_secs_f64(), namespace.query_number(SNAPSHOT_BYTES) as f64);
+    let (build_s, bytes) =
+        (begun.elapsed().as_secs_f64(), namespace.query_number(SNAPSHOT_BYTES_QUERY) as f64);
     assert!(bytes > 0.0, "the smaller log is too short for a snapshot; choose larger sizes");
     let mut last_number = buyers_each;
     for _ in 0..rounds() {
         for subject in subjects {
-            let mut command = namespace.usher(&subject.binary, &["command"]);
+            let mut command = namespace.command(&subject.binary, &["command"]);
             // The previous instance was killed, and its group would wait for it.
             command.env("USHER_KAFKA__GROUP", Uuid::new_v4().to_string());
             let (begun, instance) = (Instant::now(), spawn(command));
             // The header keeps the join from being forwarded to the previous owner, which is gone.
-            let join = control.client.put(instance.url() + &new_ticket(&newest)).header("usher-hop", "1");
+            let join =
+                control.client.put(instance.url() + &new_ticket_path(&newest)).header("usher-hop", "1");
             let joined = control.send(join);
-            let what = start_on(openings * buyers_each);
-            figures.add(subject, &what, begun.elapsed().as_secs_f64(), "s", Target::None);
+            let label = startup_label(openings * buyers_each);
+            figures.add(subject, &label, begun.elapsed().as_secs_f64(), "s", PerformanceTarget::None);
             last_number += 1;
             assert_eq!(joined["number"], last_number, "the instance does not know all earlier joins");
         }
     }
-    Snapshots { build_s, bytes }
+    SnapshotStats { build_s, bytes }
 }

@@ -15,28 +15,28 @@ use usher_log::kafka::KafkaLog;
 use usher_opening::{Command, Schedule, schedule_id};
 use uuid::Uuid;
 
-use super::driver::Driver;
-use crate::shared::exchange::seat;
-use crate::shared::servers::hall;
+use super::driver::WriterDriver;
+use crate::shared::http_client::seat_id;
+use crate::shared::servers::seating_plan;
 
 const DAY_MS: i64 = 86_400_000;
 const WEEK: Duration = Duration::from_secs(7 * 86_400);
 const SEATS_PER_SHOWING: u32 = 200;
 const SEATS_PER_BUYER: u32 = 2;
 /// How many buyers are in the seat window together.
-const BATCH: u32 = 500;
+const BUYERS_PER_BATCH: u32 = 500;
 
 /// Returns the newest opening.
-pub(super) fn write(log: KafkaLog, openings: u32, buyers_each: u32) -> OpeningId {
+pub(super) fn write_log(log: KafkaLog, openings: u32, buyers_each: u32) -> OpeningId {
     let (newest_at, interval_ms) = (Timestamp::now().0 - DAY_MS / 24, 365 * DAY_MS / i64::from(openings));
     let starts_at = |index: u32| Timestamp(newest_at - i64::from(openings - 1 - index) * interval_ms);
     let id = |index: u32| OpeningId::new(&format!("week-{index}")).unwrap();
-    let mut driver = Driver::new(log, starts_at(0));
+    let mut driver = WriterDriver::new(log, starts_at(0));
     for index in 0..openings {
         driver.advance_to(starts_at(index));
         schedule(&mut driver, &id(index), buyers_each);
-        for first in (0..buyers_each).step_by(BATCH as usize) {
-            sell(&mut driver, &id(index), first..buyers_each.min(first + BATCH));
+        for first in (0..buyers_each).step_by(BUYERS_PER_BATCH as usize) {
+            sell(&mut driver, &id(index), first..buyers_each.min(first + BUYERS_PER_BATCH));
         }
     }
     driver.finish();
@@ -47,10 +47,10 @@ fn showing(index: u32) -> ShowingId {
     ShowingId::new(&format!("showing-{index}")).unwrap()
 }
 
-fn schedule(driver: &mut Driver, opening: &OpeningId, buyers: u32) {
+fn schedule(driver: &mut WriterDriver, opening: &OpeningId, buyers: u32) {
     let (opens_at, closes_at) = (driver.now.plus_s(1), driver.now + WEEK);
     let (draw_key_id, seed_commitment) = driver.draw_keys.commit(opening, schedule_id(opening)).unwrap();
-    let plan = serde_json::from_value(json!({"seating": hall(SEATS_PER_SHOWING as usize)})).unwrap();
+    let plan = serde_json::from_value(json!({"seating": seating_plan(SEATS_PER_SHOWING as usize)})).unwrap();
     let showings = (0..(buyers * SEATS_PER_BUYER).div_ceil(SEATS_PER_SHOWING)).map(|index| {
         let showing =
             json!({"showing": showing(index), "title": "A film", "starts_at": closes_at, "plan": "hall"});
@@ -63,7 +63,7 @@ fn schedule(driver: &mut Driver, opening: &OpeningId, buyers: u32) {
         opens_at,
         drains_at: None,
         closes_at,
-        policy: Policy { capacity: BATCH, ..Policy::default() },
+        policy: Policy { capacity: BUYERS_PER_BATCH, ..Policy::default() },
         beacon: None,
         plans: [(PlanName::new("hall").unwrap(), plan)].into(),
         showings: showings.collect(),
@@ -74,7 +74,7 @@ fn schedule(driver: &mut Driver, opening: &OpeningId, buyers: u32) {
     driver.advance_to(opens_at);
 }
 
-fn sell(driver: &mut Driver, opening: &OpeningId, buyers: std::ops::Range<u32>) {
+fn sell(driver: &mut WriterDriver, opening: &OpeningId, buyers: std::ops::Range<u32>) {
     let buyers: Vec<(u32, Ticket)> = buyers.map(|buyer| (buyer, Ticket(rand::random()))).collect();
     for &(_, ticket) in &buyers {
         driver.submit(opening, Actor::Visitor(ticket), Command::Join { ticket });
@@ -82,7 +82,7 @@ fn sell(driver: &mut Driver, opening: &OpeningId, buyers: std::ops::Range<u32>) 
     driver.advance_to(driver.now.plus_s(1));
     for (buyer, ticket) in buyers {
         let (first, hold) = (buyer * SEATS_PER_BUYER, HoldId(Uuid::new_v4()));
-        let seat = |n: u32| SeatId::new(&seat((n % SEATS_PER_SHOWING) as usize)).unwrap();
+        let seat = |n: u32| SeatId::new(&seat_id((n % SEATS_PER_SHOWING) as usize)).unwrap();
         let holding = Command::Hold {
             hold,
             ticket,

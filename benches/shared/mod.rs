@@ -4,7 +4,7 @@ use std::io::Write;
 
 use serde::Serialize;
 
-pub(crate) mod exchange;
+pub(crate) mod http_client;
 pub(crate) mod servers;
 
 /// How often a measurement is repeated for its median.
@@ -35,7 +35,7 @@ pub(crate) enum Limit {
 
 /// One line of the results, as `benches/run` reads it.
 #[derive(Serialize)]
-pub(crate) struct Figure<'a> {
+pub(crate) struct BenchmarkResult<'a> {
     pub(crate) what: &'a str,
     pub(crate) usher: f64,
     pub(crate) baseline: Option<f64>,
@@ -46,7 +46,7 @@ pub(crate) struct Figure<'a> {
     pub(crate) absolute: bool,
 }
 
-impl Figure<'_> {
+impl BenchmarkResult<'_> {
     pub(crate) fn record(&self) {
         let line = serde_json::to_string(self).unwrap();
         match std::env::var_os("USHER_BENCH_RESULTS") {
@@ -60,8 +60,8 @@ impl Figure<'_> {
 }
 
 /// Records a figure that has no baseline.
-pub(crate) fn tell(what: &str, usher: f64, unit: &str, limit: impl Into<Option<Limit>>) {
-    Figure { what, usher, baseline: None, unit, limit: limit.into(), absolute: true }.record();
+pub(crate) fn record_result(what: &str, usher: f64, unit: &str, limit: impl Into<Option<Limit>>) {
+    BenchmarkResult { what, usher, baseline: None, unit, limit: limit.into(), absolute: true }.record();
 }
 
 /// A size that the environment may change.

@@ -8,13 +8,13 @@ use std::time::Duration;
 use serde_json::json;
 use usher_testing::{ChildGuard, OPERATOR_KEY, Wait, free_port, isolated_command};
 
-use super::exchange::seat;
+use super::http_client::seat_id;
 
 /// Which part of the benchmark a process is, and where its server is.
-const PART: &str = "USHER_BENCH_PART";
-const ADDRESS: &str = "USHER_BENCH_ADDRESS";
+const ROLE_VARIABLE: &str = "USHER_BENCH_PART";
+const ADDRESS_VARIABLE: &str = "USHER_BENCH_ADDRESS";
 /// How long a server has to come, and an opening to open.
-const PATIENCE: Duration = Duration::from_secs(60);
+const WAIT_TIMEOUT: Duration = Duration::from_secs(60);
 
 pub(crate) trait ResourceUsage {
     /// The most resident memory that it ever had.
@@ -40,14 +40,17 @@ impl ResourceUsage for ChildGuard {
 }
 
 /// The part that this process is to play; none in the one that begins.
-pub(crate) fn my_part() -> Option<(String, SocketAddr)> {
-    let part = std::env::var(PART).ok()?;
-    Some((part, std::env::var(ADDRESS).unwrap().parse().unwrap()))
+pub(crate) fn child_role() -> Option<(String, SocketAddr)> {
+    let part = std::env::var(ROLE_VARIABLE).ok()?;
+    Some((part, std::env::var(ADDRESS_VARIABLE).unwrap().parse().unwrap()))
 }
 
-fn part(name: &str, address: SocketAddr) -> Command {
+fn child_command(name: &str, address: SocketAddr) -> Command {
     let mut command = Command::new(std::env::current_exe().unwrap());
-    command.args(std::env::args().skip(1)).env(PART, name).env(ADDRESS, address.to_string());
+    command
+        .args(std::env::args().skip(1))
+        .env(ROLE_VARIABLE, name)
+        .env(ADDRESS_VARIABLE, address.to_string());
     command
 }
 
@@ -56,9 +59,9 @@ pub(crate) fn free_address() -> SocketAddr {
 }
 
 /// Starts another part of the benchmark, which serves HTTP.
-pub(crate) fn serving(name: &str) -> (ChildGuard, SocketAddr) {
+pub(crate) fn start_child_server(name: &str) -> (ChildGuard, SocketAddr) {
     let address = free_address();
-    let process = ChildGuard::spawn(&mut part(name, address));
+    let process = ChildGuard::spawn(&mut child_command(name, address));
     wait_until_ready(address);
     (process, address)
 }
@@ -78,7 +81,7 @@ pub(crate) fn binary() -> String {
 }
 
 /// Starts `usher serve` with `settings`, and schedules an opening.
-pub(crate) fn started(
+pub(crate) fn start_with_opening(
     directory: &Path,
     body: &serde_json::Value,
     settings: &[(&str, &str)],
@@ -89,7 +92,7 @@ pub(crate) fn started(
     command.envs(settings.iter().copied()).stdout(Stdio::null()).stderr(Stdio::null());
     let process = ChildGuard::spawn(&mut command);
     wait_until_ready(address);
-    assert_eq!(operate(address, reqwest::Method::PUT, "", body), 201);
+    assert_eq!(send_operator_request(address, reqwest::Method::PUT, "", body), 201);
     (process, address)
 }
 
@@ -101,7 +104,7 @@ pub(crate) fn usher_command(binary: &str) -> Command {
 }
 
 /// Schedules the opening of `usher`, or changes it; the status of the answer.
-pub(crate) fn operate(
+pub(crate) fn send_operator_request(
     address: SocketAddr,
     method: reqwest::Method,
     path: &str,
@@ -111,46 +114,46 @@ pub(crate) fn operate(
     let request = reqwest::Client::new().request(method, opening).bearer_auth(OPERATOR_KEY);
     let request = request.header("idempotency-key", uuid::Uuid::new_v4().to_string()).json(body);
     block_on(async {
-        let answer = request.send().await.unwrap();
-        let status = answer.status();
-        assert!(status.is_success(), "{}", answer.text().await.unwrap());
+        let response = request.send().await.unwrap();
+        let status = response.status();
+        assert!(status.is_success(), "{}", response.text().await.unwrap());
         status
     })
 }
 
 pub(crate) fn wait_until_ready(address: SocketAddr) {
     let ready = format!("http://{address}/health/ready");
-    let is_ready = async || reqwest::get(&ready).await.is_ok_and(|answer| answer.status().is_success());
-    block_on(Wait::up_to(PATIENCE).every_ms(20).until(&ready, is_ready));
+    let is_ready = async || reqwest::get(&ready).await.is_ok_and(|response| response.status().is_success());
+    block_on(Wait::up_to(WAIT_TIMEOUT).every_ms(20).until(&ready, is_ready));
 }
 
 /// Waits until the opening of `usher` is open.
 pub(crate) fn wait_until_open(address: SocketAddr) {
-    wait_until_status(address, PATIENCE, |status| status["state"] == "open");
+    wait_until_status(address, WAIT_TIMEOUT, |status| status["state"] == "open");
 }
 
 /// Waits until the status of `usher`'s opening is so.
 pub(crate) fn wait_until_status(
     address: SocketAddr,
-    patience: Duration,
-    is_so: impl Fn(&serde_json::Value) -> bool,
+    timeout: Duration,
+    condition: impl Fn(&serde_json::Value) -> bool,
 ) {
     let url = format!("http://{address}/v1/openings/premiere-2026");
-    block_on(Wait::up_to(patience).every_ms(20).until("the status", async || {
-        let Ok(answer) = reqwest::get(&url).await else { return false };
-        answer.json().await.is_ok_and(|status| is_so(&status))
+    block_on(Wait::up_to(timeout).every_ms(20).until("the status", async || {
+        let Ok(response) = reqwest::get(&url).await else { return false };
+        response.json().await.is_ok_and(|status| condition(&status))
     }));
 }
 
 /// A seating plan with rows of 25.
-pub(crate) fn hall(seats: usize) -> serde_json::Value {
-    let seats: Vec<_> = (0..seats).map(|i| json!({"seat_guid": seat(i), "category": "All"})).collect();
+pub(crate) fn seating_plan(seats: usize) -> serde_json::Value {
+    let seats: Vec<_> = (0..seats).map(|i| json!({"seat_guid": seat_id(i), "category": "All"})).collect();
     let rows: Vec<_> = seats.chunks(25).map(|row| json!({"seats": row})).collect();
     json!({"name": "Hall", "categories": [{"name": "All"}], "zones": [{"rows": rows}]})
 }
 
 /// How many tickets a status document counts.
-pub(crate) fn tickets(status: &serde_json::Value) -> u64 {
+pub(crate) fn ticket_count(status: &serde_json::Value) -> u64 {
     let states = ["lobby", "waiting", "away", "admitted", "inside", "done", "left", "spent"];
     states.iter().map(|state| status[state].as_u64().unwrap()).sum()
 }
@@ -161,8 +164,8 @@ pub(crate) fn block_on<T>(future: impl Future<Output = T>) -> T {
 
 /// Runs a part of the benchmark as a process of its own; the figures that it
 /// prints.
-pub(crate) fn run(name: &str, address: SocketAddr, environment: &[(&str, String)]) -> Vec<f64> {
-    let output = part(name, address).envs(environment.iter().cloned()).output().unwrap();
+pub(crate) fn run_child(name: &str, address: SocketAddr, environment: &[(&str, String)]) -> Vec<f64> {
+    let output = child_command(name, address).envs(environment.iter().cloned()).output().unwrap();
     assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
     let printed = String::from_utf8(output.stdout).unwrap();
     printed.split_whitespace().map(|figure| figure.parse().unwrap()).collect()

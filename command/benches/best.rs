@@ -20,12 +20,14 @@ use usher_events::ids::{Actor, CommandId, Hash, HoldId, PlanName, SeatId, Showin
 use usher_events::plan::{Plan, Showing};
 use usher_events::policy::Policy;
 use usher_events::time::Timestamp;
-use usher_opening::{Best, Command, Decision, Fact, Opening, Refusal, Relax, Request};
+use usher_opening::{
+    BestSeatsRequest, Command, Decision, EventEnvelope, Opening, Refusal, Relaxation, Request,
+};
 use uuid::Uuid;
 
 const SEATS_PER_ROW: usize = 40;
 const ROWS: usize = 25;
-const ROWS_OF_AN_ARENA: usize = 1_500;
+const ARENA_ROWS: usize = 1_500;
 const HALLS: u64 = 40;
 const ROUNDS: usize = 50;
 const HOLD: HoldId = HoldId(Uuid::from_u128(1_000));
@@ -61,7 +63,7 @@ fn seats(plan: &Plan) -> Vec<SeatId> {
 }
 
 /// A hall with half of its seats taken.
-fn half_taken(seed: u64) -> Opening {
+fn half_full_hall(seed: u64) -> Opening {
     let plan = plan(ROWS);
     let mut taken = seats(&plan);
     taken.shuffle(&mut StdRng::seed_from_u64(seed));
@@ -71,7 +73,7 @@ fn half_taken(seed: u64) -> Opening {
 
 /// A hall of 60,000 seats in which each fifth pair is free.
 fn arena() -> Opening {
-    let plan = plan(ROWS_OF_AN_ARENA);
+    let plan = plan(ARENA_ROWS);
     let taken = seats(&plan).into_iter().enumerate().filter(|(at, _)| at % 10 >= 2).map(|(_, seat)| seat);
     let taken = taken.collect();
     opening(plan, taken)
@@ -138,7 +140,7 @@ fn opening(plan: Plan, seats: Vec<SeatId>) -> Opening {
     for (n, event) in (1..).zip(events) {
         let command_id = CommandId(Uuid::from_u128(n));
         opening
-            .fold(&Fact {
+            .fold(&EventEnvelope {
                 command_id,
                 digest: Hash::default(),
                 event: event.into(),
@@ -150,9 +152,9 @@ fn opening(plan: Plan, seats: Vec<SeatId>) -> Opening {
     opening
 }
 
-fn best(count: u32, relax: Relax) -> Request {
-    let best = Best { count, category: None, relax, wheelchair: false };
-    asked(Command::HoldBest {
+fn best_seats_request(count: u32, relax: Relaxation) -> Request {
+    let best = BestSeatsRequest { count, category: None, relax, wheelchair: false };
+    request_by_ann(Command::HoldBest {
         hold: HOLD,
         ticket: ANN,
         showing: showing(),
@@ -162,9 +164,9 @@ fn best(count: u32, relax: Relax) -> Request {
 }
 
 /// Ann wants these seats of a row in the middle.
-fn seats_of_a_row(numbers: Range<usize>) -> Request {
-    let seats = numbers.map(|n| SeatId::new(&format!("{}-{n}", ROWS_OF_AN_ARENA / 2)).unwrap()).collect();
-    asked(Command::Hold {
+fn middle_row_request(numbers: Range<usize>) -> Request {
+    let seats = numbers.map(|n| SeatId::new(&format!("{}-{n}", ARENA_ROWS / 2)).unwrap()).collect();
+    request_by_ann(Command::Hold {
         hold: HOLD,
         ticket: ANN,
         showing: showing(),
@@ -174,13 +176,13 @@ fn seats_of_a_row(numbers: Range<usize>) -> Request {
     })
 }
 
-fn asked(command: Command) -> Request {
+fn request_by_ann(command: Command) -> Request {
     let (id, actor) = (CommandId(HOLD.0), Actor::Visitor(ANN));
     Request { id, digest: Hash::default(), actor, now: Timestamp(2), command }
 }
 
 /// The time that deciding on `request` takes, in microseconds, sorted.
-fn times(halls: &[Opening], request: &Request, random: &mut StdRng) -> (Vec<f64>, usize) {
+fn measure_decisions(halls: &[Opening], request: &Request, random: &mut StdRng) -> (Vec<f64>, usize) {
     let (mut times, mut held) = (Vec::new(), 0);
     for _ in 0..halls.len() * ROUNDS {
         let opening = &halls[random.random_range(0..halls.len())];
@@ -198,12 +200,12 @@ fn times(halls: &[Opening], request: &Request, random: &mut StdRng) -> (Vec<f64>
 }
 
 fn main() {
-    let halls: Vec<Opening> = (0..HALLS).map(half_taken).collect();
+    let halls: Vec<Opening> = (0..HALLS).map(half_full_hall).collect();
     let mut random = StdRng::seed_from_u64(7);
     println!("seats  relax      median µs   p99 µs   found");
     for count in [1, 2, 4, 8, 20] {
-        for relax in [Relax::Nothing, Relax::Single, Relax::Split] {
-            let (times, held) = times(&halls, &best(count, relax), &mut random);
+        for relax in [Relaxation::Nothing, Relaxation::Single, Relaxation::Split] {
+            let (times, held) = measure_decisions(&halls, &best_seats_request(count, relax), &mut random);
             let (median, p99) = (times[times.len() / 2], times[times.len() * 99 / 100]);
             let found = held * 100 / times.len();
             println!("{count:5}  {:8}  {median:10.1} {p99:8.1}  {found:5} %", format!("{relax:?}"));
@@ -211,16 +213,16 @@ fn main() {
     }
     let arena = [arena()];
     println!("\nin an arena               median µs   p99 µs   found");
-    let asks = [
-        ("2 taken seats", seats_of_a_row(12..14)),
-        ("8 taken seats", seats_of_a_row(12..20)),
-        ("best 2", best(2, Relax::Nothing)),
-        ("best 4", best(4, Relax::Nothing)),
-        ("best 4, split", best(4, Relax::Split)),
-        ("best 5, split", best(5, Relax::Split)),
+    let cases = [
+        ("2 taken seats", middle_row_request(12..14)),
+        ("8 taken seats", middle_row_request(12..20)),
+        ("best 2", best_seats_request(2, Relaxation::Nothing)),
+        ("best 4", best_seats_request(4, Relaxation::Nothing)),
+        ("best 4, split", best_seats_request(4, Relaxation::Split)),
+        ("best 5, split", best_seats_request(5, Relaxation::Split)),
     ];
-    for (name, request) in asks {
-        let (times, held) = times(&arena, &request, &mut random);
+    for (name, request) in cases {
+        let (times, held) = measure_decisions(&arena, &request, &mut random);
         let (median, p99) = (times[times.len() / 2], times[times.len() * 99 / 100]);
         println!("{name:24}  {median:9.1} {p99:8.1}  {:5} %", held * 100 / times.len());
     }

@@ -57,7 +57,7 @@ impl DrawKeys {
     /// From now on new openings have the first of `keys`. Those that are not
     /// there any more stay, for openings that were scheduled with them.
     pub fn rotate(&self, keys: &Self) -> Result<(), DrawKeyError> {
-        let mut keys = keys.all().clone();
+        let mut keys = keys.read_keys().clone();
         let mut known = self.keys.write();
         for (id, key) in known.iter() {
             match keys.iter().find(|(new, _)| new == id) {
@@ -72,7 +72,7 @@ impl DrawKeys {
         Ok(())
     }
 
-    fn all(&self) -> RwLockReadGuard<'_, Vec<(String, SecretString)>> {
+    fn read_keys(&self) -> RwLockReadGuard<'_, Vec<(String, SecretString)>> {
         self.keys.read()
     }
 
@@ -86,7 +86,7 @@ impl DrawKeys {
         scheduled_by: CommandId,
     ) -> Result<Hash, DrawKeyError> {
         let unknown = || DrawKeyError::Unknown(key_id.to_owned());
-        let keys = self.all();
+        let keys = self.read_keys();
         let (_, key) = keys.iter().find(|(id, _)| id == key_id).ok_or_else(unknown)?;
         let mut mac =
             Hmac::<Sha256>::new_from_slice(key.expose_secret().as_bytes()).map_err(|_| unknown())?;
@@ -103,7 +103,7 @@ impl DrawKeys {
         opening: &OpeningId,
         scheduled_by: CommandId,
     ) -> Result<(String, Hash), DrawKeyError> {
-        let id = self.all().first().map(|(id, _)| id.clone()).ok_or(DrawKeyError::Empty)?;
+        let id = self.read_keys().first().map(|(id, _)| id.clone()).ok_or(DrawKeyError::Empty)?;
         let seed = self.seed(&id, opening, scheduled_by)?;
         Ok((id, commitment(&seed)))
     }

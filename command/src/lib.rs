@@ -10,5 +10,5 @@ pub mod http;
 pub mod presence;
 pub mod quicknet;
 #[cfg(test)]
-mod scene;
+mod test_opening;
 pub mod writer;

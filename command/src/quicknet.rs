@@ -4,6 +4,7 @@
 //! a BLS signature of the round's number by a key that no one of them has.
 //! Nobody knows a round before it comes out, and anyone can verify it.
 
+pub use crate::deprecated::quicknet::*;
 use blst::BLST_ERROR;
 use blst::min_sig::{PublicKey, Signature};
 use sha2::{Digest as _, Sha256};
@@ -27,18 +28,18 @@ const DOMAIN: &[u8] = b"BLS_SIG_BLS12381G1_XMD:SHA-256_SSWU_RO_NUL_";
 /// A signature that is not the round's.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 #[error("this is not the round's signature")]
-pub struct NotTheRounds;
+pub struct InvalidRoundSignature;
 
 /// The randomness of `round`, if `signature` is the round's.
 ///
 /// Takes about a millisecond.
-pub fn verify(round: u64, signature: &[u8; SIGNATURE_BYTES]) -> Result<Hash, NotTheRounds> {
-    let point = Signature::sig_validate(signature, true).map_err(|_| NotTheRounds)?;
-    let key = PublicKey::from_bytes(&PUBLIC_KEY).map_err(|_| NotTheRounds)?;
+pub fn verify(round: u64, signature: &[u8; SIGNATURE_BYTES]) -> Result<Hash, InvalidRoundSignature> {
+    let point = Signature::sig_validate(signature, true).map_err(|_| InvalidRoundSignature)?;
+    let key = PublicKey::from_bytes(&PUBLIC_KEY).map_err(|_| InvalidRoundSignature)?;
     let message = Sha256::digest(round.to_be_bytes());
     match point.verify(false, &message, DOMAIN, &[], &key, false) {
         BLST_ERROR::BLST_SUCCESS => Ok(Hash(Sha256::digest(signature).into())),
-        _ => Err(NotTheRounds),
+        _ => Err(InvalidRoundSignature),
     }
 }
 
@@ -88,7 +89,7 @@ mod tests {
     fn a_signature_is_of_its_own_round_only() {
         for (round, text) in ROUNDS {
             for other in [round - 1, round + 1, 0, u64::MAX] {
-                assert_eq!(verify(other, &signature(text)), Err(NotTheRounds), "{round} as {other}");
+                assert_eq!(verify(other, &signature(text)), Err(InvalidRoundSignature), "{round} as {other}");
             }
         }
     }
@@ -99,12 +100,12 @@ mod tests {
         for bit in 0..SIGNATURE_BYTES * 8 {
             let mut changed = signature(text);
             changed[bit / 8] ^= 1 << (bit % 8);
-            assert_eq!(verify(round, &changed), Err(NotTheRounds), "bit {bit}");
+            assert_eq!(verify(round, &changed), Err(InvalidRoundSignature), "bit {bit}");
         }
         let mut infinity = [0; SIGNATURE_BYTES];
         infinity[0] = 0xc0;
         for forged in [[0; SIGNATURE_BYTES], [0xff; SIGNATURE_BYTES], infinity] {
-            assert_eq!(verify(round, &forged), Err(NotTheRounds));
+            assert_eq!(verify(round, &forged), Err(InvalidRoundSignature));
         }
     }
 }

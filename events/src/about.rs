@@ -1,12 +1,13 @@
 //! Whom and what an event is about.
 
+pub use crate::deprecated::about::*;
 use crate::event::{Event, TicketsRemoved, VisitsEnded};
 use crate::ids::{RefundId, SeatId, ShowingId, Ticket};
 use crate::states::SeatState;
 use crate::{ledger, sale_events, setup_events, writer_events};
 
 /// Seats of one showing, and what they become.
-pub type SeatsBecome<'a> = (&'a ShowingId, &'a [SeatId], SeatState);
+pub type SeatStateChange<'a> = (&'a ShowingId, &'a [SeatId], SeatState);
 
 impl Event {
     /// Calls `each` with the tickets that it is about. The writer asks this of every
@@ -28,7 +29,7 @@ impl Event {
             | Self::TicketsRemoved(TicketsRemoved { visits, .. }) => {
                 visits.iter().for_each(|visit| each(&visit.ticket));
             }
-            sale_events!() => ledger::each(self, |entry| {
+            sale_events!() => ledger::for_each_entry(self, |entry| {
                 entry.ticket.iter().filter(|_| !entry.is_first_half()).for_each(&mut each);
             }),
             // The draw is about the whole lobby.
@@ -42,7 +43,7 @@ impl Event {
 
     /// The refund that is due because of it.
     pub fn refund(&self) -> Option<RefundId> {
-        ledger::entries(self, None).iter().find_map(ledger::Entry::owed)
+        ledger::entries(self, None).iter().find_map(ledger::Entry::refund_due)
     }
 
     /// Whether it changes something for everybody who waits.
@@ -60,7 +61,7 @@ impl Event {
 
     /// The seats that it frees or takes, in order. Those of a new showing, or hall, are as
     /// its plan says.
-    pub fn seats(&self) -> Vec<SeatsBecome<'_>> {
+    pub fn seats(&self) -> Vec<SeatStateChange<'_>> {
         let entries = ledger::entries(self, None).into_iter();
         entries.filter_map(|entry| Some((entry.showing?, entry.seats, entry.state()?))).collect()
     }

@@ -5,26 +5,27 @@
 
 use std::thread;
 
+pub use crate::deprecated::background::*;
 use parking_lot::Mutex;
 
 /// After so many steps, of a hash or so each, others have their turn.
-const STEPS: usize = 512;
+const STEPS_PER_YIELD: usize = 512;
 /// So few are sorted without a pause.
-const FEW: usize = 4_096;
+const MAX_UNYIELDING_SORT_LEN: usize = 4_096;
 
 /// Does `work` when no other such work of this process is under way: each
 /// leaves one core to whoever has to answer meanwhile, and two at once would
 /// take that one, too.
-pub fn in_turn<T>(work: impl FnOnce() -> T) -> T {
+pub fn run_exclusively<T>(work: impl FnOnce() -> T) -> T {
     static TURN: Mutex<()> = Mutex::new(());
     let _turn = TURN.lock();
     work()
 }
 
 /// The same items, with other threads let first every now and then.
-pub fn giving_way<T>(items: impl IntoIterator<Item = T>) -> impl Iterator<Item = T> {
+pub fn yield_periodically<T>(items: impl IntoIterator<Item = T>) -> impl Iterator<Item = T> {
     items.into_iter().enumerate().map(|(done, item)| {
-        if done.is_multiple_of(STEPS) {
+        if done.is_multiple_of(STEPS_PER_YIELD) {
             thread::yield_now();
         }
         item
@@ -35,12 +36,12 @@ pub fn giving_way<T>(items: impl IntoIterator<Item = T>) -> impl Iterator<Item =
 /// to be ordered and spread evenly, then the few of each head.
 ///
 /// The first pass is an American flag sort (McIlroy, Bostic, McIlroy 1993).
-pub fn sort_spread<T: Ord>(items: &mut [T], head: impl Fn(&T) -> u8) {
-    if items.len() <= FEW {
+pub fn sort_in_buckets<T: Ord>(items: &mut [T], head: impl Fn(&T) -> u8) {
+    if items.len() <= MAX_UNYIELDING_SORT_LEN {
         return items.sort_unstable();
     }
     let mut counts = [0; 256];
-    giving_way(&*items).for_each(|item| counts[usize::from(head(item))] += 1);
+    yield_periodically(&*items).for_each(|item| counts[usize::from(head(item))] += 1);
     let mut end = 0;
     let ends = counts.map(|count| {
         end += count;
@@ -49,7 +50,7 @@ pub fn sort_spread<T: Ord>(items: &mut [T], head: impl Fn(&T) -> u8) {
     let mut next = std::array::from_fn::<_, 256, _>(|bucket| ends[bucket] - counts[bucket]);
     let mut bucket = 0;
     // Each step puts one item where it belongs.
-    for _ in giving_way(0..items.len()) {
+    for _ in yield_periodically(0..items.len()) {
         while next[bucket] == ends[bucket] {
             bucket += 1;
         }
@@ -83,7 +84,7 @@ mod tests {
             let mut items: Vec<u32> = spread.iter().map(|item| ((item % heads) << 24) | (item >> 8)).collect();
             let mut expected = items.clone();
             expected.sort_unstable();
-            sort_spread(&mut items, |item| (item >> 24) as u8);
+            sort_in_buckets(&mut items, |item| (item >> 24) as u8);
             prop_assert_eq!(items, expected);
         }
     }

@@ -5,19 +5,19 @@ use std::thread;
 
 use sha2::{Digest as _, Sha256};
 
-use crate::background::{giving_way, sort_spread};
+use crate::background::{sort_in_buckets, yield_periodically};
 use crate::ids::{Hash, Ticket};
 
 /// How many tickets are worth a thread's work; also the leaves of the
 /// subtrees that are hashed at once, so a power of two.
-const SLICE: usize = 1 << 14;
+const TICKETS_PER_SLICE: usize = 1 << 14;
 
 /// The cohort's tickets in drawn order: sorted by
 /// `SHA-256(seed || cohort_root || beacon || ticket)` over raw bytes; the
 /// first one gets number 1. `beacon` is the round's randomness, or empty.
 pub fn drawn_order(seed: &Hash, cohort_root: &Hash, beacon: Option<&Hash>, cohort: &[Ticket]) -> Vec<Ticket> {
     let order = drawn_indices(seed, cohort_root, beacon, cohort);
-    giving_way(order).map(|at| cohort[at as usize]).collect()
+    yield_periodically(order).map(|at| cohort[at as usize]).collect()
 }
 
 /// The same order, each ticket by its index in `cohort`.
@@ -29,7 +29,7 @@ pub fn drawn_indices(seed: &Hash, cohort_root: &Hash, beacon: Option<&Hash>, coh
         prefix.update(beacon.0);
     }
     let key = |ticket: &Ticket| -> [u8; 32] { prefix.clone().chain_update(ticket.0).finalize().into() };
-    sorted_by_key(cohort, key, first_eight)
+    sorted_by_key(cohort, key, key_prefix)
 }
 
 /// The indices of `cohort` in the order of its tickets' keys. What is sorted
@@ -40,17 +40,18 @@ fn sorted_by_key(
     key: impl Fn(&Ticket) -> [u8; 32] + Sync,
     head: impl Fn(&[u8; 32]) -> u64 + Sync,
 ) -> Vec<u32> {
-    let mut heads: Vec<(u64, u32)> = in_slices(cohort, threads(cohort.len()), |first, slice| {
-        giving_way((first..).zip(slice)).map(|(at, ticket)| (head(&key(ticket)), at)).collect()
-    });
-    sort_spread(&mut heads, |(head, _)| (head >> 56) as u8);
+    let mut heads: Vec<(u64, u32)> =
+        map_slices_in_parallel(cohort, thread_count(cohort.len()), |first, slice| {
+            yield_periodically((first..).zip(slice)).map(|(at, ticket)| (head(&key(ticket)), at)).collect()
+        });
+    sort_in_buckets(&mut heads, |(head, _)| (head >> 56) as u8);
     for same in heads.chunk_by_mut(|one, next| one.0 == next.0).filter(|same| same.len() > 1) {
         same.sort_unstable_by_key(|(_, at)| (key(&cohort[*at as usize]), cohort[*at as usize]));
     }
-    giving_way(heads).map(|(_, at)| at).collect()
+    yield_periodically(heads).map(|(_, at)| at).collect()
 }
 
-fn first_eight(key: &[u8; 32]) -> u64 {
+fn key_prefix(key: &[u8; 32]) -> u64 {
     key[..8].iter().fold(0, |head, byte| head << 8 | u64::from(*byte))
 }
 
@@ -60,40 +61,41 @@ pub fn merkle_root(tickets: &[Ticket]) -> Hash {
     if tickets.is_empty() {
         return Hash(Sha256::digest([]).into());
     }
-    let mut level =
-        in_slices(tickets, threads(tickets.len()), |_, slice| slice.chunks(SLICE).map(subtree).collect());
+    let mut level = map_slices_in_parallel(tickets, thread_count(tickets.len()), |_, slice| {
+        slice.chunks(TICKETS_PER_SLICE).map(subtree_root).collect()
+    });
     while level.len() > 1 {
-        level = parents(&level);
+        level = parent_level(&level);
     }
     level[0]
 }
 
 /// The root over a few leaves, without keeping a level of the tree.
-fn subtree(tickets: &[Ticket]) -> Hash {
+fn subtree_root(tickets: &[Ticket]) -> Hash {
     // Roots of complete trees that wait for one of their size to their right;
     // the bits of the count of leaves so far say how large each is.
     let mut waiting: Vec<Hash> = Vec::with_capacity(usize::BITS as usize);
-    for (leaves, ticket) in giving_way((1usize..).zip(tickets)) {
-        let mut node = leaf(ticket);
+    for (leaves, ticket) in yield_periodically((1usize..).zip(tickets)) {
+        let mut node = leaf_hash(ticket);
         for _ in 0..leaves.trailing_zeros() {
             let Some(left) = waiting.pop() else { break };
-            node = parent(&left, &node);
+            node = parent_hash(&left, &node);
         }
         waiting.push(node);
     }
-    waiting.into_iter().rev().reduce(|right, left| parent(&left, &right)).unwrap_or_default()
+    waiting.into_iter().rev().reduce(|right, left| parent_hash(&left, &right)).unwrap_or_default()
 }
 
 /// How many threads hash `count` tickets: one core is left to whoever has to
 /// answer meanwhile.
-fn threads(count: usize) -> usize {
+fn thread_count(count: usize) -> usize {
     let cores = thread::available_parallelism().map_or(1, NonZero::get);
-    (cores - 1).clamp(1, count.div_ceil(SLICE).max(1))
+    (cores - 1).clamp(1, count.div_ceil(TICKETS_PER_SLICE).max(1))
 }
 
 /// What `work` makes of all slices, in order, each given with the index of
 /// its first ticket.
-fn in_slices<T: Send>(
+fn map_slices_in_parallel<T: Send>(
     tickets: &[Ticket],
     threads: usize,
     work: impl Fn(u32, &[Ticket]) -> Vec<T> + Sync,
@@ -101,7 +103,7 @@ fn in_slices<T: Send>(
     if threads == 1 {
         return work(0, tickets);
     }
-    let share = tickets.len().div_ceil(SLICE).div_ceil(threads) * SLICE;
+    let share = tickets.len().div_ceil(TICKETS_PER_SLICE).div_ceil(threads) * TICKETS_PER_SLICE;
     let firsts = (0..).step_by(share);
     thread::scope(|scope| {
         let started: Vec<_> = firsts
@@ -127,35 +129,35 @@ pub fn inclusion_proof(tickets: &[Ticket], index: usize) -> Option<Vec<Hash>> {
     if index >= tickets.len() {
         return None;
     }
-    let mut level: Vec<Hash> = tickets.iter().map(leaf).collect();
+    let mut level: Vec<Hash> = tickets.iter().map(leaf_hash).collect();
     let (mut index, mut path) = (index, Vec::new());
     while level.len() > 1 {
         if let Some(sibling) = level.get(index ^ 1) {
             path.push(*sibling);
         }
-        level = parents(&level);
+        level = parent_level(&level);
         index /= 2;
     }
     Some(path)
 }
 
-fn leaf(ticket: &Ticket) -> Hash {
+fn leaf_hash(ticket: &Ticket) -> Hash {
     Hash(Sha256::new().chain_update([0]).chain_update(ticket.0).finalize().into())
 }
 
 // A lone last node moves up unchanged, which is the same tree as RFC 6962's
 // split at the largest power of two.
-fn parents(level: &[Hash]) -> Vec<Hash> {
+fn parent_level(level: &[Hash]) -> Vec<Hash> {
     level
         .chunks(2)
         .map(|pair| match pair {
-            [left, right] => parent(left, right),
+            [left, right] => parent_hash(left, right),
             _ => pair[0],
         })
         .collect()
 }
 
-fn parent(left: &Hash, right: &Hash) -> Hash {
+fn parent_hash(left: &Hash, right: &Hash) -> Hash {
     Hash(Sha256::new().chain_update([1]).chain_update(left.0).chain_update(right.0).finalize().into())
 }
 
@@ -177,13 +179,14 @@ mod tests {
     }
 
     /// RFC 6962's definition, word for word.
-    fn by_definition(leaves: &[Ticket]) -> Hash {
+    fn reference_merkle_root(leaves: &[Ticket]) -> Hash {
         match leaves {
             [] => Hash(Sha256::digest([]).into()),
-            [one] => leaf(one),
+            [one] => leaf_hash(one),
             _ => {
                 let k = leaves.len().next_power_of_two() / 2;
-                let (left, right) = (by_definition(&leaves[..k]), by_definition(&leaves[k..]));
+                let (left, right) =
+                    (reference_merkle_root(&leaves[..k]), reference_merkle_root(&leaves[k..]));
                 Hash(
                     Sha256::new()
                         .chain_update([1])
@@ -198,7 +201,7 @@ mod tests {
 
     fn root_from_proof(ticket: &Ticket, index: usize, size: usize, path: &[Hash]) -> Hash {
         // RFC 9162, section 2.1.3.2.
-        let (mut node, mut at, mut last) = (leaf(ticket), index, size - 1);
+        let (mut node, mut at, mut last) = (leaf_hash(ticket), index, size - 1);
         for sibling in path {
             let pair = |l: &Hash, r: &Hash| {
                 Hash(Sha256::new().chain_update([1]).chain_update(l.0).chain_update(r.0).finalize().into())
@@ -223,7 +226,7 @@ mod tests {
         for count in 0..40 {
             let tickets = tickets(count);
             let root = merkle_root(&tickets);
-            assert_eq!(root, by_definition(&tickets), "{count} tickets");
+            assert_eq!(root, reference_merkle_root(&tickets), "{count} tickets");
             for (index, ticket) in tickets.iter().enumerate() {
                 let path = inclusion_proof(&tickets, index).unwrap();
                 assert_eq!(root_from_proof(ticket, index, tickets.len(), &path), root);
@@ -233,16 +236,29 @@ mod tests {
 
     #[test]
     fn a_large_tree_has_the_same_root_in_any_number_of_threads() {
-        let tickets: Vec<Ticket> = (0..3 * SLICE as u32 + 5).map(ticket).collect();
-        for count in [SLICE - 1, SLICE, SLICE + 1, 2 * SLICE, tickets.len()] {
-            assert_eq!(merkle_root(&tickets[..count]), by_definition(&tickets[..count]), "{count} tickets");
+        let tickets: Vec<Ticket> = (0..3 * TICKETS_PER_SLICE as u32 + 5).map(ticket).collect();
+        for count in [
+            TICKETS_PER_SLICE - 1,
+            TICKETS_PER_SLICE,
+            TICKETS_PER_SLICE + 1,
+            2 * TICKETS_PER_SLICE,
+            tickets.len(),
+        ] {
+            assert_eq!(
+                merkle_root(&tickets[..count]),
+                reference_merkle_root(&tickets[..count]),
+                "{count} tickets"
+            );
         }
-        let alone: Vec<Hash> = in_slices(&tickets, 1, |_, slice| slice.chunks(SLICE).map(subtree).collect());
+        let alone: Vec<Hash> = map_slices_in_parallel(&tickets, 1, |_, slice| {
+            slice.chunks(TICKETS_PER_SLICE).map(subtree_root).collect()
+        });
         for threads in 2..6 {
-            let slices = |_, slice: &[Ticket]| slice.chunks(SLICE).map(subtree).collect();
-            assert_eq!(in_slices(&tickets, threads, slices), alone, "{threads} threads");
-            let indices: Vec<u32> =
-                in_slices(&tickets, threads, |first, slice| (first..).take(slice.len()).collect());
+            let slices = |_, slice: &[Ticket]| slice.chunks(TICKETS_PER_SLICE).map(subtree_root).collect();
+            assert_eq!(map_slices_in_parallel(&tickets, threads, slices), alone, "{threads} threads");
+            let indices: Vec<u32> = map_slices_in_parallel(&tickets, threads, |first, slice| {
+                (first..).take(slice.len()).collect()
+            });
             assert!(indices.into_iter().eq(0..tickets.len() as u32), "{threads} threads");
         }
     }
@@ -253,7 +269,7 @@ mod tests {
         let key = |ticket: &Ticket| -> [u8; 32] { Sha256::digest(ticket.0).into() };
         let mut expected: Vec<u32> = (0..500).collect();
         expected.sort_by_key(|at| key(&cohort[*at as usize]));
-        assert_eq!(sorted_by_key(&cohort, key, first_eight), expected);
+        assert_eq!(sorted_by_key(&cohort, key, key_prefix), expected);
         assert_eq!(sorted_by_key(&cohort, key, |key| u64::from(key[0] >> 6)), expected);
     }
 

@@ -23,11 +23,12 @@ pub use crate::opening::*;
 pub use crate::tenure_records::*;
 pub use crate::waiting::*;
 
+pub use crate::deprecated::event::*;
 use crate::time::Timestamp;
 
 /// The head of an event's JSON: its type and version come first.
 #[derive(Serialize)]
-struct Tagged<'a, T> {
+struct TaggedEvent<'a, T> {
     r#type: &'static str,
     v: u32,
     #[serde(flatten)]
@@ -75,7 +76,7 @@ macro_rules! events {
             fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
                 match self {
                     $(Self::$name(body) => {
-                        Tagged { r#type: stringify!($name), v: self.version(), body }.serialize(serializer)
+                        TaggedEvent { r#type: stringify!($name), v: self.version(), body }.serialize(serializer)
                     })+
                 }
             }
@@ -184,7 +185,7 @@ mod tests {
 
     /// Events as they will be one day: two of them were changed.
     #[allow(dead_code, unreachable_pub, reason = "made by the macro, as in production")]
-    mod one_day {
+    mod future_events {
         use super::super::*;
 
         #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
@@ -224,9 +225,9 @@ mod tests {
         }
     }
 
-    use one_day::{DoorClosed, DoorOpened};
+    use future_events::{DoorClosed, DoorOpened};
 
-    fn read(text: &str) -> Result<one_day::Event, String> {
+    fn read(text: &str) -> Result<future_events::Event, String> {
         serde_json::from_str(text).map_err(|error| error.to_string())
     }
 
@@ -235,7 +236,7 @@ mod tests {
         let opened = DoorOpened { at: Timestamp(5), door: vec!["left".to_owned()] };
         let read_back = read(r#"{"type":"DoorOpened","v":1,"at":5,"door":"left"}"#);
         assert_eq!(read_back, Ok(opened.clone().into()));
-        let newest = serde_json::to_string(&one_day::Event::from(opened)).unwrap();
+        let newest = serde_json::to_string(&future_events::Event::from(opened)).unwrap();
         assert_eq!(
             newest, r#"{"type":"DoorOpened","v":2,"at":5,"door":["left"]}"#,
             "only the newest is written"
@@ -266,7 +267,13 @@ mod tests {
             let error = read(text).unwrap_err();
             assert!(error.contains(named), "{error}");
         }
-        assert!(one_day::Event::is_known("DoorOpened", 1) && one_day::Event::is_known("DoorOpened", 2));
-        assert!(!one_day::Event::is_known("DoorOpened", 3) && !one_day::Event::is_known("DoorPainted", 1));
+        assert!(
+            future_events::Event::is_known("DoorOpened", 1)
+                && future_events::Event::is_known("DoorOpened", 2)
+        );
+        assert!(
+            !future_events::Event::is_known("DoorOpened", 3)
+                && !future_events::Event::is_known("DoorPainted", 1)
+        );
     }
 }

@@ -15,14 +15,14 @@ use crate::policy::{Phase, Policy};
 pub const NEWEST: u32 = 3;
 
 /// How an event relates to the formats.
-struct Needs {
+struct FormatRequirements {
     /// The format that introduced its type.
     first: u32,
     /// Whether it uses what format 2 and format 3 added. None if that format has no new version of the type.
     added: [Option<bool>; 2],
 }
 
-impl Needs {
+impl FormatRequirements {
     fn format(&self) -> u32 {
         (2..)
             .zip(self.added)
@@ -35,62 +35,66 @@ impl Needs {
 impl Event {
     /// The version that is written: the oldest that says all of it.
     pub fn version(&self) -> u32 {
-        let unused = self.needs().added.into_iter().rev().flatten().take_while(|used| !used);
+        let unused = self.format_requirements().added.into_iter().rev().flatten().take_while(|used| !used);
         unused.fold(self.newest_version(), |version, _| version - 1)
     }
 
     /// The oldest format whose builds read this event as it is written.
     pub fn format(&self) -> u32 {
-        self.needs().format()
+        self.format_requirements().format()
     }
 
-    fn needs(&self) -> Needs {
-        let since = |first| Needs { first, added: [None, None] };
-        let in_3 = |first, used| Needs { first, added: [None, Some(used)] };
-        let in_both = |two, three| Needs { first: 1, added: [Some(two), Some(three)] };
+    fn format_requirements(&self) -> FormatRequirements {
+        let since = |first| FormatRequirements { first, added: [None, None] };
+        let in_3 = |first, used| FormatRequirements { first, added: [None, Some(used)] };
+        let in_both = |two, three| FormatRequirements { first: 1, added: [Some(two), Some(three)] };
         match self {
             Self::OpeningScheduled(event) => {
-                let [policy_needs_2, policy_needs_3] = policy_needs(&event.policy);
+                let [policy_needs_2, policy_needs_3] = policy_format_requirements(&event.policy);
                 in_both(
                     policy_needs_2
-                        || event.plans.values().any(|plan| !plan.is_of_format_1())
+                        || event.plans.values().any(|plan| !plan.fits_format_1())
                         || !event.titles.is_empty()
-                        || event.showings.iter().any(needs_2),
+                        || event.showings.iter().any(showing_needs_format_2),
                     policy_needs_3
                         || event.poster.is_some()
                         || event.plans.values().any(|plan| !plan.details.ticket_types.is_empty())
-                        || event.showings.iter().any(needs_3),
+                        || event.showings.iter().any(showing_needs_format_3),
                 )
             }
             Self::OpeningRescheduled(event) => in_both(!event.titles.is_empty(), event.poster.is_some()),
             Self::PlanAdded(event) => {
-                in_both(!event.plan.is_of_format_1(), !event.plan.details.ticket_types.is_empty())
+                in_both(!event.plan.fits_format_1(), !event.plan.details.ticket_types.is_empty())
             }
-            Self::ShowingAdded(event) => in_both(needs_2(&event.showing), needs_3(&event.showing)),
-            Self::ShowingChanged(event) => in_3(2, needs_3(&event.showing)),
-            Self::HallChanged(event) => in_3(2, needs_3(&event.showing)),
-            Self::HouseSeatsReleased(event) => in_3(2, needs_3(&event.showing)),
+            Self::ShowingAdded(event) => {
+                in_both(showing_needs_format_2(&event.showing), showing_needs_format_3(&event.showing))
+            }
+            Self::ShowingChanged(event) => in_3(2, showing_needs_format_3(&event.showing)),
+            Self::HallChanged(event) => in_3(2, showing_needs_format_3(&event.showing)),
+            Self::HouseSeatsReleased(event) => in_3(2, showing_needs_format_3(&event.showing)),
             Self::PolicyChanged(event) => {
-                let [policy_needs_2, policy_needs_3] = policy_needs(&event.policy);
+                let [policy_needs_2, policy_needs_3] = policy_format_requirements(&event.policy);
                 let changes_2 = event.changed.iter().any(|rule| RULES_OF_FORMAT_2.contains(&rule.as_str()));
                 in_both(policy_needs_2 || changes_2, policy_needs_3)
             }
-            Self::SeatsUnblocked(event) => Needs { first: 1, added: [Some(event.by_hand), None] },
+            Self::SeatsUnblocked(event) => {
+                FormatRequirements { first: 1, added: [Some(event.by_hand), None] }
+            }
             Self::SeatsHeld(event) => in_3(1, !event.fares.is_empty()),
             Self::HoldSwapped(event) => in_3(1, !event.fares.is_empty()),
             Self::PaymentStarted(event) => in_3(2, event.pay_by.is_some()),
             Self::PaymentEnded(event) => in_3(2, event.expires_at.is_some()),
             Self::BookingConfirmed(event) => {
-                in_both(!event.payment_reference.is_of_format_1(), !event.fares.is_empty())
+                in_both(!event.payment_reference.fits_format_1(), !event.fares.is_empty())
             }
             Self::BookingCancelled(event) => in_both(
-                !event.payment_reference.is_of_format_1(),
+                !event.payment_reference.fits_format_1(),
                 !event.fares.is_empty() || event.unpaid || event.blocked.is_some(),
             ),
             Self::BookingMoved(event) => in_3(2, !event.fares.is_empty()),
             Self::CheckedIn(event) => in_3(2, !event.seats.is_empty()),
             Self::RefundDue(event) => in_both(
-                event.reason == RefundReason::TooManySeats || !event.payment_reference.is_of_format_1(),
+                event.reason == RefundReason::TooManySeats || !event.payment_reference.fits_format_1(),
                 event.seats.is_some() || !event.fares.is_empty(),
             ),
             Self::RefundPaid(_) => since(2),
@@ -128,11 +132,11 @@ impl Event {
     }
 }
 
-fn needs_2(showing: &Showing) -> bool {
+fn showing_needs_format_2(showing: &Showing) -> bool {
     showing.time_zone.is_some() || !showing.titles.is_empty()
 }
 
-fn needs_3(showing: &Showing) -> bool {
+fn showing_needs_format_3(showing: &Showing) -> bool {
     showing.ends_at.is_some()
         || showing.venue.is_some()
         || showing.region.is_some()
@@ -148,7 +152,7 @@ const RULES_OF_FORMAT_2: [&str; 5] =
 ///
 /// The patterns have no `..`, so a new field does not compile until it is assigned to a format. Older builds reject
 /// unknown fields, and would stop at the event.
-fn policy_needs(policy: &Policy) -> [bool; 2] {
+fn policy_format_requirements(policy: &Policy) -> [bool; 2] {
     let Policy {
         // Format 1.
         capacity: _,

@@ -4,6 +4,7 @@ use std::fmt;
 use std::str::FromStr;
 use std::sync::Arc;
 
+pub use crate::deprecated::ids::*;
 use serde::de::{self, Deserializer, Visitor};
 use serde::{Deserialize, Serialize, Serializer};
 use sha2::{Digest as _, Sha256};
@@ -112,7 +113,7 @@ text_id!(
 
 impl SeatId {
     /// Whether builds of the log's format 1 can read it.
-    pub(crate) fn is_of_format_1(&self) -> bool {
+    pub(crate) fn fits_format_1(&self) -> bool {
         self.0.len() <= 100 || self.0.chars().count() <= 100
     }
 }
@@ -125,7 +126,7 @@ text_id!(
 
 impl PaymentReference {
     /// Whether builds of the log's format 1 can read it.
-    pub(crate) fn is_of_format_1(&self) -> bool {
+    pub(crate) fn fits_format_1(&self) -> bool {
         let known = |b: u8| b.is_ascii_alphanumeric() || matches!(b, b'.' | b'_' | b'-');
         self.0.len() <= 128 && self.0.bytes().all(known)
     }
@@ -292,7 +293,7 @@ impl Ticket {
     pub const HOUSE: Self = Self([0; 32]);
 
     /// The ticket of the visitor who holds `secret` (the 32 bytes themselves).
-    pub fn of_secret(secret: &[u8; 32]) -> Self {
+    pub fn from_secret(secret: &[u8; 32]) -> Self {
         Self(Sha256::digest(secret).into())
     }
 }
@@ -311,11 +312,11 @@ pub enum Actor {
 }
 
 /// The longest reason for an act, in characters.
-pub const REASON_CHARS: usize = 300;
+pub const MAX_REASON_CHARS: usize = 300;
 
 /// Who did something, as the log's `actor` header tells it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct ActedBy<'a> {
+pub struct ActorHeader<'a> {
     /// `visitor`, `operator`, `merchant` or `timer`.
     pub kind: &'a str,
     /// Which of them.
@@ -324,9 +325,9 @@ pub struct ActedBy<'a> {
     pub reason: Option<&'a str>,
 }
 
-impl<'a> ActedBy<'a> {
+impl<'a> ActorHeader<'a> {
     /// Reads the header: `kind:name`, and behind a space the reason.
-    pub fn read(actor: &'a str) -> Self {
+    pub fn parse(actor: &'a str) -> Self {
         let (kind, named) = actor.split_once(':').unwrap_or((actor, ""));
         let (name, reason) = named.split_once(' ').map_or((named, None), |(name, why)| (name, Some(why)));
         Self { kind, name, reason }
@@ -335,7 +336,7 @@ impl<'a> ActedBy<'a> {
 
 impl Actor {
     /// The same, saying why. Names of keys have no space, so it can stand behind them.
-    pub fn because(self, reason: &str) -> Self {
+    pub fn with_reason(self, reason: &str) -> Self {
         let named = |name: Arc<str>| format!("{name} {reason}").into();
         match self {
             Self::Operator(name) => Self::Operator(named(name)),
@@ -386,20 +387,20 @@ mod tests {
     fn an_act_is_read_with_its_reason_as_it_was_written() {
         let operator = Actor::Operator("box-office".into());
         let read = |header: &str| {
-            let ActedBy { kind, name, reason } = ActedBy::read(header);
+            let ActorHeader { kind, name, reason } = ActorHeader::parse(header);
             (kind.to_owned(), name.to_owned(), reason.map(ToOwned::to_owned))
         };
         let of = |reason: Option<&str>| {
             ("operator".to_owned(), "box-office".to_owned(), reason.map(ToOwned::to_owned))
         };
         assert_eq!(read(&operator.header()), of(None));
-        assert_eq!(read(&operator.because("화재 경보: hall 2").header()), of(Some("화재 경보: hall 2")));
+        assert_eq!(read(&operator.with_reason("화재 경보: hall 2").header()), of(Some("화재 경보: hall 2")));
         assert_eq!(read("timer:admit"), ("timer".to_owned(), "admit".to_owned(), None));
     }
 
     #[test]
     fn a_ticket_is_the_hash_of_its_secret_in_lower_case_hex() {
-        let ticket = Ticket::of_secret(&[7; 32]);
+        let ticket = Ticket::from_secret(&[7; 32]);
         let text = ticket.to_string();
         assert_eq!(text.parse::<Ticket>(), Ok(ticket));
         assert!(text.to_uppercase().parse::<Ticket>().is_err());

@@ -44,13 +44,13 @@ pub enum KeyAction {
     /// An API key was created.
     Created { name: String, role: String, sha256: Hash, prefixes: Vec<String> },
     /// A signing key came into use.
-    Published { signs: Signs, id: String, public_key: String },
+    Published { signs: KeyPurpose, id: String, public_key: String },
 }
 
 /// What a signing key signs.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-pub enum Signs {
+pub enum KeyPurpose {
     /// Passes.
     Passes,
     /// Receipts, door codes and checkpoints.

@@ -7,7 +7,7 @@
 
 use crate::event::{CheckInUndone, Event, RefundReason, ReleasedHold, TicketsRemoved, VisitsEnded};
 use crate::ids::{
-    ActedBy, BookingId, CheckInId, HoldId, PaymentReference, RefundId, SeatId, ShowingId, Ticket,
+    ActorHeader, BookingId, CheckInId, HoldId, PaymentReference, RefundId, SeatId, ShowingId, Ticket,
 };
 use crate::prices::{Fare, Fares};
 use crate::states::SeatState;
@@ -80,7 +80,7 @@ pub struct Entry<'a> {
     /// What happened.
     pub cause: Cause<'a>,
     /// Who did it, if the reader passed that on.
-    pub actor: Option<ActedBy<'a>>,
+    pub actor: Option<ActorHeader<'a>>,
     /// None where the event names only a hold or a refund.
     pub showing: Option<&'a ShowingId>,
     /// The seats that it is about.
@@ -126,23 +126,23 @@ impl<'a> Entry<'a> {
         }
     }
 
-    fn of_hold(cause: Cause<'a>, ticket: Ticket, hold: HoldId) -> Self {
+    fn for_hold(cause: Cause<'a>, ticket: Ticket, hold: HoldId) -> Self {
         Self { ticket: Some(ticket), hold: Some(hold), ..Self::new(cause) }
     }
 
-    fn of_booking(cause: Cause<'a>, ticket: Ticket, booking: BookingId) -> Self {
+    fn for_booking(cause: Cause<'a>, ticket: Ticket, booking: BookingId) -> Self {
         Self { ticket: Some(ticket), booking: Some(booking), ..Self::new(cause) }
     }
 
-    fn ended(cause: Cause<'a>, ticket: Ticket, released: &'a ReleasedHold) -> Self {
-        Self::of_hold(cause, ticket, released.hold).on(&released.showing, &released.seats)
+    fn for_ended_hold(cause: Cause<'a>, ticket: Ticket, released: &'a ReleasedHold) -> Self {
+        Self::for_hold(cause, ticket, released.hold).with_seats(&released.showing, &released.seats)
     }
 
-    fn on(self, showing: &'a ShowingId, seats: &'a [SeatId]) -> Self {
+    fn with_seats(self, showing: &'a ShowingId, seats: &'a [SeatId]) -> Self {
         Self { showing: Some(showing), seats, ..self }
     }
 
-    fn leaving(self, remaining: &'a [SeatId], fares: &'a Fares) -> Self {
+    fn with_remaining(self, remaining: &'a [SeatId], fares: &'a Fares) -> Self {
         Self { remaining, fares, ..self }
     }
 
@@ -197,7 +197,7 @@ impl<'a> Entry<'a> {
     }
 
     /// The refund that becomes due.
-    pub fn owed(&self) -> Option<RefundId> {
+    pub fn refund_due(&self) -> Option<RefundId> {
         self.refund.filter(|_| self.cause != Cause::Refunded)
     }
 
@@ -219,101 +219,121 @@ pub fn refunded(
         ([], Some(RefundReason::OtherSeats)) => {
             (held.to_vec(), Fares(held.iter().map(|seat| (seat.clone(), Fare::default())).collect()))
         }
-        ([], _) => (held.to_vec(), fares.only(held)),
-        _ => (listed.to_vec(), fares.only(listed)),
+        ([], _) => (held.to_vec(), fares.restricted_to(held)),
+        _ => (listed.to_vec(), fares.restricted_to(listed)),
     }
 }
 
 /// The entries of an event that `actor` caused, in order.
-pub fn entries<'a>(event: &'a Event, actor: Option<ActedBy<'a>>) -> Vec<Entry<'a>> {
+pub fn entries<'a>(event: &'a Event, actor: Option<ActorHeader<'a>>) -> Vec<Entry<'a>> {
     let mut entries = Vec::new();
-    each(event, |entry| entries.push(Entry { actor, ..entry }));
+    for_each_entry(event, |entry| entries.push(Entry { actor, ..entry }));
     entries
 }
 
-pub(crate) fn each<'a>(event: &'a Event, mut add: impl FnMut(Entry<'a>)) {
+pub(crate) fn for_each_entry<'a>(event: &'a Event, mut add: impl FnMut(Entry<'a>)) {
     match event {
         Event::SeatsBlocked(event) if event.seats.is_empty() => {}
         Event::SeatsBlocked(event) => {
-            add(Entry::new(Cause::Blocked(&event.reason)).on(&event.showing, &event.seats))
+            add(Entry::new(Cause::Blocked(&event.reason)).with_seats(&event.showing, &event.seats))
         }
-        Event::SeatsUnblocked(event) => add(Entry::new(Cause::Unblocked).on(&event.showing, &event.seats)),
+        Event::SeatsUnblocked(event) => {
+            add(Entry::new(Cause::Unblocked).with_seats(&event.showing, &event.seats))
+        }
         Event::HouseSeatsReleased(event) if event.unblocked.is_empty() => {}
         Event::HouseSeatsReleased(event) => {
-            add(Entry::new(Cause::Unblocked).on(&event.showing.showing, &event.unblocked));
+            add(Entry::new(Cause::Unblocked).with_seats(&event.showing.showing, &event.unblocked));
         }
         Event::SeatsHeld(event) => {
-            let held = Entry::of_hold(Cause::Held, event.ticket, event.hold).on(&event.showing, &event.seats);
-            add(Entry { deadline: Some(event.expires_at), ..held.leaving(&event.seats, &event.fares) });
+            let held = Entry::for_hold(Cause::Held, event.ticket, event.hold)
+                .with_seats(&event.showing, &event.seats);
+            add(Entry {
+                deadline: Some(event.expires_at),
+                ..held.with_remaining(&event.seats, &event.fares)
+            });
         }
         Event::HoldSwapped(event) => {
             for (cause, seats) in [(Cause::SwappedOut, &event.freed), (Cause::Swapped, &event.seats)] {
-                let half = Entry::of_hold(cause, event.ticket, event.hold).on(&event.showing, seats);
-                add(Entry { deadline: Some(event.expires_at), ..half.leaving(&event.seats, &event.fares) });
+                let half = Entry::for_hold(cause, event.ticket, event.hold).with_seats(&event.showing, seats);
+                add(Entry {
+                    deadline: Some(event.expires_at),
+                    ..half.with_remaining(&event.seats, &event.fares)
+                });
             }
         }
         Event::HoldExtended(event) => {
             add(Entry {
                 deadline: Some(event.expires_at),
-                ..Entry::of_hold(Cause::Extended, event.ticket, event.hold)
+                ..Entry::for_hold(Cause::Extended, event.ticket, event.hold)
             });
         }
         Event::PaymentStarted(event) => {
             add(Entry {
                 deadline: event.pay_by,
-                ..Entry::of_hold(Cause::PaymentStarted, event.ticket, event.hold)
+                ..Entry::for_hold(Cause::PaymentStarted, event.ticket, event.hold)
             });
         }
         Event::PaymentEnded(event) => {
             add(Entry {
                 deadline: event.expires_at,
-                ..Entry::of_hold(Cause::PaymentEnded, event.ticket, event.hold)
+                ..Entry::for_hold(Cause::PaymentEnded, event.ticket, event.hold)
             });
         }
-        Event::HoldReleased(event) => add(Entry::ended(Cause::Released, event.ticket, &event.released)),
+        Event::HoldReleased(event) => {
+            add(Entry::for_ended_hold(Cause::Released, event.ticket, &event.released))
+        }
         Event::HoldsExpired(event) => {
             event
                 .holds
                 .iter()
-                .for_each(|hold| add(Entry::ended(Cause::Expired, hold.ticket, &hold.released)));
+                .for_each(|hold| add(Entry::for_ended_hold(Cause::Expired, hold.ticket, &hold.released)));
         }
         Event::VisitorLeft(event) => {
-            event.released.iter().for_each(|hold| add(Entry::ended(Cause::Released, event.ticket, hold)));
+            event
+                .released
+                .iter()
+                .for_each(|hold| add(Entry::for_ended_hold(Cause::Released, event.ticket, hold)));
         }
         Event::VisitsEnded(VisitsEnded { visits, .. })
         | Event::TicketsRemoved(TicketsRemoved { visits, .. }) => {
             for visit in visits {
-                visit.released.iter().for_each(|hold| add(Entry::ended(Cause::Released, visit.ticket, hold)));
+                visit
+                    .released
+                    .iter()
+                    .for_each(|hold| add(Entry::for_ended_hold(Cause::Released, visit.ticket, hold)));
             }
         }
         Event::BookingConfirmed(event) => {
-            let booked = Entry::of_booking(Cause::Booked { late: event.late }, event.ticket, event.booking);
+            let booked = Entry::for_booking(Cause::Booked { late: event.late }, event.ticket, event.booking);
             add(Entry {
                 hold: Some(event.hold),
                 reference: event.reference.as_deref(),
                 payment: Some(&event.payment_reference),
-                ..booked.on(&event.showing, &event.seats).leaving(&event.seats, &event.fares)
+                ..booked.with_seats(&event.showing, &event.seats).with_remaining(&event.seats, &event.fares)
             });
         }
         Event::BookingCancelled(event) => {
-            let cancelled = Entry::of_booking(Cause::Cancelled, event.ticket, event.booking);
+            let cancelled = Entry::for_booking(Cause::Cancelled, event.ticket, event.booking);
             let seats_left = u32::try_from(event.remaining.len()).unwrap_or(u32::MAX);
             add(Entry {
                 payment: Some(&event.payment_reference),
                 refund: (!event.unpaid).then_some(RefundId { booking: event.booking, seats_left }),
-                ..cancelled.on(&event.showing, &event.freed).leaving(&event.remaining, &event.fares)
+                ..cancelled
+                    .with_seats(&event.showing, &event.freed)
+                    .with_remaining(&event.remaining, &event.fares)
             });
             if let Some(reason) = &event.blocked {
-                add(Entry::new(Cause::Blocked(reason)).on(&event.showing, &event.freed));
+                add(Entry::new(Cause::Blocked(reason)).with_seats(&event.showing, &event.freed));
             }
         }
         Event::BookingMoved(event) => {
             let from = Cause::MovedFrom { blocked: event.blocked.as_deref() };
             for (cause, seats) in [(from, &event.left), (Cause::MovedTo, &event.taken)] {
-                let half = Entry::of_booking(cause, event.ticket, event.booking).on(&event.showing, seats);
+                let half =
+                    Entry::for_booking(cause, event.ticket, event.booking).with_seats(&event.showing, seats);
                 add(Entry {
                     payment: Some(&event.payment_reference),
-                    ..half.leaving(&event.seats, &event.fares)
+                    ..half.with_remaining(&event.seats, &event.fares)
                 });
             }
         }
@@ -323,28 +343,29 @@ pub(crate) fn each<'a>(event: &'a Event, mut add: impl FnMut(Entry<'a>)) {
             hold: Some(event.hold),
             payment: Some(&event.payment_reference),
             refund: Some(RefundId { booking: event.booking, seats_left: 0 }),
-            ..Entry::of_booking(Cause::Unbooked(event.reason), event.ticket, event.booking)
+            ..Entry::for_booking(Cause::Unbooked(event.reason), event.ticket, event.booking)
         }),
         Event::RefundPaid(event) => add(Entry {
             payment: Some(&event.payment_reference),
             refund: Some(event.refund),
-            ..Entry::of_booking(Cause::Refunded, event.ticket, event.refund.booking)
+            ..Entry::for_booking(Cause::Refunded, event.ticket, event.refund.booking)
         }),
         Event::CheckedIn(event) => {
             let scan = Scan { check_in: event.check_in, door: &event.door, at: event.entered_at };
-            add(Entry::of_booking(Cause::CheckedIn(scan), event.ticket, event.booking)
-                .on(&event.showing, &event.seats));
+            add(Entry::for_booking(Cause::CheckedIn(scan), event.ticket, event.booking)
+                .with_seats(&event.showing, &event.seats));
         }
         Event::CheckInUndone(CheckInUndone {
             check_in, booking, ticket, showing, door, entered_at, ..
         }) => {
             let scan = Scan { check_in: *check_in, door, at: *entered_at };
-            add(Entry::of_booking(Cause::CheckInUndone(scan), *ticket, *booking).on(showing, &[]));
+            add(Entry::for_booking(Cause::CheckInUndone(scan), *ticket, *booking).with_seats(showing, &[]));
         }
         Event::CodeReplaced(event) => add(Entry {
             reference: Some(&event.reference),
             payment: Some(&event.payment_reference),
-            ..Entry::of_booking(Cause::CodeReplaced, event.ticket, event.booking).on(&event.showing, &[])
+            ..Entry::for_booking(Cause::CodeReplaced, event.ticket, event.booking)
+                .with_seats(&event.showing, &[])
         }),
         Event::OpeningScheduled(_)
         | Event::OpeningRescheduled(_)

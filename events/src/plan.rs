@@ -67,7 +67,11 @@ pub struct Zone {
     /// Its rows.
     pub rows: Vec<Row>,
     /// What is drawn there beside the seats: a stage, a bar, a text.
-    #[serde(default, deserialize_with = "areas::readable", skip_serializing_if = "Vec::is_empty")]
+    #[serde(
+        default,
+        deserialize_with = "areas::deserialize_valid_areas",
+        skip_serializing_if = "Vec::is_empty"
+    )]
     pub areas: Vec<Area>,
 }
 
@@ -79,10 +83,18 @@ pub struct Row {
     pub row_number: String,
     /// What people call it, where that is no row: `Table %s`, with its number in
     /// place of `%s`.
-    #[serde(default, deserialize_with = "areas::readable_text", skip_serializing_if = "Option::is_none")]
+    #[serde(
+        default,
+        deserialize_with = "areas::deserialize_optional_text",
+        skip_serializing_if = "Option::is_none"
+    )]
     pub row_label: Option<String>,
     /// What people call its seats, likewise: `Chair %s`.
-    #[serde(default, deserialize_with = "areas::readable_text", skip_serializing_if = "Option::is_none")]
+    #[serde(
+        default,
+        deserialize_with = "areas::deserialize_optional_text",
+        skip_serializing_if = "Option::is_none"
+    )]
     pub seat_label: Option<String>,
     /// Where it starts, relative to its zone.
     #[serde(default)]
@@ -153,7 +165,7 @@ pub struct Money {
 }
 
 /// Currencies whose amounts have not two digits behind the point, by ISO 4217.
-const DIGITS: [(&str, usize); 3] = [
+const CURRENCY_DECIMALS: [(&str, usize); 3] = [
     ("BIF CLP DJF GNF ISK JPY KMF KRW PYG RWF UGX UYI VND VUV XAF XOF XPF", 0),
     ("BHD IQD JOD KWD LYD OMR TND", 3),
     ("CLF UYW", 4),
@@ -162,7 +174,7 @@ const DIGITS: [(&str, usize); 3] = [
 impl Money {
     /// How many digits of an amount are behind the point.
     pub fn digits(currency: &str) -> usize {
-        let known = DIGITS.iter().find(|(codes, _)| codes.split(' ').any(|code| code == currency));
+        let known = CURRENCY_DECIMALS.iter().find(|(codes, _)| codes.split(' ').any(|code| code == currency));
         known.map_or(2, |(_, digits)| *digits)
     }
 }
@@ -221,7 +233,7 @@ impl SeatDetails {
 
     /// The seats that are blocked when a showing is added: those that are not
     /// sold, and those that are not sold yet.
-    pub fn blocked_at_first(&self) -> HashSet<&SeatId> {
+    pub fn initially_blocked(&self) -> HashSet<&SeatId> {
         self.blocked.keys().chain(self.opens_at.keys()).collect()
     }
 }
@@ -285,25 +297,25 @@ impl Plan {
     /// their letters are put together, and each row lists its seats by position.
     pub fn new(mut seating: Seating, mut details: SeatDetails) -> Self {
         for category in &mut seating.categories {
-            text::compose(&mut category.name);
+            text::normalize(&mut category.name);
         }
         let rows = seating.zones.iter_mut().flat_map(|zone| &mut zone.rows);
         for row in rows {
-            row.seats.iter_mut().for_each(|seat| text::compose(&mut seat.category));
-            order::by_position(&mut row.seats);
+            row.seats.iter_mut().for_each(|seat| text::normalize(&mut seat.category));
+            order::sort_by_position(&mut row.seats);
         }
         Prices { category_prices: details.category_prices, ticket_types: details.ticket_types, .. } =
-            details.prices().composed();
+            details.prices().normalized();
         Self { seating, details }
     }
 
     /// Whether builds of the log's format 1 can read it, and lose nothing.
-    pub(crate) fn is_of_format_1(&self) -> bool {
+    pub(crate) fn fits_format_1(&self) -> bool {
         let mut rows = self.seating.zones.iter().flat_map(|zone| &zone.rows);
         self.details.front.is_none()
             && self.seating.zones.iter().all(|zone| zone.areas.is_empty())
             && rows.all(|row| row.row_label.is_none() && row.seat_label.is_none())
-            && self.seating.seats().all(|seat| seat.seat_guid.is_of_format_1())
+            && self.seating.seats().all(|seat| seat.seat_guid.fits_format_1())
     }
 }
 
@@ -320,10 +332,11 @@ mod tests {
 
     #[test]
     fn amounts_have_as_many_digits_behind_the_point_as_their_currency() {
-        let said = |amount, currency: &str| Money { amount, currency: currency.to_owned() }.to_string();
-        assert_eq!(said(50, "EUR"), "0.50 EUR");
-        assert_eq!(said(27_000, "KRW"), "27000 KRW");
-        assert_eq!(said(500_000, "HUF"), "5000.00 HUF");
-        assert_eq!(said(1_005, "KWD"), "1.005 KWD");
+        let format_amount =
+            |amount, currency: &str| Money { amount, currency: currency.to_owned() }.to_string();
+        assert_eq!(format_amount(50, "EUR"), "0.50 EUR");
+        assert_eq!(format_amount(27_000, "KRW"), "27000 KRW");
+        assert_eq!(format_amount(500_000, "HUF"), "5000.00 HUF");
+        assert_eq!(format_amount(1_005, "KWD"), "1.005 KWD");
     }
 }

@@ -121,7 +121,7 @@ pub struct Policy {
     #[cfg_attr(feature = "schema", schema(required = true))]
     pub booking_names_seats: bool,
     /// Seconds after a showing starts at which sales stop. 0 stops them at the start, -1800 half an hour earlier.
-    #[serde(skip_serializing_if = "is_a_day")]
+    #[serde(skip_serializing_if = "is_default_sold_until")]
     #[garde(range(min = -2_592_000, max = 31_536_000))]
     #[cfg_attr(feature = "schema", schema(required = true, example = 0))]
     pub sold_until_s: i32,
@@ -229,24 +229,24 @@ impl Policy {
 
     /// Until when wheelchair places are kept for who needs them; none: never.
     pub fn wheelchair_until(&self, starts_at: Timestamp) -> Option<Timestamp> {
-        self.wheelchair_until_s.map(|before_s| before(starts_at, before_s))
+        self.wheelchair_until_s.map(|before_s| seconds_before(starts_at, before_s))
     }
 
     /// Until when visitors may cancel their bookings; none: never.
     pub fn cancel_until(&self, starts_at: Timestamp) -> Option<Timestamp> {
-        self.cancel_until_s.map(|before_s| before(starts_at, before_s))
+        self.cancel_until_s.map(|before_s| seconds_before(starts_at, before_s))
     }
 }
 
-fn before(at: Timestamp, seconds: u32) -> Timestamp {
+fn seconds_before(at: Timestamp, seconds: u32) -> Timestamp {
     Timestamp(at.0 - i64::from(seconds) * 1_000)
 }
 
 /// For so long showings were sold before there was a choice.
-const A_DAY_S: i32 = 86_400;
+const DEFAULT_SOLD_UNTIL_S: i32 = 86_400;
 
-fn is_a_day(seconds: &i32) -> bool {
-    *seconds == A_DAY_S
+fn is_default_sold_until(seconds: &i32) -> bool {
+    *seconds == DEFAULT_SOLD_UNTIL_S
 }
 
 /// Null is the default, which is not written.
@@ -280,7 +280,7 @@ impl Default for Policy {
             companion_with_wheelchair: false,
             join: Join::Anyone,
             booking_names_seats: false,
-            sold_until_s: A_DAY_S,
+            sold_until_s: DEFAULT_SOLD_UNTIL_S,
             only_while_seats_last: false,
             books_again: false,
             cancel_until_s: None,

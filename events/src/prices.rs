@@ -56,17 +56,17 @@ impl Prices {
     }
 
     /// With names in Unicode NFC, as a plan's categories are.
-    pub fn composed(mut self) -> Self {
+    pub fn normalized(mut self) -> Self {
         let compose = |prices: &mut BTreeMap<String, Money>| {
             let composed = std::mem::take(prices).into_iter().map(|(mut name, price)| {
-                text::compose(&mut name);
+                text::normalize(&mut name);
                 (name, price)
             });
             *prices = composed.collect();
         };
         compose(&mut self.category_prices);
         for kind in &mut self.ticket_types {
-            text::compose(&mut kind.name);
+            text::normalize(&mut kind.name);
             compose(&mut kind.category_prices);
         }
         self
@@ -83,27 +83,27 @@ impl Prices {
     ) -> Option<Fare> {
         let types = if self.ticket_types.is_empty() { &plan.ticket_types } else { &self.ticket_types };
         let nth = match ticket_type {
-            Some(name) => types.iter().position(|kind| text::reads_as(&kind.name, name))?,
+            Some(name) => types.iter().position(|kind| text::eq_normalized(&kind.name, name))?,
             None => 0,
         };
-        let of_category = match nth {
+        let category_price = match nth {
             0 => self.category_prices.get(category).or_else(|| plan.category_prices.get(category)),
             _ => Some(types[nth].category_prices.get(category)?),
         };
-        let price = self.seat_prices.get(seat).or_else(|| plan.seat_prices.get(seat)).or(of_category);
+        let price = self.seat_prices.get(seat).or_else(|| plan.seat_prices.get(seat)).or(category_price);
         Some(Fare { ticket_type: types.get(nth).map(|kind| kind.name.clone()), price: price.cloned() })
     }
 
     /// A seat with its current standard price, under a showing's prices and its `plan`'s.
-    pub fn offered(&self, plan: &Self, place: SeatLabel) -> SeatLabel {
+    pub fn with_standard_price(&self, plan: &Self, place: SeatLabel) -> SeatLabel {
         let price = self.fare(plan, &place.seat, &place.category, None).and_then(|fare| fare.price);
         SeatLabel { price, ..place }
     }
 
     /// Every price with its path.
-    fn all(&self) -> impl Iterator<Item = (String, &Money)> {
-        let of_categories = self.by_category().map(|(path, name, price)| (format!("{path}.{name}"), price));
-        of_categories
+    fn prices_with_paths(&self) -> impl Iterator<Item = (String, &Money)> {
+        let category_prices = self.by_category().map(|(path, name, price)| (format!("{path}.{name}"), price));
+        category_prices
             .chain(self.seat_prices.iter().map(|(seat, price)| (format!("seat_prices.{seat}"), price)))
     }
 
@@ -119,28 +119,31 @@ impl Prices {
 
     /// The currency of its first price.
     pub fn currency(&self) -> Option<&str> {
-        self.all().next().map(|(_, price)| price.currency.as_str())
+        self.prices_with_paths().next().map(|(_, price)| price.currency.as_str())
     }
 
     /// What is wrong with these prices, which override those of `plan`. Paths are relative to the prices.
-    pub fn faults(
+    pub fn errors(
         &self,
         plan: &Self,
         has_seat: impl Fn(&SeatId) -> bool,
         has_category: impl Fn(&str) -> bool,
     ) -> Vec<PlanError> {
         let stray = self.seat_prices.keys().filter(|seat| !has_seat(seat));
-        let mut faults: Vec<_> =
+        let mut errors: Vec<_> =
             stray.map(|seat| PlanError::new("seat_prices", format!("no seat `{seat}`"))).collect();
         let stray = self.by_category().filter(|(_, name, _)| !has_category(name));
-        faults.extend(stray.map(|(path, name, _)| PlanError::new(path, format!("no category `{name}`"))));
+        errors.extend(stray.map(|(path, name, _)| PlanError::new(path, format!("no category `{name}`"))));
         let currency = plan.currency().or(self.currency());
-        faults.extend(self.all().filter_map(|(path, price)| Some(price.fault(currency)?.within(&path))));
-        faults.extend(self.type_faults());
-        faults
+        errors.extend(
+            self.prices_with_paths()
+                .filter_map(|(path, price)| Some(price.validation_error(currency)?.within(&path))),
+        );
+        errors.extend(self.ticket_type_errors());
+        errors
     }
 
-    fn type_faults(&self) -> Vec<PlanError> {
+    fn ticket_type_errors(&self) -> Vec<PlanError> {
         let types = &self.ticket_types;
         if types.len() > MAX_TICKET_TYPES {
             return vec![PlanError::new(
@@ -185,7 +188,7 @@ impl Money {
 
     /// Why this is not accepted as input where other amounts are in the `expected` currency. Stored amounts are
     /// never checked.
-    pub fn fault(&self, expected: Option<&str>) -> Option<PlanError> {
+    pub fn validation_error(&self, expected: Option<&str>) -> Option<PlanError> {
         let Self { amount, currency } = self;
         if !Self::is_currency(currency) {
             let problem = format!("`{currency}` is not an ISO 4217 currency like `KRW` or `EUR`");
@@ -223,7 +226,7 @@ impl Fares {
     }
 
     /// Those of `seats`.
-    pub fn only(&self, seats: &[SeatId]) -> Self {
+    pub fn restricted_to(&self, seats: &[SeatId]) -> Self {
         Self(seats.iter().filter_map(|seat| Some((seat.clone(), self.0.get(seat)?.clone()))).collect())
     }
 
@@ -237,7 +240,7 @@ impl Fares {
     }
 
     /// The fare of a seat, which `place` describes as its plan does.
-    pub fn of(&self, place: &SeatLabel) -> Fare {
+    pub fn fare_for(&self, place: &SeatLabel) -> Fare {
         self.0
             .get(&place.seat)
             .cloned()

@@ -3,7 +3,7 @@
 use serde::{Deserialize, Serialize};
 
 /// How many numbers a word holds.
-const WORD: usize = 64;
+const WORD_BITS: usize = 64;
 
 /// Which numbers (from 1) are present, with the count of smaller ones and the
 /// smallest in O(log n): a bit each, and a binary indexed tree (Fenwick 1994)
@@ -21,9 +21,9 @@ fn low_bit(i: usize) -> usize {
 }
 
 /// The word that holds `number`, which is not 0, and its bit in there.
-fn place(number: u32) -> (usize, u64) {
+fn word_and_bit(number: u32) -> (usize, u64) {
     let at = (number - 1) as usize;
-    (at / WORD, 1 << (at % WORD))
+    (at / WORD_BITS, 1 << (at % WORD_BITS))
 }
 
 impl Ranks {
@@ -42,7 +42,7 @@ impl Ranks {
         if number == 0 {
             return false;
         }
-        let (word, bit) = place(number);
+        let (word, bit) = word_and_bit(number);
         self.present.get(word).is_some_and(|word| word & bit != 0)
     }
 
@@ -51,7 +51,7 @@ impl Ranks {
         if number == 0 || self.contains(number) {
             return false;
         }
-        let (word, bit) = place(number);
+        let (word, bit) = word_and_bit(number);
         while self.present.len() <= word {
             self.add_word();
         }
@@ -63,22 +63,22 @@ impl Ranks {
 
     /// Adds the numbers through `last`, but for those in `except`.
     pub fn extend_to(&mut self, last: u32, except: impl IntoIterator<Item = u32>) {
-        let (words, rest) = (last as usize / WORD, last as usize % WORD);
-        let size = (last as usize).div_ceil(WORD).max(self.present.len());
+        let (words, rest) = (last as usize / WORD_BITS, last as usize % WORD_BITS);
+        let size = (last as usize).div_ceil(WORD_BITS).max(self.present.len());
         self.present.resize(size, 0);
         self.present[..words].fill(u64::MAX);
         if rest > 0 {
             self.present[words] |= (1 << rest) - 1;
         }
         for number in except {
-            let (word, bit) = place(number);
+            let (word, bit) = word_and_bit(number);
             self.present[word] &= !bit;
         }
-        self.sum_again();
+        self.rebuild_tree();
     }
 
     /// Makes the sums anew, each node adding itself to the one that covers it.
-    fn sum_again(&mut self) {
+    fn rebuild_tree(&mut self) {
         self.tree.clear();
         self.tree.extend(self.present.iter().map(|word| word.count_ones()));
         self.len = self.tree.iter().sum();
@@ -95,7 +95,7 @@ impl Ranks {
         if !self.contains(number) {
             return false;
         }
-        let (word, bit) = place(number);
+        let (word, bit) = word_and_bit(number);
         self.present[word] &= !bit;
         self.update(word, u32::wrapping_sub);
         self.len -= 1;
@@ -104,15 +104,15 @@ impl Ranks {
 
     /// How many present numbers are smaller than `number`.
     pub fn below(&self, number: u32) -> u32 {
-        let (word, bit) = place(number.max(1));
+        let (word, bit) = word_and_bit(number.max(1));
         match self.present.get(word) {
-            Some(bits) => self.before(word) + (bits & (bit - 1)).count_ones(),
+            Some(bits) => self.count_before_word(word) + (bits & (bit - 1)).count_ones(),
             None => self.len,
         }
     }
 
     /// How many numbers the words before `word` hold.
-    fn before(&self, word: usize) -> u32 {
+    fn count_before_word(&self, word: usize) -> u32 {
         let nodes = std::iter::successors(Some(word), |i| Some(i - low_bit(*i)));
         nodes.take_while(|i| *i > 0).map(|i| self.tree[i - 1]).sum()
     }
@@ -134,7 +134,7 @@ impl Ranks {
             step /= 2;
         }
         let bits = (0..left).fold(*self.present.get(word)?, |bits, _| bits & bits.wrapping_sub(1));
-        u32::try_from(word * WORD + bits.trailing_zeros() as usize + 1).ok()
+        u32::try_from(word * WORD_BITS + bits.trailing_zeros() as usize + 1).ok()
     }
 
     fn update(&mut self, word: usize, change: fn(u32, u32) -> u32) {
@@ -148,7 +148,7 @@ impl Ranks {
     /// Adds an empty word: its node counts what it covers of those before.
     fn add_word(&mut self) {
         let word = self.present.len();
-        let covered = self.before(word) - self.before(word + 1 - low_bit(word + 1));
+        let covered = self.count_before_word(word) - self.count_before_word(word + 1 - low_bit(word + 1));
         self.present.push(0);
         self.tree.push(covered);
     }

@@ -12,14 +12,14 @@ use crate::ids::Hash;
 const LETTERS: &[u8; 23] = b"346789ACEFGHJKMNPQRTWXY";
 const RADIX: u64 = LETTERS.len() as u64;
 /// Letters without the check letter.
-const LENGTH: usize = 6;
+const PAYLOAD_LETTERS: usize = 6;
 /// How many references an opening has: 148,035,889.
-const MANY: u64 = RADIX.pow(LENGTH as u32);
+const REFERENCE_COUNT: u64 = RADIX.pow(PAYLOAD_LETTERS as u32);
 
 /// A booking's reference: six letters and a check letter, e.g. `K7M-4QXA`.
 /// Unique in its opening, and no secret: it shows nobody anything.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
-pub struct BookingReference([u8; LENGTH + 1]);
+pub struct BookingReference([u8; PAYLOAD_LETTERS + 1]);
 
 /// Not a reference as it was given.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
@@ -34,7 +34,7 @@ pub enum InvalidReference {
 
 /// The weighted sum of letters and check letter is zero; the weights differ
 /// from each other and from zero.
-fn check(digits: &[u64; LENGTH]) -> u64 {
+fn check_digit(digits: &[u64; PAYLOAD_LETTERS]) -> u64 {
     let sum: u64 = digits.iter().zip(2..).map(|(digit, weight)| digit * weight).sum();
     (RADIX - sum % RADIX) % RADIX
 }
@@ -46,19 +46,20 @@ impl BookingReference {
     pub fn nth(opening: &Hash, n: u64) -> Self {
         let part = |from: usize| {
             let bytes = opening.0[from..from + 8].iter();
-            bytes.fold(0_u64, |value, byte| value << 8 | u64::from(*byte)) % MANY
+            bytes.fold(0_u64, |value, byte| value << 8 | u64::from(*byte)) % REFERENCE_COUNT
         };
         // Prime to the radix: what one number becomes no other becomes.
         let (factor, offset) = (if part(0) % RADIX == 0 { part(0) + 1 } else { part(0) }, part(8));
-        let value = (u128::from(n % MANY) * u128::from(factor) + u128::from(offset)) % u128::from(MANY);
+        let value = (u128::from(n % REFERENCE_COUNT) * u128::from(factor) + u128::from(offset))
+            % u128::from(REFERENCE_COUNT);
         // Less than MANY.
         let mut rest = u64::try_from(value).unwrap_or_default();
-        let mut digits = [0; LENGTH];
+        let mut digits = [0; PAYLOAD_LETTERS];
         for digit in digits.iter_mut().rev() {
             (*digit, rest) = (rest % RADIX, rest / RADIX);
         }
-        let mut letters = [0; LENGTH + 1];
-        for (letter, digit) in letters.iter_mut().zip(digits.into_iter().chain([check(&digits)])) {
+        let mut letters = [0; PAYLOAD_LETTERS + 1];
+        for (letter, digit) in letters.iter_mut().zip(digits.into_iter().chain([check_digit(&digits)])) {
             *letter = LETTERS[digit as usize];
         }
         Self(letters)
@@ -80,15 +81,16 @@ impl FromStr for BookingReference {
     /// without.
     fn from_str(text: &str) -> Result<Self, InvalidReference> {
         let letters = text.bytes().filter(|byte| !matches!(byte, b'-' | b' '));
-        let letters: Vec<u8> = letters.map(|byte| byte.to_ascii_uppercase()).take(LENGTH + 2).collect();
-        let letters: [u8; LENGTH + 1] = letters.try_into().map_err(|_| InvalidReference::Letters)?;
-        let mut digits = [0; LENGTH + 1];
+        let letters: Vec<u8> =
+            letters.map(|byte| byte.to_ascii_uppercase()).take(PAYLOAD_LETTERS + 2).collect();
+        let letters: [u8; PAYLOAD_LETTERS + 1] = letters.try_into().map_err(|_| InvalidReference::Letters)?;
+        let mut digits = [0; PAYLOAD_LETTERS + 1];
         for (digit, letter) in digits.iter_mut().zip(letters) {
             let place = LETTERS.iter().position(|known| *known == letter);
             *digit = place.ok_or(InvalidReference::Letters)? as u64;
         }
         let [first @ .., last] = digits;
-        if check(&first) == last { Ok(Self(letters)) } else { Err(InvalidReference::Check) }
+        if check_digit(&first) == last { Ok(Self(letters)) } else { Err(InvalidReference::Check) }
     }
 }
 
@@ -120,13 +122,13 @@ mod tests {
         }
     }
 
-    fn anything() -> impl Strategy<Value = (Hash, u64)> {
+    fn any_opening_and_index() -> impl Strategy<Value = (Hash, u64)> {
         (any::<[u8; 32]>().prop_map(Hash), any::<u64>())
     }
 
     proptest! {
         #[test]
-        fn one_wrong_letter_is_noticed((opening, n) in anything(), at in 0..7_usize, by in 1..23_usize) {
+        fn one_wrong_letter_is_noticed((opening, n) in any_opening_and_index(), at in 0..7_usize, by in 1..23_usize) {
             let mut letters = BookingReference::nth(&opening, n).0;
             let place = LETTERS.iter().position(|known| *known == letters[at]).unwrap();
             letters[at] = LETTERS[(place + by) % 23];
@@ -135,7 +137,7 @@ mod tests {
         }
 
         #[test]
-        fn two_exchanged_letters_are_noticed((opening, n) in anything(), at in 0..7_usize, with in 0..7_usize) {
+        fn two_exchanged_letters_are_noticed((opening, n) in any_opening_and_index(), at in 0..7_usize, with in 0..7_usize) {
             let mut letters = BookingReference::nth(&opening, n).0;
             prop_assume!(letters[at] != letters[with]);
             letters.swap(at, with);

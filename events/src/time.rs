@@ -23,7 +23,7 @@ impl Timestamp {
     }
 
     /// Why this is not accepted as input. Databases and analysts' libraries cannot represent every year.
-    pub fn fault(self) -> Option<&'static str> {
+    pub fn validation_error(self) -> Option<&'static str> {
         const YEAR_2200_MS: i64 = 7_258_118_400_000;
         (!(0..YEAR_2200_MS).contains(&self.0)).then_some("expected a time between the years 1970 and 2200")
     }

@@ -22,13 +22,13 @@ fn lobby(count: u32) -> Vec<Ticket> {
     cohort
 }
 
-struct Drawn {
+struct DrawFixture {
     cohort: Vec<Ticket>,
     order: Vec<Ticket>,
     draw: Value,
 }
 
-impl Drawn {
+impl DrawFixture {
     fn new(count: u32) -> Self {
         let cohort = lobby(count);
         let (seed, root) = (Hash([7; 32]), merkle_root(&cohort));
@@ -56,16 +56,16 @@ fn case(what: &str, draw: &Value, proof: &Value, number: usize, fails: &[&str]) 
     json!({"what": what, "draw": draw, "proof": proof, "number": number, "fails": fails})
 }
 
-fn changed(document: &Value, change: impl FnOnce(&mut Value)) -> Value {
+fn modified_copy(document: &Value, change: impl FnOnce(&mut Value)) -> Value {
     let mut document = document.clone();
     change(&mut document);
     document
 }
 
-fn true_draws() -> Vec<Value> {
+fn valid_draws() -> Vec<Value> {
     let mut cases = Vec::new();
     for count in [1, 2, 3, 7, 8, 9, 100] {
-        let drawn = Drawn::new(count);
+        let drawn = DrawFixture::new(count);
         for number in [1, count.div_ceil(2) as usize, count as usize] {
             let what = format!("number {number} of {count}");
             cases.push(case(&what, &drawn.draw, &drawn.proof(number), number, &[]));
@@ -74,13 +74,13 @@ fn true_draws() -> Vec<Value> {
     cases
 }
 
-fn changed_draws() -> Vec<Value> {
-    let drawn = Drawn::new(9);
+fn tampered_draws() -> Vec<Value> {
+    let drawn = DrawFixture::new(9);
     let (draw, proof, other) = (&drawn.draw, drawn.proof(5), drawn.proof(6));
     let wrong = json!(Hash([9; 32]));
-    let with = |field: &str| changed(draw, |draw| draw[field] = wrong.clone());
+    let with = |field: &str| modified_copy(draw, |draw| draw[field] = wrong.clone());
     let path = |part: &str, change: fn(&mut Vec<Value>)| {
-        changed(&proof, |proof| change(proof[part]["path"].as_array_mut().unwrap()))
+        modified_copy(&proof, |proof| change(proof[part]["path"].as_array_mut().unwrap()))
     };
     vec![
         case("another seed", &with("seed"), &proof, 5, &["seed"]),
@@ -92,14 +92,14 @@ fn changed_draws() -> Vec<Value> {
         case(
             "another ticket",
             draw,
-            &changed(&proof, |proof| proof["ticket"] = other["ticket"].clone()),
+            &modified_copy(&proof, |proof| proof["ticket"] = other["ticket"].clone()),
             5,
             &["cohort", "order"],
         ),
         case(
             "another place in the order",
             draw,
-            &changed(&proof, |proof| proof["order"]["index"] = json!(5)),
+            &modified_copy(&proof, |proof| proof["order"]["index"] = json!(5)),
             6,
             &["order"],
         ),
@@ -109,13 +109,13 @@ fn changed_draws() -> Vec<Value> {
         case(
             "an index beyond the cohort",
             draw,
-            &changed(&proof, |proof| proof["cohort"]["index"] = json!(9)),
+            &modified_copy(&proof, |proof| proof["cohort"]["index"] = json!(9)),
             5,
             &["cohort"],
         ),
         case(
             "a smaller cohort",
-            &changed(draw, |draw| draw["count"] = json!(4)),
+            &modified_copy(draw, |draw| draw["count"] = json!(4)),
             &proof,
             5,
             &["cohort", "order"],
@@ -123,7 +123,7 @@ fn changed_draws() -> Vec<Value> {
         case(
             "not drawn",
             draw,
-            &changed(&proof, |proof| proof["order"] = Value::Null),
+            &modified_copy(&proof, |proof| proof["order"] = Value::Null),
             5,
             &["order", "number"],
         ),
@@ -132,12 +132,12 @@ fn changed_draws() -> Vec<Value> {
 
 #[test]
 fn the_vectors_are_what_the_code_makes_of_them() {
-    for (name, cases) in [("true-draws.json", true_draws()), ("changed-draws.json", changed_draws())] {
+    for (name, cases) in [("true-draws.json", valid_draws()), ("changed-draws.json", tampered_draws())] {
         let text = serde_json::to_string_pretty(&cases).unwrap() + "\n";
         if std::env::var_os("USHER_STACK_WRITE").is_some() {
             std::fs::write(file(name), &text).unwrap();
         }
-        let kept = std::fs::read_to_string(file(name)).expect("the vectors are there");
-        assert!(kept == text, "{name} differs from what is made today");
+        let stored = std::fs::read_to_string(file(name)).expect("the vectors are there");
+        assert!(stored == text, "{name} differs from what is made today");
     }
 }

@@ -9,8 +9,8 @@ use usher_events::draw::{drawn_order, merkle_root};
 use usher_events::ids::{Hash, Ticket};
 
 /// Chi-squared at 0.999, by degrees of freedom.
-const CRITICAL_23: f64 = 49.73;
-const CRITICAL_49: f64 = 85.35;
+const CHI_SQUARED_LIMIT_23_DF: f64 = 49.73;
+const CHI_SQUARED_LIMIT_49_DF: f64 = 85.35;
 const DRAWS: u32 = 24_000;
 
 fn seed(draw: u32) -> Hash {
@@ -40,7 +40,7 @@ fn draws(lobby: &[Ticket], with_beacon: bool) -> impl Iterator<Item = Vec<Ticket
 /// Of draws of eight tickets: how far the counts of (ticket, place) are from
 /// even ones. A ticket has one place and a place one ticket, so that 7 x 7
 /// counts are free, and the sum is scaled by 7/8 to be chi-squared with 49.
-fn unevenness_of_places(orders: impl Iterator<Item = Vec<Ticket>>) -> f64 {
+fn chi_squared_of_ranks(orders: impl Iterator<Item = Vec<Ticket>>) -> f64 {
     let mut counts = [[0u32; 8]; 8];
     let mut draws = 0;
     for order in orders {
@@ -56,7 +56,7 @@ fn unevenness_of_places(orders: impl Iterator<Item = Vec<Ticket>>) -> f64 {
 
 /// Of draws of four tickets: how far the counts of the 24 orders are from
 /// even ones, with 23 degrees of freedom.
-fn unevenness_of_orders(orders: impl Iterator<Item = Vec<Ticket>>) -> f64 {
+fn chi_squared_of_orders(orders: impl Iterator<Item = Vec<Ticket>>) -> f64 {
     let mut counts: HashMap<Vec<Ticket>, u32> = HashMap::new();
     let mut draws = 0;
     for order in orders {
@@ -71,16 +71,16 @@ fn unevenness_of_orders(orders: impl Iterator<Item = Vec<Ticket>>) -> f64 {
 #[test]
 fn every_ticket_comes_to_every_place_equally_often() {
     for with_beacon in [false, true] {
-        let uneven = unevenness_of_places(draws(&lobby(8), with_beacon));
-        assert!(uneven < CRITICAL_49, "chi-squared {uneven:.1}, beacon: {with_beacon}");
+        let uneven = chi_squared_of_ranks(draws(&lobby(8), with_beacon));
+        assert!(uneven < CHI_SQUARED_LIMIT_49_DF, "chi-squared {uneven:.1}, beacon: {with_beacon}");
     }
 }
 
 #[test]
 fn every_order_is_equally_likely() {
     for with_beacon in [false, true] {
-        let uneven = unevenness_of_orders(draws(&lobby(4), with_beacon));
-        assert!(uneven < CRITICAL_23, "chi-squared {uneven:.1}, beacon: {with_beacon}");
+        let uneven = chi_squared_of_orders(draws(&lobby(4), with_beacon));
+        assert!(uneven < CHI_SQUARED_LIMIT_23_DF, "chi-squared {uneven:.1}, beacon: {with_beacon}");
     }
 }
 
@@ -94,6 +94,6 @@ fn a_draw_that_favours_one_ticket_a_little_is_noticed() {
         }
         order
     };
-    assert!(unevenness_of_places(draws(&lobby(8), false).enumerate().map(favour)) > CRITICAL_49);
-    assert!(unevenness_of_orders(draws(&lobby(4), false).enumerate().map(favour)) > CRITICAL_23);
+    assert!(chi_squared_of_ranks(draws(&lobby(8), false).enumerate().map(favour)) > CHI_SQUARED_LIMIT_49_DF);
+    assert!(chi_squared_of_orders(draws(&lobby(4), false).enumerate().map(favour)) > CHI_SQUARED_LIMIT_23_DF);
 }

@@ -21,7 +21,7 @@ use usher_log::embedded::EmbeddedLog;
 use usher_log::record::{Headers, Record, encode};
 use usher_log::{Log, ReportSink};
 use usher_projector::booking::memory::MemoryBookings;
-use usher_projector::dead_letter::{DeadLetters, Logged};
+use usher_projector::dead_letter::{DeadLetters, LoggingDeadLetters};
 use usher_projector::projection::{Announcer, Projections};
 use usher_projector::queue::memory::MemoryQueues;
 use usher_projector::store::Store;
@@ -29,10 +29,10 @@ use uuid::Uuid;
 
 const ROUNDS: usize = 3;
 /// Who comes to an opening.
-const VISITORS: u64 = 100_000;
+const VISITORS_PER_OPENING: u64 = 100_000;
 /// And to one that many want to see, which is still on.
-const CROWD: u64 = 1_400_000;
-const AT_ONCE: usize = 8_192;
+const LARGE_OPENING_VISITORS: u64 = 1_400_000;
+const RECORDS_PER_APPEND: usize = 8_192;
 
 fn record(n: u64, key: Option<OpeningId>, event: &Event) -> Record {
     let headers = Headers {
@@ -48,7 +48,7 @@ fn record(n: u64, key: Option<OpeningId>, event: &Event) -> Record {
     Record { key, value: encode(event).unwrap().into(), headers }
 }
 
-fn scheduled() -> Event {
+fn scheduled_event() -> Event {
     OpeningScheduled {
         titles: Default::default(),
         at: Timestamp(0),
@@ -68,42 +68,42 @@ fn scheduled() -> Event {
 }
 
 /// So many events, in openings of so many visitors each.
-fn history(events: u64, visitors: u64) -> impl Iterator<Item = Record> {
+fn generate_records(events: u64, visitors: u64) -> impl Iterator<Item = Record> {
     let takeover =
         WriterClaimed { at: Timestamp(0), address: String::new(), version: String::new(), partitions: 1 };
-    let each = visitors + 2;
+    let events_per_opening = visitors + 2;
     (0..=events).map(move |n| {
         let Some(at) = n.checked_sub(1) else { return record(0, None, &takeover.clone().into()) };
-        let event = match at % each {
-            0 => scheduled(),
-            last if last == each - 1 => OpeningClosed { at: Timestamp(2) }.into(),
+        let event = match at % events_per_opening {
+            0 => scheduled_event(),
+            last if last == events_per_opening - 1 => OpeningClosed { at: Timestamp(2) }.into(),
             visitor => {
                 let ticket = Ticket(Sha256::digest(n.to_be_bytes()).into());
                 let number = Some(u32::try_from(visitor).unwrap());
                 VisitorJoined { at: Timestamp(1), ticket, number, subject: None, source: None }.into()
             }
         };
-        let opening = OpeningId::new(&format!("premiere-{}", at / each)).unwrap();
+        let opening = OpeningId::new(&format!("premiere-{}", at / events_per_opening)).unwrap();
         record(n, Some(opening), &event)
     })
 }
 
-fn write(file: &Path, mut records: impl Iterator<Item = Record>) {
+fn write_log(file: &Path, mut records: impl Iterator<Item = Record>) {
     let log = EmbeddedLog::open(file, 1).unwrap();
-    let landed = Arc::new(AtomicU64::new(0));
-    let counter = Arc::clone(&landed);
+    let appended = Arc::new(AtomicU64::new(0));
+    let counter = Arc::clone(&appended);
     let sink: ReportSink = Arc::new(move |reports| {
         counter.fetch_add(reports.len() as u64, Ordering::Relaxed);
     });
     let mut written = 0;
     loop {
-        let some: Vec<Record> = records.by_ref().take(AT_ONCE).collect();
-        if some.is_empty() {
+        let chunk: Vec<Record> = records.by_ref().take(RECORDS_PER_APPEND).collect();
+        if chunk.is_empty() {
             return;
         }
-        written += some.len() as u64;
-        log.append(0, some, &sink);
-        while landed.load(Ordering::Relaxed) < written {
+        written += chunk.len() as u64;
+        log.append(0, chunk, &sink);
+        while appended.load(Ordering::Relaxed) < written {
             std::thread::sleep(Duration::from_micros(100));
         }
     }
@@ -111,21 +111,21 @@ fn write(file: &Path, mut records: impl Iterator<Item = Record>) {
 
 /// Starts the views as `serve` does, and stops them in good order; how long it
 /// took until they were ready, and to stop.
-async fn start(file: &Path, snapshots: &Path) -> (f64, f64) {
-    let begun = Instant::now();
+async fn time_start_and_stop(file: &Path, snapshots: &Path) -> (f64, f64) {
+    let started = Instant::now();
     let log: Arc<dyn Log> = Arc::new(EmbeddedLog::open(file, 1).unwrap());
     let queues = MemoryQueues::in_directory(1, snapshots.to_owned(), Arc::clone(&log));
     let bookings = MemoryBookings::in_directory(1, snapshots.to_owned(), Arc::clone(&log));
     let stores: Vec<Arc<dyn Store>> = vec![Arc::new(queues.clone()), Arc::new(bookings.clone())];
-    let letters: Arc<dyn DeadLetters> = Arc::new(Logged);
-    let projections = Projections::start(&log, 1, stores, &letters, &Announcer::default());
+    let dead_letters: Arc<dyn DeadLetters> = Arc::new(LoggingDeadLetters);
+    let projections = Projections::start(&log, 1, stores, &dead_letters, &Announcer::default());
     while !projections.caught_up() {
         tokio::time::sleep(Duration::from_millis(1)).await;
     }
-    let ready = begun.elapsed();
+    let ready = started.elapsed();
     projections.stop().await;
     let stopping = Instant::now();
-    usher_projector::memory_store::end(&queues, &bookings).await;
+    usher_projector::memory_store::take_final_snapshots(&queues, &bookings).await;
     (ready.as_secs_f64(), stopping.elapsed().as_secs_f64())
 }
 
@@ -138,20 +138,20 @@ fn median(mut values: Vec<f64>) -> f64 {
 async fn main() {
     let events = std::env::var("USHER_BENCH_EVENTS").map_or(10_000_000, |events| events.parse().unwrap());
     for (what, events, visitors) in [
-        ("openings that are over", events / 10, VISITORS),
-        ("openings that are over", events, VISITORS),
-        ("one opening that is on", CROWD, CROWD),
+        ("openings that are over", events / 10, VISITORS_PER_OPENING),
+        ("openings that are over", events, VISITORS_PER_OPENING),
+        ("one opening that is on", LARGE_OPENING_VISITORS, LARGE_OPENING_VISITORS),
     ] {
         let directory = tempfile::tempdir_in(env!("CARGO_TARGET_TMPDIR")).unwrap();
         let (log, snapshots) = (directory.path().join("log.usher"), directory.path().join("snapshots"));
-        write(&log, history(events, visitors));
+        write_log(&log, generate_records(events, visitors));
         let [mut without, mut stops, mut with] = [const { Vec::new() }; 3];
         for _ in 0..ROUNDS {
             drop(std::fs::remove_dir_all(&snapshots));
-            let (ready, stop) = start(&log, &snapshots).await;
+            let (ready, stop) = time_start_and_stop(&log, &snapshots).await;
             without.push(ready);
             stops.push(stop);
-            with.push(start(&log, &snapshots).await.0);
+            with.push(time_start_and_stop(&log, &snapshots).await.0);
         }
         let [without, stop, with] = [without, stops, with].map(median);
         println!(

@@ -22,14 +22,14 @@ use usher_events::time::Timestamp;
 use usher_log::record::{Headers, Record, StoredRecord, encode};
 use usher_projector::booking::postgres::PostgresBookings;
 use usher_projector::checkpoints;
-use usher_projector::judge::judge;
 use usher_projector::queue::QueueReader;
 use usher_projector::queue::memory::MemoryQueues;
 use usher_projector::queue::redis::{self, RedisQueues};
 use usher_projector::store::{Checkpoint, Store};
+use usher_projector::validation::validate_records;
 use uuid::Uuid;
 
-const STEP: usize = 4_096;
+const BATCH_RECORDS: usize = 4_096;
 const SEED: Hash = Hash([7; 32]);
 
 fn records(events: impl IntoIterator<Item = Event>) -> Vec<StoredRecord> {
@@ -62,7 +62,7 @@ fn ticket(number: u32) -> Ticket {
     Ticket(sha2::Sha256::digest(number.to_be_bytes()).into())
 }
 
-fn scheduled(seats: usize) -> Event {
+fn scheduled_event(seats: usize) -> Event {
     let row: Vec<_> = (0..seats).map(|i| serde_json::json!({"seat_guid": format!("S{i}")})).collect();
     let plan: Plan = serde_json::from_value(serde_json::json!({
         "seating": {"name": "Hall", "zones": [{"rows": [{"seats": row}]}]}
@@ -100,12 +100,12 @@ fn scheduled(seats: usize) -> Event {
     .into()
 }
 
-fn joined(number: u32, known: bool) -> Event {
-    let number_told = known.then_some(number);
+fn joined_event(number: u32, has_number: bool) -> Event {
+    let assigned_number = has_number.then_some(number);
     VisitorJoined {
         at: Timestamp(1),
         ticket: ticket(number),
-        number: number_told,
+        number: assigned_number,
         subject: None,
         source: None,
     }
@@ -113,41 +113,41 @@ fn joined(number: u32, known: bool) -> Event {
 }
 
 /// As a projection does it: one step is judged while the last one is applied.
-async fn project(store: &dyn Store, records: &[StoredRecord]) -> Duration {
+async fn time_projection(store: &dyn Store, records: &[StoredRecord]) -> Duration {
     let records = records.to_vec();
     let started = Instant::now();
-    let (sender, mut steps) = tokio::sync::mpsc::channel(1);
-    let judging = tokio::spawn(async move {
+    let (sender, mut batches) = tokio::sync::mpsc::channel(1);
+    let validating = tokio::spawn(async move {
         let mut checkpoint = Checkpoint::default();
-        for part in records.chunks(STEP) {
-            let judged = judge(0, checkpoint, part);
-            checkpoint = judged.batch.to;
-            sender.send(judged.batch).await.unwrap();
+        for part in records.chunks(BATCH_RECORDS) {
+            let validated = validate_records(0, checkpoint, part);
+            checkpoint = validated.batch.to;
+            sender.send(validated.batch).await.unwrap();
         }
     });
-    while let Some(batch) = steps.recv().await {
+    while let Some(batch) = batches.recv().await {
         store.apply(&batch).await.unwrap();
     }
-    judging.await.unwrap();
+    validating.await.unwrap();
     started.elapsed()
 }
 
-fn drawn_lobby(visitors: u32) -> Vec<StoredRecord> {
+fn drawn_lobby_records(visitors: u32) -> Vec<StoredRecord> {
     let mut cohort: Vec<Ticket> = (1..=visitors).map(ticket).collect();
     cohort.sort_unstable();
     let root = merkle_root(&cohort);
     let order = drawn_order(&SEED, &root, None, &cohort);
     let closed = LobbyClosed { at: Timestamp(2), cohort_root: root, count: visitors };
     let held = DrawHeld { at: Timestamp(3), seed: SEED, beacon: None, order_root: merkle_root(&order) };
-    let joins = (1..=visitors).map(|number| joined(number, false));
-    records(std::iter::once(scheduled(1)).chain(joins).chain([closed.into(), held.into()]))
+    let joins = (1..=visitors).map(|number| joined_event(number, false));
+    records(std::iter::once(scheduled_event(1)).chain(joins).chain([closed.into(), held.into()]))
 }
 
-fn in_line(visitors: u32) -> Vec<StoredRecord> {
+fn numbered_join_records(visitors: u32) -> Vec<StoredRecord> {
     let closed = LobbyClosed { at: Timestamp(2), cohort_root: merkle_root(&[]), count: 0 };
     let held = DrawHeld { at: Timestamp(3), seed: SEED, beacon: None, order_root: merkle_root(&[]) };
-    let joins = (1..=visitors).map(|number| joined(number, true));
-    records([scheduled(1), closed.into(), held.into()].into_iter().chain(joins))
+    let joins = (1..=visitors).map(|number| joined_event(number, true));
+    records([scheduled_event(1), closed.into(), held.into()].into_iter().chain(joins))
 }
 
 fn rate(count: u32, took: Duration) -> f64 {
@@ -155,7 +155,7 @@ fn rate(count: u32, took: Duration) -> f64 {
 }
 
 /// How many answers a second, from so many callers at once.
-async fn positions(view: Arc<dyn QueueReader>, visitors: u32) -> f64 {
+async fn position_reads_per_second(view: Arc<dyn QueueReader>, visitors: u32) -> f64 {
     let (callers, each) = (64u32, 2_000u32);
     let started = Instant::now();
     let tasks: Vec<_> = (0..callers)
@@ -175,20 +175,22 @@ async fn positions(view: Arc<dyn QueueReader>, visitors: u32) -> f64 {
     rate(callers * each, started.elapsed())
 }
 
-async fn queues(visitors: u32) {
+async fn bench_queue_views(visitors: u32) {
     let client = redis::client(&std::env::var("USHER_REDIS__URL").unwrap()).unwrap();
-    for (name, records) in [("in line", in_line(visitors)), ("from the lobby, drawn", drawn_lobby(visitors))]
-    {
+    for (name, records) in [
+        ("in line", numbered_join_records(visitors)),
+        ("from the lobby, drawn", drawn_lobby_records(visitors)),
+    ] {
         let memory = MemoryQueues::new(1);
-        let took = project(&memory, &records).await;
+        let took = time_projection(&memory, &records).await;
         println!("memory: {visitors} {name}: {took:.2?}, {:.0} events/s", rate(visitors, took));
-        println!("memory: {:.0} positions/s", positions(Arc::new(memory), visitors).await);
+        println!("memory: {:.0} positions/s", position_reads_per_second(Arc::new(memory), visitors).await);
 
         let prefix = format!("bench-{}", Uuid::new_v4().simple());
         let queues = RedisQueues::new(client.clone(), &prefix).unwrap();
-        let took = project(&queues, &records).await;
+        let took = time_projection(&queues, &records).await;
         println!("redis: {visitors} {name}: {took:.2?}, {:.0} events/s", rate(visitors, took));
-        println!("redis: {:.0} positions/s", positions(Arc::new(queues), visitors).await);
+        println!("redis: {:.0} positions/s", position_reads_per_second(Arc::new(queues), visitors).await);
         let mut connection = client.get_connection().unwrap();
         let keys: Vec<Vec<u8>> =
             ::redis::cmd("KEYS").arg(format!("{prefix}*")).query(&mut connection).unwrap();
@@ -196,7 +198,7 @@ async fn queues(visitors: u32) {
     }
 }
 
-fn sold(bookings: u32) -> Vec<StoredRecord> {
+fn booking_records(bookings: u32) -> Vec<StoredRecord> {
     let showing = ShowingId::new("evening").unwrap();
     let seat = |i: u32| vec![SeatId::new(&format!("S{i}")).unwrap()];
     let events = (0..bookings).flat_map(|i| {
@@ -226,10 +228,10 @@ fn sold(bookings: u32) -> Vec<StoredRecord> {
         };
         [Event::from(held), Event::from(booked)]
     });
-    records(std::iter::once(scheduled(bookings as usize)).chain(events))
+    records(std::iter::once(scheduled_event(bookings as usize)).chain(events))
 }
 
-async fn bookings(count: u32) {
+async fn bench_booking_view(count: u32) {
     let url = std::env::var("USHER_POSTGRES__URL").unwrap();
     let schema = format!("bench_{}", Uuid::new_v4().simple());
     let outside = checkpoints::pool(&url, 2).unwrap();
@@ -237,16 +239,16 @@ async fn bookings(count: u32) {
     run(format!("CREATE SCHEMA {schema}")).await;
     let pool = checkpoints::pool(&format!("{url}?options[search_path]={schema}"), 4).unwrap();
     checkpoints::migrate(&pool).await.unwrap();
-    let records = sold(count);
+    let records = booking_records(count);
     let store = PostgresBookings::new(pool.clone());
     let (first, rest) = records.split_at(2);
-    project(&store, first).await;
+    time_projection(&store, first).await;
     let started = Instant::now();
     let mut checkpoint = store.checkpoint(0).await.unwrap();
-    for part in rest.chunks(STEP) {
-        let judged = judge(0, checkpoint, part);
-        store.apply(&judged.batch).await.unwrap();
-        checkpoint = judged.batch.to;
+    for part in rest.chunks(BATCH_RECORDS) {
+        let validated = validate_records(0, checkpoint, part);
+        store.apply(&validated.batch).await.unwrap();
+        checkpoint = validated.batch.to;
     }
     let projected = rate(count, started.elapsed());
     println!("postgres: {projected:.0} bookings/s projected (hold, booking, settlement, seat)");
@@ -267,7 +269,7 @@ async fn bookings(count: u32) {
         while let Some(part) = futures::StreamExt::next(&mut copied).await {
             out.push(part.unwrap().to_vec());
         }
-        let chunks = out.chunks(STEP / 2).map(<[Vec<u8>]>::concat).collect();
+        let chunks = out.chunks(BATCH_RECORDS / 2).map(<[Vec<u8>]>::concat).collect();
         copies.push((format!("{table}_copy"), chunks));
         assert_eq!(rows.len(), count as usize);
     }
@@ -290,6 +292,6 @@ async fn bookings(count: u32) {
 async fn main() {
     let visitors =
         std::env::var("USHER_BENCH_VISITORS").ok().and_then(|text| text.parse().ok()).unwrap_or(1_000_000);
-    queues(visitors).await;
-    bookings(visitors.min(100_000)).await;
+    bench_queue_views(visitors).await;
+    bench_booking_view(visitors.min(100_000)).await;
 }

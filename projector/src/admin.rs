@@ -4,11 +4,12 @@ use usher_events::time::Timestamp;
 use usher_log::record::Offset;
 use usher_log::{Log, Partition, ReadError};
 
-use crate::store::{Act, Checkpoint, Skip, Stop, Store, StoreError};
+pub use crate::deprecated::admin::*;
+use crate::store::{Checkpoint, Halt, OperatorAction, Skip, Store, StoreError};
 
 /// Where one projection of one partition is.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Inspected {
+pub struct ProjectionStatus {
     /// Which projection.
     pub projection: &'static str,
     /// Which partition.
@@ -16,16 +17,16 @@ pub struct Inspected {
     /// How far it is.
     pub checkpoint: Checkpoint,
     /// Whether it has stopped, and why.
-    pub stop: Option<Stop>,
+    pub stop: Option<Halt>,
     /// What operators did about its stops, newest first.
-    pub acts: Vec<Act>,
+    pub acts: Vec<OperatorAction>,
 }
 
 /// Where a projection is, in each of `partitions` partitions.
-pub async fn inspect(store: &dyn Store, partitions: u32) -> Result<Vec<Inspected>, StoreError> {
+pub async fn inspect(store: &dyn Store, partitions: u32) -> Result<Vec<ProjectionStatus>, StoreError> {
     let mut inspected = Vec::with_capacity(partitions as usize);
     for partition in 0..partitions {
-        inspected.push(Inspected {
+        inspected.push(ProjectionStatus {
             projection: store.projection(),
             partition,
             checkpoint: store.checkpoint(partition).await?,
@@ -38,9 +39,9 @@ pub async fn inspect(store: &dyn Store, partitions: u32) -> Result<Vec<Inspected
 
 /// Has a stopped projection try its record again; what it had stopped for,
 /// or none when it had not stopped.
-pub async fn resume(store: &dyn Store, partition: Partition, by: &str) -> Result<Option<Stop>, StoreError> {
+pub async fn resume(store: &dyn Store, partition: Partition, by: &str) -> Result<Option<Halt>, StoreError> {
     let Some(stop) = store.stopped(partition).await? else { return Ok(None) };
-    store.go_on(partition, None, &act("resume", stop.offset, by, "")).await?;
+    store.go_on(partition, None, &operator_action("resume", stop.offset, by, "")).await?;
     Ok(Some(stop))
 }
 
@@ -65,10 +66,16 @@ pub async fn skip(
         return Err(StoreError::Refused);
     };
     let mut to = Checkpoint { position: offset + 1, ..follows };
-    to.cursor.judge(offset, record.record.stamp());
-    store.go_on(partition, Some(&Skip { follows, to }), &act("skip", offset, by, reason)).await
+    to.cursor.advance(offset, record.record.stamp());
+    store.go_on(partition, Some(&Skip { follows, to }), &operator_action("skip", offset, by, reason)).await
 }
 
-fn act(what: &str, offset: Offset, by: &str, reason: &str) -> Act {
-    Act { what: what.to_owned(), offset, by: by.to_owned(), reason: reason.to_owned(), at: Timestamp::now() }
+fn operator_action(kind: &str, offset: Offset, by: &str, reason: &str) -> OperatorAction {
+    OperatorAction {
+        what: kind.to_owned(),
+        offset,
+        by: by.to_owned(),
+        reason: reason.to_owned(),
+        at: Timestamp::now(),
+    }
 }

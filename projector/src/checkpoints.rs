@@ -14,10 +14,13 @@ use usher_reach::database::Database;
 
 pub use self::migrations::MIGRATIONS;
 pub(crate) use self::rebuild::is_in_partition;
-use crate::pool::in_time;
+use crate::pool::with_statement_timeout;
 pub use crate::pool::{database, pool, shares_sessions};
-use crate::progress::Ends;
-use crate::store::{ACTS_LISTED, Act, Batch, Checkpoint, Skip, Stop, StoreError, Takeover, ViewError};
+use crate::progress::EndOffsets;
+use crate::store::{
+    Batch, Checkpoint, Halt, MAX_LISTED_OPERATOR_ACTIONS, OperatorAction, Skip, StoreError, Takeover,
+    ViewError,
+};
 
 /// Makes the tables of the views, or brings them up to date. Several at once
 /// are fine: they wait for each other.
@@ -25,20 +28,20 @@ pub async fn migrate(pool: &PgPool) -> Result<(), sqlx::migrate::MigrateError> {
     MIGRATIONS.run(pool).await
 }
 
-pub(crate) fn away(error: sqlx::Error) -> StoreError {
+pub(crate) fn store_error(error: sqlx::Error) -> StoreError {
     StoreError::Unavailable(format!("Postgres: {error}"))
 }
 
-pub(crate) fn unreadable(error: sqlx::Error) -> ViewError {
+pub(crate) fn view_error(error: sqlx::Error) -> ViewError {
     ViewError { view: "booking view", reason: format!("Postgres: {error}") }
 }
 
 /// 64 bits without a sign as the database keeps them.
-pub(crate) fn signed(value: u64) -> i64 {
+pub(crate) fn to_bigint(value: u64) -> i64 {
     value.cast_signed()
 }
 
-pub(crate) fn unsigned(value: i64) -> u64 {
+pub(crate) fn from_bigint(value: i64) -> u64 {
     value.cast_unsigned()
 }
 
@@ -49,32 +52,32 @@ pub(crate) struct Checkpoints {
     pub(crate) projection: &'static str,
 }
 
-pub(crate) fn checkpoint(row: &PgRow) -> Result<Checkpoint, sqlx::Error> {
+pub(crate) fn checkpoint_from_row(row: &PgRow) -> Result<Checkpoint, sqlx::Error> {
     let claim_offset: Option<i64> = row.try_get("claim_offset")?;
     let claim_at: Option<i64> = row.try_get("claim_at")?;
     let takeover = claim_offset.zip(claim_at);
     Ok(Checkpoint {
-        position: unsigned(row.try_get("position")?),
+        position: from_bigint(row.try_get("position")?),
         cursor: Cursor {
-            tenure: unsigned(row.try_get("tenure")?),
-            n: unsigned(row.try_get("n")?),
+            tenure: from_bigint(row.try_get("tenure")?),
+            n: from_bigint(row.try_get("n")?),
             open: row.try_get("open")?,
             ..Cursor::default()
         },
-        takeover: takeover.map(|(offset, at)| Takeover { offset: unsigned(offset), at: Timestamp(at) }),
+        takeover: takeover.map(|(offset, at)| Takeover { offset: from_bigint(offset), at: Timestamp(at) }),
     })
 }
 
-fn number(partition: Partition) -> i32 {
+fn partition_column(partition: Partition) -> i32 {
     partition.cast_signed()
 }
 
 impl Checkpoints {
     pub(crate) async fn get(&self, partition: Partition) -> Result<Checkpoint, sqlx::Error> {
         let query = sqlx::query("SELECT * FROM places WHERE projection = $1 AND partition = $2");
-        let query = query.bind(self.projection).bind(number(partition));
-        let row = in_time(query.fetch_optional(&self.pool), identity).await?;
-        row.as_ref().map_or(Ok(Checkpoint::default()), checkpoint)
+        let query = query.bind(self.projection).bind(partition_column(partition));
+        let row = with_statement_timeout(query.fetch_optional(&self.pool), identity).await?;
+        row.as_ref().map_or(Ok(Checkpoint::default()), checkpoint_from_row)
     }
 
     /// Begins a step: moves the checkpoint, which also locks it, or refuses.
@@ -83,11 +86,11 @@ impl Checkpoints {
         connection: &'c mut PgConnection,
         batch: &Batch,
     ) -> Result<Transaction<'c, Postgres>, StoreError> {
-        let mut transaction = connection.begin().await.map_err(away)?;
+        let mut transaction = connection.begin().await.map_err(store_error)?;
         if batch.follows.position == 0 {
             let insert = "INSERT INTO places (projection, partition, position) VALUES ($1, $2, 0) ON CONFLICT DO NOTHING";
-            let insert = sqlx::query(insert).bind(self.projection).bind(number(batch.partition));
-            insert.execute(&mut *transaction).await.map_err(away)?;
+            let insert = sqlx::query(insert).bind(self.projection).bind(partition_column(batch.partition));
+            insert.execute(&mut *transaction).await.map_err(store_error)?;
         }
         let update = sqlx::query(
             "UPDATE places SET position = $4, tenure = $5, n = $6, open = $7, claim_offset = $8, claim_at = $9
@@ -96,30 +99,30 @@ impl Checkpoints {
         let to = &batch.to;
         let update = update
             .bind(self.projection)
-            .bind(number(batch.partition))
-            .bind(signed(batch.follows.position))
-            .bind(signed(to.position))
-            .bind(signed(to.cursor.tenure))
-            .bind(signed(to.cursor.n))
+            .bind(partition_column(batch.partition))
+            .bind(to_bigint(batch.follows.position))
+            .bind(to_bigint(to.position))
+            .bind(to_bigint(to.cursor.tenure))
+            .bind(to_bigint(to.cursor.n))
             .bind(to.cursor.open)
-            .bind(to.takeover.map(|takeover| signed(takeover.offset)))
+            .bind(to.takeover.map(|takeover| to_bigint(takeover.offset)))
             .bind(to.takeover.map(|takeover| takeover.at.0))
-            .bind(signed(batch.follows.cursor.tenure));
-        let moved = update.execute(&mut *transaction).await.map_err(away)?;
+            .bind(to_bigint(batch.follows.cursor.tenure));
+        let moved = update.execute(&mut *transaction).await.map_err(store_error)?;
         if moved.rows_affected() == 1 { Ok(transaction) } else { Err(StoreError::Refused) }
     }
 
     /// Keeps where the log ends, for all partitions at once.
-    pub(crate) async fn keep_ends(&self, ends: &Ends) -> Result<(), StoreError> {
+    pub(crate) async fn save_end_offsets(&self, ends: &EndOffsets) -> Result<(), StoreError> {
         let insert = sqlx::query(
             "INSERT INTO log_ends (projection, partition, log_end, seen_at)
              SELECT $1, nth - 1, log_end, $3 FROM UNNEST($2::bigint[]) WITH ORDINALITY AS ends (log_end, nth)
              ON CONFLICT (projection, partition) DO UPDATE
              SET log_end = excluded.log_end, seen_at = excluded.seen_at",
         );
-        let offsets: Vec<i64> = ends.offsets.iter().map(|offset| signed(*offset)).collect();
+        let offsets: Vec<i64> = ends.offsets.iter().map(|offset| to_bigint(*offset)).collect();
         let insert = insert.bind(self.projection).bind(&offsets[..]).bind(ends.at.0);
-        insert.execute(&self.pool).await.map_err(away)?;
+        insert.execute(&self.pool).await.map_err(store_error)?;
         Ok(())
     }
 
@@ -128,10 +131,16 @@ impl Checkpoints {
             "UPDATE log_ends SET deferred_until = now() + interval '3 seconds'
              WHERE projection = $1 AND partition = $2",
         );
-        update.bind(self.projection).bind(number(partition)).execute(&self.pool).await.map(drop).map_err(away)
+        update
+            .bind(self.projection)
+            .bind(partition_column(partition))
+            .execute(&self.pool)
+            .await
+            .map(drop)
+            .map_err(store_error)
     }
 
-    pub(crate) async fn stop(&self, partition: Partition, stop: &Stop) -> Result<(), StoreError> {
+    pub(crate) async fn record_halt(&self, partition: Partition, stop: &Halt) -> Result<(), StoreError> {
         let insert = sqlx::query(
             "INSERT INTO stops (projection, partition, at_offset, reason, stopped_at) VALUES ($1, $2, $3, $4, $5)
              ON CONFLICT (projection, partition) DO UPDATE
@@ -139,48 +148,49 @@ impl Checkpoints {
         );
         let insert = insert
             .bind(self.projection)
-            .bind(number(partition))
-            .bind(signed(stop.offset))
+            .bind(partition_column(partition))
+            .bind(to_bigint(stop.offset))
             .bind(&stop.reason)
             .bind(stop.at.0);
-        insert.execute(&self.pool).await.map_err(away)?;
+        insert.execute(&self.pool).await.map_err(store_error)?;
         Ok(())
     }
 
-    pub(crate) async fn stopped(&self, partition: Partition) -> Result<Option<Stop>, StoreError> {
+    pub(crate) async fn halt_state(&self, partition: Partition) -> Result<Option<Halt>, StoreError> {
         let query = sqlx::query(
             "SELECT at_offset, reason, stopped_at FROM stops WHERE projection = $1 AND partition = $2",
         );
-        let query = query.bind(self.projection).bind(number(partition));
-        let row = query.fetch_optional(&self.pool).await.map_err(away)?;
-        let stop = |row: PgRow| -> Result<Stop, sqlx::Error> {
-            Ok(Stop {
-                offset: unsigned(row.try_get("at_offset")?),
+        let query = query.bind(self.projection).bind(partition_column(partition));
+        let row = query.fetch_optional(&self.pool).await.map_err(store_error)?;
+        let stop = |row: PgRow| -> Result<Halt, sqlx::Error> {
+            Ok(Halt {
+                offset: from_bigint(row.try_get("at_offset")?),
                 reason: row.try_get("reason")?,
                 at: Timestamp(row.try_get("stopped_at")?),
             })
         };
-        row.map(stop).transpose().map_err(away)
+        row.map(stop).transpose().map_err(store_error)
     }
 
-    pub(crate) async fn go_on(
+    pub(crate) async fn resume(
         &self,
         partition: Partition,
         skip: Option<&Skip>,
-        act: &Act,
+        act: &OperatorAction,
     ) -> Result<(), StoreError> {
-        let mut connection = self.pool.acquire().await.map_err(away)?;
+        let mut connection = self.pool.acquire().await.map_err(store_error)?;
         let mut transaction = match skip {
             Some(Skip { follows, to }) => {
                 let step = Batch { partition, follows: *follows, to: *to, events: Vec::new() };
                 self.begin(&mut connection, &step).await?
             }
-            None => connection.begin().await.map_err(away)?,
+            None => connection.begin().await.map_err(store_error)?,
         };
         let delete =
             sqlx::query("DELETE FROM stops WHERE projection = $1 AND partition = $2 AND at_offset = $3");
-        let delete = delete.bind(self.projection).bind(number(partition)).bind(signed(act.offset));
-        if delete.execute(&mut *transaction).await.map_err(away)?.rows_affected() == 0 {
+        let delete =
+            delete.bind(self.projection).bind(partition_column(partition)).bind(to_bigint(act.offset));
+        if delete.execute(&mut *transaction).await.map_err(store_error)?.rows_affected() == 0 {
             return Err(StoreError::Refused);
         }
         let insert = sqlx::query(
@@ -189,33 +199,39 @@ impl Checkpoints {
         );
         let insert = insert
             .bind(self.projection)
-            .bind(number(partition))
+            .bind(partition_column(partition))
             .bind(&act.what)
-            .bind(signed(act.offset))
+            .bind(to_bigint(act.offset))
             .bind(&act.by)
             .bind(&act.reason)
             .bind(act.at.0);
-        insert.execute(&mut *transaction).await.map_err(away)?;
-        transaction.commit().await.map_err(away)
+        insert.execute(&mut *transaction).await.map_err(store_error)?;
+        transaction.commit().await.map_err(store_error)
     }
 
     /// The newest acts, newest first.
-    pub(crate) async fn acts(&self, partition: Partition) -> Result<Vec<Act>, StoreError> {
+    pub(crate) async fn operator_actions(
+        &self,
+        partition: Partition,
+    ) -> Result<Vec<OperatorAction>, StoreError> {
         let query = sqlx::query(
             "SELECT what, at_offset, by_whom, reason, acted_at FROM acts
              WHERE projection = $1 AND partition = $2 ORDER BY id DESC LIMIT $3",
         );
-        let query = query.bind(self.projection).bind(number(partition)).bind(ACTS_LISTED as i64);
-        let act = |row: PgRow| -> Result<Act, sqlx::Error> {
-            Ok(Act {
+        let query = query
+            .bind(self.projection)
+            .bind(partition_column(partition))
+            .bind(MAX_LISTED_OPERATOR_ACTIONS as i64);
+        let act = |row: PgRow| -> Result<OperatorAction, sqlx::Error> {
+            Ok(OperatorAction {
                 what: row.try_get("what")?,
-                offset: unsigned(row.try_get("at_offset")?),
+                offset: from_bigint(row.try_get("at_offset")?),
                 by: row.try_get("by_whom")?,
                 reason: row.try_get("reason")?,
                 at: Timestamp(row.try_get("acted_at")?),
             })
         };
-        let rows = query.fetch_all(&self.pool).await.map_err(away)?;
-        rows.into_iter().map(act).collect::<Result<_, _>>().map_err(away)
+        let rows = query.fetch_all(&self.pool).await.map_err(store_error)?;
+        rows.into_iter().map(act).collect::<Result<_, _>>().map_err(store_error)
     }
 }

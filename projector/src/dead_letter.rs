@@ -1,5 +1,6 @@
 //! Copies of records that no projection could apply.
 
+pub use crate::deprecated::dead_letter::*;
 use async_trait::async_trait;
 use tracing::error;
 use usher_log::Partition;
@@ -28,10 +29,10 @@ pub trait DeadLetters: Send + Sync + 'static {
 /// For one process: the log keeps the record itself, and the stop its checkpoint,
 /// so that a line for the operator is all that is added.
 #[derive(Debug, Clone, Copy, Default)]
-pub struct Logged;
+pub struct LoggingDeadLetters;
 
 #[async_trait]
-impl DeadLetters for Logged {
+impl DeadLetters for LoggingDeadLetters {
     async fn put(&self, letter: &DeadLetter) -> Result<(), String> {
         let value = String::from_utf8_lossy(&letter.record.record.value).into_owned();
         error!(

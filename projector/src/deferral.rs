@@ -9,11 +9,11 @@ use usher_log::record::Offset;
 /// A partition that grows at least this fast has a stampede.
 const STAMPEDE_RECORDS_PER_S: f64 = 2_000.0;
 /// A stampede is over when that rate has not been measured for this long.
-const CALM_AFTER: Duration = Duration::from_secs(3);
+const STAMPEDE_COOLDOWN: Duration = Duration::from_secs(3);
 /// A view is deferred for at most this long after it was last caught up.
 const MAX_DEFERRAL: Duration = Duration::from_mins(3);
 /// Over a shorter time, a single batch would look like a high rate.
-const MIN_SAMPLE: Duration = Duration::from_millis(500);
+const MIN_SAMPLE_DURATION: Duration = Duration::from_millis(500);
 
 /// Decides whether one projection of one partition should wait.
 #[derive(Debug, Default)]
@@ -28,7 +28,7 @@ impl Deferral {
     pub(crate) fn observe_end(&mut self, end: Offset, now: Instant) {
         if let Some((earlier, since)) = self.sample {
             let elapsed = now.saturating_duration_since(since);
-            if elapsed < MIN_SAMPLE {
+            if elapsed < MIN_SAMPLE_DURATION {
                 return;
             }
             #[allow(clippy::cast_precision_loss, reason = "a rate")]
@@ -48,10 +48,10 @@ impl Deferral {
         self.caught_up_at = None;
     }
 
-    pub(crate) fn is_due(&self, now: Instant) -> bool {
+    pub(crate) fn should_defer(&self, now: Instant) -> bool {
         let within =
             |at: Option<Instant>, limit| at.is_some_and(|at| now.saturating_duration_since(at) < limit);
-        within(self.stampede_at, CALM_AFTER) && within(self.caught_up_at, MAX_DEFERRAL)
+        within(self.stampede_at, STAMPEDE_COOLDOWN) && within(self.caught_up_at, MAX_DEFERRAL)
     }
 }
 
@@ -79,7 +79,7 @@ mod tests {
             let second = |_: &usize| {
                 (self.end, self.now) = (self.end + records_per_s, self.now + Duration::from_secs(1));
                 self.deferral.observe_end(self.end, self.now);
-                self.deferral.is_due(self.now)
+                self.deferral.should_defer(self.now)
             };
             (0..seconds).filter(second).count()
         }
@@ -113,7 +113,7 @@ mod tests {
     fn a_deferral_ends_when_the_log_can_no_longer_be_measured() {
         let mut log = Timeline::new();
         assert_eq!(log.grow(20_000, 1), 1);
-        assert!(!log.deferral.is_due(log.now + CALM_AFTER));
+        assert!(!log.deferral.should_defer(log.now + STAMPEDE_COOLDOWN));
     }
 
     #[test]
@@ -121,6 +121,6 @@ mod tests {
         let Timeline { mut deferral, end, now } = Timeline::new();
         let soon = now + Duration::from_millis(10);
         deferral.observe_end(end + 100, soon);
-        assert!(!deferral.is_due(soon));
+        assert!(!deferral.should_defer(soon));
     }
 }

@@ -17,10 +17,10 @@ use usher_log::{Log, Partition};
 use crate::deferral::Deferral;
 
 /// How often to look where the log ends.
-const LOOK_EVERY: Duration = Duration::from_secs(1);
+const END_POLL_INTERVAL: Duration = Duration::from_secs(1);
 /// A projection that has something to do stands still when it has not moved
 /// for so long. Only the draw of a great lobby takes seconds.
-const STILL_AFTER: Duration = Duration::from_secs(15);
+const STALL_THRESHOLD: Duration = Duration::from_secs(15);
 
 /// The standings of all projections of a process.
 pub(crate) type LagTrackers = Arc<Mutex<Vec<Arc<LagTracker>>>>;
@@ -29,11 +29,11 @@ pub(crate) type LagTrackers = Arc<Mutex<Vec<Arc<LagTracker>>>>;
 pub(crate) struct LagTracker {
     projection: &'static str,
     partition: Partition,
-    progress: Mutex<Progress>,
+    progress: Mutex<TrackerState>,
     reassigned: Notify,
 }
 
-struct Progress {
+struct TrackerState {
     /// Whether this instance projects the partition.
     assigned: bool,
     /// Ends the projection's loop when the partition is revoked.
@@ -43,19 +43,19 @@ struct Progress {
     /// Where the log ended when somebody looked; none when nobody has.
     end: Option<Offset>,
     /// Whether it has once had all that was in the log.
-    had_all: bool,
+    has_caught_up: bool,
     /// When it moved, or had nothing to do, for the last time.
     moved_at: Instant,
     /// What keeps it from moving, if it knows.
-    trouble: Option<String>,
+    last_error: Option<String>,
     /// Why it stands still until somebody acts.
-    stopped: Option<String>,
+    halt_reason: Option<String>,
     deferral: Deferral,
     /// Whether its loop is waiting for a stampede to pass.
     deferred: bool,
 }
 
-impl Progress {
+impl TrackerState {
     fn new(assigned: bool) -> Self {
         let (revoked, moved_at) = (CancellationToken::new(), Instant::now());
         Self {
@@ -63,10 +63,10 @@ impl Progress {
             revoked,
             position: None,
             end: None,
-            had_all: false,
+            has_caught_up: false,
             moved_at,
-            trouble: None,
-            stopped: None,
+            last_error: None,
+            halt_reason: None,
             deferral: Deferral::default(),
             deferred: false,
         }
@@ -78,16 +78,16 @@ impl Progress {
     }
 
     /// Its position, or the log's end, is another.
-    fn is_looked_at(&mut self) {
+    fn update_caught_up(&mut self) {
         if self.lag() == Some(0) {
-            self.had_all = true;
+            self.has_caught_up = true;
             self.deferral.observe_caught_up(Instant::now());
         }
     }
 
     /// A deferral that is no longer renewed is a stall.
     fn is_deferred(&self) -> bool {
-        self.deferred && self.moved_at.elapsed() < STILL_AFTER
+        self.deferred && self.moved_at.elapsed() < STALL_THRESHOLD
     }
 }
 
@@ -106,14 +106,19 @@ pub(crate) fn register(
 
 impl LagTracker {
     fn new(projection: &'static str, partition: Partition) -> Self {
-        Self { projection, partition, progress: Mutex::new(Progress::new(true)), reassigned: Notify::new() }
+        Self {
+            projection,
+            partition,
+            progress: Mutex::new(TrackerState::new(true)),
+            reassigned: Notify::new(),
+        }
     }
 
     /// Pauses the projection unless its partition is among `partitions`.
     pub(crate) fn assign(&self, partitions: &BTreeSet<Partition>) {
         let (mut progress, assigned) = (self.progress.lock(), partitions.contains(&self.partition));
         if progress.assigned != assigned {
-            std::mem::replace(&mut *progress, Progress::new(assigned)).revoked.cancel();
+            std::mem::replace(&mut *progress, TrackerState::new(assigned)).revoked.cancel();
             self.reassigned.notify_one();
         }
     }
@@ -144,12 +149,12 @@ impl LagTracker {
         [("projection", self.projection.to_owned()), ("partition", self.partition.to_string())]
     }
 
-    fn if_assigned(&self) -> Option<MutexGuard<'_, Progress>> {
+    fn if_assigned(&self) -> Option<MutexGuard<'_, TrackerState>> {
         Some(self.progress.lock()).filter(|progress| progress.assigned)
     }
 
     /// Its checkpoint is there.
-    pub(crate) fn is_at(&self, position: Offset) {
+    pub(crate) fn set_position(&self, position: Offset) {
         let mut progress = self.progress.lock();
         if progress.position > Some(position) {
             progress.deferral.require_catch_up();
@@ -157,34 +162,36 @@ impl LagTracker {
         if progress.position != Some(position) {
             progress.position = Some(position);
             progress.moved_at = Instant::now();
-            progress.is_looked_at();
+            progress.update_caught_up();
         }
     }
 
     /// Nothing is wrong with it.
-    pub(crate) fn goes_on(&self) {
+    pub(crate) fn clear_errors(&self) {
         let mut progress = self.progress.lock();
-        (progress.trouble, progress.stopped) = (None, None);
+        (progress.last_error, progress.halt_reason) = (None, None);
     }
 
     /// Something is away, and it tries again.
-    pub(crate) fn is_troubled(&self, why: &str) {
+    pub(crate) fn record_error(&self, reason: &str) {
         let mut progress = self.progress.lock();
-        progress.trouble = Some(why.to_owned());
+        progress.last_error = Some(reason.to_owned());
         progress.deferral.require_catch_up();
     }
 
     /// It stands still until somebody acts.
-    pub(crate) fn is_stopped(&self, why: String) {
+    pub(crate) fn record_halt(&self, reason: String) {
         let mut progress = self.progress.lock();
-        progress.stopped = Some(why);
+        progress.halt_reason = Some(reason);
         progress.deferral.require_catch_up();
     }
 
     /// Whether a deferrable projection should wait for a stampede to pass.
     pub(crate) fn should_defer(&self) -> bool {
         let progress = self.progress.lock();
-        progress.trouble.is_none() && progress.stopped.is_none() && progress.deferral.is_due(Instant::now())
+        progress.last_error.is_none()
+            && progress.halt_reason.is_none()
+            && progress.deferral.should_defer(Instant::now())
     }
 
     /// The projection is deferred and its store has just responded, which counts as progress.
@@ -198,7 +205,7 @@ impl LagTracker {
     }
 
     /// Describes the deferral, if the projection is deferred.
-    pub(crate) fn deferred(&self) -> Option<String> {
+    pub(crate) fn deferral_message(&self) -> Option<String> {
         let lag = self.if_assigned().filter(|progress| progress.is_deferred())?.lag()?;
         let Self { projection, partition, .. } = self;
         Some(format!(
@@ -207,8 +214,8 @@ impl LagTracker {
     }
 
     /// Why it stands still until somebody acts, if it does.
-    pub(crate) fn stopped(&self) -> Option<String> {
-        self.if_assigned()?.stopped.clone()
+    pub(crate) fn halt_reason(&self) -> Option<String> {
+        self.if_assigned()?.halt_reason.clone()
     }
 
     /// How many records it is behind the log, if that is known.
@@ -219,32 +226,32 @@ impl LagTracker {
     /// Whether it has once had all that was in the log. Each remembers it for itself: while
     /// people buy, there is no moment at which all of them have everything, least of all where
     /// another projector moves the same views, and this one sees them only now and then.
-    pub(crate) fn has_had_all(&self) -> bool {
-        self.if_assigned().is_none_or(|progress| progress.had_all)
+    pub(crate) fn has_caught_up(&self) -> bool {
+        self.if_assigned().is_none_or(|progress| progress.has_caught_up)
     }
 
     /// Why it stands still, though there is something to do.
-    pub(crate) fn stands_still(&self) -> Option<String> {
+    pub(crate) fn stall_message(&self) -> Option<String> {
         let progress = self.if_assigned()?;
-        let still = progress.moved_at.elapsed();
-        if still < STILL_AFTER || progress.lag() == Some(0) || progress.stopped.is_some() {
+        let stalled = progress.moved_at.elapsed();
+        if stalled < STALL_THRESHOLD || progress.lag() == Some(0) || progress.halt_reason.is_some() {
             return None;
         }
         let Self { projection, partition, .. } = self;
-        let why = progress.trouble.as_deref().unwrap_or("neither its store nor the log has responded");
+        let reason = progress.last_error.as_deref().unwrap_or("neither its store nor the log has responded");
         let lag = progress.lag().map_or_else(String::new, |lag| format!("is {lag} behind the log and "));
         Some(format!(
-            "{projection} of partition {partition} {lag}has not moved for {} s: {why}",
-            still.as_secs()
+            "{projection} of partition {partition} {lag}has not moved for {} s: {reason}",
+            stalled.as_secs()
         ))
     }
 
     /// The log ended at `end`.
-    fn log_ends(&self, end: Offset) {
+    fn observe_log_end(&self, end: Offset) {
         let Some(mut progress) = self.if_assigned() else { return };
         progress.end = Some(end);
         progress.deferral.observe_end(end, Instant::now());
-        progress.is_looked_at();
+        progress.update_caught_up();
         let Some(lag) = progress.lag() else { return };
         if lag == 0 {
             progress.moved_at = Instant::now();
@@ -259,8 +266,8 @@ impl LagTracker {
 }
 
 /// Looks where the log ends, and tells each of `standings`, for ever.
-pub(crate) async fn look(log: Arc<dyn Log>, trackers: LagTrackers) {
-    let mut ticks = tokio::time::interval(LOOK_EVERY);
+pub(crate) async fn poll_log_ends(log: Arc<dyn Log>, trackers: LagTrackers) {
+    let mut ticks = tokio::time::interval(END_POLL_INTERVAL);
     ticks.set_missed_tick_behavior(MissedTickBehavior::Delay);
     loop {
         ticks.tick().await;
@@ -272,7 +279,7 @@ pub(crate) async fn look(log: Arc<dyn Log>, trackers: LagTrackers) {
         for tracker in assigned {
             // Where the log is away, nobody knows whether there is something to do.
             if let Some(Ok(end)) = ends.get(&tracker.partition) {
-                tracker.log_ends(*end);
+                tracker.observe_log_end(*end);
             }
         }
     }
@@ -285,59 +292,59 @@ mod tests {
     /// A projection that moved so long ago.
     fn tracker(ago: Duration) -> LagTracker {
         let tracker = LagTracker::new("booking", 3);
-        tracker.is_at(10);
+        tracker.set_position(10);
         tracker.progress.lock().moved_at -= ago;
         tracker
     }
 
     #[test]
     fn who_has_something_to_do_and_does_not_move_stands_still_and_says_why() {
-        let still = tracker(STILL_AFTER);
-        still.log_ends(12);
-        let said = still.stands_still().unwrap();
+        let stalled = tracker(STALL_THRESHOLD);
+        stalled.observe_log_end(12);
+        let message = stalled.stall_message().unwrap();
         let expected = "booking of partition 3 is 2 behind the log and has not moved for 15 s: ";
-        assert_eq!(said, format!("{expected}neither its store nor the log has responded"));
-        still.is_troubled("Postgres: it is full");
-        assert_eq!(still.stands_still().unwrap(), format!("{expected}Postgres: it is full"));
-        still.is_at(11);
-        assert_eq!(still.stands_still(), None);
+        assert_eq!(message, format!("{expected}neither its store nor the log has responded"));
+        stalled.record_error("Postgres: it is full");
+        assert_eq!(stalled.stall_message().unwrap(), format!("{expected}Postgres: it is full"));
+        stalled.set_position(11);
+        assert_eq!(stalled.stall_message(), None);
     }
 
     /// A projection that was caught up a second ago, when a stampede began.
-    fn in_a_stampede() -> LagTracker {
+    fn tracker_during_stampede() -> LagTracker {
         let tracker = tracker(Duration::ZERO);
-        tracker.progress.lock().deferral.observe_end(10, Instant::now() - LOOK_EVERY);
-        tracker.log_ends(1_000_010);
-        tracker.progress.lock().deferral.observe_caught_up(Instant::now() - LOOK_EVERY);
+        tracker.progress.lock().deferral.observe_end(10, Instant::now() - END_POLL_INTERVAL);
+        tracker.observe_log_end(1_000_010);
+        tracker.progress.lock().deferral.observe_caught_up(Instant::now() - END_POLL_INTERVAL);
         assert!(tracker.should_defer());
         tracker
     }
 
     #[test]
     fn a_deferred_view_is_stalled_only_when_its_store_stops_responding() {
-        let view = in_a_stampede();
-        view.progress.lock().moved_at -= STILL_AFTER;
+        let view = tracker_during_stampede();
+        view.progress.lock().moved_at -= STALL_THRESHOLD;
         view.renew_deferral();
         let deferred = "booking of partition 3 is deferred during a stampede, 1000000 behind the log";
-        assert_eq!((view.deferred().as_deref(), view.stands_still()), (Some(deferred), None));
-        view.progress.lock().moved_at -= STILL_AFTER;
-        assert_eq!(view.deferred(), None);
-        assert!(view.stands_still().is_some());
+        assert_eq!((view.deferral_message().as_deref(), view.stall_message()), (Some(deferred), None));
+        view.progress.lock().moved_at -= STALL_THRESHOLD;
+        assert_eq!(view.deferral_message(), None);
+        assert!(view.stall_message().is_some());
     }
 
     #[test]
     fn a_view_catches_up_first_after_an_outage_a_rebuild_or_a_rollback() {
         let setbacks: [fn(&LagTracker); 3] = [
-            |view| view.is_troubled("Postgres is down"),
-            |view| view.is_stopped("rebuilding".to_owned()),
-            |view| view.is_at(0),
+            |view| view.record_error("Postgres is down"),
+            |view| view.record_halt("rebuilding".to_owned()),
+            |view| view.set_position(0),
         ];
         for setback in setbacks {
-            let view = in_a_stampede();
+            let view = tracker_during_stampede();
             setback(&view);
-            view.goes_on();
+            view.clear_errors();
             assert!(!view.should_defer());
-            view.is_at(1_000_010);
+            view.set_position(1_000_010);
             assert!(view.should_defer());
         }
     }
@@ -351,20 +358,20 @@ mod tests {
 
     #[test]
     fn who_has_nothing_to_do_does_not_stand_still() {
-        let idle = tracker(STILL_AFTER);
-        idle.log_ends(10);
-        assert_eq!((idle.stands_still(), idle.lag()), (None, Some(0)));
-        idle.log_ends(11);
-        assert_eq!((idle.stands_still(), idle.lag()), (None, Some(1)), "it has just come");
+        let idle = tracker(STALL_THRESHOLD);
+        idle.observe_log_end(10);
+        assert_eq!((idle.stall_message(), idle.lag()), (None, Some(0)));
+        idle.observe_log_end(11);
+        assert_eq!((idle.stall_message(), idle.lag()), (None, Some(1)), "it has just come");
     }
 
     #[test]
     fn who_has_had_the_whole_log_is_caught_up_whatever_has_come_since() {
         let other_is_faster = tracker(Duration::ZERO);
-        other_is_faster.log_ends(12);
-        assert!(!other_is_faster.has_had_all(), "two are missing");
-        other_is_faster.is_at(13);
-        other_is_faster.log_ends(20);
-        assert!(other_is_faster.has_had_all());
+        other_is_faster.observe_log_end(12);
+        assert!(!other_is_faster.has_caught_up(), "two are missing");
+        other_is_faster.set_position(13);
+        other_is_faster.observe_log_end(20);
+        assert!(other_is_faster.has_caught_up());
     }
 }

@@ -7,13 +7,13 @@
 
 use usher_events::event::Event;
 use usher_log::record::{Offset, StoredRecord};
-use usher_log::tenure::{Cursor, Verdict, named};
+use usher_log::tenure::{Cursor, Verdict, tenure_id};
 use usher_log::{Log, Partition, ReadError};
 
 use crate::store::{Checkpoint, Takeover};
 
 /// Whether reading `log` from its start leads to `checkpoint`. Usually reads one record.
-pub(crate) async fn belongs_to(
+pub(crate) async fn checkpoint_matches_log(
     log: &dyn Log,
     partition: Partition,
     checkpoint: Checkpoint,
@@ -33,7 +33,7 @@ pub(crate) async fn belongs_to(
         for stored in reader.next().await? {
             if (next..position).contains(&stored.offset) {
                 match &mut replayed {
-                    Some(replayed) => drop(replayed.judge(stored.offset, stored.record.stamp())),
+                    Some(replayed) => drop(replayed.advance(stored.offset, stored.record.stamp())),
                     None if is_last_valid(cursor, &stored) => {
                         replayed = Some(Cursor { open: true, ..cursor })
                     }
@@ -48,13 +48,13 @@ pub(crate) async fn belongs_to(
 
 fn is_last_valid(cursor: Cursor, stored: &StoredRecord) -> bool {
     let stamp = stored.record.stamp();
-    let tenure = if stamp.is_takeover() { named(stamp.tenure, stored.offset) } else { stamp.tenure };
+    let tenure = if stamp.is_takeover() { tenure_id(stamp.tenure, stored.offset) } else { stamp.tenure };
     (tenure, stamp.n) == (cursor.tenure, cursor.n)
 }
 
 /// Whether the record that stopped a projection at `offset` is gone: a log that
 /// was restored up to there ends at `offset` or continues with a takeover.
-pub(crate) async fn is_cut_at(
+pub(crate) async fn is_truncated_at(
     log: &dyn Log,
     partition: Partition,
     offset: Offset,
@@ -71,7 +71,7 @@ pub(crate) async fn is_cut_at(
 ///
 /// Waits while `log` is only a prefix of the other one: a restore may still be
 /// running, and what it appends is not new. `progress` gets the position read.
-pub(crate) async fn divergence(
+pub(crate) async fn find_divergence(
     log: &dyn Log,
     partition: Partition,
     stale: Checkpoint,
@@ -88,7 +88,7 @@ pub(crate) async fn divergence(
             }
             let was_in_last_tenure = at.cursor.tenure == stale.cursor.tenure;
             at.position = stored.offset + 1;
-            let verdict = at.cursor.judge(stored.offset, stored.record.stamp());
+            let verdict = at.cursor.advance(stored.offset, stored.record.stamp());
             if verdict == Verdict::Void {
                 continue;
             }

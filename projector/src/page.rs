@@ -27,7 +27,7 @@ impl<Id> Paging<Id> {
 
 impl<Id: Ord + Copy> Paging<Id> {
     /// This page of `all`, which come in any order. Never more than two pages are kept.
-    pub(crate) fn of<T>(self, all: impl Iterator<Item = T>, id: impl Fn(&T) -> Id) -> Page<T> {
+    pub(crate) fn select_page<T>(self, all: impl Iterator<Item = T>, id: impl Fn(&T) -> Id) -> Page<T> {
         let (mut rows, mut total, mut beyond) = (Vec::new(), 0, None);
         for row in all.filter(|row| self.behind.is_none_or(|last| id(row) > last)) {
             total += 1;

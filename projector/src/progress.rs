@@ -24,16 +24,17 @@ pub use self::stored::StoredProgress;
 #[cfg(feature = "servers")]
 #[allow(deprecated)]
 pub use crate::deprecated::Kept;
+pub use crate::deprecated::progress::*;
 use crate::store::{Store, ViewError};
 
 /// How often a projector looks where the log ends.
-const LOOK_EVERY: Duration = Duration::from_secs(1);
+const END_POLL_INTERVAL: Duration = Duration::from_secs(1);
 /// A store that hangs delays the next write to the others by no more than this.
 const WRITE_TIMEOUT: Duration = Duration::from_secs(3);
 
 /// Where each partition of the log ended.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Ends {
+pub struct EndOffsets {
     /// By partition: the offset that comes next.
     pub offsets: Vec<Offset>,
     /// When a projector looked.
@@ -42,7 +43,7 @@ pub struct Ends {
 
 /// Where one partition of the log ended.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct End {
+pub struct EndOffset {
     /// The offset that comes next.
     pub offset: Offset,
     /// When a projector looked.
@@ -57,7 +58,7 @@ pub struct Progress {
     /// The next offset that it applies.
     pub position: Offset,
     /// What its projector knows of the log; none when none ever ran.
-    pub end: Option<End>,
+    pub end: Option<EndOffset>,
 }
 
 /// Who tells how far projections are.
@@ -79,13 +80,13 @@ pub trait ProgressReader: Send + Sync + 'static {
 
 /// Looks where the log ends, and keeps it with each of `stores`, until told
 /// to stop. Not a projection's own work: one that stands still is behind too.
-pub async fn keep_ends(
+pub async fn record_end_offsets(
     log: Arc<dyn Log>,
     partitions: u32,
     stores: Vec<Arc<dyn Store>>,
     stop: CancellationToken,
 ) {
-    let mut ticks = tokio::time::interval(LOOK_EVERY);
+    let mut ticks = tokio::time::interval(END_POLL_INTERVAL);
     ticks.set_missed_tick_behavior(MissedTickBehavior::Delay);
     while stop.run_until_cancelled(ticks.tick()).await.is_some() {
         let offsets = match try_join_all((0..partitions).map(|partition| log.end(partition))).await {
@@ -95,16 +96,17 @@ pub async fn keep_ends(
                 continue;
             }
         };
-        let ends = Ends { offsets, at: Timestamp::now() };
-        let kept = join_all(stores.iter().map(|store| timeout(WRITE_TIMEOUT, store.keep_ends(&ends)))).await;
-        for fault in kept.into_iter().flatten().filter_map(Result::err) {
+        let ends = EndOffsets { offsets, at: Timestamp::now() };
+        let results =
+            join_all(stores.iter().map(|store| timeout(WRITE_TIMEOUT, store.keep_ends(&ends)))).await;
+        for fault in results.into_iter().flatten().filter_map(Result::err) {
             debug!(%fault, "failed to store the log's end offset");
         }
     }
 }
 
 /// Of projections that run in this process, beside the log itself.
-pub struct Beside {
+pub struct InProcessProgress {
     /// What they follow.
     pub log: Arc<dyn Log>,
     /// Their stores.
@@ -112,7 +114,7 @@ pub struct Beside {
 }
 
 #[async_trait]
-impl ProgressReader for Beside {
+impl ProgressReader for InProcessProgress {
     async fn progress(&self, partition: Partition) -> Result<Vec<Progress>, ViewError> {
         let unreadable = |reason: String| ViewError { view: "projections' progress", reason };
         // The positions first: none of them is beyond an end that is read later.
@@ -122,7 +124,7 @@ impl ProgressReader for Beside {
             progress.push(Progress { projection: store.projection().to_owned(), position, end: None });
         }
         let offset = self.log.end(partition).await.map_err(|error| unreadable(error.to_string()))?;
-        let end = End { offset, at: Timestamp::now() };
-        Ok(progress.into_iter().map(|known| Progress { end: Some(end), ..known }).collect())
+        let end = EndOffset { offset, at: Timestamp::now() };
+        Ok(progress.into_iter().map(|entry| Progress { end: Some(end), ..entry }).collect())
     }
 }

@@ -17,31 +17,32 @@ use usher_log::record::{Offset, StoredRecord};
 use usher_log::{Log, Partition, ReadError};
 use usher_reach::backoff::Backoff;
 
-use crate::ahead::{Ahead, Step};
 use crate::dead_letter::{DeadLetter, DeadLetters};
-use crate::judge::Judged;
 use crate::lag::{self, LagTracker, LagTrackers};
-use crate::store::{Batch, Changed, Checkpoint, Stop, Store, StoreError};
+use crate::prefetch::{PrefetchedBatch, Prefetcher};
+use crate::store::{Batch, Checkpoint, Halt, Store, StoreError, ViewChange};
 use crate::traced;
+use crate::validation::ValidatedBatch;
 
-pub use crate::admin::{Inspected, inspect, resume, skip};
+pub use crate::admin::{ProjectionStatus, inspect, resume, skip};
 pub use crate::announcer::Announcer;
+pub use crate::deprecated::projection::*;
 
 /// How long to wait after something could not be reached: at first, at most.
-const BACK_OFF: Backoff =
+const RETRY_DELAY_RANGE: Backoff =
     Backoff::new(Duration::from_millis(100), Duration::from_secs(5)).with_jitter(0.5, 1.5);
 /// How often a stopped projection looks whether it may go on, and an idle one
 /// whether the store still is where it was.
-const LOOK_EVERY: Duration = Duration::from_secs(1);
+const STORE_POLL_INTERVAL: Duration = Duration::from_secs(1);
 
 /// What a9d1706 gives as the reason where it meets an event of a newer build.
-const UNKNOWN_THEN: &str = "unknown event";
+const LEGACY_UNKNOWN_EVENT_REASON: &str = "unknown event";
 
 /// All projections of this process.
 pub struct Projections {
     log: Arc<dyn Log>,
     partitions: u32,
-    letters: Arc<dyn DeadLetters>,
+    dead_letters: Arc<dyn DeadLetters>,
     announcer: Announcer,
     stop: CancellationToken,
     tasks: TaskTracker,
@@ -54,39 +55,39 @@ impl Projections {
         log: &Arc<dyn Log>,
         partitions: u32,
         stores: Vec<Arc<dyn Store>>,
-        letters: &Arc<dyn DeadLetters>,
+        dead_letters: &Arc<dyn DeadLetters>,
         announcer: &Announcer,
     ) -> Self {
         let projections = Self {
             log: Arc::clone(log),
             partitions,
-            letters: Arc::clone(letters),
+            dead_letters: Arc::clone(dead_letters),
             announcer: announcer.clone(),
             stop: CancellationToken::new(),
             tasks: TaskTracker::new(),
             trackers: LagTrackers::default(),
         };
         stores.into_iter().for_each(|store| projections.add(&store));
-        let looking = lag::look(Arc::clone(log), Arc::clone(&projections.trackers));
-        projections.tasks.spawn(projections.stop.clone().run_until_cancelled_owned(looking));
+        let polling = lag::poll_log_ends(Arc::clone(log), Arc::clone(&projections.trackers));
+        projections.tasks.spawn(projections.stop.clone().run_until_cancelled_owned(polling));
         projections
     }
 
     /// Starts the loops of one more store.
     pub fn add(&self, store: &Arc<dyn Store>) {
-        let troubled = Arc::new(AtomicUsize::new(0));
+        let failing_partitions = Arc::new(AtomicUsize::new(0));
         for partition in 0..self.partitions {
             let tracker = lag::register(&mut self.trackers.lock(), store.projection(), partition);
             let projection = Projection {
                 log: Arc::clone(&self.log),
                 store: Arc::clone(store),
-                letters: Arc::clone(&self.letters),
+                dead_letters: Arc::clone(&self.dead_letters),
                 announcer: self.announcer.clone(),
                 stop: self.stop.clone(),
                 partition,
                 partitions: self.partitions,
                 tracker,
-                troubled: Arc::clone(&troubled),
+                failing_partitions: Arc::clone(&failing_partitions),
             };
             self.tasks.spawn(projection.run());
         }
@@ -100,29 +101,29 @@ impl Projections {
 
     /// Whether every view that goes on has once had all that was in the log.
     pub fn caught_up(&self) -> bool {
-        self.trackers.lock().iter().all(|tracker| tracker.has_had_all() || tracker.stopped().is_some())
+        self.trackers.lock().iter().all(|tracker| tracker.has_caught_up() || tracker.halt_reason().is_some())
     }
 
     /// How many records the view that has the most to do is behind the log, as
     /// far as is known.
-    pub fn most_behind(&self) -> u64 {
+    pub fn max_lag(&self) -> u64 {
         self.trackers.lock().iter().filter_map(|tracker| tracker.lag()).max().unwrap_or(0)
     }
 
     /// Which projections stand still until somebody acts, and why.
     pub fn stopped(&self) -> Vec<String> {
-        self.trackers.lock().iter().filter_map(|tracker| tracker.stopped()).collect()
+        self.trackers.lock().iter().filter_map(|tracker| tracker.halt_reason()).collect()
     }
 
     /// Which projections have not moved for a while, though there is something
     /// to do, and why. They go on by themselves as soon as they can.
-    pub fn standing_still(&self) -> Vec<String> {
-        self.trackers.lock().iter().filter_map(|tracker| tracker.stands_still()).collect()
+    pub fn stalled(&self) -> Vec<String> {
+        self.trackers.lock().iter().filter_map(|tracker| tracker.stall_message()).collect()
     }
 
     /// Which projections are deliberately waiting for a stampede to pass.
     pub fn deferred(&self) -> Vec<String> {
-        self.trackers.lock().iter().filter_map(|tracker| tracker.deferred()).collect()
+        self.trackers.lock().iter().filter_map(|tracker| tracker.deferral_message()).collect()
     }
 
     /// Ends all loops; a step under way is finished first. A step is never
@@ -137,7 +138,7 @@ impl Projections {
 struct Projection {
     log: Arc<dyn Log>,
     store: Arc<dyn Store>,
-    letters: Arc<dyn DeadLetters>,
+    dead_letters: Arc<dyn DeadLetters>,
     announcer: Announcer,
     stop: CancellationToken,
     partition: Partition,
@@ -145,13 +146,13 @@ struct Projection {
     partitions: u32,
     tracker: Arc<LagTracker>,
     /// How many partitions of this projection cannot be updated.
-    troubled: Arc<AtomicUsize>,
+    failing_partitions: Arc<AtomicUsize>,
 }
 
 /// Why a round ended.
-enum Ended {
+enum Interruption {
     /// The stored checkpoint is another than thought: read it again.
-    Refused,
+    CheckpointMismatch,
     /// Something is away.
     Unavailable(String),
     /// The log cannot be read from here, now or later.
@@ -159,19 +160,19 @@ enum Ended {
     /// A record cannot be applied.
     Poison(Box<StoredRecord>, String),
     /// Told to stop.
-    Stopped,
+    Cancelled,
 }
 
-impl From<StoreError> for Ended {
+impl From<StoreError> for Interruption {
     fn from(error: StoreError) -> Self {
         match error {
-            StoreError::Refused => Self::Refused,
+            StoreError::Refused => Self::CheckpointMismatch,
             other => Self::Unavailable(other.to_string()),
         }
     }
 }
 
-impl From<ReadError> for Ended {
+impl From<ReadError> for Interruption {
     fn from(error: ReadError) -> Self {
         match error {
             ReadError::Retryable(_) => Self::Unavailable(error.to_string()),
@@ -193,21 +194,21 @@ enum HaltError {
 /// tried in between.
 #[derive(Default)]
 struct Outage {
-    told: bool,
+    logged: bool,
     refused: bool,
     failures: u32,
 }
 
 impl Outage {
-    fn over(&mut self) -> bool {
+    fn reset(&mut self) -> bool {
         self.failures = 0;
         self.refused = false;
-        std::mem::take(&mut self.told)
+        std::mem::take(&mut self.logged)
     }
 
     /// How long to wait before the next attempt.
     fn wait(&mut self) -> Duration {
-        let wait = BACK_OFF.jittered(self.failures, rand::random());
+        let wait = RETRY_DELAY_RANGE.jittered(self.failures, rand::random());
         self.failures = self.failures.saturating_add(1);
         wait
     }
@@ -228,35 +229,36 @@ impl Projection {
             AbortOnDropHandle::new(tokio::spawn(async move { store.maintain(&*log, partition).await }));
         let (mut outage, mut suspected) = (Outage::default(), None);
         while !self.stop.is_cancelled() {
-            match self.round(&mut outage).await {
-                Ended::Stopped => break,
-                Ended::Refused => self.elsewhere(&mut outage).await,
-                Ended::Unavailable(reason) => self.stand_still(&mut outage, &reason).await,
-                Ended::Unreadable(reason) => {
-                    if !outage.told {
+            match self.run_until_interrupted(&mut outage).await {
+                Interruption::Cancelled => break,
+                Interruption::CheckpointMismatch => self.handle_checkpoint_mismatch(&mut outage).await,
+                Interruption::Unavailable(reason) => self.back_off(&mut outage, &reason).await,
+                Interruption::Unreadable(reason) => {
+                    if !outage.logged {
                         let (projection, partition) = (self.store.projection(), self.partition);
                         error!(projection, partition, reason, "this projection cannot continue reading");
                     }
-                    self.note_stopped(&reason);
-                    self.stand_still(&mut outage, &reason).await;
+                    self.report_halt(&reason);
+                    self.back_off(&mut outage, &reason).await;
                 }
                 // Where the store was emptied, no record fits until it is filled again.
-                Ended::Poison(record, _) if suspected.replace(record.offset) != Some(record.offset) => {}
-                Ended::Poison(record, reason) => {
+                Interruption::Poison(record, _)
+                    if suspected.replace(record.offset) != Some(record.offset) => {}
+                Interruption::Poison(record, reason) => {
                     if let Err(error) = self.halt(*record, reason, &outage).await {
-                        self.stand_still(&mut outage, &error.to_string()).await;
+                        self.back_off(&mut outage, &error.to_string()).await;
                     }
                 }
             }
         }
-        if outage.over() {
-            self.troubled.fetch_sub(1, Ordering::Relaxed);
+        if outage.reset() {
+            self.failing_partitions.fetch_sub(1, Ordering::Relaxed);
         }
     }
 
     /// Another projector was faster, or the store went back: both are fine
     /// once, and twice without a step in between is worth a pause.
-    async fn elsewhere(&self, outage: &mut Outage) {
+    async fn handle_checkpoint_mismatch(&self, outage: &mut Outage) {
         metrics::counter!("usher_projection_refused_total", &self.labels()).increment(1);
         let (projection, partition) = (self.store.projection(), self.partition);
         debug!(projection, partition, "another process advanced this view; reloading its checkpoint");
@@ -265,18 +267,18 @@ impl Projection {
         }
     }
 
-    async fn stand_still(&self, outage: &mut Outage, reason: &str) {
-        self.tracker.is_troubled(reason);
-        if !outage.told {
+    async fn back_off(&self, outage: &mut Outage, reason: &str) {
+        self.tracker.record_error(reason);
+        if !outage.logged {
             let (projection, partition) = (self.store.projection(), self.partition);
             // What is away is away for all partitions: the first one says so.
-            if self.troubled.fetch_add(1, Ordering::Relaxed) == 0 {
+            if self.failing_partitions.fetch_add(1, Ordering::Relaxed) == 0 {
                 warn!(projection, partition, reason, "the view cannot be updated; retrying");
             } else {
                 debug!(projection, partition, reason, "the view cannot be updated; retrying");
             }
         }
-        outage.told = true;
+        outage.logged = true;
         self.pause(outage.wait()).await;
     }
 
@@ -286,37 +288,37 @@ impl Projection {
     }
 
     /// Reads the checkpoint, then applies what follows until something is wrong.
-    async fn round(&self, outage: &mut Outage) -> Ended {
-        match self.rounds(outage).await {
+    async fn run_until_interrupted(&self, outage: &mut Outage) -> Interruption {
+        match self.follow_log(outage).await {
             Ok(never) => match never {},
-            Err(ended) => ended,
+            Err(interruption) => interruption,
         }
     }
 
-    async fn rounds(&self, outage: &mut Outage) -> Result<std::convert::Infallible, Ended> {
+    async fn follow_log(&self, outage: &mut Outage) -> Result<std::convert::Infallible, Interruption> {
         let mut rebuild_until =
-            self.stop.run_until_cancelled(self.verify()).await.ok_or(Ended::Stopped)??;
-        let mut checkpoint = self.begin().await?;
-        let mut ahead = Ahead::read(&self.log, self.partition, checkpoint, &*self.store);
+            self.stop.run_until_cancelled(self.verify()).await.ok_or(Interruption::Cancelled)??;
+        let mut checkpoint = self.load_checkpoint().await?;
+        let mut prefetcher = Prefetcher::spawn(&self.log, self.partition, checkpoint, &*self.store);
         loop {
             if self.stop.is_cancelled() {
-                return Err(Ended::Stopped);
+                return Err(Interruption::Cancelled);
             }
             if let Some(until) = rebuild_until
                 && self.finish_rebuild(checkpoint, until).await?
             {
                 rebuild_until = None;
             }
-            self.tracker.is_at(checkpoint.position);
+            self.tracker.set_position(checkpoint.position);
             self.wait_while_deferred(&checkpoint).await?;
-            self.step(&mut ahead, &mut checkpoint).await?;
+            self.apply_next_batch(&mut prefetcher, &mut checkpoint).await?;
             if rebuild_until.is_none() {
-                self.tracker.goes_on();
+                self.tracker.clear_errors();
             }
-            if outage.over() {
+            if outage.reset() {
                 let (projection, partition, position) =
                     (self.store.projection(), self.partition, checkpoint.position);
-                if self.troubled.fetch_sub(1, Ordering::Relaxed) == 1 {
+                if self.failing_partitions.fetch_sub(1, Ordering::Relaxed) == 1 {
                     info!(
                         projection,
                         partition, position, "resumed; all partitions of this projection have recovered"
@@ -329,15 +331,15 @@ impl Projection {
     }
 
     /// The stored checkpoint, once the projection is not stopped.
-    async fn begin(&self) -> Result<Checkpoint, Ended> {
-        let mut told = false;
+    async fn load_checkpoint(&self) -> Result<Checkpoint, Interruption> {
+        let mut logged = false;
         while let Some(stop) = self.store.stopped(self.partition).await? {
             if self.is_obsolete(&stop).await? {
                 info!(projection = self.store.projection(), partition = self.partition, %stop, "trying again");
                 resume(&*self.store, self.partition, "usher").await?;
                 continue;
             }
-            if !told {
+            if !logged {
                 error!(
                     projection = self.store.projection(),
                     partition = self.partition,
@@ -345,43 +347,47 @@ impl Projection {
                     reason = stop.reason,
                     "this projection has stopped: an operator must resume it or skip the record"
                 );
-                told = true;
+                logged = true;
             }
-            self.gauge_stopped(1.0);
-            self.note_stopped(&stop);
-            self.pause(LOOK_EVERY).await;
+            self.set_halted_gauge(1.0);
+            self.report_halt(&stop);
+            self.pause(STORE_POLL_INTERVAL).await;
             if self.stop.is_cancelled() {
-                return Err(Ended::Stopped);
+                return Err(Interruption::Cancelled);
             }
         }
-        self.gauge_stopped(0.0);
+        self.set_halted_gauge(0.0);
         Ok(self.store.recover(self.partition).await?)
     }
 
     /// Whether the projection had stopped for what is no hindrance here: an event
     /// that the build of then did not know, or a record that somebody else has
     /// applied meanwhile.
-    async fn is_obsolete(&self, stop: &Stop) -> Result<bool, StoreError> {
-        let was_too_old = stop.reason.contains(UNKNOWN_THEN);
-        Ok(was_too_old || self.store.position(self.partition).await? > stop.offset)
+    async fn is_obsolete(&self, stop: &Halt) -> Result<bool, StoreError> {
+        let is_unknown_event = stop.reason.contains(LEGACY_UNKNOWN_EVENT_REASON);
+        Ok(is_unknown_event || self.store.position(self.partition).await? > stop.offset)
     }
 
-    async fn step(&self, ahead: &mut Ahead, checkpoint: &mut Checkpoint) -> Result<(), Ended> {
+    async fn apply_next_batch(
+        &self,
+        prefetcher: &mut Prefetcher,
+        checkpoint: &mut Checkpoint,
+    ) -> Result<(), Interruption> {
         tokio::select! {
-            step = ahead.next() => self.apply(step?, checkpoint).await,
-            () = self.stop.cancelled() => Err(Ended::Stopped),
-            () = tokio::time::sleep(LOOK_EVERY) => self.still_there(checkpoint).await,
+            step = prefetcher.next() => self.apply(step?, checkpoint).await,
+            () = self.stop.cancelled() => Err(Interruption::Cancelled),
+            () = tokio::time::sleep(STORE_POLL_INTERVAL) => self.check_stored_position(checkpoint).await,
         }
     }
 
     /// A store that lost its last second is noticed also when nothing comes.
-    async fn still_there(&self, checkpoint: &Checkpoint) -> Result<(), Ended> {
+    async fn check_stored_position(&self, checkpoint: &Checkpoint) -> Result<(), Interruption> {
         let stored = self.store.position(self.partition).await?;
-        if stored == checkpoint.position { Ok(()) } else { Err(Ended::Refused) }
+        if stored == checkpoint.position { Ok(()) } else { Err(Interruption::CheckpointMismatch) }
     }
 
-    async fn apply(&self, step: Step, checkpoint: &mut Checkpoint) -> Result<(), Ended> {
-        let Step { records, judged: Judged { batch, voids, mut poison, newer } } = step;
+    async fn apply(&self, step: PrefetchedBatch, checkpoint: &mut Checkpoint) -> Result<(), Interruption> {
+        let PrefetchedBatch { records, validated: ValidatedBatch { batch, voids, mut poison, newer } } = step;
         self.verify_continuity(*checkpoint, &voids).await?;
         self.count_voids(&voids);
         if batch.to.position > checkpoint.position {
@@ -389,7 +395,7 @@ impl Projection {
                 Ok(()) => {
                     *checkpoint = batch.to;
                     self.announce(&batch);
-                    traced::tell(&records, self.store.projection());
+                    traced::record_view_spans(&records, self.store.projection());
                 }
                 Err(StoreError::Poison { offset, reason }) => {
                     self.apply_before(&batch, offset).await?;
@@ -400,16 +406,19 @@ impl Projection {
         }
         let Some((offset, reason)) = poison else {
             // Nothing is noted in the store: a newer projector beside this one goes on there.
-            let unreadable = |(offset, reason)| Err(Ended::Unreadable(format!("offset {offset}: {reason}")));
+            let unreadable =
+                |(offset, reason)| Err(Interruption::Unreadable(format!("offset {offset}: {reason}")));
             return newer.map_or(Ok(()), unreadable);
         };
         let record = records.into_iter().find(|stored| stored.offset == offset);
-        Err(record.map_or(Ended::Refused, |record| Ended::Poison(Box::new(record), reason)))
+        Err(record.map_or(Interruption::CheckpointMismatch, |record| {
+            Interruption::Poison(Box::new(record), reason)
+        }))
     }
 
     /// Applies what precedes a poison event in its batch, so that the
     /// projection stands exactly before it.
-    async fn apply_before(&self, batch: &Batch, offset: Offset) -> Result<(), Ended> {
+    async fn apply_before(&self, batch: &Batch, offset: Offset) -> Result<(), Interruption> {
         let stored = self.store.checkpoint(self.partition).await?;
         if let Some(part) = batch.between(stored, offset) {
             self.store.apply(&part).await?;
@@ -439,15 +448,15 @@ impl Projection {
     /// Stops loudly: copies the record to the dead letters, and keeps why.
     async fn halt(&self, record: StoredRecord, reason: String, outage: &Outage) -> Result<(), HaltError> {
         let (projection, partition) = (self.store.projection(), self.partition);
-        let stop = Stop { offset: record.offset, reason: reason.clone(), at: Timestamp::now() };
-        if !outage.told {
+        let stop = Halt { offset: record.offset, reason: reason.clone(), at: Timestamp::now() };
+        if !outage.logged {
             let offset = stop.offset;
             error!(projection, partition, offset, reason, "a record cannot be applied: stopping");
         }
-        self.gauge_stopped(1.0);
-        self.note_stopped(&stop);
+        self.set_halted_gauge(1.0);
+        self.report_halt(&stop);
         let letter = DeadLetter { projection, partition, record, reason };
-        self.letters.put(&letter).await.map_err(HaltError::DeadLetter)?;
+        self.dead_letters.put(&letter).await.map_err(HaltError::DeadLetter)?;
         Ok(self.store.stop(partition, &stop).await?)
     }
 
@@ -458,15 +467,19 @@ impl Projection {
         metrics::counter!("usher_projected_events_total", &self.labels())
             .increment(batch.events.len() as u64);
         let openings = openings.into_iter().cloned().collect();
-        self.announcer.announce(Changed { partition: self.partition, position: batch.to.position, openings });
+        self.announcer.announce(ViewChange {
+            partition: self.partition,
+            position: batch.to.position,
+            openings,
+        });
     }
 
-    fn note_stopped(&self, why: &impl Display) {
+    fn report_halt(&self, reason: &impl Display) {
         let (projection, partition) = (self.store.projection(), self.partition);
-        self.tracker.is_stopped(format!("{projection} of partition {partition}: {why}"));
+        self.tracker.record_halt(format!("{projection} of partition {partition}: {reason}"));
     }
 
-    fn gauge_stopped(&self, value: f64) {
+    fn set_halted_gauge(&self, value: f64) {
         metrics::gauge!("usher_projection_stopped", &self.labels()).set(value);
     }
 

@@ -6,18 +6,19 @@ use std::time::Duration;
 use async_trait::async_trait;
 use serde::{Deserialize, Serialize};
 use usher_events::event::{Event, TAKEOVER_GRACE_S};
-use usher_events::ids::{ActedBy, OpeningId};
+use usher_events::ids::{ActorHeader, OpeningId};
 use usher_events::ledger::{self, Entry};
 use usher_events::time::Timestamp;
 use usher_log::record::Offset;
 use usher_log::tenure::Cursor;
 use usher_log::{Log, Partition};
 
-use crate::progress::Ends;
+pub use crate::deprecated::store::*;
+use crate::progress::EndOffsets;
 use crate::repair::Repair;
 
 /// How many acts [`Store::acts`] lists at most.
-pub const ACTS_LISTED: usize = 100;
+pub const MAX_LISTED_OPERATOR_ACTIONS: usize = 100;
 /// The default of [`Store::step_interval`].
 pub(crate) const STEP_INTERVAL: Duration = Duration::from_millis(2);
 
@@ -41,7 +42,7 @@ pub struct Deadline {
 
 impl Deadline {
     /// When it falls, given the partition's newest takeover.
-    pub fn falls(self, takeover: Option<Takeover>) -> Timestamp {
+    pub fn effective_at(self, takeover: Option<Takeover>) -> Timestamp {
         match takeover {
             Some(takeover) if self.given < takeover.offset => {
                 self.at.max(takeover.at.plus_s(TAKEOVER_GRACE_S))
@@ -66,7 +67,7 @@ pub struct Checkpoint {
 
 /// A valid event with where it stands.
 #[derive(Debug, Clone, PartialEq)]
-pub struct Located {
+pub struct PositionedEvent {
     /// Its offset.
     pub offset: Offset,
     /// Whose it is.
@@ -80,24 +81,24 @@ pub struct Located {
     pub before: Checkpoint,
 }
 
-impl Located {
+impl PositionedEvent {
     /// The name of the staff's key that caused it, and the reason given, which may be empty.
-    pub(crate) fn by_and_why(&self) -> Option<(&str, &str)> {
-        self.operator.as_deref().map(|said| said.split_once(' ').unwrap_or((said, "")))
+    pub(crate) fn operator_and_reason(&self) -> Option<(&str, &str)> {
+        self.operator.as_deref().map(|actor| actor.split_once(' ').unwrap_or((actor, "")))
     }
 
     /// The event's ledger entries. Of their actors, projections know only staff.
     pub(crate) fn ledger(&self) -> Vec<Entry<'_>> {
-        let staff = self.by_and_why().map(|(name, why)| ActedBy {
+        let staff = self.operator_and_reason().map(|(name, reason)| ActorHeader {
             kind: "operator",
             name,
-            reason: Some(why).filter(|why| !why.is_empty()),
+            reason: Some(reason).filter(|reason| !reason.is_empty()),
         });
         ledger::entries(&self.event, staff)
     }
 
     /// The checkpoint right after it.
-    pub fn after(&self) -> Checkpoint {
+    pub fn checkpoint_after(&self) -> Checkpoint {
         let cursor = Cursor { n: self.before.cursor.n + 1, ..self.before.cursor };
         Checkpoint { position: self.offset + 1, cursor, takeover: self.before.takeover }
     }
@@ -113,15 +114,15 @@ pub struct Batch {
     /// The checkpoint after it.
     pub to: Checkpoint,
     /// The events between, in order. Those that the view ignores may be missing.
-    pub events: Vec<Located>,
+    pub events: Vec<PositionedEvent>,
 }
 
 impl Batch {
     /// The same as a batch for each event, to find the one that is poison.
-    pub fn singles(&self) -> Vec<Self> {
+    pub fn split_per_event(&self) -> Vec<Self> {
         let nexts = self.events.iter().skip(1).map(|next| next.before).chain([self.to]);
         let mut follows = self.follows;
-        let single = |(event, to): (&Located, Checkpoint)| {
+        let single = |(event, to): (&PositionedEvent, Checkpoint)| {
             let single = Self { partition: self.partition, follows, to, events: vec![event.clone()] };
             follows = to;
             single
@@ -134,12 +135,13 @@ impl Batch {
     pub fn between(&self, follows: Checkpoint, offset: Offset) -> Option<Self> {
         let end = self.events.iter().find(|located| located.offset == offset)?.before;
         let within = follows.position >= self.follows.position && follows.position < end.position;
-        let wanted = |located: &&Located| located.offset >= follows.position && located.offset < offset;
+        let is_in_range =
+            |located: &&PositionedEvent| located.offset >= follows.position && located.offset < offset;
         within.then(|| Self {
             partition: self.partition,
             follows,
             to: end,
-            events: self.events.iter().filter(wanted).cloned().collect(),
+            events: self.events.iter().filter(is_in_range).cloned().collect(),
         })
     }
 }
@@ -147,7 +149,7 @@ impl Batch {
 /// Why a projection stands still.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
 #[error("stopped at offset {offset}: {reason}")]
-pub struct Stop {
+pub struct Halt {
     /// The record that cannot be applied.
     pub offset: Offset,
     /// Why.
@@ -167,7 +169,7 @@ pub struct Skip {
 
 /// What an operator did about a stop.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Act {
+pub struct OperatorAction {
     /// `resume` or `skip`.
     pub what: String,
     /// About which record.
@@ -254,28 +256,33 @@ pub trait Store: Send + Sync + 'static {
 
     /// Keeps, beside the checkpoints, where the log ends, for those who cannot ask
     /// the log. In a process that has both, nobody needs it.
-    async fn keep_ends(&self, _: &Ends) -> Result<(), StoreError> {
+    async fn keep_ends(&self, _: &EndOffsets) -> Result<(), StoreError> {
         Ok(())
     }
 
     /// Keeps that the projection stopped, over restarts.
-    async fn stop(&self, partition: Partition, stop: &Stop) -> Result<(), StoreError>;
+    async fn stop(&self, partition: Partition, stop: &Halt) -> Result<(), StoreError>;
 
     /// Whether the projection has stopped, and why.
-    async fn stopped(&self, partition: Partition) -> Result<Option<Stop>, StoreError>;
+    async fn stopped(&self, partition: Partition) -> Result<Option<Halt>, StoreError>;
 
     /// Lets a projection that stopped at the act's offset go on: where it
     /// was, or with the step of a skip. Refused when it did not stop there,
     /// or is not where the skip follows. The act is kept.
-    async fn go_on(&self, partition: Partition, skip: Option<&Skip>, act: &Act) -> Result<(), StoreError>;
+    async fn go_on(
+        &self,
+        partition: Partition,
+        skip: Option<&Skip>,
+        act: &OperatorAction,
+    ) -> Result<(), StoreError>;
 
     /// What operators did about stops, newest first.
-    async fn acts(&self, partition: Partition) -> Result<Vec<Act>, StoreError>;
+    async fn acts(&self, partition: Partition) -> Result<Vec<OperatorAction>, StoreError>;
 }
 
 /// Something in a view changed: what was cached of it is old.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Changed {
+pub struct ViewChange {
     /// The partition.
     pub partition: Partition,
     /// Its position now.
@@ -319,9 +326,10 @@ mod tests {
     /// The outbox of `serve` and Redis have such ones.
     #[test]
     fn a_checkpoint_reads_as_the_first_release_kept_it() {
-        let kept = r#"{"position":9,"cursor":{"tenure":7,"n":2,"open":true},"claim":{"offset":6,"at":1000}}"#;
-        let read: Checkpoint = serde_json::from_str(kept).unwrap();
+        let stored_json =
+            r#"{"position":9,"cursor":{"tenure":7,"n":2,"open":true},"claim":{"offset":6,"at":1000}}"#;
+        let read: Checkpoint = serde_json::from_str(stored_json).unwrap();
         assert_eq!(read.takeover, Some(Takeover { offset: 6, at: Timestamp(1000) }));
-        assert_eq!(serde_json::to_string(&read).unwrap(), kept);
+        assert_eq!(serde_json::to_string(&read).unwrap(), stored_json);
     }
 }

@@ -7,27 +7,27 @@ use async_trait::async_trait;
 use sqlx::PgConnection;
 use usher_log::Partition;
 
-use crate::checkpoints::{Checkpoints, away};
-use crate::pool::{in_time, silent};
-use crate::progress::Ends;
+use crate::checkpoints::{Checkpoints, store_error};
+use crate::pool::{timeout_error, with_statement_timeout};
+use crate::progress::EndOffsets;
 use crate::repair::Repair;
-use crate::store::{Act, Batch, Checkpoint, STEP_INTERVAL, Skip, Stop, Store, StoreError};
+use crate::store::{Batch, Checkpoint, Halt, OperatorAction, STEP_INTERVAL, Skip, Store, StoreError};
 
 /// Why rows could not be written.
 #[derive(Debug)]
-pub(crate) enum Fault {
+pub(crate) enum TableWriteError {
     Database(sqlx::Error),
     /// A row that an event changes is not there.
     Missing(String),
 }
 
-impl From<sqlx::Error> for Fault {
+impl From<sqlx::Error> for TableWriteError {
     fn from(error: sqlx::Error) -> Self {
         Self::Database(error)
     }
 }
 
-impl From<serde_json::Error> for Fault {
+impl From<serde_json::Error> for TableWriteError {
     fn from(error: serde_json::Error) -> Self {
         Self::Missing(error.to_string())
     }
@@ -49,21 +49,29 @@ pub(crate) trait Tables: Send + Sync + 'static {
     fn checkpoints(&self) -> &Checkpoints;
 
     /// Writes what `batch` says; the transaction is the caller's.
-    async fn write(&self, connection: &mut PgConnection, batch: &Batch) -> Result<(), Fault>;
+    async fn write_in_transaction(
+        &self,
+        connection: &mut PgConnection,
+        batch: &Batch,
+    ) -> Result<(), TableWriteError>;
 
     /// Like [`Self::write`], but may assume that rows which are normally new do not exist: `ON CONFLICT` doubles
     /// the cost of an insert. After a unique violation, the step is rolled back and repeated with [`Self::write`].
-    async fn write_optimistically(&self, connection: &mut PgConnection, batch: &Batch) -> Result<(), Fault> {
-        self.write(connection, batch).await
+    async fn write_optimistically(
+        &self,
+        connection: &mut PgConnection,
+        batch: &Batch,
+    ) -> Result<(), TableWriteError> {
+        self.write_in_transaction(connection, batch).await
     }
 
     /// See [`Store::repair`].
-    fn repaired_by(&self) -> Repair<'_> {
+    fn repair_strategy(&self) -> Repair<'_> {
         Repair::Rebuild(self.checkpoints())
     }
 
     /// Notes how far the log is, for views that say so.
-    async fn note_ends(&self, _: &Ends) -> Result<(), StoreError> {
+    async fn save_end_offsets(&self, _: &EndOffsets) -> Result<(), StoreError> {
         Ok(())
     }
 }
@@ -72,7 +80,7 @@ pub(crate) trait Tables: Send + Sync + 'static {
 pub(crate) const REPORTING_INTERVAL: Duration = Duration::from_millis(100);
 
 /// The queue's frequent events that have no ledger entries, and concern neither seats nor the waitlist.
-pub(crate) const QUEUE_TRAFFIC: &[&str] = &[
+pub(crate) const FREQUENT_QUEUE_EVENTS: &[&str] = &[
     "VisitorJoined",
     "TicketMoved",
     "VisitorsWentAway",
@@ -84,49 +92,53 @@ pub(crate) const QUEUE_TRAFFIC: &[&str] = &[
 
 /// How long a step may take. It has at most some thousand records, which take a
 /// second: this is for a server that is gone without a word.
-const STEP_WITHIN: Duration = Duration::from_secs(20);
+const BATCH_TIMEOUT: Duration = Duration::from_secs(20);
 
 /// Applies a step, or gives it up. It is undone then, or was done: the stored
 /// checkpoint says which.
-async fn apply_at_once(tables: &impl Tables, batch: &Batch) -> Result<(), StoreError> {
-    let mut connection = tables.checkpoints().pool.acquire().await.map_err(away)?;
-    match tokio::time::timeout(STEP_WITHIN, write(tables, &mut connection, batch)).await {
+async fn apply_with_timeout(tables: &impl Tables, batch: &Batch) -> Result<(), StoreError> {
+    let mut connection = tables.checkpoints().pool.acquire().await.map_err(store_error)?;
+    match tokio::time::timeout(BATCH_TIMEOUT, write_in_transaction(tables, &mut connection, batch)).await {
         Ok(applied) => applied,
         Err(_) => {
             // It may be stuck in the middle of what it sends.
             connection.close_on_drop();
-            Err(away(silent(STEP_WITHIN)))
+            Err(store_error(timeout_error(BATCH_TIMEOUT)))
         }
     }
 }
 
-async fn write(tables: &impl Tables, connection: &mut PgConnection, batch: &Batch) -> Result<(), StoreError> {
+async fn write_in_transaction(
+    tables: &impl Tables,
+    connection: &mut PgConnection,
+    batch: &Batch,
+) -> Result<(), StoreError> {
     let mut transaction = tables.checkpoints().begin(connection, batch).await?;
     let mut written = tables.write_optimistically(&mut transaction, batch).await;
     if written.as_ref().is_err_and(is_duplicate) {
-        transaction.rollback().await.map_err(away)?;
+        transaction.rollback().await.map_err(store_error)?;
         transaction = tables.checkpoints().begin(connection, batch).await?;
-        written = tables.write(&mut transaction, batch).await;
+        written = tables.write_in_transaction(&mut transaction, batch).await;
     }
-    written.map_err(|fault| match fault {
-        Fault::Database(error) if is_ours(&error) => poison(batch, error.to_string()),
-        Fault::Database(error) => away(error),
-        Fault::Missing(what) => poison(batch, what),
+    written.map_err(|write_error| match write_error {
+        TableWriteError::Database(error) if is_data_error(&error) => poison_error(batch, error.to_string()),
+        TableWriteError::Database(error) => store_error(error),
+        TableWriteError::Missing(what) => poison_error(batch, what),
     })?;
-    transaction.commit().await.map_err(away)
+    transaction.commit().await.map_err(store_error)
 }
 
-fn is_duplicate(fault: &Fault) -> bool {
-    matches!(fault, Fault::Database(sqlx::Error::Database(error)) if error.is_unique_violation())
+fn is_duplicate(write_error: &TableWriteError) -> bool {
+    matches!(write_error, TableWriteError::Database(sqlx::Error::Database(error)) if error.is_unique_violation())
 }
 
 /// Whether the database says that the data are wrong, and not that it is away.
-fn is_ours(error: &sqlx::Error) -> bool {
+fn is_data_error(error: &sqlx::Error) -> bool {
     let code = error.as_database_error().and_then(|error| error.code());
     code.is_some_and(|code| code.starts_with("22") || code.starts_with("23"))
 }
 
-fn poison(batch: &Batch, reason: String) -> StoreError {
+fn poison_error(batch: &Batch, reason: String) -> StoreError {
     let offset = batch.events.first().map_or(batch.follows.position, |located| located.offset);
     StoreError::Poison { offset, reason }
 }
@@ -150,23 +162,23 @@ impl<T: Tables> Store for T {
     }
 
     async fn note_deferred(&self, partition: Partition) -> Result<(), StoreError> {
-        in_time(self.checkpoints().note_deferred(partition), away).await
+        with_statement_timeout(self.checkpoints().note_deferred(partition), store_error).await
     }
 
     async fn checkpoint(&self, partition: Partition) -> Result<Checkpoint, StoreError> {
-        self.checkpoints().get(partition).await.map_err(away)
+        self.checkpoints().get(partition).await.map_err(store_error)
     }
 
     fn repair(&self) -> Repair<'_> {
-        self.repaired_by()
+        self.repair_strategy()
     }
 
     async fn apply(&self, batch: &Batch) -> Result<(), StoreError> {
-        match apply_at_once(self, batch).await {
+        match apply_with_timeout(self, batch).await {
             // One of many is poison: apply them one by one, up to it.
             Err(StoreError::Poison { .. }) if batch.events.len() > 1 => {
-                for single in batch.singles() {
-                    apply_at_once(self, &single).await?;
+                for single in batch.split_per_event() {
+                    apply_with_timeout(self, &single).await?;
                 }
                 Ok(())
             }
@@ -174,24 +186,29 @@ impl<T: Tables> Store for T {
         }
     }
 
-    async fn keep_ends(&self, ends: &Ends) -> Result<(), StoreError> {
-        in_time(self.checkpoints().keep_ends(ends), away).await?;
-        in_time(self.note_ends(ends), away).await
+    async fn keep_ends(&self, ends: &EndOffsets) -> Result<(), StoreError> {
+        with_statement_timeout(self.checkpoints().save_end_offsets(ends), store_error).await?;
+        with_statement_timeout(self.save_end_offsets(ends), store_error).await
     }
 
-    async fn stop(&self, partition: Partition, stop: &Stop) -> Result<(), StoreError> {
-        in_time(self.checkpoints().stop(partition, stop), away).await
+    async fn stop(&self, partition: Partition, stop: &Halt) -> Result<(), StoreError> {
+        with_statement_timeout(self.checkpoints().record_halt(partition, stop), store_error).await
     }
 
-    async fn stopped(&self, partition: Partition) -> Result<Option<Stop>, StoreError> {
-        in_time(self.checkpoints().stopped(partition), away).await
+    async fn stopped(&self, partition: Partition) -> Result<Option<Halt>, StoreError> {
+        with_statement_timeout(self.checkpoints().halt_state(partition), store_error).await
     }
 
-    async fn go_on(&self, partition: Partition, skip: Option<&Skip>, act: &Act) -> Result<(), StoreError> {
-        in_time(self.checkpoints().go_on(partition, skip, act), away).await
+    async fn go_on(
+        &self,
+        partition: Partition,
+        skip: Option<&Skip>,
+        act: &OperatorAction,
+    ) -> Result<(), StoreError> {
+        with_statement_timeout(self.checkpoints().resume(partition, skip, act), store_error).await
     }
 
-    async fn acts(&self, partition: Partition) -> Result<Vec<Act>, StoreError> {
-        in_time(self.checkpoints().acts(partition), away).await
+    async fn acts(&self, partition: Partition) -> Result<Vec<OperatorAction>, StoreError> {
+        with_statement_timeout(self.checkpoints().operator_actions(partition), store_error).await
     }
 }

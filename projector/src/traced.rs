@@ -2,21 +2,21 @@
 
 use std::time::{Duration, UNIX_EPOCH};
 
-use usher_events::ids::ActedBy;
+use usher_events::ids::ActorHeader;
 use usher_events::time::Timestamp;
 use usher_log::record::StoredRecord;
 use usher_trace::{Stage, Step};
 
 /// What is older is read again, by a view that is rebuilt: that is no news.
-const NEWS: Duration = Duration::from_secs(60);
+const MAX_TRACED_AGE: Duration = Duration::from_secs(60);
 
 /// Tells how long it took from the log to this view. Nobody asked for what
 /// timers do.
-pub(crate) fn tell(records: &[StoredRecord], view: &'static str) {
-    if !usher_trace::is_on() {
+pub(crate) fn record_view_spans(records: &[StoredRecord], view: &'static str) {
+    if !usher_trace::is_enabled() {
         return;
     }
-    let since = Timestamp::now() - NEWS;
+    let since = Timestamp::now() - MAX_TRACED_AGE;
     let mut last = None;
     for StoredRecord { record, appended_at, .. } in records {
         let command = record.headers.command_id;
@@ -25,9 +25,9 @@ pub(crate) fn tell(records: &[StoredRecord], view: &'static str) {
             continue;
         }
         last = Some(command);
-        if ActedBy::read(&record.headers.actor).kind != "timer" {
+        if ActorHeader::parse(&record.headers.actor).kind != "timer" {
             let appended_at = UNIX_EPOCH + Duration::from_millis(appended_at.0.unsigned_abs());
-            Step::begun(command, Stage::View(view), appended_at).end("done", false);
+            Step::begin_at(command, Stage::View(view), appended_at).end("done", false);
         }
     }
 }

@@ -2,10 +2,10 @@
 
 #![cfg_attr(test, allow(clippy::unwrap_used, clippy::expect_used, clippy::panic))]
 
-mod answer;
 mod openapi;
 mod openings;
 mod queue;
+mod response;
 mod seats;
 mod staff;
 mod state;

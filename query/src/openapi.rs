@@ -1,9 +1,9 @@
 //! What the OpenAPI document of queries says beside the routes themselves.
 
-use usher_http::openapi::{self, Common};
+use usher_http::openapi::{self, CommonProblems};
 use utoipa::openapi::OpenApi;
 
-const COMMON: Common = Common {
+const COMMON_RESPONSES: CommonProblems = CommonProblems {
     any: &[
         ("400", "Problem `malformed` identifies the parameter"),
         (
@@ -23,5 +23,5 @@ pub(crate) struct Binary(#[allow(dead_code, reason = "only describes a response"
 
 /// Completes what the routes say of themselves.
 pub(crate) fn complete(openapi: &mut OpenApi) {
-    openapi::complete(openapi, &COMMON);
+    openapi::complete(openapi, &COMMON_RESPONSES);
 }

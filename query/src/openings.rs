@@ -18,15 +18,15 @@ use utoipa::ToSchema;
 use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 
-use crate::answer::Ready;
 use crate::openings::listing::{ListQuery, OpeningsDocument};
-use crate::seats::only::Only;
+use crate::response::PreparedResponse;
+use crate::seats::only::ShowingFilter;
 use crate::state::QueryState;
 use crate::status::StatusDocument;
-use crate::status::halls::{ShowingDocument, Showings};
-use crate::views::after::After;
+use crate::status::halls::{ShowingDocument, ShowingList};
+use crate::views::after::AfterParam;
 use crate::views::breaker;
-use crate::views::cache::{LIFETIME, Wanted};
+use crate::views::cache::{CACHE_TTL, Freshness};
 
 pub(crate) fn routes() -> OpenApiRouter<QueryState> {
     OpenApiRouter::new().routes(routes!(openings)).routes(routes!(status)).routes(routes!(showings))
@@ -47,7 +47,7 @@ struct ShowingsQuery {
     #[serde(default)]
     seats_left: bool,
     #[serde(default)]
-    only: Only,
+    only: ShowingFilter,
     after: Option<AsOf>,
 }
 
@@ -69,17 +69,18 @@ pub(crate) struct ShowingsDocument<'a> {
 }
 
 impl ShowingsDocument<'_> {
-    pub(crate) fn ready(
-        Showings { all, list, version }: &Showings,
-        only: &Only,
+    pub(crate) fn prepare(
+        ShowingList { all, list, version }: &ShowingList,
+        only: &ShowingFilter,
         seats_left: Option<&BTreeMap<&ShowingId, u64>>,
         as_of: AsOf,
-    ) -> Result<Ready, Problem> {
-        let some = (!only.is_all()).then(|| Showings::list_of(all.iter().filter(|it| only.has(&it.showing))));
-        let some = some.transpose()?;
-        let showings = some.as_ref().unwrap_or(list);
+    ) -> Result<PreparedResponse, Problem> {
+        let selected = (!only.is_all())
+            .then(|| ShowingList::serialise(all.iter().filter(|it| only.includes(&it.showing))));
+        let selected = selected.transpose()?;
+        let showings = selected.as_ref().unwrap_or(list);
         let document = ShowingsDocument { showings, showings_version: version, seats_left, as_of };
-        Ready::weakly(&document, &(version, seats_left))
+        PreparedResponse::with_weak_etag(&document, &(version, seats_left))
     }
 }
 
@@ -106,12 +107,12 @@ impl ShowingsDocument<'_> {
 )]
 async fn openings(
     State(state): State<QueryState>,
-    Query(asked): Query<ListQuery>,
+    Query(query): Query<ListQuery>,
     headers: HeaderMap,
 ) -> Result<Response, Problem> {
-    let listed = state.listed(asked).await?;
-    let nothing = || Problem::internal("there is no list of openings");
-    listed.value.ready.answer(&headers).ok_or_else(nothing)
+    let listed = state.cached_list(query).await?;
+    let missing_list = || Problem::internal("there is no list of openings");
+    listed.value.ready.to_response(&headers).ok_or_else(missing_list)
 }
 
 /// Get an opening's status.
@@ -138,11 +139,17 @@ async fn status(
     headers: HeaderMap,
 ) -> Result<Response, Problem> {
     let partition = state.partition_of(&opening);
-    let at_least = After::new(after).position(partition);
+    let at_least = AfterParam::new(after).position(partition);
     state.wait_for_status(partition, at_least).await?;
-    let kept = state.status(&opening, partition, Wanted::at(at_least)).await?;
-    let not_there = || state.missing("opening", partition, kept.position);
-    kept.value.as_ref().ok_or_else(not_there)?.ready(compact)?.answer(&headers).ok_or_else(not_there)
+    let cached = state.status(&opening, partition, Freshness::at_least(at_least)).await?;
+    let not_found = || state.not_found_as_of("opening", partition, cached.position);
+    cached
+        .value
+        .as_ref()
+        .ok_or_else(not_found)?
+        .prepared(compact)?
+        .to_response(&headers)
+        .ok_or_else(not_found)
 }
 
 /// List an opening's showings, in the order they were added.
@@ -169,26 +176,34 @@ async fn showings(
     headers: HeaderMap,
 ) -> Result<Response, Problem> {
     let partition = state.partition_of(&opening);
-    let at_least = After::new(after).position(partition);
+    let at_least = AfterParam::new(after).position(partition);
     state.wait_for_status(partition, at_least).await?;
     if seats_left {
-        let counted = state.availability(&opening, partition, at_least).await?;
-        let not_there = || state.missing("opening", partition, counted.position);
-        return counted.value.answer(&only, &headers)?.ok_or_else(not_there);
+        let availability = state.availability(&opening, partition, at_least).await?;
+        let not_found = || state.not_found_as_of("opening", partition, availability.position);
+        return availability.value.to_response(&only, &headers)?.ok_or_else(not_found);
     }
-    let kept = state.status(&opening, partition, Wanted::at(at_least)).await?;
-    let not_there = || state.missing("opening", partition, kept.position);
-    let showings = kept.value.as_ref().ok_or_else(not_there)?.showings();
+    let cached = state.status(&opening, partition, Freshness::at_least(at_least)).await?;
+    let not_found = || state.not_found_as_of("opening", partition, cached.position);
+    let showings = cached.value.as_ref().ok_or_else(not_found)?.showings();
     // This document has no mark for stale data, so it must include what the caller asks for.
-    let showings =
-        showings.filter(|showings| showings.position >= at_least).ok_or_else(breaker::unavailable)?;
-    let position = kept.position.min(showings.position);
-    let ready = || ShowingsDocument::ready(&showings.value, &only, None, AsOf::one(partition, position));
+    let showings = showings
+        .filter(|showings| showings.position >= at_least)
+        .ok_or_else(breaker::booking_view_unavailable)?;
+    let position = cached.position.min(showings.position);
+    let ready = || ShowingsDocument::prepare(&showings.value, &only, None, AsOf::one(partition, position));
     if !only.is_all() {
-        return ready()?.answer(&headers).ok_or_else(not_there);
+        return ready()?.to_response(&headers).ok_or_else(not_found);
     }
     // Every visitor loads the list, which can have a megabyte: it is compressed once for all of them.
-    let (version, wanted) = (showings.value.version.clone(), Wanted { at_least, settle: LIFETIME });
+    let (version, freshness) =
+        (showings.value.version.clone(), Freshness { at_least, max_staleness: CACHE_TTL });
     let write = |_| async { Ok::<_, Problem>((ready()?, position)) };
-    state.showings.get(&opening, version, wanted, write).await?.value.answer(&headers).ok_or_else(not_there)
+    state
+        .showings
+        .get(&opening, version, freshness, write)
+        .await?
+        .value
+        .to_response(&headers)
+        .ok_or_else(not_found)
 }

@@ -23,11 +23,11 @@ use utoipa::ToSchema;
 use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 
-use crate::answer::{Ready, once};
-use crate::state::{Document, QueryState, away};
-use crate::status::halls::read_bookings;
-use crate::views::after::{After, Views};
-use crate::views::cache::{Cached, Wanted};
+use crate::response::{PreparedResponse, get_or_try_init};
+use crate::state::{DocumentKey, QueryState, view_unavailable};
+use crate::status::halls::count_booking_view_read;
+use crate::views::after::{AfterParam, RequiredViews};
+use crate::views::cache::{Cached, Freshness};
 
 pub(crate) fn routes() -> OpenApiRouter<QueryState> {
     OpenApiRouter::new().routes(routes!(seats)).routes(routes!(plan))
@@ -80,52 +80,55 @@ pub(crate) struct SeatsDocument<'a> {
 
 /// What a map's answers are made of, written when they are first asked for.
 #[derive(Debug, Default)]
-struct Written {
+struct SerialisedSeats {
     seats: OnceLock<Box<RawValue>>,
     states: OnceLock<String>,
 }
 
 /// The seats of a showing as they were read.
 #[derive(Debug)]
-pub(crate) struct Shown {
+pub(crate) struct CachedSeatMap {
     pub(crate) map: Arc<SeatMap>,
     as_of: AsOf,
     /// The same for as long as the version is.
-    written: Arc<Written>,
-    whole: OnceLock<Ready>,
-    compact: OnceLock<Ready>,
+    serialise_seats: Arc<SerialisedSeats>,
+    whole: OnceLock<PreparedResponse>,
+    compact: OnceLock<PreparedResponse>,
 }
 
-impl Shown {
+impl CachedSeatMap {
     fn new(map: Arc<SeatMap>, old: Option<&Self>, as_of: AsOf) -> Self {
         let old = old.filter(|old| old.map.version == map.version);
-        let written = old.map(|old| Arc::clone(&old.written)).unwrap_or_default();
-        Self { map, as_of, written, whole: OnceLock::new(), compact: OnceLock::new() }
+        let written = old.map(|old| Arc::clone(&old.serialise_seats)).unwrap_or_default();
+        Self { map, as_of, serialise_seats: written, whole: OnceLock::new(), compact: OnceLock::new() }
     }
 
-    fn whole(&self, showing: &ShowingId) -> Result<&Ready, Problem> {
+    fn whole(&self, showing: &ShowingId) -> Result<&PreparedResponse, Problem> {
         let (version, as_of) = (self.map.version, self.as_of.clone());
-        once(&self.whole, || {
-            let seats = once(&self.written.seats, || written(&self.map.seats))?;
+        get_or_try_init(&self.whole, || {
+            let seats = get_or_try_init(&self.serialise_seats.seats, || serialise_seats(&self.map.seats))?;
             let document =
                 SeatsDocument { showing, version, since: None, as_of, seats: Some(seats), states: None };
-            Ready::weakly(&document, &(showing, version))
+            PreparedResponse::with_weak_etag(&document, &(showing, version))
         })
     }
 
-    fn compact(&self, showing: &ShowingId) -> Result<&Ready, Problem> {
+    fn compact(&self, showing: &ShowingId) -> Result<&PreparedResponse, Problem> {
         let (version, as_of) = (self.map.version, self.as_of.clone());
-        once(&self.compact, || {
+        get_or_try_init(&self.compact, || {
             let letters = self.map.seats.iter();
-            let states = self.written.states.get_or_init(|| letters.map(|seat| letter(seat.state)).collect());
+            let states = self
+                .serialise_seats
+                .states
+                .get_or_init(|| letters.map(|seat| state_letter(seat.state)).collect());
             let document =
                 SeatsDocument { showing, version, since: None, as_of, seats: None, states: Some(states) };
-            Ready::weakly(&document, &(showing, version, "compact"))
+            PreparedResponse::with_weak_etag(&document, &(showing, version, "compact"))
         })
     }
 }
 
-fn letter(state: SeatState) -> char {
+fn state_letter(state: SeatState) -> char {
     match state {
         SeatState::Free => 'f',
         SeatState::Held => 'h',
@@ -134,7 +137,7 @@ fn letter(state: SeatState) -> char {
     }
 }
 
-fn written<'a>(seats: impl IntoIterator<Item = &'a SeatView>) -> Result<Box<RawValue>, Problem> {
+fn serialise_seats<'a>(seats: impl IntoIterator<Item = &'a SeatView>) -> Result<Box<RawValue>, Problem> {
     let seats = seats.into_iter().map(|seat| SeatDocument { seat: &seat.seat, state: seat.state });
     let seats: Vec<_> = seats.collect();
     serde_json::value::to_raw_value(&seats).map_err(Problem::internal)
@@ -146,24 +149,28 @@ pub(crate) fn changes_since(
     map: &SeatMap,
     since: u64,
     as_of: AsOf,
-) -> Result<Ready, Problem> {
+) -> Result<PreparedResponse, Problem> {
     let changed = map.seats.iter().filter(|seat| seat.version > since);
-    let (seats, version) = (written(changed)?, map.version);
+    let (seats, version) = (serialise_seats(changed)?, map.version);
     let document =
         SeatsDocument { showing, version, since: Some(since), as_of, seats: Some(&seats), states: None };
-    Ready::weakly(&document, &(showing, version, since))
+    PreparedResponse::with_weak_etag(&document, &(showing, version, since))
 }
 
 /// That nothing changed after `version`.
-pub(crate) fn no_changes(showing: &ShowingId, version: u64, as_of: AsOf) -> Result<Ready, Problem> {
-    let seats = written([])?;
+pub(crate) fn no_changes(
+    showing: &ShowingId,
+    version: u64,
+    as_of: AsOf,
+) -> Result<PreparedResponse, Problem> {
+    let seats = serialise_seats([])?;
     let document =
         SeatsDocument { showing, version, since: Some(version), as_of, seats: Some(&seats), states: None };
-    Ready::weakly(&document, &(showing, version, version))
+    PreparedResponse::with_weak_etag(&document, &(showing, version, version))
 }
 
 /// The map after these changes.
-fn changed(map: &Arc<SeatMap>, changes: SeatChanges) -> Arc<SeatMap> {
+fn apply_changes(map: &Arc<SeatMap>, changes: SeatChanges) -> Arc<SeatMap> {
     if changes.version == map.version {
         return Arc::clone(map);
     }
@@ -185,13 +192,13 @@ impl QueryState {
         opening: &OpeningId,
         partition: Partition,
         showing: &ShowingId,
-        wanted: Wanted,
-    ) -> Result<Arc<Cached<Option<Shown>>>, Problem> {
-        let read = |kept: Option<Arc<Cached<Option<Shown>>>>| async move {
-            let old = kept.as_ref().and_then(|kept| kept.value.as_ref());
+        freshness: Freshness,
+    ) -> Result<Arc<Cached<Option<CachedSeatMap>>>, Problem> {
+        let read = |cached: Option<Arc<Cached<Option<CachedSeatMap>>>>| async move {
+            let old = cached.as_ref().and_then(|cached| cached.value.as_ref());
             self.read_seats(opening, partition, showing, old).await
         };
-        self.breaker.guard(self.seats.get(opening, showing.clone(), wanted, read)).await
+        self.breaker.guard(self.seats.get(opening, showing.clone(), freshness, read)).await
     }
 
     async fn read_seats(
@@ -199,22 +206,28 @@ impl QueryState {
         opening: &OpeningId,
         partition: Partition,
         showing: &ShowingId,
-        old: Option<&Shown>,
-    ) -> Result<(Option<Shown>, Offset), Problem> {
-        if let Some(Shown { map, .. }) = old {
-            read_bookings("changes");
-            let found =
-                self.bookings.changes(opening, partition, showing, map.version).await.map_err(away)?;
+        old: Option<&CachedSeatMap>,
+    ) -> Result<(Option<CachedSeatMap>, Offset), Problem> {
+        if let Some(CachedSeatMap { map, .. }) = old {
+            count_booking_view_read("changes");
+            let found = self
+                .bookings
+                .changes(opening, partition, showing, map.version)
+                .await
+                .map_err(view_unavailable)?;
             // In another hall seats may be gone, which no change tells.
             if let Some(changes) = found.value.filter(|changes| changes.plan == map.plan) {
                 let as_of = AsOf::one(partition, found.position);
-                return Ok((Some(Shown::new(changed(map, changes), old, as_of)), found.position));
+                return Ok((
+                    Some(CachedSeatMap::new(apply_changes(map, changes), old, as_of)),
+                    found.position,
+                ));
             }
         }
-        read_bookings("seats");
-        let found = self.bookings.seats(opening, partition, showing).await.map_err(away)?;
+        count_booking_view_read("seats");
+        let found = self.bookings.seats(opening, partition, showing).await.map_err(view_unavailable)?;
         let as_of = AsOf::one(partition, found.position);
-        Ok((found.value.map(|map| Shown::new(Arc::new(map), None, as_of)), found.position))
+        Ok((found.value.map(|map| CachedSeatMap::new(Arc::new(map), None, as_of)), found.position))
     }
 }
 
@@ -248,20 +261,20 @@ async fn seats(
     if compact && since.is_some() {
         return Err(Problem::invalid("compact", "changes have no compact form: omit `compact`"));
     }
-    let (partition, at_least) = After::new(after).wait(&state, &opening, Views::Booking).await?;
-    let kept = state.seats(&opening, partition, &showing, Wanted::at(at_least)).await?;
-    let not_there = |what| state.missing(what, partition, kept.position);
-    let shown = kept.value.as_ref().ok_or_else(|| not_there("showing"))?;
-    let answer = match since {
-        None if compact => shown.compact(&showing)?.answer(&headers),
-        None => shown.whole(&showing)?.answer(&headers),
-        Some(since) if since <= shown.map.version => {
-            let as_of = AsOf::one(partition, kept.position);
-            changes_since(&showing, &shown.map, since, as_of)?.answer(&headers)
+    let (partition, at_least) = AfterParam::new(after).wait(&state, &opening, RequiredViews::Booking).await?;
+    let cached = state.seats(&opening, partition, &showing, Freshness::at_least(at_least)).await?;
+    let not_found = |what| state.not_found_as_of(what, partition, cached.position);
+    let seat_map = cached.value.as_ref().ok_or_else(|| not_found("showing"))?;
+    let response = match since {
+        None if compact => seat_map.compact(&showing)?.to_response(&headers),
+        None => seat_map.whole(&showing)?.to_response(&headers),
+        Some(since) if since <= seat_map.map.version => {
+            let as_of = AsOf::one(partition, cached.position);
+            changes_since(&showing, &seat_map.map, since, as_of)?.to_response(&headers)
         }
         Some(_) => None,
     };
-    answer.ok_or_else(|| not_there("version of the showing"))
+    response.ok_or_else(|| not_found("version of the showing"))
 }
 
 /// A hall's seating plan.
@@ -285,10 +298,13 @@ struct PlanDocument<'a> {
     as_of: AsOf,
 }
 
-fn render_plan(name: &PlanName, plan: &Plan, as_of: AsOf) -> Result<Ready, Problem> {
+fn render_plan(name: &PlanName, plan: &Plan, as_of: AsOf) -> Result<PreparedResponse, Problem> {
     let Plan { seating, details } = plan;
     let (front, stage_drawn) = (plan.front(), plan.stage().is_some());
-    Ready::weakly(&PlanDocument { plan: name, seating, details, front, stage_drawn, as_of }, plan)
+    PreparedResponse::with_weak_etag(
+        &PlanDocument { plan: name, seating, details, front, stage_drawn, as_of },
+        plan,
+    )
 }
 
 /// Get a hall's seating plan, seat kinds and prices. Plans are immutable.
@@ -307,18 +323,21 @@ fn render_plan(name: &PlanName, plan: &Plan, as_of: AsOf) -> Result<Ready, Probl
 async fn plan(
     State(state): State<QueryState>,
     Path((opening, plan)): Path<(OpeningId, PlanName)>,
-    Query(after): Query<After>,
+    Query(after): Query<AfterParam>,
     headers: HeaderMap,
 ) -> Result<Response, Problem> {
-    let (partition, at_least) = after.wait(&state, &opening, Views::Booking).await?;
+    let (partition, at_least) = after.wait(&state, &opening, RequiredViews::Booking).await?;
     let read = |_| async {
-        let found = async { state.bookings.plan(&opening, partition, &plan).await.map_err(away) };
+        let found = async { state.bookings.plan(&opening, partition, &plan).await.map_err(view_unavailable) };
         let found = state.breaker.guard(found).await?;
         let as_of = AsOf::one(partition, found.position);
         let ready = found.value.map(|body| render_plan(&plan, &body, as_of));
-        Ok::<_, Problem>((ready.unwrap_or_else(|| Ok(Ready::missing()))?, found.position))
+        Ok::<_, Problem>((ready.unwrap_or_else(|| Ok(PreparedResponse::missing()))?, found.position))
     };
-    let document = Document::Plan(plan.clone());
-    let kept = state.documents.get(&opening, document, Wanted::at(at_least), read).await?;
-    kept.value.answer(&headers).ok_or_else(|| state.missing("plan", partition, kept.position))
+    let document = DocumentKey::Plan(plan.clone());
+    let cached = state.documents.get(&opening, document, Freshness::at_least(at_least), read).await?;
+    cached
+        .value
+        .to_response(&headers)
+        .ok_or_else(|| state.not_found_as_of("plan", partition, cached.position))
 }

@@ -19,23 +19,23 @@ use usher_projector::history::HistoryReader;
 use usher_projector::progress::ProgressReader;
 use usher_projector::projection::Announcer;
 use usher_projector::queue::QueueReader;
-use usher_projector::store::{Changed, ViewError};
+use usher_projector::store::{ViewChange, ViewError};
 
-use crate::answer::Ready;
-use crate::openings::listing::Lists;
-use crate::queue::draw::Cohorts;
-use crate::seats::Shown;
+use crate::openings::listing::OpeningListCache;
+use crate::queue::draw::CohortCache;
+use crate::response::PreparedResponse;
+use crate::seats::CachedSeatMap;
 use crate::staff::sales::Sales;
 use crate::status::availability::Availability;
-use crate::status::halls::Notes;
-use crate::status::sold_out::Reserved;
-use crate::status::{Line, Status};
-use crate::updates::Hub;
-use crate::views::breaker::{self, Breaker};
+use crate::status::halls::HallChangeLog;
+use crate::status::sold_out::ReservedSeats;
+use crate::status::{CachedStatus, QueueStatus};
+use crate::updates::StreamHub;
+use crate::views::breaker::{self, CircuitBreaker};
 use crate::views::cache::Cache;
-use crate::views::positions::Positions;
+use crate::views::positions::PositionCache;
 use crate::views::rebuild_guard::{self, RebuildGuard};
-use crate::views::rebuilds::Rebuilds;
+use crate::views::rebuilds::RebuildTracker;
 
 /// The settings of queries.
 #[derive(Debug, Clone, Copy)]
@@ -52,7 +52,7 @@ pub struct QueryConfig {
 
 /// What is kept of an opening, ready to send.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
-pub(crate) enum Document {
+pub(crate) enum DocumentKey {
     Draw,
     Plan(PlanName),
 }
@@ -72,10 +72,10 @@ pub struct Readers {
 
 /// What the routes of queries need. Cheap to clone.
 #[derive(Clone)]
-pub struct QueryState(pub(crate) Arc<Parts>);
+pub struct QueryState(pub(crate) Arc<QueryServices>);
 
 /// What there is once, however many requests are under way.
-pub struct Parts {
+pub struct QueryServices {
     pub(crate) queues: Arc<dyn QueueReader>,
     pub(crate) bookings: Arc<dyn BookingReader>,
     pub(crate) histories: Arc<dyn HistoryReader>,
@@ -85,30 +85,30 @@ pub struct Parts {
     pub(crate) config: QueryConfig,
     pub(crate) waiters: Arc<Semaphore>,
     pub(crate) rebuild_guard: RebuildGuard,
-    pub(crate) rebuilds: Rebuilds,
-    pub(crate) queue_positions: Positions,
-    pub(crate) booking_positions: Positions,
-    pub(crate) breaker: Breaker,
-    pub(crate) lines: Cache<(), Line>,
-    pub(crate) notes: Cache<(), Notes>,
-    pub(crate) statuses: Cache<(), Option<Status>>,
-    pub(crate) documents: Cache<Document, Ready>,
+    pub(crate) rebuilds: RebuildTracker,
+    pub(crate) queue_positions: PositionCache,
+    pub(crate) booking_positions: PositionCache,
+    pub(crate) breaker: CircuitBreaker,
+    pub(crate) queue_statuses: Cache<(), QueueStatus>,
+    pub(crate) hall_changes: Cache<(), HallChangeLog>,
+    pub(crate) statuses: Cache<(), Option<CachedStatus>>,
+    pub(crate) documents: Cache<DocumentKey, PreparedResponse>,
     /// By the version of the list.
-    pub(crate) showings: Cache<String, Ready>,
-    pub(crate) seats: Cache<ShowingId, Option<Shown>>,
-    pub(crate) reserved: Cache<PlanName, Reserved>,
+    pub(crate) showings: Cache<String, PreparedResponse>,
+    pub(crate) seats: Cache<ShowingId, Option<CachedSeatMap>>,
+    pub(crate) reserved: Cache<PlanName, ReservedSeats>,
     pub(crate) availability: Cache<(), Availability>,
     pub(crate) sales: Cache<(), Sales>,
     pub(crate) names: SeatNames,
-    pub(crate) lists: Lists,
-    pub(crate) cohorts: Cohorts,
-    pub(crate) updates: Hub,
+    pub(crate) lists: OpeningListCache,
+    pub(crate) cohorts: CohortCache,
+    pub(crate) updates: StreamHub,
 }
 
 impl Deref for QueryState {
-    type Target = Parts;
+    type Target = QueryServices;
 
-    fn deref(&self) -> &Parts {
+    fn deref(&self) -> &QueryServices {
         &self.0
     }
 }
@@ -126,7 +126,7 @@ impl QueryState {
     ) -> Self {
         let Readers { queues, bookings, histories, progress } = readers;
         let names = SeatNames::new(Arc::clone(&bookings), config.partitions);
-        let state = Self(Arc::new(Parts {
+        let state = Self(Arc::new(QueryServices {
             queues,
             bookings,
             histories,
@@ -135,12 +135,12 @@ impl QueryState {
             config,
             waiters: Arc::new(Semaphore::new(config.after_waiters)),
             rebuild_guard: RebuildGuard::new(config.partitions),
-            rebuilds: Rebuilds::new(config.partitions),
-            queue_positions: Positions::new(config.partitions),
-            booking_positions: Positions::new(config.partitions),
-            breaker: Breaker::default(),
-            lines: Cache::default(),
-            notes: Cache::default(),
+            rebuilds: RebuildTracker::new(config.partitions),
+            queue_positions: PositionCache::new(config.partitions),
+            booking_positions: PositionCache::new(config.partitions),
+            breaker: CircuitBreaker::default(),
+            queue_statuses: Cache::default(),
+            hall_changes: Cache::default(),
             statuses: Cache::default(),
             documents: Cache::default(),
             showings: Cache::default(),
@@ -149,14 +149,14 @@ impl QueryState {
             availability: Cache::default(),
             sales: Cache::default(),
             names,
-            lists: Lists::default(),
-            cohorts: Cohorts::default(),
-            updates: Hub::new(config.updates_connections, stop),
+            lists: OpeningListCache::default(),
+            cohorts: CohortCache::default(),
+            updates: StreamHub::new(config.updates_connections, stop),
             announcer: announcer.clone(),
         }));
-        tokio::spawn(breaker::probe(Arc::downgrade(&state.0)));
-        tokio::spawn(refresh(Arc::downgrade(&state.0), announcer.listen()));
-        tokio::spawn(rebuild_guard::watch(Arc::downgrade(&state.0)));
+        tokio::spawn(breaker::run_probes(Arc::downgrade(&state.0)));
+        tokio::spawn(invalidate_on_changes(Arc::downgrade(&state.0), announcer.listen()));
+        tokio::spawn(rebuild_guard::poll_progress(Arc::downgrade(&state.0)));
         state
     }
 
@@ -165,14 +165,14 @@ impl QueryState {
     }
 
     /// 404: not by `as_of`; or 503, when the view has lost what was there.
-    pub(crate) fn missing(&self, what: &str, partition: Partition, position: Offset) -> Problem {
-        let has_lost = self.rebuild_guard.had(partition, position).err();
-        has_lost.unwrap_or_else(|| missing(what, partition, position))
+    pub(crate) fn not_found_as_of(&self, resource: &str, partition: Partition, position: Offset) -> Problem {
+        let rebuilding = self.rebuild_guard.check_not_found(partition, position).err();
+        rebuilding.unwrap_or_else(|| not_found_as_of(resource, partition, position))
     }
 }
 
 /// Notes what changed, as long as there are queries to answer.
-async fn refresh(parts: Weak<Parts>, mut changes: Receiver<Arc<Changed>>) {
+async fn invalidate_on_changes(services: Weak<QueryServices>, mut changes: Receiver<Arc<ViewChange>>) {
     loop {
         let changed = match changes.recv().await {
             Ok(changed) => changed,
@@ -180,15 +180,15 @@ async fn refresh(parts: Weak<Parts>, mut changes: Receiver<Arc<Changed>>) {
             Err(RecvError::Lagged(_)) => continue,
             Err(RecvError::Closed) => return,
         };
-        let Some(parts) = parts.upgrade() else { return };
+        let Some(services) = services.upgrade() else { return };
         for opening in &changed.openings {
             // What others are made of comes first.
-            parts.lines.changed(opening);
-            parts.notes.changed(opening);
-            parts.seats.changed(opening);
-            parts.statuses.changed(opening);
-            parts.documents.changed(opening);
-            parts.updates.changed(opening);
+            services.queue_statuses.invalidate(opening);
+            services.hall_changes.invalidate(opening);
+            services.seats.invalidate(opening);
+            services.statuses.invalidate(opening);
+            services.documents.invalidate(opening);
+            services.updates.notify_changed(opening);
         }
     }
 }
@@ -197,13 +197,13 @@ async fn refresh(parts: Weak<Parts>, mut changes: Receiver<Arc<Changed>>) {
 ///
 /// That a store is away is told in the log by what watches it, and not again
 /// by each query.
-pub(crate) fn away(error: ViewError) -> Problem {
+pub(crate) fn view_unavailable(error: ViewError) -> Problem {
     tracing::debug!(%error, "a query failed");
     Problem::unavailable("view-unavailable", format!("the {} cannot be read now", error.view))
 }
 
 /// 404: not by `as_of`.
-pub(crate) fn missing(what: &str, partition: Partition, position: Offset) -> Problem {
-    Problem::not_found(format!("there is no such {what}, as of this response"))
+pub(crate) fn not_found_as_of(resource: &str, partition: Partition, position: Offset) -> Problem {
+    Problem::not_found(format!("there is no such {resource}, as of this response"))
         .with("as_of", AsOf::one(partition, position))
 }

@@ -27,41 +27,41 @@ use utoipa::ToSchema;
 
 use self::inventory::Inventory;
 use self::polling::{POLL_JITTER, poll_after_ms, poll_within_ms};
-use crate::answer::{Ready, once};
+use crate::queue::admission_rate::AdmissionRate;
 use crate::queue::chance;
-use crate::queue::pace::Pace;
-use crate::state::{QueryState, away};
-use crate::status::halls::{Halls, Known, ShowingDocument, Showings};
-use crate::views::cache::{Cached, Wanted};
+use crate::response::{PreparedResponse, get_or_try_init};
+use crate::state::{QueryState, view_unavailable};
+use crate::status::halls::{HallSummary, ShowingDocument, ShowingList, Versioned};
+use crate::views::cache::{Cached, Freshness};
 
 /// A status with more showings is always compact.
-const MAX_LISTED: usize = 500;
+const MAX_LISTED_SHOWINGS: usize = 500;
 
 /// An opening's line, as the queue view has it.
 #[derive(Debug)]
-pub(crate) struct Line {
+pub(crate) struct QueueStatus {
     /// None: there is no such opening.
     pub(crate) status: Option<Arc<OpeningStatus>>,
     /// How fast it moves, if it does.
-    pub(crate) pace: Option<Pace>,
+    pub(crate) pace: Option<AdmissionRate>,
 }
 
 /// What the status document is made of. It is written when somebody asks for it,
 /// once in each form.
 #[derive(Debug)]
-pub(crate) struct Status {
+pub(crate) struct CachedStatus {
     opening: OpeningId,
-    line: Arc<OpeningStatus>,
-    pace: Option<Pace>,
+    queue_status: Arc<OpeningStatus>,
+    pace: Option<AdmissionRate>,
     inventory: Inventory,
     /// Added up once, not for each ticket that asks.
     seats: SeatCountsDocument,
     as_of: AsOf,
-    made_at: Timestamp,
+    created_at: Timestamp,
     /// A hash of what it says: another moment is nothing new.
-    pub(crate) content: u64,
-    whole: OnceLock<Ready>,
-    compact: OnceLock<Ready>,
+    pub(crate) content_hash: u64,
+    whole: OnceLock<PreparedResponse>,
+    compact: OnceLock<PreparedResponse>,
 }
 
 /// Seat counts across all showings. The seats of a cancelled showing are not free.
@@ -76,7 +76,7 @@ struct SeatCountsDocument {
 }
 
 impl SeatCountsDocument {
-    fn of(halls: &Halls) -> Self {
+    fn from_halls(halls: &HallSummary) -> Self {
         Self {
             free: halls.free(),
             held: halls.count(SeatState::Held),
@@ -161,7 +161,7 @@ struct Rules {
 /// The showings in a status. A compact one leaves them to `.../showings`.
 #[derive(Serialize)]
 #[serde(untagged)]
-enum Listed<'a> {
+enum ShowingsField<'a> {
     Here(&'a RawValue),
     Elsewhere([(); 0]),
 }
@@ -248,7 +248,7 @@ pub(crate) struct StatusDocument<'a> {
     message: Option<&'a str>,
     /// Empty in a compact status. The status of an opening with more than 500 showings is always compact.
     #[schema(value_type = Vec<ShowingDocument>)]
-    showings: Listed<'a>,
+    showings: ShowingsField<'a>,
     /// Only in a compact status: the version of the list of showings. When it changes, fetch `.../showings`.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(example = "3f1b6c0d9a27e854")]
@@ -281,21 +281,21 @@ pub(crate) fn is_rehearsal(opening: &OpeningId, title: &str) -> bool {
 }
 
 /// Whether people are called in although nothing is left.
-fn calls(status: &OpeningStatus, sold_out: bool) -> bool {
+fn is_admitting(status: &OpeningStatus, sold_out: bool) -> bool {
     !sold_out || !status.policy.only_while_seats_last
 }
 
 /// A status that says nothing yet of when it was made.
-fn document<'a>(
+fn status_document<'a>(
     opening: &'a OpeningId,
     status: &'a OpeningStatus,
-    pace: Option<&Pace>,
+    pace: Option<&AdmissionRate>,
     inventory: &'a Inventory,
     seats: SeatCountsDocument,
 ) -> StatusDocument<'a> {
     let (halls, sold_out) = (inventory.halls.as_ref(), inventory.sold_out);
     let count = |state| status.count(state);
-    let crowd = count(TicketState::Waiting) + count(TicketState::Lobby);
+    let queue_length = count(TicketState::Waiting) + count(TicketState::Lobby);
     StatusDocument {
         opening,
         state: status.state,
@@ -337,11 +337,11 @@ fn document<'a>(
             capacity: status.policy.capacity,
             admitted_in_last_5_min: status.outflow.values().sum(),
         },
-        estimate: pace.filter(|_| calls(status, sold_out)).map(estimate),
+        estimate: pace.filter(|_| is_admitting(status, sold_out)).map(estimate),
         message: status.message.as_deref(),
-        showings: Listed::Elsewhere([]),
+        showings: ShowingsField::Elsewhere([]),
         showings_version: Some(halls.map_or("unknown", |halls| &halls.showings.value.version)),
-        poll_after_ms: poll_after_ms(crowd, status.policy.enter_within_s),
+        poll_after_ms: poll_after_ms(queue_length, status.policy.enter_within_s),
         poll_jitter: POLL_JITTER,
         poll_within_ms: poll_within_ms(status.policy.enter_within_s),
         server_time: Timestamp::default(),
@@ -349,89 +349,110 @@ fn document<'a>(
     }
 }
 
-impl Status {
+impl CachedStatus {
     fn new(
         opening: &OpeningId,
         line: Arc<OpeningStatus>,
-        pace: Option<Pace>,
+        pace: Option<AdmissionRate>,
         inventory: Inventory,
         as_of: AsOf,
     ) -> Result<Self, Problem> {
-        let seats = inventory.halls.as_ref().map(SeatCountsDocument::of).unwrap_or_default();
-        let said = serde_json::to_vec(&document(opening, &line, pace.as_ref(), &inventory, seats));
+        let seats = inventory.halls.as_ref().map(SeatCountsDocument::from_halls).unwrap_or_default();
+        let serialised =
+            serde_json::to_vec(&status_document(opening, &line, pace.as_ref(), &inventory, seats));
         let mut hasher = DefaultHasher::new();
-        hasher.write(&said.map_err(Problem::internal)?);
+        hasher.write(&serialised.map_err(Problem::internal)?);
         let (content, made_at) = (hasher.finish(), Timestamp::now());
         let (whole, compact) = (OnceLock::new(), OnceLock::new());
         let opening = opening.clone();
-        Ok(Self { opening, line, pace, inventory, seats, as_of, made_at, content, whole, compact })
+        Ok(Self {
+            opening,
+            queue_status: line,
+            pace,
+            inventory,
+            seats,
+            as_of,
+            created_at: made_at,
+            content_hash: content,
+            whole,
+            compact,
+        })
     }
 
-    fn document(&self) -> StatusDocument<'_> {
-        let document = document(&self.opening, &self.line, self.pace.as_ref(), &self.inventory, self.seats);
-        StatusDocument { server_time: self.made_at, as_of: self.as_of.clone(), ..document }
+    fn status_document(&self) -> StatusDocument<'_> {
+        let document = status_document(
+            &self.opening,
+            &self.queue_status,
+            self.pace.as_ref(),
+            &self.inventory,
+            self.seats,
+        );
+        StatusDocument { server_time: self.created_at, as_of: self.as_of.clone(), ..document }
     }
 
     /// As it is sent: with the list of showings, or compact.
-    pub(crate) fn ready(&self, compact: bool) -> Result<&Ready, Problem> {
-        if compact || self.showings().is_some_and(|showings| showings.value.all.len() > MAX_LISTED) {
-            return once(&self.compact, || Ready::weakly(&self.document(), &(self.content, "compact")));
+    pub(crate) fn prepared(&self, compact: bool) -> Result<&PreparedResponse, Problem> {
+        if compact || self.showings().is_some_and(|showings| showings.value.all.len() > MAX_LISTED_SHOWINGS) {
+            return get_or_try_init(&self.compact, || {
+                PreparedResponse::with_weak_etag(&self.status_document(), &(self.content_hash, "compact"))
+            });
         }
-        once(&self.whole, || {
-            let showings =
-                self.showings().map_or(Listed::Elsewhere([]), |showings| Listed::Here(&showings.value.list));
-            let document = StatusDocument { showings, showings_version: None, ..self.document() };
-            Ready::weakly(&document, &self.content)
+        get_or_try_init(&self.whole, || {
+            let showings = self
+                .showings()
+                .map_or(ShowingsField::Elsewhere([]), |showings| ShowingsField::Here(&showings.value.list));
+            let document = StatusDocument { showings, showings_version: None, ..self.status_document() };
+            PreparedResponse::with_weak_etag(&document, &self.content_hash)
         })
     }
 
     /// Whether people are called in, as far as seats are left.
-    pub(crate) fn calls(&self) -> bool {
-        calls(&self.line, self.inventory.sold_out)
+    pub(crate) fn is_admitting(&self) -> bool {
+        is_admitting(&self.queue_status, self.inventory.sold_out)
     }
 
     /// After how many more visitors the seats are sold out, if people are called in all
     /// the same; none while nobody knows.
-    pub(crate) fn enough_for(&self) -> Option<f64> {
+    pub(crate) fn visitors_until_sold_out(&self) -> Option<f64> {
         let SeatCountsDocument { free, held, booked } = self.seats;
-        let calls_on = !self.line.policy.only_while_seats_last;
-        chance::enough_for(free, held + booked, self.line.totals.entered)
-            .filter(|_| calls_on && !self.inventory.is_stale())
+        let admits_when_sold_out = !self.queue_status.policy.only_while_seats_last;
+        chance::visitors_until_sold_out(free, held + booked, self.queue_status.totals.entered)
+            .filter(|_| admits_when_sold_out && !self.inventory.is_stale())
     }
 
     /// How likely a seat is left for who has `ahead` before them.
-    pub(crate) fn chance(&self, ahead: u32) -> Option<f64> {
+    pub(crate) fn seat_probability(&self, ahead: u32) -> Option<f64> {
         let SeatCountsDocument { free, held, booked } = self.seats;
-        let (came, most) = (self.line.totals.entered, self.line.policy.max_seats);
+        let (entered, max_seats) = (self.queue_status.totals.entered, self.queue_status.policy.max_seats);
         // The first are still choosing: what they take is known when their visits are over.
-        let over = came.saturating_sub(self.line.count(TicketState::Inside));
-        if over < chance::FEW || self.inventory.is_stale() {
+        let finished = entered.saturating_sub(self.queue_status.count(TicketState::Inside));
+        if finished < chance::MIN_SAMPLE_VISITORS || self.inventory.is_stale() {
             return None;
         }
-        chance::of_a_seat(ahead, free, held + booked, came, most)
+        chance::seat_probability(ahead, free, held + booked, entered, max_seats)
     }
 
     pub(crate) fn is_closed(&self) -> bool {
-        self.line.state == OpeningState::Closed
+        self.queue_status.state == OpeningState::Closed
     }
 
     pub(crate) fn is_rehearsal(&self) -> bool {
-        is_rehearsal(&self.opening, &self.line.title)
+        is_rehearsal(&self.opening, &self.queue_status.title)
     }
 
     /// The seat counts and showings, unless they are stale.
-    pub(crate) fn current_halls(&self) -> Option<&Halls> {
+    pub(crate) fn current_halls(&self) -> Option<&HallSummary> {
         self.inventory.halls.as_ref().filter(|_| !self.inventory.is_stale())
     }
 
     /// The showings that it is about, if they are known.
-    pub(crate) fn showings(&self) -> Option<&Known<Arc<Showings>>> {
+    pub(crate) fn showings(&self) -> Option<&Versioned<Arc<ShowingList>>> {
         self.inventory.halls.as_ref().map(|halls| &halls.showings)
     }
 }
 
-fn estimate(pace: &Pace) -> Estimate {
-    let speed = pace.speed();
+fn estimate(pace: &AdmissionRate) -> Estimate {
+    let speed = pace.rate_bounds();
     let rounded = |per_s: f64| (per_s * 600.0).round() / 10.0;
     Estimate {
         basis: pace.basis(),
@@ -445,18 +466,19 @@ fn estimate(pace: &Pace) -> Estimate {
 
 impl QueryState {
     /// An opening's line, true of `wanted`.
-    pub(crate) async fn line(
+    pub(crate) async fn queue_status(
         &self,
         opening: &OpeningId,
         partition: Partition,
-        wanted: Wanted,
-    ) -> Result<Arc<Cached<Line>>, Problem> {
+        freshness: Freshness,
+    ) -> Result<Arc<Cached<QueueStatus>>, Problem> {
         let read = |_| async {
-            let found = self.queues.status(opening, partition).await.map_err(away)?;
-            let pace = found.value.as_ref().and_then(|status| Pace::of(status, Timestamp::now()));
-            Ok((Line { status: found.value.map(Arc::new), pace }, found.position))
+            let found = self.queues.status(opening, partition).await.map_err(view_unavailable)?;
+            let pace =
+                found.value.as_ref().and_then(|status| AdmissionRate::from_status(status, Timestamp::now()));
+            Ok((QueueStatus { status: found.value.map(Arc::new), pace }, found.position))
         };
-        self.lines.get(opening, (), wanted, read).await
+        self.queue_statuses.get(opening, (), freshness, read).await
     }
 
     async fn read_status(
@@ -464,16 +486,17 @@ impl QueryState {
         opening: &OpeningId,
         partition: Partition,
         at_least: Offset,
-        known: Option<&Status>,
-    ) -> Result<(Option<Status>, Offset), Problem> {
-        let line = self.line(opening, partition, Wanted::newest(at_least)).await?;
+        previous_status: Option<&CachedStatus>,
+    ) -> Result<(Option<CachedStatus>, Offset), Problem> {
+        let line = self.queue_status(opening, partition, Freshness::latest(at_least)).await?;
         let Some(status) = &line.value.status else { return Ok((None, line.position)) };
-        let previous = known.map(|known| known.inventory.clone()).unwrap_or_default();
+        let previous =
+            previous_status.map(|previous_status| previous_status.inventory.clone()).unwrap_or_default();
         let inventory = self.inventory(opening, partition, line.position, &status.policy, previous).await;
         let position = inventory.status_position(line.position);
         let as_of = AsOf::one(partition, position);
         let (line, pace) = (Arc::clone(status), line.value.pace);
-        Ok((Some(Status::new(opening, line, pace, inventory, as_of)?), position))
+        Ok((Some(CachedStatus::new(opening, line, pace, inventory, as_of)?), position))
     }
 
     /// An opening's status, true of `wanted`; none when there is no such opening.
@@ -481,12 +504,12 @@ impl QueryState {
         &self,
         opening: &OpeningId,
         partition: Partition,
-        wanted: Wanted,
-    ) -> Result<Arc<Cached<Option<Status>>>, Problem> {
-        let read = |kept: Option<Arc<Cached<Option<Status>>>>| async move {
-            let known = kept.as_ref().and_then(|kept| kept.value.as_ref());
-            self.read_status(opening, partition, wanted.at_least, known).await
+        freshness: Freshness,
+    ) -> Result<Arc<Cached<Option<CachedStatus>>>, Problem> {
+        let read = |cached: Option<Arc<Cached<Option<CachedStatus>>>>| async move {
+            let previous_status = cached.as_ref().and_then(|cached| cached.value.as_ref());
+            self.read_status(opening, partition, freshness.at_least, previous_status).await
         };
-        self.statuses.get(opening, (), wanted, read).await
+        self.statuses.get(opening, (), freshness, read).await
     }
 }

@@ -31,9 +31,9 @@ use utoipa_axum::routes;
 use crate::state::QueryState;
 
 use broadcaster::Broadcaster;
-pub(crate) use hub::Hub;
-use hub::{Permit, Topic};
-use stream::{Beginning, Seen, Stream};
+pub(crate) use hub::StreamHub;
+use hub::{ConnectionPermit, Topic};
+use stream::{EventStream, LastEvent, Subscription};
 
 pub(crate) fn routes() -> OpenApiRouter<QueryState> {
     OpenApiRouter::new().routes(routes!(updates))
@@ -86,13 +86,14 @@ async fn updates(
     headers: HeaderMap,
 ) -> Result<Response, Problem> {
     let permit = state.updates.permit()?;
-    let mut beginning = state.listen(&opening, Topic { showing, compact }, seen(&headers)).await;
-    let lacks_seats = beginning.is_err() && state.breaker.is_open();
+    let mut subscription =
+        state.subscribe(&opening, Topic { showing, compact }, last_event_id(&headers)).await;
+    let lacks_seats = subscription.is_err() && state.breaker.is_open();
     if lacks_seats {
-        beginning = state.listen(&opening, Topic { showing: None, compact }, Seen::Nothing).await;
+        subscription = state.subscribe(&opening, Topic { showing: None, compact }, LastEvent::Absent).await;
     }
-    let Beginning { first, events } = beginning?;
-    let connection = Connection { waiting: first.into(), events, ended: false, _permit: permit };
+    let Subscription { initial_labels: first, events } = subscription?;
+    let connection = SseConnection { initial_frames: first.into(), events, ended: false, _permit: permit };
     let frames = futures::stream::unfold(connection, async |mut connection| {
         Some((Ok::<_, Infallible>(connection.next().await?), connection))
     });
@@ -109,67 +110,72 @@ async fn updates(
 }
 
 /// What the client saw before, by its `Last-Event-ID`.
-fn seen(headers: &HeaderMap) -> Seen {
+fn last_event_id(headers: &HeaderMap) -> LastEvent {
     match headers.get("last-event-id") {
-        None => Seen::Nothing,
-        Some(id) if id.is_empty() => Seen::Nothing,
-        Some(id) => id.to_str().ok().and_then(|id| id.parse().ok()).map_or(Seen::Unknown, Seen::UpTo),
+        None => LastEvent::Absent,
+        Some(id) if id.is_empty() => LastEvent::Absent,
+        Some(id) => id.to_str().ok().and_then(|id| id.parse().ok()).map_or(LastEvent::Invalid, LastEvent::Id),
     }
 }
 
 impl QueryState {
     /// Listens to the stream of `topic`, which begins with who comes first.
-    async fn listen(&self, opening: &OpeningId, topic: Topic, seen: Seen) -> Result<Beginning, Problem> {
-        if let Some(beginning) = self.updates.listen(opening, &topic, seen) {
-            return Ok(after_a_pause(beginning));
+    async fn subscribe(
+        &self,
+        opening: &OpeningId,
+        topic: Topic,
+        last_event: LastEvent,
+    ) -> Result<Subscription, Problem> {
+        if let Some(subscription) = self.updates.subscribe(opening, &topic, last_event) {
+            return Ok(with_retry_hint(subscription));
         }
-        let _beginning = self.updates.beginning.lock().await;
-        if let Some(beginning) = self.updates.listen(opening, &topic, seen) {
-            return Ok(after_a_pause(beginning));
+        let _creation_guard = self.updates.creation_lock.lock().await;
+        if let Some(subscription) = self.updates.subscribe(opening, &topic, last_event) {
+            return Ok(with_retry_hint(subscription));
         }
         let partition = self.partition_of(opening);
-        let stream = Arc::new(Stream::new(self.first(opening, partition, &topic).await?));
-        let beginning = stream.listen(seen);
+        let stream = Arc::new(EventStream::new(self.initial_state(opening, partition, &topic).await?));
+        let subscription = stream.subscribe(last_event);
         if let Some(changed) = self.updates.add(opening, topic, stream) {
             let broadcaster = Broadcaster { opening: opening.clone(), partition, changed };
             tokio::spawn(broadcaster.run(Arc::downgrade(&self.0)));
         }
-        Ok(after_a_pause(beginning))
+        Ok(with_retry_hint(subscription))
     }
 }
 
 /// Says first when to come back after a lost connection.
-fn after_a_pause(mut beginning: Beginning) -> Beginning {
-    beginning.first.insert(0, come_back());
-    beginning
+fn with_retry_hint(mut subscription: Subscription) -> Subscription {
+    subscription.initial_labels.insert(0, retry_frame());
+    subscription
 }
 
 /// When to come back: each client at another time, as many lose their
 /// connections together.
-fn come_back() -> Bytes {
+fn retry_frame() -> Bytes {
     let wait_ms = rand::rng().random_range(1_000..5_000);
     format!("retry: {wait_ms}\n\n").into()
 }
 
 /// One who listens.
-struct Connection {
-    waiting: VecDeque<Bytes>,
+struct SseConnection {
+    initial_frames: VecDeque<Bytes>,
     events: broadcast::Receiver<Bytes>,
     ended: bool,
-    _permit: Permit,
+    _permit: ConnectionPermit,
 }
 
-impl Connection {
+impl SseConnection {
     /// What to send next; none ends the connection.
     async fn next(&mut self) -> Option<Bytes> {
-        if let Some(frame) = self.waiting.pop_front() {
+        if let Some(frame) = self.initial_frames.pop_front() {
             return Some(frame);
         }
         match self.events.recv().await {
             Ok(frame) => Some(frame),
             // This instance ends, for all who listen here.
             Err(broadcast::error::RecvError::Closed) => {
-                (!std::mem::replace(&mut self.ended, true)).then(come_back)
+                (!std::mem::replace(&mut self.ended, true)).then(retry_frame)
             }
             Err(broadcast::error::RecvError::Lagged(_)) => {
                 metrics::counter!("usher_updates_dropped_total").increment(1);

@@ -14,13 +14,13 @@ use std::fmt;
 
 /// Why a module cannot be bundled.
 #[derive(Debug, PartialEq, Eq)]
-pub(super) enum Error {
+pub(super) enum BundleError {
     Missing { module: String },
     Cycle { module: String },
     Unsupported { module: String, line: String },
 }
 
-impl fmt::Display for Error {
+impl fmt::Display for BundleError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Missing { module } => write!(f, "{module} is imported, but is not in web/"),
@@ -32,10 +32,13 @@ impl fmt::Display for Error {
     }
 }
 
-impl std::error::Error for Error {}
+impl std::error::Error for BundleError {}
 
 /// A module with the same exports as `entry` and no static imports. Modules are named `folder/file.js`.
-pub(super) fn bundle<'a>(entry: &str, source: &dyn Fn(&str) -> Option<&'a str>) -> Result<String, Error> {
+pub(super) fn bundle<'a>(
+    entry: &str,
+    source: &dyn Fn(&str) -> Option<&'a str>,
+) -> Result<String, BundleError> {
     let text = "const $modules = {};\n".to_owned();
     let mut bundle = Bundle { source, text, importers: Vec::new(), added: Vec::new() };
     let exports = bundle.add(entry)?;
@@ -56,28 +59,30 @@ struct Bundle<'s, 'a> {
 
 impl<'a> Bundle<'_, 'a> {
     /// Appends `module` after its imports, and returns the names that it exports.
-    fn add(&mut self, module: &str) -> Result<Vec<&'a str>, Error> {
+    fn add(&mut self, module: &str) -> Result<Vec<&'a str>, BundleError> {
         if self.importers.iter().any(|importer| importer == module) {
-            return Err(Error::Cycle { module: module.to_owned() });
+            return Err(BundleError::Cycle { module: module.to_owned() });
         }
-        let source = (self.source)(module).ok_or_else(|| Error::Missing { module: module.to_owned() })?;
+        let source =
+            (self.source)(module).ok_or_else(|| BundleError::Missing { module: module.to_owned() })?;
         let folder = module.split('/').next().unwrap_or_default();
         let (mut block, mut exports) = (vec![format!("{{ // {module}")], Vec::new());
         self.importers.push(module.to_owned());
         for line in source.lines() {
-            let unsupported = || Error::Unsupported { module: module.to_owned(), line: line.to_owned() };
+            let unsupported =
+                || BundleError::Unsupported { module: module.to_owned(), line: line.to_owned() };
             // Both would mean something else in a block of a shared file.
             if line.starts_with("var ") || line.contains("import.meta") {
                 return Err(unsupported());
             }
             if let Some(rest) = line.strip_prefix("import ") {
-                let (pattern, imported) = import(rest, folder).ok_or_else(unsupported)?;
+                let (pattern, imported) = parse_import(rest, folder).ok_or_else(unsupported)?;
                 if !self.added.contains(&imported) {
                     self.add(&imported)?;
                 }
                 block.push(format!("const {pattern} = $modules[\"{imported}\"];"));
             } else if let Some(rest) = line.strip_prefix("export ") {
-                let (names, declaration) = export(rest).ok_or_else(unsupported)?;
+                let (names, declaration) = parse_export(rest).ok_or_else(unsupported)?;
                 exports.extend(names);
                 block.push(declaration.to_owned());
             } else {
@@ -93,7 +98,7 @@ impl<'a> Bundle<'_, 'a> {
 }
 
 /// The binding pattern of an import, and the module that it names.
-fn import(statement: &str, folder: &str) -> Option<(String, String)> {
+fn parse_import(statement: &str, folder: &str) -> Option<(String, String)> {
     let (bindings, path) = statement.strip_suffix("\";")?.split_once(" from \"")?;
     let pattern = match bindings.strip_prefix("* as ") {
         Some(name) => name.to_owned(),
@@ -107,7 +112,7 @@ fn import(statement: &str, folder: &str) -> Option<(String, String)> {
 }
 
 /// The names of an export, and the declaration that remains of it.
-fn export(statement: &str) -> Option<(Vec<&str>, &str)> {
+fn parse_export(statement: &str) -> Option<(Vec<&str>, &str)> {
     let is_in_name = |letter: char| letter.is_alphanumeric() || matches!(letter, '_' | '$');
     let (names, declaration) = if let Some(list) = statement.strip_prefix('{') {
         (list.strip_suffix("};")?.split(',').map(str::trim).collect(), "")
@@ -123,7 +128,7 @@ fn export(statement: &str) -> Option<(Vec<&str>, &str)> {
 mod tests {
     use super::*;
 
-    fn bundled(entry: &'static str) -> Result<String, Error> {
+    fn bundled(entry: &'static str) -> Result<String, BundleError> {
         bundle("a/entry.js", &|name| match name {
             "a/entry.js" => Some(entry),
             "a/one.js" => Some("import * as two from \"../b/two.js\";\nconst x = two.later;\nexport { x };"),
@@ -172,9 +177,9 @@ export { $Z as Z, };
             "var x;",
             "const url = import.meta.url;",
         ] {
-            assert!(matches!(bundled(line), Err(Error::Unsupported { .. })), "{line}");
+            assert!(matches!(bundled(line), Err(BundleError::Unsupported { .. })), "{line}");
         }
-        assert!(matches!(bundled("import { x } from \"./entry.js\";"), Err(Error::Cycle { .. })));
-        assert!(matches!(bundled("import { x } from \"./none.js\";"), Err(Error::Missing { .. })));
+        assert!(matches!(bundled("import { x } from \"./entry.js\";"), Err(BundleError::Cycle { .. })));
+        assert!(matches!(bundled("import { x } from \"./none.js\";"), Err(BundleError::Missing { .. })));
     }
 }

@@ -13,9 +13,9 @@
 use std::collections::HashMap;
 
 /// The served name (`folder/file`) of each source path. Both are relative to `web/`.
-pub(super) struct Urls<'a>(HashMap<&'a str, String>);
+pub(super) struct UrlMap<'a>(HashMap<&'a str, String>);
 
-impl<'a> Urls<'a> {
+impl<'a> UrlMap<'a> {
     /// Takes the path and the text of every source file.
     pub(super) fn new(sources: impl IntoIterator<Item = (&'a str, &'a str)>) -> Self {
         Self(sources.into_iter().map(|(path, text)| (path, served_name(path, text))).collect())
@@ -74,7 +74,7 @@ mod tests {
 
     fn rewritten(text: &str) -> String {
         let sources = [("a/x/one.js", ""), ("a/y/new.js", "// @served-as old.js"), ("b/two.js", "")];
-        Urls::new(sources).rewrite("a/x/entry.js", text)
+        UrlMap::new(sources).rewrite("a/x/entry.js", text)
     }
 
     #[test]

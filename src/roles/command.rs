@@ -1,6 +1,6 @@
 //! Deciding commands, over Kafka.
 
-mod owning;
+mod ownership;
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU32, Ordering};
@@ -15,76 +15,82 @@ use usher_command::http::{CommandState, Forwarder};
 use usher_command::writer::{WriterThreads, Writers};
 use usher_config::Config;
 use usher_events::formats;
-use usher_http::server::{Gate, Readiness};
-use usher_keys::{Registrar, Writing};
+use usher_http::server::{ApiGate, Readiness};
+use usher_keys::{LogWriterContext, Registrar};
 use usher_log::Log;
 use usher_log::kafka::KafkaLog;
-use usher_runtime::listener::Surroundings;
+use usher_runtime::listener::ServerLayers;
 use usher_runtime::shutdown::Shutdown;
-use usher_runtime::{RoleError, connect, failed, key_rings, listener, metrics};
+use usher_runtime::{RoleError, connect, key_rings, listener, metrics, other_error};
 
-use self::owning::Owning;
+use self::ownership::OwnershipTask;
 use super::capabilities::{self, Service};
-use super::staff::{ExtractLog, Staff};
-use super::{own_address, parts, snapshots, subjects};
+use super::staff::{ExtractLog, StaffRoutes};
+use super::{own_address, shared, snapshots, subjects};
 use crate::{logging, sample};
 
 /// How often to look whether all parts are well.
-const LOOK_EVERY: Duration = Duration::from_millis(200);
+const SAMPLE_POLL_INTERVAL: Duration = Duration::from_millis(200);
 /// How long in-flight records may take after the handover.
-const END_WITHIN: Duration = Duration::from_secs(20);
+const WRITER_STOP_TIMEOUT: Duration = Duration::from_secs(20);
 
 /// Runs until told to stop.
 pub(crate) async fn run(config: Config, sample: bool, shutdown: Shutdown) -> Result<(), RoleError> {
     let stop = shutdown.stop.clone();
     let kafka = connect::kafka(&config)?;
-    config.outcomes_come_in_time()?;
+    config.check_timeouts()?;
     let draw_keys = key_rings::draw_keys(&config, None)?;
-    let passes = key_rings::passes(&config, None)?;
-    let receipts = Some(key_rings::receipts(&config, None)?);
-    let keys = key_rings::keys(&config, Vec::new())?;
+    let passes = key_rings::pass_keys(&config, None)?;
+    let receipts = Some(key_rings::receipt_keys(&config, None)?);
+    let keys = key_rings::api_keys(&config, Vec::new())?;
     let listener = listener::listen(&config, 8081).await?;
-    let reached_at = own_address::of(listener.local_addr()?, &config.kafka.brokers);
-    let address = parts::reachable(&config, reached_at)?;
+    let own_socket_address = own_address::detect(listener.local_addr()?, &config.kafka.brokers);
+    let address = shared::validated_advertised_url(&config, own_socket_address)?;
     let metrics = metrics::start()?;
-    logging::follow(&config.trace, "command")?;
+    logging::start_tracing(&config.trace, "command")?;
     let readiness = Readiness::default();
     readiness.set("writer", Err("not following the log yet".to_owned()));
 
     let log = Arc::new(KafkaLog::new(kafka.clone()).map_err(|error| RoleError::Other(error.to_string()))?);
-    let mut writer_config = parts::writer_config(&config, address, Arc::clone(&draw_keys));
-    let download = snapshots::share(&config, &mut writer_config, Arc::clone(&log) as _, stop.clone())?;
+    let mut writer_config = shared::writer_config(&config, address, Arc::clone(&draw_keys));
+    let download =
+        snapshots::start_sharing(&config, &mut writer_config, Arc::clone(&log) as _, stop.clone())?;
     let format = Arc::clone(&writer_config.format);
     let max_record_bytes = Arc::clone(&writer_config.max_record_bytes);
     // Until it is known who else is there.
     format.store(1, Ordering::Relaxed);
     let writers = Arc::new(WriterThreads::start(writer_config, Arc::clone(&log) as Arc<dyn Log>)?);
-    let claims = claims(&config, writers.writers(), stop.clone()).await?;
-    let join_rates = parts::join_rates(&config)?;
-    parts::tell_of_proxies(&join_rates, readiness.clone());
+    let claims = claim_verifier(&config, writers.writers(), stop.clone()).await?;
+    let join_rates = shared::join_rate_limits(&config)?;
+    shared::report_unlisted_proxy(&join_rates, readiness.clone());
     let has_database = !config.postgres.url.expose_secret().is_empty();
     let database = has_database.then(|| connect::postgres(&config)).transpose()?;
-    let staff = Staff::over(database.clone(), "command", keys.clone(), &config)?;
+    let staff = StaffRoutes::with_database(database.clone(), "command", keys.clone(), &config)?;
     let state =
         CommandState { writers: writers.writers(), keys, draw_keys, passes, receipts, claims, join_rates };
-    let writing = Writing { state: state.clone(), format: Arc::clone(&format), generated_pass_key: None };
+    let writing =
+        LogWriterContext { state: state.clone(), format: Arc::clone(&format), generated_pass_key: None };
     let registrar = Registrar::new(state.keys.clone(), database.into(), Some(writing));
     let extract_log = ExtractLog { log: Arc::clone(&log) as Arc<dyn Log>, receipts: state.receipts.clone() };
-    let staff =
-        Staff { registrar, join_rates: Some(Arc::clone(&state.join_rates)), log: Some(extract_log), ..staff };
-    parts::look_after_beacons(&config, state.clone(), stop.clone())?;
+    let staff = StaffRoutes {
+        registrar,
+        join_rates: Some(Arc::clone(&state.join_rates)),
+        log: Some(extract_log),
+        ..staff
+    };
+    shared::spawn_beacon_fetcher(&config, state.clone(), stop.clone())?;
     if sample {
         let adding = add_sample(state.clone(), config.log.partitions, Arc::clone(&format));
         tokio::spawn(stop.clone().run_until_cancelled_owned(adding));
     }
-    let answered_within = Duration::from_millis(config.writer.patience_ms + 2_000);
-    let forwarder = Forwarder::new(config.log.partitions, answered_within);
+    let forward_timeout = Duration::from_millis(config.writer.patience_ms + 2_000);
+    let forwarder = Forwarder::new(config.log.partitions, forward_timeout);
     let (routes, mut openapi) = usher_command::http::router(state.clone(), Some(forwarder.clone()));
-    let routes = parts::with_gate(&config, &state, routes, Some(&forwarder), stop.clone());
+    let routes = shared::with_gate(&config, &state, routes, Some(&forwarder), stop.clone());
 
     // During the download, commands are refused instead of waiting for Postgres.
-    let gate = Gate::new(download.is_none());
-    let owning = Owning {
+    let gate = ApiGate::new(download.is_none());
+    let ownership_task = OwnershipTask {
         kafka,
         log,
         writers: Arc::clone(&writers),
@@ -93,23 +99,24 @@ pub(crate) async fn run(config: Config, sample: bool, shutdown: Shutdown) -> Res
         readiness: readiness.clone(),
         gate: gate.clone(),
     };
-    let surroundings = Surroundings { readiness, gate, metrics };
-    let (of_staff, described) = staff.router(&config, &surroundings, &stop).await?;
-    usher_http::openapi::merge(&mut openapi, described);
-    let routes = routes.merge(of_staff);
+    let layers = ServerLayers { readiness, gate, metrics };
+    let (staff_routes, staff_openapi) = staff.router(&config, &layers, &stop).await?;
+    usher_http::openapi::merge(&mut openapi, staff_openapi);
+    let routes = routes.merge(staff_routes);
     // Who asks is answered until others own the partitions.
     let handed_over = CancellationToken::new();
-    let ownership = tokio::spawn(own_after(download, owning, stop.clone(), handed_over.clone()));
+    let ownership =
+        tokio::spawn(own_after_download(download, ownership_task, stop.clone(), handed_over.clone()));
     let closing = Shutdown { stop: handed_over, ..shutdown };
     capabilities::log_disabled(Service::Command, &config);
-    let served = listener::serve(&config, listener, routes, openapi, surroundings, closing).await;
+    let served = listener::serve(&config, listener, routes, openapi, layers, closing).await;
     stop.cancel();
     let owned = ownership.await.map_err(|error| RoleError::Other(error.to_string()))?;
     let ended = tokio::task::spawn_blocking(move || match Arc::try_unwrap(writers) {
         Ok(writers) => writers.stop(),
         Err(_) => warn!("the writers are still in use; other instances will take their partitions over"),
     });
-    if tokio::time::timeout(END_WITHIN, ended).await.is_err() {
+    if tokio::time::timeout(WRITER_STOP_TIMEOUT, ended).await.is_err() {
         warn!(
             "in-flight records were not acknowledged in time; other instances will take the partitions over"
         );
@@ -120,37 +127,39 @@ pub(crate) async fn run(config: Config, sample: bool, shutdown: Shutdown) -> Res
 }
 
 /// Owns partitions once the shared snapshots have been downloaded or given up on.
-async fn own_after(
+async fn own_after_download(
     download: Option<JoinHandle<()>>,
-    owning: Owning,
+    ownership_task: OwnershipTask,
     stop: CancellationToken,
     handed_over: CancellationToken,
 ) -> Result<(), RoleError> {
     if let Some(download) = download {
-        owning.readiness.set("writer", Err("downloading snapshots".to_owned()));
+        ownership_task.readiness.set("writer", Err("downloading snapshots".to_owned()));
         if let Err(error) = download.await {
             warn!(%error, "ignoring the shared snapshots");
         }
-        owning.readiness.set("writer", Err("not following the log yet".to_owned()));
-        owning.gate.open();
+        ownership_task.readiness.set("writer", Err("not following the log yet".to_owned()));
+        ownership_task.gate.open();
     }
-    owning.spawn(stop, handed_over).await.map_err(failed)?
+    ownership_task.spawn(stop, handed_over).await.map_err(other_error)?
 }
 
 /// Adds the sample opening once this instance owns everything, and knows that no
 /// older one would have to read it.
 async fn add_sample(state: CommandState, partitions: u32, format: Arc<AtomicU32>) {
-    while state.writers.owned() < partitions as usize || format.load(Ordering::Relaxed) < formats::NEWEST {
-        tokio::time::sleep(LOOK_EVERY).await;
+    while state.writers.owned_count() < partitions as usize
+        || format.load(Ordering::Relaxed) < formats::NEWEST
+    {
+        tokio::time::sleep(SAMPLE_POLL_INTERVAL).await;
     }
-    if let Err(fault) = sample::add(&state).await {
+    if let Err(fault) = sample::schedule_sample(&state).await {
         warn!(%fault, "there is no sample opening");
     }
 }
 
 /// What claims are checked with. Their subjects' keys are in the database; it
 /// is needed only where claims are taken.
-async fn claims(
+async fn claim_verifier(
     config: &Config,
     writers: Writers,
     stop: CancellationToken,
@@ -159,7 +168,7 @@ async fn claims(
         return Ok(Arc::new(Claims::none()));
     }
     let store = connect::subject_keys(config)?;
-    let claims = subjects::claims(config, &store).await?;
-    subjects::watch(config, store, writers, stop);
+    let claims = subjects::claim_verifier(config, &store).await?;
+    subjects::spawn_key_expiry(config, store, writers, stop);
     Ok(claims)
 }

@@ -10,28 +10,30 @@ use usher_text::terminal;
 use crate::cli::KeyKind;
 
 /// Prints a new key, and what to configure: of an API key only the hash is kept.
-pub(crate) fn mint(kind: KeyKind) -> ExitCode {
+pub(crate) fn generate(kind: KeyKind) -> ExitCode {
     let kind = match kind {
         KeyKind::Operator => auth::KeyKind::Operator,
         KeyKind::BoxOffice => auth::KeyKind::BoxOffice,
         KeyKind::Door => auth::KeyKind::Door,
         KeyKind::Reader => auth::KeyKind::Reader,
         KeyKind::Merchant => auth::KeyKind::Merchant,
-        KeyKind::Pass | KeyKind::Receipt => return mint_signing_key(),
-        KeyKind::Webhook => return terminal::say(&format!("{}\n", webhooks::mint().expose_secret())),
+        KeyKind::Pass | KeyKind::Receipt => return generate_signing_key(),
+        KeyKind::Webhook => {
+            return terminal::print(&format!("{}\n", webhooks::generate_secret().expose_secret()));
+        }
     };
     let name = kind.name();
-    let (key, config) = auth::mint_key(&format!("{name}-1"), kind);
+    let (key, config) = auth::generate_key(&format!("{name}-1"), kind);
     let (key, hash) = (key.expose_secret(), config.sha256);
-    terminal::say(&format!(
+    terminal::print(&format!(
         "key (shown once): {key}\nfor the settings:  {{ name = \"{name}-1\", kind = \"{name}\", sha256 = \"{hash}\" }}\n"
     ))
 }
 
-fn mint_signing_key() -> ExitCode {
-    let secret = SecretString::from(auth::mint());
-    match key_ring::id_of(&secret) {
-        Ok(id) => terminal::say(&format!("{{ id = \"{id}\", secret = \"{}\" }}\n", secret.expose_secret())),
+fn generate_signing_key() -> ExitCode {
+    let secret = SecretString::from(auth::generate_secret());
+    match key_ring::derive_key_id(&secret) {
+        Ok(id) => terminal::print(&format!("{{ id = \"{id}\", secret = \"{}\" }}\n", secret.expose_secret())),
         Err(error) => terminal::fail(&error.to_string()),
     }
 }

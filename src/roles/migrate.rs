@@ -6,10 +6,10 @@ use usher_backup::logs::{Location, logged_keys};
 use usher_config::{Config, ConfigError};
 use usher_keys::KeyStore;
 use usher_log::kafka::{KafkaConfig, ensure_topics, repair_topic};
-use usher_projector::analytics::{Writes, let_analyst_in};
+use usher_projector::analytics::{AnalystWriteAccess, grant_analyst_access};
 use usher_projector::checkpoints::MIGRATIONS;
 use usher_reach::database::Database;
-use usher_runtime::{RoleError, connect, failed};
+use usher_runtime::{RoleError, connect, other_error};
 
 use super::servers;
 
@@ -22,7 +22,7 @@ pub(crate) async fn run(config: Config, repair: bool, analyst: Option<String>) -
     match kafka {
         Ok(kafka) => {
             if repair {
-                mend(&kafka).await?;
+                repair_topic_settings(&kafka).await?;
             }
             let facts = ensure_topics(&kafka).await.map_err(|error| RoleError::Other(error.to_string()))?;
             info!(
@@ -42,10 +42,10 @@ pub(crate) async fn run(config: Config, repair: bool, analyst: Option<String>) -
         info!("the tables are up to date");
         seed_database(&config, &pool).await?;
         if let Some(role) = analyst {
-            let writes = let_analyst_in(&pool, &role).await;
+            let writes = grant_analyst_access(&pool, &role).await;
             let writes = writes.map_err(|error| RoleError::Other(error.to_string()))?;
             info!(role, "granted the role read access to the views in schema analytics");
-            if writes == Writes::LargeObjects {
+            if writes == AnalystWriteAccess::LargeObjects {
                 warn!(
                     role,
                     "the role can still create large objects: run this command as a superuser to revoke that from \
@@ -61,7 +61,7 @@ pub(crate) async fn run(config: Config, repair: bool, analyst: Option<String>) -
     Ok(())
 }
 
-async fn mend(kafka: &KafkaConfig) -> Result<(), RoleError> {
+async fn repair_topic_settings(kafka: &KafkaConfig) -> Result<(), RoleError> {
     let mended = repair_topic(kafka).await.map_err(|error| RoleError::Other(error.to_string()))?;
     for fault in &mended {
         info!(topic = kafka.topic, setting = %fault.setting, was = fault.actual, "mended");
@@ -76,9 +76,9 @@ async fn mend(kafka: &KafkaConfig) -> Result<(), RoleError> {
 /// events refuse all API keys.
 async fn seed_database(config: &Config, database: &Database) -> Result<(), RoleError> {
     let store = KeyStore::Database(database.clone());
-    if store.read().await.map_err(failed)?.is_none() {
+    if store.read().await.map_err(other_error)?.is_none() {
         match logged_keys(config, &Location::Kafka(None), u64::MAX).await {
-            Ok(register) => store.merge(&register).await.map_err(failed)?,
+            Ok(register) => store.merge(&register).await.map_err(other_error)?,
             Err(error) => {
                 warn!(%error, "cannot read key revocations from the log: `query` refuses API keys until a `command` has stored them")
             }

@@ -11,7 +11,7 @@ use tokio_util::sync::CancellationToken;
 use tracing::{info, warn};
 use usher_config::Config;
 use usher_export::schedule;
-use usher_http::server::{Gate, Readiness};
+use usher_http::server::{ApiGate, Readiness};
 use usher_log::Log;
 use usher_log::kafka::{self, KafkaLog};
 use usher_projector::analytics::{PostgresAnalytics, PostgresOutcomes, PostgresSeatEvents};
@@ -23,27 +23,27 @@ use usher_projector::projection::{self, Announcer, Projections};
 use usher_projector::queue::redis;
 use usher_projector::store::{Store, StoreError};
 use usher_reach::database::Database;
-use usher_runtime::listener::Surroundings;
+use usher_runtime::listener::ServerLayers;
 use usher_runtime::shutdown::Shutdown;
 use usher_runtime::{RoleError, connect, key_rings, listener, metrics};
 use usher_text::terminal;
 
-use self::sharing::Sharing;
+use self::sharing::PartitionSharing;
 use super::capabilities::{self, Service};
-use super::staff::Staff;
+use super::staff::StaffRoutes;
 use super::webhooks::Webhooks;
 use super::{health, servers, topic};
-use crate::cli::ProjectorAct;
+use crate::cli::ProjectorAction;
 use crate::logging;
 
 /// How long the steps under way may take when told to stop.
-const END_WITHIN: Duration = Duration::from_secs(10);
+const STOP_TIMEOUT: Duration = Duration::from_secs(10);
 
 /// Dead letters go to a topic of their own.
-struct Topic(kafka::DeadLetters);
+struct DeadLetterTopic(kafka::DeadLetters);
 
 #[async_trait]
-impl DeadLetters for Topic {
+impl DeadLetters for DeadLetterTopic {
     async fn put(&self, letter: &DeadLetter) -> Result<(), String> {
         let letter = kafka::DeadLetter {
             projection: letter.projection.to_owned(),
@@ -70,7 +70,7 @@ impl Stores {
     fn new(config: &Config) -> Result<Self, RoleError> {
         let pool = connect::postgres(config)?;
         Ok(Self {
-            queues: Arc::new(connect::queues(config)?.with_archive(pool.clone())),
+            queues: Arc::new(connect::redis_queues(config)?.with_archive(pool.clone())),
             bookings: Arc::new(PostgresBookings::new(pool.clone())),
             others: [
                 Arc::new(PostgresHistory::new(pool.clone())),
@@ -93,12 +93,12 @@ pub(crate) async fn run(config: Config, shutdown: Shutdown) -> Result<(), RoleEr
     let kafka = connect::kafka(&config)?;
     let webhooks = Webhooks::in_database(&config)?;
     let stores = Stores::new(&config)?;
-    let queues = connect::queues(&config)?;
-    let keys = key_rings::keys(&config, Vec::new())?;
-    let staff = Staff::over(Some(stores.database.clone()), "projector", keys, &config)?;
+    let queues = connect::redis_queues(&config)?;
+    let keys = key_rings::api_keys(&config, Vec::new())?;
+    let staff = StaffRoutes::with_database(Some(stores.database.clone()), "projector", keys, &config)?;
     let listener = listener::listen(&config, 8083).await?;
     let metrics = metrics::start()?;
-    logging::follow(&config.trace, "projector")?;
+    logging::start_tracing(&config.trace, "projector")?;
     let readiness = Readiness::default();
     readiness.set("projections", Err("not reading the log yet".to_owned()));
     servers::watch_store("redis", Arc::clone(&stores.queues), readiness.clone(), stop.clone());
@@ -107,22 +107,25 @@ pub(crate) async fn run(config: Config, shutdown: Shutdown) -> Result<(), RoleEr
     servers::watch_pooler(stores.database.clone(), readiness.clone(), stop.clone());
 
     if !config.export.dir.is_empty() {
-        tokio::spawn(schedule::keep(Arc::clone(&config), stop.clone()));
+        tokio::spawn(schedule::run_periodically(Arc::clone(&config), stop.clone()));
     }
-    let (looking, waiting, group) = (readiness.clone(), shutdown.clone(), sharing::group_name(&config));
+    let (monitoring, task_shutdown, group) =
+        (readiness.clone(), shutdown.clone(), sharing::group_name(&config));
     let names = SeatNames::new(Arc::new(PostgresBookings::new(stores.database.clone())), kafka.partitions);
-    let telling = webhooks.map(|webhooks| (webhooks, Arc::new(names)));
+    let webhook_delivery = webhooks.map(|webhooks| (webhooks, Arc::new(names)));
     let mut projecting = tokio::spawn(async move {
-        let projected = project(&kafka, &group, stores.all(), telling, queues, &looking, &waiting).await;
-        waiting.stop.cancel();
+        let projected =
+            project(&kafka, &group, stores.all(), webhook_delivery, queues, &monitoring, &task_shutdown)
+                .await;
+        task_shutdown.stop.cancel();
         projected
     });
-    let surroundings = Surroundings { readiness, gate: Gate::new(true), metrics };
-    let (routes, openapi) = staff.router(&config, &surroundings, &stop).await?;
+    let layers = ServerLayers { readiness, gate: ApiGate::new(true), metrics };
+    let (routes, openapi) = staff.router(&config, &layers, &stop).await?;
     capabilities::log_disabled(Service::Projector, &config);
-    let served = listener::serve(&config, listener, routes, openapi, surroundings, shutdown).await;
+    let served = listener::serve(&config, listener, routes, openapi, layers, shutdown).await;
     stop.cancel();
-    match tokio::time::timeout(END_WITHIN, &mut projecting).await {
+    match tokio::time::timeout(STOP_TIMEOUT, &mut projecting).await {
         Ok(projected) => projected.map_err(|error| RoleError::Other(error.to_string()))??,
         Err(_) => {
             projecting.abort();
@@ -146,7 +149,7 @@ async fn project(
     Shutdown { leaving, stop }: &Shutdown,
 ) -> Result<(), RoleError> {
     let Some(facts) = servers::wait_for_topic(kafka, readiness, stop).await? else { return Ok(()) };
-    let other = |error: kafka::ConfigFault| RoleError::Other(error.to_string());
+    let other = |error: kafka::KafkaConfigError| RoleError::Other(error.to_string());
     let kafka_log = Arc::new(KafkaLog::new(kafka.clone()).map_err(other)?);
     let log = Arc::clone(&kafka_log) as Arc<dyn Log>;
     if !servers::check_partition_count(&*log, kafka.partitions, stop).await? {
@@ -154,44 +157,45 @@ async fn project(
     }
     servers::watch_log(Arc::clone(&log), kafka.partitions, readiness.clone(), stop.clone());
     // Views are made of whatever there is: only those who write heed a danger.
-    drop(topic::look_after(kafka_log, &facts, Arc::default(), readiness.clone(), stop.clone()));
-    let letters: Arc<dyn DeadLetters> =
-        Arc::new(Topic(kafka::DeadLetters::new(kafka.clone()).map_err(other)?));
-    let noting = note_partitions(queues.clone(), kafka.partitions);
-    tokio::spawn(stop.clone().run_until_cancelled_owned(noting));
+    drop(topic::spawn_monitor(kafka_log, &facts, Arc::default(), readiness.clone(), stop.clone()));
+    let dead_letters: Arc<dyn DeadLetters> =
+        Arc::new(DeadLetterTopic(kafka::DeadLetters::new(kafka.clone()).map_err(other)?));
+    let storing = store_partition_count(queues.clone(), kafka.partitions);
+    tokio::spawn(stop.clone().run_until_cancelled_owned(storing));
     let announcer = Announcer::default();
     let publishing = tokio::spawn(redis::publish(queues, announcer.clone()));
-    let projections = Projections::start(&log, kafka.partitions, stores.clone(), &letters, &announcer);
+    let projections = Projections::start(&log, kafka.partitions, stores.clone(), &dead_letters, &announcer);
     let sharing = async {
-        let mut sharing = Sharing::new(kafka, &projections, log, stores);
+        let mut sharing = PartitionSharing::new(kafka, &projections, log, stores);
         // Leaves the group early and keeps projecting, so that others take over without a gap.
         stop.run_until_cancelled(leaving.run_until_cancelled(sharing.run(group))).await;
         stop.cancelled().await;
         Ok(())
     };
-    let telling = async {
+    let webhook_delivery = async {
         match &webhooks {
             // An outbox that is away holds up none of the views.
-            Some((webhooks, names)) if webhooks.know(stop).await => {
+            Some((webhooks, names)) if webhooks.register_receivers(stop).await => {
                 projections.add(&webhooks.store());
-                webhooks.send(names, stop).map(Some)
+                webhooks.start_delivery(names, stop).map(Some)
             }
             _ => Ok(None),
         }
     };
-    let telling = tokio::try_join!(telling, sharing, look_after(&projections, readiness, stop));
+    let webhook_delivery =
+        tokio::try_join!(webhook_delivery, sharing, report_projection_health(&projections, readiness, stop));
     projections.stop().await;
-    if let (Some(telling), (), ()) = telling? {
-        telling.wait().await;
+    if let (Some(webhook_delivery), (), ()) = webhook_delivery? {
+        webhook_delivery.wait().await;
     }
     publishing.abort();
     Ok(())
 }
 
 /// Has the views say of how many partitions they are, as soon as Redis is there.
-async fn note_partitions(queues: redis::RedisQueues, partitions: u32) {
-    while queues.note_partitions(partitions).await.is_err() {
-        tokio::time::sleep(health::LOOK_EVERY).await;
+async fn store_partition_count(queues: redis::RedisQueues, partitions: u32) {
+    while queues.set_partition_count(partitions).await.is_err() {
+        tokio::time::sleep(health::CHECK_INTERVAL).await;
     }
 }
 
@@ -199,45 +203,45 @@ async fn note_partitions(queues: redis::RedisQueues, partitions: u32) {
 /// before the views have once had all of the log, since queries would answer
 /// from empty ones, nor while one has stopped; and ready in part while one
 /// stands still.
-async fn look_after(
+async fn report_projection_health(
     projections: &Projections,
     readiness: &Readiness,
     stop: &CancellationToken,
 ) -> Result<(), RoleError> {
-    let looking = async {
-        let (mut stood_still, mut caught_up) = (false, false);
+    let monitoring = async {
+        let (mut was_stalled, mut caught_up) = (false, false);
         loop {
             // Taking over more partitions does not make an instance unready again.
             caught_up |= projections.caught_up();
-            let still = health::standing_still(projections);
-            match (health::stopped(projections), &still) {
+            let stalled = health::stalled_projections(projections);
+            match (health::stopped_projections(projections), &stalled) {
                 (Some(why), _) => readiness.set("projections", Err(why)),
                 (None, _) if !caught_up => {
-                    let behind = projections.most_behind();
+                    let behind = projections.max_lag();
                     readiness.set("projections", Err(format!("reading the log: {behind} records to go")));
                 }
-                (None, Some(why)) => readiness.set_in_part("projections", why.clone()),
+                (None, Some(why)) => readiness.set_degraded("projections", why.clone()),
                 (None, None) => readiness.set("projections", Ok(())),
             }
             match projections.deferred().join("; ") {
                 none if none.is_empty() => readiness.set(health::DEFERRED_PART, Ok(())),
-                deferred => readiness.set_in_part(health::DEFERRED_PART, deferred),
+                deferred => readiness.set_degraded(health::DEFERRED_PART, deferred),
             }
-            match &still {
-                Some(why) if !stood_still => warn!(why, "views are stalled"),
-                None if stood_still => info!("all views have recovered"),
+            match &stalled {
+                Some(why) if !was_stalled => warn!(why, "views are stalled"),
+                None if was_stalled => info!("all views have recovered"),
                 _ => {}
             }
-            stood_still = still.is_some();
-            tokio::time::sleep(health::LOOK_EVERY).await;
+            was_stalled = stalled.is_some();
+            tokio::time::sleep(health::CHECK_INTERVAL).await;
         }
     };
-    stop.run_until_cancelled(looking).await;
+    stop.run_until_cancelled(monitoring).await;
     Ok(())
 }
 
 /// Inspects, resumes or skips.
-pub(crate) async fn act(config: Config, act: ProjectorAct) -> Result<(), RoleError> {
+pub(crate) async fn run_action(config: Config, act: ProjectorAction) -> Result<(), RoleError> {
     let mut stores = Stores::new(&config)?.all();
     stores.extend(Webhooks::in_database(&config)?.as_ref().map(Webhooks::store));
     let failed = |error: StoreError| match error {
@@ -245,7 +249,7 @@ pub(crate) async fn act(config: Config, act: ProjectorAct) -> Result<(), RoleErr
         error => RoleError::Other(error.to_string()),
     };
     match act {
-        ProjectorAct::Inspect => {
+        ProjectorAction::Inspect => {
             for store in &stores {
                 for partition in 0..config.log.partitions {
                     let checkpoint = store.checkpoint(partition).await.map_err(failed)?;
@@ -258,29 +262,29 @@ pub(crate) async fn act(config: Config, act: ProjectorAct) -> Result<(), RoleErr
                             "offset": stop.offset, "reason": stop.reason, "since": stop.at.to_rfc3339(),
                         })),
                     });
-                    terminal::say(&format!("{line}\n"));
+                    terminal::print(&format!("{line}\n"));
                 }
             }
             Ok(())
         }
-        ProjectorAct::Resume { projection, partition, by } => {
-            let store = named(&stores, &projection)?;
+        ProjectorAction::Resume { projection, partition, by } => {
+            let store = find_store(&stores, &projection)?;
             match projection::resume(&**store, partition, &by).await.map_err(failed)? {
-                Some(stop) => terminal::say(&format!(
+                Some(stop) => terminal::print(&format!(
                     "{projection} of partition {partition} retries offset {}\n",
                     stop.offset
                 )),
-                None => terminal::say(&format!("{projection} of partition {partition} has not stopped\n")),
+                None => terminal::print(&format!("{projection} of partition {partition} has not stopped\n")),
             };
             Ok(())
         }
-        ProjectorAct::Skip { projection, partition, offset, by, reason } => {
-            let store = named(&stores, &projection)?;
+        ProjectorAction::Skip { projection, partition, offset, by, reason } => {
+            let store = find_store(&stores, &projection)?;
             let kafka = connect::kafka(&config)?;
             let log = KafkaLog::new(kafka).map_err(|error| RoleError::Other(error.to_string()))?;
             projection::skip(&log, &**store, partition, offset, &by, &reason).await.map_err(failed)?;
             info!(projection, partition, offset, by, reason, "a record was skipped");
-            terminal::say(&format!(
+            terminal::print(&format!(
                 "{projection} of partition {partition} continues after offset {offset}\n"
             ));
             Ok(())
@@ -288,7 +292,7 @@ pub(crate) async fn act(config: Config, act: ProjectorAct) -> Result<(), RoleErr
     }
 }
 
-fn named<'a>(stores: &'a [Arc<dyn Store>], projection: &str) -> Result<&'a Arc<dyn Store>, RoleError> {
+fn find_store<'a>(stores: &'a [Arc<dyn Store>], projection: &str) -> Result<&'a Arc<dyn Store>, RoleError> {
     let found = stores.iter().find(|store| store.projection() == projection);
     found.ok_or_else(|| {
         let known: Vec<_> = stores.iter().map(|store| store.projection()).collect();

@@ -4,29 +4,29 @@ use std::sync::Arc;
 
 use tracing::info;
 use usher_config::Config;
-use usher_http::server::{Gate, Readiness};
+use usher_http::server::{ApiGate, Readiness};
 use usher_projector::booking::postgres::PostgresBookings;
 use usher_projector::history::postgres::PostgresHistory;
 use usher_projector::progress::StoredProgress;
 use usher_projector::projection::Announcer;
 use usher_projector::queue::redis::{self, RedisQueues};
 use usher_query::{QueryState, Readers};
-use usher_runtime::listener::Surroundings;
+use usher_runtime::listener::ServerLayers;
 use usher_runtime::shutdown::Shutdown;
 use usher_runtime::{RoleError, connect, key_rings, listener, metrics};
 
 use super::capabilities::{self, Service};
-use super::staff::Staff;
-use super::{health, parts, servers};
+use super::staff::StaffRoutes;
+use super::{health, servers, shared};
 
 /// Runs until told to stop.
 pub(crate) async fn run(config: Config, shutdown: Shutdown) -> Result<(), RoleError> {
     let stop = shutdown.stop.clone();
-    let queues = connect::queues(&config)?;
+    let queues = connect::redis_queues(&config)?;
     let pool = connect::postgres(&config)?;
     let queues = queues.with_archive(pool.clone());
     let bookings = PostgresBookings::new(pool.clone());
-    let keys = key_rings::keys(&config, Vec::new())?;
+    let keys = key_rings::api_keys(&config, Vec::new())?;
     let listener = listener::listen(&config, 8082).await?;
     let metrics = metrics::start()?;
     let readiness = Readiness::default();
@@ -38,7 +38,7 @@ pub(crate) async fn run(config: Config, shutdown: Shutdown) -> Result<(), RoleEr
     let client = connect::redis_client(&config)?;
     let listening = tokio::spawn(redis::listen(client, config.redis.prefix.clone(), announcer.clone()));
     let checking = check_partitions(queues.clone(), config.log.partitions);
-    let staff = Staff::over(Some(pool.clone()), "query", keys.clone(), &config)?;
+    let staff = StaffRoutes::with_database(Some(pool.clone()), "query", keys.clone(), &config)?;
     let histories = PostgresHistory::new(pool.clone());
     let readers = Readers {
         queues: Arc::new(queues.clone()),
@@ -46,20 +46,20 @@ pub(crate) async fn run(config: Config, shutdown: Shutdown) -> Result<(), RoleEr
         histories: Arc::new(histories.clone()),
         progress: Arc::new(StoredProgress { queues: queues.clone(), pool }),
     };
-    let state = QueryState::new(readers, announcer, keys, parts::query_config(&config), stop.clone());
+    let state = QueryState::new(readers, announcer, keys, shared::query_config(&config), stop.clone());
     state.watch_rebuilds(queues, readiness.clone());
     state.watch_rebuilds(bookings, readiness.clone());
     state.watch_rebuilds(histories, readiness.clone());
     let (routes, mut openapi) = usher_query::router(state);
     // Behind a proxy that tells commands from queries by their method, the page
     // about the interface comes from here.
-    openapi.merge(usher_command::http::described());
-    let surroundings = Surroundings { readiness, gate: Gate::new(true), metrics };
-    let (of_staff, described) = staff.router(&config, &surroundings, &stop).await?;
-    usher_http::openapi::merge(&mut openapi, described);
-    let routes = routes.merge(of_staff).merge(crate::pages::router(&config.pages));
+    openapi.merge(usher_command::http::openapi_document());
+    let layers = ServerLayers { readiness, gate: ApiGate::new(true), metrics };
+    let (staff_routes, staff_openapi) = staff.router(&config, &layers, &stop).await?;
+    usher_http::openapi::merge(&mut openapi, staff_openapi);
+    let routes = routes.merge(staff_routes).merge(crate::pages::router(&config.pages));
     capabilities::log_disabled(Service::Query, &config);
-    let serving = listener::serve(&config, listener, routes, openapi, surroundings, shutdown);
+    let serving = listener::serve(&config, listener, routes, openapi, layers, shutdown);
     let checking = async {
         let checked = stop.run_until_cancelled(checking).await.unwrap_or(Ok(()));
         if checked.is_err() {
@@ -87,7 +87,7 @@ async fn check_partitions(queues: RedisQueues, configured: u32) -> Result<(), Ro
                 )));
             }
             // Nothing was projected yet, or Redis is away, which readiness says.
-            Ok(None) | Err(_) => tokio::time::sleep(health::LOOK_EVERY).await,
+            Ok(None) | Err(_) => tokio::time::sleep(health::CHECK_INTERVAL).await,
         }
     }
 }

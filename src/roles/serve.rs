@@ -1,6 +1,6 @@
 //! Everything in one process: embedded log, views in memory.
 
-mod privacy;
+mod permissions;
 
 use std::convert::Infallible;
 use std::fs;
@@ -16,42 +16,42 @@ use usher_backup::inventory::{DRAW_KEY, LOG, OPERATOR_HASH, PASS_KEY, RECEIPT_KE
 use usher_command::http::CommandState;
 use usher_command::writer::{self, WriterThreads};
 use usher_config::Config;
-use usher_events::event::{KeysChanged, Signs};
+use usher_events::event::{KeyPurpose, KeysChanged};
 use usher_events::ids::Hash;
 use usher_http::auth::{self, KeyConfig, KeyKind, Keys};
 use usher_http::key_ring;
-use usher_http::server::{Gate, Readiness};
-use usher_keys::{KeyStore, Registrar, Writing};
+use usher_http::server::{ApiGate, Readiness};
+use usher_keys::{KeyStore, LogWriterContext, Registrar};
 use usher_log::Log;
 use usher_log::embedded::{EmbeddedLog, OpenError};
 use usher_projector::booking::SeatNames;
 use usher_projector::booking::memory::MemoryBookings;
-use usher_projector::dead_letter::{DeadLetters, Logged};
-use usher_projector::history::memory::LoggedHistory;
+use usher_projector::dead_letter::{DeadLetters, LoggingDeadLetters};
+use usher_projector::history::memory::LogBackedHistory;
 use usher_projector::memory_store;
-use usher_projector::progress::Beside;
+use usher_projector::progress::InProcessProgress;
 use usher_projector::projection::{Announcer, Projections};
 use usher_projector::queue::memory::MemoryQueues;
 use usher_projector::store::Store;
 use usher_query::{QueryState, Readers};
-use usher_runtime::listener::Surroundings;
+use usher_runtime::listener::ServerLayers;
 use usher_runtime::shutdown::Shutdown;
-use usher_runtime::{RoleError, failed, key_rings, listener, metrics};
+use usher_runtime::{RoleError, key_rings, listener, metrics, other_error};
 use usher_text::text_file;
 
 use super::capabilities::{self, Service};
-use super::health::{self, Ownerless};
-use super::staff::{ExtractLog, Staff};
+use super::health::{self, OwnerlessPartitions};
+use super::staff::{ExtractLog, StaffRoutes};
 use super::webhooks::Webhooks;
-use super::{parts, subjects};
+use super::{shared, subjects};
 use crate::demo::Demo;
 use crate::{logging, sample};
 
 /// How often to look whether all is read.
-const LOOK_EVERY: Duration = Duration::from_millis(50);
+const STARTUP_POLL_INTERVAL: Duration = Duration::from_millis(50);
 
 #[derive(Debug, clap::Args)]
-pub(crate) struct Options {
+pub(crate) struct ServeOptions {
     /// Add a sample opening that opens in 30 seconds.
     #[arg(long)]
     sample: bool,
@@ -61,38 +61,40 @@ pub(crate) struct Options {
 }
 
 /// Runs until told to stop.
-pub(crate) async fn run(config: Config, options: Options, shutdown: Shutdown) -> Result<(), RoleError> {
+pub(crate) async fn run(config: Config, options: ServeOptions, shutdown: Shutdown) -> Result<(), RoleError> {
     let stop = shutdown.stop.clone();
     let partitions = config.log.partitions;
     let dir = config.data.dir.clone();
     // What is wrong in the settings is said before anything is touched.
-    key_rings::keys(&config, Vec::new())?;
+    key_rings::api_keys(&config, Vec::new())?;
     let listener = listener::listen(&config, 8080).await?;
     let metrics = metrics::start()?;
-    logging::follow(&config.trace, "serve")?;
-    let file = open(&dir, partitions)?;
+    logging::start_tracing(&config.trace, "serve")?;
+    let file = open_log(&dir, partitions)?;
     let log: Arc<dyn Log> = file.clone();
     writer::check_partition_count(&*log, partitions).await?;
     // Openings that were scheduled with the made key need it for their draw.
-    let made =
-        (config.draw.keys.is_empty() || dir.join(DRAW_KEY).exists()).then(|| kept_secret(&dir, DRAW_KEY));
-    let draw_keys = key_rings::draw_keys(&config, made.transpose()?)?;
-    let made = generated_key(&dir, PASS_KEY, Signs::Passes, config.pass.keys.is_empty()).await?;
-    let generated_pass_key = made.as_ref().map(key_ring::public_key_of).transpose().map_err(failed)?;
-    let passes = key_rings::passes(&config, made)?;
-    let made = generated_key(&dir, RECEIPT_KEY, Signs::Receipts, config.receipt.keys.is_empty()).await?;
-    let receipts = Some(key_rings::receipts(&config, made)?);
-    let subject_keys = subjects::in_directory(&dir);
-    let claims = subjects::claims(&config, &subject_keys).await?;
-    let keys = keys(&config, &dir)?;
+    let generated = (config.draw.keys.is_empty() || dir.join(DRAW_KEY).exists())
+        .then(|| load_or_generate_secret(&dir, DRAW_KEY));
+    let draw_keys = key_rings::draw_keys(&config, generated.transpose()?)?;
+    let generated = generated_key(&dir, PASS_KEY, KeyPurpose::Passes, config.pass.keys.is_empty()).await?;
+    let generated_pass_key =
+        generated.as_ref().map(key_ring::public_key_of).transpose().map_err(other_error)?;
+    let passes = key_rings::pass_keys(&config, generated)?;
+    let generated =
+        generated_key(&dir, RECEIPT_KEY, KeyPurpose::Receipts, config.receipt.keys.is_empty()).await?;
+    let receipts = Some(key_rings::receipt_keys(&config, generated)?);
+    let subject_keys = subjects::store_in_directory(&dir);
+    let claims = subjects::claim_verifier(&config, &subject_keys).await?;
+    let keys = api_keys(&config, &dir)?;
     let webhooks = Webhooks::in_directory(&config, &dir)?;
 
     let listening = listener.local_addr()?;
-    let address = parts::advertised(&config, listening);
-    let writer_config = parts::writer_config(&config, address, Arc::clone(&draw_keys));
+    let address = shared::advertised_url(&config, listening);
+    let writer_config = shared::writer_config(&config, address, Arc::clone(&draw_keys));
     let format = Arc::clone(&writer_config.format);
     let writers = WriterThreads::start(writer_config, Arc::clone(&log))?;
-    writers.want(&(0..partitions).collect::<Vec<_>>());
+    writers.set_wanted_partitions(&(0..partitions).collect::<Vec<_>>());
     let snapshots = dir.join("snapshots");
     let queues = MemoryQueues::in_directory(partitions, snapshots.clone(), Arc::clone(&log));
     let bookings = MemoryBookings::in_directory(partitions, snapshots.clone(), Arc::clone(&log));
@@ -100,13 +102,13 @@ pub(crate) async fn run(config: Config, options: Options, shutdown: Shutdown) ->
     let mut stores: Vec<Arc<dyn Store>> = vec![Arc::new(queues.clone()), Arc::new(bookings.clone())];
     if let Some(webhooks) = &webhooks {
         stores.push(webhooks.store());
-        webhooks.know(&stop).await;
+        webhooks.register_receivers(&stop).await;
     }
-    let progress = Arc::new(Beside { log: Arc::clone(&log), stores: stores.clone() });
-    let letters: Arc<dyn DeadLetters> = Arc::new(Logged);
-    let projections = Projections::start(&log, partitions, stores, &letters, &announcer);
+    let progress = Arc::new(InProcessProgress { log: Arc::clone(&log), stores: stores.clone() });
+    let dead_letters: Arc<dyn DeadLetters> = Arc::new(LoggingDeadLetters);
+    let projections = Projections::start(&log, partitions, stores, &dead_letters, &announcer);
 
-    let join_rates = parts::join_rates(&config)?;
+    let join_rates = shared::join_rate_limits(&config)?;
     let state = CommandState {
         writers: writers.writers(),
         keys: keys.clone(),
@@ -116,86 +118,95 @@ pub(crate) async fn run(config: Config, options: Options, shutdown: Shutdown) ->
         claims,
         join_rates,
     };
-    subjects::watch(&config, subject_keys, writers.writers(), stop.clone());
-    parts::look_after_beacons(&config, state.clone(), stop.clone())?;
+    subjects::spawn_key_expiry(&config, subject_keys, writers.writers(), stop.clone());
+    shared::spawn_beacon_fetcher(&config, state.clone(), stop.clone())?;
     let names = Arc::new(SeatNames::new(Arc::new(bookings.clone()), partitions));
-    let telling = webhooks.as_ref().map(|webhooks| webhooks.send(&names, &stop)).transpose()?;
+    let webhook_tasks =
+        webhooks.as_ref().map(|webhooks| webhooks.start_delivery(&names, &stop)).transpose()?;
     let (outbox, join_rates) = (webhooks.as_ref().map(Webhooks::outbox), Some(Arc::clone(&state.join_rates)));
-    let writing = Writing { state: state.clone(), format, generated_pass_key };
+    let writing = LogWriterContext { state: state.clone(), format, generated_pass_key };
     let registrar = Registrar::new(keys.clone(), KeyStore::in_directory(&dir), Some(writing));
     let extract_log = Some(ExtractLog { log: Arc::clone(&log), receipts: state.receipts.clone() });
-    let staff =
-        Staff { role: "serve", registrar: Arc::clone(&registrar), outbox, join_rates, log: extract_log };
+    let staff = StaffRoutes {
+        role: "serve",
+        registrar: Arc::clone(&registrar),
+        outbox,
+        join_rates,
+        log: extract_log,
+    };
     let (commands, mut openapi) = usher_command::http::router(state.clone(), None);
-    let commands = parts::with_gate(&config, &state, commands, None, stop.clone());
-    let query_config = parts::query_config(&config);
-    let looking = memory_store::look_after(queues.clone(), bookings.clone(), snapshots, stop.clone());
-    let looking = tokio::spawn(looking);
+    let commands = shared::with_gate(&config, &state, commands, None, stop.clone());
+    let query_config = shared::query_config(&config);
+    let background_task =
+        memory_store::run_maintenance(queues.clone(), bookings.clone(), snapshots, stop.clone());
+    let background_task = tokio::spawn(background_task);
     let readers = Readers {
         queues: Arc::new(queues.clone()),
         bookings: Arc::new(bookings.clone()),
-        histories: Arc::new(LoggedHistory { queues: queues.clone(), log: Arc::clone(&log) }),
+        histories: Arc::new(LogBackedHistory { queues: queues.clone(), log: Arc::clone(&log) }),
         progress,
     };
     let views = QueryState::new(readers, announcer, keys, query_config, stop.clone());
-    let (queries, of_queries) = usher_query::router(views);
-    openapi.merge(of_queries);
+    let (queries, query_openapi) = usher_query::router(views);
+    openapi.merge(query_openapi);
     let demo = options.demo.then(|| Demo::new(&state, queries.clone(), listening, &dir));
 
-    let start = Start { readiness: Readiness::default(), gate: Gate::new(false) };
-    parts::tell_of_proxies(&state.join_rates, start.readiness.clone());
+    let start = Startup { readiness: Readiness::default(), gate: ApiGate::new(false) };
+    shared::report_unlisted_proxy(&state.join_rates, start.readiness.clone());
     start.readiness.set("log", Err("is being read".to_owned()));
-    let surroundings = Surroundings { readiness: start.readiness.clone(), gate: start.gate.clone(), metrics };
-    let (of_staff, described) = staff.router(&config, &surroundings, &stop).await?;
-    usher_http::openapi::merge(&mut openapi, described);
-    let routes = commands.merge(queries).merge(of_staff).merge(crate::pages::router(&config.pages));
+    let layers = ServerLayers { readiness: start.readiness.clone(), gate: start.gate.clone(), metrics };
+    let (staff_routes, staff_openapi) = staff.router(&config, &layers, &stop).await?;
+    usher_http::openapi::merge(&mut openapi, staff_openapi);
+    let routes = commands.merge(queries).merge(staff_routes).merge(crate::pages::router(&config.pages));
     let routes = match &demo {
-        Some(demo) => demo.watch(routes),
+        Some(demo) => demo.track_activity(routes),
         None => routes,
     };
     capabilities::log_disabled(Service::Serve, &config);
-    let serving = listener::serve(&config, listener, routes, openapi, surroundings, shutdown);
-    let minding = async {
-        let look = || {
-            let ownerless = Ownerless::of(&writers.writers(), partitions);
-            ownerless.tell(&start.readiness, false);
-            match health::stopped(&projections).or_else(|| health::standing_still(&projections)) {
-                Some(why) => start.readiness.set_in_part("projections", why),
+    let serving = listener::serve(&config, listener, routes, openapi, layers, shutdown);
+    let supervision = async {
+        let check_health = || {
+            let ownerless = OwnerlessPartitions::from_writers(&writers.writers(), partitions);
+            ownerless.report(&start.readiness, false);
+            match health::stopped_projections(&projections)
+                .or_else(|| health::stalled_projections(&projections))
+            {
+                Some(why) => start.readiness.set_degraded("projections", why),
                 None => start.readiness.set("projections", Ok(())),
             }
-            !ownerless.wait() && projections.caught_up()
+            !ownerless.has_waiting() && projections.caught_up()
         };
-        let minded = tokio::select! {
-            Err(error) = start.mind(look, &registrar, &state, options.sample, demo.as_ref()) => Err(error),
+        let supervised = tokio::select! {
+            Err(error) = start.finish_and_monitor(check_health, &registrar, &state, options.sample, demo.as_ref()) => Err(error),
             fault = file.failed() => Err(RoleError::Other(format!("the log's storage failed: {fault}"))),
             () = stop.cancelled() => Ok(()),
         };
         // Who cannot write must not seem to: the process ends, and may be started again.
         stop.cancel();
-        minded
+        supervised
     };
-    let (served, minded) = tokio::join!(serving, minding);
+    let (served, supervised) = tokio::join!(serving, supervision);
 
     projections.stop().await;
-    looking.await.map_err(|error| RoleError::Other(error.to_string()))?;
-    memory_store::end(&queues, &bookings).await;
-    if let Some(telling) = telling {
-        telling.wait().await;
+    background_task.await.map_err(|error| RoleError::Other(error.to_string()))?;
+    memory_store::take_final_snapshots(&queues, &bookings).await;
+    if let Some(webhook_tasks) = webhook_tasks {
+        webhook_tasks.wait().await;
     }
     tokio::task::spawn_blocking(move || writers.stop())
         .await
         .map_err(|error| RoleError::Other(error.to_string()))?;
-    served.and(minded)?;
+    served.and(supervised)?;
     info!("stopped: every acknowledged command is in the log");
     Ok(())
 }
 
 /// Opens the log in `dir`, which is made where it is not.
-fn open(dir: &Path, partitions: u32) -> Result<Arc<EmbeddedLog>, RoleError> {
+fn open_log(dir: &Path, partitions: u32) -> Result<Arc<EmbeddedLog>, RoleError> {
     if let Some(file) = [dir.to_owned(), dir.join(LOG)].iter().find(|file| extract::is_extract(file)) {
-        return Err(RoleError::Other(extract::refusal(file)));
+        return Err(RoleError::Other(extract::not_a_log_message(file)));
     }
-    privacy::make(dir).map_err(|error| {
+    permissions::create_private_dir(dir).map_err(|error| {
         RoleError::Setting(format!("data.dir: {} cannot be created or read: {error}", dir.display()))
     })?;
     let opened = EmbeddedLog::open(&dir.join(LOG), partitions);
@@ -208,24 +219,24 @@ fn open(dir: &Path, partitions: u32) -> Result<Arc<EmbeddedLog>, RoleError> {
 
 /// The time until everything in the log is read.
 #[derive(Clone)]
-struct Start {
+struct Startup {
     readiness: Readiness,
-    gate: Gate,
+    gate: ApiGate,
 }
 
-impl Start {
+impl Startup {
     /// Waits until `look` says that all is read, but for what cannot be, adds
     /// the sample and the demo if they are wanted, and opens; then goes on looking.
-    async fn mind(
+    async fn finish_and_monitor(
         &self,
-        look: impl Fn() -> bool,
+        check_health: impl Fn() -> bool,
         registrar: &Registrar,
         state: &CommandState,
         sample: bool,
         demo: Option<&Demo>,
     ) -> Result<Infallible, RoleError> {
-        while !look() {
-            tokio::time::sleep(LOOK_EVERY).await;
+        while !check_health() {
+            tokio::time::sleep(STARTUP_POLL_INTERVAL).await;
         }
         if state.writers.owned_partitions().contains(&KeysChanged::PARTITION)
             && let Err(error) = registrar.flush().await
@@ -233,33 +244,33 @@ impl Start {
             warn!(%error, "key changes will be logged later");
         }
         if sample {
-            sample::add(state).await.map_err(RoleError::Other)?;
+            sample::schedule_sample(state).await.map_err(RoleError::Other)?;
         }
         let demo = match demo {
-            Some(demo) => Some(demo.run(demo.opening().await?)),
+            Some(demo) => Some(demo.run(demo.find_or_schedule_opening().await?)),
             None => None,
         };
         self.gate.open();
         self.readiness.set("log", Ok(()));
         info!("ready");
-        let looking = async {
+        let background_task = async {
             loop {
-                tokio::time::sleep(health::LOOK_EVERY).await;
-                look();
+                tokio::time::sleep(health::CHECK_INTERVAL).await;
+                check_health();
             }
         };
         tokio::select! {
-            never = looking => never,
+            never = background_task => never,
             Some(never) = OptionFuture::from(demo) => Ok(never),
         }
     }
 }
 
 /// A secret of this data directory, made at the first start.
-fn kept_secret(dir: &Path, name: &str) -> Result<SecretString, RoleError> {
+fn load_or_generate_secret(dir: &Path, name: &str) -> Result<SecretString, RoleError> {
     let file = dir.join(name);
     if !file.exists() {
-        text_file::replace(dir, name, &auth::mint())?;
+        text_file::replace(dir, name, &auth::generate_secret())?;
         info!(file = %file.display(), "generated a secret key");
     }
     Ok(SecretString::from(fs::read_to_string(file)?.trim().to_owned()))
@@ -270,7 +281,7 @@ fn kept_secret(dir: &Path, name: &str) -> Result<SecretString, RoleError> {
 async fn generated_key(
     dir: &Path,
     name: &str,
-    signs: Signs,
+    purpose: KeyPurpose,
     is_needed: bool,
 ) -> Result<Option<SecretString>, RoleError> {
     let file = dir.join(name);
@@ -278,28 +289,28 @@ async fn generated_key(
         return Ok(None);
     }
     let unusable =
-        |_| failed(format!("{} is damaged: restore it, or delete it to get a new key", file.display()));
-    let secret = kept_secret(dir, name)?;
+        |_| other_error(format!("{} is damaged: restore it, or delete it to get a new key", file.display()));
+    let secret = load_or_generate_secret(dir, name)?;
     let public = key_ring::public_key_of(&secret).map_err(unusable)?;
     let store = KeyStore::in_directory(dir);
-    let mut register = store.read().await.map_err(failed)?.unwrap_or_default();
+    let mut register = store.read().await.map_err(other_error)?.unwrap_or_default();
     if is_needed && register.has_removed(&public) {
-        return Err(failed(format!(
+        return Err(other_error(format!(
             "{} has a key that was removed: delete it to get a new key",
             file.display()
         )));
     }
-    if !register.verifying(signs).contains(&public) {
-        register.publish(signs, public);
-        store.merge(&register).await.map_err(failed)?;
+    if !register.verification_keys(purpose).contains(&public) {
+        register.publish(purpose, public);
+        store.merge(&register).await.map_err(other_error)?;
     }
     Ok(is_needed.then_some(secret))
 }
 
 /// The configured keys; with no operator's among them, the one made at the
 /// first start, of which only the hash is kept.
-fn keys(config: &Config, dir: &Path) -> Result<Keys, RoleError> {
-    let configured = key_rings::keys(config, Vec::new())?;
+fn api_keys(config: &Config, dir: &Path) -> Result<Keys, RoleError> {
+    let configured = key_rings::api_keys(config, Vec::new())?;
     if configured.has_operator() {
         return Ok(configured);
     }
@@ -309,13 +320,16 @@ fn keys(config: &Config, dir: &Path) -> Result<Keys, RoleError> {
         let unreadable = |error| RoleError::Setting(format!("{}: {error}", file.display()));
         text.trim().parse().map_err(unreadable)?
     } else {
-        let (key, made) = auth::mint_key("operator", KeyKind::Operator);
-        text_file::replace(dir, OPERATOR_HASH, &made.sha256.to_string())?;
+        let (key, generated) = auth::generate_key("operator", KeyKind::Operator);
+        text_file::replace(dir, OPERATOR_HASH, &generated.sha256.to_string())?;
         let key = key.expose_secret();
-        usher_text::terminal::say(&format!("operator key (shown this once, only its hash is kept): {key}\n"));
-        made.sha256
+        usher_text::terminal::print(&format!(
+            "operator key (shown this once, only its hash is kept): {key}\n"
+        ));
+        generated.sha256
     };
     let (scopes, prefixes) = (Vec::new(), Vec::new());
-    let made = KeyConfig { name: "operator".to_owned(), kind: KeyKind::Operator, sha256, scopes, prefixes };
-    key_rings::keys(config, vec![made])
+    let generated =
+        KeyConfig { name: "operator".to_owned(), kind: KeyKind::Operator, sha256, scopes, prefixes };
+    key_rings::api_keys(config, vec![generated])
 }

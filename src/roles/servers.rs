@@ -10,7 +10,7 @@ use tokio_util::sync::CancellationToken;
 use tracing::{debug, info, warn};
 use usher_command::writer::{self, StartError};
 use usher_http::server::Readiness;
-use usher_log::kafka::{AdminFault, KafkaConfig, TopicClient, TopicFacts};
+use usher_log::kafka::{KafkaConfig, TopicAdminError, TopicClient, TopicInfo};
 use usher_log::{Log, ReadError};
 use usher_projector::store::Store;
 use usher_runtime::RoleError;
@@ -19,9 +19,9 @@ pub(crate) use self::modes::{refuse_shared_sessions, watch_pooler, watch_redis};
 use crate::roles::topic;
 
 /// How often to look whether a server is there.
-const LOOK_EVERY: Duration = Duration::from_secs(1);
+const CHECK_INTERVAL: Duration = Duration::from_secs(1);
 /// How long a look may take: who says nothing is not there.
-const SEEN_WITHIN: Duration = Duration::from_secs(10);
+const CHECK_TIMEOUT: Duration = Duration::from_secs(10);
 
 /// Waits until the topic is there and fit for the log. None: told to stop.
 ///
@@ -31,28 +31,28 @@ pub(crate) async fn wait_for_topic(
     kafka: &KafkaConfig,
     readiness: &Readiness,
     stop: &CancellationToken,
-) -> Result<Option<TopicFacts>, RoleError> {
+) -> Result<Option<TopicInfo>, RoleError> {
     // One client for all looks: it tells the same thing once.
     let client = TopicClient::connect(kafka).map_err(|fault| RoleError::Other(fault.to_string()))?;
-    let mut told = String::new();
+    let mut last_reason = String::new();
     loop {
         match client.check_at_start().await {
             Ok(facts) => {
                 readiness.set("kafka", Ok(()));
                 return Ok(Some(facts));
             }
-            Err(fault @ AdminFault::Unfit { .. }) => return Err(RoleError::Other(fault.to_string())),
+            Err(fault @ TopicAdminError::Unfit { .. }) => return Err(RoleError::Other(fault.to_string())),
             Err(fault) => {
                 let reason = fault.to_string();
                 readiness.set("kafka", Err(reason.clone()));
-                if told != reason {
+                if last_reason != reason {
                     warn!(reason, "waiting for Kafka and its topic (`usher migrate` creates it)");
-                    told = reason;
+                    last_reason = reason;
                 }
             }
         }
         tokio::select! {
-            () = tokio::time::sleep(LOOK_EVERY) => {}
+            () = tokio::time::sleep(CHECK_INTERVAL) => {}
             () = stop.cancelled() => return Ok(None),
         }
     }
@@ -66,22 +66,22 @@ pub(crate) async fn check_partition_count(
     configured: u32,
     stop: &CancellationToken,
 ) -> Result<bool, RoleError> {
-    if let Some(gone) = topic::what_is_gone(log, configured).await {
+    if let Some(gone) = topic::find_truncated_partitions(log, configured).await {
         return Err(RoleError::Other(gone));
     }
-    let mut told = false;
+    let mut has_warned = false;
     loop {
         match writer::check_partition_count(log, configured).await {
             Ok(()) => return Ok(true),
-            Err(StartError::Read(ReadError::Retryable(reason))) if told => debug!(reason, "retrying"),
+            Err(StartError::Read(ReadError::Retryable(reason))) if has_warned => debug!(reason, "retrying"),
             Err(StartError::Read(ReadError::Retryable(reason))) => {
                 warn!(reason, "the log cannot be read; retrying");
-                told = true;
+                has_warned = true;
             }
             Err(error) => return Err(error.into()),
         }
         tokio::select! {
-            () = tokio::time::sleep(LOOK_EVERY) => {}
+            () = tokio::time::sleep(CHECK_INTERVAL) => {}
             () = stop.cancelled() => return Ok(false),
         }
     }
@@ -90,14 +90,14 @@ pub(crate) async fn check_partition_count(
 /// Notes in `readiness`, from now on, whether the log can be reached: all of
 /// its partitions, since each has a leader of its own.
 pub(crate) fn watch_log(log: Arc<dyn Log>, partitions: u32, readiness: Readiness, stop: CancellationToken) {
-    watch("kafka", Need::Required, readiness, stop, move || {
+    watch("kafka", Criticality::Required, readiness, stop, move || {
         let log = Arc::clone(&log);
-        async move { reach(&*log, partitions).await }
+        async move { check_log_reachable(&*log, partitions).await }
     });
 }
 
 /// Names the first partition whose end cannot be read.
-async fn reach(log: &dyn Log, partitions: u32) -> Result<(), String> {
+async fn check_log_reachable(log: &dyn Log, partitions: u32) -> Result<(), String> {
     let ends = join_all((0..partitions).map(|partition| log.end(partition))).await;
     for (partition, end) in ends.into_iter().enumerate() {
         end.map_err(|error| format!("partition {partition}: {error}"))?;
@@ -112,7 +112,7 @@ pub(crate) fn watch_store(
     readiness: Readiness,
     stop: CancellationToken,
 ) {
-    watch(part, Need::Required, readiness, stop, move || reach_store(Arc::clone(&store)));
+    watch(part, Criticality::Required, readiness, stop, move || check_store_reachable(Arc::clone(&store)));
 }
 
 /// The same for a store that the role can do without: it reports an outage and stays ready.
@@ -122,47 +122,47 @@ pub(crate) fn watch_optional_store(
     readiness: Readiness,
     stop: CancellationToken,
 ) {
-    watch(part, Need::Optional, readiness, stop, move || reach_store(Arc::clone(&store)));
+    watch(part, Criticality::Optional, readiness, stop, move || check_store_reachable(Arc::clone(&store)));
 }
 
-async fn reach_store(store: Arc<dyn Store>) -> Result<(), String> {
+async fn check_store_reachable(store: Arc<dyn Store>) -> Result<(), String> {
     store.checkpoint(0).await.map(drop).map_err(|error| error.to_string())
 }
 
 /// Whether a role needs a server to be ready.
 #[derive(Clone, Copy)]
-enum Need {
+enum Criticality {
     Required,
     Optional,
 }
 
 fn watch<F>(
     part: &'static str,
-    need: Need,
+    criticality: Criticality,
     readiness: Readiness,
     stop: CancellationToken,
-    look: impl Fn() -> F + Send + 'static,
+    check: impl Fn() -> F + Send + 'static,
 ) where
     F: Future<Output = Result<(), String>> + Send,
 {
     readiness.set(part, Err("not reached yet".to_owned()));
     tokio::spawn(stop.run_until_cancelled_owned(async move {
-        let mut well = None;
+        let mut was_reachable = None;
         loop {
-            let looked = tokio::time::timeout(SEEN_WITHIN, look()).await;
-            let looked = looked.unwrap_or_else(|_| Err(format!("no response within {SEEN_WITHIN:?}")));
-            if well != Some(looked.is_ok()) {
-                match &looked {
+            let result = tokio::time::timeout(CHECK_TIMEOUT, check()).await;
+            let result = result.unwrap_or_else(|_| Err(format!("no response within {CHECK_TIMEOUT:?}")));
+            if was_reachable != Some(result.is_ok()) {
+                match &result {
                     Ok(()) => info!(part, "the server is reachable"),
                     Err(reason) => warn!(part, reason, "the server cannot be reached; retrying"),
                 }
-                well = Some(looked.is_ok());
+                was_reachable = Some(result.is_ok());
             }
-            match (looked, need) {
-                (Err(reason), Need::Optional) => readiness.set_in_part(part, reason),
-                (looked, _) => readiness.set(part, looked),
+            match (result, criticality) {
+                (Err(reason), Criticality::Optional) => readiness.set_degraded(part, reason),
+                (result, _) => readiness.set(part, result),
             }
-            tokio::time::sleep(LOOK_EVERY).await;
+            tokio::time::sleep(CHECK_INTERVAL).await;
         }
     }));
 }
@@ -176,8 +176,8 @@ mod tests {
     #[tokio::test]
     async fn a_partition_that_cannot_be_reached_is_named() {
         let log = SimulatedLog::new(3).node(0);
-        assert_eq!(reach(&log, 3).await, Ok(()));
-        let named = reach(&log, 5).await.unwrap_err();
-        assert!(named.starts_with("partition 3: "), "{named}");
+        assert_eq!(check_log_reachable(&log, 3).await, Ok(()));
+        let error_text = check_log_reachable(&log, 5).await.unwrap_err();
+        assert!(error_text.starts_with("partition 3: "), "{error_text}");
     }
 }

@@ -9,13 +9,13 @@ use tracing::info;
 use usher_command::writer::{SharedSnapshots, WriterConfig, check_partition_count};
 use usher_config::Config;
 use usher_log::Log;
-use usher_runtime::{RoleError, connect, failed};
+use usher_runtime::{RoleError, connect, other_error};
 
-use super::parts;
+use super::shared;
 
 /// Starts to download the shared snapshots, if there is a database, and holds back the writers of `writer_config`
 /// until the returned task has ended. Uploads follow, until `stop`.
-pub(super) fn share(
+pub(super) fn start_sharing(
     config: &Config,
     writer_config: &mut WriterConfig,
     log: Arc<dyn Log>,
@@ -25,7 +25,7 @@ pub(super) fn share(
         return Ok(None);
     }
     let shared = connect_to_database(config, log)?;
-    let (snapshots, deferral) = parts::snapshots(config).deferred();
+    let (snapshots, deferral) = shared::snapshots(config).deferred();
     writer_config.snapshots = Some(snapshots);
     Ok(Some(tokio::spawn(async move {
         stop.run_until_cancelled(shared.download()).await;
@@ -41,14 +41,19 @@ pub(crate) async fn build(config: Config, stop: CancellationToken) -> Result<(),
     let pass_over = config.writer.pass_over.iter().copied().collect();
     let building = async {
         check_partition_count(&*log, config.log.partitions).await?;
-        shared.build(&pass_over).await.map_err(failed)
+        shared.build(&pass_over).await.map_err(other_error)
     };
     let built = stop.run_until_cancelled(building).await;
-    built.ok_or_else(|| failed("interrupted; run it again to build the remaining partitions"))??;
+    built.ok_or_else(|| other_error("interrupted; run it again to build the remaining partitions"))??;
     info!("the shared snapshots are up to date");
     Ok(())
 }
 
 fn connect_to_database(config: &Config, log: Arc<dyn Log>) -> Result<SharedSnapshots, RoleError> {
-    Ok(SharedSnapshots::new(parts::snapshots(config), connect::postgres(config)?, log, config.log.partitions))
+    Ok(SharedSnapshots::new(
+        shared::snapshots(config),
+        connect::postgres(config)?,
+        log,
+        config.log.partitions,
+    ))
 }

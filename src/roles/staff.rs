@@ -19,20 +19,20 @@ use usher_command::http::JoinRateLimits;
 use usher_config::Config;
 use usher_http::auth::Keys;
 use usher_http::body::Json;
-use usher_http::openapi::{self, Common};
+use usher_http::openapi::{self, CommonProblems};
 use usher_http::problem::Problem;
 use usher_keys::{KeyStore, Registrar};
 use usher_projector::webhooks::Outbox;
 #[cfg(feature = "servers")]
 use usher_reach::database::Database;
 use usher_runtime::RoleError;
-use usher_runtime::listener::Surroundings;
+use usher_runtime::listener::ServerLayers;
 use utoipa::openapi::OpenApi;
 
 pub(super) use self::extracts::ExtractLog;
 use super::webhooks;
 
-const COMMON: Common = Common {
+const COMMON_PROBLEMS: CommonProblems = CommonProblems {
     any: &[("400", "Problem `malformed`")],
     with_credentials: &[("401", "Problem `unauthorized`"), ("403", "Problem `forbidden`")],
     with_body: &[
@@ -43,7 +43,7 @@ const COMMON: Common = Common {
 };
 
 /// What a role brings to these routes.
-pub(super) struct Staff {
+pub(super) struct StaffRoutes {
     pub(super) role: &'static str,
     pub(super) registrar: Arc<Registrar>,
     pub(super) outbox: Option<Arc<dyn Outbox>>,
@@ -53,16 +53,17 @@ pub(super) struct Staff {
     pub(super) log: Option<ExtractLog>,
 }
 
-impl Staff {
+impl StaffRoutes {
     /// Of a role that is a process of its own.
     #[cfg(feature = "servers")]
-    pub(super) fn over(
+    pub(super) fn with_database(
         database: Option<Database>,
         role: &'static str,
         keys: Keys,
         config: &Config,
     ) -> Result<Self, RoleError> {
-        let outbox = database.clone().map(|database| webhooks::outbox_in(database, config)).transpose()?;
+        let outbox =
+            database.clone().map(|database| webhooks::postgres_outbox(database, config)).transpose()?;
         Ok(Self {
             role,
             registrar: Registrar::new(keys, database.into(), None),
@@ -76,25 +77,27 @@ impl Staff {
     pub(super) async fn router(
         self,
         config: &Config,
-        around: &Surroundings,
+        layers: &ServerLayers,
         stop: &CancellationToken,
     ) -> Result<(Router, OpenApi), RoleError> {
         let (registrar, keys) = (Arc::clone(&self.registrar), self.registrar.keys.clone());
         // A sale goes on without the database, but a damaged file will not mend itself.
         if let (Err(error), KeyStore::Directory(_)) =
-            (registrar.poll(&around.readiness).await, &registrar.store)
+            (registrar.poll(&layers.readiness).await, &registrar.store)
         {
             return Err(RoleError::Other(error.to_string()));
         }
-        tokio::spawn(stop.clone().run_until_cancelled_owned(registrar.follow(around.readiness.clone())));
-        let routes = vitals::routes(&self, around, stop)
+        tokio::spawn(
+            stop.clone().run_until_cancelled_owned(registrar.poll_forever(layers.readiness.clone())),
+        );
+        let routes = vitals::routes(&self, layers, stop)
             .merge(keys::routes(self.registrar))
             .merge(extracts::routes(keys.clone(), self.log, config, stop.clone()))
             .merge(plan_checks::routes(keys.clone()))
             .merge(rehearsals::routes(keys.clone(), config.data.dir.clone(), stop.clone()))
             .merge(webhooks::routes(self.outbox, keys));
         let (router, mut openapi) = routes.split_for_parts();
-        openapi::complete(&mut openapi, &COMMON);
+        openapi::complete(&mut openapi, &COMMON_PROBLEMS);
         webhooks::openapi::describe(&mut openapi);
         Ok((router, openapi))
     }
@@ -103,9 +106,9 @@ impl Staff {
 /// Query parameters where there are none.
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-struct Nothing {}
+struct NoParams {}
 
 /// Reads a body once it is known who sends it, so that a stranger's costs nothing.
-async fn body_of<T: DeserializeOwned, const MAX: usize>(request: Request) -> Result<T, Problem> {
+async fn read_json_body<T: DeserializeOwned, const MAX: usize>(request: Request) -> Result<T, Problem> {
     Json::<T, MAX>::from_request(request, &()).await.map(|Json(body)| body)
 }

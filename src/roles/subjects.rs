@@ -6,22 +6,22 @@ use std::sync::Arc;
 use secrecy::ExposeSecret;
 use tokio_util::sync::CancellationToken;
 use tracing::info;
-use usher_command::claims::{Claims, KeyFiles, StoreFault, SubjectKeyStore};
+use usher_command::claims::{Claims, KeyFiles, KeyStoreError, SubjectKeyStore};
 use usher_command::writer::Writers;
 use usher_config::Config;
 use usher_events::ids::OpeningId;
 use usher_runtime::{RoleError, connect};
 use usher_text::terminal;
 
-use crate::cli::SubjectsAct;
+use crate::cli::SubjectsAction;
 
 /// The store of a data directory.
-pub(crate) fn in_directory(dir: &Path) -> Arc<dyn SubjectKeyStore> {
+pub(crate) fn store_in_directory(dir: &Path) -> Arc<dyn SubjectKeyStore> {
     Arc::new(KeyFiles::new(dir.join("subjects")))
 }
 
 /// What claims are checked with, as configured.
-pub(crate) async fn claims(
+pub(crate) async fn claim_verifier(
     config: &Config,
     store: &Arc<dyn SubjectKeyStore>,
 ) -> Result<Arc<Claims>, RoleError> {
@@ -30,28 +30,29 @@ pub(crate) async fn claims(
 }
 
 /// Destroys the keys of openings that are long over, until told to stop.
-pub(crate) fn watch(
+pub(crate) fn spawn_key_expiry(
     config: &Config,
     store: Arc<dyn SubjectKeyStore>,
     writers: Writers,
     stop: CancellationToken,
 ) {
-    let watching = usher_command::claims::destroy_when_over(store, writers, config.claims.keep_days);
+    let watching = usher_command::claims::run_key_expiry(store, writers, config.claims.keep_days);
     tokio::spawn(stop.run_until_cancelled_owned(watching));
 }
 
 /// Does what the operator asks for.
-pub(crate) async fn act(config: Config, act: SubjectsAct) -> Result<(), RoleError> {
+pub(crate) async fn run_action(config: Config, act: SubjectsAction) -> Result<(), RoleError> {
     let has_database = !config.postgres.url.expose_secret().is_empty();
-    let store = if has_database { connect::subject_keys(&config)? } else { in_directory(&config.data.dir) };
-    let failed = |fault: StoreFault| RoleError::Other(fault.to_string());
+    let store =
+        if has_database { connect::subject_keys(&config)? } else { store_in_directory(&config.data.dir) };
+    let failed = |fault: KeyStoreError| RoleError::Other(fault.to_string());
     match act {
-        SubjectsAct::List => {
+        SubjectsAction::List => {
             for opening in store.openings().await.map_err(failed)? {
-                terminal::say(&format!("{opening}\n"));
+                terminal::print(&format!("{opening}\n"));
             }
         }
-        SubjectsAct::Destroy { opening } => {
+        SubjectsAction::Destroy { opening } => {
             let opening = OpeningId::new(&opening).map_err(|error| RoleError::Other(error.to_string()))?;
             if !store.destroy(&opening).await.map_err(failed)? {
                 return Err(RoleError::Other(format!("the opening `{opening}` has no subject key")));

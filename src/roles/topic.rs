@@ -10,33 +10,33 @@ use tokio::sync::watch;
 use tokio_util::sync::CancellationToken;
 use tracing::{debug, error, info, warn};
 use usher_http::server::Readiness;
-use usher_log::kafka::{AdminFault, KafkaLog, TopicClient, TopicFacts};
+use usher_log::kafka::{KafkaLog, TopicAdminError, TopicClient, TopicInfo};
 use usher_log::{Log, ReadError};
 
 /// How often it is looked at. Brokers look every five minutes, by their
 /// defaults, for what they may delete.
-const LOOK_EVERY: Duration = Duration::from_secs(5);
+const CHECK_INTERVAL: Duration = Duration::from_secs(5);
 
 /// A topic that is missing is looked for once more after this.
-const MISSING_FOR: Duration = Duration::from_secs(1);
+const MISSING_RECHECK_DELAY: Duration = Duration::from_secs(1);
 
 /// What keeps the log from being kept, while something does.
-pub(crate) type Danger = Option<String>;
+pub(crate) type DataLossRisk = Option<String>;
 
 /// How the topic was when it was last looked at.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
-struct Seen {
-    danger: Danger,
+struct TopicHealth {
+    data_loss_risk: DataLossRisk,
     /// The log is kept, but a start would be refused.
-    unfit: Option<String>,
+    startup_error: Option<String>,
     /// The log is kept, but is not as well off as it should be.
     warnings: Vec<String>,
     /// The largest record value that the topic accepts, if that is known.
     max_record_bytes: Option<usize>,
 }
 
-impl Seen {
-    fn fit(facts: &TopicFacts) -> Self {
+impl TopicHealth {
+    fn healthy(facts: &TopicInfo) -> Self {
         Self {
             warnings: facts.warnings.iter().map(ToString::to_string).collect(),
             max_record_bytes: Some(facts.max_record_bytes()),
@@ -48,105 +48,111 @@ impl Seen {
 /// Notes in `readiness`, from now on, whether the log's topic is fit for it; at
 /// the start it was as `facts` say. What comes out says whether the log is in
 /// danger: nothing may be written to it then. `max_record_bytes` follows the topic's limit.
-pub(crate) fn look_after(
+pub(crate) fn spawn_monitor(
     log: Arc<KafkaLog>,
-    facts: &TopicFacts,
+    facts: &TopicInfo,
     max_record_bytes: Arc<AtomicUsize>,
     readiness: Readiness,
     stop: CancellationToken,
-) -> watch::Receiver<Danger> {
-    let (tell, told) = watch::channel(None);
-    let (mut known, partitions) = (Seen::fit(facts), facts.partitions);
+) -> watch::Receiver<DataLossRisk> {
+    let (risk_sender, risk_receiver) = watch::channel(None);
+    let (mut previous, partitions) = (TopicHealth::healthy(facts), facts.partitions);
     max_record_bytes.store(facts.max_record_bytes(), Ordering::Relaxed);
     tokio::spawn(stop.run_until_cancelled_owned(async move {
         let client = log.topic_client();
         loop {
-            match look(&client, &*log, partitions).await {
-                Ok(seen) => {
-                    if let Some(limit) = seen.max_record_bytes {
+            match check_topic(&client, &*log, partitions).await {
+                Ok(current) => {
+                    if let Some(limit) = current.max_record_bytes {
                         max_record_bytes.store(limit, Ordering::Relaxed);
                     }
-                    if seen != known {
-                        say(&seen, &known);
+                    if current != previous {
+                        log_changes(&current, &previous);
                     }
-                    match (&seen.danger, &seen.unfit) {
+                    match (&current.data_loss_risk, &current.startup_error) {
                         (Some(why), _) => readiness.set("topic", Err(why.clone())),
-                        (None, Some(why)) => readiness.set_in_part("topic", why.clone()),
+                        (None, Some(why)) => readiness.set_degraded("topic", why.clone()),
                         (None, None) => readiness.set("topic", Ok(())),
                     }
-                    tell.send_if_modified(|danger| {
-                        let is_news = *danger != seen.danger;
-                        danger.clone_from(&seen.danger);
-                        is_news
+                    risk_sender.send_if_modified(|danger| {
+                        let has_changed = *danger != current.data_loss_risk;
+                        danger.clone_from(&current.data_loss_risk);
+                        has_changed
                     });
-                    known = seen;
+                    previous = current;
                 }
                 // Whether brokers are there is looked at elsewhere.
                 Err(fault) => debug!(%fault, "cannot inspect the topic now"),
             }
-            tokio::time::sleep(LOOK_EVERY).await;
+            tokio::time::sleep(CHECK_INTERVAL).await;
         }
     }));
-    told
+    risk_receiver
 }
 
-async fn look(client: &TopicClient, log: &dyn Log, partitions: u32) -> Result<Seen, AdminFault> {
+async fn check_topic(
+    client: &TopicClient,
+    log: &dyn Log,
+    partitions: u32,
+) -> Result<TopicHealth, TopicAdminError> {
     let checked = match client.check().await {
         // A broker that has just started may not know every topic yet.
-        Err(AdminFault::Missing(_)) => {
-            tokio::time::sleep(MISSING_FOR).await;
+        Err(TopicAdminError::Missing(_)) => {
+            tokio::time::sleep(MISSING_RECHECK_DELAY).await;
             client.check().await
         }
         checked => checked,
     };
-    let mut seen = match checked {
-        Ok(facts) => Seen::fit(&facts),
-        Err(AdminFault::Missing(topic)) => Seen {
-            danger: Some(format!(
+    let mut current = match checked {
+        Ok(facts) => TopicHealth::healthy(&facts),
+        Err(TopicAdminError::Missing(topic)) => TopicHealth {
+            data_loss_risk: Some(format!(
                 "the topic `{topic}` is gone, and the log with it: restore it from a backup with `usher \
                  log copy`, or stop all roles and start a new log with `usher migrate`"
             )),
-            ..Seen::default()
+            ..TopicHealth::default()
         },
-        Err(fault) if fault.loses_the_log() => Seen { danger: Some(fault.to_string()), ..Seen::default() },
-        Err(fault @ AdminFault::Unfit { .. }) => Seen {
-            unfit: Some(fault.to_string()),
+        Err(fault) if fault.loses_the_log() => {
+            TopicHealth { data_loss_risk: Some(fault.to_string()), ..TopicHealth::default() }
+        }
+        Err(fault @ TopicAdminError::Unfit { .. }) => TopicHealth {
+            startup_error: Some(fault.to_string()),
             max_record_bytes: fault.max_record_bytes(),
-            ..Seen::default()
+            ..TopicHealth::default()
         },
         Err(fault) => return Err(fault),
     };
-    if seen.danger.is_none() {
-        seen.danger = what_is_gone(log, partitions).await;
+    if current.data_loss_risk.is_none() {
+        current.data_loss_risk = find_truncated_partitions(log, partitions).await;
     }
-    Ok(seen)
+    Ok(current)
 }
 
 /// Names every partition whose beginning was deleted.
-pub(crate) async fn what_is_gone(log: &dyn Log, partitions: u32) -> Danger {
+pub(crate) async fn find_truncated_partitions(log: &dyn Log, partitions: u32) -> DataLossRisk {
     let ends = join_all((0..partitions).map(|partition| log.end(partition))).await;
-    let gone = ends.into_iter().filter_map(|end| match end {
+    let truncated = ends.into_iter().filter_map(|end| match end {
         Err(ReadError::Terminal(why)) => Some(why),
         Ok(_) | Err(ReadError::Retryable(_)) => None,
     });
-    let gone: Vec<String> = gone.collect();
-    (!gone.is_empty()).then(|| gone.join("; "))
+    let truncated: Vec<String> = truncated.collect();
+    (!truncated.is_empty()).then(|| truncated.join("; "))
 }
 
 /// Logs what changed.
-fn say(seen: &Seen, known: &Seen) {
-    if seen.danger != known.danger {
-        match &seen.danger {
+fn log_changes(current: &TopicHealth, previous: &TopicHealth) {
+    if current.data_loss_risk != previous.data_loss_risk {
+        match &current.data_loss_risk {
             Some(why) => error!(why, "the log is at risk of data loss; refusing writes"),
             None => info!("the log's topic is configured correctly again"),
         }
     }
-    if seen.unfit != known.unfit
-        && let Some(why) = &seen.unfit
+    if current.startup_error != previous.startup_error
+        && let Some(why) = &current.startup_error
     {
         error!(why, "the log's topic was changed: no role would start now");
     }
-    for warning in seen.warnings.iter().filter(|warning| !known.warnings.contains(warning)) {
+    for warning in current.warnings.iter().filter(|warning| !previous.warnings.contains(warning)) {
         warn!(warning, "the log's topic is misconfigured");
     }
 }
@@ -160,7 +166,7 @@ mod tests {
     #[tokio::test]
     async fn a_log_that_has_its_beginning_is_in_no_danger() {
         let log = SimulatedLog::new(3).node(0);
-        assert_eq!(what_is_gone(&log, 3).await, None);
-        assert!(what_is_gone(&log, 5).await.unwrap().starts_with("there is no partition"));
+        assert_eq!(find_truncated_partitions(&log, 3).await, None);
+        assert!(find_truncated_partitions(&log, 5).await.unwrap().starts_with("there is no partition"));
     }
 }

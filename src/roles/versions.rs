@@ -10,42 +10,43 @@ use usher_http::server::Readiness;
 use usher_log::kafka::Members;
 
 /// Brokers that have not told by then who is in the group do not tell it.
-const TOLD_WITHIN: Duration = Duration::from_secs(30);
+const MEMBERS_TIMEOUT: Duration = Duration::from_secs(30);
 /// What is said of it in the readiness.
-const PART: &str = "versions";
+const READINESS_COMPONENT: &str = "versions";
 
 /// Has nothing written, from now on, that a member of the group cannot read:
 /// `format` is what writers heed. Says so while there is an older one.
-pub(super) async fn heed(
+pub(super) async fn limit_format_to_members(
     mut members: watch::Receiver<Option<Members>>,
     format: &AtomicU32,
     readiness: &Readiness,
 ) {
-    if tokio::time::timeout(TOLD_WITHIN, members.wait_for(Option::is_some)).await.is_err() {
+    if tokio::time::timeout(MEMBERS_TIMEOUT, members.wait_for(Option::is_some)).await.is_err() {
         warn!(
             "cannot detect older usher instances through the brokers: replace them before using new features"
         );
         format.store(formats::NEWEST, Ordering::Relaxed);
     }
-    let mut said = None;
+    let mut last_reported = None;
     loop {
         let found = members.borrow_and_update().clone();
         if let Some(found) = found {
             format.store(found.format, Ordering::Relaxed);
             // An empty group has the oldest format too, but only because this instance has not joined it.
-            let why = (found.count > 0 && found.format < formats::NEWEST).then(|| older(&found));
+            let why =
+                (found.count > 0 && found.format < formats::NEWEST).then(|| older_instance_message(&found));
             match &why {
-                Some(why) if said.as_ref() != Some(why) => {
+                Some(why) if last_reported.as_ref() != Some(why) => {
                     warn!(why, "instances are running different versions");
-                    readiness.set_in_part(PART, why.clone());
+                    readiness.set_degraded(READINESS_COMPONENT, why.clone());
                 }
-                None if said.is_some() => {
+                None if last_reported.is_some() => {
                     info!("all instances support the newest format");
-                    readiness.set(PART, Ok(()));
+                    readiness.set(READINESS_COMPONENT, Ok(()));
                 }
                 _ => {}
             }
-            said = why;
+            last_reported = why;
         }
         if members.changed().await.is_err() {
             return;
@@ -53,7 +54,7 @@ pub(super) async fn heed(
     }
 }
 
-fn older(members: &Members) -> String {
+fn older_instance_message(members: &Members) -> String {
     let oldest = members.oldest.join(", ");
     format!(
         "an older usher runs at {oldest}: commands whose events it cannot read are refused until it is \
@@ -70,33 +71,41 @@ mod tests {
     use super::*;
 
     /// What is written, once `members` were told and heeded.
-    async fn written_for(told: &watch::Sender<Option<Members>>, format: &AtomicU32, wanted: u32) {
-        let what = format!("format {wanted} for {:?}", told.borrow());
+    async fn wait_for_format(
+        members_channel: &watch::Sender<Option<Members>>,
+        format: &AtomicU32,
+        wanted: u32,
+    ) {
+        let what = format!("format {wanted} for {:?}", members_channel.borrow());
         let written = async || format.load(Ordering::Relaxed) == wanted;
         Wait::up_to(Duration::from_secs(300)).every_ms(10).until(&what, written).await;
     }
 
     #[tokio::test(start_paused = true)]
     async fn nothing_is_written_that_an_instance_cannot_read_until_it_is_gone() {
-        let (tell, told) = watch::channel(None);
+        let (members_sender, members_channel) = watch::channel(None);
         let format = Arc::new(AtomicU32::new(1));
-        let (heeded, readiness) = (Arc::clone(&format), Readiness::default());
-        tokio::spawn(async move { heed(told, &heeded, &readiness).await });
+        let (shared_format, readiness) = (Arc::clone(&format), Readiness::default());
+        tokio::spawn(
+            async move { limit_format_to_members(members_channel, &shared_format, &readiness).await },
+        );
         let members = |format| Some(Members { count: 2, format, oldest: vec!["10.0.0.7".to_owned()] });
-        tell.send_replace(members(formats::NEWEST));
-        written_for(&tell, &format, formats::NEWEST).await;
-        tell.send_replace(members(1));
-        written_for(&tell, &format, 1).await;
-        tell.send_replace(members(formats::NEWEST));
-        written_for(&tell, &format, formats::NEWEST).await;
+        members_sender.send_replace(members(formats::NEWEST));
+        wait_for_format(&members_sender, &format, formats::NEWEST).await;
+        members_sender.send_replace(members(1));
+        wait_for_format(&members_sender, &format, 1).await;
+        members_sender.send_replace(members(formats::NEWEST));
+        wait_for_format(&members_sender, &format, formats::NEWEST).await;
     }
 
     #[tokio::test(start_paused = true)]
     async fn brokers_that_tell_nothing_hold_nothing_up_for_ever() {
-        let (tell, told) = watch::channel(None);
+        let (members_sender, members_channel) = watch::channel(None);
         let format = Arc::new(AtomicU32::new(1));
-        let heeded = Arc::clone(&format);
-        tokio::spawn(async move { heed(told, &heeded, &Readiness::default()).await });
-        written_for(&tell, &format, formats::NEWEST).await;
+        let shared_format = Arc::clone(&format);
+        tokio::spawn(async move {
+            limit_format_to_members(members_channel, &shared_format, &Readiness::default()).await
+        });
+        wait_for_format(&members_sender, &format, formats::NEWEST).await;
     }
 }

@@ -22,7 +22,8 @@ use usher_http::problem::Problem;
 use usher_projector::booking::SeatNames;
 use usher_projector::store::Store;
 use usher_projector::webhooks::{
-    self, Dispatcher, EmbeddedOutbox, Kind, LineState, Message, Outbox, OutboxError, Receiver, RetryPolicy,
+    self, DeliveryQueueStatus, Dispatcher, EmbeddedOutbox, Message, Outbox, OutboxError, Receiver,
+    RetryPolicy, WebhookKind,
 };
 use usher_runtime::RoleError;
 use utoipa_axum::router::OpenApiRouter;
@@ -31,34 +32,34 @@ use utoipa_axum::routes;
 use {usher_projector::webhooks::PostgresOutbox, usher_reach::database::Database, usher_runtime::connect};
 
 /// How long to wait before an outbox that is away is asked again.
-const LOOK_AGAIN: Duration = Duration::from_secs(1);
+const RETRY_DELAY: Duration = Duration::from_secs(1);
 
 /// The outbox with whom it is for; there is none where nobody is told.
 #[derive(Clone)]
 pub(crate) struct Webhooks {
     outbox: Arc<dyn Outbox>,
     receivers: Arc<Vec<Receiver>>,
-    manner: RetryPolicy,
+    retry_policy: RetryPolicy,
 }
 
 fn receivers(config: &Config) -> Result<Option<Arc<Vec<Receiver>>>, RoleError> {
-    let make = |config: &Config| {
-        Receiver::all(config.webhooks.receivers.clone())
+    let build = |config: &Config| {
+        Receiver::from_configs(config.webhooks.receivers.clone())
             .map_err(|error| RoleError::Setting(format!("webhooks.receivers: {error}")))
     };
-    let receivers = Arc::new(make(config)?);
-    let renewing = Arc::clone(&receivers);
-    config.rotation.follow(make, move |renewed| {
-        for new in renewed {
-            if let Some(receiver) = renewing.iter().find(|receiver| receiver.name() == new.name()) {
-                receiver.sign_as(new);
+    let receivers = Arc::new(build(config)?);
+    let current = Arc::clone(&receivers);
+    config.rotation.subscribe(build, move |rotated| {
+        for new in rotated {
+            if let Some(receiver) = current.iter().find(|receiver| receiver.name() == new.name()) {
+                receiver.replace_secrets(new);
             }
         }
     });
     Ok((!receivers.is_empty()).then_some(receivers))
 }
 
-fn manner(config: &Config) -> RetryPolicy {
+fn retry_policy(config: &Config) -> RetryPolicy {
     let webhooks = &config.webhooks;
     RetryPolicy {
         timeout: Duration::from_secs(webhooks.timeout_s),
@@ -75,7 +76,7 @@ impl Webhooks {
     pub(crate) fn in_database(config: &Config) -> Result<Option<Self>, RoleError> {
         let Some(receivers) = receivers(config)? else { return Ok(None) };
         let outbox = Arc::new(PostgresOutbox::new(connect::postgres(config)?, Arc::clone(&receivers)));
-        Ok(Some(Self { outbox, receivers, manner: manner(config) }))
+        Ok(Some(Self { outbox, receivers, retry_policy: retry_policy(config) }))
     }
 
     /// Over a file in the data directory.
@@ -84,7 +85,7 @@ impl Webhooks {
         let file = dir.join("webhooks.redb");
         let outbox = EmbeddedOutbox::open(&file, Arc::clone(&receivers));
         let outbox = outbox.map_err(|error| RoleError::Other(format!("{}: {error}", file.display())))?;
-        Ok(Some(Self { outbox: Arc::new(outbox), receivers, manner: manner(config) }))
+        Ok(Some(Self { outbox: Arc::new(outbox), receivers, retry_policy: retry_policy(config) }))
     }
 
     /// The projection that fills the outbox.
@@ -94,14 +95,14 @@ impl Webhooks {
 
     /// Makes the receivers known, before anything is projected; an outbox
     /// that is away is waited for. False: told to stop.
-    pub(crate) async fn know(&self, stop: &CancellationToken) -> bool {
+    pub(crate) async fn register_receivers(&self, stop: &CancellationToken) -> bool {
         let names: Vec<String> = self.receivers.iter().map(|receiver| receiver.name().to_owned()).collect();
-        let mut told = false;
-        while let Err(error) = webhooks::in_time(self.outbox.know(&names)).await {
-            if !std::mem::replace(&mut told, true) {
+        let mut has_warned = false;
+        while let Err(error) = webhooks::with_outbox_timeout(self.outbox.know(&names)).await {
+            if !std::mem::replace(&mut has_warned, true) {
                 warn!(%error, "waiting for the webhook outbox (`usher migrate` creates its tables)");
             }
-            if stop.run_until_cancelled(tokio::time::sleep(LOOK_AGAIN)).await.is_none() {
+            if stop.run_until_cancelled(tokio::time::sleep(RETRY_DELAY)).await.is_none() {
                 return false;
             }
         }
@@ -111,16 +112,16 @@ impl Webhooks {
 
     /// Sends what waits until told to stop, with what `names` calls its seats; the
     /// tracker ends when the last attempt has.
-    pub(crate) fn send(
+    pub(crate) fn start_delivery(
         &self,
         names: &Arc<SeatNames>,
         stop: &CancellationToken,
     ) -> Result<TaskTracker, RoleError> {
-        let couriers = Dispatcher::for_all(&self.outbox, &self.receivers, self.manner)
+        let dispatchers = Dispatcher::for_all(&self.outbox, &self.receivers, self.retry_policy)
             .map_err(|error| RoleError::Other(error.to_string()))?;
         let tasks = TaskTracker::new();
-        for courier in couriers {
-            tasks.spawn(courier.naming(names).run(stop.clone()));
+        for dispatcher in dispatchers {
+            tasks.spawn(dispatcher.with_seat_names(names).run(stop.clone()));
         }
         tasks.close();
         Ok(tasks)
@@ -134,7 +135,7 @@ impl Webhooks {
 
 /// The outbox for a role that sends nothing, and need not know the receivers.
 #[cfg(feature = "servers")]
-pub(super) fn outbox_in(database: Database, config: &Config) -> Result<Arc<dyn Outbox>, RoleError> {
+pub(super) fn postgres_outbox(database: Database, config: &Config) -> Result<Arc<dyn Outbox>, RoleError> {
     Ok(Arc::new(PostgresOutbox::new(database, receivers(config)?.unwrap_or_default())))
 }
 
@@ -152,7 +153,7 @@ struct WebhooksState {
     keys: Keys,
 }
 
-fn away(error: OutboxError) -> Problem {
+fn outbox_unavailable(error: OutboxError) -> Problem {
     tracing::debug!(%error, "failed to query the outbox");
     Problem::unavailable("outbox-unavailable", "the webhook outbox cannot be reached now")
 }
@@ -164,7 +165,7 @@ struct WebhookDocument {
     #[schema(example = "concert-1042-0")]
     id: String,
     #[schema(value_type = String, example = "booking.confirmed")]
-    r#type: Kind,
+    r#type: WebhookKind,
     /// When it was queued: the time of the event, or of the redrive.
     #[serde(with = "rfc3339")]
     #[schema(value_type = String, format = DateTime, example = "2026-03-01T11:02:00Z")]
@@ -200,9 +201,9 @@ struct ReceiverDocument {
     dead: Vec<WebhookDocument>,
 }
 
-impl From<LineState> for ReceiverDocument {
-    fn from(line: LineState) -> Self {
-        let LineState { receiver, waiting, next, dead, dead_count } = line;
+impl From<DeliveryQueueStatus> for ReceiverDocument {
+    fn from(queue: DeliveryQueueStatus) -> Self {
+        let DeliveryQueueStatus { receiver, waiting, next, dead, dead_count } = queue;
         let dead = dead.into_iter().map(WebhookDocument::from).collect();
         Self { receiver, waiting, next: next.map(WebhookDocument::from), dead_count, dead }
     }
@@ -229,18 +230,19 @@ async fn webhooks(
     body::Path(opening): body::Path<OpeningId>,
     headers: HeaderMap,
 ) -> Result<Response, Problem> {
-    state.keys.caller(&headers)?.reading_operator(Some(&opening))?;
-    let lines = match &state.outbox {
-        Some(outbox) => outbox.lines(&opening).await.map_err(away)?,
+    state.keys.caller(&headers)?.authorize_staff_read(Some(&opening))?;
+    let queues = match &state.outbox {
+        Some(outbox) => outbox.lines(&opening).await.map_err(outbox_unavailable)?,
         None => Vec::new(),
     };
-    let receivers = lines.into_iter().map(ReceiverDocument::from).collect();
+    let receivers = queues.into_iter().map(ReceiverDocument::from).collect();
     Ok(axum::Json(WebhooksDocument { receivers }).into_response())
 }
 
 /// The number of dead letters queued for delivery again.
 #[derive(Serialize, utoipa::ToSchema)]
-struct RedrivenDocument {
+#[schema(as = RedrivenDocument)]
+struct RedriveResponse {
     #[schema(example = 3)]
     redriven: u64,
 }
@@ -253,7 +255,7 @@ struct RedrivenDocument {
     security(("operator" = [])),
     params(("opening" = String, Path), ("receiver" = String, Path, description = "Receiver name from the settings")),
     responses(
-        (status = 200, description = "Queued for delivery again", body = RedrivenDocument),
+        (status = 200, description = "Queued for delivery again", body = RedriveResponse),
         (status = 404, description = "Problem `not-found`: there is no such receiver"),
         (status = 503, description = "Problem `outbox-unavailable`")
     )
@@ -266,13 +268,13 @@ async fn redrive(
     let actor = state.keys.caller(&headers)?.operator(&opening)?;
     let outbox =
         state.outbox.ok_or_else(|| Problem::not_found("no receiver is configured on this instance"))?;
-    let lines = outbox.lines(&opening).await.map_err(away)?;
-    if !lines.iter().any(|line| line.receiver == receiver) {
+    let queues = outbox.lines(&opening).await.map_err(outbox_unavailable)?;
+    if !queues.iter().any(|queue| queue.receiver == receiver) {
         return Err(Problem::not_found("there is no such receiver"));
     }
-    let redriven = outbox.redrive(&receiver, &opening).await.map_err(away)?;
+    let redriven = outbox.redrive(&receiver, &opening).await.map_err(outbox_unavailable)?;
     info!(%opening, receiver, redriven, by = %actor, "redriving webhooks");
-    Ok(axum::Json(RedrivenDocument { redriven }).into_response())
+    Ok(axum::Json(RedriveResponse { redriven }).into_response())
 }
 
 #[cfg(test)]
@@ -282,21 +284,24 @@ mod tests {
     use serde_json::Value;
     use tower::ServiceExt;
     use usher_http::auth::{KeyConfig, KeyKind, Scope};
-    use usher_projector::webhooks::{ReceiverConfig, mint};
+    use usher_projector::webhooks::{ReceiverConfig, generate_secret};
 
     use super::*;
 
     const OPERATOR: &str = "an-operator-key-of-at-least-32-characters";
     const READER: &str = "a-key-that-only-reads-32-characters-long";
-    const ELSEWHERE: &str = "an-operator-key-that-is-for-plays-only";
+    const OTHER_OPERATOR: &str = "an-operator-key-that-is-for-plays-only";
     const MERCHANT: &str = "a-merchant-key-of-at-least-32-characters";
 
     fn keys() -> Keys {
-        let key = |name, kind, text: &str| Keys::hashed(name, kind, &text.into()).unwrap();
+        let key = |name, kind, text: &str| Keys::config_from_plaintext(name, kind, &text.into()).unwrap();
         Keys::new(vec![
             key("desk", KeyKind::Operator, OPERATOR),
             KeyConfig { scopes: vec![Scope::Read], ..key("screen", KeyKind::Operator, READER) },
-            KeyConfig { prefixes: vec!["play-".to_owned()], ..key("theatre", KeyKind::Operator, ELSEWHERE) },
+            KeyConfig {
+                prefixes: vec!["play-".to_owned()],
+                ..key("theatre", KeyKind::Operator, OTHER_OPERATOR)
+            },
             key("till", KeyKind::Merchant, MERCHANT),
         ])
         .unwrap()
@@ -308,27 +313,27 @@ mod tests {
         let shop = ReceiverConfig {
             name: "shop".into(),
             url: "http://127.0.0.1:1/".into(),
-            secrets: vec![mint()],
+            secrets: vec![generate_secret()],
             prefixes: Vec::new(),
             types: Vec::new(),
         };
-        let receivers = Arc::new(Receiver::all(vec![shop]).unwrap());
+        let receivers = Arc::new(Receiver::from_configs(vec![shop]).unwrap());
         let outbox = EmbeddedOutbox::open(&dir.path().join("webhooks.redb"), Arc::clone(&receivers)).unwrap();
         let (routes, _) = routes(Some(Arc::new(outbox)), keys()).split_for_parts();
-        let (seen, redriven) =
+        let (list_path, redriven) =
             ("/v1/openings/concert/webhooks", "/v1/openings/concert/webhooks/shop/redrive");
         for (method, path, key, status, problem) in [
-            ("GET", seen, OPERATOR, 200, ""),
-            ("GET", seen, READER, 200, ""),
-            ("GET", seen, "", 401, "unauthorized"),
-            ("GET", seen, "somebody-somebody-somebody-somebody", 401, "unauthorized"),
-            ("GET", seen, ELSEWHERE, 403, "forbidden"),
-            ("GET", seen, MERCHANT, 403, "forbidden"),
+            ("GET", list_path, OPERATOR, 200, ""),
+            ("GET", list_path, READER, 200, ""),
+            ("GET", list_path, "", 401, "unauthorized"),
+            ("GET", list_path, "somebody-somebody-somebody-somebody", 401, "unauthorized"),
+            ("GET", list_path, OTHER_OPERATOR, 403, "forbidden"),
+            ("GET", list_path, MERCHANT, 403, "forbidden"),
             ("GET", "/v1/openings/Concert/webhooks", OPERATOR, 400, "malformed"),
             ("POST", redriven, OPERATOR, 200, ""),
             ("POST", redriven, "", 401, "unauthorized"),
             ("POST", redriven, READER, 403, "forbidden"),
-            ("POST", redriven, ELSEWHERE, 403, "forbidden"),
+            ("POST", redriven, OTHER_OPERATOR, 403, "forbidden"),
             ("POST", redriven, MERCHANT, 403, "forbidden"),
             ("POST", redriven.replace("concert", "%00").as_str(), OPERATOR, 400, "malformed"),
             ("POST", redriven.replace("shop", "nobody").as_str(), OPERATOR, 404, "not-found"),
@@ -337,9 +342,9 @@ mod tests {
             if !key.is_empty() {
                 request = request.header(header::AUTHORIZATION, format!("Bearer {key}"));
             }
-            let answer = routes.clone().oneshot(request.body(Body::empty()).unwrap()).await.unwrap();
-            assert_eq!(answer.status(), status, "{method} {path} {key}");
-            let body = axum::body::to_bytes(answer.into_body(), 10_000).await.unwrap();
+            let response = routes.clone().oneshot(request.body(Body::empty()).unwrap()).await.unwrap();
+            assert_eq!(response.status(), status, "{method} {path} {key}");
+            let body = axum::body::to_bytes(response.into_body(), 10_000).await.unwrap();
             let body: Value = serde_json::from_slice(&body).unwrap();
             let told = body["type"].as_str().unwrap_or_default();
             assert_eq!(told.trim_start_matches("urn:usher:problem:"), problem, "{method} {path} {key}");

@@ -14,14 +14,14 @@ use std::fs;
 use usher_backup::inventory;
 use usher_testing::until;
 
-use self::site::{Site, blocks};
-use crate::failures::topic::Admin;
-use crate::releases::released::{check_serve, released, unpack, unpack_serve};
+use self::site::{OperatorShell, shell_blocks};
+use crate::failures::topic::TopicAdmin;
+use crate::releases::released::{check_serve, released_dir, unpack, unpack_serve};
 use crate::support::machine;
 use crate::support::servers::Deployment;
 
-const BACKUP: &str = "docs/backup.md";
-const OPERATIONS: &str = "docs/operations.md";
+const BACKUP_DOC: &str = "docs/backup.md";
+const OPERATIONS_DOC: &str = "docs/operations.md";
 
 /// Tables that `migrate`, the projector and `command` rebuild.
 const CACHE_TABLES: &str = "
@@ -35,8 +35,8 @@ const CACHE_TABLES: &str = "
 
 #[tokio::test]
 async fn every_table_is_backed_up_or_a_known_cache() {
-    let _permit = machine::beside_others().await;
-    let mut site = Site::over(&Deployment::new().await);
+    let _permit = machine::light_permit().await;
+    let mut site = OperatorShell::for_deployment(&Deployment::new().await);
     site.run("usher migrate");
     let tables =
         site.run(r#"psql "$USHER_POSTGRES__URL" -Atc 'SELECT relid::regclass FROM pg_stat_user_tables'"#);
@@ -51,8 +51,8 @@ async fn every_table_is_backed_up_or_a_known_cache() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn every_file_is_backed_up_or_a_known_cache() {
-    let _permit = machine::beside_others().await;
-    let (mut site, release) = (Site::new(), released().join("128acf0"));
+    let _permit = machine::light_permit().await;
+    let (mut site, release) = (OperatorShell::new(), released_dir().join("128acf0"));
     // This directory has used every feature that stores something, but for a generated operator key.
     let data = unpack_serve(&release, &site.path(""));
     check_serve(&release, &data).await;
@@ -74,9 +74,9 @@ fn every_shell_block_of_the_backup_page_is_executed_below() {
 
 #[tokio::test]
 async fn a_full_backup_restores_tickets_and_keys_and_repairs_lost_key_files() {
-    let _permit = machine::beside_others().await;
-    let [back_up, restore] = blocks(BACKUP, "Full backups");
-    let mut site = Site::new();
+    let _permit = machine::light_permit().await;
+    let [back_up, restore] = shell_blocks(BACKUP_DOC, "Full backups");
+    let mut site = OperatorShell::new();
     let usher = site.serve().await;
     site.run(&back_up);
     site.sell(&usher).await;
@@ -90,7 +90,7 @@ async fn a_full_backup_restores_tickets_and_keys_and_repairs_lost_key_files() {
     site.sell(&usher).await;
     usher.stop().await;
 
-    let [repair] = blocks(BACKUP, "Restoring lost keys");
+    let [repair] = shell_blocks(BACKUP_DOC, "Restoring lost keys");
     site.run("find data -mindepth 1 ! -name log.usher -delete");
     site.run(&repair);
     let usher = site.serve().await;
@@ -99,15 +99,16 @@ async fn a_full_backup_restores_tickets_and_keys_and_repairs_lost_key_files() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn lost_state_is_restored_even_after_usher_has_started_without_it() {
-    let _permit = machine::beside_others().await;
-    let (mut site, release) = (Site::with_operator(), released().join("128acf0"));
-    let ([back_up, _], [repair]) = (blocks(BACKUP, "Full backups"), blocks(BACKUP, "Restoring lost keys"));
+    let _permit = machine::light_permit().await;
+    let (mut site, release) = (OperatorShell::with_operator(), released_dir().join("128acf0"));
+    let ([back_up, _], [repair]) =
+        (shell_blocks(BACKUP_DOC, "Full backups"), shell_blocks(BACKUP_DOC, "Restoring lost keys"));
     let data = unpack_serve(&release, &site.path(""));
     site.run(&back_up);
     site.run("export USHER_LOG__PARTITIONS=4; find data -mindepth 1 ! -name log.usher -delete");
-    site.set(crate::support::shop::Shop::open().await.setting());
+    site.set(crate::support::shop::WebhookReceiver::start().await.setting());
     site.serve().await.stop().await;
-    site.refuses(&repair, "draw.key, probably generated after the loss");
+    site.assert_refuses(&repair, "draw.key, probably generated after the loss");
     site.run("rm data/draw.key");
     site.run(&repair);
     check_serve(&release, &data).await;
@@ -115,9 +116,9 @@ async fn lost_state_is_restored_even_after_usher_has_started_without_it() {
 
 #[tokio::test]
 async fn incremental_backups_restore_in_order() {
-    let _permit = machine::beside_others().await;
-    let [monday, tuesday, restore] = blocks(BACKUP, "Incremental backups");
-    let mut site = Site::new();
+    let _permit = machine::light_permit().await;
+    let [monday, tuesday, restore] = shell_blocks(BACKUP_DOC, "Incremental backups");
+    let mut site = OperatorShell::new();
     let usher = site.serve().await;
     for back_up in [monday, tuesday] {
         site.sell(&usher).await;
@@ -132,12 +133,12 @@ async fn incremental_backups_restore_in_order() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn backups_of_128acf0_restore_and_say_that_they_lack_the_receipt_key() {
-    let _permit = machine::beside_others().await;
-    let (mut site, release) = (Site::new(), released().join("128acf0"));
+    let _permit = machine::light_permit().await;
+    let (mut site, release) = (OperatorShell::new(), released_dir().join("128acf0"));
     unpack(&release.join("backups.tar.gz"), &site.path(""));
     site.run("mv full.usher monday.usher; mv incremental.usher tuesday.usher");
-    site.refuses("usher log copy --from tuesday.usher --to data", "are missing");
-    let [_, _, restore] = blocks(BACKUP, "Incremental backups");
+    site.assert_refuses("usher log copy --from tuesday.usher --to data", "are missing");
+    let [_, _, restore] = shell_blocks(BACKUP_DOC, "Incremental backups");
     assert!(site.run(&restore).contains("the copy has no receipt key"));
     let original = tempfile::tempdir().unwrap();
     fs::copy(unpack_serve(&release, original.path()).join("receipt.key"), site.path("data/receipt.key"))
@@ -147,20 +148,21 @@ async fn backups_of_128acf0_restore_and_say_that_they_lack_the_receipt_key() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn backups_of_3b93b69_restore_with_all_keys() {
-    let _permit = machine::beside_others().await;
-    let (mut site, release) = (Site::new(), released().join("3b93b69"));
+    let _permit = machine::light_permit().await;
+    let (mut site, release) = (OperatorShell::new(), released_dir().join("3b93b69"));
     unpack(&release.join("backups.tar.gz"), &site.path(""));
     site.run("mv full.usher monday.usher; mv incremental.usher tuesday.usher");
-    let [_, _, restore] = blocks(BACKUP, "Incremental backups");
+    let [_, _, restore] = shell_blocks(BACKUP_DOC, "Incremental backups");
     site.run(&restore);
     check_serve(&release, &site.path("data")).await;
 }
 
 #[tokio::test]
 async fn a_standby_and_a_torn_copy_take_over() {
-    let _permit = machine::beside_others().await;
-    let ([follow], [salvage]) = (blocks(BACKUP, "Continuous copies"), blocks(BACKUP, "Damaged files"));
-    let mut site = Site::new();
+    let _permit = machine::light_permit().await;
+    let ([follow], [salvage]) =
+        (shell_blocks(BACKUP_DOC, "Continuous copies"), shell_blocks(BACKUP_DOC, "Damaged files"));
+    let mut site = OperatorShell::new();
     let usher = site.serve().await;
     let mut following = site.spawn(&follow);
     until("the first copy", async || following.log().contains("up to date")).await;
@@ -177,7 +179,7 @@ async fn a_standby_and_a_torn_copy_take_over() {
     site.serve().await.stop().await;
     site.run("mv data copied-by-hand");
     site.corrupt("copied-by-hand/log.usher", intact + 50);
-    site.refuses(&salvage.replace("--up-to-tear", ""), "damaged at byte");
+    site.assert_refuses(&salvage.replace("--up-to-tear", ""), "damaged at byte");
     assert!(site.run(&salvage).contains("copied only in part"));
     let usher = site.serve().await;
     site.sell(&usher).await;
@@ -185,11 +187,11 @@ async fn a_standby_and_a_torn_copy_take_over() {
 
 #[tokio::test]
 async fn tickets_and_keys_move_from_serve_to_kafka_and_back() {
-    let _permit = machine::loading().await;
-    let [bulk, rest, back] = blocks(BACKUP, "Moving from `serve` to Kafka");
-    let (mut site, place) = (Site::new(), Deployment::new().await);
+    let _permit = machine::heavy_permit().await;
+    let [bulk, rest, back] = shell_blocks(BACKUP_DOC, "Moving from `serve` to Kafka");
+    let (mut site, deployment) = (OperatorShell::new(), Deployment::new().await);
     let usher = site.serve().await;
-    site.use_servers(&place);
+    site.use_servers(&deployment);
     site.run(&bulk);
     site.sell(&usher).await;
     usher.stop().await;
@@ -206,19 +208,20 @@ async fn tickets_and_keys_move_from_serve_to_kafka_and_back() {
 
 #[tokio::test]
 async fn a_deleted_topic_is_restored_with_the_old_views_or_with_nothing_left() {
-    let _permit = machine::loading().await;
-    let [back_up, restore] = blocks(BACKUP, "Backing up Kafka");
-    let place = Deployment::new().await;
-    let mut site = Site::over(&place);
+    let _permit = machine::heavy_permit().await;
+    let [back_up, restore] = shell_blocks(BACKUP_DOC, "Backing up Kafka");
+    let deployment = Deployment::new().await;
+    let mut site = OperatorShell::for_deployment(&deployment);
     site.run("usher migrate");
     let roles = site.roles().await;
     site.sell(&roles).await;
     site.run(&back_up);
     roles.doors("after-the-backup").schedule(4, 4).await;
-    let is_listed = async |roles: &site::Running| roles.doors("after-the-backup").query("", "").await.status;
+    let is_listed =
+        async |roles: &site::RunningUsher| roles.doors("after-the-backup").query("", "").await.status;
     until("the view to be ahead of the backup", async || is_listed(&roles).await == 200).await;
     roles.stop().await;
-    Admin::of(&place).delete_topic().await;
+    TopicAdmin::new(&deployment).delete_topic().await;
     site.run(&restore);
     let roles = site.roles().await;
     site.sell(&roles).await;
@@ -227,8 +230,8 @@ async fn a_deleted_topic_is_restored_with_the_old_views_or_with_nothing_left() {
     site.run(&back_up);
     roles.stop().await;
     site.use_servers(&Deployment::new().await);
-    site.refuses("usher log copy --from backup/usher.usher --to kafka", "usher migrate");
-    site.refuses(
+    site.assert_refuses("usher log copy --from backup/usher.usher --to kafka", "usher migrate");
+    site.assert_refuses(
         "USHER_POSTGRES__URL= usher log copy --from backup/usher.usher --to kafka",
         "set postgres.url",
     );
@@ -239,30 +242,31 @@ async fn a_deleted_topic_is_restored_with_the_old_views_or_with_nothing_left() {
 
 #[tokio::test]
 async fn the_roles_recover_from_a_misconfigured_topic_and_lost_views() {
-    let _permit = machine::loading().await;
-    let place = Deployment::new().await;
-    let mut site = Site::over(&place);
+    let _permit = machine::heavy_permit().await;
+    let deployment = Deployment::new().await;
+    let mut site = OperatorShell::for_deployment(&deployment);
     site.run("usher migrate");
     let roles = site.roles().await;
     site.sell(&roles).await;
-    let [back_up, _] = blocks(BACKUP, "Backing up Kafka");
+    let [back_up, _] = shell_blocks(BACKUP_DOC, "Backing up Kafka");
     site.run(&back_up);
-    Admin::of(&place).set(&[("retention.ms", "604800000")]).await;
-    crate::failures::outages::complains(roles.command(), "topic").await;
-    let [repair] = blocks(OPERATIONS, "503 `log-endangered`");
+    TopicAdmin::new(&deployment).set(&[("retention.ms", "604800000")]).await;
+    crate::failures::outages::wait_for_component_error(roles.command(), "topic").await;
+    let [repair] = shell_blocks(OPERATIONS_DOC, "503 `log-endangered`");
     site.run(&repair);
     // Its key changes are in the log, but not in the backup.
     site.sell(&roles).await;
     roles.stop().await;
 
-    let ([redis], [history]) = (blocks(OPERATIONS, "Redis has lost keys"), blocks(OPERATIONS, "Upgrades"));
+    let ([redis], [history]) =
+        (shell_blocks(OPERATIONS_DOC, "Redis has lost keys"), shell_blocks(OPERATIONS_DOC, "Upgrades"));
     site.run(&redis);
     site.run(&history);
     let roles = site.roles().await;
     site.sell(&roles).await;
     roles.stop().await;
 
-    let [database] = blocks(OPERATIONS, "The database is lost");
+    let [database] = shell_blocks(OPERATIONS_DOC, "The database is lost");
     site.replace_database();
     site.run(&database);
     let roles = site.roles().await;

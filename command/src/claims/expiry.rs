@@ -6,37 +6,42 @@ use std::time::Duration;
 use tracing::{info, warn};
 use usher_events::ids::OpeningId;
 use usher_events::time::Timestamp;
-use usher_opening::{Command, Refusal, Resource};
+use usher_opening::{Command, CommandResult, Refusal};
 
 use super::subject_keys::SubjectKeyStore;
 use crate::writer::{Owner, Reply, Writers};
 
 /// How often to look.
-const LOOK_EVERY: Duration = Duration::from_secs(3_600);
+const CHECK_INTERVAL: Duration = Duration::from_secs(3_600);
 const DAY_S: u32 = 24 * 3_600;
 
 /// Destroys the keys of openings that were over `keep_days` ago, as long as it
 /// runs. Each instance looks after the openings that it owns.
-pub async fn destroy_when_over(store: Arc<dyn SubjectKeyStore>, writers: Writers, keep_days: u32) {
-    let mut ticks = tokio::time::interval(LOOK_EVERY);
+pub async fn run_key_expiry(store: Arc<dyn SubjectKeyStore>, writers: Writers, keep_days: u32) {
+    let mut ticks = tokio::time::interval(CHECK_INTERVAL);
     ticks.set_missed_tick_behavior(tokio::time::MissedTickBehavior::Delay);
     loop {
         ticks.tick().await;
-        let destroying = destroy_due(&*store, &writers, keep_days, Timestamp::now());
-        if tokio::time::timeout(LOOK_EVERY, destroying).await.is_err() {
+        let destroying = destroy_expired_keys(&*store, &writers, keep_days, Timestamp::now());
+        if tokio::time::timeout(CHECK_INTERVAL, destroying).await.is_err() {
             warn!("cannot destroy expired subject keys: the key store is not responding; retrying");
         }
     }
 }
 
 /// Destroys the keys that are due at `now`.
-pub async fn destroy_due(store: &dyn SubjectKeyStore, writers: &Writers, keep_days: u32, now: Timestamp) {
+pub async fn destroy_expired_keys(
+    store: &dyn SubjectKeyStore,
+    writers: &Writers,
+    keep_days: u32,
+    now: Timestamp,
+) {
     let openings = match store.openings().await {
         Ok(openings) => openings,
         Err(fault) => return warn!(%fault, "postponed destroying expired subject keys"),
     };
     for opening in openings {
-        let Some(over_at) = over_at(writers, &opening).await else { continue };
+        let Some(over_at) = opening_end_time(writers, &opening).await else { continue };
         if over_at.plus_s(keep_days.saturating_mul(DAY_S)) > now {
             continue;
         }
@@ -48,13 +53,13 @@ pub async fn destroy_due(store: &dyn SubjectKeyStore, writers: &Writers, keep_da
 }
 
 /// When the opening is over, if this instance owns it.
-async fn over_at(writers: &Writers, opening: &OpeningId) -> Option<Timestamp> {
+async fn opening_end_time(writers: &Writers, opening: &OpeningId) -> Option<Timestamp> {
     if writers.owner(opening) != Owner::Me {
         return None;
     }
-    match writers.ask(opening, Command::AskWhenOver).await {
+    match writers.query(opening, Command::AskWhenOver).await {
         Reply::Done { resource, .. } => match *resource {
-            Resource::Over { over_at } => Some(over_at),
+            CommandResult::Over { over_at } => Some(over_at),
             _ => None,
         },
         Reply::Refused { refusal, .. } => match *refusal {

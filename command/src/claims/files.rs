@@ -10,7 +10,7 @@ use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use usher_events::ids::OpeningId;
 
-use super::subject_keys::{StoreFault, StoredKey, SubjectKey, SubjectKeyStore};
+use super::subject_keys::{KeyStoreError, StoredKey, SubjectKey, SubjectKeyStore};
 
 /// A file `<opening>.key` for each key, and `<opening>.destroyed` for each
 /// that was.
@@ -25,62 +25,62 @@ impl KeyFiles {
         Self { dir }
     }
 
-    async fn run<T: Send + 'static>(
+    async fn run_blocking<T: Send + 'static>(
         &self,
-        act: impl FnOnce(&Path) -> io::Result<T> + Send + 'static,
-    ) -> Result<T, StoreFault> {
+        operation: impl FnOnce(&Path) -> io::Result<T> + Send + 'static,
+    ) -> Result<T, KeyStoreError> {
         let dir = self.dir.clone();
-        let done = tokio::task::spawn_blocking(move || act(&dir)).await;
-        let done = done.map_err(|fault| StoreFault(fault.to_string()))?;
-        done.map_err(|fault| StoreFault(format!("{}: {fault}", self.dir.display())))
+        let done = tokio::task::spawn_blocking(move || operation(&dir)).await;
+        let done = done.map_err(|fault| KeyStoreError(fault.to_string()))?;
+        done.map_err(|fault| KeyStoreError(format!("{}: {fault}", self.dir.display())))
     }
 }
 
 #[async_trait]
 impl SubjectKeyStore for KeyFiles {
-    async fn key(&self, opening: &OpeningId) -> Result<StoredKey, StoreFault> {
+    async fn key(&self, opening: &OpeningId) -> Result<StoredKey, KeyStoreError> {
         let opening = opening.clone();
-        self.run(move |dir| {
-            match read(dir, &opening) {
+        self.run_blocking(move |dir| {
+            match read_key(dir, &opening) {
                 Err(fault) if fault.kind() == ErrorKind::NotFound => {}
                 read => return read,
             }
-            make(dir, &opening, &SubjectKey::random())?;
+            create_key_file(dir, &opening, &SubjectKey::random())?;
             // Whoever made it first, this is it.
-            read(dir, &opening)
+            read_key(dir, &opening)
         })
         .await
     }
 
-    async fn find(&self, opening: &OpeningId) -> Result<Option<StoredKey>, StoreFault> {
+    async fn find(&self, opening: &OpeningId) -> Result<Option<StoredKey>, KeyStoreError> {
         let opening = opening.clone();
-        self.run(move |dir| match read(dir, &opening) {
+        self.run_blocking(move |dir| match read_key(dir, &opening) {
             Err(fault) if fault.kind() == ErrorKind::NotFound => Ok(None),
             read => read.map(Some),
         })
         .await
     }
 
-    async fn destroy(&self, opening: &OpeningId) -> Result<bool, StoreFault> {
+    async fn destroy(&self, opening: &OpeningId) -> Result<bool, KeyStoreError> {
         let opening = opening.clone();
-        self.run(move |dir| destroy(dir, &opening)).await
+        self.run_blocking(move |dir| destroy(dir, &opening)).await
     }
 
-    async fn openings(&self) -> Result<Vec<OpeningId>, StoreFault> {
-        self.run(|dir| named(dir, ".key")).await
+    async fn openings(&self) -> Result<Vec<OpeningId>, KeyStoreError> {
+        self.run_blocking(|dir| openings_with_suffix(dir, ".key")).await
     }
 
-    async fn destroyed(&self) -> Result<Vec<OpeningId>, StoreFault> {
-        self.run(|dir| named(dir, ".destroyed")).await
+    async fn destroyed(&self) -> Result<Vec<OpeningId>, KeyStoreError> {
+        self.run_blocking(|dir| openings_with_suffix(dir, ".destroyed")).await
     }
 
-    async fn keep(&self, opening: &OpeningId, kept: &StoredKey) -> Result<(), StoreFault> {
-        let (opening, kept) = (opening.clone(), kept.clone());
-        self.run(move |dir| match kept {
-            StoredKey::Key(key) => make(dir, &opening, &key),
+    async fn keep(&self, opening: &OpeningId, stored: &StoredKey) -> Result<(), KeyStoreError> {
+        let (opening, stored) = (opening.clone(), stored.clone());
+        self.run_blocking(move |dir| match stored {
+            StoredKey::Key(key) => create_key_file(dir, &opening, &key),
             StoredKey::Destroyed => {
                 destroy(dir, &opening)?;
-                mark(dir, &opening)
+                mark_destroyed(dir, &opening)
             }
         })
         .await
@@ -88,13 +88,13 @@ impl SubjectKeyStore for KeyFiles {
 }
 
 /// The openings of the files whose names end so.
-fn named(dir: &Path, end: &'static str) -> io::Result<Vec<OpeningId>> {
+fn openings_with_suffix(dir: &Path, suffix: &'static str) -> io::Result<Vec<OpeningId>> {
     let entries = match fs::read_dir(dir) {
         Err(fault) if fault.kind() == ErrorKind::NotFound => return Ok(Vec::new()),
         entries => entries?,
     };
     let names: Vec<_> = entries.map(|entry| Ok(entry?.file_name())).collect::<io::Result<_>>()?;
-    let opening = |name: &std::ffi::OsString| OpeningId::new(name.to_str()?.strip_suffix(end)?).ok();
+    let opening = |name: &std::ffi::OsString| OpeningId::new(name.to_str()?.strip_suffix(suffix)?).ok();
     Ok(names.iter().filter_map(opening).collect())
 }
 
@@ -102,23 +102,23 @@ fn key_file(dir: &Path, opening: &OpeningId) -> PathBuf {
     dir.join(format!("{opening}.key"))
 }
 
-fn mark_of(dir: &Path, opening: &OpeningId) -> PathBuf {
+fn destroyed_marker_file(dir: &Path, opening: &OpeningId) -> PathBuf {
     dir.join(format!("{opening}.destroyed"))
 }
 
-fn read(dir: &Path, opening: &OpeningId) -> io::Result<StoredKey> {
-    if mark_of(dir, opening).exists() {
+fn read_key(dir: &Path, opening: &OpeningId) -> io::Result<StoredKey> {
+    if destroyed_marker_file(dir, opening).exists() {
         return Ok(StoredKey::Destroyed);
     }
     let text = fs::read_to_string(key_file(dir, opening))?;
-    match usher_http::auth::secret(text.trim()) {
+    match usher_http::auth::decode_secret(text.trim()) {
         Some(bytes) => Ok(StoredKey::Key(SubjectKey::new(bytes))),
         None => Err(io::Error::new(ErrorKind::InvalidData, format!("{opening}.key is not a valid key"))),
     }
 }
 
 /// Keeps a key, unless another one is there first. It appears whole.
-fn make(dir: &Path, opening: &OpeningId, key: &SubjectKey) -> io::Result<()> {
+fn create_key_file(dir: &Path, opening: &OpeningId, key: &SubjectKey) -> io::Result<()> {
     fs::DirBuilder::new().recursive(true).mode(0o700).create(dir)?;
     let draft = dir.join(format!("{opening}.{}.draft", uuid::Uuid::new_v4()));
     let mut file = OpenOptions::new().write(true).create_new(true).mode(0o600).open(&draft)?;
@@ -140,7 +140,7 @@ fn destroy(dir: &Path, opening: &OpeningId) -> io::Result<bool> {
     if !file.exists() {
         return Ok(false);
     }
-    mark(dir, opening)?;
+    mark_destroyed(dir, opening)?;
     let mut key = OpenOptions::new().write(true).open(&file)?;
     key.write_all(&[b'0'; 43])?;
     key.sync_all()?;
@@ -150,10 +150,10 @@ fn destroy(dir: &Path, opening: &OpeningId) -> io::Result<bool> {
 }
 
 /// Notes that the key was destroyed.
-fn mark(dir: &Path, opening: &OpeningId) -> io::Result<()> {
+fn mark_destroyed(dir: &Path, opening: &OpeningId) -> io::Result<()> {
     fs::DirBuilder::new().recursive(true).mode(0o700).create(dir)?;
     let mut marking = OpenOptions::new();
     marking.write(true).create(true).truncate(false).mode(0o600);
-    marking.open(mark_of(dir, opening))?.sync_all()?;
+    marking.open(destroyed_marker_file(dir, opening))?.sync_all()?;
     File::open(dir)?.sync_all()
 }

@@ -19,19 +19,20 @@ use super::verify;
 const MAX_BYTES: usize = 256 * 1024;
 const MAX_KEYS: usize = 100;
 /// How long a URL has to answer.
-const ANSWER_WITHIN: Duration = Duration::from_secs(5);
+const FETCH_TIMEOUT: Duration = Duration::from_secs(5);
 /// How old a file's or a URL's keys get before they are read again.
-const FILE_FRESH_FOR: Duration = Duration::from_secs(30);
-const URL_FRESH_FOR: Duration = Duration::from_secs(300);
+const FILE_REFRESH_INTERVAL: Duration = Duration::from_secs(30);
+const URL_REFRESH_INTERVAL: Duration = Duration::from_secs(300);
 /// Keys that could not be read again for so long are not trusted any more.
-const KEPT_FOR: Duration = Duration::from_secs(24 * 3600);
+const MAX_KEY_AGE: Duration = Duration::from_secs(24 * 3600);
 /// The least time between two readings, however many unknown keys are asked
 /// for; doubled with each failure, up to the longest.
-const BETWEEN: Backoff = Backoff::new(Duration::from_secs(5), Duration::from_secs(300)).with_jitter(0.8, 1.0);
+const MIN_RELOAD_DELAY: Backoff =
+    Backoff::new(Duration::from_secs(5), Duration::from_secs(300)).with_jitter(0.8, 1.0);
 
 /// Why there are no keys to check with.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
-pub(super) enum NoKey {
+pub(super) enum KeyLookupError {
     /// The issuer has no such key.
     #[error("the issuer has no such key")]
     Unknown,
@@ -74,7 +75,7 @@ pub(super) struct IssuerKey {
 /// A key as issuers publish them (RFC 7517, 7518, 8037). What is not known of
 /// it is ignored, and so are keys for anything else.
 #[derive(Deserialize)]
-struct Published {
+struct PublishedJwk {
     kty: String,
     kid: Option<String>,
     #[serde(rename = "use")]
@@ -87,8 +88,8 @@ struct Published {
     e: Option<String>,
 }
 
-impl Published {
-    fn usable(self) -> Option<IssuerKey> {
+impl PublishedJwk {
+    fn into_issuer_key(self) -> Option<IssuerKey> {
         let (algorithm, key) = match (self.kty.as_str(), self.crv.as_deref()) {
             ("OKP", Some("Ed25519")) => (Algorithm::EdDSA, DecodingKey::from_ed_components(&self.x?)),
             ("EC", Some("P-256")) => (Algorithm::ES256, DecodingKey::from_ec_components(&self.x?, &self.y?)),
@@ -97,7 +98,7 @@ impl Published {
         };
         let key = key.ok()?;
         let fits = self.usage.is_none_or(|usage| usage == "sig")
-            && self.alg.is_none_or(|name| verify::algorithm(&name) == Some(algorithm));
+            && self.alg.is_none_or(|name| verify::parse_algorithm(&name) == Some(algorithm));
         fits.then_some(IssuerKey { id: self.kid, algorithm, key })
     }
 }
@@ -115,24 +116,24 @@ fn parse(bytes: &[u8]) -> Result<Vec<Arc<IssuerKey>>, KeySetError> {
     if keys.len() > MAX_KEYS {
         return Err(KeySetError::TooLarge);
     }
-    let usable = |key| serde_json::from_value::<Published>(key).ok()?.usable();
+    let usable = |key| serde_json::from_value::<PublishedJwk>(key).ok()?.into_issuer_key();
     let keys: Vec<_> = keys.into_iter().filter_map(usable).map(Arc::new).collect();
     if keys.is_empty() { Err(KeySetError::Empty) } else { Ok(keys) }
 }
 
 /// Where a set is read from.
 #[derive(Debug)]
-enum Source {
+enum KeySetSource {
     File(PathBuf),
     Url(String, Box<Fetcher>),
 }
 
-impl Source {
+impl KeySetSource {
     async fn read(&self) -> Result<Vec<Arc<IssuerKey>>, KeySetError> {
         match self {
             Self::File(path) => parse(&tokio::fs::read(path).await?),
             Self::Url(url, client) => {
-                let fetched = client.get(url, MAX_BYTES, ANSWER_WITHIN).await;
+                let fetched = client.get(url, MAX_BYTES, FETCH_TIMEOUT).await;
                 parse(&fetched.map_err(|fault| KeySetError::Fetch(fault.to_string()))?)
             }
         }
@@ -140,27 +141,27 @@ impl Source {
 }
 
 /// Whether others could read and change what comes from `url`.
-fn is_in_clear(url: &Uri) -> bool {
+fn is_unencrypted_remote(url: &Uri) -> bool {
     let host = url.host().unwrap_or_default();
     let address = host.trim_start_matches('[').trim_end_matches(']').parse::<IpAddr>();
-    let is_here =
+    let is_loopback =
         host.eq_ignore_ascii_case("localhost") || address.is_ok_and(|address| address.is_loopback());
-    url.scheme_str() == Some("http") && !is_here
+    url.scheme_str() == Some("http") && !is_loopback
 }
 
 /// An issuer's keys, with when they were read and when they may be again.
 #[derive(Debug)]
 pub(super) struct KeySet {
     name: String,
-    from: Source,
-    fresh_for: Duration,
-    state: Mutex<State>,
+    from: KeySetSource,
+    refresh_interval: Duration,
+    state: Mutex<KeySetState>,
     /// Held by whoever reads: one at a time.
     reading: tokio::sync::Mutex<()>,
 }
 
 #[derive(Debug, Default)]
-struct State {
+struct KeySetState {
     keys: Vec<Arc<IssuerKey>>,
     read_at: Option<Instant>,
     attempts: u64,
@@ -168,7 +169,7 @@ struct State {
     not_before: Option<Instant>,
 }
 
-impl State {
+impl KeySetState {
     fn find(&self, id: Option<&str>) -> Option<Arc<IssuerKey>> {
         match (id, self.keys.as_slice()) {
             // A set of one needs no names.
@@ -181,67 +182,67 @@ impl State {
 
 impl KeySet {
     /// The set at `place`, a path or a URL, of the issuer called `name`.
-    pub(super) fn new(name: &str, place: &str) -> Result<Self, KeySetError> {
-        let is_url = place.starts_with("https://") || place.starts_with("http://");
+    pub(super) fn new(name: &str, location: &str) -> Result<Self, KeySetError> {
+        let is_url = location.starts_with("https://") || location.starts_with("http://");
         let (from, fresh_for) = if is_url {
-            let url = place.parse().map_err(|fault| KeySetError::Fetch(format!("{place}: {fault}")))?;
-            if is_in_clear(&url) {
+            let url = location.parse().map_err(|fault| KeySetError::Fetch(format!("{location}: {fault}")))?;
+            if is_unencrypted_remote(&url) {
                 warn!(
                     issuer = name,
                     "the issuer's keys are fetched over plain http from another host: an on-path attacker can join \
                      as anybody; set `jwks` to an https URL or a file"
                 );
             }
-            (Source::Url(place.to_owned(), Box::new(Fetcher::new()?)), URL_FRESH_FOR)
+            (KeySetSource::Url(location.to_owned(), Box::new(Fetcher::new()?)), URL_REFRESH_INTERVAL)
         } else {
-            (Source::File(PathBuf::from(place)), FILE_FRESH_FOR)
+            (KeySetSource::File(PathBuf::from(location)), FILE_REFRESH_INTERVAL)
         };
         let (state, reading) = (Mutex::default(), tokio::sync::Mutex::default());
-        Ok(Self { name: name.to_owned(), from, fresh_for, state, reading })
+        Ok(Self { name: name.to_owned(), from, refresh_interval: fresh_for, state, reading })
     }
 
     /// Reads the set for the first time, and from then on whenever it has
     /// become old. A file that is not there is an error; a URL may come later.
     pub(super) async fn start(self: &Arc<Self>) -> Result<(), KeySetError> {
         match (self.read().await, &self.from) {
-            (Err(error), Source::File(_)) => return Err(error),
-            _ => tokio::spawn(keep_fresh(Arc::downgrade(self))),
+            (Err(error), KeySetSource::File(_)) => return Err(error),
+            _ => tokio::spawn(refresh_periodically(Arc::downgrade(self))),
         };
         Ok(())
     }
 
     /// How long until the set is to be read again, whoever asks for it or not:
     /// a key that was withdrawn must not wait for the next claim.
-    fn until_old(&self) -> Duration {
+    fn time_until_refresh(&self) -> Duration {
         let state = self.state.lock();
         let again_at = state.not_before.filter(|_| state.failures > 0);
-        again_at.map_or(self.fresh_for, |at| at.saturating_duration_since(Instant::now()))
+        again_at.map_or(self.refresh_interval, |at| at.saturating_duration_since(Instant::now()))
     }
 
     /// The key called `id`. Reads the set again when it has no such key, at
     /// most every few seconds.
-    pub(super) async fn key(&self, id: Option<&str>) -> Result<Arc<IssuerKey>, NoKey> {
+    pub(super) async fn key(&self, id: Option<&str>) -> Result<Arc<IssuerKey>, KeyLookupError> {
         let (found, age) = {
             let state = self.state.lock();
             (state.find(id), state.read_at.map(|at| at.elapsed()))
         };
         if let (Some(key), Some(age)) = (found, age)
-            && age < KEPT_FOR
+            && age < MAX_KEY_AGE
         {
             return Ok(key);
         }
-        self.read_again().await;
+        self.reload_if_allowed().await;
         let state = self.state.lock();
         match state.read_at {
-            Some(at) if at.elapsed() < KEPT_FOR => state.find(id).ok_or(NoKey::Unknown),
-            _ => Err(NoKey::Unreadable),
+            Some(at) if at.elapsed() < MAX_KEY_AGE => state.find(id).ok_or(KeyLookupError::Unknown),
+            _ => Err(KeyLookupError::Unreadable),
         }
     }
 
     /// Reads the set, unless it was just read; several who ask at once read once.
-    async fn read_again(&self) {
+    async fn reload_if_allowed(&self) {
         let before = self.state.lock().attempts;
-        if !self.may_read() {
+        if !self.can_reload() {
             return;
         }
         let _reading = self.reading.lock().await;
@@ -250,7 +251,7 @@ impl KeySet {
         }
     }
 
-    fn may_read(&self) -> bool {
+    fn can_reload(&self) -> bool {
         self.state.lock().not_before.is_none_or(|at| Instant::now() >= at)
     }
 
@@ -260,7 +261,7 @@ impl KeySet {
         state.attempts += 1;
         state.failures = if read.is_ok() { 0 } else { state.failures.saturating_add(1) };
         // So that many instances do not ask together.
-        let pause = BETWEEN.jittered(state.failures, rand::random());
+        let pause = MIN_RELOAD_DELAY.jittered(state.failures, rand::random());
         state.not_before = Some(Instant::now() + pause);
         match read {
             Ok(keys) => {
@@ -280,8 +281,8 @@ impl KeySet {
 }
 
 /// Reads a set whenever it has become old, as long as somebody has it.
-async fn keep_fresh(set: Weak<KeySet>) {
-    while let Some(wait) = set.upgrade().map(|set| set.until_old()) {
+async fn refresh_periodically(set: Weak<KeySet>) {
+    while let Some(wait) = set.upgrade().map(|set| set.time_until_refresh()) {
         tokio::time::sleep(wait).await;
         if let Some(set) = set.upgrade() {
             let _reading = set.reading.lock().await;
@@ -300,10 +301,10 @@ mod tests {
 
     use super::*;
 
-    const X: &str = "11qYAYKxCrfVS_7TyWQHOg7hcvPapiMlrwIaaPcHURo";
+    const PUBLIC_KEY_X: &str = "11qYAYKxCrfVS_7TyWQHOg7hcvPapiMlrwIaaPcHURo";
 
     fn ed25519(id: &str) -> Value {
-        json!({"kty": "OKP", "crv": "Ed25519", "kid": id, "x": X})
+        json!({"kty": "OKP", "crv": "Ed25519", "kid": id, "x": PUBLIC_KEY_X})
     }
 
     fn set(keys: &[Value]) -> String {
@@ -311,25 +312,26 @@ mod tests {
     }
 
     /// Allows the next reading at once, as if time had passed.
-    fn later(keys: &KeySet) {
+    fn allow_reload(keys: &KeySet) {
         keys.state.lock().not_before = None;
     }
 
     #[test]
     fn only_keys_that_sign_and_are_of_a_known_kind_are_taken() {
-        let rsa = json!({"kty": "RSA", "kid": "r", "n": X, "e": "AQAB", "alg": "RS256", "use": "sig"});
+        let rsa =
+            json!({"kty": "RSA", "kid": "r", "n": PUBLIC_KEY_X, "e": "AQAB", "alg": "RS256", "use": "sig"});
         let others = [
-            json!({"kty": "oct", "kid": "h", "k": X, "alg": "HS256"}),
-            json!({"kty": "EC", "crv": "P-384", "kid": "c", "x": X, "y": X}),
-            json!({"kty": "OKP", "crv": "X25519", "kid": "x", "x": X}),
-            json!({"kty": "RSA", "kid": "e", "n": X, "e": "AQAB", "use": "enc"}),
-            json!({"kty": "RSA", "kid": "p", "n": X, "e": "AQAB", "alg": "PS256"}),
+            json!({"kty": "oct", "kid": "h", "k": PUBLIC_KEY_X, "alg": "HS256"}),
+            json!({"kty": "EC", "crv": "P-384", "kid": "c", "x": PUBLIC_KEY_X, "y": PUBLIC_KEY_X}),
+            json!({"kty": "OKP", "crv": "X25519", "kid": "x", "x": PUBLIC_KEY_X}),
+            json!({"kty": "RSA", "kid": "e", "n": PUBLIC_KEY_X, "e": "AQAB", "use": "enc"}),
+            json!({"kty": "RSA", "kid": "p", "n": PUBLIC_KEY_X, "e": "AQAB", "alg": "PS256"}),
             json!({"kty": "RSA", "kid": "m"}),
             json!("a key"),
         ];
         let mut newer = ed25519("n");
         newer["alg"] = json!("Ed25519");
-        let ec = json!({"kty": "EC", "crv": "P-256", "kid": "s", "x": X, "y": X, "alg": "ES256"});
+        let ec = json!({"kty": "EC", "crv": "P-256", "kid": "s", "x": PUBLIC_KEY_X, "y": PUBLIC_KEY_X, "alg": "ES256"});
         let mut all = vec![rsa, ed25519("a"), newer, ec];
         all.extend(others.clone());
         let keys = parse(set(&all).as_bytes()).unwrap();
@@ -359,7 +361,7 @@ mod tests {
 
     #[test]
     fn only_plain_http_from_another_machine_is_in_clear() {
-        let is_in_clear = |url: &str| is_in_clear(&url.parse().unwrap());
+        let is_in_clear = |url: &str| is_unencrypted_remote(&url.parse().unwrap());
         for url in
             ["http://shop.example/", "http://10.0.0.7/", "http://[2001:db8::7]/", "http://127.0.0.1.example/"]
         {
@@ -382,13 +384,13 @@ mod tests {
         assert!(keys.key(Some("a")).await.is_ok());
         assert!(keys.key(None).await.is_ok(), "a set of one needs no names");
         std::fs::write(&file, set(&[ed25519("a"), ed25519("b")])).unwrap();
-        assert_eq!(keys.key(Some("b")).await.unwrap_err(), NoKey::Unknown, "it was just read");
-        later(&keys);
+        assert_eq!(keys.key(Some("b")).await.unwrap_err(), KeyLookupError::Unknown, "it was just read");
+        allow_reload(&keys);
         assert!(keys.key(Some("b")).await.is_ok());
-        assert_eq!(keys.key(None).await.unwrap_err(), NoKey::Unknown);
+        assert_eq!(keys.key(None).await.unwrap_err(), KeyLookupError::Unknown);
         let attempts = keys.state.lock().attempts;
         for _ in 0..10 {
-            assert_eq!(keys.key(Some("c")).await.unwrap_err(), NoKey::Unknown);
+            assert_eq!(keys.key(Some("c")).await.unwrap_err(), KeyLookupError::Unknown);
         }
         assert_eq!(keys.state.lock().attempts, attempts);
     }
@@ -402,8 +404,8 @@ mod tests {
         let keys = Arc::new(KeySet::new("shop", file.to_str().unwrap()).unwrap());
         keys.start().await.unwrap();
         std::fs::write(&file, "{").unwrap();
-        later(&keys);
-        assert_eq!(keys.key(Some("b")).await.unwrap_err(), NoKey::Unknown);
+        allow_reload(&keys);
+        assert_eq!(keys.key(Some("b")).await.unwrap_err(), KeyLookupError::Unknown);
         assert!(keys.key(Some("a")).await.is_ok());
         assert_eq!(keys.state.lock().failures, 1);
     }
@@ -414,7 +416,7 @@ mod tests {
         let file = dir.path().join("jwks.json");
         std::fs::write(&file, set(&[ed25519("a")])).unwrap();
         let keys = KeySet::new("shop", file.to_str().unwrap()).unwrap();
-        let keys = Arc::new(KeySet { fresh_for: Duration::from_millis(10), ..keys });
+        let keys = Arc::new(KeySet { refresh_interval: Duration::from_millis(10), ..keys });
         keys.start().await.unwrap();
         std::fs::write(&file, set(&[ed25519("b")])).unwrap();
         let forgotten = async || keys.state.lock().find(Some("a")).is_none();
@@ -424,36 +426,37 @@ mod tests {
 
     /// A site that answers each request with the next of `answers`, the last
     /// one again and again; and how often it was asked.
-    async fn site(answers: Vec<String>) -> (String, Arc<AtomicUsize>) {
+    async fn start_key_server(responses: Vec<String>) -> (String, Arc<AtomicUsize>) {
         let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
         let url = format!("http://{}/jwks.json", listener.local_addr().unwrap());
-        let asked = Arc::new(AtomicUsize::new(0));
-        let counted = Arc::clone(&asked);
+        let request_count = Arc::new(AtomicUsize::new(0));
+        let counted = Arc::clone(&request_count);
         tokio::spawn(async move {
             while let Ok((mut stream, _)) = listener.accept().await {
                 let n = counted.fetch_add(1, Ordering::SeqCst);
                 let mut request = [0; 4_096];
                 drop(stream.read(&mut request).await);
-                let answer = &answers[n.min(answers.len() - 1)];
+                let answer = &responses[n.min(responses.len() - 1)];
                 drop(stream.write_all(answer.as_bytes()).await);
             }
         });
-        (url, asked)
+        (url, request_count)
     }
 
-    fn answer(status: &str, body: &str) -> String {
+    fn http_response(status: &str, body: &str) -> String {
         format!("HTTP/1.1 {status}\r\ncontent-length: {}\r\nconnection: close\r\n\r\n{body}", body.len())
     }
 
     #[tokio::test]
     async fn a_site_that_was_away_is_asked_again_and_many_who_wait_ask_once() {
-        let good = answer("200 OK", &set(&[ed25519("a")]));
-        let (url, asked) = site(vec![answer("503 Service Unavailable", ""), good]).await;
+        let good = http_response("200 OK", &set(&[ed25519("a")]));
+        let (url, request_count) =
+            start_key_server(vec![http_response("503 Service Unavailable", ""), good]).await;
         let keys = Arc::new(KeySet::new("shop", &url).unwrap());
         keys.start().await.unwrap();
-        assert_eq!(keys.key(Some("a")).await.unwrap_err(), NoKey::Unreadable, "not so soon");
-        assert_eq!(asked.load(Ordering::SeqCst), 1);
-        later(&keys);
+        assert_eq!(keys.key(Some("a")).await.unwrap_err(), KeyLookupError::Unreadable, "not so soon");
+        assert_eq!(request_count.load(Ordering::SeqCst), 1);
+        allow_reload(&keys);
         let many = (0..20).map(|_| {
             let keys = Arc::clone(&keys);
             tokio::spawn(async move { keys.key(Some("a")).await.map(drop) })
@@ -461,18 +464,18 @@ mod tests {
         for one in many.collect::<Vec<_>>() {
             assert_eq!(one.await.unwrap(), Ok(()));
         }
-        assert_eq!(asked.load(Ordering::SeqCst), 2);
+        assert_eq!(request_count.load(Ordering::SeqCst), 2);
     }
 
     #[tokio::test]
     async fn a_site_is_not_followed_elsewhere_and_not_read_without_end() {
         let moved = "HTTP/1.1 302 Found\r\nlocation: http://127.0.0.1:1/\r\ncontent-length: 0\r\n\r\n";
-        let endless = answer("200 OK", &" ".repeat(MAX_BYTES + 1));
+        let endless = http_response("200 OK", &" ".repeat(MAX_BYTES + 1));
         for bad in [moved.to_owned(), endless] {
-            let (url, _) = site(vec![bad]).await;
+            let (url, _) = start_key_server(vec![bad]).await;
             let keys = Arc::new(KeySet::new("shop", &url).unwrap());
             keys.start().await.unwrap();
-            assert_eq!(keys.key(Some("a")).await.unwrap_err(), NoKey::Unreadable);
+            assert_eq!(keys.key(Some("a")).await.unwrap_err(), KeyLookupError::Unreadable);
         }
     }
 }

@@ -19,14 +19,15 @@ use usher_events::time::Timestamp;
 
 #[allow(deprecated)]
 pub use crate::deprecated::Kept;
-pub use expiry::{destroy_due, destroy_when_over};
+pub use expiry::{destroy_expired_keys, run_key_expiry};
 pub use files::KeyFiles;
 pub use key_set::KeySetError;
 #[cfg(feature = "servers")]
 pub use postgres::PostgresKeys;
-pub use subject_keys::{NoSubject, StoreFault, StoredKey, SubjectKey, SubjectKeyStore};
-pub use verify::{ClaimRefused, IssuerConfig, Person};
+pub use subject_keys::{KeyStoreError, StoredKey, SubjectKey, SubjectKeyError, SubjectKeyStore};
+pub use verify::{ClaimError, IssuerConfig, Person};
 
+pub use crate::deprecated::claims::*;
 use subject_keys::SubjectKeys;
 use verify::Issuers;
 
@@ -65,7 +66,7 @@ impl Claims {
     }
 
     /// Whether any claim may be taken: only then may a policy ask for one.
-    pub fn are_taken(&self) -> bool {
+    pub fn has_issuers(&self) -> bool {
         !self.issuers.is_empty()
     }
 
@@ -75,36 +76,36 @@ impl Claims {
         claim: &str,
         opening: &OpeningId,
         now: Timestamp,
-    ) -> Result<Person, ClaimRefused> {
+    ) -> Result<Person, ClaimError> {
         self.issuers.verify(claim, opening, now).await
     }
 
     /// Who `person` is in `opening`, if that can be said without asking anyone.
-    pub fn known_subject(&self, opening: &OpeningId, person: &Person) -> Option<Hash> {
-        self.known_key(opening)?.subject(person)
+    pub fn cached_subject(&self, opening: &OpeningId, person: &Person) -> Option<Hash> {
+        self.cached_key(opening)?.subject(person)
     }
 
     /// Who `person` is in `opening`. Only for openings that ask for claims: it
     /// makes the opening's key.
-    pub async fn subject(&self, opening: &OpeningId, person: &Person) -> Result<Hash, NoSubject> {
+    pub async fn subject(&self, opening: &OpeningId, person: &Person) -> Result<Hash, SubjectKeyError> {
         let key = self.key(opening, async { Ok(true) }).await?;
-        key.subject(person).ok_or_else(|| StoreFault("invalid key length".to_owned()).into())
+        key.subject(person).ok_or_else(|| KeyStoreError("invalid key length".to_owned()).into())
     }
 
     /// The opening's key, if it is in memory.
-    pub(crate) fn known_key(&self, opening: &OpeningId) -> Option<SubjectKey> {
-        self.keys.as_ref()?.known(opening)
+    pub(crate) fn cached_key(&self, opening: &OpeningId) -> Option<SubjectKey> {
+        self.keys.as_ref()?.cached(opening)
     }
 
     /// The opening's key. It is created only if `is_unused` says that nobody has joined under an earlier one.
     pub(crate) async fn key(
         &self,
         opening: &OpeningId,
-        is_unused: impl Future<Output = Result<bool, StoreFault>>,
-    ) -> Result<SubjectKey, NoSubject> {
+        is_unused: impl Future<Output = Result<bool, KeyStoreError>>,
+    ) -> Result<SubjectKey, SubjectKeyError> {
         match &self.keys {
             Some(keys) => keys.key(opening, is_unused).await,
-            None => Err(StoreFault("not configured".to_owned()).into()),
+            None => Err(KeyStoreError("not configured".to_owned()).into()),
         }
     }
 
@@ -112,7 +113,7 @@ impl Claims {
     pub(crate) async fn key_for_source(
         &self,
         opening: &OpeningId,
-        is_unused: impl Future<Output = Result<bool, StoreFault>>,
+        is_unused: impl Future<Output = Result<bool, KeyStoreError>>,
     ) -> Option<SubjectKey> {
         self.keys.as_ref()?.key_for_source(opening, is_unused).await
     }

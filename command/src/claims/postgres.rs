@@ -4,7 +4,7 @@ use async_trait::async_trait;
 use usher_events::ids::OpeningId;
 use usher_reach::database::Database;
 
-use super::subject_keys::{StoreFault, StoredKey, SubjectKey, SubjectKeyStore};
+use super::subject_keys::{KeyStoreError, StoredKey, SubjectKey, SubjectKeyStore};
 
 /// The table `usher_subjects.keys`, made by `usher migrate`.
 #[derive(Debug, Clone)]
@@ -20,37 +20,40 @@ impl PostgresKeys {
 }
 
 impl PostgresKeys {
-    async fn named(&self, query: &'static str) -> Result<Vec<OpeningId>, StoreFault> {
-        let names = sqlx::query_scalar::<_, String>(query).fetch_all(&self.pool).await.map_err(fault)?;
+    async fn query_openings(&self, query: &'static str) -> Result<Vec<OpeningId>, KeyStoreError> {
+        let names =
+            sqlx::query_scalar::<_, String>(query).fetch_all(&self.pool).await.map_err(store_error)?;
         Ok(names.iter().filter_map(|name| OpeningId::new(name).ok()).collect())
     }
 }
 
-fn fault(error: impl std::fmt::Display) -> StoreFault {
-    StoreFault(error.to_string())
+fn store_error(error: impl std::fmt::Display) -> KeyStoreError {
+    KeyStoreError(error.to_string())
 }
 
 #[async_trait]
 impl SubjectKeyStore for PostgresKeys {
-    async fn key(&self, opening: &OpeningId) -> Result<StoredKey, StoreFault> {
+    async fn key(&self, opening: &OpeningId) -> Result<StoredKey, KeyStoreError> {
         // An existing row wins.
         self.keep(opening, &StoredKey::Key(SubjectKey::random())).await?;
-        self.find(opening).await?.ok_or_else(|| fault("the key was deleted while it was being created"))
+        self.find(opening).await?.ok_or_else(|| store_error("the key was deleted while it was being created"))
     }
 
-    async fn find(&self, opening: &OpeningId) -> Result<Option<StoredKey>, StoreFault> {
+    async fn find(&self, opening: &OpeningId) -> Result<Option<StoredKey>, KeyStoreError> {
         let read = sqlx::query_scalar::<_, Option<Vec<u8>>>(
             "SELECT key FROM usher_subjects.keys WHERE opening = $1",
         );
-        let Some(found) = read.bind(opening.as_str()).fetch_optional(&self.pool).await.map_err(fault)? else {
+        let Some(found) =
+            read.bind(opening.as_str()).fetch_optional(&self.pool).await.map_err(store_error)?
+        else {
             return Ok(None);
         };
         let Some(bytes) = found else { return Ok(Some(StoredKey::Destroyed)) };
-        let bytes = bytes.try_into().map_err(|_| fault("the stored key has the wrong length"))?;
+        let bytes = bytes.try_into().map_err(|_| store_error("the stored key has the wrong length"))?;
         Ok(Some(StoredKey::Key(SubjectKey::new(bytes))))
     }
 
-    async fn destroy(&self, opening: &OpeningId) -> Result<bool, StoreFault> {
+    async fn destroy(&self, opening: &OpeningId) -> Result<bool, KeyStoreError> {
         let destroyed = sqlx::query(
             "UPDATE usher_subjects.keys SET key = NULL, destroyed_at = now()
              WHERE opening = $1 AND key IS NOT NULL",
@@ -58,27 +61,29 @@ impl SubjectKeyStore for PostgresKeys {
         .bind(opening.as_str())
         .execute(&self.pool)
         .await
-        .map_err(fault)?
+        .map_err(store_error)?
         .rows_affected()
             > 0;
         if destroyed {
             // The old row goes from the table's file, too. What write-ahead
             // logs and backups hold goes when they do.
-            sqlx::query("VACUUM usher_subjects.keys").execute(&self.pool).await.map_err(fault)?;
+            sqlx::query("VACUUM usher_subjects.keys").execute(&self.pool).await.map_err(store_error)?;
         }
         Ok(destroyed)
     }
 
-    async fn openings(&self) -> Result<Vec<OpeningId>, StoreFault> {
-        self.named("SELECT opening FROM usher_subjects.keys WHERE key IS NOT NULL ORDER BY opening").await
+    async fn openings(&self) -> Result<Vec<OpeningId>, KeyStoreError> {
+        self.query_openings("SELECT opening FROM usher_subjects.keys WHERE key IS NOT NULL ORDER BY opening")
+            .await
     }
 
-    async fn destroyed(&self) -> Result<Vec<OpeningId>, StoreFault> {
-        self.named("SELECT opening FROM usher_subjects.keys WHERE key IS NULL ORDER BY opening").await
+    async fn destroyed(&self) -> Result<Vec<OpeningId>, KeyStoreError> {
+        self.query_openings("SELECT opening FROM usher_subjects.keys WHERE key IS NULL ORDER BY opening")
+            .await
     }
 
-    async fn keep(&self, opening: &OpeningId, kept: &StoredKey) -> Result<(), StoreFault> {
-        let key = match kept {
+    async fn keep(&self, opening: &OpeningId, stored: &StoredKey) -> Result<(), KeyStoreError> {
+        let key = match stored {
             StoredKey::Key(key) => Some(&key.bytes()[..]),
             StoredKey::Destroyed => None,
         };
@@ -88,7 +93,7 @@ impl SubjectKeyStore for PostgresKeys {
              ON CONFLICT (opening) DO UPDATE SET key = NULL, destroyed_at = coalesce(keys.destroyed_at, now())
              WHERE excluded.key IS NULL",
         );
-        keep.bind(opening.as_str()).bind(key).execute(&self.pool).await.map_err(fault)?;
+        keep.bind(opening.as_str()).bind(key).execute(&self.pool).await.map_err(store_error)?;
         Ok(())
     }
 }

@@ -19,14 +19,14 @@ use super::verify::Person;
 
 /// How old a key in memory gets before the store is asked whether it is still
 /// there. A key destroyed elsewhere is forgotten here within that time.
-const FRESH_FOR: Duration = Duration::from_secs(60);
+const CACHE_TTL: Duration = Duration::from_secs(60);
 /// How long a key in memory is used while the store cannot be asked.
-const KEPT_FOR: Duration = Duration::from_secs(600);
+const MAX_STALE_AGE: Duration = Duration::from_secs(600);
 /// How long a join waits for the store before it goes on without a source, and how long joins then skip the store.
 const SOURCE_TIMEOUT: Duration = Duration::from_secs(2);
 const SOURCE_BACKOFF: Duration = Duration::from_secs(10);
 /// From so many keys in memory on, those that are old are let go.
-const MANY: usize = 1_024;
+const CACHE_PRUNE_THRESHOLD: usize = 1_024;
 
 /// The key of one opening.
 #[derive(Clone)]
@@ -89,38 +89,38 @@ pub enum StoredKey {
 /// The store cannot be used now.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 #[error("subject key store: {0}")]
-pub struct StoreFault(pub String);
+pub struct KeyStoreError(pub String);
 
 /// Where subject keys are kept. All instances of a deployment use one store.
 #[async_trait]
 pub trait SubjectKeyStore: fmt::Debug + Send + Sync {
     /// The key of `opening`, made now if there never was one. Whoever asks at
     /// the same time gets the same key.
-    async fn key(&self, opening: &OpeningId) -> Result<StoredKey, StoreFault>;
+    async fn key(&self, opening: &OpeningId) -> Result<StoredKey, KeyStoreError>;
 
     /// The key of `opening`, without creating one.
-    async fn find(&self, opening: &OpeningId) -> Result<Option<StoredKey>, StoreFault> {
+    async fn find(&self, opening: &OpeningId) -> Result<Option<StoredKey>, KeyStoreError> {
         let exists = self.openings().await?.contains(opening) || self.destroyed().await?.contains(opening);
         if exists { self.key(opening).await.map(Some) } else { Ok(None) }
     }
 
     /// Destroys the key of `opening`, for good; false when there is none.
-    async fn destroy(&self, opening: &OpeningId) -> Result<bool, StoreFault>;
+    async fn destroy(&self, opening: &OpeningId) -> Result<bool, KeyStoreError>;
 
     /// The openings that have a key.
-    async fn openings(&self) -> Result<Vec<OpeningId>, StoreFault>;
+    async fn openings(&self) -> Result<Vec<OpeningId>, KeyStoreError>;
 
     /// The openings whose key was destroyed.
-    async fn destroyed(&self) -> Result<Vec<OpeningId>, StoreFault>;
+    async fn destroyed(&self) -> Result<Vec<OpeningId>, KeyStoreError>;
 
     /// Keeps what another store has of `opening`. A key that was destroyed here
     /// stays so.
-    async fn keep(&self, opening: &OpeningId, kept: &StoredKey) -> Result<(), StoreFault>;
+    async fn keep(&self, opening: &OpeningId, stored_key: &StoredKey) -> Result<(), KeyStoreError>;
 }
 
 /// Why a person has no subject.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
-pub enum NoSubject {
+pub enum SubjectKeyError {
     /// The opening's key was destroyed.
     #[error("the opening's subject key was destroyed")]
     Destroyed,
@@ -129,36 +129,36 @@ pub enum NoSubject {
     Missing,
     /// The store cannot be asked.
     #[error(transparent)]
-    Store(#[from] StoreFault),
+    Store(#[from] KeyStoreError),
 }
 
 /// The store, with what was read of it lately.
 #[derive(Debug)]
 pub(super) struct SubjectKeys {
     store: Arc<dyn SubjectKeyStore>,
-    read: RwLock<HashMap<OpeningId, (StoredKey, Instant)>>,
+    cache: RwLock<HashMap<OpeningId, (StoredKey, Instant)>>,
     /// When a missing key was last logged, so that a crowd does not flood the log.
-    reported: Mutex<Option<Instant>>,
+    missing_logged_at: Mutex<Option<Instant>>,
     /// Held while the store is asked, so that a crowd makes one request.
     loading: tokio::sync::Mutex<()>,
     /// When each opening's key last failed to load for a source.
-    failed: Mutex<HashMap<OpeningId, Instant>>,
+    failed_at: Mutex<HashMap<OpeningId, Instant>>,
 }
 
 impl SubjectKeys {
     pub(super) fn new(store: Arc<dyn SubjectKeyStore>) -> Self {
         Self {
             store,
-            read: RwLock::default(),
-            reported: Mutex::default(),
+            cache: RwLock::default(),
+            missing_logged_at: Mutex::default(),
             loading: Default::default(),
-            failed: Mutex::default(),
+            failed_at: Mutex::default(),
         }
     }
 
     /// The key of `opening`, if it is in memory.
-    pub(super) fn known(&self, opening: &OpeningId) -> Option<SubjectKey> {
-        match self.recent(opening, FRESH_FOR)? {
+    pub(super) fn cached(&self, opening: &OpeningId) -> Option<SubjectKey> {
+        match self.cached_within(opening, CACHE_TTL)? {
             StoredKey::Key(key) => Some(key),
             StoredKey::Destroyed => None,
         }
@@ -169,20 +169,20 @@ impl SubjectKeys {
     pub(super) async fn key(
         &self,
         opening: &OpeningId,
-        is_unused: impl Future<Output = Result<bool, StoreFault>>,
-    ) -> Result<SubjectKey, NoSubject> {
+        is_unused: impl Future<Output = Result<bool, KeyStoreError>>,
+    ) -> Result<SubjectKey, SubjectKeyError> {
         let usable = |stored| match stored {
             StoredKey::Key(key) => Ok(key),
-            StoredKey::Destroyed => Err(NoSubject::Destroyed),
+            StoredKey::Destroyed => Err(SubjectKeyError::Destroyed),
         };
-        let _loading = match (self.loading.try_lock(), self.recent(opening, KEPT_FOR)) {
+        let _loading = match (self.loading.try_lock(), self.cached_within(opening, MAX_STALE_AGE)) {
             (Ok(loading), _) => loading,
             (Err(_), Some(cached)) => return usable(cached),
             (Err(_), None) => self.loading.lock().await,
         };
-        match self.recent(opening, FRESH_FOR) {
+        match self.cached_within(opening, CACHE_TTL) {
             Some(fresh) => usable(fresh),
-            None => usable(self.ask(opening, is_unused).await?),
+            None => usable(self.load(opening, is_unused).await?),
         }
     }
 
@@ -190,15 +190,15 @@ impl SubjectKeys {
     pub(super) async fn key_for_source(
         &self,
         opening: &OpeningId,
-        is_unused: impl Future<Output = Result<bool, StoreFault>>,
+        is_unused: impl Future<Output = Result<bool, KeyStoreError>>,
     ) -> Option<SubjectKey> {
-        let failed = || self.failed.lock();
+        let failed = || self.failed_at.lock();
         let is_backing_off = failed().get(opening).is_some_and(|at| at.elapsed() < SOURCE_BACKOFF);
         if !is_backing_off {
             let cause = match tokio::time::timeout(SOURCE_TIMEOUT, self.key(opening, is_unused)).await {
                 Ok(Ok(key)) => return Some(key),
                 Ok(Err(cause)) => cause,
-                Err(_) => StoreFault("timed out".to_owned()).into(),
+                Err(_) => KeyStoreError("timed out".to_owned()).into(),
             };
             let mut failed = failed();
             failed.retain(|_, at| at.elapsed() < SOURCE_BACKOFF);
@@ -206,20 +206,20 @@ impl SubjectKeys {
                 warn!(%opening, %cause, "cannot load the subject key; without a cached one, joins are not limited by source");
             }
         }
-        match self.recent(opening, KEPT_FOR)? {
+        match self.cached_within(opening, MAX_STALE_AGE)? {
             StoredKey::Key(key) => Some(key),
             StoredKey::Destroyed => None,
         }
     }
 
-    async fn ask(
+    async fn load(
         &self,
         opening: &OpeningId,
-        is_unused: impl Future<Output = Result<bool, StoreFault>>,
-    ) -> Result<StoredKey, NoSubject> {
+        is_unused: impl Future<Output = Result<bool, KeyStoreError>>,
+    ) -> Result<StoredKey, SubjectKeyError> {
         let loading = async {
-            if let Some(kept) = self.store.find(opening).await? {
-                return Ok(Some(kept));
+            if let Some(stored_key) = self.store.find(opening).await? {
+                return Ok(Some(stored_key));
             }
             if is_unused.await? {
                 return self.store.key(opening).await.map(Some);
@@ -229,38 +229,38 @@ impl SubjectKeys {
         };
         match loading.await {
             Ok(None) => {
-                let mut reported = self.reported.lock();
-                if reported.is_none_or(|at| at.elapsed() > FRESH_FOR) {
+                let mut reported = self.missing_logged_at.lock();
+                if reported.is_none_or(|at| at.elapsed() > CACHE_TTL) {
                     *reported = Some(Instant::now());
                     error!(
                         %opening,
                         "refusing claims: the subject key is missing; restore it with `usher log copy --state-only`"
                     );
                 }
-                Err(NoSubject::Missing)
+                Err(SubjectKeyError::Missing)
             }
-            Ok(Some(kept)) => {
-                self.note(opening, kept.clone());
-                Ok(kept)
+            Ok(Some(stored_key)) => {
+                self.insert_cached(opening, stored_key.clone());
+                Ok(stored_key)
             }
             Err(fault) => {
-                let old = self.recent(opening, KEPT_FOR).ok_or_else(|| fault.clone())?;
+                let old = self.cached_within(opening, MAX_STALE_AGE).ok_or_else(|| fault.clone())?;
                 warn!(%opening, %fault, "failed to reload a subject key; using the cached key");
                 Ok(old)
             }
         }
     }
 
-    fn recent(&self, opening: &OpeningId, within: Duration) -> Option<StoredKey> {
-        let read = self.read.read();
-        read.get(opening).filter(|(_, at)| at.elapsed() < within).map(|(kept, _)| kept.clone())
+    fn cached_within(&self, opening: &OpeningId, max_age: Duration) -> Option<StoredKey> {
+        let read = self.cache.read();
+        read.get(opening).filter(|(_, at)| at.elapsed() < max_age).map(|(stored_key, _)| stored_key.clone())
     }
 
-    fn note(&self, opening: &OpeningId, kept: StoredKey) {
-        let mut read = self.read.write();
-        if read.len() >= MANY {
-            read.retain(|_, (_, at)| at.elapsed() < FRESH_FOR);
+    fn insert_cached(&self, opening: &OpeningId, stored_key: StoredKey) {
+        let mut read = self.cache.write();
+        if read.len() >= CACHE_PRUNE_THRESHOLD {
+            read.retain(|_, (_, at)| at.elapsed() < CACHE_TTL);
         }
-        read.insert(opening.clone(), (kept, Instant::now()));
+        read.insert(opening.clone(), (stored_key, Instant::now()));
     }
 }

@@ -14,18 +14,19 @@ use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 
 use super::callers::Operator;
-use super::openapi::OpeningAnswer;
-use super::{CommandState, Shared, answer};
+use super::openapi::OpeningResponse;
+use super::{CommandState, SharedState, response};
 use crate::quicknet;
 
-pub(super) fn routes() -> OpenApiRouter<Shared> {
-    OpenApiRouter::new().routes(routes!(bring))
+pub(super) fn routes() -> OpenApiRouter<SharedState> {
+    OpenApiRouter::new().routes(routes!(submit_beacon))
 }
 
 /// The public randomness beacon that the draw waits for.
 #[derive(Debug, Deserialize, utoipa::ToSchema)]
+#[schema(as = NamedBeacon)]
 #[serde(deny_unknown_fields)]
-pub(super) struct NamedBeacon {
+pub(super) struct BeaconSpec {
     /// `drand-quicknet`.
     #[schema(example = "drand-quicknet")]
     source: String,
@@ -38,8 +39,8 @@ pub(super) struct NamedBeacon {
     round_at: Timestamp,
 }
 
-impl From<NamedBeacon> for Beacon {
-    fn from(NamedBeacon { source, round, round_at }: NamedBeacon) -> Self {
+impl From<BeaconSpec> for Beacon {
+    fn from(BeaconSpec { source, round, round_at }: BeaconSpec) -> Self {
         Self { source, round, round_at }
     }
 }
@@ -67,11 +68,12 @@ pub struct Round {
 
 impl Round {
     /// The beacon's value, if the signature is the round's.
-    fn verified(&self) -> Result<BeaconValue, Problem> {
-        let not_the_rounds = |error: quicknet::NotTheRounds| Problem::invalid("signature", error.to_string());
+    fn verify(&self) -> Result<BeaconValue, Problem> {
+        let invalid_signature =
+            |error: quicknet::InvalidRoundSignature| Problem::invalid("signature", error.to_string());
         let bytes: [u8; quicknet::SIGNATURE_BYTES] = const_hex::decode_to_array(&self.signature)
             .map_err(|_| Problem::invalid("signature", "expected 96 hexadecimal digits"))?;
-        let randomness = quicknet::verify(self.round, &bytes).map_err(not_the_rounds)?;
+        let randomness = quicknet::verify(self.round, &bytes).map_err(invalid_signature)?;
         if self.randomness.is_some_and(|given| given != randomness) {
             return Err(Problem::invalid("randomness", "this is not the SHA-256 of the signature"));
         }
@@ -85,42 +87,42 @@ impl Round {
 /// The draw runs immediately. Only the round specified when the opening was scheduled is accepted, and only with
 /// its publicly verifiable signature, so it does not matter who submits it.
 #[utoipa::path(
-    put, path = "/v1/openings/{opening}/beacon", tag = "openings",
+    put, path = "/v1/openings/{opening}/beacon", operation_id = "bring", tag = "openings",
     security(("operator" = [])),
     params(("opening" = String, Path)),
     request_body = Round,
     responses(
-        (status = 200, description = "Accepted, now or earlier; returns the opening", body = OpeningAnswer),
+        (status = 200, description = "Accepted, now or earlier; returns the opening", body = OpeningResponse),
         (status = 404, description = "Problem `unknown-opening`"),
         (status = 409, description = "Problem `no-beacon`: the opening has no beacon; `wrong-state`: the lobby is \
             still open, or the opening has ended")
     )
 )]
-async fn bring(
-    State(state): State<Shared>,
+async fn submit_beacon(
+    State(state): State<SharedState>,
     Path(opening): Path<OpeningId>,
     Operator(actor): Operator,
     Json(round): Json<Round>,
 ) -> Result<Response, Problem> {
-    bring_round(&state, opening, actor, &round).await
+    submit_round(&state, opening, actor, &round).await
 }
 
 /// Brings the beacon's round on behalf of this process itself.
-pub async fn bring_beacon_as(
+pub async fn submit_beacon_as(
     name: &'static str,
     state: &CommandState,
     opening: &OpeningId,
     round: &Round,
 ) -> Result<(), Problem> {
-    bring_round(state, opening.clone(), Actor::Timer(name), round).await.map(drop)
+    submit_round(state, opening.clone(), Actor::Timer(name), round).await.map(drop)
 }
 
-async fn bring_round(
+async fn submit_round(
     state: &CommandState,
     opening: OpeningId,
     actor: Actor,
     round: &Round,
 ) -> Result<Response, Problem> {
-    let command = Command::BringBeacon { beacon: round.verified()?, drawn: None };
-    answer::as_change(state.decide(opening, None, actor, command).await)
+    let command = Command::BringBeacon { beacon: round.verify()?, drawn: None };
+    response::created_as_ok(state.decide(opening, None, actor, command).await)
 }

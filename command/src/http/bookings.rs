@@ -10,20 +10,20 @@ use usher_events::ids::{Actor, BookingId, HoldId, OpeningId, PaymentReference, R
 use usher_events::plan::Money;
 use usher_http::body::{IdempotencyKey, Json, Path, Query};
 use usher_http::problem::Problem;
-use usher_opening::{Command, Resource};
+use usher_opening::{Command, CommandResult};
 use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 
 use super::callers::{BoxOffice, Customer, Payer, Seller};
-use super::openapi::{BookingAnswer, PaidBackAnswer};
-use super::{Shared, answer};
+use super::openapi::{BookingResponse, RefundPaidResponse};
+use super::{SharedState, response};
 use crate::writer::Reply;
 
-pub(super) fn routes() -> OpenApiRouter<Shared> {
+pub(super) fn routes() -> OpenApiRouter<SharedState> {
     OpenApiRouter::new()
         .routes(routes!(confirm, move_booking, cancel))
         .routes(routes!(cancel_seat))
-        .routes(routes!(pay_back))
+        .routes(routes!(mark_refund_paid))
 }
 
 /// The hold to book, and its payment.
@@ -60,7 +60,7 @@ struct BookingBody {
     params(("opening" = String, Path), ("booking" = uuid::Uuid, Path, description = "Client-generated id")),
     request_body = BookingBody,
     responses(
-        (status = 201, description = "Booked", body = BookingAnswer),
+        (status = 201, description = "Booked", body = BookingResponse),
         (status = 200, description = "Already booked; returns the current booking"),
         (status = 403, description = "Problem `merchant-confirms`"),
         (status = 404, description = "Problem `unknown-opening`; `unknown-hold` (also for another visitor's hold), \
@@ -73,7 +73,7 @@ struct BookingBody {
     )
 )]
 async fn confirm(
-    State(state): State<Shared>,
+    State(state): State<SharedState>,
     Path((opening, booking)): Path<(OpeningId, BookingId)>,
     Payer(actor): Payer,
     Json(body): Json<BookingBody>,
@@ -81,19 +81,19 @@ async fn confirm(
     let BookingBody { hold, payment_reference, seats, paid } = body;
     let paid = paid.unwrap_or_default();
     let partition = state.writers.partition_of(&opening);
-    let unseen = seats.is_none() && paid.is_empty() && matches!(actor, Actor::Merchant(_));
+    let seats_omitted = seats.is_none() && paid.is_empty() && matches!(actor, Actor::Merchant(_));
     let command = Command::Confirm { booking, hold, payment_reference, seats, paid };
-    let reply = state.ask(&opening, None, actor, command)?.await;
+    let reply = state.submit(&opening, None, actor, command)?.await;
     if let Ok(Reply::Done { created: true, resource, .. }) = &reply
-        && let Resource::Booking { swapped: true, .. } = **resource
-        && unseen
+        && let CommandResult::Booking { swapped: true, .. } = **resource
+        && seats_omitted
     {
         warn!(
             %opening, %hold, %booking,
             "booked without `seats` after a seat swap: the payment may be for other seats; send them with each booking"
         );
     }
-    answer::respond(&opening, partition, reply)
+    response::respond(&opening, partition, reply)
 }
 
 /// Cancel a booking and free its seats.
@@ -109,7 +109,7 @@ async fn confirm(
             It is stored permanently in the log: omit personal data.")
     ),
     responses(
-        (status = 200, description = "Cancelled, now or earlier; returns the current booking", body = BookingAnswer),
+        (status = 200, description = "Cancelled, now or earlier; returns the current booking", body = BookingResponse),
         (status = 403, description = "Problem `merchant-cancels` with `until`: visitors cannot cancel, or the \
             deadline has passed"),
         (status = 404, description = "Problem `unknown-opening` or `unknown-booking`"),
@@ -117,22 +117,27 @@ async fn confirm(
     )
 )]
 async fn cancel(
-    State(state): State<Shared>,
+    State(state): State<SharedState>,
     Path((opening, booking)): Path<(OpeningId, BookingId)>,
     Customer(actor): Customer,
-    Query(how): Query<Cancellation>,
+    Query(params): Query<CancellationParams>,
 ) -> Result<Response, Problem> {
-    let command = how.command(&actor, booking, None)?;
-    answer::as_change(state.decide(opening, None, actor, command).await)
+    let command = params.into_command(&actor, booking, None)?;
+    response::created_as_ok(state.decide(opening, None, actor, command).await)
 }
 
 #[derive(Deserialize)]
-struct Cancellation {
+struct CancellationParams {
     block: Option<String>,
 }
 
-impl Cancellation {
-    fn command(self, actor: &Actor, booking: BookingId, seat: Option<SeatId>) -> Result<Command, Problem> {
+impl CancellationParams {
+    fn into_command(
+        self,
+        actor: &Actor,
+        booking: BookingId,
+        seat: Option<SeatId>,
+    ) -> Result<Command, Problem> {
         match (self.block, actor) {
             (None, _) => Ok(Command::Cancel { booking, seat }),
             (Some(reason), Actor::Operator(_)) => Ok(Command::CancelAndBlock { booking, seat, reason }),
@@ -153,7 +158,7 @@ impl Cancellation {
             It is stored permanently in the log: omit personal data.")
     ),
     responses(
-        (status = 200, description = "Cancelled, now or earlier; returns the current booking", body = BookingAnswer),
+        (status = 200, description = "Cancelled, now or earlier; returns the current booking", body = BookingResponse),
         (status = 403, description = "Problem `merchant-cancels` with `until`: visitors cannot cancel, or the \
             deadline has passed"),
         (status = 404, description = "Problem `unknown-opening` or `unknown-booking`"),
@@ -162,13 +167,13 @@ impl Cancellation {
     )
 )]
 async fn cancel_seat(
-    State(state): State<Shared>,
+    State(state): State<SharedState>,
     Path((opening, booking, seat)): Path<(OpeningId, BookingId, SeatId)>,
     Customer(actor): Customer,
-    Query(how): Query<Cancellation>,
+    Query(params): Query<CancellationParams>,
 ) -> Result<Response, Problem> {
-    let command = how.command(&actor, booking, Some(seat))?;
-    answer::as_change(state.decide(opening, None, actor, command).await)
+    let command = params.into_command(&actor, booking, Some(seat))?;
+    response::created_as_ok(state.decide(opening, None, actor, command).await)
 }
 
 /// A booking's new seats.
@@ -193,7 +198,7 @@ struct MoveBody {
     params(("opening" = String, Path), ("booking" = uuid::Uuid, Path), ("Idempotency-Key" = uuid::Uuid, Header)),
     request_body = MoveBody,
     responses(
-        (status = 200, description = "The current booking", body = BookingAnswer),
+        (status = 200, description = "The current booking", body = BookingResponse),
         (status = 404, description = "Problem `unknown-opening` or `unknown-booking`"),
         (status = 409, description = "Problem `seats-taken` or `booking-cancelled`"),
         (status = 422, description = "Problem `invalid`: the number of seats or their prices differ; \
@@ -201,30 +206,32 @@ struct MoveBody {
     )
 )]
 async fn move_booking(
-    State(state): State<Shared>,
+    State(state): State<SharedState>,
     Path((opening, booking)): Path<(OpeningId, BookingId)>,
     BoxOffice(actor): BoxOffice,
     IdempotencyKey(id): IdempotencyKey,
     Json(MoveBody { seats, block }): Json<MoveBody>,
 ) -> Result<Response, Problem> {
-    answer::as_change(state.decide(opening, Some(id), actor, Command::Move { booking, seats, block }).await)
+    response::created_as_ok(
+        state.decide(opening, Some(id), actor, Command::Move { booking, seats, block }).await,
+    )
 }
 
 /// Mark a refund as paid.
 ///
 /// usher does not transfer money. This only removes the refund from the list of refunds due.
 #[utoipa::path(
-    put, path = "/v1/openings/{opening}/refunds/{refund}/payment", tag = "seats",
+    put, path = "/v1/openings/{opening}/refunds/{refund}/payment", operation_id = "pay_back", tag = "seats",
     security(("merchant" = []), ("operator" = [])),
     params(("opening" = String, Path), ("refund" = String, Path, description = "Id from the list of refunds")),
     responses(
-        (status = 201, description = "Marked", body = PaidBackAnswer),
+        (status = 201, description = "Marked", body = RefundPaidResponse),
         (status = 200, description = "Already marked as paid"),
         (status = 404, description = "Problem `unknown-opening` or `unknown-refund`")
     )
 )]
-async fn pay_back(
-    State(state): State<Shared>,
+async fn mark_refund_paid(
+    State(state): State<SharedState>,
     Path((opening, refund)): Path<(OpeningId, RefundId)>,
     Seller(actor): Seller,
 ) -> Result<Response, Problem> {

@@ -3,7 +3,7 @@
 use axum::extract::State;
 use axum::response::Response;
 use serde::Deserialize;
-use usher_events::ids::{ActedBy, CheckInId, OpeningId, SeatId, ShowingId};
+use usher_events::ids::{ActorHeader, CheckInId, OpeningId, SeatId, ShowingId};
 use usher_events::reference::BookingReference;
 use usher_events::time::{Timestamp, rfc3339};
 use usher_http::body::{Json, Path};
@@ -13,10 +13,10 @@ use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 
 use super::callers::Door;
-use super::openapi::GuestsAnswer;
-use super::{Shared, answer, door_codes, problems};
+use super::openapi::BookingCheckInsResponse;
+use super::{SharedState, door_codes, problems, response};
 
-pub(super) fn routes() -> OpenApiRouter<Shared> {
+pub(super) fn routes() -> OpenApiRouter<SharedState> {
     OpenApiRouter::new().routes(routes!(check_in, undo_check_in))
 }
 
@@ -53,7 +53,7 @@ struct CheckInBody {
     params(("opening" = String, Path), ("check_in" = uuid::Uuid, Path, description = "Client-generated id")),
     request_body(content = CheckInBody, example = json!({"reference": "333-3333", "door": "North"})),
     responses(
-        (status = 201, description = "Checked in; let the guests enter", body = GuestsAnswer),
+        (status = 201, description = "Checked in; let the guests enter", body = BookingCheckInsResponse),
         (status = 200, description = "Already processed under this id"),
         (status = 404, description = "Problem `unknown-opening` or `unknown-booking`; `not-found` for a code if \
             `receipt.keys` is not set"),
@@ -64,15 +64,15 @@ struct CheckInBody {
     )
 )]
 async fn check_in(
-    State(state): State<Shared>,
+    State(state): State<SharedState>,
     Path((opening, check_in)): Path<(OpeningId, CheckInId)>,
     Door(actor): Door,
     Json(body): Json<CheckInBody>,
 ) -> Result<Response, Problem> {
     let reference = match (&body.code, &body.reference) {
-        (Some(code), None) => match door_codes::read(&state, code)? {
-            Some(said) if said.opening == opening => said.reference,
-            Some(_) => return Err(problems::of_refusal(&Refusal::UnknownBooking)),
+        (Some(code), None) => match door_codes::verify_code(&state, code)? {
+            Some(door_code) if door_code.opening == opening => door_code.reference,
+            Some(_) => return Err(problems::from_refusal(&Refusal::UnknownBooking)),
             None => {
                 return Err(Problem::invalid(
                     "code",
@@ -80,10 +80,10 @@ async fn check_in(
                 ));
             }
         },
-        (None, Some(reference)) => typed(reference.trim())?,
+        (None, Some(reference)) => normalize_reference(reference.trim())?,
         _ => return Err(Problem::invalid("reference", "expected `reference`, or `code`")),
     };
-    let door = body.door.unwrap_or_else(|| ActedBy::read(&actor.header()).name.to_owned());
+    let door = body.door.unwrap_or_else(|| ActorHeader::parse(&actor.header()).name.to_owned());
     let seats = body.seats.unwrap_or_default();
     let arrival = Arrival { reference, showing: body.showing, door, seats, entered_at: body.at };
     state.decide(opening, None, actor, Command::CheckIn { check_in, arrival }).await
@@ -95,20 +95,20 @@ async fn check_in(
     security(("operator" = [])),
     params(("opening" = String, Path), ("check_in" = uuid::Uuid, Path)),
     responses(
-        (status = 200, description = "Undone, now or earlier", body = GuestsAnswer),
+        (status = 200, description = "Undone, now or earlier", body = BookingCheckInsResponse),
         (status = 404, description = "Problem `unknown-opening` or `unknown-check-in`")
     )
 )]
 async fn undo_check_in(
-    State(state): State<Shared>,
+    State(state): State<SharedState>,
     Path((opening, check_in)): Path<(OpeningId, CheckInId)>,
     Door(actor): Door,
 ) -> Result<Response, Problem> {
-    answer::as_change(state.decide(opening, None, actor, Command::UndoCheckIn { check_in }).await)
+    response::created_as_ok(state.decide(opening, None, actor, Command::UndoCheckIn { check_in }).await)
 }
 
 /// What a booking is called, however it was typed.
-fn typed(text: &str) -> Result<String, Problem> {
+fn normalize_reference(text: &str) -> Result<String, Problem> {
     match (text.parse::<BookingReference>(), text.parse::<uuid::Uuid>()) {
         (Ok(reference), _) => Ok(reference.to_string()),
         (_, Ok(id)) => Ok(id.to_string()),

@@ -12,33 +12,33 @@ use usher_http::as_of::AsOf;
 use usher_http::body::{IdempotencyKey, Json, Path};
 use usher_http::door_code::DoorCode;
 use usher_http::problem::Problem;
-use usher_opening::{Command, Refusal, Resource};
+use usher_opening::{Command, CommandResult, Refusal};
 use utoipa::ToSchema;
 use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 
 use super::callers::{Customer, Seller};
-use super::openapi::BookingAnswer;
-use super::tickets::Nothing;
-use super::{Shared, answer, problems, receipts};
+use super::openapi::BookingResponse;
+use super::tickets::EmptyBody;
+use super::{SharedState, problems, receipts, response};
 use crate::writer::Reply;
 
-pub(super) fn routes() -> OpenApiRouter<Shared> {
-    OpenApiRouter::new().routes(routes!(code, replace_code)).routes(routes!(coded))
+pub(super) fn routes() -> OpenApiRouter<SharedState> {
+    OpenApiRouter::new().routes(routes!(get_door_code, replace_code)).routes(routes!(look_up_code))
 }
 
 /// A QR code has no room for more.
-const LONGEST: usize = 2_953;
+const MAX_CODE_BYTES: usize = 2_953;
 
 /// The most bytes of seat labels in a code. With more, a phone's screen shows modules too small to scan.
-const LABEL_BYTES: usize = 400;
+const MAX_LABEL_BYTES: usize = 400;
 
 /// The labels of the first seats, and the number of all if some are left out.
 fn labels(places: &[SeatLabel]) -> (Vec<String>, Option<usize>) {
     let mut bytes = 0;
     let fits = |label: &String| {
         bytes += label.len() + 3;
-        bytes <= LABEL_BYTES
+        bytes <= MAX_LABEL_BYTES
     };
     let labels: Vec<String> = places.iter().map(SeatLabel::text).take_while(fits).collect();
     let count = (labels.len() < places.len()).then_some(places.len());
@@ -46,7 +46,7 @@ fn labels(places: &[SeatLabel]) -> (Vec<String>, Option<usize>) {
 }
 
 /// A code as a picture: its path and its size.
-fn drawn(code: &str) -> Result<(String, usize), Problem> {
+fn render_qr(code: &str) -> Result<(String, usize), Problem> {
     // A screen is never torn, and fewer modules are read sooner.
     let drawn = QrCode::with_error_correction_level(code, EcLevel::L).map_err(Problem::internal)?;
     let size = drawn.width();
@@ -55,7 +55,8 @@ fn drawn(code: &str) -> Result<(String, usize), Problem> {
 
 /// A booking's door code.
 #[derive(Serialize, ToSchema)]
-struct CodeAnswer {
+#[schema(as = CodeAnswer)]
+struct DoorCodeResponse {
     /// A JWT containing the showing, the booking reference and the seats.
     #[schema(example = "eyJ0eXAiOiJ1c2hlci1ib29raW5nK2p3dCIsImFsZyI6IkVkRFNBIn0...")]
     code: String,
@@ -89,37 +90,38 @@ fn path(modules: &[Color], size: usize) -> String {
 /// The code is signed, so a door can verify it offline with the keys at `/.well-known/usher-receipts.json`. It
 /// admits whoever presents it, and the visitor can keep it or pass it on.
 #[utoipa::path(
-    post, path = "/v1/openings/{opening}/bookings/{booking}/code", tag = "seats",
+    post, path = "/v1/openings/{opening}/bookings/{booking}/code", operation_id = "code", tag = "seats",
     security(("visitor" = []), ("merchant" = []), ("operator" = [])),
     params(("opening" = String, Path), ("booking" = uuid::Uuid, Path)),
-    request_body = Nothing,
+    request_body = EmptyBody,
     responses(
-        (status = 200, description = "The code, which is the same for every request", body = CodeAnswer),
+        (status = 200, description = "The code, which is the same for every request", body = DoorCodeResponse),
         (status = 404, description = "Problem `unknown-opening` or `unknown-booking`; `not-found` if \
             `receipt.keys` is not set"),
         (status = 409, description = "Problem `booking-cancelled`")
     )
 )]
-async fn code(
-    State(state): State<Shared>,
+async fn get_door_code(
+    State(state): State<SharedState>,
     Path((opening, booking)): Path<(OpeningId, BookingId)>,
     Customer(actor): Customer,
-    Json(Nothing {}): Json<Nothing>,
+    Json(EmptyBody {}): Json<EmptyBody>,
 ) -> Result<Response, Problem> {
-    let (keys, partition) = (receipts::keys(&state)?, state.writers.partition_of(&opening));
-    let reply = state.ask(&opening, None, actor, Command::AskBooking { booking })?.await;
+    let (keys, partition) =
+        (receipts::receipt_keys_or_not_found(&state)?, state.writers.partition_of(&opening));
+    let reply = state.submit(&opening, None, actor, Command::AskBooking { booking })?.await;
     let Ok(Reply::Done { resource, position, .. }) = &reply else {
-        return answer::respond(&opening, partition, reply);
+        return response::respond(&opening, partition, reply);
     };
-    let Resource::Booking { state: booked, showing, places, reference, .. } = &**resource else {
-        return answer::respond(&opening, partition, reply);
+    let CommandResult::Booking { state: booked, showing, places, reference, .. } = &**resource else {
+        return response::respond(&opening, partition, reply);
     };
-    not_cancelled(*booked)?;
+    ensure_not_cancelled(*booked)?;
     let reference = reference.clone().unwrap_or_else(|| booking.0.to_string());
     let (seats, count) = labels(&places.places());
     let code = keys.sign_booking(&DoorCode { opening, showing: showing.clone(), reference, seats, count })?;
-    let (qr, qr_size) = drawn(&code)?;
-    private(&CodeAnswer { code, qr, qr_size, as_of: AsOf::one(partition, *position) })
+    let (qr, qr_size) = render_qr(&code)?;
+    no_store_response(&DoorCodeResponse { code, qr, qr_size, as_of: AsOf::one(partition, *position) })
 }
 
 /// Replace a leaked door code.
@@ -131,19 +133,19 @@ async fn code(
     security(("merchant" = []), ("operator" = [])),
     params(("opening" = String, Path), ("booking" = uuid::Uuid, Path), ("Idempotency-Key" = uuid::Uuid, Header)),
     responses(
-        (status = 200, description = "The booking with its new reference", body = BookingAnswer),
+        (status = 200, description = "The booking with its new reference", body = BookingResponse),
         (status = 404, description = "Problem `unknown-opening` or `unknown-booking`"),
         (status = 409, description = "Problem `booking-cancelled`"),
         (status = 422, description = "Problem `id-reused`")
     )
 )]
 async fn replace_code(
-    State(state): State<Shared>,
+    State(state): State<SharedState>,
     Path((opening, booking)): Path<(OpeningId, BookingId)>,
     Seller(actor): Seller,
     IdempotencyKey(id): IdempotencyKey,
 ) -> Result<Response, Problem> {
-    answer::as_change(state.decide(opening, Some(id), actor, Command::ReplaceCode { booking }).await)
+    response::created_as_ok(state.decide(opening, Some(id), actor, Command::ReplaceCode { booking }).await)
 }
 
 /// A door code that was saved or sent to another device.
@@ -157,7 +159,8 @@ struct CodeBody {
 
 /// The booking that a door code belongs to.
 #[derive(Serialize, ToSchema)]
-struct CodedAnswer {
+#[schema(as = CodedAnswer)]
+struct DoorCodeLookupResponse {
     /// The QR code, as returned to the visitor who booked.
     #[schema(example = "M0 0.5h7M8 0.5h1M11 0.5h3")]
     qr: String,
@@ -187,37 +190,39 @@ struct CodedAnswer {
 /// Lets the owner open the ticket on another device. Only the code is required, e.g. from a link that they sent to
 /// themselves or from the organiser's e-mail.
 #[utoipa::path(
-    post, path = "/v1/openings/{opening}/codes", tag = "seats",
+    post, path = "/v1/openings/{opening}/codes", operation_id = "coded", tag = "seats",
     params(("opening" = String, Path)),
     request_body = CodeBody,
     responses(
-        (status = 200, description = "The current booking", body = CodedAnswer),
+        (status = 200, description = "The current booking", body = DoorCodeLookupResponse),
         (status = 404, description = "Problem `unknown-opening`; `unknown-booking`: no booking in this opening has \
             this code; `not-found` if `receipt.keys` is not set"),
         (status = 409, description = "Problem `booking-cancelled` or `code-replaced`")
     )
 )]
-async fn coded(
-    State(state): State<Shared>,
+async fn look_up_code(
+    State(state): State<SharedState>,
     Path(opening): Path<OpeningId>,
     Json(CodeBody { code }): Json<CodeBody>,
 ) -> Result<Response, Problem> {
     let partition = state.writers.partition_of(&opening);
-    let unknown = || problems::of_refusal(&Refusal::UnknownBooking);
-    let said = read(&state, &code)?;
-    let DoorCode { reference, .. } = said.filter(|said| said.opening == opening).ok_or_else(unknown)?;
-    let reply = state.writers.ask(&opening, Command::AskCalled { reference }).await;
+    let unknown = || problems::from_refusal(&Refusal::UnknownBooking);
+    let door_code = verify_code(&state, &code)?;
+    let DoorCode { reference, .. } =
+        door_code.filter(|door_code| door_code.opening == opening).ok_or_else(unknown)?;
+    let reply = state.writers.query(&opening, Command::AskCalled { reference }).await;
     let Reply::Done { resource, position, .. } = &reply else {
-        return answer::respond(&opening, partition, Ok(reply));
+        return response::respond(&opening, partition, Ok(reply));
     };
-    let Resource::Booking { booking, state: booked, showing, seats, places, reference, .. } = &**resource
+    let CommandResult::Booking { booking, state: booked, showing, seats, places, reference, .. } =
+        &**resource
     else {
-        return answer::respond(&opening, partition, Ok(reply));
+        return response::respond(&opening, partition, Ok(reply));
     };
-    not_cancelled(*booked)?;
+    ensure_not_cancelled(*booked)?;
     let (booking, reference, showing) = (*booking, reference.clone(), showing.clone());
-    let ((qr, qr_size), as_of) = (drawn(&code)?, AsOf::one(partition, *position));
-    private(&CodedAnswer {
+    let ((qr, qr_size), as_of) = (render_qr(&code)?, AsOf::one(partition, *position));
+    no_store_response(&DoorCodeLookupResponse {
         qr,
         qr_size,
         booking,
@@ -230,21 +235,21 @@ async fn coded(
 }
 
 /// What a code says; none where it is not signed by us.
-pub(super) fn read(state: &Shared, code: &str) -> Result<Option<DoorCode>, Problem> {
-    let keys = receipts::keys(state)?;
-    Ok(Some(code).filter(|code| code.len() <= LONGEST).and_then(|code| keys.read_booking(code).ok()))
+pub(super) fn verify_code(state: &SharedState, code: &str) -> Result<Option<DoorCode>, Problem> {
+    let keys = receipts::receipt_keys_or_not_found(state)?;
+    Ok(Some(code).filter(|code| code.len() <= MAX_CODE_BYTES).and_then(|code| keys.read_booking(code).ok()))
 }
 
-fn not_cancelled(booked: BookingState) -> Result<(), Problem> {
+fn ensure_not_cancelled(booked: BookingState) -> Result<(), Problem> {
     match booked {
         BookingState::Booked => Ok(()),
-        BookingState::Cancelled => Err(problems::of_refusal(&Refusal::BookingCancelled)),
+        BookingState::Cancelled => Err(problems::from_refusal(&Refusal::BookingCancelled)),
     }
 }
 
 /// An answer that nobody else may keep.
-fn private(answer: &impl Serialize) -> Result<Response, Problem> {
-    let mut response = answer::json(StatusCode::OK, answer)?;
+fn no_store_response(payload: &impl Serialize) -> Result<Response, Problem> {
+    let mut response = response::json_response(StatusCode::OK, payload)?;
     response.headers_mut().insert(header::CACHE_CONTROL, HeaderValue::from_static("no-store"));
     Ok(response)
 }

@@ -12,14 +12,14 @@ use usher_http::as_of::AsOf;
 use usher_http::auth;
 use usher_http::body::{Json, Query};
 use usher_http::problem::Problem;
-use usher_opening::{Command, Refusal, Resource};
+use usher_opening::{Command, CommandResult, Refusal};
 use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 
 use super::forward::{MAX_BATCH, MAX_HANDOVERS};
-use super::openapi::HeardTogetherAnswer;
-use super::{Shared, problems};
-use crate::presence::Here;
+use super::openapi::HeartbeatBatchResponse;
+use super::{SharedState, problems};
+use crate::presence::PresentVisitor;
 use crate::writer::{Owner, Reply, Writers};
 
 /// Parameters of a heartbeat.
@@ -32,14 +32,14 @@ pub(super) struct HeartbeatParams {
     _quiet: Option<bool>,
 }
 
-pub(super) fn routes() -> OpenApiRouter<Shared> {
-    OpenApiRouter::new().routes(routes!(hear_together))
+pub(super) fn routes() -> OpenApiRouter<SharedState> {
+    OpenApiRouter::new().routes(routes!(submit_heartbeat_batch))
 }
 
 /// What became of a heartbeat; also what instances tell each other.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(tag = "heard", rename_all = "kebab-case")]
-pub(super) enum Heard {
+pub(super) enum HeartbeatOutcome {
     /// It was heard.
     Here { state: TicketState, next_in_s: u32, as_of: AsOf },
     /// The ticket is done, left or spent.
@@ -78,63 +78,71 @@ pub(super) struct Heartbeats {
 
 /// What became of each, in the same order.
 #[derive(Debug, Serialize, Deserialize)]
-pub(super) struct HeardTogether {
-    pub(super) answers: Vec<Heard>,
+pub(super) struct HeartbeatBatchOutcome {
+    pub(super) answers: Vec<HeartbeatOutcome>,
 }
 
 /// Delivers a heartbeat to the opening's owner, following the partition if it is being handed over.
 pub(super) async fn deliver(
-    state: &Shared,
+    state: &SharedState,
     opening: &OpeningId,
     ticket: &Ticket,
     headers: &HeaderMap,
-) -> Result<Heard, Problem> {
+) -> Result<HeartbeatOutcome, Problem> {
     for _ in 0..=MAX_HANDOVERS {
         let owner = state.writers.owner(opening);
-        let heard = match (&owner, &state.relay) {
+        let outcome = match (&owner, &state.relay) {
             (Owner::Other(address), Some(relay)) => {
-                relay.tell(address.clone(), opening.clone(), headers).await?
+                relay.forward_heartbeat(address.clone(), opening.clone(), headers).await?
             }
-            _ => heard(&state.writers, opening, ticket).await,
+            _ => record_heartbeat(&state.writers, opening, ticket).await,
         };
-        if heard != Heard::Elsewhere || !state.forwards() || !state.writers.handed_over(opening, &owner).await
+        if outcome != HeartbeatOutcome::Elsewhere
+            || !state.has_forwarding()
+            || !state.writers.wait_for_handover(opening, &owner).await
         {
-            return Ok(heard);
+            return Ok(outcome);
         }
     }
-    Ok(Heard::Elsewhere)
+    Ok(HeartbeatOutcome::Elsewhere)
 }
 
 /// Records a relayed heartbeat. The sender may have seen this instance's takeover before it is ready to serve.
-async fn heard_relayed(writers: &Writers, opening: &OpeningId, ticket: &Ticket) -> Heard {
+async fn record_relayed_heartbeat(
+    writers: &Writers,
+    opening: &OpeningId,
+    ticket: &Ticket,
+) -> HeartbeatOutcome {
     if writers.owner(opening) == Owner::Nobody {
-        Box::pin(writers.handed_over(opening, &Owner::Nobody)).await;
+        Box::pin(writers.wait_for_handover(opening, &Owner::Nobody)).await;
     }
-    heard(writers, opening, ticket).await
+    record_heartbeat(writers, opening, ticket).await
 }
 
 /// Records a heartbeat, if this instance owns the opening's partition.
-async fn heard(writers: &Writers, opening: &OpeningId, ticket: &Ticket) -> Heard {
-    let (position, heard) = match writers.heartbeat(opening, ticket) {
-        Some((position, Ok(Some(here)))) => (position, Ok(here)),
+async fn record_heartbeat(writers: &Writers, opening: &OpeningId, ticket: &Ticket) -> HeartbeatOutcome {
+    let (position, outcome) = match writers.heartbeat(opening, ticket) {
+        Some((position, Ok(Some(visitor)))) => (position, Ok(visitor)),
         Some((position, Err(refusal))) => (position, Err(refusal)),
         // The opening is evicted, or its partition is being handed over.
-        Some((_, Ok(None))) => match writers.ask(opening, Command::AskTicket { ticket: *ticket }).await {
+        Some((_, Ok(None))) => match writers.query(opening, Command::AskTicket { ticket: *ticket }).await {
             Reply::Done { resource, position, .. } => match *resource {
-                Resource::There { state, next_in_s } => (position, Ok(Here::new(state, next_in_s))),
-                _ => return Heard::Elsewhere,
+                CommandResult::There { state, next_in_s } => {
+                    (position, Ok(PresentVisitor::new(state, next_in_s)))
+                }
+                _ => return HeartbeatOutcome::Elsewhere,
             },
             Reply::Refused { refusal, position } => (position, Err(*refusal)),
-            Reply::Unknown | Reply::Elsewhere(_) => return Heard::Elsewhere,
+            Reply::Unknown | Reply::Elsewhere(_) => return HeartbeatOutcome::Elsewhere,
         },
-        None => return Heard::Elsewhere,
+        None => return HeartbeatOutcome::Elsewhere,
     };
     let as_of = AsOf::one(writers.partition_of(opening), position);
-    match heard {
-        Ok(Here { state, next_in_s, .. }) => Heard::Here { state, next_in_s, as_of },
-        Err(Refusal::Gone { state }) => Heard::Gone { state, as_of },
-        Err(Refusal::UnknownOpening | Refusal::Archived { .. }) => Heard::UnknownOpening { as_of },
-        Err(_) => Heard::UnknownTicket { as_of },
+    match outcome {
+        Ok(PresentVisitor { state, next_in_s, .. }) => HeartbeatOutcome::Here { state, next_in_s, as_of },
+        Err(Refusal::Gone { state }) => HeartbeatOutcome::Gone { state, as_of },
+        Err(Refusal::UnknownOpening | Refusal::Archived { .. }) => HeartbeatOutcome::UnknownOpening { as_of },
+        Err(_) => HeartbeatOutcome::UnknownTicket { as_of },
     }
 }
 
@@ -144,31 +152,33 @@ async fn heard(writers: &Writers, opening: &OpeningId, ticket: &Ticket) -> Heard
 /// Anyone can call this route: each heartbeat is authenticated by its own secret, and grants nothing beyond that
 /// ticket's `presence` route. The batch is not forwarded again.
 #[utoipa::path(
-    post, path = "/v1/heartbeats", tag = "between instances",
+    post, path = "/v1/heartbeats", operation_id = "hear_together", tag = "between instances",
     params(HeartbeatParams),
     request_body = Heartbeats,
     responses(
-        (status = 200, description = "The result of each heartbeat, in request order", body = HeardTogetherAnswer),
+        (status = 200, description = "The result of each heartbeat, in request order", body = HeartbeatBatchResponse),
         (status = 422, description = "More than 256 heartbeats")
     )
 )]
-async fn hear_together(
-    State(state): State<Shared>,
+async fn submit_heartbeat_batch(
+    State(state): State<SharedState>,
     _params: Query<HeartbeatParams>,
     Json(Heartbeats { heartbeats }): Json<Heartbeats>,
-) -> Result<axum::Json<HeardTogether>, Problem> {
+) -> Result<axum::Json<HeartbeatBatchOutcome>, Problem> {
     if heartbeats.len() > MAX_BATCH {
         return Err(Problem::invalid("heartbeats", format!("more than {MAX_BATCH}")));
     }
-    let hear = async |heartbeat: Heartbeat| match auth::secret(&heartbeat.secret) {
-        Some(secret) => heard_relayed(&state.writers, &heartbeat.opening, &Ticket::of_secret(&secret)).await,
-        None => Heard::NoSecret,
+    let record = async |heartbeat: Heartbeat| match auth::decode_secret(&heartbeat.secret) {
+        Some(secret) => {
+            record_relayed_heartbeat(&state.writers, &heartbeat.opening, &Ticket::from_secret(&secret)).await
+        }
+        None => HeartbeatOutcome::NoSecret,
     };
-    Ok(axum::Json(HeardTogether { answers: join_all(heartbeats.into_iter().map(hear)).await }))
+    Ok(axum::Json(HeartbeatBatchOutcome { answers: join_all(heartbeats.into_iter().map(record)).await }))
 }
 
 #[derive(Serialize)]
-struct Answer<'a> {
+struct HeartbeatResponse<'a> {
     ticket: &'a Ticket,
     state: TicketState,
     next_in_s: u32,
@@ -176,17 +186,17 @@ struct Answer<'a> {
 }
 
 /// What the visitor is told.
-pub(super) fn respond(ticket: &Ticket, heard: Heard) -> Result<Response, Problem> {
-    let refused = |refusal, as_of: AsOf| Err(problems::of_refusal(&refusal).with("as_of", as_of));
-    match heard {
-        Heard::Here { state, next_in_s, as_of } => {
-            let answer = Answer { ticket, state, next_in_s, as_of };
-            Ok((StatusCode::OK, axum::Json(answer)).into_response())
+pub(super) fn respond(ticket: &Ticket, outcome: HeartbeatOutcome) -> Result<Response, Problem> {
+    let refused = |refusal, as_of: AsOf| Err(problems::from_refusal(&refusal).with("as_of", as_of));
+    match outcome {
+        HeartbeatOutcome::Here { state, next_in_s, as_of } => {
+            let response = HeartbeatResponse { ticket, state, next_in_s, as_of };
+            Ok((StatusCode::OK, axum::Json(response)).into_response())
         }
-        Heard::Gone { state, as_of } => refused(Refusal::Gone { state }, as_of),
-        Heard::UnknownTicket { as_of } => refused(Refusal::UnknownTicket, as_of),
-        Heard::UnknownOpening { as_of } => refused(Refusal::UnknownOpening, as_of),
-        Heard::Elsewhere => Err(problems::owner_changed()),
-        Heard::NoSecret => Err(Problem::unauthorized("expected the visitor's secret")),
+        HeartbeatOutcome::Gone { state, as_of } => refused(Refusal::Gone { state }, as_of),
+        HeartbeatOutcome::UnknownTicket { as_of } => refused(Refusal::UnknownTicket, as_of),
+        HeartbeatOutcome::UnknownOpening { as_of } => refused(Refusal::UnknownOpening, as_of),
+        HeartbeatOutcome::Elsewhere => Err(problems::owner_changed()),
+        HeartbeatOutcome::NoSecret => Err(Problem::unauthorized("expected the visitor's secret")),
     }
 }

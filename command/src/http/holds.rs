@@ -8,34 +8,34 @@ use serde::{Deserialize, Serialize};
 use usher_events::ids::{Actor, CommandId, ExtensionId, HoldId, OpeningId, SeatId, ShowingId};
 use usher_http::body::{IdempotencyKey, Json, Path};
 use usher_http::problem::Problem;
-use usher_opening::{Best, Command, Relax};
+use usher_opening::{BestSeatsRequest, Command, Relaxation};
 use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 
-use super::callers::{Extender, Holder};
-use super::forward::{Elsewhere, VisitorCommand};
-use super::openapi::HoldAnswer;
-use super::tickets::Nothing;
-use super::{Shared, answer};
+use super::callers::{HoldManager, Holder};
+use super::forward::{ForwardToOwner, VisitorCommand};
+use super::openapi::HoldResponse;
+use super::tickets::EmptyBody;
+use super::{SharedState, response};
 
-pub(super) fn routes() -> OpenApiRouter<Shared> {
+pub(super) fn routes() -> OpenApiRouter<SharedState> {
     OpenApiRouter::new().routes(routes!(hold, swap, release)).routes(routes!(extend))
 }
 
 /// Has the opening's writer decide on a choice of seats. Where they cannot be
 /// had, the answer names others if there is time to look for them.
-async fn choose(
-    state: &Shared,
+async fn submit_seat_choice(
+    state: &SharedState,
     opening: OpeningId,
     (id, actor): (Option<CommandId>, Actor),
     command: Command,
 ) -> Result<Response, Problem> {
     let partition = state.writers.partition_of(&opening);
-    let reply = match state.ask(&opening, id, actor, command)?.await {
-        Ok(reply) => Ok(state.alternatives.look_for(reply).await),
+    let reply = match state.submit(&opening, id, actor, command)?.await {
+        Ok(reply) => Ok(state.alternatives.add_alternative(reply).await),
         overloaded => overloaded,
     };
-    answer::respond(&opening, partition, reply)
+    response::respond(&opening, partition, reply)
 }
 
 /// The seats to hold.
@@ -53,7 +53,7 @@ pub(super) struct HoldBody {
     /// one wheelchair space and seats with it. Otherwise wheelchair spaces are chosen last, and only while the
     /// policy does not reserve them.
     #[serde(default)]
-    best: Option<BestBody>,
+    best: Option<BestSeatsBody>,
     /// Whether a guest uses a wheelchair. Required to hold wheelchair spaces while the policy reserves them.
     #[serde(default)]
     #[schema(required = false)]
@@ -66,8 +66,9 @@ pub(super) struct HoldBody {
 
 /// Criteria for best-seat selection.
 #[derive(Debug, Clone, Serialize, Deserialize, utoipa::ToSchema)]
+#[schema(as = BestBody)]
 #[serde(deny_unknown_fields)]
-struct BestBody {
+struct BestSeatsBody {
     /// Number of seats.
     #[schema(minimum = 1, maximum = 100, example = 2)]
     count: u32,
@@ -80,7 +81,7 @@ struct BestBody {
     /// group behind the other.
     #[serde(default)]
     #[schema(value_type = String, required = false, pattern = "^(nothing|single|split)$", example = "nothing")]
-    relax: Relax,
+    relax: Relaxation,
     /// One ticket type for each seat. If omitted, all get the first type.
     #[serde(default)]
     #[schema(example = json!([]))]
@@ -97,7 +98,7 @@ struct BestBody {
     params(("opening" = String, Path), ("hold" = uuid::Uuid, Path, description = "Client-generated id")),
     request_body = HoldBody,
     responses(
-        (status = 201, description = "Held", body = HoldAnswer),
+        (status = 201, description = "Held", body = HoldResponse),
         (status = 200, description = "Already held by the same request; returns the current hold"),
         (status = 403, description = "Problem `not-inside`"),
         (status = 401, description = "Problem `pass-refused` with a reason: expired, audience, unknown-key, \
@@ -116,7 +117,7 @@ struct BestBody {
     )
 )]
 async fn hold(
-    State(state): State<Shared>,
+    State(state): State<SharedState>,
     Path((opening, hold)): Path<(OpeningId, HoldId)>,
     holder: Holder,
     Json(body): Json<HoldBody>,
@@ -127,13 +128,13 @@ async fn hold(
             hold,
             body: Box::new(body),
         });
-        return Ok(Elsewhere { address, command }.into_response());
+        return Ok(ForwardToOwner { address, command }.into_response());
     }
     hold_as(&state, opening, hold, holder, body).await
 }
 
 pub(super) async fn hold_as(
-    state: &Shared,
+    state: &SharedState,
     opening: OpeningId,
     hold: HoldId,
     Holder { ticket, actor }: Holder,
@@ -146,13 +147,13 @@ pub(super) async fn hold_as(
         (None, Some(_)) if !ticket_types.is_empty() => {
             return Err(Problem::invalid("ticket_types", "with `best`, use `best.ticket_types`"));
         }
-        (None, Some(BestBody { count, category, relax, ticket_types })) => {
-            let best = Best { count, category, relax, wheelchair };
+        (None, Some(BestSeatsBody { count, category, relax, ticket_types })) => {
+            let best = BestSeatsRequest { count, category, relax, wheelchair };
             Command::HoldBest { hold, ticket, showing, best, ticket_types: ticket_types.unwrap_or_default() }
         }
         _ => return Err(Problem::invalid("seats", "expected `seats` or `best`, and not both")),
     };
-    choose(state, opening, (None, actor), command).await
+    submit_seat_choice(state, opening, (None, actor), command).await
 }
 
 /// A hold's new seats.
@@ -184,7 +185,7 @@ struct SwapBody {
     ),
     request_body = SwapBody,
     responses(
-        (status = 200, description = "Swapped, now or earlier; returns the current hold", body = HoldAnswer),
+        (status = 200, description = "Swapped, now or earlier; returns the current hold", body = HoldResponse),
         (status = 403, description = "Problem `not-inside`"),
         (status = 401, description = "Problem `pass-refused` with a reason: expired, audience, unknown-key, \
             signature, algorithm, issuer or malformed"),
@@ -197,7 +198,7 @@ struct SwapBody {
     )
 )]
 async fn swap(
-    State(state): State<Shared>,
+    State(state): State<SharedState>,
     Path((opening, hold)): Path<(OpeningId, HoldId)>,
     Holder { ticket, actor }: Holder,
     IdempotencyKey(id): IdempotencyKey,
@@ -206,7 +207,7 @@ async fn swap(
     let SwapBody { seats, wheelchair, ticket_types } = body;
     let command =
         Command::Swap { hold, ticket, seats, wheelchair, ticket_types: ticket_types.unwrap_or_default() };
-    answer::as_change(choose(&state, opening, (Some(id), actor), command).await)
+    response::created_as_ok(submit_seat_choice(&state, opening, (Some(id), actor), command).await)
 }
 
 /// Release a hold.
@@ -217,7 +218,7 @@ async fn swap(
     security(("visitor" = []), ("pass" = []), ("merchant" = []), ("operator" = [])),
     params(("opening" = String, Path), ("hold" = uuid::Uuid, Path)),
     responses(
-        (status = 200, description = "Released, now or earlier; returns the current hold", body = HoldAnswer),
+        (status = 200, description = "Released, now or earlier; returns the current hold", body = HoldResponse),
         (status = 401, description = "Problem `pass-refused` with a reason: expired, audience, unknown-key, \
             signature, algorithm, issuer or malformed"),
         (status = 404, description = "Problem `unknown-opening` or `unknown-hold` (also for another visitor's hold)"),
@@ -226,11 +227,11 @@ async fn swap(
     )
 )]
 async fn release(
-    State(state): State<Shared>,
+    State(state): State<SharedState>,
     Path((opening, hold)): Path<(OpeningId, HoldId)>,
-    Extender(Holder { ticket, actor }): Extender,
+    HoldManager(Holder { ticket, actor }): HoldManager,
 ) -> Result<Response, Problem> {
-    answer::as_change(state.decide(opening, None, actor, Command::Release { hold, ticket }).await)
+    response::created_as_ok(state.decide(opening, None, actor, Command::Release { hold, ticket }).await)
 }
 
 /// Extend a hold.
@@ -244,9 +245,9 @@ async fn release(
         ("opening" = String, Path), ("hold" = uuid::Uuid, Path),
         ("extension" = uuid::Uuid, Path, description = "Client-generated id")
     ),
-    request_body = Nothing,
+    request_body = EmptyBody,
     responses(
-        (status = 201, description = "Extended; returns the current hold", body = HoldAnswer),
+        (status = 201, description = "Extended; returns the current hold", body = HoldResponse),
         (status = 200, description = "Already extended by the same request"),
         (status = 401, description = "Problem `pass-refused` with a reason: expired, audience, unknown-key, \
             signature, algorithm, issuer or malformed"),
@@ -257,10 +258,10 @@ async fn release(
     )
 )]
 async fn extend(
-    State(state): State<Shared>,
+    State(state): State<SharedState>,
     Path((opening, hold, extension)): Path<(OpeningId, HoldId, ExtensionId)>,
-    Extender(Holder { ticket, actor }): Extender,
-    Json(Nothing {}): Json<Nothing>,
+    HoldManager(Holder { ticket, actor }): HoldManager,
+    Json(EmptyBody {}): Json<EmptyBody>,
 ) -> Result<Response, Problem> {
     state.decide(opening, None, actor, Command::Extend { hold, ticket, extension }).await
 }

@@ -5,11 +5,11 @@ use std::net::IpAddr;
 use axum::response::Response;
 use usher_events::ids::{Actor, OpeningId, Ticket};
 use usher_http::problem::Problem;
-use usher_opening::{Command, Joiner, Pseudonyms, Refusal, Resource};
+use usher_opening::{Command, CommandResult, Joiner, Pseudonyms, Refusal};
 
 use super::rate_limit::ClientAddress;
-use super::{CommandState, answer, problems};
-use crate::claims::{Person, StoreFault, SubjectKey};
+use super::{CommandState, problems, response};
+use crate::claims::{KeyStoreError, Person, SubjectKey};
 use crate::writer::{Overloaded, Reply};
 
 /// Joins, once the rate limits have let the join through.
@@ -21,15 +21,15 @@ pub(super) async fn join(
     client: Option<ClientAddress>,
 ) -> Result<Response, Problem> {
     let source = client.and_then(|client| state.join_rates.source(client));
-    let reply = decide(state, opening, ticket, person, source).await?;
-    answer::respond(opening, state.writers.partition_of(opening), reply)
+    let reply = submit_join(state, opening, ticket, person, source).await?;
+    response::respond(opening, state.writers.partition_of(opening), reply)
 }
 
 /// The writer's reply to a join from `address`, which is none for an exempt network.
 ///
 /// Unless the opening's key is in memory, the opening is asked first whether it needs one. So no key is made for an
 /// opening that does not exist or records no pseudonyms.
-async fn decide(
+async fn submit_join(
     state: &CommandState,
     opening: &OpeningId,
     ticket: Ticket,
@@ -40,14 +40,14 @@ async fn decide(
         subject: key.as_ref().zip(person).and_then(|(key, person)| key.subject(person)),
         source: key.as_ref().zip(address).and_then(|(key, address)| key.source(address)),
     };
-    let ask = |pseudonyms| {
+    let submit = |pseudonyms| {
         let command = match (person.map(|person| person.groups.clone()), pseudonyms) {
             (None, None) => Command::Join { ticket },
             (groups, pseudonyms) => Command::JoinWith { ticket, joiner: Joiner { groups, pseudonyms } },
         };
-        state.ask(opening, None, Actor::Visitor(ticket), command)
+        state.submit(opening, None, Actor::Visitor(ticket), command)
     };
-    let reply = ask(state.claims.known_key(opening).map(|key| pseudonyms(Some(key))))?.await;
+    let reply = submit(state.claims.cached_key(opening).map(|key| pseudonyms(Some(key))))?.await;
     if !is_refused(&reply, &Refusal::KeyNeeded) {
         return Ok(reply);
     }
@@ -55,25 +55,27 @@ async fn decide(
     Box::pin(async {
         let is_unused = has_no_subjects(state, opening);
         if person.is_none() {
-            return Ok(ask(Some(pseudonyms(state.claims.key_for_source(opening, is_unused).await)))?.await);
+            return Ok(submit(Some(pseudonyms(state.claims.key_for_source(opening, is_unused).await)))?.await);
         }
         let key = state.claims.key(opening, is_unused).await;
-        let reply = ask(Some(pseudonyms(key.clone().ok())))?.await;
+        let reply = submit(Some(pseudonyms(key.clone().ok())))?.await;
         match key {
-            Err(cause) if is_refused(&reply, &Refusal::ClaimNeeded) => Err(problems::no_subject(cause)),
+            Err(cause) if is_refused(&reply, &Refusal::ClaimNeeded) => {
+                Err(problems::subject_key_unavailable(cause))
+            }
             _ => Ok(reply),
         }
     })
     .await
 }
 
-fn is_refused(reply: &Result<Reply, Overloaded>, with: &Refusal) -> bool {
-    matches!(reply, Ok(Reply::Refused { refusal, .. }) if **refusal == *with)
+fn is_refused(reply: &Result<Reply, Overloaded>, expected: &Refusal) -> bool {
+    matches!(reply, Ok(Reply::Refused { refusal, .. }) if **refusal == *expected)
 }
 
-async fn has_no_subjects(state: &CommandState, opening: &OpeningId) -> Result<bool, StoreFault> {
-    match state.writers.ask(opening, Command::AskSubjects).await {
-        Reply::Done { resource, .. } => Ok(*resource == Resource::Subjects { count: 0 }),
-        _ => Err(StoreFault("cannot create a key while the opening's writer is unavailable".to_owned())),
+async fn has_no_subjects(state: &CommandState, opening: &OpeningId) -> Result<bool, KeyStoreError> {
+    match state.writers.query(opening, Command::AskSubjects).await {
+        Reply::Done { resource, .. } => Ok(*resource == CommandResult::Subjects { count: 0 }),
+        _ => Err(KeyStoreError("cannot create a key while the opening's writer is unavailable".to_owned())),
     }
 }

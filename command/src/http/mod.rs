@@ -1,7 +1,6 @@
 //! The HTTP of commands.
 
 mod alternatives;
-mod answer;
 mod beacon;
 mod bookings;
 mod callers;
@@ -13,13 +12,14 @@ mod heartbeats;
 mod holds;
 mod joining;
 mod openapi;
+mod opening_control;
 mod openings;
 mod passes;
 mod payments;
 mod problems;
 mod rate_limit;
 mod receipts;
-mod running;
+mod response;
 mod seating;
 mod showings;
 mod sources;
@@ -42,17 +42,18 @@ use utoipa_axum::router::OpenApiRouter;
 
 #[allow(deprecated)]
 pub use crate::deprecated::JoinRates;
-pub use beacon::{Round, bring_beacon_as};
+pub use beacon::{Round, submit_beacon_as};
 pub use forward::Forwarder;
 pub use openings::schedule_as;
 pub use rate_limit::JoinRateLimits;
 
-use alternatives::Alternatives;
-use forward::{Forwarding, Relay};
+use alternatives::AlternativeSeatFinder;
+use forward::{ForwardingState, HeartbeatRelay};
 use usher_opening::{Command, Request};
 use usher_trace::Step;
 
 use crate::claims::Claims;
+pub use crate::deprecated::http::*;
 use crate::draw_keys::DrawKeys;
 use crate::writer::{Overloaded, Owner, Reply, Writers};
 
@@ -76,26 +77,26 @@ pub struct CommandState {
 }
 
 /// What each request is given: one handle, instead of one for each part.
-type Shared = Arc<RouteState>;
+type SharedState = Arc<RouteState>;
 
 /// The caller's state, and what the routes add to it. As layers, these would cost allocations on every request.
 #[derive(Debug)]
 struct RouteState {
     command: CommandState,
-    alternatives: Alternatives,
+    alternatives: AlternativeSeatFinder,
     /// None if there are no other instances.
-    relay: Option<Relay>,
+    relay: Option<HeartbeatRelay>,
 }
 
 impl RouteState {
     /// Whether the forwarding layer is in front of the routes.
-    fn forwards(&self) -> bool {
+    fn has_forwarding(&self) -> bool {
         self.relay.is_some()
     }
 
     /// The address to which the commands of `opening` are forwarded; none if they are decided here.
     fn other_owner(&self, opening: &OpeningId) -> Option<Arc<str>> {
-        match self.forwards().then(|| self.writers.owner(opening))? {
+        match self.has_forwarding().then(|| self.writers.owner(opening))? {
             Owner::Other(address) => Some(address),
             Owner::Me | Owner::Nobody => None,
         }
@@ -122,11 +123,11 @@ impl CommandState {
         command: Command,
     ) -> impl Future<Output = Result<Response, Problem>> + Send + use<> {
         let partition = self.writers.partition_of(&opening);
-        let reply = self.ask(&opening, id, actor, command);
-        async move { answer::respond(&opening, partition, reply?.await) }
+        let reply = self.submit(&opening, id, actor, command);
+        async move { response::respond(&opening, partition, reply?.await) }
     }
 
-    fn ask(
+    fn submit(
         &self,
         opening: &OpeningId,
         id: Option<CommandId>,
@@ -139,7 +140,7 @@ impl CommandState {
         // Anyone may join with any ticket; every other command shows a secret.
         let joins = matches!(command, Command::Join { .. } | Command::JoinWith { .. });
         if let (Actor::Visitor(ticket), false) = (&actor, joins) {
-            self.writers.sign_of_life(opening, ticket);
+            self.writers.record_activity(opening, ticket);
         }
         let step = Step::request(id, command.name(), !matches!(actor, Actor::Visitor(_)));
         let request = Request { id, digest, actor, now: Timestamp::default(), command };
@@ -156,17 +157,17 @@ impl CommandState {
 }
 
 async fn in_callers_trace(request: axum::extract::Request, next: axum::middleware::Next) -> Response {
-    match usher_trace::Caller::of(request.headers()) {
+    match usher_trace::Caller::from_headers(request.headers()) {
         Some(caller) => caller.scope(next.run(request)).await,
         None => next.run(request).await,
     }
 }
 
-fn routes() -> OpenApiRouter<Shared> {
+fn routes() -> OpenApiRouter<SharedState> {
     OpenApiRouter::new()
         .merge(openings::routes())
         .merge(showings::routes())
-        .merge(running::routes())
+        .merge(opening_control::routes())
         .merge(passes::routes())
         .merge(receipts::routes())
         .merge(beacon::routes())
@@ -181,7 +182,7 @@ fn routes() -> OpenApiRouter<Shared> {
 }
 
 /// What the routes of commands say of themselves, for whoever does not have them.
-pub fn described() -> OpenApi {
+pub fn openapi_document() -> OpenApi {
     let mut openapi = routes().into_openapi();
     openapi::complete(&mut openapi);
     openapi
@@ -190,19 +191,20 @@ pub fn described() -> OpenApi {
 /// The routes of commands. With a `forwarder`, requests for partitions of
 /// other instances are passed on to them.
 pub fn router(state: CommandState, forwarder: Option<Forwarder>) -> (Router, OpenApi) {
-    let relay = forwarder.clone().map(Relay::new);
-    let shared = Arc::new(RouteState { command: state.clone(), alternatives: Alternatives::new(), relay });
+    let relay = forwarder.clone().map(HeartbeatRelay::new);
+    let shared =
+        Arc::new(RouteState { command: state.clone(), alternatives: AlternativeSeatFinder::new(), relay });
     let (router, mut openapi) = routes().with_state(Arc::clone(&shared)).split_for_parts();
     openapi::complete(&mut openapi);
     // A layer costs something on each request: there are those that do something.
-    let router = match usher_trace::is_on() {
+    let router = match usher_trace::is_enabled() {
         true => router.layer(axum::middleware::from_fn(in_callers_trace)),
         false => router,
     };
     let router = match forwarder {
         Some(forwarder) => {
-            let forwarding = Arc::new(Forwarding::new(state, forwarder));
-            let router = router.layer(from_fn_with_state(forwarding, forward::to_owner));
+            let forwarding = Arc::new(ForwardingState::new(state, forwarder));
+            let router = router.layer(from_fn_with_state(forwarding, forward::forward_to_owner));
             router.merge(forward::routes().with_state(shared))
         }
         None => router,

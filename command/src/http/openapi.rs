@@ -7,17 +7,18 @@
 
 use std::collections::BTreeMap;
 
-use usher_events::ids::REASON_CHARS;
+use usher_events::ids::MAX_REASON_CHARS;
 use usher_events::plan::SeatLabel;
 use usher_events::prices::Prices;
-use usher_http::openapi::{self, Common};
+use usher_http::openapi::{self, CommonProblems};
 use utoipa::ToSchema;
 use utoipa::openapi::path::{Parameter, ParameterBuilder, ParameterIn};
 use utoipa::openapi::{ObjectBuilder, OpenApi, Required, Type};
 
 /// An opening's current state.
 #[derive(ToSchema)]
-pub(super) struct OpeningAnswer {
+#[schema(as = OpeningAnswer)]
+pub(super) struct OpeningResponse {
     #[schema(example = "concert-2026")]
     opening: String,
     /// scheduled, drawing, open, paused, draining or closed.
@@ -55,7 +56,8 @@ pub(super) struct OpeningAnswer {
 
 /// A stored seating plan.
 #[derive(ToSchema)]
-pub(super) struct PlanAnswer {
+#[schema(as = PlanAnswer)]
+pub(super) struct PlanResponse {
     #[schema(example = "gangnam-1")]
     plan: String,
     /// Number of seats.
@@ -67,7 +69,8 @@ pub(super) struct PlanAnswer {
 
 /// A showing's current state.
 #[derive(ToSchema)]
-pub(super) struct ShowingAnswer {
+#[schema(as = ShowingAnswer)]
+pub(super) struct ShowingResponse {
     #[schema(example = "gangnam-1-1900")]
     showing: String,
     #[schema(example = "Lumen Gangnam, hall 1, 19:00")]
@@ -103,7 +106,8 @@ pub(super) struct ShowingAnswer {
 
 /// The result of a manual admission.
 #[derive(ToSchema)]
-pub(super) struct AdmissionAnswer {
+#[schema(as = AdmissionAnswer)]
+pub(super) struct AdmissionResponse {
     admission: uuid::Uuid,
     #[schema(example = 50)]
     count: u32,
@@ -116,7 +120,8 @@ pub(super) struct AdmissionAnswer {
 
 /// A queue ticket's current state.
 #[derive(ToSchema)]
-pub(super) struct TicketAnswer {
+#[schema(as = TicketAnswer)]
+pub(super) struct TicketResponse {
     #[schema(example = "02d449a31fbb267c8f352e9968a79e3e5fc95c1bbeaa502fd6454ebde5a4bedc")]
     ticket: String,
     /// lobby, waiting, away, admitted, inside, done, left or spent.
@@ -131,17 +136,19 @@ pub(super) struct TicketAnswer {
 
 /// The results of a batch of heartbeats.
 #[derive(ToSchema)]
-pub(super) struct HeardTogetherAnswer {
+#[schema(as = HeardTogetherAnswer)]
+pub(super) struct HeartbeatBatchResponse {
     #[schema(example = json!([
         { "heard": "here", "state": "waiting", "next_in_s": 40, "as_of": "3.1042" },
         { "heard": "unknown-ticket", "as_of": "3.1042" }
     ]))]
-    answers: Vec<HeardAnswer>,
+    answers: Vec<HeartbeatResultResponse>,
 }
 
 /// The result of one heartbeat.
 #[derive(ToSchema)]
-pub(super) struct HeardAnswer {
+#[schema(as = HeardAnswer)]
+pub(super) struct HeartbeatResultResponse {
     /// here, gone, unknown-ticket, unknown-opening, elsewhere or no-secret.
     #[schema(example = "here")]
     heard: String,
@@ -159,7 +166,8 @@ pub(super) struct HeardAnswer {
 
 /// When to send the next heartbeat.
 #[derive(ToSchema)]
-pub(super) struct PresenceAnswer {
+#[schema(as = PresenceAnswer)]
+pub(super) struct PresenceResponse {
     #[schema(example = "02d449a31fbb267c8f352e9968a79e3e5fc95c1bbeaa502fd6454ebde5a4bedc")]
     ticket: String,
     #[schema(example = "waiting")]
@@ -176,7 +184,8 @@ pub(super) struct PresenceAnswer {
 
 /// A visit to the seat window.
 #[derive(ToSchema)]
-pub(super) struct EntryAnswer {
+#[schema(as = EntryAnswer)]
+pub(super) struct EntryResponse {
     #[schema(example = "02d449a31fbb267c8f352e9968a79e3e5fc95c1bbeaa502fd6454ebde5a4bedc")]
     ticket: String,
     #[schema(example = "inside")]
@@ -197,7 +206,8 @@ pub(super) struct EntryAnswer {
 
 /// A JSON Web Key Set (RFC 7517).
 #[derive(ToSchema)]
-pub(super) struct KeySetAnswer {
+#[schema(as = KeySetAnswer)]
+pub(super) struct KeySetResponse {
     #[schema(value_type = Vec<serde_json::Map<String, serde_json::Value>>, example = json!([{
         "kty": "OKP", "crv": "Ed25519", "use": "sig", "alg": "EdDSA", "kid": "2026-a",
         "x": "11qYAYKxCrfVS_7TyWQHOg7hcvPapiMlrwIaaPcHURo"
@@ -207,7 +217,8 @@ pub(super) struct KeySetAnswer {
 
 /// A hold's current state.
 #[derive(ToSchema)]
-pub(super) struct HoldAnswer {
+#[schema(as = HoldAnswer)]
+pub(super) struct HoldResponse {
     hold: uuid::Uuid,
     /// live, released, expired or booked.
     #[schema(example = "live")]
@@ -240,7 +251,8 @@ pub(super) struct HoldAnswer {
 
 /// A booking's current state.
 #[derive(ToSchema)]
-pub(super) struct BookingAnswer {
+#[schema(as = BookingAnswer)]
+pub(super) struct BookingResponse {
     booking: uuid::Uuid,
     /// booked or cancelled.
     #[schema(example = "booked")]
@@ -270,7 +282,8 @@ pub(super) struct BookingAnswer {
 
 /// A booking's check-in details.
 #[derive(ToSchema)]
-pub(super) struct GuestsAnswer {
+#[schema(as = GuestsAnswer)]
+pub(super) struct BookingCheckInsResponse {
     booking: uuid::Uuid,
     #[schema(required = true, example = "K7M-4QXA")]
     reference: Option<String>,
@@ -286,14 +299,15 @@ pub(super) struct GuestsAnswer {
     #[schema(example = json!([{
         "at": "2026-03-02T09:41:00Z", "door": "North", "check_in": "528ca33d-6f0e-4c1b-9a57-0d1c2b3a4f5e", "seats": []
     }]))]
-    check_ins: Vec<CheckInAnswer>,
+    check_ins: Vec<CheckInResponse>,
     #[schema(example = "3.1042")]
     as_of: String,
 }
 
 /// The time and door of a check-in.
 #[derive(ToSchema)]
-struct CheckInAnswer {
+#[schema(as = CheckInAnswer)]
+struct CheckInResponse {
     #[schema(format = DateTime, example = "2026-03-02T09:41:00Z")]
     at: String,
     #[schema(example = "North")]
@@ -307,7 +321,8 @@ struct CheckInAnswer {
 
 /// A paid refund.
 #[derive(ToSchema)]
-pub(super) struct PaidBackAnswer {
+#[schema(as = PaidBackAnswer)]
+pub(super) struct RefundPaidResponse {
     #[schema(example = "528ca33d-6f0e-4c1b-9a57-0d1c2b3a4f5e.0")]
     refund: String,
     /// When it was first marked as paid.
@@ -318,7 +333,7 @@ pub(super) struct PaidBackAnswer {
 }
 
 /// The problems that routes have for what they are, not for what they do.
-const COMMON: Common = Common {
+const COMMON_PROBLEMS: CommonProblems = CommonProblems {
     any: &[
         ("400", "Problem `malformed` identifies the parameter or the JSON error"),
         ("410", "Problem `archived`: half a year has passed since the opening's close and its last showing"),
@@ -341,18 +356,18 @@ const COMMON: Common = Common {
 
 /// Completes what the routes say of themselves.
 pub(super) fn complete(openapi: &mut OpenApi) {
-    openapi::complete(openapi, &COMMON);
+    openapi::complete(openapi, &COMMON_PROBLEMS);
     for operation in openapi.paths.paths.values_mut().flat_map(openapi::operations) {
         let callers = serde_json::to_string(&operation.security).unwrap_or_default();
         if callers.contains("operator") {
-            operation.parameters.get_or_insert_default().push(reason().into());
+            operation.parameters.get_or_insert_default().push(reason_parameter().into());
         }
     }
 }
 
 /// What staff and shops may say of any act.
-fn reason() -> Parameter {
-    let text = ObjectBuilder::new().schema_type(Type::String).max_length(Some(REASON_CHARS));
+fn reason_parameter() -> Parameter {
+    let text = ObjectBuilder::new().schema_type(Type::String).max_length(Some(MAX_REASON_CHARS));
     ParameterBuilder::new()
         .name("reason")
         .parameter_in(ParameterIn::Query)

@@ -14,19 +14,19 @@ use usher_events::plan::{Plan, SeatDetails, Showing, Titles};
 use usher_events::policy::{Join, Policy};
 use usher_events::prices::Prices;
 use usher_events::time::{Timestamp, rfc3339};
-use usher_http::body::{IdempotencyKey, Json, LARGE, Path};
+use usher_http::body::{IdempotencyKey, Json, LARGE_LIMIT_BYTES, Path};
 use usher_http::problem::Problem;
 use usher_opening::{Command, Schedule, schedule_id};
 use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 
-use super::beacon::NamedBeacon;
+use super::beacon::BeaconSpec;
 use super::callers::Operator;
-use super::openapi::{OpeningAnswer, PlanAnswer};
+use super::openapi::{OpeningResponse, PlanResponse};
 use super::seating::SeatingBody;
-use super::{CommandState, Shared, answer, problems};
+use super::{CommandState, SharedState, problems, response};
 
-pub(super) fn routes() -> OpenApiRouter<Shared> {
+pub(super) fn routes() -> OpenApiRouter<SharedState> {
     OpenApiRouter::new()
         .routes(routes!(schedule, reschedule))
         .routes(routes!(change_policy))
@@ -60,7 +60,7 @@ struct ScheduleBody {
     closes_at: Timestamp,
     /// Optional public randomness beacon that the draw waits for. It cannot be added or changed later.
     #[serde(default)]
-    beacon: Option<NamedBeacon>,
+    beacon: Option<BeaconSpec>,
     /// The policy. Omitted rules use their defaults.
     #[serde(default)]
     #[schema(value_type = Map<String, Value>, example = json!({"capacity": 200, "payment": "merchant"}))]
@@ -137,16 +137,16 @@ struct ShowingBody {
 
 /// A body with plans: whoever sends too large a one is told how large it may
 /// be, and what to do.
-struct WithPlans<T>(T);
+struct JsonWithPlans<T>(T);
 
-impl<S: Send + Sync, T: DeserializeOwned> FromRequest<S> for WithPlans<T> {
+impl<S: Send + Sync, T: DeserializeOwned> FromRequest<S> for JsonWithPlans<T> {
     type Rejection = Problem;
 
     async fn from_request(request: Request, state: &S) -> Result<Self, Problem> {
-        let read = Json::<T, LARGE>::from_request(request, state).await;
+        let read = Json::<T, LARGE_LIMIT_BYTES>::from_request(request, state).await;
         read.map(|Json(body)| Self(body)).map_err(|problem| match problem.kind() {
-            "too-large" => problem.with("max_bytes", LARGE).detail(format!(
-                "at most {LARGE} bytes: omit the plan fields that usher ignores, or add plans one by one"
+            "too-large" => problem.with("max_bytes", LARGE_LIMIT_BYTES).detail(format!(
+                "at most {LARGE_LIMIT_BYTES} bytes: omit the plan fields that usher ignores, or add plans one by one"
             )),
             _ => problem,
         })
@@ -154,7 +154,7 @@ impl<S: Send + Sync, T: DeserializeOwned> FromRequest<S> for WithPlans<T> {
 }
 
 impl ShowingBody {
-    fn showing(self) -> Showing {
+    fn into_showing(self) -> Showing {
         let Self {
             showing,
             title,
@@ -180,7 +180,7 @@ impl ShowingBody {
             venue,
             region,
             external_id,
-            prices: prices.unwrap_or_default().composed(),
+            prices: prices.unwrap_or_default().normalized(),
             released: Default::default(),
         }
     }
@@ -196,7 +196,7 @@ pub async fn schedule_as(
 ) -> Result<bool, Problem> {
     let body: ScheduleBody = usher_http::body::parse(body.to_string().as_bytes())?;
     let actor = Actor::Operator(name.into());
-    match schedule_body(state, opening.clone(), actor, body).await {
+    match schedule_from_body(state, opening.clone(), actor, body).await {
         Ok(response) if response.status().is_success() => Ok(response.status() == StatusCode::CREATED),
         Ok(_) => Err(problems::owner_changed()),
         Err(problem) if problem.kind() == "id-reused" => Ok(false),
@@ -211,21 +211,21 @@ pub async fn schedule_as(
     params(("opening" = String, Path, description = "`[a-z0-9][a-z0-9-]{0,63}`, never reused")),
     request_body = ScheduleBody,
     responses(
-        (status = 201, description = "Scheduled", body = OpeningAnswer),
+        (status = 201, description = "Scheduled", body = OpeningResponse),
         (status = 200, description = "Already scheduled by the same request; returns the current opening"),
         (status = 422, description = "Problem `id-reused`: another opening has this id")
     )
 )]
 async fn schedule(
-    State(state): State<Shared>,
+    State(state): State<SharedState>,
     Path(opening): Path<OpeningId>,
     Operator(actor): Operator,
-    WithPlans(body): WithPlans<ScheduleBody>,
+    JsonWithPlans(body): JsonWithPlans<ScheduleBody>,
 ) -> Result<Response, Problem> {
-    schedule_body(&state, opening, actor, body).await
+    schedule_from_body(&state, opening, actor, body).await
 }
 
-async fn schedule_body(
+async fn schedule_from_body(
     state: &CommandState,
     opening: OpeningId,
     actor: Actor,
@@ -253,7 +253,7 @@ async fn schedule_body(
         policy: body.policy,
         beacon: body.beacon.map(Beacon::from),
         plans,
-        showings: body.showings.into_iter().map(ShowingBody::showing).collect(),
+        showings: body.showings.into_iter().map(ShowingBody::into_showing).collect(),
         seed_commitment,
         draw_key_id,
     };
@@ -310,14 +310,14 @@ pub(super) fn named_time_or_null<'de, D: Deserializer<'de>>(
     params(("opening" = String, Path), ("Idempotency-Key" = uuid::Uuid, Header)),
     request_body = RescheduleBody,
     responses(
-        (status = 200, description = "The current opening", body = OpeningAnswer),
+        (status = 200, description = "The current opening", body = OpeningResponse),
         (status = 404, description = "Problem `unknown-opening`"),
         (status = 409, description = "Problem `lobby-closed` or `wrong-state`"),
         (status = 422, description = "Problem `id-reused`")
     )
 )]
 async fn reschedule(
-    State(state): State<Shared>,
+    State(state): State<SharedState>,
     Path(opening): Path<OpeningId>,
     Operator(actor): Operator,
     IdempotencyKey(id): IdempotencyKey,
@@ -325,7 +325,7 @@ async fn reschedule(
 ) -> Result<Response, Problem> {
     let RescheduleBody { title, titles, poster, opens_at, drains_at, closes_at } = body;
     let command = Command::Reschedule { title, titles, poster, opens_at, drains_at, closes_at };
-    answer::as_change(state.decide(opening, Some(id), actor, command).await)
+    response::created_as_ok(state.decide(opening, Some(id), actor, command).await)
 }
 
 /// Update the policy with a JSON merge patch.
@@ -338,26 +338,26 @@ async fn reschedule(
         example = json!({"capacity": 300, "admissions_per_minute": null})
     ),
     responses(
-        (status = 200, description = "The opening with its policy", body = OpeningAnswer),
+        (status = 200, description = "The opening with its policy", body = OpeningResponse),
         (status = 404, description = "Problem `unknown-opening`"),
         (status = 409, description = "Problem `wrong-state`: the opening is closed"),
         (status = 422, description = "Problem `id-reused`")
     )
 )]
 async fn change_policy(
-    State(state): State<Shared>,
+    State(state): State<SharedState>,
     Path(opening): Path<OpeningId>,
     Operator(actor): Operator,
     IdempotencyKey(id): IdempotencyKey,
     Json(patch): Json<Value>,
 ) -> Result<Response, Problem> {
     check_patch(&state, &patch)?;
-    answer::as_change(state.decide(opening, Some(id), actor, Command::ChangePolicy { patch }).await)
+    response::created_as_ok(state.decide(opening, Some(id), actor, Command::ChangePolicy { patch }).await)
 }
 
 /// Refuses rules that this deployment cannot enforce.
 fn check_supported(state: &CommandState, policy: &Policy) -> Result<(), Problem> {
-    if policy.uses_claims() && !state.claims.are_taken() {
+    if policy.uses_claims() && !state.claims.has_issuers() {
         let field = if policy.join == Join::Claim { "policy.join" } else { "policy.phases" };
         return Err(Problem::invalid(field, "no claim issuer is configured (`claims.issuers`)"));
     }
@@ -379,13 +379,14 @@ fn check_patch(state: &CommandState, patch: &Value) -> Result<(), Problem> {
     // Null brings a default back; any value of the field will do here. Some defaults are not written.
     let any = Policy { join: Join::Claim, sold_until_s: 0, ..Policy::default() };
     let defaults = serde_json::to_value(any).map_err(Problem::internal)?;
-    for (field, asked) in changes {
-        let value = if asked.is_null() { defaults.get(field).unwrap_or(asked) } else { asked };
-        let alone = Map::from_iter([(field.clone(), value.clone())]);
-        let alone = serde_json::from_value::<Policy>(Value::Object(alone));
-        let alone = alone.map_err(|error| Problem::invalid(&format!("policy.{field}"), error.to_string()))?;
-        if !asked.is_null() {
-            check_supported(state, &alone)?;
+    for (field, requested) in changes {
+        let value = if requested.is_null() { defaults.get(field).unwrap_or(requested) } else { requested };
+        let single_rule = Map::from_iter([(field.clone(), value.clone())]);
+        let single_rule = serde_json::from_value::<Policy>(Value::Object(single_rule));
+        let single_rule =
+            single_rule.map_err(|error| Problem::invalid(&format!("policy.{field}"), error.to_string()))?;
+        if !requested.is_null() {
+            check_supported(state, &single_rule)?;
         }
     }
     Ok(())
@@ -417,7 +418,7 @@ struct PlanBody {
     params(("opening" = String, Path), ("plan" = String, Path)),
     request_body = PlanBody,
     responses(
-        (status = 201, description = "Added", body = PlanAnswer),
+        (status = 201, description = "Added", body = PlanResponse),
         (status = 200, description = "Already added by the same request"),
         (status = 404, description = "Problem `unknown-opening`"),
         (status = 409, description = "Problem `wrong-state`: the opening is closed"),
@@ -425,10 +426,10 @@ struct PlanBody {
     )
 )]
 async fn add_plan(
-    State(state): State<Shared>,
+    State(state): State<SharedState>,
     Path((opening, name)): Path<(OpeningId, PlanName)>,
     Operator(actor): Operator,
-    WithPlans(body): WithPlans<PlanBody>,
+    JsonWithPlans(body): JsonWithPlans<PlanBody>,
 ) -> Result<Response, Problem> {
     let plan = Box::new(Plan::new(body.seating.into(), body.details));
     state.decide(opening, None, actor, Command::AddPlan { name, plan }).await

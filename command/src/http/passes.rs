@@ -6,14 +6,14 @@ use bytes::Bytes;
 use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 
-use super::Shared;
-use super::openapi::KeySetAnswer;
+use super::SharedState;
+use super::openapi::KeySetResponse;
 
 /// How long a site may keep the keys. Whoever replaces a key waits longer
 /// than this between its steps.
-const CACHED_FOR: HeaderValue = HeaderValue::from_static("public, max-age=300");
+const KEY_SET_CACHE_CONTROL: HeaderValue = HeaderValue::from_static("public, max-age=300");
 
-pub(super) fn routes() -> OpenApiRouter<Shared> {
+pub(super) fn routes() -> OpenApiRouter<SharedState> {
     OpenApiRouter::new().routes(routes!(key_set))
 }
 
@@ -22,9 +22,9 @@ pub(super) fn routes() -> OpenApiRouter<Shared> {
 /// A key is published well before it is first used for signing, and remains published for a while afterwards.
 #[utoipa::path(
     get, path = "/.well-known/jwks.json", tag = "queue",
-    responses((status = 200, description = "The keys", body = KeySetAnswer))
+    responses((status = 200, description = "The keys", body = KeySetResponse))
 )]
-async fn key_set(State(state): State<Shared>) -> ([(HeaderName, HeaderValue); 2], Bytes) {
+async fn key_set(State(state): State<SharedState>) -> ([(HeaderName, HeaderValue); 2], Bytes) {
     let json = HeaderValue::from_static("application/json");
-    ([(header::CONTENT_TYPE, json), (header::CACHE_CONTROL, CACHED_FOR)], state.passes.published())
+    ([(header::CONTENT_TYPE, json), (header::CACHE_CONTROL, KEY_SET_CACHE_CONTROL)], state.passes.published())
 }

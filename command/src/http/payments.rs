@@ -11,12 +11,12 @@ use usher_opening::Command;
 use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 
-use super::callers::{Buyer, Seller};
-use super::openapi::HoldAnswer;
-use super::{Shared, answer};
+use super::callers::{PaymentStarter, Seller};
+use super::openapi::HoldResponse;
+use super::{SharedState, response};
 
-pub(super) fn routes() -> OpenApiRouter<Shared> {
-    OpenApiRouter::new().routes(routes!(start, end))
+pub(super) fn routes() -> OpenApiRouter<SharedState> {
+    OpenApiRouter::new().routes(routes!(start_payment, end_payment))
 }
 
 /// A payment attempt.
@@ -35,7 +35,7 @@ struct PaymentBody {
 /// Call this before sending the visitor to a payment page, and calculate the total from the seats in the response.
 /// If the payment fails, the seats can be swapped again. The hold can still expire.
 #[utoipa::path(
-    put, path = "/v1/openings/{opening}/holds/{hold}/payments/{payment}", tag = "seats",
+    put, path = "/v1/openings/{opening}/holds/{hold}/payments/{payment}", operation_id = "start", tag = "seats",
     security(("visitor" = []), ("pass" = []), ("merchant" = []), ("operator" = [])),
     params(
         ("opening" = String, Path), ("hold" = uuid::Uuid, Path),
@@ -43,7 +43,7 @@ struct PaymentBody {
     ),
     request_body = PaymentBody,
     responses(
-        (status = 201, description = "Payment started; returns the current hold", body = HoldAnswer),
+        (status = 201, description = "Payment started; returns the current hold", body = HoldResponse),
         (status = 200, description = "Already started by the same request"),
         (status = 401, description = "Problem `pass-refused` with a reason: expired, audience, unknown-key, \
             signature, algorithm, issuer or malformed"),
@@ -54,10 +54,10 @@ struct PaymentBody {
         (status = 422, description = "Problem `id-reused`; `invalid` if `pay_by` is not allowed")
     )
 )]
-async fn start(
-    State(state): State<Shared>,
+async fn start_payment(
+    State(state): State<SharedState>,
     Path((opening, hold, payment)): Path<(OpeningId, HoldId, PaymentId)>,
-    Buyer(actor): Buyer,
+    PaymentStarter(actor): PaymentStarter,
     Json(PaymentBody { pay_by }): Json<PaymentBody>,
 ) -> Result<Response, Problem> {
     state.decide(opening, None, actor, Command::StartPayment { hold, payment, pay_by }).await
@@ -67,18 +67,18 @@ async fn start(
 ///
 /// After its last slow payment, a hold has its former deadline again. It expires at once if the visit has ended.
 #[utoipa::path(
-    delete, path = "/v1/openings/{opening}/holds/{hold}/payments/{payment}", tag = "seats",
+    delete, path = "/v1/openings/{opening}/holds/{hold}/payments/{payment}", operation_id = "end", tag = "seats",
     security(("merchant" = []), ("operator" = [])),
     params(("opening" = String, Path), ("hold" = uuid::Uuid, Path), ("payment" = uuid::Uuid, Path)),
     responses(
-        (status = 200, description = "Ended, now or earlier; returns the current hold", body = HoldAnswer),
+        (status = 200, description = "Ended, now or earlier; returns the current hold", body = HoldResponse),
         (status = 404, description = "Problem `unknown-opening` or `unknown-hold`")
     )
 )]
-async fn end(
-    State(state): State<Shared>,
+async fn end_payment(
+    State(state): State<SharedState>,
     Path((opening, hold, payment)): Path<(OpeningId, HoldId, PaymentId)>,
     Seller(actor): Seller,
 ) -> Result<Response, Problem> {
-    answer::as_change(state.decide(opening, None, actor, Command::EndPayment { hold, payment }).await)
+    response::created_as_ok(state.decide(opening, None, actor, Command::EndPayment { hold, payment }).await)
 }

@@ -5,15 +5,15 @@ use std::time::Duration;
 use axum::http::StatusCode;
 use usher_http::as_of::AsOf;
 use usher_http::problem::Problem;
-use usher_opening::{Refusal, Resource};
+use usher_opening::{CommandResult, Refusal};
 
-use crate::claims::{ClaimRefused, NoSubject};
+use crate::claims::{ClaimError, SubjectKeyError};
 
 /// When to ask again for what waits for the end of an upgrade.
-const UPGRADED_IN: Duration = Duration::from_secs(30);
+const UPGRADE_RETRY_AFTER: Duration = Duration::from_secs(30);
 
 /// The problem that tells a refusal, with the facts that a program needs.
-pub(super) fn of_refusal(refusal: &Refusal) -> Problem {
+pub(super) fn from_refusal(refusal: &Refusal) -> Problem {
     let (status, title) = status_and_title(refusal);
     let problem = Problem::new(status, refusal.kind(), title).detail(refusal.to_string());
     match refusal {
@@ -84,7 +84,7 @@ pub(super) fn of_refusal(refusal: &Refusal) -> Problem {
         | Refusal::PaymentUnderWay { hold }
         | Refusal::VisitorReleases { hold } => problem.with("hold", hold),
         Refusal::NoMoreExtensions { max_extensions } => problem.with("max_extensions", max_extensions),
-        Refusal::OlderInstances => problem.retry_after(UPGRADED_IN),
+        Refusal::OlderInstances => problem.retry_after(UPGRADE_RETRY_AFTER),
         Refusal::UnknownOpening
         | Refusal::UnknownPlan
         | Refusal::UnknownTicket
@@ -169,11 +169,11 @@ fn status_and_title(refusal: &Refusal) -> (StatusCode, &'static str) {
 }
 
 /// A payment that became no booking: the money must go back.
-pub(super) fn refund_due(refund: &Resource, as_of: AsOf) -> Problem {
+pub(super) fn refund_due(refund: &CommandResult, as_of: AsOf) -> Problem {
     let problem = Problem::new(StatusCode::CONFLICT, "refund-due", "Booking failed, refund due");
     let problem = problem.with("as_of", as_of);
     match refund {
-        Resource::Refund { refund, booking, hold, payment_reference, reason, amount } => problem
+        CommandResult::Refund { refund, booking, hold, payment_reference, reason, amount } => problem
             .with("refund", refund)
             .with("amount", amount)
             .with("booking", booking)
@@ -211,22 +211,24 @@ pub(super) fn owner_unreachable() -> Problem {
 }
 
 /// An entry claim that is not taken, or cannot be checked now.
-pub(super) fn claim_refused(refused: ClaimRefused) -> Problem {
-    if refused == ClaimRefused::KeysUnreadable {
+pub(super) fn claim_refused(error: ClaimError) -> Problem {
+    if error == ClaimError::KeysUnreadable {
         return claims_unavailable();
     }
     Problem::new(StatusCode::FORBIDDEN, "claim-refused", "Entry claim rejected")
-        .with("reason", refused.to_string())
+        .with("reason", error.to_string())
 }
 
 /// A person whom nobody can name any more, or now.
-pub(super) fn no_subject(missing: NoSubject) -> Problem {
-    match missing {
-        NoSubject::Destroyed => Problem::new(StatusCode::GONE, "subjects-destroyed", "Subject key destroyed")
-            .detail("the opening's subject key was destroyed, so it no longer accepts entry claims"),
-        NoSubject::Missing => claims_unavailable()
+pub(super) fn subject_key_unavailable(error: SubjectKeyError) -> Problem {
+    match error {
+        SubjectKeyError::Destroyed => {
+            Problem::new(StatusCode::GONE, "subjects-destroyed", "Subject key destroyed")
+                .detail("the opening's subject key was destroyed, so it no longer accepts entry claims")
+        }
+        SubjectKeyError::Missing => claims_unavailable()
             .detail("the opening's subject key is missing; the operator must restore it from a backup"),
-        NoSubject::Store(fault) => {
+        SubjectKeyError::Store(fault) => {
             tracing::error!(%fault, "claims are temporarily unavailable");
             claims_unavailable()
         }

@@ -11,28 +11,29 @@ use usher_http::as_of::AsOf;
 use usher_http::body::{Json, Path};
 use usher_http::problem::Problem;
 use usher_http::receipt::{QueuePosition, ReceiptKeys};
-use usher_opening::{Command, Resource};
+use usher_opening::{Command, CommandResult};
 use utoipa::ToSchema;
 use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 
-use super::callers::Owner;
-use super::forward::{Elsewhere, VisitorCommand};
-use super::openapi::KeySetAnswer;
-use super::tickets::Nothing;
-use super::{CommandState, Shared, answer};
+use super::callers::TicketOwner;
+use super::forward::{ForwardToOwner, VisitorCommand};
+use super::openapi::KeySetResponse;
+use super::tickets::EmptyBody;
+use super::{CommandState, SharedState, response};
 use crate::writer::{self, Reply};
 
 /// How long a page may keep the keys. None is ever taken away.
-const CACHED_FOR: HeaderValue = HeaderValue::from_static("public, max-age=3600");
+const KEY_SET_CACHE_CONTROL: HeaderValue = HeaderValue::from_static("public, max-age=3600");
 
-pub(super) fn routes() -> OpenApiRouter<Shared> {
+pub(super) fn routes() -> OpenApiRouter<SharedState> {
     OpenApiRouter::new().routes(routes!(receipt)).routes(routes!(key_set))
 }
 
 /// A visitor's receipt.
 #[derive(Serialize, ToSchema)]
-struct ReceiptAnswer {
+#[schema(as = ReceiptAnswer)]
+struct ReceiptResponse {
     /// A JWT containing the place in the queue, and the hash chain value of the opening's log at that time.
     #[schema(example = "eyJ0eXAiOiJ1c2hlci1yZWNlaXB0K2p3dCIsImFsZyI6IkVkRFNBIn0...")]
     receipt: String,
@@ -40,7 +41,7 @@ struct ReceiptAnswer {
     as_of: AsOf,
 }
 
-pub(super) fn keys(state: &CommandState) -> Result<&ReceiptKeys, Problem> {
+pub(super) fn receipt_keys_or_not_found(state: &CommandState) -> Result<&ReceiptKeys, Problem> {
     let none = || Problem::not_found("receipts are disabled: `receipt.keys` is not set");
     state.receipts.as_deref().filter(|keys| !keys.ring().is_empty()).ok_or_else(none)
 }
@@ -54,41 +55,45 @@ pub(super) fn keys(state: &CommandState) -> Result<&ReceiptKeys, Problem> {
     post, path = "/v1/openings/{opening}/tickets/{ticket}/receipt", tag = "queue",
     security(("visitor" = [])),
     params(("opening" = String, Path), ("ticket" = String, Path)),
-    request_body = Nothing,
+    request_body = EmptyBody,
     responses(
-        (status = 200, description = "A receipt for the current state", body = ReceiptAnswer),
+        (status = 200, description = "A receipt for the current state", body = ReceiptResponse),
         (status = 404, description = "Problem `unknown-opening` or `unknown-ticket`; `not-found` if receipts are \
             disabled")
     )
 )]
 async fn receipt(
-    State(state): State<Shared>,
+    State(state): State<SharedState>,
     Path((opening, ticket)): Path<(OpeningId, Ticket)>,
-    Owner(_actor): Owner,
-    Json(Nothing {}): Json<Nothing>,
+    TicketOwner(_actor): TicketOwner,
+    Json(EmptyBody {}): Json<EmptyBody>,
 ) -> Result<Response, Problem> {
-    issue(&state, &opening, ticket).await
+    issue_receipt(&state, &opening, ticket).await
 }
 
 /// Signs a receipt, unless this instance is a follower that does not know the ticket's number.
-pub(super) async fn issue(state: &Shared, opening: &OpeningId, ticket: Ticket) -> Result<Response, Problem> {
-    let (keys, partition) = (keys(state)?, state.writers.partition_of(opening));
-    let reply = state.ask(opening, None, Actor::Visitor(ticket), Command::AskReceipt { ticket })?.await;
+pub(super) async fn issue_receipt(
+    state: &SharedState,
+    opening: &OpeningId,
+    ticket: Ticket,
+) -> Result<Response, Problem> {
+    let (keys, partition) = (receipt_keys_or_not_found(state)?, state.writers.partition_of(opening));
+    let reply = state.submit(opening, None, Actor::Visitor(ticket), Command::AskReceipt { ticket })?.await;
     if let Ok(Reply::Elsewhere(writer::Owner::Other(address))) = &reply
-        && state.forwards()
+        && state.has_forwarding()
     {
         let command = Some(VisitorCommand::Receipt { ticket });
-        return Ok(Elsewhere { address: address.clone(), command }.into_response());
+        return Ok(ForwardToOwner { address: address.clone(), command }.into_response());
     }
     if let Ok(Reply::Done { resource, position, .. }) = &reply
-        && let Resource::Receipt { ticket, state, number, seq, chain } = **resource
+        && let CommandResult::Receipt { ticket, state, number, seq, chain } = **resource
     {
         let as_of = AsOf::one(partition, *position);
         let place = QueuePosition { opening, ticket, state, number, as_of: as_of.clone(), seq, chain };
         let receipt = keys.sign(place, Timestamp::now())?;
-        return answer::json(StatusCode::OK, &ReceiptAnswer { receipt, as_of });
+        return response::json_response(StatusCode::OK, &ReceiptResponse { receipt, as_of });
     }
-    answer::respond(opening, partition, reply)
+    response::respond(opening, partition, reply)
 }
 
 /// Get the public keys that verify receipts, as a JSON Web Key Set.
@@ -97,11 +102,16 @@ pub(super) async fn issue(state: &Shared, opening: &OpeningId, ticket: Ticket) -
 #[utoipa::path(
     get, path = "/.well-known/usher-receipts.json", tag = "queue", operation_id = "receipt_keys",
     responses(
-        (status = 200, description = "The keys", body = KeySetAnswer),
+        (status = 200, description = "The keys", body = KeySetResponse),
         (status = 404, description = "Problem `not-found`: receipts are disabled")
     )
 )]
-async fn key_set(State(state): State<Shared>) -> Result<([(HeaderName, HeaderValue); 2], Bytes), Problem> {
+async fn key_set(
+    State(state): State<SharedState>,
+) -> Result<([(HeaderName, HeaderValue); 2], Bytes), Problem> {
     let json = HeaderValue::from_static("application/json");
-    Ok(([(header::CONTENT_TYPE, json), (header::CACHE_CONTROL, CACHED_FOR)], keys(&state)?.published()))
+    Ok((
+        [(header::CONTENT_TYPE, json), (header::CACHE_CONTROL, KEY_SET_CACHE_CONTROL)],
+        receipt_keys_or_not_found(&state)?.published(),
+    ))
 }

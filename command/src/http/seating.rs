@@ -6,12 +6,12 @@ use usher_events::plan::{Category, Seating, Size, Zone};
 
 /// Inside a newtype, null does not count as omitted: a null coordinate or category is a fault of the file.
 #[derive(Debug, Deserialize)]
-pub(super) struct SeatingBody(Fields);
+pub(super) struct SeatingBody(SeatingFields);
 
 /// A [`Seating`] ignores unknown fields, because plan editors write many. Prices and blocked seats must not be lost
 /// that way. Flattening it here would hide the path of a wrong field.
 #[derive(Debug, Deserialize)]
-struct Fields {
+struct SeatingFields {
     name: String,
     #[serde(default)]
     categories: Vec<Category>,
@@ -29,7 +29,7 @@ fn misplaced<'de, D: Deserializer<'de>>(_: D) -> Result<(), D::Error> {
 }
 
 impl From<SeatingBody> for Seating {
-    fn from(SeatingBody(Fields { name, categories, zones, size, .. }): SeatingBody) -> Self {
+    fn from(SeatingBody(SeatingFields { name, categories, zones, size, .. }): SeatingBody) -> Self {
         Self { name, categories, zones, size }
     }
 }

@@ -14,11 +14,11 @@ use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 
 use super::callers::{BoxOffice, Operator};
-use super::openapi::ShowingAnswer;
+use super::openapi::ShowingResponse;
 use super::openings::{named, named_time_or_null};
-use super::{Shared, answer};
+use super::{SharedState, response};
 
-pub(super) fn routes() -> OpenApiRouter<Shared> {
+pub(super) fn routes() -> OpenApiRouter<SharedState> {
     OpenApiRouter::new().routes(routes!(add_showing, change_showing)).routes(routes!(change_seats))
 }
 
@@ -70,7 +70,7 @@ struct ShowingFields {
     params(("opening" = String, Path), ("showing" = String, Path)),
     request_body = ShowingFields,
     responses(
-        (status = 201, description = "Added", body = ShowingAnswer),
+        (status = 201, description = "Added", body = ShowingResponse),
         (status = 200, description = "Already added by the same request"),
         (status = 404, description = "Problem `unknown-opening` or `unknown-plan`"),
         (status = 409, description = "Problem `wrong-state`: the opening is closed"),
@@ -78,7 +78,7 @@ struct ShowingFields {
     )
 )]
 async fn add_showing(
-    State(state): State<Shared>,
+    State(state): State<SharedState>,
     Path((opening, showing)): Path<(OpeningId, ShowingId)>,
     Operator(actor): Operator,
     Json(body): Json<ShowingFields>,
@@ -107,7 +107,7 @@ async fn add_showing(
         venue,
         region,
         external_id,
-        prices: prices.unwrap_or_default().composed(),
+        prices: prices.unwrap_or_default().normalized(),
         released: Default::default(),
     };
     state.decide(opening, None, actor, Command::AddShowing { showing }).await
@@ -170,14 +170,14 @@ struct ShowingChanges {
     params(("opening" = String, Path), ("showing" = String, Path), ("Idempotency-Key" = uuid::Uuid, Header)),
     request_body = ShowingChanges,
     responses(
-        (status = 200, description = "The current showing", body = ShowingAnswer),
+        (status = 200, description = "The current showing", body = ShowingResponse),
         (status = 404, description = "Problem `unknown-opening`, `unknown-showing` or `unknown-plan`"),
         (status = 409, description = "Problem `hall-in-use` identifies a seat that the new plan does not preserve"),
         (status = 422, description = "Problem `id-reused`")
     )
 )]
 async fn change_showing(
-    State(state): State<Shared>,
+    State(state): State<SharedState>,
     Path((opening, showing)): Path<(OpeningId, ShowingId)>,
     Operator(actor): Operator,
     IdempotencyKey(id): IdempotencyKey,
@@ -196,7 +196,7 @@ async fn change_showing(
         external_id,
         prices,
     } = body;
-    let prices = prices.map(Prices::composed);
+    let prices = prices.map(Prices::normalized);
     let patch = ShowingPatch {
         title,
         titles,
@@ -210,7 +210,9 @@ async fn change_showing(
         external_id,
         prices,
     };
-    answer::as_change(state.decide(opening, Some(id), actor, Command::ChangeShowing { showing, patch }).await)
+    response::created_as_ok(
+        state.decide(opening, Some(id), actor, Command::ChangeShowing { showing, patch }).await,
+    )
 }
 
 /// Seats to put on sale or to block.
@@ -238,14 +240,14 @@ struct SeatChanges {
     params(("opening" = String, Path), ("showing" = String, Path), ("Idempotency-Key" = uuid::Uuid, Header)),
     request_body(content = SeatChanges, example = json!({"free": ["A1", "A2"]})),
     responses(
-        (status = 200, description = "Seats updated; returns the showing", body = ShowingAnswer),
+        (status = 200, description = "Seats updated; returns the showing", body = ShowingResponse),
         (status = 404, description = "Problem `unknown-opening` or `unknown-showing`"),
         (status = 409, description = "Problem `seats-taken` lists each held or booked seat"),
         (status = 422, description = "Problem `unknown-seats` lists the seats; `invalid`; `id-reused`")
     )
 )]
 async fn change_seats(
-    State(state): State<Shared>,
+    State(state): State<SharedState>,
     Path((opening, showing)): Path<(OpeningId, ShowingId)>,
     BoxOffice(actor): BoxOffice,
     IdempotencyKey(id): IdempotencyKey,
@@ -260,5 +262,5 @@ async fn change_seats(
         }
         _ => return Err(Problem::invalid("free", "expected `free`, or `block` with a `reason`")),
     };
-    answer::as_change(state.decide(opening, Some(id), actor, command).await)
+    response::created_as_ok(state.decide(opening, Some(id), actor, command).await)
 }

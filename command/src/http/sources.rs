@@ -4,23 +4,23 @@ use axum::extract::State;
 use axum::response::Response;
 use serde::Deserialize;
 use usher_events::event::SourceRule;
-use usher_events::ids::{ActedBy, Actor, OpeningId, Source};
+use usher_events::ids::{Actor, ActorHeader, OpeningId, Source};
 use usher_http::body::{Json, Path, Query};
 use usher_http::problem::Problem;
-use usher_opening::{Command, Resource};
+use usher_opening::{Command, CommandResult};
 use utoipa::ToSchema;
 use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 
-use super::callers::{Operator, Reader};
-use super::tickets::Nothing;
-use super::{Shared, answer};
+use super::callers::{Operator, ReadOnlyStaff};
+use super::tickets::EmptyBody;
+use super::{SharedState, response};
 use crate::writer::Reply;
 
-pub(super) fn routes() -> OpenApiRouter<Shared> {
+pub(super) fn routes() -> OpenApiRouter<SharedState> {
     OpenApiRouter::new()
         .routes(routes!(report_sources))
-        .routes(routes!(rule_source))
+        .routes(routes!(set_source_rule))
         .routes(routes!(remove_source))
 }
 
@@ -75,17 +75,17 @@ struct SourceReport {
     post, path = "/v1/openings/{opening}/source-reports", tag = "console",
     security(("operator" = [])),
     params(("opening" = String, Path)),
-    request_body = Nothing,
+    request_body = EmptyBody,
     responses(
         (status = 200, description = "The current figures", body = SourceReport),
         (status = 404, description = "Problem `unknown-opening`")
     )
 )]
 async fn report_sources(
-    State(state): State<Shared>,
+    State(state): State<SharedState>,
     Path(opening): Path<OpeningId>,
-    Reader(actor): Reader,
-    Json(Nothing {}): Json<Nothing>,
+    ReadOnlyStaff(actor): ReadOnlyStaff,
+    Json(EmptyBody {}): Json<EmptyBody>,
 ) -> Result<Response, Problem> {
     state.decide(opening, None, actor, Command::AskSources).await
 }
@@ -103,7 +103,7 @@ struct SourceRuleBody {
 ///
 /// The rule applies to later joins without a claim.
 #[utoipa::path(
-    put, path = "/v1/openings/{opening}/sources/{source}", tag = "console",
+    put, path = "/v1/openings/{opening}/sources/{source}", operation_id = "rule_source", tag = "console",
     security(("operator" = [])),
     params(("opening" = String, Path), ("source" = String, Path, description = "From a source report")),
     request_body = SourceRuleBody,
@@ -112,19 +112,19 @@ struct SourceRuleBody {
         (status = 404, description = "Problem `unknown-opening` or `unknown-source`")
     )
 )]
-async fn rule_source(
-    State(state): State<Shared>,
+async fn set_source_rule(
+    State(state): State<SharedState>,
     Path((opening, source)): Path<(OpeningId, Source)>,
     Operator(actor): Operator,
     Json(SourceRuleBody { rule }): Json<SourceRuleBody>,
 ) -> Result<Response, Problem> {
-    answer::as_change(state.decide(opening, None, actor, Command::RuleSource { source, rule }).await)
+    response::created_as_ok(state.decide(opening, None, actor, Command::RuleSource { source, rule }).await)
 }
 
 /// Strict, so that a misspelt `block` does not remove without blocking.
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-struct Removal {
+struct RemovalParams {
     /// The caller's extractor reads it.
     #[serde(rename = "reason")]
     _reason: Option<String>,
@@ -153,27 +153,27 @@ struct Removal {
     )
 )]
 async fn remove_source(
-    State(state): State<Shared>,
+    State(state): State<SharedState>,
     Path((opening, source)): Path<(OpeningId, Source)>,
     Operator(actor): Operator,
-    Query(Removal { block, signed_in, .. }): Query<Removal>,
+    Query(RemovalParams { block, signed_in, .. }): Query<RemovalParams>,
 ) -> Result<Response, Problem> {
     let (reason, partition) = (required_reason(&actor)?, state.writers.partition_of(&opening));
     if block {
         let command = Command::RuleSource { source, rule: SourceRule::Blocked };
-        let reply = state.ask(&opening, None, actor.clone(), command)?.await;
+        let reply = state.submit(&opening, None, actor.clone(), command)?.await;
         if !matches!(reply, Ok(Reply::Done { .. })) {
-            return answer::respond(&opening, partition, reply);
+            return response::respond(&opening, partition, reply);
         }
     }
     // One event lists a few thousand tickets, and no join is decided between it and its figures.
     loop {
         let command = Command::RemoveSource { source, signed_in, reason: reason.clone() };
-        let reply = state.ask(&opening, None, actor.clone(), command)?.await;
+        let reply = state.submit(&opening, None, actor.clone(), command)?.await;
         let has_more = matches!(&reply, Ok(Reply::Done { created: true, resource, .. })
-            if matches!(**resource, Resource::Source(left) if left.tickets > 0 || signed_in && left.signed_in > 0));
+            if matches!(**resource, CommandResult::Source(left) if left.tickets > 0 || signed_in && left.signed_in > 0));
         if !has_more {
-            return answer::as_change(answer::respond(&opening, partition, reply));
+            return response::created_as_ok(response::respond(&opening, partition, reply));
         }
     }
 }
@@ -181,5 +181,5 @@ async fn remove_source(
 /// The `?reason=` of a removal.
 pub(super) fn required_reason(actor: &Actor) -> Result<String, Problem> {
     let missing = || Problem::invalid("reason", "a removal needs a reason, which visitors and auditors see");
-    ActedBy::read(&actor.header()).reason.map(ToOwned::to_owned).ok_or_else(missing)
+    ActorHeader::parse(&actor.header()).reason.map(ToOwned::to_owned).ok_or_else(missing)
 }

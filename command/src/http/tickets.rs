@@ -10,19 +10,19 @@ use usher_events::ids::{Actor, OpeningId, Ticket};
 use usher_events::time::Timestamp;
 use usher_http::body::{Json, Path, Query};
 use usher_http::problem::Problem;
-use usher_opening::{Command, Refusal, Resource};
+use usher_opening::{Command, CommandResult, Refusal};
 use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 
-use super::callers::{Owner, OwnerOrOperator, VisitKeeper};
-use super::forward::{self, Elsewhere, VisitorCommand};
+use super::callers::{OwnerOrOperator, TicketOwner, VisitManager};
+use super::forward::{self, ForwardToOwner, VisitorCommand};
 use super::heartbeats::{self, HeartbeatParams};
-use super::openapi::{EntryAnswer, PresenceAnswer, TicketAnswer};
+use super::openapi::{EntryResponse, PresenceResponse, TicketResponse};
 use super::rate_limit::Client;
-use super::{CommandState, Shared, answer, joining, problems, sources};
+use super::{CommandState, SharedState, joining, problems, response, sources};
 use crate::writer::Reply;
 
-pub(super) fn routes() -> OpenApiRouter<Shared> {
+pub(super) fn routes() -> OpenApiRouter<SharedState> {
     OpenApiRouter::new()
         .routes(routes!(join, leave))
         .routes(routes!(join_waitlist))
@@ -32,9 +32,10 @@ pub(super) fn routes() -> OpenApiRouter<Shared> {
 
 /// An empty body: send `{}` or omit it.
 #[derive(Debug, Deserialize, utoipa::ToSchema)]
+#[schema(as = Nothing)]
 #[serde(deny_unknown_fields)]
 #[schema(example = json!({}))]
-pub(super) struct Nothing {}
+pub(super) struct EmptyBody {}
 
 /// Credentials that may be required to join.
 #[derive(Deserialize, utoipa::ToSchema)]
@@ -60,7 +61,7 @@ struct JoinBody {
     params(("opening" = String, Path), ("ticket" = String, Path)),
     request_body = JoinBody,
     responses(
-        (status = 201, description = "Joined; tickets in the lobby have no number yet", body = TicketAnswer),
+        (status = 201, description = "Joined; tickets in the lobby have no number yet", body = TicketResponse),
         (status = 200, description = "Already joined; returns the current ticket"),
         (status = 403, description = "Problem `claim-needed`; `claim-refused` with a reason: malformed, too-large, \
             algorithm, issuer, unknown-key, signature, audience, expired, not-yet-valid or subject; \
@@ -77,7 +78,7 @@ struct JoinBody {
     )
 )]
 async fn join(
-    State(state): State<Shared>,
+    State(state): State<SharedState>,
     Client(client): Client,
     uri: Uri,
     path: Result<Path<(OpeningId, Ticket)>, Problem>,
@@ -97,13 +98,13 @@ async fn join(
         Ok::<_, Problem>((opening, ticket, person))
     };
     // An invalid join counts against the owner's rate limits too, so it is forwarded unparsed.
-    let named = forward::opening_of(&uri);
-    if let Some(address) = named.as_ref().and_then(|opening| state.other_owner(opening)) {
+    let path_opening = forward::opening_in_path(&uri);
+    if let Some(address) = path_opening.as_ref().and_then(|opening| state.other_owner(opening)) {
         let command =
             parsing.await.ok().map(|(_, ticket, person)| VisitorCommand::Join { ticket, client, person });
-        return Elsewhere { address, command }.into_response();
+        return ForwardToOwner { address, command }.into_response();
     }
-    let (allowance, counted) = state.join_rates.count(client, named.as_ref());
+    let (allowance, counted) = state.join_rates.count(client, path_opening.as_ref());
     let joining = async {
         counted?;
         let (opening, ticket, person) = parsing.await?;
@@ -121,14 +122,14 @@ async fn join(
     security(("visitor" = []), ("operator" = [])),
     params(("opening" = String, Path), ("ticket" = String, Path)),
     responses(
-        (status = 200, description = "Left or removed; returns the current ticket", body = TicketAnswer),
+        (status = 200, description = "Left or removed; returns the current ticket", body = TicketResponse),
         (status = 404, description = "Problem `unknown-opening` or `unknown-ticket`"),
         (status = 410, description = "Problem `gone`: the ticket to remove has already ended"),
         (status = 422, description = "Problem `invalid`: an operator gave no `reason`")
     )
 )]
 async fn leave(
-    State(state): State<Shared>,
+    State(state): State<SharedState>,
     Path((opening, ticket)): Path<(OpeningId, Ticket)>,
     OwnerOrOperator(actor): OwnerOrOperator,
 ) -> Result<Response, Problem> {
@@ -136,7 +137,7 @@ async fn leave(
         Actor::Visitor(_) => Command::Leave { ticket },
         _ => Command::Remove { ticket, reason: sources::required_reason(&actor)? },
     };
-    answer::as_change(state.decide(opening, None, actor, command).await)
+    response::created_as_ok(state.decide(opening, None, actor, command).await)
 }
 
 /// Join the waitlist.
@@ -147,9 +148,9 @@ async fn leave(
     put, path = "/v1/openings/{opening}/tickets/{ticket}/waitlist", tag = "queue",
     security(("visitor" = [])),
     params(("opening" = String, Path), ("ticket" = String, Path)),
-    request_body = Nothing,
+    request_body = EmptyBody,
     responses(
-        (status = 201, description = "On the waitlist", body = TicketAnswer),
+        (status = 201, description = "On the waitlist", body = TicketResponse),
         (status = 200, description = "Already on the waitlist"),
         (status = 404, description = "Problem `unknown-opening` or `unknown-ticket`"),
         (status = 409, description = "Problem `no-waitlist` with a reason: off, seats-left or not-waiting; \
@@ -158,10 +159,10 @@ async fn leave(
     )
 )]
 async fn join_waitlist(
-    State(state): State<Shared>,
+    State(state): State<SharedState>,
     Path((opening, ticket)): Path<(OpeningId, Ticket)>,
-    Owner(actor): Owner,
-    Json(Nothing {}): Json<Nothing>,
+    TicketOwner(actor): TicketOwner,
+    Json(EmptyBody {}): Json<EmptyBody>,
 ) -> Result<Response, Problem> {
     state.decide(opening, None, actor, Command::JoinWaitlist { ticket }).await
 }
@@ -180,21 +181,21 @@ async fn join_waitlist(
     post, path = "/v1/openings/{opening}/tickets/{ticket}/presence", tag = "queue",
     security(("visitor" = [])),
     params(("opening" = String, Path), ("ticket" = String, Path), HeartbeatParams),
-    request_body = Nothing,
+    request_body = EmptyBody,
     responses(
         (status = 200, description = "Recorded; returns the ticket's state according to the log",
-            body = PresenceAnswer),
+            body = PresenceResponse),
         (status = 404, description = "Problem `unknown-opening` or `unknown-ticket`"),
         (status = 410, description = "Problem `gone`: the ticket is done, left or spent")
     )
 )]
 async fn presence(
-    State(state): State<Shared>,
+    State(state): State<SharedState>,
     Path((opening, ticket)): Path<(OpeningId, Ticket)>,
-    Owner(_actor): Owner,
+    TicketOwner(_actor): TicketOwner,
     _params: Query<HeartbeatParams>,
     headers: HeaderMap,
-    Json(Nothing {}): Json<Nothing>,
+    Json(EmptyBody {}): Json<EmptyBody>,
 ) -> Result<Response, Problem> {
     heartbeats::respond(&ticket, heartbeats::deliver(&state, &opening, &ticket, &headers).await?)
 }
@@ -211,9 +212,9 @@ async fn presence(
     put, path = "/v1/openings/{opening}/tickets/{ticket}/entry", tag = "queue",
     security(("visitor" = []), ("pass" = []), ("merchant" = [])),
     params(("opening" = String, Path), ("ticket" = String, Path)),
-    request_body = Nothing,
+    request_body = EmptyBody,
     responses(
-        (status = 201, description = "Entered", body = EntryAnswer),
+        (status = 201, description = "Entered", body = EntryResponse),
         (status = 200, description = "Already inside; returns a new pass"),
         (status = 403, description = "Problem `not-your-turn` with state, number, position and serving number; \
             `not-inside` for a merchant"),
@@ -223,14 +224,14 @@ async fn presence(
     )
 )]
 async fn enter(
-    State(state): State<Shared>,
+    State(state): State<SharedState>,
     Path((opening, ticket)): Path<(OpeningId, Ticket)>,
-    VisitKeeper(actor): VisitKeeper,
-    Json(Nothing {}): Json<Nothing>,
+    VisitManager(actor): VisitManager,
+    Json(EmptyBody {}): Json<EmptyBody>,
 ) -> Result<Response, Problem> {
     if let Some(address) = state.other_owner(&opening) {
         let command = matches!(actor, Actor::Visitor(_)).then_some(VisitorCommand::Enter { ticket });
-        return Ok(Elsewhere { address, command }.into_response());
+        return Ok(ForwardToOwner { address, command }.into_response());
     }
     enter_as(&state, &opening, ticket, actor).await
 }
@@ -244,21 +245,21 @@ pub(super) async fn enter_as(
     let partition = state.writers.partition_of(opening);
     // Entering would start the clock of a visitor who may not be there.
     if matches!(actor, Actor::Merchant(_)) {
-        if let Some(reply) = unless_inside(state, opening, ticket).await {
-            return answer::respond(opening, partition, Ok(reply));
+        if let Some(reply) = refuse_unless_inside(state, opening, ticket).await {
+            return response::respond(opening, partition, Ok(reply));
         }
-        state.writers.sign_of_life(opening, &ticket);
+        state.writers.record_activity(opening, &ticket);
     }
-    let reply = state.ask(opening, None, actor, Command::Enter { ticket })?.await;
-    answer::admit(&state.passes, opening, partition, reply)
+    let reply = state.submit(opening, None, actor, Command::Enter { ticket })?.await;
+    response::respond_with_pass(&state.passes, opening, partition, reply)
 }
 
 /// The reply for a ticket that is not known to be inside.
-async fn unless_inside(state: &CommandState, opening: &OpeningId, ticket: Ticket) -> Option<Reply> {
-    match state.writers.ask(opening, Command::AskTicket { ticket }).await {
+async fn refuse_unless_inside(state: &CommandState, opening: &OpeningId, ticket: Ticket) -> Option<Reply> {
+    match state.writers.query(opening, Command::AskTicket { ticket }).await {
         Reply::Done { resource, position, .. } => match *resource {
-            Resource::There { state: TicketState::Inside, .. } => None,
-            Resource::There { state, .. } => {
+            CommandResult::There { state: TicketState::Inside, .. } => None,
+            CommandResult::There { state, .. } => {
                 Some(Reply::Refused { refusal: Box::new(Refusal::NotInside { state }), position })
             }
             _ => Some(Reply::Unknown),
@@ -275,15 +276,15 @@ async fn unless_inside(state: &CommandState, opening: &OpeningId, ticket: Ticket
     security(("visitor" = []), ("pass" = []), ("merchant" = [])),
     params(("opening" = String, Path), ("ticket" = String, Path)),
     responses(
-        (status = 200, description = "Left the seat window, now or earlier", body = EntryAnswer),
+        (status = 200, description = "Left the seat window, now or earlier", body = EntryResponse),
         (status = 403, description = "Problem `not-inside`"),
         (status = 404, description = "Problem `unknown-opening` or `unknown-ticket`")
     )
 )]
 async fn leave_window(
-    State(state): State<Shared>,
+    State(state): State<SharedState>,
     Path((opening, ticket)): Path<(OpeningId, Ticket)>,
-    VisitKeeper(actor): VisitKeeper,
+    VisitManager(actor): VisitManager,
 ) -> Result<Response, Problem> {
-    answer::as_change(state.decide(opening, None, actor, Command::LeaveWindow { ticket }).await)
+    response::created_as_ok(state.decide(opening, None, actor, Command::LeaveWindow { ticket }).await)
 }

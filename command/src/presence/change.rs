@@ -5,24 +5,24 @@ use std::sync::Arc;
 use usher_events::event::Event;
 use usher_events::ids::{OpeningId, Ticket};
 use usher_events::time::Timestamp;
-use usher_opening::presence::{Rules, TicketNow};
-use usher_opening::{Fact, Opening};
+use usher_opening::presence::{PresenceRules, TicketSnapshot};
+use usher_opening::{EventEnvelope, Opening};
 
-use super::load::{self, Load};
+use super::load::{self, OpeningLoad};
 
 /// Something of one opening is so from now on.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Change {
+pub struct PresenceChange {
     /// Which opening.
     pub opening: OpeningId,
     /// What of it, in the order in which it became so.
-    pub what: Vec<What>,
+    pub what: Vec<PresenceChangeKind>,
 }
 
-impl Change {
+impl PresenceChange {
     /// What there is to add to of `opening`: the last change, if it is that
     /// opening's.
-    pub(crate) fn of(opening: OpeningId, changes: &mut Vec<Self>) -> &mut Vec<What> {
+    pub(crate) fn list_for(opening: OpeningId, changes: &mut Vec<Self>) -> &mut Vec<PresenceChangeKind> {
         if changes.last().is_none_or(|last| last.opening != opening) {
             changes.push(Self { opening, what: Vec::new() });
         }
@@ -34,15 +34,15 @@ impl Change {
 /// What is so from now on.
 #[derive(Debug, Clone, PartialEq, Eq)]
 #[allow(deprecated)]
-pub enum What {
+pub enum PresenceChangeKind {
     /// A ticket.
-    Ticket(TicketNow),
+    Ticket(TicketSnapshot),
     /// The drawn numbers, by index; 0: none.
     Numbers(Arc<[u32]>),
     /// The opening.
-    Rules(Rules),
+    Rules(PresenceRules),
     /// The opening's counts.
-    Load(Load),
+    Load(OpeningLoad),
     /// Never emitted.
     #[deprecated(note = "quiet intervals were removed")]
     News(Timestamp),
@@ -59,31 +59,34 @@ pub enum What {
 }
 
 /// Adds what `fact` changed to `changes`; `after` is the opening after it.
-pub(crate) fn note(fact: &Fact, after: &Opening, changes: &mut Vec<What>) {
+pub(crate) fn push_changes(envelope: &EventEnvelope, after: &Opening, changes: &mut Vec<PresenceChangeKind>) {
     // Only the last load of a batch matters.
-    changes.pop_if(|last| matches!(last, What::Load(_)));
+    changes.pop_if(|last| matches!(last, PresenceChangeKind::Load(_)));
     // The crowd's numbers are only pointed at: the writer waits.
-    if let Some(numbering) = &fact.numbering {
-        changes.push(What::Numbers(numbering.numbers()));
+    if let Some(numbering) = &envelope.numbering {
+        changes.push(PresenceChangeKind::Numbers(numbering.numbers()));
     }
     let queue = after.queue();
-    let mut ticket = |ticket: &Ticket| changes.extend(queue.ticket_now(ticket).map(What::Ticket));
-    fact.event.tickets(&mut ticket);
-    if matches!(&*fact.event, Event::DrawHeld(_)) {
-        queue.new_owners().for_each(|owner| ticket(&owner));
+    let mut ticket =
+        |ticket: &Ticket| changes.extend(queue.ticket_status(ticket).map(PresenceChangeKind::Ticket));
+    envelope.event.tickets(&mut ticket);
+    if matches!(&*envelope.event, Event::DrawHeld(_)) {
+        queue.transferred_before_draw().for_each(|owner| ticket(&owner));
     }
     // All that a room follows of its opening; a join is not to pay for it.
     if matches!(
-        &*fact.event,
+        &*envelope.event,
         Event::OpeningScheduled(_)
             | Event::PolicyChanged(_)
             | Event::VisitorsAdmitted(_)
             | Event::OpeningClosed(_)
     ) {
-        changes.push(What::Rules(after.presence_rules()));
+        changes.push(PresenceChangeKind::Rules(after.presence_rules()));
     }
-    if matches!(&*fact.event, Event::OpeningScheduled(_) | Event::ShowingAdded(_)) && load::has_seats(after) {
-        changes.push(What::HasSeats);
+    if matches!(&*envelope.event, Event::OpeningScheduled(_) | Event::ShowingAdded(_))
+        && load::has_seats(after)
+    {
+        changes.push(PresenceChangeKind::HasSeats);
     }
-    changes.push(What::Load(Load::of(after)));
+    changes.push(PresenceChangeKind::Load(OpeningLoad::from_opening(after)));
 }

@@ -6,7 +6,7 @@ use usher_opening::Opening;
 
 /// An opening's state and counts, as of its last durable event.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
-pub struct Load {
+pub struct OpeningLoad {
     /// The opening's state.
     pub state: OpeningState,
     /// Tickets ever issued.
@@ -21,8 +21,8 @@ pub struct Load {
     pub admissions_per_minute: Option<u32>,
 }
 
-impl Load {
-    pub(super) fn of(opening: &Opening) -> Self {
+impl OpeningLoad {
+    pub(super) fn from_opening(opening: &Opening) -> Self {
         let (queue, policy) = (opening.queue(), opening.policy());
         Self {
             state: opening.state(),

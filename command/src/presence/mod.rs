@@ -18,8 +18,8 @@
 //! [`Command::Return`]: usher_opening::Command::Return
 
 mod change;
+mod heartbeat_interval;
 mod load;
-mod pace;
 mod shard;
 mod table;
 #[cfg(test)]
@@ -42,16 +42,17 @@ use crate::writer::PartitionState;
 
 #[allow(deprecated)]
 pub use crate::deprecated::Quiet;
-pub(crate) use change::note;
-pub use change::{Change, What};
-pub use load::Load;
+pub use crate::deprecated::presence::*;
+pub(crate) use change::push_changes;
+pub use change::{PresenceChange, PresenceChangeKind};
+pub use load::OpeningLoad;
 use table::PresenceTable;
-pub(crate) use visits::{Overdue, Timeouts};
+pub(crate) use visits::{OverdueCause, VisitTimeouts};
 
 /// Whoever was heard of.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 #[allow(deprecated)]
-pub struct Here {
+pub struct PresentVisitor {
     /// What their ticket is, by the log.
     pub state: TicketState,
     /// In how many seconds they are to be heard of again.
@@ -61,7 +62,7 @@ pub struct Here {
     pub quiet: Option<Quiet>,
 }
 
-impl Here {
+impl PresentVisitor {
     #[allow(deprecated)]
     pub(crate) fn new(state: TicketState, next_in_s: u32) -> Self {
         Self { state, next_in_s, quiet: None }
@@ -70,9 +71,9 @@ impl Here {
 
 /// An owned opening, as the gate sees it.
 #[derive(Debug, Clone)]
-pub(crate) struct Summary {
+pub(crate) struct OpeningSummary {
     pub(crate) opening: OpeningId,
-    pub(crate) load: Load,
+    pub(crate) load: OpeningLoad,
     pub(crate) has_seats: bool,
 }
 
@@ -96,9 +97,9 @@ struct PartitionPresence {
 type Tables = HashMap<OpeningId, Option<Arc<PresenceTable>>>;
 
 /// What there is of an opening.
-enum Found {
+enum TableLookup {
     /// Nothing: there is no such opening.
-    Nothing,
+    UnknownOpening,
     /// It is at rest.
     Evicted,
     /// Its room.
@@ -107,19 +108,19 @@ enum Found {
 
 /// What one opening's writer is to be told: tickets by index.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) struct Notice {
+pub(crate) struct PresenceNotice {
     pub(crate) opening: OpeningId,
     pub(crate) indexes: Vec<u32>,
 }
 
 impl PartitionPresence {
     /// What there is of `opening`; none while the partition is not owned.
-    fn find(&self, opening: &OpeningId) -> Option<Found> {
+    fn find(&self, opening: &OpeningId) -> Option<TableLookup> {
         let tables = self.tables.read();
         Some(match tables.as_ref()?.get(opening) {
-            Some(Some(table)) => Found::Table(Arc::clone(table)),
-            Some(None) => Found::Evicted,
-            None => Found::Nothing,
+            Some(Some(table)) => TableLookup::Table(Arc::clone(table)),
+            Some(None) => TableLookup::Evicted,
+            None => TableLookup::UnknownOpening,
         })
     }
 
@@ -129,11 +130,11 @@ impl PartitionPresence {
         tables.filter_map(|(opening, table)| Some((opening.clone(), Arc::clone(table.as_ref()?)))).collect()
     }
 
-    fn set(&self, tables: Option<Tables>) {
+    fn set_tables(&self, tables: Option<Tables>) {
         *self.tables.write() = tables;
     }
 
-    fn change(&self, change: impl FnOnce(&mut Tables)) {
+    fn update_tables(&self, change: impl FnOnce(&mut Tables)) {
         if let Some(tables) = self.tables.write().as_mut() {
             change(tables);
         }
@@ -147,7 +148,7 @@ impl Presence {
         Self { partitions, tick: AtomicU32::new(0), heartbeats: AtomicU64::new(0) }
     }
 
-    fn slot(&self, partition: PartitionId) -> Option<&PartitionPresence> {
+    fn partition(&self, partition: PartitionId) -> Option<&PartitionPresence> {
         self.partitions.get(partition as usize)
     }
 
@@ -159,47 +160,53 @@ impl Presence {
 
     /// This instance owns the partition from now on: whoever is present by
     /// `state` may be silent as long as the rules let anybody.
-    pub(crate) fn begin(&self, partition: PartitionId, state: &PartitionState) {
-        let Some(slot) = self.slot(partition) else { return };
+    pub(crate) fn start_tracking(&self, partition: PartitionId, state: &PartitionState) {
+        let Some(slot) = self.partition(partition) else { return };
         let tick = self.now();
         let tables = state.openings.iter().map(|(opening, chained)| {
             let table = PresenceTable::new(chained.opening.presence_rules());
             let queue = chained.opening.queue();
             table.reserve(queue.len());
             let mut shards = table.lock_all();
-            queue.all_now().for_each(|now| table.know(&mut shards, &now, tick));
+            queue.all_statuses().for_each(|now| table.upsert_ticket(&mut shards, &now, tick));
             drop(shards);
-            table.apply(&[What::Load(Load::of(&chained.opening))], tick);
+            table.apply(&[PresenceChangeKind::Load(OpeningLoad::from_opening(&chained.opening))], tick);
             if load::has_seats(&chained.opening) {
-                table.apply(&[What::HasSeats], tick);
+                table.apply(&[PresenceChangeKind::HasSeats], tick);
             }
             (opening.clone(), Some(Arc::new(table)))
         });
         let evicted = state.evicted().map(|opening| (opening.clone(), None));
-        slot.set(Some(tables.chain(evicted).collect()));
+        slot.set_tables(Some(tables.chain(evicted).collect()));
         slot.position.store(state.position, Ordering::Relaxed);
     }
 
     /// This instance does not own the partition any more.
-    pub(crate) fn end(&self, partition: PartitionId) {
-        if let Some(slot) = self.slot(partition) {
-            slot.set(None);
+    pub(crate) fn stop_tracking(&self, partition: PartitionId) {
+        if let Some(slot) = self.partition(partition) {
+            slot.set_tables(None);
         }
     }
 
     /// Takes note of what durable events changed, up to `position`.
-    pub(crate) fn apply(&self, partition: PartitionId, changes: Vec<Change>, position: Offset) {
-        let Some(slot) = self.slot(partition) else { return };
+    pub(crate) fn apply(&self, partition: PartitionId, changes: Vec<PresenceChange>, position: Offset) {
+        let Some(slot) = self.partition(partition) else { return };
         let tick = self.now();
-        for Change { opening, what } in changes {
-            if let (Some(Found::Nothing), Some(What::Rules(rules))) = (slot.find(&opening), what.first()) {
+        for PresenceChange { opening, what } in changes {
+            if let (Some(TableLookup::UnknownOpening), Some(PresenceChangeKind::Rules(rules))) =
+                (slot.find(&opening), what.first())
+            {
                 let table = Some(Arc::new(PresenceTable::new(*rules)));
-                slot.change(|tables| drop(tables.insert(opening.clone(), table)));
+                slot.update_tables(|tables| drop(tables.insert(opening.clone(), table)));
             }
             match (what.last(), slot.find(&opening)) {
-                (Some(What::Archived), _) => slot.change(|tables| drop(tables.remove(&opening))),
-                (Some(What::Rests), _) => slot.change(|tables| drop(tables.insert(opening, None))),
-                (_, Some(Found::Table(table))) => table.apply(&what, tick),
+                (Some(PresenceChangeKind::Archived), _) => {
+                    slot.update_tables(|tables| drop(tables.remove(&opening)))
+                }
+                (Some(PresenceChangeKind::Rests), _) => {
+                    slot.update_tables(|tables| drop(tables.insert(opening, None)))
+                }
+                (_, Some(TableLookup::Table(table))) => table.apply(&what, tick),
                 _ => {}
             }
         }
@@ -216,23 +223,24 @@ impl Presence {
         partition: PartitionId,
         opening: &OpeningId,
         ticket: &Ticket,
-    ) -> Option<(Offset, Result<Option<Here>, Refusal>)> {
-        let slot = self.slot(partition)?;
+    ) -> Option<(Offset, Result<Option<PresentVisitor>, Refusal>)> {
+        let slot = self.partition(partition)?;
         let position = slot.position.load(Ordering::Relaxed);
         self.heartbeats.fetch_add(1, Ordering::Relaxed);
-        let heard = match slot.find(opening)? {
-            Found::Table(table) => table.heard(ticket, self.now(), true).map(Some),
-            Found::Evicted => Ok(None),
-            Found::Nothing => Err(Refusal::UnknownOpening),
+        let outcome = match slot.find(opening)? {
+            TableLookup::Table(table) => table.record_heartbeat(ticket, self.now(), true).map(Some),
+            TableLookup::Evicted => Ok(None),
+            TableLookup::UnknownOpening => Err(Refusal::UnknownOpening),
         };
-        Some((position, heard))
+        Some((position, outcome))
     }
 
     /// A visitor sends a command, which shows that they are there.
-    pub(crate) fn sign_of_life(&self, partition: PartitionId, opening: &OpeningId, ticket: &Ticket) {
-        if let Some(Found::Table(table)) = self.slot(partition).and_then(|slot| slot.find(opening)) {
+    pub(crate) fn record_activity(&self, partition: PartitionId, opening: &OpeningId, ticket: &Ticket) {
+        if let Some(TableLookup::Table(table)) = self.partition(partition).and_then(|slot| slot.find(opening))
+        {
             // Who is unknown or gone is the command's to say.
-            drop(table.heard(ticket, self.now(), false));
+            drop(table.record_heartbeat(ticket, self.now(), false));
         }
     }
 
@@ -247,9 +255,9 @@ impl Presence {
         ticket: &Ticket,
         is_done: bool,
     ) -> Option<bool> {
-        Some(match self.slot(partition)?.find(opening)? {
-            Found::Table(table) => table.visits.touch(ticket, self.now(), is_done),
-            Found::Evicted | Found::Nothing => false,
+        Some(match self.partition(partition)?.find(opening)? {
+            TableLookup::Table(table) => table.visits.touch(ticket, self.now(), is_done),
+            TableLookup::Evicted | TableLookup::UnknownOpening => false,
         })
     }
 
@@ -258,11 +266,11 @@ impl Presence {
         &self,
         partition: PartitionId,
         opening: &OpeningId,
-        timeouts: Timeouts,
+        timeouts: VisitTimeouts,
         limit: usize,
-    ) -> Vec<(Ticket, Overdue)> {
-        match self.slot(partition).and_then(|slot| slot.find(opening)) {
-            Some(Found::Table(table)) => table.visits.overdue(self.now(), timeouts, limit),
+    ) -> Vec<(Ticket, OverdueCause)> {
+        match self.partition(partition).and_then(|slot| slot.find(opening)) {
+            Some(TableLookup::Table(table)) => table.visits.overdue(self.now(), timeouts, limit),
             _ => Vec::new(),
         }
     }
@@ -271,22 +279,22 @@ impl Presence {
     pub(crate) fn summaries(
         &self,
         partition: PartitionId,
-        wanted: impl Fn(&OpeningId) -> bool,
-    ) -> Vec<Summary> {
-        let Some(slot) = self.slot(partition) else { return Vec::new() };
+        filter: impl Fn(&OpeningId) -> bool,
+    ) -> Vec<OpeningSummary> {
+        let Some(slot) = self.partition(partition) else { return Vec::new() };
         let tables = slot.tables.read();
-        let evicted = (Load { state: OpeningState::Closed, ..Load::default() }, false);
+        let evicted = (OpeningLoad { state: OpeningState::Closed, ..OpeningLoad::default() }, false);
         let summary = |(opening, table): (&OpeningId, &Option<Arc<PresenceTable>>)| {
             let (load, has_seats) = table.as_deref().map_or(evicted, PresenceTable::load);
-            Summary { opening: opening.clone(), load, has_seats }
+            OpeningSummary { opening: opening.clone(), load, has_seats }
         };
-        tables.iter().flatten().filter(|(opening, _)| wanted(opening)).map(summary).collect()
+        tables.iter().flatten().filter(|(opening, _)| filter(opening)).map(summary).collect()
     }
 
     // --- what the writer is told ------------------------------------------------
 
     /// A second has passed.
-    pub(crate) fn second_passed(&self) {
+    pub(crate) fn advance_tick(&self) {
         self.tick.fetch_add(1, Ordering::Relaxed);
         let heartbeats = self.heartbeats.swap(0, Ordering::Relaxed);
         metrics::counter!("usher_heartbeats_total").increment(heartbeats);
@@ -294,14 +302,14 @@ impl Presence {
 
     /// Who is away and was heard of, in at most `limit` notices. Whoever is
     /// named is not named again before they are heard of again.
-    pub(crate) fn back(&self, partition: PartitionId, limit: usize) -> Vec<Notice> {
-        self.notices(partition, limit, |table, members| table.take_back(members))
+    pub(crate) fn take_returned(&self, partition: PartitionId, limit: usize) -> Vec<PresenceNotice> {
+        self.notices(partition, limit, |table, members| table.take_returned(members))
     }
 
     /// Who fell silent, in at most `limit` notices; once for each tick.
-    pub(crate) fn silent(&self, partition: PartitionId, limit: usize) -> Vec<Notice> {
+    pub(crate) fn take_silent(&self, partition: PartitionId, limit: usize) -> Vec<PresenceNotice> {
         let tick = self.now();
-        self.notices(partition, limit, |table, members| table.silent(tick, members))
+        self.notices(partition, limit, |table, members| table.take_silent(tick, members))
     }
 
     fn notices(
@@ -309,16 +317,18 @@ impl Presence {
         partition: PartitionId,
         limit: usize,
         take: impl Fn(&PresenceTable, usize) -> Vec<u32>,
-    ) -> Vec<Notice> {
+    ) -> Vec<PresenceNotice> {
         let mut notices = Vec::new();
-        for (opening, table) in self.slot(partition).map(PartitionPresence::tables).unwrap_or_default() {
+        for (opening, table) in self.partition(partition).map(PartitionPresence::tables).unwrap_or_default() {
             let capacity = (limit - notices.len()) * MAX_MEMBERS;
             if capacity == 0 {
                 break;
             }
             let indexes = take(&table, capacity);
             let chunks = indexes.chunks(MAX_MEMBERS);
-            notices.extend(chunks.map(|chunk| Notice { opening: opening.clone(), indexes: chunk.to_vec() }));
+            notices.extend(
+                chunks.map(|chunk| PresenceNotice { opening: opening.clone(), indexes: chunk.to_vec() }),
+            );
         }
         notices
     }

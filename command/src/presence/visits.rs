@@ -10,7 +10,7 @@ const SHARDS: usize = 16;
 
 /// When the gate ends a visit before its deadline.
 #[derive(Debug, Clone, Copy)]
-pub(crate) struct Timeouts {
+pub(crate) struct VisitTimeouts {
     /// Seconds without activity.
     pub(crate) idle_s: u32,
     /// Seconds after the visitor reached a done path.
@@ -19,7 +19,7 @@ pub(crate) struct Timeouts {
 
 /// Why a visit is to be ended.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Overdue {
+pub(crate) enum OverdueCause {
     Idle,
     Done,
 }
@@ -41,7 +41,7 @@ impl Visits {
     }
 
     /// Follows the ticket's state in the log.
-    pub(super) fn follow(&self, ticket: &Ticket, state: TicketState, tick: u32) {
+    pub(super) fn apply_logged_state(&self, ticket: &Ticket, state: TicketState, tick: u32) {
         if state == TicketState::Inside {
             self.shard(ticket).entry(*ticket).or_insert(Visit { active_at: tick, done_at: None });
         } else if state.is_final() {
@@ -59,10 +59,15 @@ impl Visits {
     }
 
     /// At most `limit` visits that have exceeded a timeout.
-    pub(super) fn overdue(&self, tick: u32, timeouts: Timeouts, limit: usize) -> Vec<(Ticket, Overdue)> {
+    pub(super) fn overdue(
+        &self,
+        tick: u32,
+        timeouts: VisitTimeouts,
+        limit: usize,
+    ) -> Vec<(Ticket, OverdueCause)> {
         let cause = |visit: &Visit| match visit.done_at {
-            Some(done_at) if tick > done_at + timeouts.done_s => Some(Overdue::Done),
-            _ => (tick > visit.active_at + timeouts.idle_s).then_some(Overdue::Idle),
+            Some(done_at) if tick > done_at + timeouts.done_s => Some(OverdueCause::Done),
+            _ => (tick > visit.active_at + timeouts.idle_s).then_some(OverdueCause::Idle),
         };
         let mut overdue = Vec::new();
         for shard in &self.0 {

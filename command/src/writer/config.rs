@@ -9,7 +9,7 @@ use serde::Deserialize;
 use usher_events::formats;
 use usher_log::Partition as PartitionId;
 use usher_log::record::{MAX_RECORD_BYTES, Offset};
-use usher_shelf::Shelf;
+use usher_shelf::SpillFile;
 
 use super::snapshots::Snapshots;
 use crate::draw_keys::DrawKeys;
@@ -57,7 +57,7 @@ pub struct WriterConfig {
     /// Where snapshots are, if any are taken.
     pub snapshots: Option<Snapshots>,
     /// The file that idle closed openings are evicted to. If `None`, they stay in memory.
-    pub shelf: Option<Shelf>,
+    pub shelf: Option<SpillFile>,
     /// Records that an operator has told the writers to skip.
     pub pass_over: BTreeSet<LogLocation>,
     /// The newest format that all instances read, which may change: nothing is

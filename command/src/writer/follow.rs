@@ -10,19 +10,19 @@ use usher_log::record::Offset;
 use usher_log::{Log, Partition as PartitionId, ReadError};
 
 use super::inbox::Sender;
-use super::state::Decoded;
-use super::threads::Input;
+use super::state::DecodedRecord;
+use super::threads::WriterInput;
 
 /// The most batches of one partition that wait to be folded.
-const BATCHES_WAITING: usize = 4;
+const MAX_PENDING_BATCHES: usize = 4;
 /// How often an owner looks whether somebody else wrote.
-const LOOK_EVERY: Duration = Duration::from_secs(1);
+const END_POLL_INTERVAL: Duration = Duration::from_secs(1);
 /// How long to wait after the log could not be read.
-const READ_AGAIN_AFTER: Duration = Duration::from_millis(500);
+const READ_RETRY_DELAY: Duration = Duration::from_millis(500);
 
 /// Where a partition is to be read from, and since which round.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-struct Round {
+struct FollowInstruction {
     round: u64,
     from: Option<Offset>,
 }
@@ -35,7 +35,7 @@ pub(super) struct Followers {
 
 #[derive(Debug)]
 struct FollowerState {
-    order: watch::Sender<Round>,
+    instruction: watch::Sender<FollowInstruction>,
     position: AtomicU64,
     caught_up: AtomicBool,
     stopped: watch::Sender<bool>,
@@ -45,17 +45,19 @@ impl Followers {
     /// Has the partition read from `from`, or not at all.
     pub(super) fn follow(&self, partition: PartitionId, from: Option<Offset>) {
         if let Some(state) = self.states.get(partition as usize) {
-            state.order.send_modify(|order| *order = Round { round: order.round + 1, from });
+            state
+                .instruction
+                .send_modify(|order| *order = FollowInstruction { round: order.round + 1, from });
         }
     }
 
     /// The round in force: batches of an earlier one are old news.
     pub(super) fn round(&self, partition: PartitionId) -> u64 {
-        self.states.get(partition as usize).map_or(0, |state| state.order.borrow().round)
+        self.states.get(partition as usize).map_or(0, |state| state.instruction.borrow().round)
     }
 
     /// Notes how far the partition is folded.
-    pub(super) fn folded(&self, partition: PartitionId, position: Offset, caught_up: bool) {
+    pub(super) fn set_position(&self, partition: PartitionId, position: Offset, caught_up: bool) {
         if let Some(state) = self.states.get(partition as usize) {
             state.position.store(position, Ordering::Relaxed);
             state.caught_up.fetch_or(caught_up, Ordering::Relaxed);
@@ -68,7 +70,7 @@ impl Followers {
     }
 
     /// The partitions that have not folded yet what was there at the start.
-    pub(super) fn behind(&self) -> impl Iterator<Item = PartitionId> {
+    pub(super) fn lagging_partitions(&self) -> impl Iterator<Item = PartitionId> {
         let behind = |state: &FollowerState| !state.caught_up.load(Ordering::Relaxed);
         (0..).zip(self.states.iter()).filter(move |(_, state)| behind(state)).map(|(partition, _)| partition)
     }
@@ -85,15 +87,16 @@ impl Followers {
 pub(super) fn spawn_followers(log: &Arc<dyn Log>, inboxes: &[Sender]) -> Followers {
     let mut states = Vec::with_capacity(inboxes.len());
     for (partition, inbox) in (0..).zip(inboxes) {
-        let (order, orders) = watch::channel(Round { round: 0, from: None });
+        let (order, orders) = watch::channel(FollowInstruction { round: 0, from: None });
         let (stopped, stops) = watch::channel(false);
         states.push(FollowerState {
-            order,
+            instruction: order,
             position: AtomicU64::new(0),
             caught_up: AtomicBool::new(false),
             stopped,
         });
-        let follower = Follower { partition, log: Arc::clone(log), inbox: inbox.clone(), orders };
+        let follower =
+            Follower { partition, log: Arc::clone(log), inbox: inbox.clone(), instructions: orders };
         tokio::spawn(async move {
             let mut stops = stops;
             tokio::select! {
@@ -109,21 +112,21 @@ struct Follower {
     partition: PartitionId,
     log: Arc<dyn Log>,
     inbox: Sender,
-    orders: watch::Receiver<Round>,
+    instructions: watch::Receiver<FollowInstruction>,
 }
 
 impl Follower {
     async fn run(mut self) {
         // The first order follows the loading of the snapshot, which may lie beyond an end looked up before that.
-        if self.orders.changed().await.is_err() {
+        if self.instructions.changed().await.is_err() {
             return;
         }
-        self.find_end().await;
+        self.report_end_offset().await;
         loop {
-            let order = *self.orders.borrow_and_update();
+            let order = *self.instructions.borrow_and_update();
             let ended = match order.from {
                 Some(from) => self.read(order.round, from).await,
-                None => self.look_out().await,
+                None => self.watch_for_other_writers().await,
             };
             if ended {
                 return;
@@ -132,12 +135,12 @@ impl Follower {
     }
 
     /// Tells the writer how far to fold before it may take over.
-    async fn find_end(&self) {
+    async fn report_end_offset(&self) {
         let mut warned = false;
         loop {
             match self.log.end(self.partition).await {
                 Ok(end) => {
-                    drop(self.inbox.send(Input::CatchUpTo(self.partition, end)));
+                    drop(self.inbox.send(WriterInput::CatchUpTo(self.partition, end)));
                     return;
                 }
                 Err(fault) => {
@@ -145,7 +148,7 @@ impl Follower {
                         warn!(partition = self.partition, %fault, "failed to read the log's end offset; retrying");
                         warned = true;
                     }
-                    tokio::time::sleep(READ_AGAIN_AFTER).await;
+                    tokio::time::sleep(READ_RETRY_DELAY).await;
                 }
             }
         }
@@ -153,21 +156,21 @@ impl Follower {
 
     /// Reads until another order comes; true when the follower is to end.
     async fn read(&mut self, round: u64, from: Offset) -> bool {
-        let credit = Arc::new(Semaphore::new(BATCHES_WAITING));
+        let credit = Arc::new(Semaphore::new(MAX_PENDING_BATCHES));
         let mut reader = self.log.read(self.partition, from);
         let mut failing = false;
         loop {
             let Ok(permit) = Arc::clone(&credit).acquire_owned().await else { return true };
             let batch = tokio::select! {
-                changed = self.orders.changed() => return changed.is_err(),
+                changed = self.instructions.changed() => return changed.is_err(),
                 batch = reader.next() => batch,
             };
             match batch {
                 Ok(records) => {
                     failing = false;
                     let partition = self.partition;
-                    let records = records.into_iter().map(Decoded::from).collect();
-                    if self.inbox.send(Input::Followed { partition, round, records, permit }).is_err() {
+                    let records = records.into_iter().map(DecodedRecord::from).collect();
+                    if self.inbox.send(WriterInput::Followed { partition, round, records, permit }).is_err() {
                         return true;
                     }
                 }
@@ -176,12 +179,12 @@ impl Follower {
                         warn!(partition = self.partition, %fault, "failed to read the log; retrying");
                     }
                     failing = true;
-                    tokio::time::sleep(READ_AGAIN_AFTER).await;
+                    tokio::time::sleep(READ_RETRY_DELAY).await;
                 }
                 Err(ReadError::Terminal(fault)) => {
                     error!(partition = self.partition, %fault, "cannot continue reading the partition");
-                    drop(self.inbox.send(Input::Unreadable(self.partition, fault)));
-                    return self.orders.changed().await.is_err();
+                    drop(self.inbox.send(WriterInput::Unreadable(self.partition, fault)));
+                    return self.instructions.changed().await.is_err();
                 }
             }
         }
@@ -189,14 +192,14 @@ impl Follower {
 
     /// While this instance writes: is it the only one? True when the
     /// follower is to end.
-    async fn look_out(&mut self) -> bool {
+    async fn watch_for_other_writers(&mut self) -> bool {
         loop {
             tokio::select! {
-                changed = self.orders.changed() => return changed.is_err(),
-                () = tokio::time::sleep(LOOK_EVERY) => {}
+                changed = self.instructions.changed() => return changed.is_err(),
+                () = tokio::time::sleep(END_POLL_INTERVAL) => {}
             }
             if let Ok(end) = self.log.end(self.partition).await
-                && self.inbox.send(Input::EndSeen(self.partition, end)).is_err()
+                && self.inbox.send(WriterInput::EndSeen(self.partition, end)).is_err()
             {
                 return true;
             }

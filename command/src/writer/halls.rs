@@ -8,102 +8,106 @@ use std::sync::{Arc, Weak};
 use hashbrown::HashMap;
 use usher_events::ids::{Hash, PlanName};
 use usher_opening::{Hall, Opening};
-use usher_shelf::{Fault, Shelf, Shelved};
+use usher_shelf::{SpillError, SpillFile, SpillHandle};
 
 /// The halls that openings have, by their plans' digests.
 #[derive(Debug, Clone, Default)]
-pub(super) struct Halls {
+pub(super) struct SharedHalls {
     /// Those of openings in memory.
-    here: HashMap<Hash, Weak<Hall>>,
+    in_memory: HashMap<Hash, Weak<Hall>>,
     /// Those of openings that are on the shelf.
-    shelved: HashMap<Hash, Shelved>,
+    spilled: HashMap<Hash, SpillHandle>,
 }
 
 /// An opening's halls: the digests of their plans.
-pub(super) type HallsOf = BTreeMap<PlanName, Hash>;
+pub(super) type HallDigests = BTreeMap<PlanName, Hash>;
 
-impl Halls {
+impl SharedHalls {
     /// Gives `opening` the halls that others have of the same plans.
     pub(super) fn share(&mut self, opening: &mut Opening) {
-        let halls = opening.halls().iter().map(|(name, hall)| (name.clone(), self.known(hall))).collect();
+        let halls = opening.halls().iter().map(|(name, hall)| (name.clone(), self.intern(hall))).collect();
         opening.exchange_halls(halls);
     }
 
     /// The same for a plan that has just been added.
     pub(super) fn share_new(&mut self, opening: &mut Opening, plan: &PlanName) {
         if let Some(hall) = opening.hall_mut(plan) {
-            *hall = self.known(hall);
+            *hall = self.intern(hall);
         }
     }
 
     /// The hall that is known of the same plan; this one, if none is.
-    fn known(&mut self, hall: &Arc<Hall>) -> Arc<Hall> {
-        if let Some(known) = self.here.get(&hall.plan()).and_then(Weak::upgrade) {
+    fn intern(&mut self, hall: &Arc<Hall>) -> Arc<Hall> {
+        if let Some(known) = self.in_memory.get(&hall.plan()).and_then(Weak::upgrade) {
             return known;
         }
-        self.here.insert(hall.plan(), Arc::downgrade(hall));
+        self.in_memory.insert(hall.plan(), Arc::downgrade(hall));
         Arc::clone(hall)
     }
 
     /// Puts `opening` on the shelf; its halls beside it, each of them once.
-    pub(super) fn shelve(
+    pub(super) fn spill_opening(
         &mut self,
         opening: &mut Opening,
-        shelf: &Shelf,
-    ) -> Result<(Shelved, HallsOf), Fault> {
+        spill_file: &SpillFile,
+    ) -> Result<(SpillHandle, HallDigests), SpillError> {
         for hall in opening.halls().values() {
-            if !self.shelved.contains_key(&hall.plan()) {
-                self.shelved.insert(hall.plan(), shelf.put(&**hall)?);
+            if !self.spilled.contains_key(&hall.plan()) {
+                self.spilled.insert(hall.plan(), spill_file.put(&**hall)?);
             }
         }
         let halls = opening.exchange_halls(BTreeMap::new());
-        let shelved = shelf.put(opening);
-        let of = halls.iter().map(|(name, hall)| (name.clone(), hall.plan())).collect();
+        let shelved = spill_file.put(opening);
+        let digests = halls.iter().map(|(name, hall)| (name.clone(), hall.plan())).collect();
         opening.exchange_halls(halls);
-        Ok((shelved?, of))
+        Ok((shelved?, digests))
     }
 
     /// Takes an opening from the shelf, as it was.
-    pub(super) fn take(&mut self, shelved: &Shelved, of: &HallsOf) -> Result<Opening, Fault> {
+    pub(super) fn load_opening(
+        &mut self,
+        shelved: &SpillHandle,
+        digests: &HallDigests,
+    ) -> Result<Opening, SpillError> {
         let mut opening: Opening = shelved.get()?;
-        let halls = of.iter().map(|(name, plan)| Ok((name.clone(), self.find(plan)?)));
-        let halls = halls.collect::<Result<_, Fault>>()?;
+        let halls = digests.iter().map(|(name, plan)| Ok((name.clone(), self.load_hall(plan)?)));
+        let halls = halls.collect::<Result<_, SpillError>>()?;
         opening.exchange_halls(halls);
         Ok(opening)
     }
 
-    fn find(&mut self, plan: &Hash) -> Result<Arc<Hall>, Fault> {
-        if let Some(hall) = self.here.get(plan).and_then(Weak::upgrade) {
+    fn load_hall(&mut self, plan: &Hash) -> Result<Arc<Hall>, SpillError> {
+        if let Some(hall) = self.in_memory.get(plan).and_then(Weak::upgrade) {
             return Ok(hall);
         }
-        let hall = Arc::new(self.shelved.get(plan).ok_or(Fault::Damaged)?.get()?);
-        self.here.insert(*plan, Arc::downgrade(&hall));
+        let hall = Arc::new(self.spilled.get(plan).ok_or(SpillError::Damaged)?.get()?);
+        self.in_memory.insert(*plan, Arc::downgrade(&hall));
         Ok(hall)
     }
 
     /// Those that are on the shelf.
-    pub(super) fn shelved(&self) -> impl Iterator<Item = (&Hash, &Shelved)> {
-        self.shelved.iter()
+    pub(super) fn spilled(&self) -> impl Iterator<Item = (&Hash, &SpillHandle)> {
+        self.spilled.iter()
     }
 
     /// These are on a shelf, too.
-    pub(super) fn know(&mut self, shelved: impl IntoIterator<Item = (Hash, Shelved)>) {
-        self.shelved.extend(shelved);
+    pub(super) fn add_spilled(&mut self, shelved: impl IntoIterator<Item = (Hash, SpillHandle)>) {
+        self.spilled.extend(shelved);
     }
 
     /// Forgets those that no opening has any more; `shelved` are those of
     /// openings on the shelf.
-    pub(super) fn forget<'a>(&mut self, shelved: impl Iterator<Item = &'a HallsOf>) {
-        self.here.retain(|_, hall| hall.strong_count() > 0);
-        let had: HashSet<&Hash> = shelved.flat_map(BTreeMap::values).collect();
-        self.shelved.retain(|plan, _| had.contains(plan));
+    pub(super) fn prune<'a>(&mut self, shelved: impl Iterator<Item = &'a HallDigests>) {
+        self.in_memory.retain(|_, hall| hall.strong_count() > 0);
+        let in_use: HashSet<&Hash> = shelved.flat_map(BTreeMap::values).collect();
+        self.spilled.retain(|plan, _| in_use.contains(plan));
     }
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::scene;
+    use crate::test_opening;
 
     fn hall(opening: &Opening) -> &Arc<Hall> {
         opening.halls().values().next().unwrap()
@@ -111,9 +115,9 @@ mod tests {
 
     #[test]
     fn equal_plans_are_one_hall_and_others_are_not() {
-        let mut halls = Halls::default();
+        let mut halls = SharedHalls::default();
         let openings = [6, 6, 7].map(|seats| {
-            let mut opening = scene::opening(seats);
+            let mut opening = test_opening::opening_with_seats(seats);
             let before = serde_json::to_value(&opening).unwrap();
             halls.share(&mut opening);
             assert_eq!(serde_json::to_value(&opening).unwrap(), before, "it is what it was");
@@ -123,29 +127,29 @@ mod tests {
         assert!(!Arc::ptr_eq(hall(&openings[0]), hall(&openings[2])));
         let [first, second, _last] = openings;
         drop((first, second));
-        halls.forget([].into_iter());
-        assert_eq!(halls.here.len(), 1, "a hall that nobody has is forgotten");
+        halls.prune([].into_iter());
+        assert_eq!(halls.in_memory.len(), 1, "a hall that nobody has is forgotten");
     }
 
     #[test]
     fn openings_on_a_shelf_come_back_as_they_were_and_have_their_hall_there_once() {
-        let shelf = Shelf::passing(&std::env::temp_dir()).unwrap();
-        let mut halls = Halls::default();
+        let spill_file = SpillFile::temporary(&std::env::temp_dir()).unwrap();
+        let mut halls = SharedHalls::default();
         let shelved = [6, 6].map(|seats| {
-            let mut opening = scene::opening(seats);
+            let mut opening = test_opening::opening_with_seats(seats);
             let before = serde_json::to_value(&opening).unwrap();
-            let shelved = halls.shelve(&mut opening, &shelf).unwrap();
+            let shelved = halls.spill_opening(&mut opening, &spill_file).unwrap();
             assert_eq!(serde_json::to_value(&opening).unwrap(), before, "it is there still");
             (before, shelved)
         });
-        assert_eq!(halls.shelved().count(), 1);
-        let back = shelved.map(|(before, (shelved, of))| {
-            let opening = halls.take(&shelved, &of).unwrap();
+        assert_eq!(halls.spilled().count(), 1);
+        let restored = shelved.map(|(before, (shelved, digests))| {
+            let opening = halls.load_opening(&shelved, &digests).unwrap();
             assert_eq!(serde_json::to_value(&opening).unwrap(), before);
             opening
         });
-        assert!(Arc::ptr_eq(hall(&back[0]), hall(&back[1])));
-        halls.forget([].into_iter());
-        assert_eq!(halls.shelved().count(), 0, "nobody on the shelf has it any more");
+        assert!(Arc::ptr_eq(hall(&restored[0]), hall(&restored[1])));
+        halls.prune([].into_iter());
+        assert_eq!(halls.spilled().count(), 0, "nobody on the shelf has it any more");
     }
 }

@@ -12,11 +12,11 @@ use std::time::Duration;
 use parking_lot::{Condvar, Mutex};
 
 use super::priority::{ByPriority, Priority};
-use super::threads::Input;
+use super::threads::WriterInput;
 
 /// The writer's thread has ended: nobody takes anything any more.
 #[derive(Debug, PartialEq, Eq)]
-pub(super) struct Ended;
+pub(super) struct InboxClosed;
 
 /// The way into an inbox. Cheap to clone.
 #[derive(Debug, Clone)]
@@ -28,15 +28,15 @@ pub(super) struct Receiver(Arc<Inbox>);
 
 #[derive(Debug, Default)]
 struct Inbox {
-    waiting: Mutex<Waiting>,
+    waiting: Mutex<InboxState>,
     wake: Condvar,
 }
 
 #[derive(Debug, Default)]
-struct Waiting {
-    inputs: ByPriority<VecDeque<Input>>,
+struct InboxState {
+    inputs: ByPriority<VecDeque<WriterInput>>,
     is_asleep: bool,
-    has_ended: bool,
+    is_closed: bool,
 }
 
 /// An empty inbox. Whoever sends bounds what waits in it.
@@ -47,14 +47,14 @@ pub(super) fn inbox() -> (Sender, Receiver) {
 
 impl Sender {
     /// Leaves `input` behind all earlier inputs of its priority.
-    pub(super) fn send(&self, input: Input) -> Result<(), Ended> {
+    pub(super) fn send(&self, input: WriterInput) -> Result<(), InboxClosed> {
         let priority = match &input {
-            Input::Submit(_, submitted) => Priority::of(&submitted.request.command),
+            WriterInput::Submit(_, submitted) => Priority::for_command(&submitted.request.command),
             _ => Priority::High,
         };
         let mut waiting = self.0.waiting.lock();
-        if waiting.has_ended {
-            return Err(Ended);
+        if waiting.is_closed {
+            return Err(InboxClosed);
         }
         waiting.inputs.get_mut(priority).push_back(input);
         let is_asleep = std::mem::take(&mut waiting.is_asleep);
@@ -70,7 +70,7 @@ impl Sender {
 impl Receiver {
     /// Takes `at_most` inputs, high priority first. While there is none, sleeps
     /// until one comes, or until `wait` is over.
-    pub(super) fn take(&self, at_most: usize, wait: Duration) -> VecDeque<Input> {
+    pub(super) fn take(&self, limit: usize, wait: Duration) -> VecDeque<WriterInput> {
         let mut waiting = self.0.waiting.lock();
         if waiting.inputs.high.is_empty() && waiting.inputs.low.is_empty() {
             waiting.is_asleep = true;
@@ -78,8 +78,8 @@ impl Receiver {
             waiting.is_asleep = false;
         }
         let ByPriority { high, low } = &mut waiting.inputs;
-        let from_high = at_most.min(high.len());
-        let from_low = (at_most - from_high).min(low.len());
+        let from_high = limit.min(high.len());
+        let from_low = (limit - from_high).min(low.len());
         high.drain(..from_high).chain(low.drain(..from_low)).collect()
     }
 }
@@ -87,7 +87,7 @@ impl Receiver {
 impl Drop for Receiver {
     fn drop(&mut self) {
         let mut waiting = self.0.waiting.lock();
-        waiting.has_ended = true;
+        waiting.is_closed = true;
         let inputs = std::mem::take(&mut waiting.inputs);
         drop(waiting);
         drop(inputs);
@@ -103,11 +103,11 @@ mod tests {
     use super::*;
     use usher_opening::Command;
 
-    const LONG: Duration = Duration::from_secs(60);
+    const LONG_TIMEOUT: Duration = Duration::from_secs(60);
 
-    fn ends(inputs: VecDeque<Input>) -> Vec<Partition> {
+    fn end_seen_partitions(inputs: VecDeque<WriterInput>) -> Vec<Partition> {
         let end = |input| match input {
-            Input::EndSeen(partition, _) => partition,
+            WriterInput::EndSeen(partition, _) => partition,
             other => panic!("{other:?}"),
         };
         inputs.into_iter().map(end).collect()
@@ -117,10 +117,10 @@ mod tests {
     fn inputs_are_taken_in_the_order_in_which_they_came_a_few_at_a_time() {
         let (sender, receiver) = inbox();
         for partition in 0..5 {
-            sender.send(Input::EndSeen(partition, 0)).unwrap();
+            sender.send(WriterInput::EndSeen(partition, 0)).unwrap();
         }
-        assert_eq!(ends(receiver.take(3, LONG)), [0, 1, 2]);
-        assert_eq!(ends(receiver.take(3, LONG)), [3, 4]);
+        assert_eq!(end_seen_partitions(receiver.take(3, LONG_TIMEOUT)), [0, 1, 2]);
+        assert_eq!(end_seen_partitions(receiver.take(3, LONG_TIMEOUT)), [3, 4]);
         assert!(receiver.take(3, Duration::ZERO).is_empty());
     }
 
@@ -131,12 +131,12 @@ mod tests {
         let (taken, seen) = std::sync::mpsc::channel();
         let thread = std::thread::spawn(move || {
             for _ in 0..INPUTS {
-                taken.send(ends(receiver.take(1, LONG))).unwrap();
+                taken.send(end_seen_partitions(receiver.take(1, LONG_TIMEOUT))).unwrap();
             }
         });
         for partition in 0..INPUTS {
-            sender.send(Input::EndSeen(partition, 0)).unwrap();
-            assert_eq!(seen.recv_timeout(LONG / 2), Ok(vec![partition]));
+            sender.send(WriterInput::EndSeen(partition, 0)).unwrap();
+            assert_eq!(seen.recv_timeout(LONG_TIMEOUT / 2), Ok(vec![partition]));
         }
         thread.join().unwrap();
     }
@@ -148,9 +148,11 @@ mod tests {
         let permit = Arc::clone(&permits).try_acquire_owned().unwrap();
         let (opening, command) =
             (OpeningId::new("premiere").unwrap(), Command::Return { indexes: Vec::new() });
-        sender.send(Input::Noticed { partition: 0, opening, command: Box::new(command), permit }).unwrap();
+        sender
+            .send(WriterInput::PresenceNotice { partition: 0, opening, command: Box::new(command), permit })
+            .unwrap();
         drop(receiver);
         assert_eq!(permits.available_permits(), 1);
-        assert_eq!(sender.send(Input::Stop), Err(Ended));
+        assert_eq!(sender.send(WriterInput::Stop), Err(InboxClosed));
     }
 }

@@ -4,7 +4,7 @@ use serde::{Deserialize, Serialize};
 use usher_events::event::{Event, KeyChange};
 
 /// The actor of a record after which the log lacks no revocation.
-pub(super) const COMPLETE: &str = "timer:keys";
+pub(super) const IMPORT_COMPLETE_ACTOR: &str = "timer:keys";
 
 /// The key changes in the log.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -21,6 +21,6 @@ impl LoggedKeys {
         if let Event::KeysChanged(event) = event {
             self.changes.extend_from_slice(&event.changes);
         }
-        self.is_complete |= actor == COMPLETE;
+        self.is_complete |= actor == IMPORT_COMPLETE_ACTOR;
     }
 }

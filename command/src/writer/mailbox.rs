@@ -12,16 +12,16 @@ use usher_events::time::Timestamp;
 use usher_log::Partition as PartitionId;
 use usher_log::partition::partition_of;
 use usher_log::record::Offset;
-use usher_opening::{Command, Refusal, Request, Resource};
+use usher_opening::{Command, CommandResult, Refusal, Request};
 use usher_trace::{Stage, Step};
 
 use super::config::WriterConfig;
 use super::inbox::Sender;
 use super::keys::LoggedKeys;
-use super::partition::Submitted;
+use super::partition::SubmittedCommand;
 use super::priority::{ByPriority, Priority};
-use super::threads::Input;
-use crate::presence::{Here, Presence};
+use super::threads::WriterInput;
+use crate::presence::{Presence, PresentVisitor};
 
 /// How long a request waits for this instance to learn of a partition's next owner.
 const HANDOVER_TIMEOUT: Duration = Duration::from_secs(2);
@@ -34,7 +34,7 @@ pub enum Reply {
         /// Whether this command did it; else the same one had, earlier.
         created: bool,
         /// The resource as it is now.
-        resource: Box<Resource>,
+        resource: Box<CommandResult>,
         /// The position of the partition that this is true of.
         position: Offset,
     },
@@ -90,7 +90,7 @@ pub(super) struct ReplyTo {
 
 impl ReplyTo {
     /// The writer's thread has taken the command.
-    pub(super) fn taken(&mut self, command: CommandId) {
+    pub(super) fn begin_trace_step(&mut self, command: CommandId) {
         self.step = Step::begin(command, Stage::Writer);
     }
 
@@ -106,13 +106,13 @@ impl ReplyTo {
 /// The way to the writers of this process. Cheap to clone.
 #[derive(Debug, Clone)]
 pub struct Writers {
-    shared: Arc<Shared>,
+    shared: Arc<WritersInner>,
 }
 
 #[derive(Debug)]
-struct Shared {
+struct WritersInner {
     partitions: u32,
-    patience: Duration,
+    command_timeout: Duration,
     mailboxes: Vec<Mailbox>,
     presence: Arc<Presence>,
     keys: watch::Sender<Option<LoggedKeys>>,
@@ -126,8 +126,8 @@ struct Mailbox {
     owner: watch::Sender<Owner>,
     /// The group has assigned the partition elsewhere, so another instance may already own it.
     is_retiring: AtomicBool,
-    fault: Mutex<Option<String>>,
-    beacons: watch::Sender<Vec<(OpeningId, Beacon)>>,
+    blocking_error: Mutex<Option<String>>,
+    awaited_beacons: watch::Sender<Vec<(OpeningId, Beacon)>>,
 }
 
 impl Writers {
@@ -138,15 +138,15 @@ impl Writers {
             permits: ByPriority::new(|| Arc::new(Semaphore::new(config.mailbox))),
             owner: watch::Sender::new(Owner::Nobody),
             is_retiring: AtomicBool::new(false),
-            fault: Mutex::default(),
-            beacons: watch::Sender::default(),
+            blocking_error: Mutex::default(),
+            awaited_beacons: watch::Sender::default(),
         };
         let mailboxes = inboxes.into_iter().map(mailbox).collect();
         let (partitions, patience) = (config.partitions, config.patience);
         Self {
-            shared: Arc::new(Shared {
+            shared: Arc::new(WritersInner {
                 partitions,
-                patience,
+                command_timeout: patience,
                 mailboxes,
                 presence,
                 keys: watch::Sender::default(),
@@ -176,12 +176,12 @@ impl Writers {
 
     /// Like [`Self::owner_changed`], but waits no longer than a planned handover takes. Returns whether the owner
     /// changed.
-    pub(crate) async fn handed_over(&self, opening: &OpeningId, from: &Owner) -> bool {
+    pub(crate) async fn wait_for_handover(&self, opening: &OpeningId, from: &Owner) -> bool {
         tokio::time::timeout(HANDOVER_TIMEOUT, self.owner_changed(opening, from)).await.is_ok()
     }
 
     /// How many partitions this instance owns.
-    pub fn owned(&self) -> usize {
+    pub fn owned_count(&self) -> usize {
         self.owned_partitions().len()
     }
 
@@ -193,10 +193,10 @@ impl Writers {
 
     /// Which partitions have no owner that this instance knows, each with what
     /// keeps this instance from owning it, if something does.
-    pub fn ownerless(&self) -> Vec<(PartitionId, Option<String>)> {
+    pub fn ownerless_partitions(&self) -> Vec<(PartitionId, Option<String>)> {
         let mailboxes = (0..).zip(&self.shared.mailboxes);
         let ownerless = mailboxes.filter(|(_, mailbox)| *mailbox.owner.borrow() == Owner::Nobody);
-        ownerless.map(|(id, mailbox)| (id, mailbox.fault.lock().clone())).collect()
+        ownerless.map(|(id, mailbox)| (id, mailbox.blocking_error.lock().clone())).collect()
     }
 
     /// Sets who owns a partition.
@@ -207,27 +207,27 @@ impl Writers {
     }
 
     /// Whether something keeps this instance from owning a partition.
-    pub(super) fn is_hindered(&self, partition: PartitionId) -> bool {
-        self.mailbox(partition).is_some_and(|mailbox| mailbox.fault.lock().is_some())
+    pub(super) fn has_blocking_error(&self, partition: PartitionId) -> bool {
+        self.mailbox(partition).is_some_and(|mailbox| mailbox.blocking_error.lock().is_some())
     }
 
     /// Sets what keeps this instance from owning a partition.
-    pub(super) fn set_fault(&self, partition: PartitionId, fault: Option<String>) {
+    pub(super) fn set_blocking_error(&self, partition: PartitionId, fault: Option<String>) {
         if let Some(mailbox) = self.mailbox(partition) {
-            *mailbox.fault.lock() = fault;
+            *mailbox.blocking_error.lock() = fault;
         }
     }
 
     /// The openings of this instance whose draw waits for its beacon's round.
-    pub fn beacons(&self) -> Vec<(OpeningId, Beacon)> {
+    pub fn awaited_beacons(&self) -> Vec<(OpeningId, Beacon)> {
         let mailboxes = self.shared.mailboxes.iter();
-        mailboxes.flat_map(|mailbox| mailbox.beacons.borrow().clone()).collect()
+        mailboxes.flat_map(|mailbox| mailbox.awaited_beacons.borrow().clone()).collect()
     }
 
     /// Sets which openings of a partition wait for their beacon's round.
     pub(super) fn set_beacons(&self, partition: PartitionId, awaited: Vec<(OpeningId, Beacon)>) {
         if let Some(mailbox) = self.mailbox(partition) {
-            mailbox.beacons.send_replace(awaited);
+            mailbox.awaited_beacons.send_replace(awaited);
         }
     }
 
@@ -244,7 +244,7 @@ impl Writers {
     /// [`Writers::logged_keys`].
     pub fn record_keys(&self, changes: Vec<KeyChange>) {
         if let Some(mailbox) = self.mailbox(KeysChanged::PARTITION) {
-            drop(mailbox.inbox.send(Input::RecordKeys(changes)));
+            drop(mailbox.inbox.send(WriterInput::RecordKeys(changes)));
         }
     }
 
@@ -259,35 +259,35 @@ impl Writers {
         opening: OpeningId,
         request: Request,
     ) -> impl Future<Output = Result<Reply, Overloaded>> + Send + use<> {
-        let answer = self.submit(opening, request);
+        let receiver = self.submit(opening, request);
         // The partition answers in time, also when it knows no answer.
-        async move { Ok(answer?.await.unwrap_or(Reply::Unknown)) }
+        async move { Ok(receiver?.await.unwrap_or(Reply::Unknown)) }
     }
 
     fn submit(&self, opening: OpeningId, request: Request) -> Result<oneshot::Receiver<Reply>, Overloaded> {
         let partition = self.partition_of(&opening);
         let mailbox = self.mailbox(partition).ok_or(Overloaded)?;
-        let permits = mailbox.permits.get(Priority::of(&request.command));
+        let permits = mailbox.permits.get(Priority::for_command(&request.command));
         let permit = Arc::clone(permits).try_acquire_owned().map_err(|_| {
             metrics::counter!("usher_mailbox_full_total").increment(1);
             Overloaded
         })?;
         let (sender, receiver) = oneshot::channel();
-        let submitted = Submitted {
+        let submitted = SubmittedCommand {
             opening,
             request,
-            patience_until: Timestamp::now() + self.shared.patience,
+            patience_until: Timestamp::now() + self.shared.command_timeout,
             reply_to: ReplyTo { sender, step: None, _permit: permit },
         };
         // Where nobody takes it any more, the receiver learns that.
-        drop(mailbox.inbox.send(Input::Submit(partition, Box::new(submitted))));
+        drop(mailbox.inbox.send(WriterInput::Submit(partition, Box::new(submitted))));
         Ok(receiver)
     }
 
     /// Asks the writer of `opening` for what changes nothing, on this process's
     /// own account.
-    pub async fn ask(&self, opening: &OpeningId, command: Command) -> Reply {
-        let request = Request::of_timer(opening, command, Timestamp::default(), Timestamp::default());
+    pub async fn query(&self, opening: &OpeningId, command: Command) -> Reply {
+        let request = Request::for_timer(opening, command, Timestamp::default(), Timestamp::default());
         self.decide(opening.clone(), request).await.unwrap_or(Reply::Unknown)
     }
 
@@ -299,7 +299,7 @@ impl Writers {
         &self,
         opening: &OpeningId,
         ticket: &Ticket,
-    ) -> Option<(Offset, Result<Option<Here>, Refusal>)> {
+    ) -> Option<(Offset, Result<Option<PresentVisitor>, Refusal>)> {
         let partition = self.partition_of(opening);
         let is_retiring = self.mailbox(partition)?.is_retiring.load(Ordering::Relaxed);
         Some(match self.shared.presence.heartbeat(partition, opening, ticket)? {
@@ -307,7 +307,7 @@ impl Writers {
             (position, Err(Refusal::UnknownTicket | Refusal::UnknownOpening)) if is_retiring => {
                 (position, Ok(None))
             }
-            heard => heard,
+            outcome => outcome,
         })
     }
 
@@ -318,8 +318,8 @@ impl Writers {
     }
 
     /// A visitor who showed their secret sends a command of another kind.
-    pub fn sign_of_life(&self, opening: &OpeningId, ticket: &Ticket) {
-        self.shared.presence.sign_of_life(self.partition_of(opening), opening, ticket);
+    pub fn record_activity(&self, opening: &OpeningId, ticket: &Ticket) {
+        self.shared.presence.record_activity(self.partition_of(opening), opening, ticket);
     }
 
     /// What is known of the owned openings without asking a writer.

@@ -23,14 +23,15 @@ mod threads;
 
 #[allow(deprecated)]
 pub use crate::deprecated::Place;
+pub use crate::deprecated::writer::*;
 pub use config::{LogLocation, WriterConfig, WriterRules};
 pub use keys::LoggedKeys;
 pub use mailbox::{Overloaded, Owner, Reply, Writers};
-pub use partition::{HashOrder, HashesFor, Output, Partition, Submitted};
+pub use partition::{HashPurpose, HashRequest, Output, Partition, SubmittedCommand};
 pub(crate) use priority::{ByPriority, Priority};
 #[cfg(feature = "servers")]
 pub use snapshots::shared::{SharedSnapshotError, SharedSnapshots};
-pub use snapshots::{Deferral, Snapshots};
+pub use snapshots::{SnapshotLoadGuard, Snapshots};
 pub use start::{StartError, check_partition_count};
-pub use state::{Archived, Chained, Decoded, PartitionState, Takeover, Unfoldable};
+pub use state::{ArchivedOpening, DecodedRecord, FoldError, OpeningWithChainHead, PartitionState, Takeover};
 pub use threads::WriterThreads;

@@ -11,38 +11,38 @@ use usher_opening::Command;
 
 use super::config::WriterConfig;
 use super::inbox;
-use super::threads::Input;
-use crate::presence::{Notice, Presence};
+use super::threads::WriterInput;
+use crate::presence::{Presence, PresenceNotice};
 
 /// Returns are told so often in a second.
-const TURNS: u32 = 10;
+const POLLS_PER_SECOND: u32 = 10;
 /// The most notices of one partition that wait for its writer.
-const WAITING: usize = 8;
+const MAX_PENDING_NOTICES: usize = 8;
 
 /// The running thread.
 #[derive(Debug)]
-pub(super) struct Noticing {
+pub(super) struct PresenceThread {
     stop: Sender<()>,
     thread: JoinHandle<()>,
 }
 
-impl Noticing {
+impl PresenceThread {
     pub(super) fn start(
         config: &WriterConfig,
         presence: Arc<Presence>,
         inboxes: Vec<inbox::Sender>,
     ) -> std::io::Result<Self> {
         let (stop, stopped) = bounded::<()>(0);
-        let turn = config.presence_second / TURNS;
-        let writer = |inbox| WriterInbox { inbox, permits: Arc::new(Semaphore::new(WAITING)) };
+        let poll_interval = config.presence_second / POLLS_PER_SECOND;
+        let writer = |inbox| WriterInbox { inbox, permits: Arc::new(Semaphore::new(MAX_PENDING_NOTICES)) };
         let inboxes: Vec<WriterInbox> = inboxes.into_iter().map(writer).collect();
         let builder = std::thread::Builder::new().name("usher-presence".to_owned());
         let thread = builder.spawn(move || {
-            for turn_of_second in (0..TURNS).cycle() {
-                if stopped.recv_timeout(turn) != Err(RecvTimeoutError::Timeout) {
+            for poll_index in (0..POLLS_PER_SECOND).cycle() {
+                if stopped.recv_timeout(poll_interval) != Err(RecvTimeoutError::Timeout) {
                     return;
                 }
-                look(&presence, &inboxes, turn_of_second == 0);
+                send_notices(&presence, &inboxes, poll_index == 0);
             }
         })?;
         Ok(Self { stop, thread })
@@ -69,25 +69,35 @@ impl WriterInbox {
         self.permits.available_permits()
     }
 
-    fn tell(&self, partition: PartitionId, notice: Notice, command: impl Fn(Vec<u32>) -> Command) {
+    fn send_notice(
+        &self,
+        partition: PartitionId,
+        notice: PresenceNotice,
+        command: impl Fn(Vec<u32>) -> Command,
+    ) {
         // Only this thread takes permits, and looked how many there are.
         let Ok(permit) = Arc::clone(&self.permits).try_acquire_owned() else { return };
         let (opening, command) = (notice.opening, command(notice.indexes));
-        drop(self.inbox.send(Input::Noticed { partition, opening, command: Box::new(command), permit }));
+        drop(self.inbox.send(WriterInput::PresenceNotice {
+            partition,
+            opening,
+            command: Box::new(command),
+            permit,
+        }));
     }
 }
 
-fn look(presence: &Presence, inboxes: &[WriterInbox], a_second_passed: bool) {
-    if a_second_passed {
-        presence.second_passed();
+fn send_notices(presence: &Presence, inboxes: &[WriterInbox], is_new_tick: bool) {
+    if is_new_tick {
+        presence.advance_tick();
     }
     for (partition, writer) in (0..).zip(inboxes) {
-        for notice in presence.back(partition, writer.available_permits()) {
-            writer.tell(partition, notice, |indexes| Command::Return { indexes });
+        for notice in presence.take_returned(partition, writer.available_permits()) {
+            writer.send_notice(partition, notice, |indexes| Command::Return { indexes });
         }
-        if a_second_passed {
-            for notice in presence.silent(partition, writer.available_permits()) {
-                writer.tell(partition, notice, |indexes| Command::GoAway { indexes });
+        if is_new_tick {
+            for notice in presence.take_silent(partition, writer.available_permits()) {
+                writer.send_notice(partition, notice, |indexes| Command::GoAway { indexes });
             }
         }
     }

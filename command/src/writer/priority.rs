@@ -13,7 +13,7 @@ pub(crate) enum Priority {
 }
 
 impl Priority {
-    pub(crate) fn of(command: &Command) -> Self {
+    pub(crate) fn for_command(command: &Command) -> Self {
         let is_from_crowd = matches!(
             command,
             Command::Join { .. }

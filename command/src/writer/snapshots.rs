@@ -19,67 +19,67 @@ use tracing::{debug, info, warn};
 use usher_events::ids::{Hash, OpeningId};
 use usher_log::Partition as PartitionId;
 use usher_log::record::Offset;
-use usher_shelf::{Extent, Fault, Shelf, Shelved, snapshot};
+use usher_shelf::{Extent, SpillError, SpillFile, SpillHandle, snapshot};
 
-use super::evicted::Evicted;
-use super::halls::Halls;
+use super::evicted::EvictedOpening;
+use super::halls::SharedHalls;
 use super::state::PartitionState;
 
 /// Goes up when a partition's records come to something else, or its state is
 /// written otherwise: what another version kept is not used.
 const VERSION: u32 = 1;
 /// Fewer new records than these are read in no time.
-const WORTH: u64 = 100_000;
+const MIN_NEW_RECORDS: u64 = 100_000;
 
 /// Where snapshots are kept. Several instances may have the same place: what
 /// fits the log is right for all of them.
 #[derive(Debug, Clone)]
 pub struct Snapshots {
     directory: PathBuf,
-    worth: u64,
+    min_new_records: u64,
     /// Disconnects when the writers may load their snapshots.
     deferred: Option<Receiver<Infallible>>,
 }
 
 /// Keeps the writers from loading their snapshots, and so from following the log, until it is dropped.
 #[derive(Debug)]
-pub struct Deferral {
+pub struct SnapshotLoadGuard {
     _connected: Sender<Infallible>,
 }
 
 /// The state, and where its openings and halls are: at an extent of the file, or in a named part in Postgres.
 #[derive(Serialize, Deserialize)]
-struct Index<L = Extent> {
+struct SnapshotIndex<L = Extent> {
     state: PartitionState,
-    openings: Vec<(OpeningId, Evicted<L>)>,
+    openings: Vec<(OpeningId, EvictedOpening<L>)>,
     halls: Vec<(Hash, L)>,
 }
 
 impl Snapshots {
     /// Those in `directory`, which is made when the first one is written.
     pub fn in_directory(directory: PathBuf) -> Self {
-        Self { directory, worth: WORTH, deferred: None }
+        Self { directory, min_new_records: MIN_NEW_RECORDS, deferred: None }
     }
 
     /// The same, where fewer new records are worth a snapshot.
-    pub fn worth(self, records: u64) -> Self {
-        Self { worth: records, ..self }
+    pub fn min_new_records(self, records: u64) -> Self {
+        Self { min_new_records: records, ..self }
     }
 
     /// Makes the writers wait, so that snapshots can be put into the directory first.
-    pub fn deferred(self) -> (Self, Deferral) {
+    pub fn deferred(self) -> (Self, SnapshotLoadGuard) {
         let (sender, receiver) = bounded(0);
-        (Self { deferred: Some(receiver), ..self }, Deferral { _connected: sender })
+        (Self { deferred: Some(receiver), ..self }, SnapshotLoadGuard { _connected: sender })
     }
 
     /// An empty shelf beside them.
-    pub fn shelf(&self) -> io::Result<Shelf> {
-        self.make()?;
-        Shelf::passing(&self.directory)
+    pub fn create_spill_file(&self) -> io::Result<SpillFile> {
+        self.create_directory()?;
+        SpillFile::temporary(&self.directory)
     }
 
     /// For this account only: who stands in line is nobody else's business.
-    fn make(&self) -> io::Result<()> {
+    fn create_directory(&self) -> io::Result<()> {
         fs::DirBuilder::new().recursive(true).mode(0o700).create(&self.directory)
     }
 
@@ -88,28 +88,28 @@ impl Snapshots {
     }
 
     /// Starts the thread that writes them. It ends when nobody keeps any more.
-    pub(super) fn start(&self) -> io::Result<(Keeping, JoinHandle<()>)> {
+    pub(super) fn start(&self) -> io::Result<(SnapshotScheduler, JoinHandle<()>)> {
         let (writer, states) = bounded::<(PartitionId, PartitionState)>(1);
         let snapshots = self.clone();
         let builder = std::thread::Builder::new().name("usher-snapshots".to_owned());
         let thread = builder.spawn(move || {
             for (partition, state) in states {
                 let position = state.position;
-                match snapshots.keep(partition, state) {
+                match snapshots.save(partition, state) {
                     Ok(()) => debug!(partition, position, "took a snapshot"),
                     Err(fault) => warn!(partition, %fault, "failed to write a snapshot"),
                 }
             }
         })?;
-        Ok((Keeping { snapshots: self.clone(), writer, looked: HashMap::new() }, thread))
+        Ok((SnapshotScheduler { snapshots: self.clone(), writer, last_checks: HashMap::new() }, thread))
     }
 
     /// The partition's snapshot, if there is one of any use.
-    pub fn find(&self, partition: PartitionId) -> Option<PartitionState> {
+    pub fn load(&self, partition: PartitionId) -> Option<PartitionState> {
         let file = self.file(partition);
         match read(&file) {
             Ok(state) => Some(state),
-            Err(Fault::File(fault)) if fault.kind() == io::ErrorKind::NotFound => None,
+            Err(SpillError::File(fault)) if fault.kind() == io::ErrorKind::NotFound => None,
             Err(fault) => {
                 info!(file = %file.display(), %fault, "ignoring a snapshot");
                 None
@@ -118,48 +118,48 @@ impl Snapshots {
     }
 
     /// Puts `state` in the place of the partition's last snapshot.
-    pub fn keep(&self, partition: PartitionId, state: PartitionState) -> Result<(), Fault> {
-        self.make()?;
+    pub fn save(&self, partition: PartitionId, state: PartitionState) -> Result<(), SpillError> {
+        self.create_directory()?;
         write(&self.file(partition), state)
     }
 }
 
 /// The snapshots of one thread's partitions.
 #[derive(Debug, Clone)]
-pub(super) struct Keeping {
+pub(super) struct SnapshotScheduler {
     snapshots: Snapshots,
     writer: Sender<(PartitionId, PartitionState)>,
-    looked: HashMap<PartitionId, Looked>,
+    last_checks: HashMap<PartitionId, LastSnapshotCheck>,
 }
 
 /// When it was last looked whether a snapshot is due, and what the last one has.
 #[derive(Debug, Clone, Copy, Default)]
-struct Looked {
+struct LastSnapshotCheck {
     day: i64,
     position: Offset,
 }
 
-impl Keeping {
+impl SnapshotScheduler {
     /// The partition's snapshot, if it has a usable one. Blocks while there is a [`Deferral`].
-    pub(super) fn find(&mut self, partition: PartitionId) -> Option<PartitionState> {
+    pub(super) fn load(&mut self, partition: PartitionId) -> Option<PartitionState> {
         if let Some(deferred) = &self.snapshots.deferred {
             let Err(_disconnected) = deferred.recv();
         }
-        let state = self.snapshots.find(partition)?;
-        self.looked.insert(partition, Looked { day: state.day, position: state.position });
+        let state = self.snapshots.load(partition)?;
+        self.last_checks.insert(partition, LastSnapshotCheck { day: state.day, position: state.position });
         Some(state)
     }
 
     /// Takes a snapshot with the first record of a day, if it is worth it: then
     /// little is going on, and a million tickets are copied in some 30 ms.
-    pub(super) fn look(&mut self, partition: PartitionId, state: &PartitionState) {
-        let looked = self.looked.entry(partition).or_default();
-        if state.day <= looked.day || self.writer.is_full() {
+    pub(super) fn snapshot_if_due(&mut self, partition: PartitionId, state: &PartitionState) {
+        let last_check = self.last_checks.entry(partition).or_default();
+        if state.day <= last_check.day || self.writer.is_full() {
             return;
         }
-        looked.day = state.day;
-        if state.position >= looked.position + self.snapshots.worth {
-            looked.position = state.position;
+        last_check.day = state.day;
+        if state.position >= last_check.position + self.snapshots.min_new_records {
+            last_check.position = state.position;
             // Should another thread have been faster, there is one tomorrow.
             drop(self.writer.try_send((partition, state.clone())));
         }
@@ -167,9 +167,9 @@ impl Keeping {
 
     /// Takes the last one before the process ends, if it is worth it: the next
     /// start is quick also after a crowd.
-    pub(super) fn end(&mut self, partition: PartitionId, state: &PartitionState) {
-        let looked = self.looked.entry(partition).or_default();
-        if state.position >= looked.position + self.snapshots.worth {
+    pub(super) fn snapshot_on_shutdown(&mut self, partition: PartitionId, state: &PartitionState) {
+        let last_check = self.last_checks.entry(partition).or_default();
+        if state.position >= last_check.position + self.snapshots.min_new_records {
             drop(self.writer.send((partition, state.clone())));
         }
     }
@@ -179,37 +179,38 @@ fn version() -> String {
     format!("{VERSION} of a writer, {} of openings", usher_opening::VERSION)
 }
 
-fn write(file: &Path, mut state: PartitionState) -> Result<(), Fault> {
+fn write(file: &Path, mut state: PartitionState) -> Result<(), SpillError> {
     let (openings, evicted) = (take(&mut state.openings), take(&mut state.evicted));
     let shelved = take(&mut state.halls);
-    snapshot::write(file, &version(), |shelf| {
-        let mut halls = Halls::default();
-        for (plan, hall) in shelved.shelved() {
-            halls.know([(*plan, shelf.copy(hall)?)]);
+    snapshot::write(file, &version(), |spill_file| {
+        let mut halls = SharedHalls::default();
+        for (plan, hall) in shelved.spilled() {
+            halls.add_spilled([(*plan, spill_file.copy(hall)?)]);
         }
-        let placed = |shelved: Shelved| Ok(shelved.extent());
-        let here = openings.into_iter().map(|(opening, mut chained)| {
-            Ok((opening, Evicted::of(&mut chained, &mut halls, shelf)?.at(placed)?))
+        let to_extent = |shelved: SpillHandle| Ok(shelved.extent());
+        let in_memory = openings.into_iter().map(|(opening, mut chained)| {
+            Ok((opening, EvictedOpening::spill(&mut chained, &mut halls, spill_file)?.map_handle(to_extent)?))
         });
-        let mut openings = here.collect::<Result<Vec<_>, Fault>>()?;
+        let mut openings = in_memory.collect::<Result<Vec<_>, SpillError>>()?;
         for (opening, evicted) in evicted {
-            openings.push((opening, evicted.at(|shelved| placed(shelf.copy(&shelved)?))?));
+            openings.push((opening, evicted.map_handle(|shelved| to_extent(spill_file.copy(&shelved)?))?));
         }
-        let halls = halls.shelved().map(|(plan, hall)| (*plan, hall.extent())).collect();
-        Ok(Index { state, openings, halls })
+        let halls = halls.spilled().map(|(plan, hall)| (*plan, hall.extent())).collect();
+        Ok(SnapshotIndex { state, openings, halls })
     })
 }
 
 /// The state as it was. What is closed stays in the file until somebody asks.
-fn read(file: &Path) -> Result<PartitionState, Fault> {
-    let (Index { mut state, openings, halls }, shelf) = snapshot::read::<Index>(file, &version())?;
-    state.halls.know(halls.into_iter().map(|(plan, place)| (plan, shelf.at(place))));
+fn read(file: &Path) -> Result<PartitionState, SpillError> {
+    let (SnapshotIndex { mut state, openings, halls }, spill_file) =
+        snapshot::read::<SnapshotIndex>(file, &version())?;
+    state.halls.add_spilled(halls.into_iter().map(|(plan, extent)| (plan, spill_file.at(extent))));
     for (opening, evicted) in openings {
-        let evicted = evicted.at(|place| Ok(shelf.at(place)))?;
+        let evicted = evicted.map_handle(|extent| Ok(spill_file.at(extent)))?;
         let is_closed = evicted.archived_from.is_some();
         state.evicted.insert(opening.clone(), evicted);
         if !is_closed {
-            state.wake(&opening)?;
+            state.restore_evicted(&opening)?;
         }
     }
     Ok(state)
@@ -219,7 +220,7 @@ fn read(file: &Path) -> Result<PartitionState, Fault> {
 mod tests {
     use super::*;
 
-    fn at(position: Offset, day: i64) -> PartitionState {
+    fn state_at(position: Offset, day: i64) -> PartitionState {
         PartitionState { position, day, ..PartitionState::default() }
     }
 
@@ -227,24 +228,24 @@ mod tests {
     fn a_snapshot_that_is_torn_is_not_used() {
         let directory = tempfile::tempdir().unwrap();
         let snapshots = Snapshots::in_directory(directory.path().join("new"));
-        assert!(snapshots.find(3).is_none());
-        snapshots.keep(3, at(70, 1)).unwrap();
-        snapshots.keep(3, at(77, 1)).unwrap();
-        assert_eq!(snapshots.find(3).unwrap().position, 77);
+        assert!(snapshots.load(3).is_none());
+        snapshots.save(3, state_at(70, 1)).unwrap();
+        snapshots.save(3, state_at(77, 1)).unwrap();
+        assert_eq!(snapshots.load(3).unwrap().position, 77);
         let whole = fs::read(snapshots.file(3)).unwrap();
         fs::write(snapshots.file(3), &whole[..whole.len() - 1]).unwrap();
-        assert!(snapshots.find(3).is_none());
+        assert!(snapshots.load(3).is_none());
     }
 
     #[test]
     fn one_is_taken_once_a_day_if_there_is_enough_new() {
         let (writer, taken) = bounded(9);
-        let snapshots = Snapshots::in_directory(PathBuf::new()).worth(10);
-        let mut keeping = Keeping { snapshots, writer, looked: HashMap::new() };
+        let snapshots = Snapshots::in_directory(PathBuf::new()).min_new_records(10);
+        let mut scheduler = SnapshotScheduler { snapshots, writer, last_checks: HashMap::new() };
         for (position, day, takes) in
             [(9, 1, false), (50, 1, false), (51, 2, true), (99, 2, false), (60, 3, false), (61, 4, true)]
         {
-            keeping.look(0, &at(position, day));
+            scheduler.snapshot_if_due(0, &state_at(position, day));
             assert_eq!(taken.try_recv().is_ok(), takes, "{position} on day {day}");
         }
     }

@@ -63,10 +63,11 @@ pub(super) struct WrongDrawKey {
 /// Checks that every draw that is still to come can be held.
 pub(super) fn check_draw_keys(state: &PartitionState, keys: &DrawKeys) -> Result<(), WrongDrawKey> {
     for (opening, chained) in &state.openings {
-        let Some(undrawn) = chained.opening.undrawn() else { continue };
+        let Some(undrawn) = chained.opening.pending_draw() else { continue };
         let seed = keys.seed(&undrawn.draw_key_id, opening, undrawn.scheduled_by);
-        let opens = seed.is_ok_and(|seed| usher_events::draw::commitment(&seed) == undrawn.seed_commitment);
-        if !opens {
+        let matches_commitment =
+            seed.is_ok_and(|seed| usher_events::draw::commitment(&seed) == undrawn.seed_commitment);
+        if !matches_commitment {
             let key_id = undrawn.draw_key_id.clone();
             return Err(WrongDrawKey { key_id, opening: opening.to_string() });
         }
@@ -88,8 +89,8 @@ pub(super) fn cursor_rules(rules: WriterRules) -> usher_log::tenure::CursorRules
 }
 
 /// The writer's rules in force.
-pub(super) fn reign_rules(rules: WriterRules) -> usher_log::tenure::Rules {
-    usher_log::tenure::Rules { latch: rules.latch, ..Default::default() }
+pub(super) fn tenure_rules(rules: WriterRules) -> usher_log::tenure::WriterRules {
+    usher_log::tenure::WriterRules { latch: rules.latch, ..Default::default() }
 }
 
 #[cfg(test)]

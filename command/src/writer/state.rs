@@ -8,18 +8,18 @@ use usher_events::event::{Event, WriterClaimed};
 use usher_events::ids::{Hash, OpeningId};
 use usher_events::time::Timestamp;
 use usher_log::record::{DecodeError, Offset, StoredRecord};
-use usher_log::tenure::{Cursor, Stamp, Verdict};
-use usher_opening::{ApplyError, Command, Fact, Numbering, Opening, Resource};
+use usher_log::tenure::{Cursor, FencingToken, Verdict};
+use usher_opening::{ApplyError, Command, CommandResult, EventEnvelope, Numbering, Opening};
 
-use super::evicted::Evicted;
-use super::halls::Halls;
+use super::evicted::EvictedOpening;
+use super::halls::SharedHalls;
 use super::keys::LoggedKeys;
 
 const DAY_MS: i64 = 24 * 3_600 * 1_000;
 
 /// An opening with its place in its own chain of records.
 #[derive(Debug, Clone, Default, Serialize, Deserialize)]
-pub struct Chained {
+pub struct OpeningWithChainHead {
     /// The aggregate.
     pub opening: Opening,
     /// How many valid records it has.
@@ -30,25 +30,25 @@ pub struct Chained {
     pub last_at: Timestamp,
 }
 
-impl Chained {
+impl OpeningWithChainHead {
     /// Applies a valid record of this opening.
-    pub fn fold(&mut self, fact: &Fact, seq: u64, chain: Hash) -> Result<(), ApplyError> {
-        self.pass_over(fact, seq, chain);
-        self.opening.fold(fact)
+    pub fn fold(&mut self, envelope: &EventEnvelope, seq: u64, chain: Hash) -> Result<(), ApplyError> {
+        self.skip_event(envelope, seq, chain);
+        self.opening.fold(envelope)
     }
 
     /// The resource of `command`. The aggregate does not know the hash chain, so a receipt gets it here.
-    pub(super) fn resource(&self, command: &Command) -> Resource {
+    pub(super) fn resource(&self, command: &Command) -> CommandResult {
         let mut resource = self.opening.resource(command);
-        if let Resource::Receipt { seq, chain, .. } = &mut resource {
+        if let CommandResult::Receipt { seq, chain, .. } = &mut resource {
             (*seq, *chain) = (self.seq, self.chain);
         }
         resource
     }
 
     /// Goes on behind a record that stays without effect.
-    fn pass_over(&mut self, fact: &Fact, seq: u64, chain: Hash) {
-        self.last_at = self.last_at.max(fact.event.at());
+    fn skip_event(&mut self, envelope: &EventEnvelope, seq: u64, chain: Hash) {
+        self.last_at = self.last_at.max(envelope.event.at());
         (self.seq, self.chain) = (seq, chain);
     }
 }
@@ -56,7 +56,7 @@ impl Chained {
 /// What is kept of an archived opening: its id is never used again, and its
 /// chain goes on, should a record still come.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Archived {
+pub struct ArchivedOpening {
     /// How many valid records it has.
     pub seq: u64,
     /// The chain value of the last one.
@@ -81,7 +81,7 @@ pub struct Takeover {
 
 /// Why a valid record cannot be folded.
 #[derive(Debug, thiserror::Error)]
-pub enum Unfoldable {
+pub enum FoldError {
     /// This binary does not know it: the partition cannot be owned, or followed
     /// further, from here.
     #[error("record at offset {offset} cannot be folded: {error}")]
@@ -104,19 +104,19 @@ pub enum Unfoldable {
     },
     /// Its opening is on the shelf and cannot be read back; the log has it still.
     #[error("cannot reload a closed opening from disk: {0}")]
-    Lost(#[from] usher_shelf::Fault),
+    Lost(#[from] usher_shelf::SpillError),
 }
 
 /// A record with its event, decoded by whoever reads the log: whoever folds has
 /// enough to do.
 #[derive(Debug)]
-pub struct Decoded {
+pub struct DecodedRecord {
     /// The record as it stands in the log.
     pub stored: StoredRecord,
     event: Result<Arc<Event>, DecodeError>,
 }
 
-impl From<StoredRecord> for Decoded {
+impl From<StoredRecord> for DecodedRecord {
     fn from(stored: StoredRecord) -> Self {
         Self { event: stored.record.event(), stored }
     }
@@ -126,12 +126,12 @@ impl From<StoredRecord> for Decoded {
 #[derive(Debug, Clone, Default, Serialize, Deserialize)]
 pub struct PartitionState {
     /// Its openings, but for those at rest.
-    pub openings: HashMap<OpeningId, Chained>,
+    pub openings: HashMap<OpeningId, OpeningWithChainHead>,
     /// Closed ones that nobody asks for. Snapshots have them beside the state.
     #[serde(skip)]
-    pub(super) evicted: HashMap<OpeningId, Evicted>,
+    pub(super) evicted: HashMap<OpeningId, EvictedOpening>,
     /// Those that were over long ago.
-    pub archived: HashMap<OpeningId, Archived>,
+    pub archived: HashMap<OpeningId, ArchivedOpening>,
     /// The newest day that a record is of, counted since 1970.
     pub(super) day: i64,
     /// Which records count next.
@@ -139,7 +139,7 @@ pub struct PartitionState {
     /// The next offset to fold.
     pub position: Offset,
     /// The record before it, whether it counts or not.
-    pub(super) last: Option<Stamp>,
+    pub(super) last: Option<FencingToken>,
     /// The newest takeover. Snapshots have it, and its time, under their first names.
     #[serde(rename = "claim")]
     pub takeover: Option<Takeover>,
@@ -153,14 +153,14 @@ pub struct PartitionState {
     pub keys: LoggedKeys,
     /// What its openings have in common.
     #[serde(skip)]
-    pub(super) halls: Halls,
+    pub(super) halls: SharedHalls,
 }
 
 impl PartitionState {
     /// Folds the next record of the partition, if it is valid.
     ///
     /// A record below `position` was folded already and changes nothing.
-    pub fn fold(&mut self, record: impl Into<Decoded>) -> Result<Verdict, Unfoldable> {
+    pub fn fold(&mut self, record: impl Into<DecodedRecord>) -> Result<Verdict, FoldError> {
         self.fold_with(record.into(), None, false)
     }
 
@@ -168,33 +168,33 @@ impl PartitionState {
     /// word that this event stays without effect.
     pub(super) fn fold_with(
         &mut self,
-        decoded: Decoded,
+        decoded: DecodedRecord,
         numbering: Option<Arc<Numbering>>,
-        pass_over: bool,
-    ) -> Result<Verdict, Unfoldable> {
-        let Decoded { stored: StoredRecord { offset, appended_at, record }, event } = decoded;
+        skip: bool,
+    ) -> Result<Verdict, FoldError> {
+        let DecodedRecord { stored: StoredRecord { offset, appended_at, record }, event } = decoded;
         if offset < self.position {
             return Ok(Verdict::Void);
         }
         let (mut cursor, stamp) = (self.cursor, record.stamp());
-        let verdict = cursor.judge(offset, stamp);
+        let verdict = cursor.advance(offset, stamp);
         if let Some(opening) = record.key.as_ref().filter(|_| verdict != Verdict::Void) {
-            self.wake(opening)?;
+            self.restore_evicted(opening)?;
         }
         let event = match verdict {
             Verdict::Void => None,
             // What cannot be folded changes nothing, so that it is not passed over later.
-            _ => Some(event.map_err(|error| Unfoldable::Unknown { offset, error })?),
+            _ => Some(event.map_err(|error| FoldError::Unknown { offset, error })?),
         };
         (self.cursor, self.position, self.last) = (cursor, offset + 1, Some(stamp));
         let Some(event) = event else {
             self.voids += 1;
             return Ok(verdict);
         };
-        self.archive(event.at());
+        self.archive_expired(event.at());
         match (&*event, record.key) {
             (Event::WriterClaimed(event), _) => {
-                self.taken_over(event.at);
+                self.apply_takeover(event.at);
                 let (drew, event) = (record.headers.tenure, event.clone());
                 self.takeover = Some(Takeover { offset, drew, event, appended_at });
             }
@@ -202,13 +202,13 @@ impl PartitionState {
                 let headers = record.headers;
                 let (command_id, digest) = (headers.command_id, headers.digest);
                 let by_visitor = headers.actor.starts_with("visitor:");
-                let fact = Fact { command_id, digest, event, by_visitor, numbering };
-                if pass_over && let Some(chained) = self.openings.get_mut(&key) {
-                    chained.pass_over(&fact, headers.seq, headers.chain);
+                let envelope = EventEnvelope { command_id, digest, event, by_visitor, numbering };
+                if skip && let Some(chained) = self.openings.get_mut(&key) {
+                    chained.skip_event(&envelope, headers.seq, headers.chain);
                     return Ok(verdict);
                 }
-                self.happened(&key, &fact, headers.seq, headers.chain)
-                    .map_err(|misfit| Unfoldable::Misfit { offset, opening: key, misfit })?;
+                self.apply_event(&key, &envelope, headers.seq, headers.chain)
+                    .map_err(|misfit| FoldError::Misfit { offset, opening: key, misfit })?;
             }
             (event, None) => self.keys.apply(event, &record.headers.actor),
         }
@@ -217,10 +217,10 @@ impl PartitionState {
 
     /// Applies a valid record of `opening`, and gives back what it is then;
     /// nothing when it is archived.
-    pub(super) fn happened(
+    pub(super) fn apply_event(
         &mut self,
         opening: &OpeningId,
-        fact: &Fact,
+        envelope: &EventEnvelope,
         seq: u64,
         chain: Hash,
     ) -> Result<Option<&Opening>, ApplyError> {
@@ -229,10 +229,10 @@ impl PartitionState {
             return Ok(None);
         }
         let chained = self.openings.entry_ref(opening).or_default();
-        chained.fold(fact, seq, chain)?;
-        if let Event::PlanAdded(added) = &*fact.event {
+        chained.fold(envelope, seq, chain)?;
+        if let Event::PlanAdded(added) = &*envelope.event {
             self.halls.share_new(&mut chained.opening, &added.name);
-        } else if let Event::OpeningScheduled(_) = &*fact.event {
+        } else if let Event::OpeningScheduled(_) = &*envelope.event {
             self.halls.share(&mut chained.opening);
         }
         Ok(Some(&chained.opening))
@@ -241,7 +241,7 @@ impl PartitionState {
     /// The log has come to `at`: with the first record of a day, openings are
     /// forgotten that were archived the day before, so that no clock is behind
     /// what is forgotten. Gives back which.
-    pub(super) fn archive(&mut self, at: Timestamp) -> Vec<OpeningId> {
+    pub(super) fn archive_expired(&mut self, at: Timestamp) -> Vec<OpeningId> {
         let day = at.0.div_euclid(DAY_MS);
         if day <= self.day {
             return Vec::new();
@@ -249,22 +249,26 @@ impl PartitionState {
         self.day = day;
         let yesterday = Timestamp(at.0 - DAY_MS);
         let over = self.openings.extract_if(|_, chained| chained.opening.is_archived(yesterday));
-        let forget = |(opening, Chained { opening: was, seq, chain, .. }): (OpeningId, Chained)| {
-            self.archived.insert(opening.clone(), Archived { seq, chain, over_at: was.over_at() });
+        let forget = |(opening, OpeningWithChainHead { opening: aggregate, seq, chain, .. }): (
+            OpeningId,
+            OpeningWithChainHead,
+        )| {
+            self.archived
+                .insert(opening.clone(), ArchivedOpening { seq, chain, over_at: aggregate.over_at() });
             opening
         };
-        let mut forgotten: Vec<OpeningId> = over.map(forget).collect();
-        let is_over = |evicted: &Evicted| evicted.archived_from.is_some_and(|from| yesterday >= from);
+        let mut archived_ids: Vec<OpeningId> = over.map(forget).collect();
+        let is_over = |evicted: &EvictedOpening| evicted.archived_from.is_some_and(|from| yesterday >= from);
         for (opening, evicted) in self.evicted.extract_if(|_, evicted| is_over(evicted)) {
-            self.archived.insert(opening.clone(), evicted.archived());
-            forgotten.push(opening);
+            self.archived.insert(opening.clone(), evicted.to_archived());
+            archived_ids.push(opening);
         }
-        self.halls.forget(self.evicted.values().map(Evicted::halls));
-        forgotten
+        self.halls.prune(self.evicted.values().map(EvictedOpening::halls));
+        archived_ids
     }
 
     /// Whether there is such an opening, at rest or not.
-    pub(super) fn knows(&self, opening: &OpeningId) -> bool {
+    pub(super) fn has_opening(&self, opening: &OpeningId) -> bool {
         self.openings.contains_key(opening) || self.evicted.contains_key(opening)
     }
 
@@ -278,10 +282,10 @@ impl PartitionState {
         self.evicted.keys()
     }
 
-    fn taken_over(&mut self, at: Timestamp) {
+    fn apply_takeover(&mut self, at: Timestamp) {
         self.taken_over_at = self.taken_over_at.max(at);
         for chained in self.openings.values_mut() {
-            chained.opening.new_writer(self.taken_over_at);
+            chained.opening.apply_takeover(self.taken_over_at);
         }
     }
 }

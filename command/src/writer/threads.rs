@@ -7,40 +7,40 @@ use std::time::Duration;
 
 use tokio::sync::OwnedSemaphorePermit;
 use tracing::error;
-use usher_events::background::in_turn;
+use usher_events::background::run_exclusively;
 use usher_events::event::{KeyChange, KeysChanged};
 use usher_events::ids::OpeningId;
 use usher_events::time::Timestamp;
 use usher_log::record::Offset;
-use usher_log::{Log, Partition as PartitionId, Report, ReportSink};
+use usher_log::{AppendReport, Log, Partition as PartitionId, ReportSink};
 use usher_opening::Command;
 
 use super::config::WriterConfig;
 use super::follow::{Followers, spawn_followers};
 use super::inbox::{Receiver, Sender, inbox};
 use super::mailbox::{Owner, ReplyTo, Writers};
-use super::notices::Noticing;
-use super::partition::{HashOrder, HashesFor, Output, Partition, Submitted};
-use super::snapshots::{Keeping, Snapshots};
-use super::state::Decoded;
+use super::notices::PresenceThread;
+use super::partition::{HashPurpose, HashRequest, Output, Partition, SubmittedCommand};
+use super::snapshots::{SnapshotScheduler, Snapshots};
+use super::state::DecodedRecord;
 use crate::presence::Presence;
 
 /// The most inputs that are handled before their records go out.
-const BATCH: usize = 1_024;
+const MAX_INPUTS_PER_BATCH: usize = 1_024;
 /// The longest a thread waits before it looks at its clock again.
-const LONGEST_WAIT: Duration = Duration::from_millis(500);
+const MAX_SLEEP: Duration = Duration::from_millis(500);
 
 /// What reaches a writer's thread.
 #[derive(Debug)]
-pub(super) enum Input {
-    Submit(PartitionId, Box<Submitted<ReplyTo>>),
-    Reported(Vec<Report>),
+pub(super) enum WriterInput {
+    Submit(PartitionId, Box<SubmittedCommand<ReplyTo>>),
+    Reported(Vec<AppendReport>),
     /// Records read in the follower's round `round`; the permit bounds how
     /// much waits here.
     Followed {
         partition: PartitionId,
         round: u64,
-        records: Vec<Decoded>,
+        records: Vec<DecodedRecord>,
         permit: OwnedSemaphorePermit,
     },
     /// The partition cannot be read any further, and why.
@@ -50,7 +50,7 @@ pub(super) enum Input {
     Want(PartitionId, bool),
     Assign(PartitionId, bool),
     /// What presence noticed; the permit bounds how much waits here.
-    Noticed {
+    PresenceNotice {
         partition: PartitionId,
         opening: OpeningId,
         command: Box<Command>,
@@ -58,7 +58,7 @@ pub(super) enum Input {
     },
     Hashed {
         partition: PartitionId,
-        purpose: HashesFor,
+        purpose: HashPurpose,
         opening: OpeningId,
         command: Box<Command>,
     },
@@ -74,7 +74,7 @@ pub struct WriterThreads {
     threads: Vec<JoinHandle<()>>,
     snapshots: Option<JoinHandle<()>>,
     followers: Followers,
-    noticing: Noticing,
+    presence_thread: PresenceThread,
 }
 
 impl WriterThreads {
@@ -92,17 +92,17 @@ impl WriterThreads {
         let writers = Writers::new(&config, inboxes.clone(), Arc::clone(&presence));
         let followers = spawn_followers(&log, &inboxes);
         let mut threads = Vec::with_capacity(count);
-        let noticing = Noticing::start(&config, Arc::clone(&presence), inboxes.clone())?;
-        let keeping = config.snapshots.as_ref().map(Snapshots::start).transpose()?;
-        let (keeping, snapshots) = keeping.unzip();
+        let presence_thread = PresenceThread::start(&config, Arc::clone(&presence), inboxes.clone())?;
+        let scheduler = config.snapshots.as_ref().map(Snapshots::start).transpose()?;
+        let (scheduler, snapshots) = scheduler.unzip();
         for (index, (sender, receiver)) in channels.into_iter().enumerate() {
             let shared = (&writers, &followers, &presence);
             let thread =
-                WriterThread::new(index, count, &config, &log, shared, (sender, receiver), keeping.clone());
+                WriterThread::new(index, count, &config, &log, shared, (sender, receiver), scheduler.clone());
             let builder = std::thread::Builder::new().name(format!("usher-writer-{index}"));
             threads.push(builder.spawn(move || thread.run())?);
         }
-        Ok(Self { writers, inboxes, threads, snapshots, followers, noticing })
+        Ok(Self { writers, inboxes, threads, snapshots, followers, presence_thread })
     }
 
     /// The way in for commands.
@@ -111,9 +111,9 @@ impl WriterThreads {
     }
 
     /// Takes over the `wanted` partitions, and stops deciding for all others at once.
-    pub fn want(&self, wanted: &[PartitionId]) {
+    pub fn set_wanted_partitions(&self, wanted: &[PartitionId]) {
         for (partition, inbox) in (0..).zip(&self.inboxes) {
-            drop(inbox.send(Input::Want(partition, wanted.contains(&partition))));
+            drop(inbox.send(WriterInput::Want(partition, wanted.contains(&partition))));
         }
     }
 
@@ -122,7 +122,7 @@ impl WriterThreads {
     pub fn assign(&self, assigned: &[PartitionId]) {
         for (partition, inbox) in (0..).zip(&self.inboxes) {
             let is_assigned = assigned.contains(&partition);
-            drop(inbox.send(Input::Assign(partition, is_assigned)));
+            drop(inbox.send(WriterInput::Assign(partition, is_assigned)));
             self.writers.set_retiring(partition, !is_assigned);
         }
     }
@@ -134,24 +134,24 @@ impl WriterThreads {
 
     /// Whether this instance has followed `partition` up to `end`, or cannot follow it at all.
     pub fn has_followed(&self, partition: PartitionId, end: Offset) -> bool {
-        self.followers.position(partition) >= end || self.writers.is_hindered(partition)
+        self.followers.position(partition) >= end || self.writers.has_blocking_error(partition)
     }
 
     /// Whether all that stood in the log at the start is folded, but for what
     /// cannot be.
-    pub fn caught_up(&self) -> bool {
-        self.followers.behind().all(|partition| self.writers.is_hindered(partition))
+    pub fn is_caught_up(&self) -> bool {
+        self.followers.lagging_partitions().all(|partition| self.writers.has_blocking_error(partition))
     }
 
     /// Hands all partitions over, and ends the threads once nothing is in
     /// flight any more.
     pub fn stop(self) {
-        self.want(&[]);
+        self.set_wanted_partitions(&[]);
         for inbox in &self.inboxes {
-            drop(inbox.send(Input::Stop));
+            drop(inbox.send(WriterInput::Stop));
         }
         self.followers.stop();
-        self.noticing.stop();
+        self.presence_thread.stop();
         for thread in self.threads.into_iter().chain(self.snapshots) {
             if thread.join().is_err() {
                 error!("a writer thread panicked");
@@ -163,7 +163,7 @@ impl WriterThreads {
 /// One thread with the partitions it drives.
 struct WriterThread {
     inbox: Receiver,
-    own: Sender,
+    own_sender: Sender,
     log: Arc<dyn Log>,
     reports: ReportSink,
     writers: Writers,
@@ -172,7 +172,7 @@ struct WriterThread {
     index: usize,
     stride: usize,
     partitions: Vec<Partition<ReplyTo>>,
-    keeping: Option<Keeping>,
+    snapshot_scheduler: Option<SnapshotScheduler>,
     /// Of batches that are not folded yet.
     permits: HashMap<PartitionId, Vec<OwnedSemaphorePermit>>,
     stopping: bool,
@@ -186,7 +186,7 @@ impl WriterThread {
         log: &Arc<dyn Log>,
         (writers, followers, presence): (&Writers, &Followers, &Arc<Presence>),
         (own, inbox): (Sender, Receiver),
-        keeping: Option<Keeping>,
+        scheduler: Option<SnapshotScheduler>,
     ) -> Self {
         let sink = own.clone();
         let partitions = (0..config.partitions)
@@ -201,16 +201,16 @@ impl WriterThread {
             .collect();
         Self {
             inbox,
-            own,
+            own_sender: own,
             log: Arc::clone(log),
-            reports: Arc::new(move |reports| drop(sink.send(Input::Reported(reports)))),
+            reports: Arc::new(move |reports| drop(sink.send(WriterInput::Reported(reports)))),
             writers: writers.clone(),
             followers: followers.clone(),
             presence: Arc::clone(presence),
             index,
             stride,
             partitions,
-            keeping,
+            snapshot_scheduler: scheduler,
             permits: HashMap::new(),
             stopping: false,
         }
@@ -218,13 +218,15 @@ impl WriterThread {
 
     fn run(mut self) {
         for partition in &mut self.partitions {
-            if let Some(snapshot) = self.keeping.as_mut().and_then(|keeping| keeping.find(partition.id())) {
+            if let Some(snapshot) =
+                self.snapshot_scheduler.as_mut().and_then(|scheduler| scheduler.load(partition.id()))
+            {
                 partition.resume(snapshot);
             }
         }
         self.flush();
         loop {
-            let inputs = self.inbox.take(BATCH, self.wait());
+            let inputs = self.inbox.take(MAX_INPUTS_PER_BATCH, self.time_until_next_tick());
             let now = Timestamp::now();
             for input in inputs {
                 self.handle(input, now);
@@ -238,115 +240,116 @@ impl WriterThread {
                 if partition.id() == KeysChanged::PARTITION {
                     self.writers.update_keys(|published| partition.publish_keys(published));
                 }
-                if let Some(keeping) = self.keeping.as_mut().filter(|_| partition.caught_up()) {
-                    keeping.look(partition.id(), partition.state());
+                if let Some(scheduler) = self.snapshot_scheduler.as_mut().filter(|_| partition.is_caught_up())
+                {
+                    scheduler.snapshot_if_due(partition.id(), partition.state());
                 }
             }
             self.flush();
-            if self.stopping && self.partitions.iter().all(|p| !p.serving()) {
-                return self.keep_all();
+            if self.stopping && self.partitions.iter().all(|p| !p.is_serving()) {
+                return self.snapshot_all();
             }
         }
     }
 
-    fn keep_all(self) {
-        let Some(mut keeping) = self.keeping else { return };
-        for partition in self.partitions.iter().filter(|partition| partition.caught_up()) {
-            keeping.end(partition.id(), partition.state());
+    fn snapshot_all(self) {
+        let Some(mut scheduler) = self.snapshot_scheduler else { return };
+        for partition in self.partitions.iter().filter(|partition| partition.is_caught_up()) {
+            scheduler.snapshot_on_shutdown(partition.id(), partition.state());
         }
     }
 
-    fn wait(&self) -> Duration {
+    fn time_until_next_tick(&self) -> Duration {
         let next = self.partitions.iter().map(Partition::next_tick).min().unwrap_or(Timestamp::MAX);
         let ms = next.ms_since(Timestamp::now()).max(0);
-        Duration::from_millis(ms.cast_unsigned()).min(LONGEST_WAIT)
+        Duration::from_millis(ms.cast_unsigned()).min(MAX_SLEEP)
     }
 
     fn partition(&mut self, id: PartitionId) -> Option<&mut Partition<ReplyTo>> {
         self.partitions.get_mut(id as usize / self.stride)
     }
 
-    fn handle(&mut self, input: Input, now: Timestamp) {
+    fn handle(&mut self, input: WriterInput, now: Timestamp) {
         match input {
-            Input::Submit(id, mut submitted) => {
-                submitted.reply_to.taken(submitted.request.id);
+            WriterInput::Submit(id, mut submitted) => {
+                submitted.reply_to.begin_trace_step(submitted.request.id);
                 if let Some(partition) = self.partition(id) {
                     partition.submit(submitted, now);
                 }
             }
-            Input::Reported(reports) => {
+            WriterInput::Reported(reports) => {
                 let Some(id) = reports.first().map(|report| report.partition) else { return };
                 if let Some(partition) = self.partition(id) {
-                    partition.reported(reports, now, rand::random());
+                    partition.on_delivery_reports(reports, now, rand::random());
                 }
             }
-            Input::Followed { partition: id, round, records, permit } => {
+            WriterInput::Followed { partition: id, round, records, permit } => {
                 if self.followers.round(id) == round
                     && let Some(partition) = self.partition(id)
                 {
-                    partition.followed(records, now, rand::random());
+                    partition.on_records_read(records, now, rand::random());
                     self.permits.entry(id).or_default().push(permit);
-                    self.tell_folded(id);
+                    self.report_position(id);
                 }
             }
-            Input::Unreadable(id, fault) => {
+            WriterInput::Unreadable(id, fault) => {
                 if let Some(partition) = self.partition(id) {
-                    partition.unreadable(fault, now);
+                    partition.on_read_error(fault, now);
                 }
             }
-            Input::EndSeen(id, end) => {
+            WriterInput::EndSeen(id, end) => {
                 if let Some(partition) = self.partition(id) {
-                    partition.end_seen(end, now, rand::random());
+                    partition.on_end_offset(end, now, rand::random());
                 }
             }
-            Input::CatchUpTo(id, end) => {
+            WriterInput::CatchUpTo(id, end) => {
                 if let Some(partition) = self.partition(id) {
                     partition.catch_up_to(end);
                     partition.tick(now, rand::random());
-                    self.tell_folded(id);
+                    self.report_position(id);
                 }
             }
-            Input::Want(id, wanted) => {
+            WriterInput::Want(id, wanted) => {
                 let wanted = wanted && !self.stopping;
                 if let Some(partition) = self.partition(id) {
-                    partition.want(wanted, now, rand::random());
+                    partition.set_wanted(wanted, now, rand::random());
                 }
             }
-            Input::Assign(id, assigned) => {
+            WriterInput::Assign(id, assigned) => {
                 let assigned = assigned && !self.stopping;
                 if let Some(partition) = self.partition(id) {
                     partition.assign(assigned, now, rand::random());
                 }
             }
-            Input::Noticed { partition: id, opening, command, permit } => {
+            WriterInput::PresenceNotice { partition: id, opening, command, permit } => {
                 if let Some(partition) = self.partition(id) {
-                    partition.noticed(&opening, *command, now);
+                    partition.on_presence_notice(&opening, *command, now);
                 }
                 drop(permit);
             }
-            Input::Hashed { partition: id, purpose, opening, command } => {
+            WriterInput::Hashed { partition: id, purpose, opening, command } => {
                 if let Some(partition) = self.partition(id) {
-                    partition.hashed(purpose, &opening, *command, now, rand::random());
-                    self.tell_folded(id);
+                    partition.on_hash_result(purpose, &opening, *command, now, rand::random());
+                    self.report_position(id);
                 }
             }
-            Input::RecordKeys(changes) => {
+            WriterInput::RecordKeys(changes) => {
                 if let Some(partition) = self.partition(KeysChanged::PARTITION) {
                     partition.record_keys(changes, now);
                 }
             }
-            Input::Stop => self.stopping = true,
+            WriterInput::Stop => self.stopping = true,
         }
     }
 
     /// Notes how far a partition is folded. While it waits for hashes, its
     /// follower reads no further than there are permits.
-    fn tell_folded(&mut self, id: PartitionId) {
+    fn report_position(&mut self, id: PartitionId) {
         let Some(partition) = self.partition(id) else { return };
-        let (position, caught_up) = (partition.state().position, partition.caught_up());
-        let held_up = partition.held_up().is_some();
-        self.followers.folded(id, position, caught_up);
-        if !held_up {
+        let (position, caught_up) = (partition.state().position, partition.is_caught_up());
+        let is_blocked = partition.pending_draw_offset().is_some();
+        self.followers.set_position(id, position, caught_up);
+        if !is_blocked {
             self.permits.remove(&id);
         }
     }
@@ -355,19 +358,19 @@ impl WriterThread {
         for slot in 0..self.partitions.len() {
             let id = PartitionId::try_from(self.index + slot * self.stride).unwrap_or(PartitionId::MAX);
             for output in self.partitions[slot].take_outputs() {
-                self.carry_out(id, output);
+                self.execute_output(id, output);
             }
         }
     }
 
-    fn carry_out(&self, id: PartitionId, output: Output<ReplyTo>) {
+    fn execute_output(&self, id: PartitionId, output: Output<ReplyTo>) {
         match output {
             Output::Append(records) => self.log.append(id, records, &self.reports),
             Output::Reply(reply_to, reply) => reply_to.send(reply),
             Output::Follow(from) => self.followers.follow(id, Some(from)),
             Output::Unfollow => self.followers.follow(id, None),
-            Output::Owner(owner) => self.owned_by(id, owner),
-            Output::Fault(fault) => self.writers.set_fault(id, fault),
+            Output::Owner(owner) => self.set_owner(id, owner),
+            Output::Fault(fault) => self.writers.set_blocking_error(id, fault),
             Output::Changed(changes, position) => self.presence.apply(id, changes, position),
             Output::Hash(order) => self.hash(id, *order),
             Output::Beacons(awaited) => self.writers.set_beacons(id, awaited),
@@ -375,22 +378,22 @@ impl WriterThread {
     }
 
     /// Presence begins before the first heartbeat is sent here.
-    fn owned_by(&self, id: PartitionId, owner: Owner) {
+    fn set_owner(&self, id: PartitionId, owner: Owner) {
         match (&owner, self.partitions.get(id as usize / self.stride)) {
-            (Owner::Me, Some(partition)) => self.presence.begin(id, partition.state()),
-            _ => self.presence.end(id),
+            (Owner::Me, Some(partition)) => self.presence.start_tracking(id, partition.state()),
+            _ => self.presence.stop_tracking(id),
         }
         self.writers.set_owner(id, owner);
     }
 
     /// Hashes in a thread of its own: a draw is rare and takes seconds.
-    fn hash(&self, partition: PartitionId, order: HashOrder) {
-        let own = self.own.clone();
-        let HashOrder { purpose, opening, job, seed } = order;
+    fn hash(&self, partition: PartitionId, order: HashRequest) {
+        let own = self.own_sender.clone();
+        let HashRequest { purpose, opening, job, seed } = order;
         let builder = std::thread::Builder::new().name("usher-draw".to_owned());
         let spawned = builder.spawn(move || {
-            let command = Box::new(in_turn(|| job.run(seed)));
-            drop(own.send(Input::Hashed { partition, purpose, opening, command }));
+            let command = Box::new(run_exclusively(|| job.run(seed)));
+            drop(own.send(WriterInput::Hashed { partition, purpose, opening, command }));
         });
         if let Err(fault) = spawned {
             error!(partition, %fault, "cannot start the draw's hashing thread; the tenure continues without the draw");

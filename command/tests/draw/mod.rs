@@ -1,303 +1,309 @@
 //! The draw as the writer holds it: hashed in other threads, with a beacon's
 //! round or without one, and across a change of owner.
 
-mod desk;
+mod harness;
 
 use usher_command::writer::Reply;
 use usher_events::draw::{drawn_order, merkle_root};
 use usher_events::event::{DrawHeld, Event, TicketState};
 use usher_events::ids::{OpeningId, Ticket};
 use usher_events::time::Timestamp;
-use usher_opening::{Command, Refusal, Resource};
+use usher_opening::{Command, CommandResult, Refusal};
 
-use desk::{Desk, OPENS_AT_S, Shelf, at, beacon, bring, opening, round, ticket};
+use harness::{
+    OPENS_AT_S, TestLog, TestWriter, at, beacon, beacon_value, opening, submit_beacon_command, ticket,
+};
 
-const LOBBY: std::ops::RangeInclusive<u8> = 1..=20;
+const LOBBY_VISITORS: std::ops::RangeInclusive<u8> = 1..=20;
 
 /// A lobby of twenty that is about to be closed.
-fn lobby(desk: &mut Desk, shelf: &mut Shelf, beacon: Option<usher_events::event::Beacon>) -> OpeningId {
+fn fill_lobby(
+    writer: &mut TestWriter,
+    log: &mut TestLog,
+    beacon: Option<usher_events::event::Beacon>,
+) -> OpeningId {
     let concert = opening("concert");
     let now = at(OPENS_AT_S - 60);
-    desk.take_over(shelf, now);
-    desk.send(&concert, desk.schedule("concert", beacon), now);
-    for i in LOBBY {
-        desk.send(&concert, Command::Join { ticket: ticket(i) }, now);
+    writer.take_over(log, now);
+    writer.send(&concert, writer.schedule("concert", beacon), now);
+    for i in LOBBY_VISITORS {
+        writer.send(&concert, Command::Join { ticket: ticket(i) }, now);
     }
-    desk.land(shelf, now);
+    writer.append_pending(log, now);
     concert
 }
 
 /// The lobby is closed, and its draw waits for hashes or for the beacon.
-fn closed_lobby(
-    desk: &mut Desk,
-    shelf: &mut Shelf,
+fn fill_and_close_lobby(
+    writer: &mut TestWriter,
+    log: &mut TestLog,
     beacon: Option<usher_events::event::Beacon>,
 ) -> OpeningId {
-    let concert = lobby(desk, shelf, beacon);
-    desk.tick(at(OPENS_AT_S));
-    desk.hash(at(OPENS_AT_S));
-    desk.land(shelf, at(OPENS_AT_S));
+    let concert = fill_lobby(writer, log, beacon);
+    writer.tick(at(OPENS_AT_S));
+    writer.run_next_hash_job(at(OPENS_AT_S));
+    writer.append_pending(log, at(OPENS_AT_S));
     concert
 }
 
-fn number_of(desk: &Desk, concert: &OpeningId, ticket: Ticket) -> Option<u32> {
-    let chained = &desk.partition.state().openings[concert];
+fn number_of(writer: &TestWriter, concert: &OpeningId, ticket: Ticket) -> Option<u32> {
+    let chained = &writer.partition.state().openings[concert];
     chained.opening.queue().ticket(&ticket).and_then(|(_, number)| number)
 }
 
-fn draws(shelf: &Shelf, concert: &OpeningId) -> Vec<DrawHeld> {
+fn draw_events(log: &TestLog, concert: &OpeningId) -> Vec<DrawHeld> {
     let held = |event| match event {
         Event::DrawHeld(held) => Some(held),
         _ => None,
     };
-    shelf.events(concert).into_iter().filter_map(held).collect()
+    log.events(concert).into_iter().filter_map(held).collect()
 }
 
-fn joined_with(reply: Option<&Reply>) -> Option<u32> {
+fn joined_number(reply: Option<&Reply>) -> Option<u32> {
     match reply {
         Some(Reply::Done { resource, .. }) => match **resource {
-            Resource::Ticket { number, .. } => number,
+            CommandResult::Ticket { number, .. } => number,
             _ => panic!("not a ticket: {resource:?}"),
         },
         other => panic!("not done: {other:?}"),
     }
 }
 
-fn done(reply: Option<&Reply>) -> bool {
+fn is_done(reply: Option<&Reply>) -> bool {
     matches!(reply, Some(Reply::Done { .. }))
 }
 
-fn drawn_with(desk: &Desk, beacon: bool) -> Vec<Ticket> {
-    let mut cohort: Vec<Ticket> = LOBBY.map(ticket).collect();
+fn expected_order(writer: &TestWriter, beacon: bool) -> Vec<Ticket> {
+    let mut cohort: Vec<Ticket> = LOBBY_VISITORS.map(ticket).collect();
     cohort.sort_unstable();
-    let randomness = round().randomness;
+    let randomness = beacon_value().randomness;
     let root = merkle_root(&cohort);
-    drawn_order(&desk.seed("concert"), &root, beacon.then_some(&randomness), &cohort)
+    drawn_order(&writer.seed("concert"), &root, beacon.then_some(&randomness), &cohort)
 }
 
 #[track_caller]
-fn numbered_as(desk: &Desk, concert: &OpeningId, order: &[Ticket]) {
+fn assert_numbered_in_order(writer: &TestWriter, concert: &OpeningId, order: &[Ticket]) {
     for (number, ticket) in (1..).zip(order) {
-        assert_eq!(number_of(desk, concert, *ticket), Some(number));
+        assert_eq!(number_of(writer, concert, *ticket), Some(number));
     }
 }
 
 #[test]
 fn while_the_lobby_is_hashed_it_does_not_change_and_other_openings_go_on() {
-    let (mut desk, mut shelf) = (Desk::new(), Shelf::default());
-    let concert = lobby(&mut desk, &mut shelf, None);
+    let (mut writer, mut log) = (TestWriter::new(), TestLog::default());
+    let concert = fill_lobby(&mut writer, &mut log, None);
     let other = opening("other");
-    desk.send(&other, desk.schedule("other", None), at(OPENS_AT_S - 1));
+    writer.send(&other, writer.schedule("other", None), at(OPENS_AT_S - 1));
     let now = at(OPENS_AT_S);
-    let late = desk.send(&concert, Command::Join { ticket: ticket(99) }, now);
-    let left = desk.send(&concert, Command::Leave { ticket: ticket(1) }, now);
-    let elsewhere = desk.send(&other, Command::Join { ticket: ticket(99) }, at(OPENS_AT_S - 1));
-    desk.land(&mut shelf, now);
-    assert!(desk.reply(late).is_none() && desk.reply(left).is_none());
-    assert!(done(desk.reply(elsewhere)));
-    desk.hash(now);
-    desk.land(&mut shelf, now);
-    assert_eq!(joined_with(desk.reply(late)), Some(21), "behind the whole lobby");
-    assert!(done(desk.reply(left)));
+    let late = writer.send(&concert, Command::Join { ticket: ticket(99) }, now);
+    let left = writer.send(&concert, Command::Leave { ticket: ticket(1) }, now);
+    let elsewhere = writer.send(&other, Command::Join { ticket: ticket(99) }, at(OPENS_AT_S - 1));
+    writer.append_pending(&mut log, now);
+    assert!(writer.reply(late).is_none() && writer.reply(left).is_none());
+    assert!(is_done(writer.reply(elsewhere)));
+    writer.run_next_hash_job(now);
+    writer.append_pending(&mut log, now);
+    assert_eq!(joined_number(writer.reply(late)), Some(21), "behind the whole lobby");
+    assert!(is_done(writer.reply(left)));
 }
 
 #[test]
 fn while_the_order_is_hashed_joins_and_leaves_of_the_same_opening_go_on() {
-    let (mut desk, mut shelf) = (Desk::new(), Shelf::default());
-    let concert = closed_lobby(&mut desk, &mut shelf, None);
+    let (mut writer, mut log) = (TestWriter::new(), TestLog::default());
+    let concert = fill_and_close_lobby(&mut writer, &mut log, None);
     let now = at(OPENS_AT_S + 1);
-    desk.tick(now);
-    assert_eq!(desk.orders.len(), 1, "the order is hashed once, however often time passes");
-    let joined = desk.send(&concert, Command::Join { ticket: ticket(99) }, now);
-    let left = desk.send(&concert, Command::Leave { ticket: ticket(1) }, now);
-    desk.land(&mut shelf, now);
-    assert_eq!(joined_with(desk.reply(joined)), Some(21));
-    assert!(done(desk.reply(left)));
-    assert!(draws(&shelf, &concert).is_empty());
-    desk.hash(now);
-    desk.land(&mut shelf, now);
-    numbered_as(&desk, &concert, &drawn_with(&desk, false));
-    let queue = desk.partition.state().openings[&concert].opening.queue();
+    writer.tick(now);
+    assert_eq!(writer.hash_requests.len(), 1, "the order is hashed once, however often time passes");
+    let joined = writer.send(&concert, Command::Join { ticket: ticket(99) }, now);
+    let left = writer.send(&concert, Command::Leave { ticket: ticket(1) }, now);
+    writer.append_pending(&mut log, now);
+    assert_eq!(joined_number(writer.reply(joined)), Some(21));
+    assert!(is_done(writer.reply(left)));
+    assert!(draw_events(&log, &concert).is_empty());
+    writer.run_next_hash_job(now);
+    writer.append_pending(&mut log, now);
+    assert_numbered_in_order(&writer, &concert, &expected_order(&writer, false));
+    let queue = writer.partition.state().openings[&concert].opening.queue();
     assert_eq!(queue.ticket(&ticket(1)).map(|(state, _)| state), Some(TicketState::Left));
-    assert_eq!(number_of(&desk, &concert, ticket(99)), Some(21));
+    assert_eq!(number_of(&writer, &concert, ticket(99)), Some(21));
 }
 
 #[test]
 fn an_opening_that_is_closed_while_its_order_is_hashed_is_not_drawn() {
-    let (mut desk, mut shelf) = (Desk::new(), Shelf::default());
-    let concert = closed_lobby(&mut desk, &mut shelf, None);
-    desk.tick(at(OPENS_AT_S));
-    let closed = desk.send(&concert, Command::Close, at(OPENS_AT_S + 1));
-    desk.hash(at(OPENS_AT_S + 2));
-    desk.land(&mut shelf, at(OPENS_AT_S + 2));
-    assert!(done(desk.reply(closed)));
-    assert!(draws(&shelf, &concert).is_empty());
-    assert!(matches!(shelf.events(&concert).last(), Some(Event::OpeningClosed(_))));
+    let (mut writer, mut log) = (TestWriter::new(), TestLog::default());
+    let concert = fill_and_close_lobby(&mut writer, &mut log, None);
+    writer.tick(at(OPENS_AT_S));
+    let closed = writer.send(&concert, Command::Close, at(OPENS_AT_S + 1));
+    writer.run_next_hash_job(at(OPENS_AT_S + 2));
+    writer.append_pending(&mut log, at(OPENS_AT_S + 2));
+    assert!(is_done(writer.reply(closed)));
+    assert!(draw_events(&log, &concert).is_empty());
+    assert!(matches!(log.events(&concert).last(), Some(Event::OpeningClosed(_))));
 }
 
 #[test]
 fn with_a_beacon_the_draw_waits_for_its_round_and_later_joins_are_numbered_at_once() {
-    let (mut desk, mut shelf) = (Desk::new(), Shelf::default());
-    let concert = closed_lobby(&mut desk, &mut shelf, Some(beacon()));
-    assert_eq!(desk.beacons, [(concert.clone(), beacon())], "whoever brings rounds is told");
-    desk.tick(at(600));
-    assert!(desk.orders.is_empty(), "never drawn without it");
-    let joined = desk.send(&concert, Command::Join { ticket: ticket(99) }, at(600));
-    desk.land(&mut shelf, at(600));
-    assert_eq!(joined_with(desk.reply(joined)), Some(21));
-    let brought = desk.send(&concert, bring(), at(601));
-    desk.hash(at(602));
-    assert!(desk.reply(brought).is_none(), "no answer before it is durable");
-    desk.land(&mut shelf, at(602));
-    assert!(done(desk.reply(brought)));
-    let order = drawn_with(&desk, true);
-    let [held] = &draws(&shelf, &concert)[..] else { panic!("drawn once") };
+    let (mut writer, mut log) = (TestWriter::new(), TestLog::default());
+    let concert = fill_and_close_lobby(&mut writer, &mut log, Some(beacon()));
+    assert_eq!(writer.beacons, [(concert.clone(), beacon())], "whoever brings rounds is told");
+    writer.tick(at(600));
+    assert!(writer.hash_requests.is_empty(), "never drawn without it");
+    let joined = writer.send(&concert, Command::Join { ticket: ticket(99) }, at(600));
+    writer.append_pending(&mut log, at(600));
+    assert_eq!(joined_number(writer.reply(joined)), Some(21));
+    let submission = writer.send(&concert, submit_beacon_command(), at(601));
+    writer.run_next_hash_job(at(602));
+    assert!(writer.reply(submission).is_none(), "no answer before it is durable");
+    writer.append_pending(&mut log, at(602));
+    assert!(is_done(writer.reply(submission)));
+    let order = expected_order(&writer, true);
+    let [held] = &draw_events(&log, &concert)[..] else { panic!("drawn once") };
     let expected = DrawHeld {
         at: at(602).max(held.at),
-        seed: desk.seed("concert"),
-        beacon: Some(round()),
+        seed: writer.seed("concert"),
+        beacon: Some(beacon_value()),
         order_root: merkle_root(&order),
     };
     assert_eq!(*held, DrawHeld { at: held.at, ..expected });
-    numbered_as(&desk, &concert, &order);
-    assert!(desk.beacons.is_empty(), "nobody need bring it any more");
-    desk.tick(at(603));
-    desk.land(&mut shelf, at(603));
-    assert!(shelf.events(&concert).iter().any(|event| matches!(event, Event::OpeningOpened(_))));
+    assert_numbered_in_order(&writer, &concert, &order);
+    assert!(writer.beacons.is_empty(), "nobody need bring it any more");
+    writer.tick(at(603));
+    writer.append_pending(&mut log, at(603));
+    assert!(log.events(&concert).iter().any(|event| matches!(event, Event::OpeningOpened(_))));
 }
 
 #[test]
 fn two_who_bring_the_round_at_once_are_both_answered_and_it_is_drawn_once() {
-    let (mut desk, mut shelf) = (Desk::new(), Shelf::default());
-    let concert = closed_lobby(&mut desk, &mut shelf, Some(beacon()));
-    let first = desk.send(&concert, bring(), at(1));
-    let second = desk.send(&concert, bring(), at(1));
-    assert_eq!(desk.orders.len(), 1);
-    desk.hash(at(2));
-    desk.land(&mut shelf, at(2));
-    assert!(done(desk.reply(first)) && done(desk.reply(second)));
-    let third = desk.send(&concert, bring(), at(3));
-    desk.land(&mut shelf, at(3));
-    assert!(matches!(desk.reply(third), Some(Reply::Done { created: false, .. })));
-    assert_eq!(draws(&shelf, &concert).len(), 1);
+    let (mut writer, mut log) = (TestWriter::new(), TestLog::default());
+    let concert = fill_and_close_lobby(&mut writer, &mut log, Some(beacon()));
+    let first = writer.send(&concert, submit_beacon_command(), at(1));
+    let second = writer.send(&concert, submit_beacon_command(), at(1));
+    assert_eq!(writer.hash_requests.len(), 1);
+    writer.run_next_hash_job(at(2));
+    writer.append_pending(&mut log, at(2));
+    assert!(is_done(writer.reply(first)) && is_done(writer.reply(second)));
+    let third = writer.send(&concert, submit_beacon_command(), at(3));
+    writer.append_pending(&mut log, at(3));
+    assert!(matches!(writer.reply(third), Some(Reply::Done { created: false, .. })));
+    assert_eq!(draw_events(&log, &concert).len(), 1);
 }
 
 #[test]
 fn the_round_comes_too_early_while_the_lobby_is_open() {
-    let (mut desk, mut shelf) = (Desk::new(), Shelf::default());
-    let concert = lobby(&mut desk, &mut shelf, Some(beacon()));
-    let early = desk.send(&concert, bring(), at(OPENS_AT_S - 1));
-    desk.land(&mut shelf, at(OPENS_AT_S - 1));
-    let Some(Reply::Refused { refusal, .. }) = desk.reply(early) else { panic!("not refused") };
+    let (mut writer, mut log) = (TestWriter::new(), TestLog::default());
+    let concert = fill_lobby(&mut writer, &mut log, Some(beacon()));
+    let early = writer.send(&concert, submit_beacon_command(), at(OPENS_AT_S - 1));
+    writer.append_pending(&mut log, at(OPENS_AT_S - 1));
+    let Some(Reply::Refused { refusal, .. }) = writer.reply(early) else { panic!("not refused") };
     assert!(matches!(**refusal, Refusal::WrongState { .. }));
     // It may be brought again, and waits while the lobby closes.
-    let again = desk.send(&concert, bring(), at(OPENS_AT_S));
-    desk.hash(at(OPENS_AT_S));
-    desk.hash(at(OPENS_AT_S));
-    desk.land(&mut shelf, at(OPENS_AT_S));
-    assert!(done(desk.reply(again)));
+    let again = writer.send(&concert, submit_beacon_command(), at(OPENS_AT_S));
+    writer.run_next_hash_job(at(OPENS_AT_S));
+    writer.run_next_hash_job(at(OPENS_AT_S));
+    writer.append_pending(&mut log, at(OPENS_AT_S));
+    assert!(is_done(writer.reply(again)));
 }
 
 #[test]
 fn another_writer_that_takes_over_waits_for_the_same_round_and_draws_the_same_order() {
-    let (mut first, mut second, mut shelf) = (Desk::new(), Desk::new(), Shelf::default());
-    let concert = closed_lobby(&mut first, &mut shelf, Some(beacon()));
-    second.take_over(&mut shelf, at(10));
+    let (mut first, mut second, mut log) = (TestWriter::new(), TestWriter::new(), TestLog::default());
+    let concert = fill_and_close_lobby(&mut first, &mut log, Some(beacon()));
+    second.take_over(&mut log, at(10));
     assert_eq!(second.beacons, [(concert.clone(), beacon())]);
-    let brought = second.send(&concert, bring(), at(11));
-    second.hash(at(11));
-    second.land(&mut shelf, at(11));
-    assert!(done(second.reply(brought)));
-    numbered_as(&second, &concert, &drawn_with(&second, true));
+    let submission = second.send(&concert, submit_beacon_command(), at(11));
+    second.run_next_hash_job(at(11));
+    second.append_pending(&mut log, at(11));
+    assert!(is_done(second.reply(submission)));
+    assert_numbered_in_order(&second, &concert, &expected_order(&second, true));
 }
 
 /// A follower numbers alike, from the log alone, and goes on with the rest
 /// once the draw is hashed.
 #[test]
 fn a_follower_hashes_a_large_draw_beside_the_thread_and_loses_no_record() {
-    let (mut owner, mut shelf) = (Desk::new(), Shelf::default());
-    let concert = closed_lobby(&mut owner, &mut shelf, Some(beacon()));
-    let mut follower = Desk::new();
-    follower.read(&shelf, at(0));
-    owner.send(&concert, bring(), at(1));
-    owner.hash(at(1));
+    let (mut owner, mut log) = (TestWriter::new(), TestLog::default());
+    let concert = fill_and_close_lobby(&mut owner, &mut log, Some(beacon()));
+    let mut follower = TestWriter::new();
+    follower.read(&log, at(0));
+    owner.send(&concert, submit_beacon_command(), at(1));
+    owner.run_next_hash_job(at(1));
     owner.send(&concert, Command::Join { ticket: ticket(99) }, at(1));
-    owner.land(&mut shelf, at(1));
-    follower.read(&shelf, at(2));
-    let read = shelf.len();
+    owner.append_pending(&mut log, at(1));
+    follower.read(&log, at(2));
+    let read = log.len();
     let waits_at = follower.partition.state().position;
-    assert_eq!(follower.partition.held_up(), Some(waits_at));
+    assert_eq!(follower.partition.pending_draw_offset(), Some(waits_at));
     assert_eq!(number_of(&follower, &concert, ticket(99)), None, "what comes after the draw waits for it");
     owner.send(&concert, Command::Join { ticket: ticket(98) }, at(3));
-    owner.land(&mut shelf, at(3));
-    follower.read_on(&shelf, read, at(3));
-    follower.hash(at(4));
-    assert_eq!(follower.partition.held_up(), None);
-    assert_eq!(follower.partition.state().position, shelf.len() as u64);
-    numbered_as(&follower, &concert, &drawn_with(&owner, true));
+    owner.append_pending(&mut log, at(3));
+    follower.read_from(&log, read, at(3));
+    follower.run_next_hash_job(at(4));
+    assert_eq!(follower.partition.pending_draw_offset(), None);
+    assert_eq!(follower.partition.state().position, log.len() as u64);
+    assert_numbered_in_order(&follower, &concert, &expected_order(&owner, true));
     assert_eq!(number_of(&follower, &concert, ticket(98)), Some(22));
     // It may take over from there.
-    follower.take_over(&mut shelf, at(5));
+    follower.take_over(&mut log, at(5));
 }
 
 /// A follower that is asked to own the partition while a draw is hashed does
 /// not serve before it is folded.
 #[test]
 fn nobody_serves_before_the_draw_is_folded() {
-    let (mut owner, mut shelf) = (Desk::new(), Shelf::default());
-    let concert = closed_lobby(&mut owner, &mut shelf, None);
+    let (mut owner, mut log) = (TestWriter::new(), TestLog::default());
+    let concert = fill_and_close_lobby(&mut owner, &mut log, None);
     owner.tick(at(OPENS_AT_S + 1));
-    owner.hash(at(OPENS_AT_S + 1));
-    owner.land(&mut shelf, at(OPENS_AT_S + 1));
-    let mut second = Desk::new();
-    second.read(&shelf, at(0));
-    let read = shelf.len();
+    owner.run_next_hash_job(at(OPENS_AT_S + 1));
+    owner.append_pending(&mut log, at(OPENS_AT_S + 1));
+    let mut second = TestWriter::new();
+    second.read(&log, at(0));
+    let read = log.len();
     // The owner's takeover is old by then.
-    second.want(at(10));
-    second.land(&mut shelf, at(10));
+    second.request_ownership(at(10));
+    second.append_pending(&mut log, at(10));
     let behind = usize::try_from(second.partition.state().position).unwrap();
-    second.read_on(&shelf, read, at(10));
-    assert!(!second.partition.serving() && behind < shelf.len());
-    second.hash(at(11));
-    assert!(second.partition.serving());
-    numbered_as(&second, &concert, &drawn_with(&second, false));
+    second.read_from(&log, read, at(10));
+    assert!(!second.partition.is_serving() && behind < log.len());
+    second.run_next_hash_job(at(11));
+    assert!(second.partition.is_serving());
+    assert_numbered_in_order(&second, &concert, &expected_order(&second, false));
 }
 
 /// The tenure ends while the round's order is hashed or on its way: whoever
 /// brought it is answered all the same, by hashes of the lobby that counts.
 #[test]
 fn a_round_that_was_brought_survives_the_end_of_the_tenure() {
-    for landed in [false, true] {
-        let (mut desk, mut shelf) = (Desk::new(), Shelf::default());
-        let concert = closed_lobby(&mut desk, &mut shelf, Some(beacon()));
-        let brought = desk.send(&concert, bring(), at(1));
-        let before = shelf.len();
-        if landed {
+    for was_decided in [false, true] {
+        let (mut writer, mut log) = (TestWriter::new(), TestLog::default());
+        let concert = fill_and_close_lobby(&mut writer, &mut log, Some(beacon()));
+        let submission = writer.send(&concert, submit_beacon_command(), at(1));
+        let before = log.len();
+        if was_decided {
             // Decided, but lost on its way.
-            desk.hash(at(1));
-            desk.outbox.clear();
+            writer.run_next_hash_job(at(1));
+            writer.unappended.clear();
         }
-        let stale = desk.orders.pop_front();
-        break_tenure(&mut desk, at(2));
-        assert!(desk.beacons.is_empty(), "somebody else may own the partition");
-        desk.take_over(&mut shelf, at(4));
+        let stale = writer.hash_requests.pop_front();
+        force_tenure_end(&mut writer, at(2));
+        assert!(writer.beacons.is_empty(), "somebody else may own the partition");
+        writer.take_over(&mut log, at(4));
         if let Some(order) = stale {
             let made = order.job.run(order.seed);
-            desk.partition.hashed(order.purpose, &order.opening, made, at(4), 7);
+            writer.partition.on_hash_result(order.purpose, &order.opening, made, at(4), 7);
         }
-        assert!(draws(&shelf, &concert).is_empty() && desk.reply(brought).is_none());
-        desk.hash(at(5));
-        desk.land(&mut shelf, at(5));
-        assert!(done(desk.reply(brought)), "landed: {landed}");
-        assert!(shelf.len() > before);
-        numbered_as(&desk, &concert, &drawn_with(&desk, true));
+        assert!(draw_events(&log, &concert).is_empty() && writer.reply(submission).is_none());
+        writer.run_next_hash_job(at(5));
+        writer.append_pending(&mut log, at(5));
+        assert!(is_done(writer.reply(submission)), "landed: {was_decided}");
+        assert!(log.len() > before);
+        assert_numbered_in_order(&writer, &concert, &expected_order(&writer, true));
     }
 }
 
-fn break_tenure(desk: &mut Desk, now: Timestamp) {
-    let end = desk.partition.state().position + 1_000;
-    desk.partition.end_seen(end, now, 7);
-    assert!(!desk.partition.serving());
-    desk.tick(now);
-    desk.outbox.retain(|record| record.key.is_none());
+fn force_tenure_end(writer: &mut TestWriter, now: Timestamp) {
+    let end = writer.partition.state().position + 1_000;
+    writer.partition.on_end_offset(end, now, 7);
+    assert!(!writer.partition.is_serving());
+    writer.tick(now);
+    writer.unappended.retain(|record| record.key.is_none());
 }

@@ -1,25 +1,27 @@
 //! What cannot be is refused with the field or the reason, and changes nothing.
 
 use serde_json::{Value, json};
-use usher_http::body::{LARGE, SMALL};
+use usher_http::body::{LARGE_LIMIT_BYTES, SMALL_LIMIT_BYTES};
 
-use crate::http::calls::{Answer, Call, OPERATOR, delete, id, patch, post, put, visitor};
+use crate::http::fixtures::{
+    CONCERT, admit, cancel_seat, confirm, from_now, hold, join, opening, schedule, seating, swap,
+};
 use crate::http::instance::Instance;
-use crate::http::scenes::{
-    CONCERT, admit, cancel_seat, confirm, hold, in_s, join, opening, schedule, seating, swap,
+use crate::http::requests::{
+    OPERATOR, TestRequest, TestResponse, delete, patch, post, put, test_id, visitor,
 };
 
 /// What a problem must name: its field, or else words of its detail.
-enum Names {
+enum ExpectedMention {
     Field(&'static str),
     Detail(&'static str),
 }
-use Names::{Detail, Field};
+use ExpectedMention::{Detail, Field};
 
 #[track_caller]
-fn check(answer: Answer, status: u16, kind: &str, names: &Names) {
-    let problem = answer.problem(status, kind);
-    match names {
+fn assert_problem(response: TestResponse, status: u16, kind: &str, expected: &ExpectedMention) {
+    let problem = response.problem(status, kind);
+    match expected {
         Field(field) => assert_eq!(problem["field"], *field, "{problem}"),
         Detail(words) => {
             let detail = problem["detail"].as_str().unwrap_or_default();
@@ -29,7 +31,7 @@ fn check(answer: Answer, status: u16, kind: &str, names: &Names) {
 }
 
 /// The opening's body with one thing changed.
-fn with(pointer: &str, value: Value) -> Call {
+fn schedule_with(pointer: &str, value: Value) -> TestRequest {
     let mut body = opening(3_600);
     let (parent, name) = pointer.rsplit_once('/').unwrap();
     match body.pointer_mut(parent).unwrap() {
@@ -40,7 +42,7 @@ fn with(pointer: &str, value: Value) -> Call {
     schedule(&body)
 }
 
-fn without(field: &str) -> Call {
+fn schedule_without(field: &str) -> TestRequest {
     let mut body = opening(3_600);
     body.as_object_mut().unwrap().remove(field);
     schedule(&body)
@@ -51,38 +53,38 @@ async fn an_opening_that_cannot_be_is_refused_by_its_field() {
     let instance = Instance::new().await;
     let first_seat = "/plans/hall-1/zones/0/rows/0/seats/0";
     let twice = format!("{first_seat}/seat_guid");
-    for (call, names) in [
-        (without("title"), Detail("missing field `title`")),
-        (with("/title", json!(7)), Field("title")),
-        (with("/showings/0/title", json!(null)), Field("showings[0].title")),
-        (with("/title", json!(" ")), Field("title")),
-        (with("/opens_at", json!("tomorrow")), Field("opens_at")),
-        (with("/opens_at", json!(1_790_000_000)), Field("opens_at")),
-        (with("/closes_at", json!(in_s(3_000))), Field("closes_at")),
-        (with("/drains_at", json!(in_s(100))), Field("drains_at")),
+    for (call, expected) in [
+        (schedule_without("title"), Detail("missing field `title`")),
+        (schedule_with("/title", json!(7)), Field("title")),
+        (schedule_with("/showings/0/title", json!(null)), Field("showings[0].title")),
+        (schedule_with("/title", json!(" ")), Field("title")),
+        (schedule_with("/opens_at", json!("tomorrow")), Field("opens_at")),
+        (schedule_with("/opens_at", json!(1_790_000_000)), Field("opens_at")),
+        (schedule_with("/closes_at", json!(from_now(3_000))), Field("closes_at")),
+        (schedule_with("/drains_at", json!(from_now(100))), Field("drains_at")),
         (
-            with("/beacon", json!({"source": "drand-quicknet", "round": 1, "round_at": 0})),
+            schedule_with("/beacon", json!({"source": "drand-quicknet", "round": 1, "round_at": 0})),
             Field("beacon.round_at"),
         ),
-        (with("/policy/capacity", json!(0)), Field("policy.capacity")),
-        (with("/policy/capacity", json!("many")), Field("policy.capacity")),
-        (with("/policy/capacty", json!(5)), Detail("unknown field `capacty`")),
-        (with("/policy/payment", json!("later")), Field("policy.payment")),
-        (with("/colour", json!("red")), Detail("unknown field `colour`")),
-        (with("/showings/0", json!({"showing": "evening"})), Field("showings[0]")),
-        (with("/showings/0/plan", json!("hall-9")), Field("showings[0].plan")),
-        (with("/showings/0/showing", json!("Evening!")), Field("showings[0].showing")),
-        (with("/plans/hall-2", seating_with(json!([]))), Field("plans.hall-2.zones")),
-        (with(&twice, json!("G2")), Field("plans.hall-1.zones[0].rows[0].seats[1].seat_guid")),
+        (schedule_with("/policy/capacity", json!(0)), Field("policy.capacity")),
+        (schedule_with("/policy/capacity", json!("many")), Field("policy.capacity")),
+        (schedule_with("/policy/capacty", json!(5)), Detail("unknown field `capacty`")),
+        (schedule_with("/policy/payment", json!("later")), Field("policy.payment")),
+        (schedule_with("/colour", json!("red")), Detail("unknown field `colour`")),
+        (schedule_with("/showings/0", json!({"showing": "evening"})), Field("showings[0]")),
+        (schedule_with("/showings/0/plan", json!("hall-9")), Field("showings[0].plan")),
+        (schedule_with("/showings/0/showing", json!("Evening!")), Field("showings[0].showing")),
+        (schedule_with("/plans/hall-2", seating_with(json!([]))), Field("plans.hall-2.zones")),
+        (schedule_with(&twice, json!("G2")), Field("plans.hall-1.zones[0].rows[0].seats[1].seat_guid")),
         (
-            with(first_seat, json!({"seat_guid": ""})),
+            schedule_with(first_seat, json!({"seat_guid": ""})),
             Field("plans.hall-1.zones[0].rows[0].seats[0].seat_guid"),
         ),
-        (with("/details/hall-1", json!({"blocked": {"Z9": "x"}})), Field("details.hall-1.blocked")),
-        (with("/details/hall-1", json!({"blokked": {}})), Detail("unknown field `blokked`")),
-        (with("/details/hall-9", json!({})), Field("details.hall-9")),
+        (schedule_with("/details/hall-1", json!({"blocked": {"Z9": "x"}})), Field("details.hall-1.blocked")),
+        (schedule_with("/details/hall-1", json!({"blokked": {}})), Detail("unknown field `blokked`")),
+        (schedule_with("/details/hall-9", json!({})), Field("details.hall-9")),
     ] {
-        check(instance.refused(call).await, 422, "invalid", &names);
+        assert_problem(instance.send_refused(call).await, 422, "invalid", &expected);
     }
 }
 
@@ -112,19 +114,24 @@ async fn a_text_with_a_control_character_is_refused_by_its_field_wherever_it_sta
         ),
         ("/details/hall-1/blocked/G1".to_owned(), "details.hall-1.blocked.G1"),
     ] {
-        check(instance.refused(with(&pointer, nul())).await, 422, "invalid", &Field(field));
+        assert_problem(
+            instance.send_refused(schedule_with(&pointer, nul())).await,
+            422,
+            "invalid",
+            &Field(field),
+        );
     }
-    instance.lobby().await;
-    let showing = json!({"title": nul(), "starts_at": in_s(9), "plan": "hall-1"});
+    instance.open_lobby().await;
+    let showing = json!({"title": nul(), "starts_at": from_now(9), "plan": "hall-1"});
     for (call, field) in [
-        (patch(CONCERT).by(OPERATOR).key(1).json(&json!({"title": nul()})), "title"),
-        (put(format!("{CONCERT}/message")).by(OPERATOR).json(&json!({"message": nul()})), "message"),
-        (put(format!("{CONCERT}/showings/late")).by(OPERATOR).json(&showing), "title"),
+        (patch(CONCERT).bearer(OPERATOR).idempotency_key(1).json(&json!({"title": nul()})), "title"),
+        (put(format!("{CONCERT}/message")).bearer(OPERATOR).json(&json!({"message": nul()})), "message"),
+        (put(format!("{CONCERT}/showings/late")).bearer(OPERATOR).json(&showing), "title"),
     ] {
-        check(instance.refused(call).await, 422, "invalid", &Field(field));
+        assert_problem(instance.send_refused(call).await, 422, "invalid", &Field(field));
     }
     let lines =
-        put(format!("{CONCERT}/message")).by(OPERATOR).json(&json!({"message": "Soon.\n곧 시작합니다."}));
+        put(format!("{CONCERT}/message")).bearer(OPERATOR).json(&json!({"message": "Soon.\n곧 시작합니다."}));
     instance.send(&lines).await.expect(200);
 }
 
@@ -134,7 +141,12 @@ async fn the_same_showing_twice_in_one_opening_is_named() {
     let mut body = opening(3_600);
     let showing = body["showings"][0].clone();
     body["showings"] = json!([showing, showing]);
-    check(instance.refused(schedule(&body)).await, 422, "invalid", &Field("showings[1].showing"));
+    assert_problem(
+        instance.send_refused(schedule(&body)).await,
+        422,
+        "invalid",
+        &Field("showings[1].showing"),
+    );
 }
 
 #[tokio::test]
@@ -144,23 +156,26 @@ async fn a_name_that_cannot_be_is_refused_by_its_parameter() {
     let ticket = visitor('a').ticket;
     let upper = ticket.to_uppercase();
     for (call, field) in [
-        (put("/v1/openings/Concert").by(OPERATOR).json(&opening(60)), "opening"),
+        (put("/v1/openings/Concert").bearer(OPERATOR).json(&opening(60)), "opening"),
         (put(format!("/v1/openings/{}/tickets/{ticket}", "x".repeat(65))), "opening"),
         (put(format!("{CONCERT}/tickets/{upper}")), "ticket"),
         (put(format!("{CONCERT}/tickets/{}", &ticket[1..])), "ticket"),
         (put(format!("{CONCERT}/tickets/%FF")), "ticket"),
-        (put(format!("{CONCERT}/tickets/{upper}/entry")).by(&visitor('a').secret), "ticket"),
-        (put(format!("{CONCERT}/holds/7")).by(&visitor('a').secret), "hold"),
-        (put(format!("{CONCERT}/holds/{}/extensions/x", id(1))).by(&visitor('a').secret), "extension"),
-        (patch(format!("{CONCERT}/holds/7")).by(&visitor('a').secret).key(1), "hold"),
-        (put(format!("{CONCERT}/bookings/7")).by(OPERATOR), "booking"),
-        (delete(format!("{CONCERT}/bookings/7/seats/G7")).by(OPERATOR), "booking"),
+        (put(format!("{CONCERT}/tickets/{upper}/entry")).bearer(&visitor('a').secret), "ticket"),
+        (put(format!("{CONCERT}/holds/7")).bearer(&visitor('a').secret), "hold"),
+        (
+            put(format!("{CONCERT}/holds/{}/extensions/x", test_id(1))).bearer(&visitor('a').secret),
+            "extension",
+        ),
+        (patch(format!("{CONCERT}/holds/7")).bearer(&visitor('a').secret).idempotency_key(1), "hold"),
+        (put(format!("{CONCERT}/bookings/7")).bearer(OPERATOR), "booking"),
+        (delete(format!("{CONCERT}/bookings/7/seats/G7")).bearer(OPERATOR), "booking"),
         (cancel_seat(1, "G%07"), "seat"),
-        (put(format!("{CONCERT}/admissions/7")).by(OPERATOR), "admission"),
-        (put(format!("{CONCERT}/plans/Hall")).by(OPERATOR), "plan"),
-        (put(format!("{CONCERT}/showings/-")).by(OPERATOR), "showing"),
+        (put(format!("{CONCERT}/admissions/7")).bearer(OPERATOR), "admission"),
+        (put(format!("{CONCERT}/plans/Hall")).bearer(OPERATOR), "plan"),
+        (put(format!("{CONCERT}/showings/-")).bearer(OPERATOR), "showing"),
     ] {
-        check(instance.refused(call).await, 400, "malformed", &Field(field));
+        assert_problem(instance.send_refused(call).await, 400, "malformed", &Field(field));
     }
 }
 
@@ -175,9 +190,12 @@ async fn a_body_that_is_no_json_is_refused_and_shows_the_place() {
         (hold(1, &a, &[]).text("{\"showing\": nope}"), "line 1"),
         (hold(1, &a, &[]).text("{\"showing\":\n\"evening\","), "line 2"),
         (schedule(&json!({})).text("title=Northern"), "line 1 column 2"),
-        (patch(format!("{CONCERT}/policy")).by(OPERATOR).key(1).text(&"[".repeat(1_000)), "recursion limit"),
+        (
+            patch(format!("{CONCERT}/policy")).bearer(OPERATOR).idempotency_key(1).text(&"[".repeat(1_000)),
+            "recursion limit",
+        ),
     ] {
-        check(instance.refused(call).await, 400, "malformed", &Detail(place));
+        assert_problem(instance.send_refused(call).await, 400, "malformed", &Detail(place));
     }
 }
 
@@ -186,7 +204,7 @@ async fn a_body_of_another_type_is_refused() {
     let instance = Instance::new().await;
     instance.open().await;
     let form = join(&visitor('a')).text("a=b").header("content-type", "application/x-www-form-urlencoded");
-    instance.refused(form).await.problem(415, "unsupported-media-type");
+    instance.send_refused(form).await.problem(415, "unsupported-media-type");
 }
 
 #[tokio::test]
@@ -196,30 +214,34 @@ async fn a_body_over_the_limit_is_refused_and_visitors_have_a_lower_one() {
         let body = opening(-1).to_string();
         format!("{body}{}", " ".repeat(bytes - body.len()))
     };
-    let problem = instance.refused(schedule(&json!({})).text(&padded(LARGE + 1))).await;
-    assert_eq!(problem.problem(413, "too-large")["max_bytes"], LARGE);
-    instance.send(&schedule(&json!({})).text(&padded(LARGE))).await.expect(201);
+    let problem = instance.send_refused(schedule(&json!({})).text(&padded(LARGE_LIMIT_BYTES + 1))).await;
+    assert_eq!(problem.problem(413, "too-large")["max_bytes"], LARGE_LIMIT_BYTES);
+    instance.send(&schedule(&json!({})).text(&padded(LARGE_LIMIT_BYTES))).await.expect(201);
     let a = visitor('a');
-    let spaces = " ".repeat(SMALL);
-    instance.refused(join(&a).text(&format!("{{}}{spaces}"))).await.problem(413, "too-large");
+    let spaces = " ".repeat(SMALL_LIMIT_BYTES);
+    instance.send_refused(join(&a).text(&format!("{{}}{spaces}"))).await.problem(413, "too-large");
     let hold = hold(1, &a, &[]).text(&format!("{{}}{spaces}"));
-    instance.refused(hold).await.problem(413, "too-large");
+    instance.send_refused(hold).await.problem(413, "too-large");
 }
 
 #[tokio::test]
 async fn fields_that_nobody_knows_and_values_of_another_type_are_named() {
     let instance = Instance::new().await;
-    let [a] = instance.inside(['a']).await;
-    let held = |body| put(format!("{CONCERT}/holds/{}", id(1))).by(&a.secret).json(&body);
-    let booked =
-        |body| put(format!("{CONCERT}/bookings/{}", id(1))).by(crate::http::calls::MERCHANT).json(&body);
-    let change = |body| patch(CONCERT).by(OPERATOR).key(1).json(&body);
-    let policy = |body| patch(format!("{CONCERT}/policy")).by(OPERATOR).key(1).json(&body);
-    let message = |body| put(format!("{CONCERT}/message")).by(OPERATOR).json(&body);
-    for (call, names) in [
+    let [a] = instance.open_and_enter(['a']).await;
+    let held = |body| put(format!("{CONCERT}/holds/{}", test_id(1))).bearer(&a.secret).json(&body);
+    let booked = |body| {
+        put(format!("{CONCERT}/bookings/{}", test_id(1))).bearer(crate::http::requests::MERCHANT).json(&body)
+    };
+    let change = |body| patch(CONCERT).bearer(OPERATOR).idempotency_key(1).json(&body);
+    let policy = |body| patch(format!("{CONCERT}/policy")).bearer(OPERATOR).idempotency_key(1).json(&body);
+    let message = |body| put(format!("{CONCERT}/message")).bearer(OPERATOR).json(&body);
+    for (call, expected) in [
         (join(&visitor('b')).json(&json!({"name": "Kim"})), Detail("unknown field `name`")),
         (join(&visitor('b')).json(&json!("please")), Detail("invalid type: string")),
-        (post(format!("{CONCERT}/drain")).by(OPERATOR).key(1).json(&json!({"now": 1})), Detail("`now`")),
+        (
+            post(format!("{CONCERT}/drain")).bearer(OPERATOR).idempotency_key(1).json(&json!({"now": 1})),
+            Detail("`now`"),
+        ),
         (held(json!({"showing": "evening"})), Field("seats")),
         (held(json!({"showing": "evening", "seats": "G7"})), Field("seats")),
         (held(json!({"showing": "evening", "seats": ["G7", 8]})), Field("seats[1]")),
@@ -238,16 +260,22 @@ async fn fields_that_nobody_knows_and_values_of_another_type_are_named() {
         (held(json!({"showing": "evening", "seats": ["G7", "G7"]})), Field("seats[1]")),
         (held(json!({"showing": "evening", "seats": ["G7", "a\u{7}"]})), Field("seats[1]")),
         (booked(json!({"hold": "7", "payment_reference": "p"})), Field("hold")),
-        (booked(json!({"hold": id(1), "payment_reference": "p\n1"})), Field("payment_reference")),
-        (booked(json!({"hold": id(1), "payment_reference": "p".repeat(256)})), Field("payment_reference")),
-        (booked(json!({"hold": id(1), "payment_reference": "p", "paid": {"G7": null}})), Field("paid.G7")),
+        (booked(json!({"hold": test_id(1), "payment_reference": "p\n1"})), Field("payment_reference")),
+        (
+            booked(json!({"hold": test_id(1), "payment_reference": "p".repeat(256)})),
+            Field("payment_reference"),
+        ),
+        (
+            booked(json!({"hold": test_id(1), "payment_reference": "p", "paid": {"G7": null}})),
+            Field("paid.G7"),
+        ),
         (admit(1, 0), Field("count")),
         (admit(1, 4_097), Field("count")),
         (admit(1, 1).json(&json!({"count": -1})), Field("count")),
         (admit(1, 1).json(&json!({})), Detail("missing field `count`")),
         (change(json!({"title": ""})), Field("title")),
-        (change(json!({"closes_at": in_s(-5)})), Field("closes_at")),
-        (change(json!({"drains_at": in_s(-3_600)})), Field("drains_at")),
+        (change(json!({"closes_at": from_now(-5)})), Field("closes_at")),
+        (change(json!({"drains_at": from_now(-3_600)})), Field("drains_at")),
         (change(json!({"policy": {}})), Detail("unknown field `policy`")),
         (policy(json!({"capacity": 0})), Field("policy.capacity")),
         (policy(json!({"capacity": "many"})), Field("policy.capacity")),
@@ -258,7 +286,7 @@ async fn fields_that_nobody_knows_and_values_of_another_type_are_named() {
         (message(json!({"message": 7})), Field("message")),
         (message(json!({})), Detail("missing field `message`")),
     ] {
-        check(instance.refused(call).await, 422, "invalid", &names);
+        assert_problem(instance.send_refused(call).await, 422, "invalid", &expected);
     }
 }
 
@@ -266,7 +294,7 @@ async fn fields_that_nobody_knows_and_values_of_another_type_are_named() {
 #[tokio::test]
 async fn null_in_an_optional_field_is_read_as_omitted() {
     let instance = Instance::new().await;
-    let [a] = instance.inside(['a']).await;
+    let [a] = instance.open_and_enter(['a']).await;
     let best = json!({"count": 1, "relax": null});
     let body = json!({"showing": "evening", "seats": null, "best": best, "wheelchair": null});
     instance.send(&hold(1, &a, &[]).json(&body)).await.expect(201);
@@ -279,7 +307,7 @@ async fn null_in_an_optional_field_is_read_as_omitted() {
         ),
     ];
     for (key, (path, nulls)) in (110..).step_by(2).zip(changes) {
-        let change = |key, body: &Value| patch(path.clone()).by(OPERATOR).key(key).json(body);
+        let change = |key, body: &Value| patch(path.clone()).bearer(OPERATOR).idempotency_key(key).json(body);
         let before = instance.send(&change(key, &json!({"titles": titles}))).await.expect(200);
         let after = instance.send(&change(key + 1, &nulls)).await.expect(200);
         assert_eq!((&after["title"], &after["titles"]), (&before["title"], &titles));
@@ -289,10 +317,10 @@ async fn null_in_an_optional_field_is_read_as_omitted() {
 #[tokio::test]
 async fn a_swap_that_cannot_be_is_refused_by_its_field_and_the_hold_keeps_its_seats() {
     let instance = Instance::new().await;
-    let [a] = instance.inside(['a']).await;
+    let [a] = instance.open_and_enter(['a']).await;
     let held = hold(1, &a, &["G7", "G8"]);
     instance.send(&held).await.expect(201);
-    for (body, names) in [
+    for (body, expected) in [
         (json!({}), Detail("missing field `seats`")),
         (json!({"seats": []}), Field("seats")),
         (json!({"seats": "G5"}), Field("seats")),
@@ -303,81 +331,81 @@ async fn a_swap_that_cannot_be_is_refused_by_its_field_and_the_hold_keeps_its_se
         (json!({"seats": ["G5"], "showing": "evening"}), Detail("unknown field `showing`")),
     ] {
         let swap = swap(1, 2, &a, &[]).json(&body);
-        check(instance.refused(swap).await, 422, "invalid", &names);
+        assert_problem(instance.send_refused(swap).await, 422, "invalid", &expected);
     }
     let mut unnamed = swap(1, 2, &a, &["G5"]);
     unnamed.headers.remove("idempotency-key");
-    check(instance.refused(unnamed).await, 400, "malformed", &Field("Idempotency-Key"));
+    assert_problem(instance.send_refused(unnamed).await, 400, "malformed", &Field("Idempotency-Key"));
     assert_eq!(instance.send(&held).await.expect(200)["seats"], json!(["G7", "G8"]));
 }
 
 #[tokio::test]
 async fn a_plan_or_a_showing_that_cannot_be_is_refused_by_its_field() {
     let instance = Instance::new().await;
-    instance.lobby().await;
-    let plan = |body| put(format!("{CONCERT}/plans/hall-2")).by(OPERATOR).json(&body);
-    let showing = |body| put(format!("{CONCERT}/showings/late")).by(OPERATOR).json(&body);
+    instance.open_lobby().await;
+    let plan = |body| put(format!("{CONCERT}/plans/hall-2")).bearer(OPERATOR).json(&body);
+    let showing = |body| put(format!("{CONCERT}/showings/late")).bearer(OPERATOR).json(&body);
     let seats = json!([{"seat_guid": "A1"}, {"seat_guid": "A1"}]);
     let twice = json!({"seating": seating_with(seats)});
     let gold = json!({"seating": seating(), "details": {"category_prices": {"Gold": {"amount": 1, "currency": "KRW"}}}});
     let won =
         json!({"seating": seating(), "details": {"seat_prices": {"G7": {"amount": 1, "currency": "won"}}}});
-    for (call, names) in [
+    for (call, expected) in [
         (plan(json!({})), Detail("missing field `seating`")),
         (plan(twice), Field("seating.zones[0].rows[0].seats[1].seat_guid")),
         (plan(gold), Field("details.category_prices")),
         (plan(won), Field("details.seat_prices.G7.currency")),
         (plan(json!({"seating": seating(), "seats": []})), Detail("unknown field `seats`")),
-        (showing(json!({"title": "", "starts_at": in_s(9), "plan": "hall-1"})), Field("title")),
+        (showing(json!({"title": "", "starts_at": from_now(9), "plan": "hall-1"})), Field("title")),
         (showing(json!({"title": "x", "starts_at": "20:00", "plan": "hall-1"})), Field("starts_at")),
     ] {
-        check(instance.refused(call).await, 422, "invalid", &names);
+        assert_problem(instance.send_refused(call).await, 422, "invalid", &expected);
     }
-    let nowhere = json!({"title": "x", "starts_at": in_s(9), "plan": "hall-9"});
-    instance.refused(showing(nowhere)).await.problem(404, "unknown-plan");
+    let nowhere = json!({"title": "x", "starts_at": from_now(9), "plan": "hall-9"});
+    instance.send_refused(showing(nowhere)).await.problem(404, "unknown-plan");
 }
 
 #[tokio::test]
 async fn seats_and_showings_that_do_not_exist_are_named() {
     let instance = Instance::new().await;
-    let [a] = instance.inside(['a']).await;
-    let unknown = instance.refused(hold(1, &a, &["G7", "Z9"])).await.problem(422, "unknown-seats");
+    let [a] = instance.open_and_enter(['a']).await;
+    let unknown = instance.send_refused(hold(1, &a, &["G7", "Z9"])).await.problem(422, "unknown-seats");
     assert_eq!((&unknown["showing"], &unknown["seats"]), (&json!("evening"), &json!(["Z9"])));
     let matinee = hold(1, &a, &[]).json(&json!({"showing": "matinee", "seats": ["G7"]}));
-    assert_eq!(instance.refused(matinee).await.problem(404, "unknown-showing")["showing"], "matinee");
+    assert_eq!(instance.send_refused(matinee).await.problem(404, "unknown-showing")["showing"], "matinee");
 }
 
 #[tokio::test]
 async fn an_opening_that_does_not_exist_is_unknown_to_every_command() {
     let instance = Instance::new().await;
     let a = visitor('a');
-    let showing = json!({"title": "x", "starts_at": in_s(9), "plan": "hall-1"});
+    let showing = json!({"title": "x", "starts_at": from_now(9), "plan": "hall-1"});
     for call in [
-        patch(CONCERT).by(OPERATOR).key(1).json(&json!({"title": "x"})),
-        patch(format!("{CONCERT}/policy")).by(OPERATOR).key(1).json(&json!({"capacity": 1})),
-        put(format!("{CONCERT}/plans/hall-2")).by(OPERATOR).json(&json!({"seating": seating()})),
-        put(format!("{CONCERT}/showings/late")).by(OPERATOR).json(&showing),
-        post(format!("{CONCERT}/pause")).by(OPERATOR).key(1),
-        post(format!("{CONCERT}/resume")).by(OPERATOR).key(1),
-        post(format!("{CONCERT}/drain")).by(OPERATOR).key(1),
-        post(format!("{CONCERT}/close")).by(OPERATOR).key(1),
-        put(format!("{CONCERT}/message")).by(OPERATOR).json(&json!({"message": "x"})),
+        patch(CONCERT).bearer(OPERATOR).idempotency_key(1).json(&json!({"title": "x"})),
+        patch(format!("{CONCERT}/policy")).bearer(OPERATOR).idempotency_key(1).json(&json!({"capacity": 1})),
+        put(format!("{CONCERT}/plans/hall-2")).bearer(OPERATOR).json(&json!({"seating": seating()})),
+        put(format!("{CONCERT}/showings/late")).bearer(OPERATOR).json(&showing),
+        post(format!("{CONCERT}/pause")).bearer(OPERATOR).idempotency_key(1),
+        post(format!("{CONCERT}/resume")).bearer(OPERATOR).idempotency_key(1),
+        post(format!("{CONCERT}/drain")).bearer(OPERATOR).idempotency_key(1),
+        post(format!("{CONCERT}/close")).bearer(OPERATOR).idempotency_key(1),
+        put(format!("{CONCERT}/message")).bearer(OPERATOR).json(&json!({"message": "x"})),
         admit(1, 1),
         join(&a),
-        crate::http::scenes::leave(&a),
-        crate::http::scenes::present(&a),
-        crate::http::scenes::enter(&a),
-        crate::http::scenes::leave_window(&a),
+        crate::http::fixtures::leave(&a),
+        crate::http::fixtures::heartbeat_request(&a),
+        crate::http::fixtures::enter(&a),
+        crate::http::fixtures::leave_window(&a),
         hold(1, &a, &["G7"]),
-        crate::http::scenes::hold_best(1, &a, json!({"count": 1})),
+        crate::http::fixtures::hold_best(1, &a, json!({"count": 1})),
         swap(1, 1, &a, &["G7"]),
-        crate::http::scenes::extend(1, 2, &a),
-        crate::http::scenes::release(1, &a),
+        crate::http::fixtures::extend(1, 2, &a),
+        crate::http::fixtures::release(1, &a),
         confirm(1, 1, "p-1"),
-        crate::http::scenes::cancel(1),
+        crate::http::fixtures::cancel(1),
         cancel_seat(1, "G7"),
     ] {
-        let unknown = instance.refused(call).await.problem(404, "unknown-opening");
+        let unknown = instance.send_refused(call).await.problem(404, "unknown-opening");
         assert!(unknown["as_of"].is_string(), "{unknown}");
     }
 }
@@ -385,7 +413,7 @@ async fn an_opening_that_does_not_exist_is_unknown_to_every_command() {
 #[tokio::test]
 async fn a_change_without_a_key_of_its_own_is_refused() {
     let instance = Instance::new().await;
-    instance.lobby().await;
+    instance.open_lobby().await;
     for call in [
         patch(CONCERT).json(&json!({"title": "x"})),
         patch(format!("{CONCERT}/policy")).json(&json!({"capacity": 1})),
@@ -394,9 +422,14 @@ async fn a_change_without_a_key_of_its_own_is_refused() {
         post(format!("{CONCERT}/drain")),
         post(format!("{CONCERT}/close")),
     ] {
-        let call = call.by(OPERATOR);
-        check(instance.refused(call.clone()).await, 400, "malformed", &Field("Idempotency-Key"));
+        let call = call.bearer(OPERATOR);
+        assert_problem(
+            instance.send_refused(call.clone()).await,
+            400,
+            "malformed",
+            &Field("Idempotency-Key"),
+        );
         let seven = call.header("idempotency-key", "7");
-        check(instance.refused(seven).await, 422, "invalid", &Field("Idempotency-Key"));
+        assert_problem(instance.send_refused(seven).await, 422, "invalid", &Field("Idempotency-Key"));
     }
 }

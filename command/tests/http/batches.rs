@@ -14,29 +14,29 @@ use tokio::net::TcpListener;
 use tower::ServiceExt;
 use usher_log::simulated::SimulatedLog;
 
-use crate::http::calls::{Call, post, visitor};
-use crate::http::forwarding::{TIMEOUT, at};
-use crate::http::instance::{Instance, PARTITIONS, read};
-use crate::http::receipts::{self, receipt};
-use crate::http::scenes::{crowd_joins, enter, hold, hold_best, join};
+use crate::http::fixtures::{crowd_joins, enter, hold, hold_best, join};
+use crate::http::forwarding::{TIMEOUT, instance_at};
+use crate::http::instance::{Instance, PARTITIONS, read_response};
+use crate::http::receipts::{self, receipt_request};
+use crate::http::requests::{TestRequest, post, visitor};
 
 const BATCHES: &str = "/v1/command-batches";
 
 /// An owner whose incoming requests are recorded, and an instance that owns nothing.
-struct Pair {
+struct InstancePair {
     owner: Instance,
     other: Instance,
-    received: Arc<Mutex<Vec<Call>>>,
+    received: Arc<Mutex<Vec<TestRequest>>>,
     /// Makes the owner respond to batches as release 0.3.0 does.
-    is_older: Arc<AtomicBool>,
+    rejects_batches: Arc<AtomicBool>,
 }
 
-impl Pair {
+impl InstancePair {
     async fn new() -> Self {
         let log = SimulatedLog::new(PARTITIONS);
         let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
-        let owner = at(&log, 0, &format!("http://{}", listener.local_addr().unwrap()), TIMEOUT);
-        let (received, is_older) = (Arc::<Mutex<Vec<Call>>>::default(), Arc::<AtomicBool>::default());
+        let owner = instance_at(&log, 0, &format!("http://{}", listener.local_addr().unwrap()), TIMEOUT);
+        let (received, is_older) = (Arc::<Mutex<Vec<TestRequest>>>::default(), Arc::<AtomicBool>::default());
         let shared = (Arc::clone(&received), Arc::clone(&is_older));
         let recording = from_fn(move |request: Request, next: Next| {
             let (received, is_older) = shared.clone();
@@ -45,7 +45,7 @@ impl Pair {
                 let body = to_bytes(body, usize::MAX).await.unwrap();
                 let (method, path, headers) =
                     (head.method.clone(), head.uri.path().into(), head.headers.clone());
-                received.lock().unwrap().push(Call { method, path, headers, body: body.to_vec() });
+                received.lock().unwrap().push(TestRequest { method, path, headers, body: body.to_vec() });
                 if head.uri.path() == BATCHES && is_older.load(Ordering::SeqCst) {
                     return StatusCode::NOT_FOUND.into_response();
                 }
@@ -54,14 +54,14 @@ impl Pair {
         });
         let router = owner.router.clone().layer(recording);
         tokio::spawn(usher_http::server::serve(listener, router, std::future::pending()));
-        let other = at(&log, 1, "http://127.0.0.1:1", TIMEOUT);
-        owner.own_everything().await;
-        other.sees_another_owner().await;
-        Self { owner, other, received, is_older }
+        let other = instance_at(&log, 1, "http://127.0.0.1:1", TIMEOUT);
+        owner.own_all_partitions().await;
+        other.wait_for_other_owner().await;
+        Self { owner, other, received, rejects_batches: is_older }
     }
 
     /// The requests that the owner got from the other instance since the last call.
-    fn forwarded(&self) -> Vec<Call> {
+    fn forwarded(&self) -> Vec<TestRequest> {
         std::mem::take(&mut self.received.lock().unwrap())
     }
 
@@ -72,7 +72,7 @@ impl Pair {
 
 #[tokio::test]
 async fn a_crowds_joins_reach_the_owner_in_a_few_batches_and_each_gets_its_own_response() {
-    let pair = Pair::new().await;
+    let pair = InstancePair::new().await;
     pair.owner.open().await;
     let crowd = crowd_joins(600);
     let responses = join_all(crowd.iter().map(|call| pair.other.send(call))).await;
@@ -90,8 +90,8 @@ async fn a_crowds_joins_reach_the_owner_in_a_few_batches_and_each_gets_its_own_r
 
 #[tokio::test]
 async fn entries_and_holds_are_forwarded_without_the_visitors_secret() {
-    let pair = Pair::new().await;
-    let [ann] = pair.owner.inside(['a']).await;
+    let pair = InstancePair::new().await;
+    let [ann] = pair.owner.open_and_enter(['a']).await;
     pair.other.send(&enter(&ann)).await.expect(200);
     pair.other.send(&hold(1, &ann, &["G7"])).await.expect(201);
     pair.other.send(&hold_best(2, &ann, json!({"count": 1, "relax": "single"}))).await.expect(201);
@@ -102,20 +102,21 @@ async fn entries_and_holds_are_forwarded_without_the_visitors_secret() {
 
 #[tokio::test]
 async fn a_batch_that_no_instance_signed_is_refused_and_changes_nothing() {
-    let pair = Pair::new().await;
+    let pair = InstancePair::new().await;
     pair.owner.open().await;
     let (ann, ben) = (visitor('a'), visitor('b'));
     pair.other.send(&join(&ann)).await.expect(201);
     let genuine = pair.forwarded().remove(0);
-    let send =
-        async |call: Call| read(pair.owner.router.clone().oneshot(call.request()).await.unwrap()).await;
+    let send = async |call: TestRequest| {
+        read_response(pair.owner.router.clone().oneshot(call.request()).await.unwrap()).await
+    };
     send(genuine.clone()).await.expect(200);
 
     let forged = String::from_utf8(genuine.body.clone()).unwrap().replace(&ann.ticket, &ben.ticket);
     let digest = const_hex::encode(<sha2::Sha256 as sha2::Digest>::digest(&forged));
     let tag =
         genuine.headers["usher-batch-signature"].to_str().unwrap().split_once('.').unwrap().1.to_owned();
-    let before = pair.owner.records().await;
+    let before = pair.owner.event_count().await;
     for call in [
         post(BATCHES).text(&forged),
         genuine.text(&forged),
@@ -124,13 +125,13 @@ async fn a_batch_that_no_instance_signed_is_refused_and_changes_nothing() {
     ] {
         send(call).await.problem(401, "unauthorized");
     }
-    assert_eq!(pair.owner.records().await, before);
+    assert_eq!(pair.owner.event_count().await, before);
 }
 
 #[tokio::test]
 async fn an_owner_that_takes_no_batches_gets_the_original_requests() {
-    let pair = Pair::new().await;
-    pair.is_older.store(true, Ordering::SeqCst);
+    let pair = InstancePair::new().await;
+    pair.rejects_batches.store(true, Ordering::SeqCst);
     pair.owner.open().await;
     let (first, second) = (join(&visitor('a')), join(&visitor('b')));
     pair.other.send(&first).await.expect(201);
@@ -140,14 +141,14 @@ async fn an_owner_that_takes_no_batches_gets_the_original_requests() {
 
 #[tokio::test]
 async fn a_follower_that_knows_the_number_signs_the_same_receipt_without_the_owner() {
-    let pair = Pair::new().await;
+    let pair = InstancePair::new().await;
     pair.owner.open().await;
     pair.owner.send(&join(&visitor('a'))).await.expect(201);
-    let from_owner = receipts::read(&pair.owner, 'a').await;
+    let from_owner = receipts::fetch_verified_receipt(&pair.owner, 'a').await;
     // Until it has followed the join, it forwards.
     let signed_alone = async {
         loop {
-            let receipt = receipts::read(&pair.other, 'a').await;
+            let receipt = receipts::fetch_verified_receipt(&pair.other, 'a').await;
             if pair.forwarded().is_empty() {
                 return receipt;
             }
@@ -159,11 +160,11 @@ async fn a_follower_that_knows_the_number_signs_the_same_receipt_without_the_own
 
 #[tokio::test]
 async fn a_receipt_for_a_ticket_without_a_known_number_comes_from_the_owner() {
-    let pair = Pair::new().await;
-    pair.owner.lobby().await;
+    let pair = InstancePair::new().await;
+    pair.owner.open_lobby().await;
     let (ann, ben) = (visitor('a'), visitor('b'));
     pair.owner.send(&join(&ann)).await.expect(201);
-    assert_eq!(receipts::read(&pair.other, 'a').await.number, None);
-    pair.other.send(&receipt(&ben.ticket).by(&ben.secret)).await.problem(404, "unknown-ticket");
+    assert_eq!(receipts::fetch_verified_receipt(&pair.other, 'a').await.number, None);
+    pair.other.send(&receipt_request(&ben.ticket).bearer(&ben.secret)).await.problem(404, "unknown-ticket");
     assert_eq!(pair.forwarded_paths(), [BATCHES; 2]);
 }

@@ -3,9 +3,9 @@
 
 use serde_json::{Value, json};
 
-use crate::http::calls::{Call, OPERATOR, put, visitor};
+use crate::http::fixtures::{CONCERT, from_now, join, opening, schedule};
 use crate::http::instance::Instance;
-use crate::http::scenes::{CONCERT, in_s, join, opening, schedule};
+use crate::http::requests::{OPERATOR, TestRequest, put, visitor};
 
 const SIGNATURE: &str =
     "b44679b9a59af2ec876b1a6b1ad52ea9b1615fc3982b19576350f93447cb1125e342b73a8dd2bacbe47e4b6b63ed5e39";
@@ -14,41 +14,42 @@ const NEXT_SIGNATURE: &str =
 const RANDOMNESS: &str = "fe290beca10872ef2fb164d2aa4442de4566183ec51c56ff3cd603d930e54fdd";
 
 /// An opening whose draw takes round 1,000, a minute after it opened.
-fn with_beacon() -> Value {
+fn opening_with_beacon() -> Value {
     let mut body = opening(-1);
     body["opens_at"] = json!("2023-08-23T15:58:24Z");
-    body["closes_at"] = json!(in_s(3_600));
+    body["closes_at"] = json!(from_now(3_600));
     body["beacon"] = json!({"source": "drand-quicknet", "round": 1_000, "round_at": "2023-08-23T15:59:24Z"});
     body
 }
 
-fn bring(body: &Value) -> Call {
-    put(format!("{CONCERT}/beacon")).by(OPERATOR).json(body)
+fn submit_round(body: &Value) -> TestRequest {
+    put(format!("{CONCERT}/beacon")).bearer(OPERATOR).json(body)
 }
 
-fn the_round() -> Value {
+fn valid_round() -> Value {
     json!({"round": 1_000, "signature": SIGNATURE, "randomness": RANDOMNESS})
 }
 
 #[tokio::test]
 async fn the_named_round_is_taken_and_the_opening_opens() {
     let instance = Instance::new().await;
-    instance.send(&schedule(&with_beacon())).await.expect(201);
+    instance.send(&schedule(&opening_with_beacon())).await.expect(201);
     let before = instance.send(&join(&visitor('a'))).await.expect(201);
     assert_eq!((&before["state"], &before["number"]), (&json!("waiting"), &json!(1)), "while it is drawn");
-    let brought = instance.send(&bring(&the_round())).await.expect(200);
-    assert_eq!(brought["opening"], "concert");
-    let again = instance.send(&bring(&json!({"round": 1_000, "signature": SIGNATURE}))).await.expect(200);
+    let response = instance.send(&submit_round(&valid_round())).await.expect(200);
+    assert_eq!(response["opening"], "concert");
+    let again =
+        instance.send(&submit_round(&json!({"round": 1_000, "signature": SIGNATURE}))).await.expect(200);
     assert_eq!(again["state"], "open");
-    let before = instance.records().await;
-    instance.send(&bring(&the_round())).await.expect(200);
-    assert!(instance.records().await <= before + 1, "nothing but a sign of life");
+    let before = instance.event_count().await;
+    instance.send(&submit_round(&valid_round())).await.expect(200);
+    assert!(instance.event_count().await <= before + 1, "nothing but a sign of life");
 }
 
 #[tokio::test]
 async fn what_is_not_the_named_round_is_refused_with_the_field() {
     let instance = Instance::new().await;
-    instance.send(&schedule(&with_beacon())).await.expect(201);
+    instance.send(&schedule(&opening_with_beacon())).await.expect(201);
     instance.send(&join(&visitor('a'))).await.expect(201);
     let flipped = format!("a{}", &SIGNATURE[1..]);
     for (body, field) in [
@@ -64,29 +65,29 @@ async fn what_is_not_the_named_round_is_refused_with_the_field() {
         (json!({"round": 1_000, "signature": SIGNATURE, "randomness": "x"}), "randomness"),
         (json!({"round": -1, "signature": SIGNATURE}), "round"),
     ] {
-        let problem = instance.refused(bring(&body)).await.problem(422, "invalid");
+        let problem = instance.send_refused(submit_round(&body)).await.problem(422, "invalid");
         assert_eq!(problem["field"], field, "{body}: {problem}");
     }
-    instance.send(&bring(&the_round())).await.expect(200);
+    instance.send(&submit_round(&valid_round())).await.expect(200);
 }
 
 #[tokio::test]
 async fn a_round_is_not_taken_before_the_lobby_is_closed_or_when_none_was_named() {
     let instance = Instance::new().await;
-    instance.lobby().await;
-    instance.refused(bring(&the_round())).await.problem(409, "no-beacon");
+    instance.open_lobby().await;
+    instance.send_refused(submit_round(&valid_round())).await.problem(409, "no-beacon");
     let mut body = opening(30);
-    let (round, round_at) = a_round_in(60);
+    let (round, round_at) = first_round_after(60);
     body["beacon"] = json!({"source": "drand-quicknet", "round": round, "round_at": round_at});
-    instance.send(&put("/v1/openings/later").by(OPERATOR).json(&body)).await.expect(201);
-    let other = put("/v1/openings/later/beacon").by(OPERATOR).json(&the_round());
-    assert_eq!(instance.refused(other).await.problem(422, "invalid")["field"], "round");
-    let nowhere = put("/v1/openings/nowhere/beacon").by(OPERATOR).json(&the_round());
-    instance.refused(nowhere).await.problem(404, "unknown-opening");
+    instance.send(&put("/v1/openings/later").bearer(OPERATOR).json(&body)).await.expect(201);
+    let other = put("/v1/openings/later/beacon").bearer(OPERATOR).json(&valid_round());
+    assert_eq!(instance.send_refused(other).await.problem(422, "invalid")["field"], "round");
+    let nowhere = put("/v1/openings/nowhere/beacon").bearer(OPERATOR).json(&valid_round());
+    instance.send_refused(nowhere).await.problem(404, "unknown-opening");
 }
 
 /// The first round that comes out at least so many seconds from now.
-fn a_round_in(seconds: i64) -> (i64, String) {
+fn first_round_after(seconds: i64) -> (i64, String) {
     let then = usher_events::time::Timestamp::now().0 / 1_000 + seconds;
     let round = (then - 1_692_803_367).div_euclid(3) + 2;
     let at = 1_692_803_367 + (round - 1) * 3;
@@ -99,19 +100,19 @@ async fn only_quicknets_rounds_at_their_own_times_can_be_named() {
     let refused = async |field: &str, beacon: Value| {
         let mut body = opening(30);
         body["beacon"] = beacon;
-        let problem = instance.refused(schedule(&body)).await.problem(422, "invalid");
+        let problem = instance.send_refused(schedule(&body)).await.problem(422, "invalid");
         assert_eq!(problem["field"], field, "{problem}");
     };
-    let (round, round_at) = a_round_in(60);
-    let named =
+    let (round, round_at) = first_round_after(60);
+    let beacon_spec =
         |source: &str, round: i64, at: &str| json!({"source": source, "round": round, "round_at": at});
-    refused("beacon.source", named("nist", round, &round_at)).await;
-    refused("beacon.round_at", named("drand-quicknet", round + 1, &round_at)).await;
-    refused("beacon.round_at", named("drand-quicknet", 1_000, "2023-08-23T15:59:24Z")).await;
-    refused("beacon.round_at", named("drand-quicknet", round, "soon")).await;
-    refused("beacon.round", named("drand-quicknet", 0, &round_at)).await;
+    refused("beacon.source", beacon_spec("nist", round, &round_at)).await;
+    refused("beacon.round_at", beacon_spec("drand-quicknet", round + 1, &round_at)).await;
+    refused("beacon.round_at", beacon_spec("drand-quicknet", 1_000, "2023-08-23T15:59:24Z")).await;
+    refused("beacon.round_at", beacon_spec("drand-quicknet", round, "soon")).await;
+    refused("beacon.round", beacon_spec("drand-quicknet", 0, &round_at)).await;
     let mut body = opening(30);
-    body["beacon"] = named("drand-quicknet", round, &round_at);
+    body["beacon"] = beacon_spec("drand-quicknet", round, &round_at);
     instance.send(&schedule(&body)).await.expect(201);
     instance.send(&schedule(&body)).await.expect(200);
 }

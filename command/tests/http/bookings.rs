@@ -3,42 +3,42 @@
 use axum::http::Method;
 use serde_json::json;
 
-use crate::http::calls::{Call, MERCHANT, OPERATOR, id, post, put};
-use crate::http::instance::Instance;
-use crate::http::scenes::{
+use crate::http::fixtures::{
     CONCERT, cancel, cancel_seat, confirm, enter, extend, hold, opening, release, swap,
 };
+use crate::http::instance::Instance;
+use crate::http::requests::{MERCHANT, OPERATOR, TestRequest, post, put, test_id};
 
 #[tokio::test]
 async fn a_paid_hold_is_booked_once_under_whatever_booking_id() {
     let instance = Instance::new().await;
-    let [a] = instance.inside(['a']).await;
+    let [a] = instance.open_and_enter(['a']).await;
     instance.send(&hold(1, &a, &["G7", "G8"])).await.expect(201);
     let booked = instance.send(&confirm(2, 1, "p-1")).await.expect(201);
-    assert_eq!(booked["booking"], id(2).to_string());
+    assert_eq!(booked["booking"], test_id(2).to_string());
     assert_eq!((&booked["state"], &booked["late"]), (&json!("booked"), &json!(false)));
     assert_eq!((&booked["showing"], &booked["seats"]), (&json!("evening"), &json!(["G7", "G8"])));
-    let before = instance.records().await;
+    let before = instance.event_count().await;
     for booking in [2, 3] {
         let repeated = instance.send(&confirm(booking, 1, "p-1")).await.expect(200);
-        assert_eq!(repeated["booking"], id(2).to_string());
+        assert_eq!(repeated["booking"], test_id(2).to_string());
     }
-    assert_eq!(instance.records().await, before);
-    instance.refused(enter(&a)).await.problem(410, "gone");
+    assert_eq!(instance.event_count().await, before);
+    instance.send_refused(enter(&a)).await.problem(410, "gone");
 }
 
 #[tokio::test]
 async fn a_payment_that_cannot_book_is_due_back_and_that_is_final() {
     let instance = Instance::new().await;
-    let [a, b] = instance.inside(['a', 'b']).await;
+    let [a, b] = instance.open_and_enter(['a', 'b']).await;
     instance.send(&hold(1, &a, &["G7"])).await.expect(201);
     instance.send(&release(1, &a)).await.expect(200);
     let due = instance.send(&confirm(2, 1, "p-1")).await.problem(409, "refund-due");
     assert_eq!((&due["reason"], &due["payment_reference"]), (&json!("hold-released"), &json!("p-1")));
-    assert_eq!((&due["booking"], &due["hold"]), (&json!(id(2)), &json!(id(1))));
+    assert_eq!((&due["booking"], &due["hold"]), (&json!(test_id(2)), &json!(test_id(1))));
     for booking in [2, 3] {
-        let repeated = instance.refused(confirm(booking, 1, "p-1")).await.problem(409, "refund-due");
-        assert_eq!(repeated["booking"], id(2).to_string());
+        let repeated = instance.send_refused(confirm(booking, 1, "p-1")).await.problem(409, "refund-due");
+        assert_eq!(repeated["booking"], test_id(2).to_string());
     }
     instance.send(&hold(4, &b, &["G7"])).await.expect(201);
     instance.send(&confirm(5, 4, "p-2")).await.expect(201);
@@ -49,11 +49,11 @@ async fn a_payment_that_cannot_book_is_due_back_and_that_is_final() {
 #[tokio::test]
 async fn a_payment_for_other_seats_than_are_held_by_then_is_due_back() {
     let instance = Instance::new().await;
-    let [a] = instance.inside(['a']).await;
+    let [a] = instance.open_and_enter(['a']).await;
     instance.send(&hold(1, &a, &["G6", "G7"])).await.expect(201);
     instance.send(&swap(1, 7, &a, &["G7"])).await.expect(200);
     let paid = |booking, reference: &str, seats: &[&str]| {
-        let body = json!({"hold": id(1), "payment_reference": reference, "seats": seats});
+        let body = json!({"hold": test_id(1), "payment_reference": reference, "seats": seats});
         confirm(booking, 1, reference).json(&body)
     };
     let due = instance.send(&paid(2, "p-1", &["G6", "G7"])).await.problem(409, "refund-due");
@@ -66,40 +66,40 @@ async fn a_payment_for_other_seats_than_are_held_by_then_is_due_back() {
 async fn a_payment_for_a_hold_that_never_was_is_a_final_404() {
     let instance = Instance::new().await;
     instance.open().await;
-    instance.refused(confirm(2, 1, "p-1")).await.problem(404, "unknown-hold");
+    instance.send_refused(confirm(2, 1, "p-1")).await.problem(404, "unknown-hold");
 }
 
 #[tokio::test]
 async fn visitors_confirm_only_where_nothing_is_paid_and_only_their_own() {
     let instance = Instance::new().await;
-    let [a] = instance.inside(['a']).await;
+    let [a] = instance.open_and_enter(['a']).await;
     instance.send(&hold(1, &a, &["G7"])).await.expect(201);
-    instance.refused(confirm(2, 1, "p-1").by(&a.secret)).await.problem(403, "merchant-confirms");
+    instance.send_refused(confirm(2, 1, "p-1").bearer(&a.secret)).await.problem(403, "merchant-confirms");
 
     let instance = Instance::new().await;
     let mut body = opening(-1);
     body["policy"]["payment"] = json!("none");
     instance.open_with(body).await;
-    let [a, b] = instance.let_in(['a', 'b']).await;
+    let [a, b] = instance.join_and_enter(['a', 'b']).await;
     instance.send(&hold(1, &a, &["G7"])).await.expect(201);
-    instance.refused(confirm(2, 1, "p-1").by(&b.secret)).await.problem(404, "unknown-hold");
-    instance.send(&confirm(2, 1, "p-1").by(&a.secret)).await.expect(201);
-    instance.refused(confirm(2, 1, "p-1").by(&b.secret)).await.problem(404, "unknown-hold");
-    instance.refused(confirm(3, 1, "p-2").by(&a.secret)).await.problem(409, "hold-booked");
+    instance.send_refused(confirm(2, 1, "p-1").bearer(&b.secret)).await.problem(404, "unknown-hold");
+    instance.send(&confirm(2, 1, "p-1").bearer(&a.secret)).await.expect(201);
+    instance.send_refused(confirm(2, 1, "p-1").bearer(&b.secret)).await.problem(404, "unknown-hold");
+    instance.send_refused(confirm(3, 1, "p-2").bearer(&a.secret)).await.problem(409, "hold-booked");
 }
 
 #[tokio::test]
 async fn a_cancelled_booking_frees_its_seats_and_stays_cancelled() {
     let instance = Instance::new().await;
-    let [a, b] = instance.inside(['a', 'b']).await;
+    let [a, b] = instance.open_and_enter(['a', 'b']).await;
     instance.send(&hold(1, &a, &["G7"])).await.expect(201);
     instance.send(&confirm(2, 1, "p-1")).await.expect(201);
-    instance.refused(release(1, &a)).await.problem(409, "hold-booked");
-    instance.refused(extend(1, 9, &a)).await.problem(409, "hold-booked");
+    instance.send_refused(release(1, &a)).await.problem(409, "hold-booked");
+    instance.send_refused(extend(1, 9, &a)).await.problem(409, "hold-booked");
     let cancelled = instance.send(&cancel(2)).await.expect(200);
     assert_eq!((&cancelled["state"], &cancelled["seats"]), (&json!("cancelled"), &json!([])));
     for by in [MERCHANT, OPERATOR] {
-        assert_eq!(instance.send(&cancel(2).by(by)).await.expect(200)["state"], "cancelled");
+        assert_eq!(instance.send(&cancel(2).bearer(by)).await.expect(200)["state"], "cancelled");
     }
     instance.send(&hold(3, &b, &["G7"])).await.expect(201);
     let repeated = instance.send(&confirm(2, 1, "p-1")).await.expect(200);
@@ -109,66 +109,66 @@ async fn a_cancelled_booking_frees_its_seats_and_stays_cancelled() {
 #[tokio::test]
 async fn one_seat_of_a_booking_is_cancelled_and_the_booking_keeps_its_reference() {
     let instance = Instance::new().await;
-    let [a, b] = instance.inside(['a', 'b']).await;
+    let [a, b] = instance.open_and_enter(['a', 'b']).await;
     instance.send(&hold(1, &a, &["G7", "G8"])).await.expect(201);
     let booked = instance.send(&confirm(2, 1, "p-1")).await.expect(201);
     for by in [MERCHANT, OPERATOR] {
-        let left = instance.send(&cancel_seat(2, "G7").by(by)).await.expect(200);
+        let left = instance.send(&cancel_seat(2, "G7").bearer(by)).await.expect(200);
         assert_eq!((&left["state"], &left["seats"]), (&json!("booked"), &json!(["G8"])));
         assert_eq!(left["reference"], booked["reference"]);
     }
     instance.send(&hold(3, &b, &["G7"])).await.expect(201);
-    instance.refused(hold(4, &b, &["G8"])).await.problem(409, "seats-taken");
-    instance.refused(cancel_seat(2, "G6")).await.problem(422, "unknown-seats");
-    instance.refused(cancel_seat(3, "G7")).await.problem(404, "unknown-booking");
-    instance.refused(cancel_seat(2, "G8").by(&a.secret)).await.problem(403, "merchant-cancels");
+    instance.send_refused(hold(4, &b, &["G8"])).await.problem(409, "seats-taken");
+    instance.send_refused(cancel_seat(2, "G6")).await.problem(422, "unknown-seats");
+    instance.send_refused(cancel_seat(3, "G7")).await.problem(404, "unknown-booking");
+    instance.send_refused(cancel_seat(2, "G8").bearer(&a.secret)).await.problem(403, "merchant-cancels");
 }
 
 #[tokio::test]
 async fn a_booking_that_never_was_cannot_be_cancelled() {
     let instance = Instance::new().await;
     instance.open().await;
-    instance.refused(cancel(2)).await.problem(404, "unknown-booking");
+    instance.send_refused(cancel(2)).await.problem(404, "unknown-booking");
 }
 
 #[tokio::test]
 async fn a_bookings_id_names_one_booking() {
     let instance = Instance::new().await;
-    let [a, b] = instance.inside(['a', 'b']).await;
+    let [a, b] = instance.open_and_enter(['a', 'b']).await;
     instance.send(&hold(1, &a, &["G7"])).await.expect(201);
     instance.send(&hold(2, &b, &["G6"])).await.expect(201);
     instance.send(&confirm(3, 1, "p-1")).await.expect(201);
-    instance.refused(confirm(3, 2, "p-2")).await.problem(422, "id-reused");
-    instance.refused(hold(3, &b, &["G5"])).await.problem(409, "id-in-use");
+    instance.send_refused(confirm(3, 2, "p-2")).await.problem(422, "id-reused");
+    instance.send_refused(hold(3, &b, &["G5"])).await.problem(409, "id-in-use");
 }
 
 #[tokio::test]
 async fn what_is_shown_at_the_door_is_for_who_booked_and_not_for_cancelled_seats() {
     let instance = Instance::new().await;
-    let [a, b] = instance.inside(['a', 'b']).await;
+    let [a, b] = instance.open_and_enter(['a', 'b']).await;
     instance.send(&hold(1, &a, &["G7"])).await.expect(201);
     instance.send(&confirm(2, 1, "p-1")).await.expect(201);
     let code = |by: &str| {
-        let path = format!("{CONCERT}/bookings/{}/code", id(2));
-        Call { method: Method::POST, ..put(path).json(&json!({})) }.by(by)
+        let path = format!("{CONCERT}/bookings/{}/code", test_id(2));
+        TestRequest { method: Method::POST, ..put(path).json(&json!({})) }.bearer(by)
     };
     let shown = instance.send(&code(&a.secret)).await.expect(200);
     assert_eq!(shown["code"].as_str().unwrap().split('.').count(), 3);
     let (size, first) = (shown["qr_size"].as_u64().unwrap(), &shown["qr"].as_str().unwrap()[..7]);
     assert!((45..80).contains(&size) && first == "M0 0.5h", "{size} {first}");
     assert_eq!(instance.send(&code(MERCHANT)).await.expect(200)["code"], shown["code"]);
-    instance.refused(code(&b.secret)).await.problem(404, "unknown-booking");
+    instance.send_refused(code(&b.secret)).await.problem(404, "unknown-booking");
     instance.send(&cancel(2)).await.expect(200);
-    instance.refused(code(&a.secret)).await.problem(409, "booking-cancelled");
+    instance.send_refused(code(&a.secret)).await.problem(409, "booking-cancelled");
 }
 
 #[tokio::test]
 async fn whoever_has_the_code_finds_the_ticket_on_any_device_and_nobody_finds_another() {
     let instance = Instance::new().await;
-    let [a] = instance.inside(['a']).await;
+    let [a] = instance.open_and_enter(['a']).await;
     instance.send(&hold(1, &a, &["G7", "G8"])).await.expect(201);
     let booked = instance.send(&confirm(2, 1, "p-1")).await.expect(201);
-    let shown = post(format!("{CONCERT}/bookings/{}/code", id(2))).by(MERCHANT).json(&json!({}));
+    let shown = post(format!("{CONCERT}/bookings/{}/code", test_id(2))).bearer(MERCHANT).json(&json!({}));
     let code = instance.send(&shown).await.expect(200)["code"].as_str().unwrap().to_owned();
     let find = |code: &str| post(format!("{CONCERT}/codes")).json(&json!({"code": code}));
     let found = instance.send(&find(&code)).await.expect(200);
@@ -177,12 +177,12 @@ async fn whoever_has_the_code_finds_the_ticket_on_any_device_and_nobody_finds_an
     }
     assert!(found.get("payment_reference").is_none() && found.get("hold").is_none());
     for other in ["", "x", &code[..code.len() - 2], &"x".repeat(3_000), &a.secret] {
-        instance.refused(find(other)).await.problem(404, "unknown-booking");
+        instance.send_refused(find(other)).await.problem(404, "unknown-booking");
     }
     let elsewhere = post("/v1/openings/other/codes").json(&json!({"code": code}));
-    instance.refused(elsewhere).await.problem(404, "unknown-booking");
+    instance.send_refused(elsewhere).await.problem(404, "unknown-booking");
     instance.send(&cancel_seat(2, "G7")).await.expect(200);
     assert_eq!(instance.send(&find(&code)).await.expect(200)["seats"], json!(["G8"]));
     instance.send(&cancel(2)).await.expect(200);
-    instance.refused(find(&code)).await.problem(409, "booking-cancelled");
+    instance.send_refused(find(&code)).await.problem(409, "booking-cancelled");
 }

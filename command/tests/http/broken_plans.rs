@@ -7,11 +7,11 @@ use rand::{Rng, SeedableRng};
 use serde_json::{Value, json};
 use usher_events::plan::Plan;
 
-use crate::http::calls::{OPERATOR, put};
+use crate::http::fixtures::CONCERT;
 use crate::http::instance::Instance;
-use crate::http::scenes::CONCERT;
+use crate::http::requests::{OPERATOR, put};
 
-const PLANS: usize = 400;
+const PLAN_COUNT: usize = 400;
 
 /// A row with all that the editor writes, also what usher has no use for.
 fn row(zone: &str, number: u32) -> Value {
@@ -41,7 +41,7 @@ fn area(shape: &str) -> Value {
 }
 
 /// As the editor writes it.
-fn edited() -> Value {
+fn editor_plan() -> Value {
     let zone = |zone: &str, y: u32| {
         json!({
             "name": zone, "zone_id": zone, "uuid": "00000000-0000-4000-b000-000000000001",
@@ -56,8 +56,8 @@ fn edited() -> Value {
     })
 }
 
-fn good() -> Value {
-    json!({"seating": edited(), "details": {
+fn valid_plan() -> Value {
+    json!({"seating": editor_plan(), "details": {
         "kinds": {"stalls-1-1": "wheelchair", "stalls-1-2": "companion"},
         "blocked": {"balcony-2-6": "Säule"},
         "category_prices": {"Parkett": {"amount": 27_000, "currency": "KRW"}},
@@ -66,8 +66,8 @@ fn good() -> Value {
 }
 
 /// A plan with one thing wrong, and where the fault is to be found.
-fn broken(random: &mut StdRng) -> (Value, String) {
-    let mut plan = good();
+fn randomly_broken_plan(random: &mut StdRng) -> (Value, String) {
+    let mut plan = valid_plan();
     let (z, r, s) = (random.random_range(0..2), random.random_range(0..2), random.random_range(1..6));
     let zone = format!("seating.zones[{z}]");
     let row = format!("{zone}.rows[{r}]");
@@ -103,45 +103,45 @@ fn broken(random: &mut StdRng) -> (Value, String) {
         20 => ("details.kinds.stalls-1-1".to_owned(), json!("throne")),
         _ => ("details.category_prices.Parkett.amount".to_owned(), json!(-1)),
     };
-    *at(&mut plan, &path) = value;
+    *value_at_path(&mut plan, &path) = value;
     (plan, path)
 }
 
 /// What stands at a path like `zones[0].name`.
-fn at<'a>(plan: &'a mut Value, path: &str) -> &'a mut Value {
+fn value_at_path<'a>(plan: &'a mut Value, path: &str) -> &'a mut Value {
     let pointer = path.replace('[', "/").replace(']', "").replace('.', "/");
     plan.pointer_mut(&format!("/{pointer}")).unwrap_or_else(|| panic!("there is no {path}"))
 }
 
 #[test]
 fn a_plan_as_pretixs_editor_writes_it_loads_as_it_is() {
-    let plan = Plan::read(&edited().to_string()).unwrap();
+    let plan = Plan::read(&editor_plan().to_string()).unwrap();
     assert_eq!(plan.seating.seats().count(), 24);
-    assert_eq!(Plan::read(&good().to_string()).unwrap().seating, plan.seating);
+    assert_eq!(Plan::read(&valid_plan().to_string()).unwrap().seating, plan.seating);
 }
 
 #[test]
 fn hundreds_of_broken_plans_are_each_told_with_the_path() {
     let mut random = StdRng::seed_from_u64(1);
-    for i in 0..PLANS {
-        let (plan, path) = broken(&mut random);
-        let faults = Plan::read(&plan.to_string()).expect_err(&path);
-        assert!(faults.iter().any(|fault| fault.path == path), "plan {i}, broken at {path}: {faults:?}");
-        assert!(faults.iter().all(|fault| !fault.problem.is_empty()));
+    for i in 0..PLAN_COUNT {
+        let (plan, path) = randomly_broken_plan(&mut random);
+        let errors = Plan::read(&plan.to_string()).expect_err(&path);
+        assert!(errors.iter().any(|fault| fault.path == path), "plan {i}, broken at {path}: {errors:?}");
+        assert!(errors.iter().all(|fault| !fault.problem.is_empty()));
     }
 }
 
 #[test]
 fn a_plan_of_which_anything_was_taken_away_is_read_or_refused_and_never_a_panic() {
-    let text = good().to_string();
+    let text = valid_plan().to_string();
     let mut random = StdRng::seed_from_u64(2);
-    for _ in 0..PLANS {
+    for _ in 0..PLAN_COUNT {
         let mut bytes = text.clone().into_bytes();
         let from = random.random_range(0..bytes.len());
         let to = (from + random.random_range(1..200)).min(bytes.len());
         bytes.drain(from..to);
-        if let Err(faults) = Plan::read(&String::from_utf8_lossy(&bytes)) {
-            assert!(faults.iter().all(|fault| !fault.path.is_empty()), "{faults:?}");
+        if let Err(errors) = Plan::read(&String::from_utf8_lossy(&bytes)) {
+            assert!(errors.iter().all(|fault| !fault.path.is_empty()), "{errors:?}");
         }
     }
 }
@@ -151,12 +151,12 @@ async fn over_http_each_is_refused_by_its_field_and_nothing_is_appended() {
     let instance = Instance::new().await;
     instance.open().await;
     let mut random = StdRng::seed_from_u64(3);
-    for _ in 0..PLANS / 2 {
-        let (plan, path) = broken(&mut random);
-        let call = put(format!("{CONCERT}/plans/hall-2")).by(OPERATOR).json(&plan);
-        let problem = instance.refused(call).await.problem(422, "invalid");
+    for _ in 0..PLAN_COUNT / 2 {
+        let (plan, path) = randomly_broken_plan(&mut random);
+        let call = put(format!("{CONCERT}/plans/hall-2")).bearer(OPERATOR).json(&plan);
+        let problem = instance.send_refused(call).await.problem(422, "invalid");
         assert_eq!(problem["field"], path, "{problem}");
     }
-    let call = put(format!("{CONCERT}/plans/hall-2")).by(OPERATOR).json(&good());
+    let call = put(format!("{CONCERT}/plans/hall-2")).bearer(OPERATOR).json(&valid_plan());
     assert_eq!(instance.send(&call).await.status, 201);
 }

@@ -16,24 +16,26 @@ use usher_command::writer::Owner;
 use usher_events::ids::OpeningId;
 use usher_log::simulated::SimulatedLog;
 
-use crate::http::calls::{Call, OPERATOR, post, visitor};
+use crate::http::fixtures::{
+    CONCERT, admit, confirm, enter, heartbeat_request, hold, join, opening, schedule,
+};
 use crate::http::instance::{Instance, PARTITIONS, WAIT, writer_config};
-use crate::http::scenes::{CONCERT, admit, confirm, enter, hold, join, opening, present, schedule};
+use crate::http::requests::{OPERATOR, TestRequest, post, visitor};
 
 /// How long a forwarder waits in these tests.
 pub(crate) const TIMEOUT: Duration = Duration::from_secs(10);
 /// A forwarder timeout that outlasts any test.
-const NEVER: Duration = Duration::from_secs(3_600);
+const LONG_TIMEOUT: Duration = Duration::from_secs(3_600);
 /// When a test gives up on an answer.
-const PATIENCE: Duration = Duration::from_secs(120);
+const TEST_TIMEOUT: Duration = Duration::from_secs(120);
 
 /// An instance that answers on the loopback.
-pub(crate) struct Served {
+pub(crate) struct ListeningInstance {
     instance: Instance,
     _stop: oneshot::Sender<()>,
 }
 
-impl Deref for Served {
+impl Deref for ListeningInstance {
     type Target = Instance;
 
     fn deref(&self) -> &Instance {
@@ -50,19 +52,19 @@ pub(crate) fn refusing_address() -> (TcpSocket, String) {
 }
 
 /// Instance `node` of those that share `log`, answering on the loopback.
-pub(crate) async fn serve(log: &SimulatedLog, node: usize) -> Served {
+pub(crate) async fn serve(log: &SimulatedLog, node: usize) -> ListeningInstance {
     let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
     let address = format!("http://{}", listener.local_addr().unwrap());
-    let instance = at(log, node, &address, TIMEOUT);
+    let instance = instance_at(log, node, &address, TIMEOUT);
     let (stop, stopped) = oneshot::channel::<()>();
     let until_stopped = async move { drop(stopped.await) };
     tokio::spawn(usher_http::server::serve(listener, instance.router.clone(), until_stopped));
-    Served { instance, _stop: stop }
+    ListeningInstance { instance, _stop: stop }
 }
 
 /// Instance `node`, which says that it answers at `address`.
-pub(crate) fn at(log: &SimulatedLog, node: usize, address: &str, timeout: Duration) -> Instance {
-    Instance::over(
+pub(crate) fn instance_at(log: &SimulatedLog, node: usize, address: &str, timeout: Duration) -> Instance {
+    Instance::on_log(
         Arc::new(log.node(node)),
         writer_config(address),
         Some(Forwarder::new(PARTITIONS, timeout)),
@@ -71,31 +73,31 @@ pub(crate) fn at(log: &SimulatedLog, node: usize, address: &str, timeout: Durati
 
 impl Instance {
     /// Waits until this instance knows that another one owns the concert.
-    pub(crate) async fn sees_another_owner(&self) {
+    pub(crate) async fn wait_for_other_owner(&self) {
         let (writers, concert) = (self.writers(), OpeningId::new("concert").unwrap());
         WAIT.until("the other owner", async || matches!(writers.owner(&concert), Owner::Other(_))).await;
     }
 }
 
 /// One that owns everything, and one that owns nothing.
-pub(crate) async fn owner_and_other() -> (Served, Served) {
+pub(crate) async fn owner_and_other() -> (ListeningInstance, ListeningInstance) {
     let log = SimulatedLog::new(PARTITIONS);
     let owner = serve(&log, 0).await;
     let other = serve(&log, 1).await;
-    owner.own_everything().await;
-    other.sees_another_owner().await;
+    owner.own_all_partitions().await;
+    other.wait_for_other_owner().await;
     (owner, other)
 }
 
 #[tokio::test]
 async fn every_command_may_be_sent_to_an_instance_that_owns_nothing() {
     let (_owner, other) = owner_and_other().await;
-    let [a, b] = other.inside(['a', 'b']).await;
+    let [a, b] = other.open_and_enter(['a', 'b']).await;
     other.send(&hold(1, &a, &["G7", "G8"])).await.expect(201);
     let taken = other.send(&hold(2, &b, &["G7"])).await.problem(409, "seats-taken");
     assert_eq!(taken["seats"], json!([{"seat": "G7", "why": "held"}]));
     assert_eq!(other.send(&confirm(3, 1, "p-1")).await.expect(201)["state"], "booked");
-    assert_eq!(other.writers().owned(), 0);
+    assert_eq!(other.writers().owned_count(), 0);
 }
 
 #[tokio::test]
@@ -106,41 +108,41 @@ async fn the_owners_answer_passes_through_unchanged() {
     let calls = [
         enter(&visitor('a')),
         enter(&visitor('b')),
-        enter(&visitor('a')).by("short"),
+        enter(&visitor('a')).bearer("short"),
         join(&visitor('a')).text("{"),
         hold(1, &visitor('a'), &["G7"]),
         post(format!("{CONCERT}/pause")),
     ];
     for call in calls {
         let call = call.header("x-request-id", "one-and-the-same");
-        let (mut direct, mut passed_on) = (owner.send(&call).await, other.send(&call).await);
+        let (mut direct, mut forwarded) = (owner.send(&call).await, other.send(&call).await);
         // When to come again is drawn anew for each.
-        for answer in [&mut direct, &mut passed_on] {
-            answer.headers.remove("retry-after").is_some().then(|| answer.body["retry_after_s"].take());
-            answer.headers.remove("content-length");
-            answer.headers.remove("date");
+        for response in [&mut direct, &mut forwarded] {
+            response.headers.remove("retry-after").is_some().then(|| response.body["retry_after_s"].take());
+            response.headers.remove("content-length");
+            response.headers.remove("date");
         }
-        assert_eq!(direct, passed_on, "{call:?}");
+        assert_eq!(direct, forwarded, "{call:?}");
     }
 }
 
 #[tokio::test]
 async fn a_pass_is_signed_by_the_owner_and_holds_seats_through_any_instance() {
     let (owner, other) = owner_and_other().await;
-    let [a] = other.inside(['a']).await;
+    let [a] = other.open_and_enter(['a']).await;
     let entered = other.send(&enter(&a)).await.expect(200);
     let pass = entered["pass"].as_str().unwrap();
-    other.send(&hold(1, &a, &["G7"]).by(pass)).await.expect(201);
-    owner.send(&hold(1, &a, &["G7"]).by(pass)).await.expect(200);
+    other.send(&hold(1, &a, &["G7"]).bearer(pass)).await.expect(201);
+    owner.send(&hold(1, &a, &["G7"]).bearer(pass)).await.expect(200);
 }
 
 #[tokio::test]
 async fn a_command_keeps_its_id_whichever_way_it_comes() {
     let (owner, other) = owner_and_other().await;
     other.open().await;
-    let resume = post(format!("{CONCERT}/resume")).by(OPERATOR).key(1);
+    let resume = post(format!("{CONCERT}/resume")).bearer(OPERATOR).idempotency_key(1);
     other.send(&resume).await.expect(200);
-    other.send(&post(format!("{CONCERT}/pause")).by(OPERATOR).key(2)).await.expect(200);
+    other.send(&post(format!("{CONCERT}/pause")).bearer(OPERATOR).idempotency_key(2)).await.expect(200);
     let repeated = owner.send(&resume).await.expect(200);
     assert_eq!(repeated["state"], "paused", "it was done once");
     other.send(&join(&visitor('a'))).await.expect(201);
@@ -152,9 +154,9 @@ async fn a_command_keeps_its_id_whichever_way_it_comes() {
 async fn a_command_is_passed_on_at_most_once() {
     let (_owner, other) = owner_and_other().await;
     other.open().await;
-    let answer = other.refused(join(&visitor('a')).header("usher-hop", "1")).await;
-    assert!(answer.headers.contains_key("retry-after"));
-    answer.problem(503, "owner-changed");
+    let response = other.send_refused(join(&visitor('a')).header("usher-hop", "1")).await;
+    assert!(response.headers.contains_key("retry-after"));
+    response.problem(503, "owner-changed");
 }
 
 #[tokio::test]
@@ -162,14 +164,14 @@ async fn a_takeover_with_a_wrong_address_sends_nobody_in_circles() {
     let log = SimulatedLog::new(PARTITIONS);
     let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
     let address = format!("http://{}", listener.local_addr().unwrap());
-    let other = at(&log, 1, &address, TIMEOUT);
+    let other = instance_at(&log, 1, &address, TIMEOUT);
     let served = usher_http::server::serve(listener, other.router.clone(), std::future::pending());
     tokio::spawn(served);
     // The owner says that it answers where the other one does.
-    let owner = at(&log, 0, &address, TIMEOUT);
-    owner.own_everything().await;
-    other.sees_another_owner().await;
-    other.refused(join(&visitor('a'))).await.problem(503, "owner-changed");
+    let owner = instance_at(&log, 0, &address, TIMEOUT);
+    owner.own_all_partitions().await;
+    other.wait_for_other_owner().await;
+    other.send_refused(join(&visitor('a'))).await.problem(503, "owner-changed");
 }
 
 #[tokio::test]
@@ -183,9 +185,9 @@ async fn a_command_that_waited_for_a_writer_goes_to_whoever_takes_the_partition_
         tower::ServiceExt::oneshot(router, request).await.unwrap()
     });
     tokio::task::yield_now().await;
-    owner.own_everything().await;
-    let answer = crate::http::instance::read(sent.await.unwrap()).await;
-    assert_eq!(answer.expect(201)["opening"], "concert");
+    owner.own_all_partitions().await;
+    let response = crate::http::instance::read_response(sent.await.unwrap()).await;
+    assert_eq!(response.expect(201)["opening"], "concert");
 }
 
 #[tokio::test]
@@ -193,9 +195,9 @@ async fn after_a_handover_the_former_owner_passes_on() {
     let (first, second) = owner_and_other().await;
     first.open().await;
     first.send(&join(&visitor('a'))).await.expect(201);
-    first.hand_over();
-    second.own_everything().await;
-    first.sees_another_owner().await;
+    first.release_partitions();
+    second.own_all_partitions().await;
+    first.wait_for_other_owner().await;
     let again = first.send(&join(&visitor('a'))).await.expect(200);
     assert_eq!((&again["state"], &again["number"]), (&json!("waiting"), &json!(1)));
     assert_eq!(second.send(&join(&visitor('b'))).await.expect(201)["number"], 2);
@@ -205,28 +207,28 @@ async fn after_a_handover_the_former_owner_passes_on() {
 async fn an_owner_that_cannot_be_reached_is_503_and_the_caller_may_come_again() {
     let log = SimulatedLog::new(PARTITIONS);
     let (_reserved, gone) = refusing_address();
-    let owner = at(&log, 0, &gone, TIMEOUT);
-    let other = at(&log, 1, "http://127.0.0.1:1", TIMEOUT);
-    owner.own_everything().await;
-    other.sees_another_owner().await;
-    let answer = other.refused(join(&visitor('a'))).await;
-    assert!(answer.headers.contains_key("retry-after"));
-    answer.problem(503, "owner-unreachable");
+    let owner = instance_at(&log, 0, &gone, TIMEOUT);
+    let other = instance_at(&log, 1, "http://127.0.0.1:1", TIMEOUT);
+    owner.own_all_partitions().await;
+    other.wait_for_other_owner().await;
+    let response = other.send_refused(join(&visitor('a'))).await;
+    assert!(response.headers.contains_key("retry-after"));
+    response.problem(503, "owner-unreachable");
 }
 
 #[tokio::test]
 async fn an_address_that_is_none_is_503() {
     let log = SimulatedLog::new(PARTITIONS);
-    let owner = at(&log, 0, "nowhere at all", TIMEOUT);
-    let other = at(&log, 1, "http://127.0.0.1:1", TIMEOUT);
-    owner.own_everything().await;
-    other.sees_another_owner().await;
-    other.refused(join(&visitor('a'))).await.problem(503, "owner-unreachable");
+    let owner = instance_at(&log, 0, "nowhere at all", TIMEOUT);
+    let other = instance_at(&log, 1, "http://127.0.0.1:1", TIMEOUT);
+    owner.own_all_partitions().await;
+    other.wait_for_other_owner().await;
+    other.send_refused(join(&visitor('a'))).await.problem(503, "owner-unreachable");
 }
 
 /// An owner that takes connections and does nothing good with them: it keeps
 /// them open, or closes them as soon as something has come.
-async fn bad_owner(closes: bool) -> (String, Arc<AtomicUsize>) {
+async fn unresponsive_owner(closes: bool) -> (String, Arc<AtomicUsize>) {
     use tokio::io::AsyncReadExt;
 
     let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
@@ -262,22 +264,22 @@ async fn hanging_owner() -> (String, Arc<AtomicUsize>) {
     (address, requests)
 }
 
-async fn asked_of_a_bad_owner(address: &str, timeout: Duration) {
+async fn assert_outcome_unknown(address: &str, timeout: Duration) {
     let log = SimulatedLog::new(PARTITIONS);
-    let owner = at(&log, 0, address, TIMEOUT);
-    let other = at(&log, 1, "http://127.0.0.1:1", timeout);
-    owner.own_everything().await;
-    other.sees_another_owner().await;
-    let answer = tokio::time::timeout(PATIENCE, other.refused(join(&visitor('a')))).await;
-    let answer = answer.expect("the forwarder stops waiting");
-    assert!(answer.headers.contains_key("retry-after"));
-    answer.problem(503, "outcome-unknown");
+    let owner = instance_at(&log, 0, address, TIMEOUT);
+    let other = instance_at(&log, 1, "http://127.0.0.1:1", timeout);
+    owner.own_all_partitions().await;
+    other.wait_for_other_owner().await;
+    let response = tokio::time::timeout(TEST_TIMEOUT, other.send_refused(join(&visitor('a')))).await;
+    let response = response.expect("the forwarder stops waiting");
+    assert!(response.headers.contains_key("retry-after"));
+    response.problem(503, "outcome-unknown");
 }
 
 #[tokio::test]
 async fn an_owner_that_does_not_answer_leaves_the_outcome_unknown() {
-    let (address, connections) = bad_owner(false).await;
-    asked_of_a_bad_owner(&address, Duration::from_millis(300)).await;
+    let (address, connections) = unresponsive_owner(false).await;
+    assert_outcome_unknown(&address, Duration::from_millis(300)).await;
     WAIT.until("a connection", async || connections.load(Ordering::SeqCst) > 0).await;
     assert_eq!(connections.load(Ordering::SeqCst), 1, "it is never sent again");
 }
@@ -285,7 +287,7 @@ async fn an_owner_that_does_not_answer_leaves_the_outcome_unknown() {
 #[tokio::test]
 async fn the_forwarder_times_out_on_a_connection_that_stays_healthy() {
     let (address, requests) = hanging_owner().await;
-    asked_of_a_bad_owner(&address, Duration::from_millis(300)).await;
+    assert_outcome_unknown(&address, Duration::from_millis(300)).await;
     assert!(requests.load(Ordering::SeqCst) <= 1, "it is never sent again");
 }
 
@@ -293,22 +295,22 @@ async fn the_forwarder_times_out_on_a_connection_that_stays_healthy() {
 async fn nobody_waits_for_an_owner_that_was_replaced() {
     let log = SimulatedLog::new(PARTITIONS);
     let (address, requests) = hanging_owner().await;
-    let silent = at(&log, 0, &address, TIMEOUT);
-    let other = at(&log, 1, "http://127.0.0.1:1", NEVER);
-    silent.own_everything().await;
-    other.sees_another_owner().await;
+    let silent = instance_at(&log, 0, &address, TIMEOUT);
+    let other = instance_at(&log, 1, "http://127.0.0.1:1", LONG_TIMEOUT);
+    silent.own_all_partitions().await;
+    other.wait_for_other_owner().await;
     let router = other.router.clone();
     let sent = tokio::spawn(tower::ServiceExt::oneshot(router, join(&visitor('a')).request()));
     WAIT.until("a request", async || requests.load(Ordering::SeqCst) > 0).await;
-    other.own_everything().await;
-    let answer = tokio::time::timeout(PATIENCE, sent).await.expect("the takeover ends the wait");
-    crate::http::instance::read(answer.unwrap().unwrap()).await.problem(503, "outcome-unknown");
+    other.own_all_partitions().await;
+    let response = tokio::time::timeout(TEST_TIMEOUT, sent).await.expect("the takeover ends the wait");
+    crate::http::instance::read_response(response.unwrap().unwrap()).await.problem(503, "outcome-unknown");
 }
 
 #[tokio::test]
 async fn an_owner_that_breaks_off_leaves_the_outcome_unknown_and_is_not_asked_again() {
-    let (address, connections) = bad_owner(true).await;
-    asked_of_a_bad_owner(&address, NEVER).await;
+    let (address, connections) = unresponsive_owner(true).await;
+    assert_outcome_unknown(&address, LONG_TIMEOUT).await;
     assert_eq!(connections.load(Ordering::SeqCst), 1, "it is never sent again");
 }
 
@@ -317,7 +319,7 @@ async fn an_owner_that_breaks_off_leaves_the_outcome_unknown_and_is_not_asked_ag
 async fn half_stuck_owner_and_other() -> (Instance, Instance) {
     let log = SimulatedLog::new(PARTITIONS);
     let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
-    let owner = at(&log, 0, &format!("http://{}", listener.local_addr().unwrap()), TIMEOUT);
+    let owner = instance_at(&log, 0, &format!("http://{}", listener.local_addr().unwrap()), TIMEOUT);
     let sticking = from_fn(|request: Request, next: Next| async move {
         if request.uri().path().starts_with("/v1/openings/stuck") {
             std::future::pending::<()>().await;
@@ -326,9 +328,9 @@ async fn half_stuck_owner_and_other() -> (Instance, Instance) {
     });
     let router = owner.router.clone().layer(sticking);
     tokio::spawn(usher_http::server::serve(listener, router, std::future::pending()));
-    let other = at(&log, 1, "http://127.0.0.1:1", TIMEOUT);
-    owner.own_everything().await;
-    other.sees_another_owner().await;
+    let other = instance_at(&log, 1, "http://127.0.0.1:1", TIMEOUT);
+    owner.own_all_partitions().await;
+    other.wait_for_other_owner().await;
     (owner, other)
 }
 
@@ -339,26 +341,26 @@ async fn commands_for_a_partition_that_is_stuck_are_refused_early_and_hold_up_no
     let partition = |name: &str| other.writers().partition_of(&OpeningId::new(name).unwrap());
     let names = (0..).map(|n| format!("stuck-{n}"));
     let stuck = names.into_iter().find(|name| partition(name) != partition("concert")).unwrap();
-    let call = post(format!("/v1/openings/{stuck}/pause")).by(OPERATOR).key(1);
-    let mut asked: FuturesUnordered<_> = (0..5_000).map(|_| other.send(&call)).collect();
+    let call = post(format!("/v1/openings/{stuck}/pause")).bearer(OPERATOR).idempotency_key(1);
+    let mut in_flight: FuturesUnordered<_> = (0..5_000).map(|_| other.send(&call)).collect();
     // The first that gets an answer is one too many; the others go on waiting.
-    let refused = asked.next().await.unwrap();
+    let refused = in_flight.next().await.unwrap();
     assert!(refused.headers.contains_key("retry-after"));
     refused.problem(503, "overloaded");
     other.send(&join(&visitor('a'))).await.expect(201);
-    other.send(&present(&visitor('a'))).await.expect(200);
+    other.send(&heartbeat_request(&visitor('a'))).await.expect(200);
 }
 
 #[tokio::test]
 async fn a_body_over_the_limit_is_refused_before_it_is_passed_on() {
     let (_owner, other) = owner_and_other().await;
     other.open().await;
-    let large: Call = join(&visitor('a')).text(&format!("{{}}{}", " ".repeat(64 * 1024)));
-    other.refused(large).await.problem(413, "too-large");
+    let large: TestRequest = join(&visitor('a')).text(&format!("{{}}{}", " ".repeat(64 * 1024)));
+    other.send_refused(large).await.problem(413, "too-large");
     // What an operator sends may be larger.
     let mut body = opening(-1);
     body["title"] = json!("Northern Lights");
     let padded = format!("{body}{}", " ".repeat(64 * 1024));
-    let plans = crate::http::calls::put("/v1/openings/other").by(OPERATOR).text(&padded);
+    let plans = crate::http::requests::put("/v1/openings/other").bearer(OPERATOR).text(&padded);
     other.send(&plans).await.expect(201);
 }

@@ -19,14 +19,14 @@ use usher_http::peer::Peer;
 use usher_log::simulated::SimulatedLog;
 use usher_testing::Wait;
 
-use crate::http::forwarding::at;
-use crate::http::instance::{Instance, PARTITIONS, passes, writer_config};
-use crate::http::scenes::{opening, schedule};
+use crate::http::fixtures::{opening, schedule};
+use crate::http::forwarding::instance_at;
+use crate::http::instance::{Instance, PARTITIONS, pass_keys, writer_config};
 
-const PATIENCE: Duration = Duration::from_secs(120);
-const WAIT: Wait = Wait::up_to(PATIENCE).every_ms(20);
+const TEST_TIMEOUT: Duration = Duration::from_secs(120);
+const WAIT: Wait = Wait::up_to(TEST_TIMEOUT).every_ms(20);
 
-fn gate_of(instance: &Instance, api: &Router) -> Router {
+fn gate_router(instance: &Instance, api: &Router) -> Router {
     let site = json!({
         "name": "shop", "url": "https://shop.example", "opening": "concert", "on_failure": "closed",
         "done_paths": ["/thanks"], "done_grace_s": 0
@@ -35,19 +35,20 @@ fn gate_of(instance: &Instance, api: &Router) -> Router {
         writers: instance.writers(),
         keys: Keys::default(),
         draw_keys: writer_config("").draw_keys,
-        passes: Arc::new(passes("usher", 'p')),
+        passes: Arc::new(pass_keys("usher", 'p')),
         receipts: None,
         claims: Arc::new(Claims::none()),
         join_rates: Arc::new(JoinRateLimits::unlimited()),
     };
-    let (sites, forwarder) = ([serde_json::from_value(site).unwrap()], Forwarder::new(PARTITIONS, PATIENCE));
+    let (sites, forwarder) =
+        ([serde_json::from_value(site).unwrap()], Forwarder::new(PARTITIONS, TEST_TIMEOUT));
     let (routes, upkeep) = gate::router("https://queue.example", &sites, &state, api, Some(&forwarder));
     tokio::spawn(upkeep);
     routes
 }
 
 /// What the site's proxy at 10.0.0.1 asks for a visitor at 192.0.2.7.
-async fn ask(gate: &Router, route: &str, cookie: &str, target: &str) -> Response {
+async fn proxy_request(gate: &Router, route: &str, cookie: &str, target: &str) -> Response {
     let request = Request::get(format!("/gate/shop/{route}"))
         .header(COOKIE, cookie)
         .header("x-forwarded-uri", target)
@@ -59,8 +60,8 @@ async fn ask(gate: &Router, route: &str, cookie: &str, target: &str) -> Response
 #[tokio::test]
 async fn another_instance_joins_with_the_visitors_address_and_relays_the_end_of_the_visit() {
     let (log, listener) = (SimulatedLog::new(PARTITIONS), TcpListener::bind("127.0.0.1:0").await.unwrap());
-    let owner = at(&log, 0, &format!("http://{}", listener.local_addr().unwrap()), PATIENCE);
-    let other = at(&log, 1, "http://127.0.0.1:1", PATIENCE);
+    let owner = instance_at(&log, 0, &format!("http://{}", listener.local_addr().unwrap()), TEST_TIMEOUT);
+    let other = instance_at(&log, 1, "http://127.0.0.1:1", TEST_TIMEOUT);
     let forwarded = Arc::new(Mutex::new(String::new()));
     let seen = Arc::clone(&forwarded);
     let api = owner.router.clone().layer(map_request(move |request: Request| {
@@ -72,16 +73,16 @@ async fn another_instance_joins_with_the_visitors_address_and_relays_the_end_of_
             Request::from_parts(head, Body::from(body))
         }
     }));
-    let (at_owner, at_other) = (gate_of(&owner, &owner.router), gate_of(&other, &other.router));
+    let (at_owner, at_other) = (gate_router(&owner, &owner.router), gate_router(&other, &other.router));
     tokio::spawn(usher_http::server::serve(listener, at_owner.clone().merge(api), std::future::pending()));
-    owner.own_everything().await;
-    other.sees_another_owner().await;
+    owner.own_all_partitions().await;
+    other.wait_for_other_owner().await;
     owner.send(&schedule(&opening(-1))).await.expect(201);
 
     // Until the opening has opened, visitors are sent to the waiting room.
     let probe = format!("usher_shop_probe={}", "A".repeat(43));
     let entered = WAIT.until("a session", async || {
-        let response = ask(&at_other, "start?return=/films", &probe, "").await;
+        let response = proxy_request(&at_other, "start?return=/films", &probe, "").await;
         response.headers().contains_key(SET_COOKIE).then_some(response)
     });
     let entered = entered.await;
@@ -90,10 +91,10 @@ async fn another_instance_joins_with_the_visitors_address_and_relays_the_end_of_
     let (cookie, attributes) = entered.headers()[SET_COOKIE].to_str().unwrap().split_once(';').unwrap();
     assert!(attributes.ends_with("HttpOnly; Secure; SameSite=None"), "{attributes}");
 
-    assert_eq!(ask(&at_owner, "auth-request", cookie, "/films").await.status(), 204);
-    assert_eq!(ask(&at_other, "auth-request", cookie, "/thanks").await.status(), 204);
+    assert_eq!(proxy_request(&at_owner, "auth-request", cookie, "/films").await.status(), 204);
+    assert_eq!(proxy_request(&at_other, "auth-request", cookie, "/thanks").await.status(), 204);
     for gate in [&at_owner, &at_other] {
-        let refused = async || ask(gate, "auth-request", cookie, "/").await.status() == 401;
+        let refused = async || proxy_request(gate, "auth-request", cookie, "/").await.status() == 401;
         WAIT.until("the session to end", refused).await;
     }
 }

@@ -2,26 +2,26 @@
 
 use futures::future::join_all;
 
-use crate::http::calls::visitor;
+use crate::http::fixtures::{crowd_joins, heartbeat_request, join};
 use crate::http::forwarding::serve;
 use crate::http::instance::{PARTITIONS, WAIT};
-use crate::http::scenes::{crowd_joins, join, present};
+use crate::http::requests::visitor;
 
 #[tokio::test]
 async fn no_join_or_heartbeat_fails_on_any_instance_while_a_partition_moves() {
     let log = usher_log::simulated::SimulatedLog::new(PARTITIONS);
     let instances = [serve(&log, 0).await, serve(&log, 1).await, serve(&log, 2).await];
     let [old, new, bystander] = &instances;
-    old.own_everything().await;
-    new.sees_another_owner().await;
-    bystander.sees_another_owner().await;
+    old.own_all_partitions().await;
+    new.wait_for_other_owner().await;
+    bystander.wait_for_other_owner().await;
     old.open().await;
     let ann = visitor('a');
     old.send(&join(&ann)).await.expect(201);
 
     old.assign(&[]);
     bystander.send(&join(&visitor('b'))).await.expect(201);
-    let (crowd, heartbeat) = (crowd_joins(600), present(&ann));
+    let (crowd, heartbeat) = (crowd_joins(600), heartbeat_request(&ann));
     let sale = join_all(instances.iter().zip(crowd.chunks(200)).map(async |(instance, joins)| {
         for (nth, join) in joins.iter().enumerate() {
             if nth == 20 {
@@ -33,7 +33,7 @@ async fn no_join_or_heartbeat_fails_on_any_instance_while_a_partition_moves() {
         }
     }));
     sale.await;
-    WAIT.until("the handover", async || new.writers().owned() == PARTITIONS as usize).await;
+    WAIT.until("the handover", async || new.writers().owned_count() == PARTITIONS as usize).await;
     assert_eq!(old.send(&join(&visitor('c'))).await.expect(201)["number"], 603);
 }
 
@@ -42,11 +42,11 @@ async fn a_retiring_owner_proves_its_ownership_before_it_calls_a_heartbeats_tick
     let log = usher_log::simulated::SimulatedLog::new(PARTITIONS);
     let records = || (0..PARTITIONS).map(|partition| log.end_of(partition)).sum::<u64>();
     let old = serve(&log, 0).await;
-    old.own_everything().await;
+    old.own_all_partitions().await;
     old.open().await;
     old.assign(&[]);
 
     let before = records();
-    old.send(&present(&visitor('a'))).await.problem(404, "unknown-ticket");
+    old.send(&heartbeat_request(&visitor('a'))).await.problem(404, "unknown-ticket");
     assert!(records() > before, "only a confirmed record shows that no successor has accepted the join");
 }

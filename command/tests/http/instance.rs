@@ -20,13 +20,13 @@ use usher_http::cors::Cors;
 use usher_http::openapi::check::ApiSpec;
 use usher_http::pass::PassKeys;
 use usher_http::receipt::ReceiptKeys;
-use usher_http::server::{Gate, layered};
+use usher_http::server::{ApiGate, with_middleware};
 use usher_log::Log;
 use usher_log::embedded::EmbeddedLog;
 use usher_testing::Wait;
 
-use crate::http::calls::{Answer, Call, MERCHANT, OPERATOR, OTHER_OPERATOR};
-use crate::http::openapi::check;
+use crate::http::openapi::assert_matches_spec;
+use crate::http::requests::{MERCHANT, OPERATOR, OTHER_OPERATOR, TestRequest, TestResponse};
 
 pub(crate) const PARTITIONS: u32 = 4;
 
@@ -42,55 +42,55 @@ pub(crate) struct Instance {
 impl Instance {
     /// One that owns every partition of an embedded log of its own.
     pub(crate) async fn new() -> Self {
-        Self::with(|_| {}).await
+        Self::with_config(|_| {}).await
     }
 
     /// The same with other settings of the writer.
-    pub(crate) async fn with(set: impl FnOnce(&mut WriterConfig)) -> Self {
-        Self::with_guards(Claims::none(), JoinRateLimits::unlimited(), set).await
+    pub(crate) async fn with_config(configure: impl FnOnce(&mut WriterConfig)) -> Self {
+        Self::with_claims_and_limits(Claims::none(), JoinRateLimits::unlimited(), configure).await
     }
 
     /// The same, taking entry claims.
-    pub(crate) async fn with_claims(claims: Claims, set: impl FnOnce(&mut WriterConfig)) -> Self {
-        Self::with_guards(claims, JoinRateLimits::unlimited(), set).await
+    pub(crate) async fn with_claims(claims: Claims, configure: impl FnOnce(&mut WriterConfig)) -> Self {
+        Self::with_claims_and_limits(claims, JoinRateLimits::unlimited(), configure).await
     }
 
     /// One that takes so many joins.
     pub(crate) async fn with_limits(limits: impl Into<Arc<JoinRateLimits>>) -> Self {
-        Self::with_guards(Claims::none(), limits, |_| {}).await
+        Self::with_claims_and_limits(Claims::none(), limits, |_| {}).await
     }
 
-    async fn with_guards(
+    async fn with_claims_and_limits(
         claims: Claims,
         limits: impl Into<Arc<JoinRateLimits>>,
-        set: impl FnOnce(&mut WriterConfig),
+        configure: impl FnOnce(&mut WriterConfig),
     ) -> Self {
         let directory = TempDir::new().unwrap();
-        let log = embedded(directory.path());
+        let log = embedded_log(directory.path());
         let mut config = writer_config("http://127.0.0.1:1");
-        set(&mut config);
-        let mut instance = Self::made_of(log, config, None, claims, limits);
+        configure(&mut config);
+        let mut instance = Self::build(log, config, None, claims, limits);
         instance._directory = Some(directory);
-        instance.own_everything().await;
+        instance.own_all_partitions().await;
         instance
     }
 
     /// One over `log`, which owns nothing yet.
-    pub(crate) fn over(log: Arc<dyn Log>, config: WriterConfig, forwarder: Option<Forwarder>) -> Self {
-        Self::over_with_limits(log, config, forwarder, JoinRateLimits::unlimited())
+    pub(crate) fn on_log(log: Arc<dyn Log>, config: WriterConfig, forwarder: Option<Forwarder>) -> Self {
+        Self::on_log_with_limits(log, config, forwarder, JoinRateLimits::unlimited())
     }
 
     /// The same, taking so many joins.
-    pub(crate) fn over_with_limits(
+    pub(crate) fn on_log_with_limits(
         log: Arc<dyn Log>,
         config: WriterConfig,
         forwarder: Option<Forwarder>,
         limits: JoinRateLimits,
     ) -> Self {
-        Self::made_of(log, config, forwarder, Claims::none(), limits)
+        Self::build(log, config, forwarder, Claims::none(), limits)
     }
 
-    fn made_of(
+    fn build(
         log: Arc<dyn Log>,
         config: WriterConfig,
         forwarder: Option<Forwarder>,
@@ -99,13 +99,13 @@ impl Instance {
     ) -> Self {
         let draw_keys = Arc::clone(&config.draw_keys);
         let writers = WriterThreads::start(config, Arc::clone(&log)).unwrap();
-        let passes = Arc::new(passes("usher", 'p'));
+        let passes = Arc::new(pass_keys("usher", 'p'));
         let (claims, join_rates) = (Arc::new(claims), limits.into());
-        let writers_of = writers.writers();
-        let receipts = Some(Arc::new(receipts()));
+        let writers_handle = writers.writers();
+        let receipts = Some(Arc::new(receipt_keys()));
         let state = CommandState {
-            writers: writers_of,
-            keys: keys(),
+            writers: writers_handle,
+            keys: api_keys(),
             draw_keys,
             passes,
             receipts,
@@ -114,7 +114,7 @@ impl Instance {
         };
         let (routes, openapi) = router(state, forwarder);
         Self {
-            router: layered(routes, Duration::from_secs(30), Gate::new(true), &Cors::default()),
+            router: with_middleware(routes, Duration::from_secs(30), ApiGate::new(true), &Cors::default()),
             spec: ApiSpec::new(&openapi),
             log,
             writers: Some(writers),
@@ -131,10 +131,10 @@ impl Instance {
     }
 
     /// Owns every partition from now on.
-    pub(crate) async fn own_everything(&self) {
-        self.threads().want(&(0..PARTITIONS).collect::<Vec<_>>());
+    pub(crate) async fn own_all_partitions(&self) {
+        self.threads().set_wanted_partitions(&(0..PARTITIONS).collect::<Vec<_>>());
         let writers = self.writers();
-        WAIT.until("ownership", async || writers.owned() == PARTITIONS as usize).await;
+        WAIT.until("ownership", async || writers.owned_count() == PARTITIONS as usize).await;
     }
 
     /// The consumer group assigns it these partitions.
@@ -143,21 +143,21 @@ impl Instance {
     }
 
     /// Owns nothing any more.
-    pub(crate) fn hand_over(&self) {
-        self.threads().want(&[]);
+    pub(crate) fn release_partitions(&self) {
+        self.threads().set_wanted_partitions(&[]);
     }
 
     /// Sends a request, and compares the answer with the description.
-    pub(crate) async fn send(&self, call: &Call) -> Answer {
+    pub(crate) async fn send(&self, call: &TestRequest) -> TestResponse {
         let response = self.router.clone().oneshot(call.request()).await.unwrap();
-        let answer = read(response).await;
-        check(&self.spec, call, &answer);
-        answer
+        let test_response = read_response(response).await;
+        assert_matches_spec(&self.spec, call, &test_response);
+        test_response
     }
 
     /// How many events all openings have. Signs of life do not count: a writer
     /// that has sent nothing of late refuses nobody without one.
-    pub(crate) async fn records(&self) -> u64 {
+    pub(crate) async fn event_count(&self) -> u64 {
         let mut events = 0;
         for partition in 0..PARTITIONS {
             let (end, mut read) = (self.log.end(partition).await.unwrap(), 0);
@@ -173,14 +173,14 @@ impl Instance {
 
     /// Sends a request that must change nothing.
     #[track_caller]
-    pub(crate) fn refused(&self, call: Call) -> impl Future<Output = Answer> {
+    pub(crate) fn send_refused(&self, call: TestRequest) -> impl Future<Output = TestResponse> {
         let from = std::panic::Location::caller();
         async move {
-            let before = self.records().await;
-            let answer = self.send(&call).await;
-            assert!(answer.status >= 400, "{from}: {}", answer.body);
-            assert_eq!(self.records().await, before, "{from}: something was appended");
-            answer
+            let before = self.event_count().await;
+            let test_response = self.send(&call).await;
+            assert!(test_response.status >= 400, "{from}: {}", test_response.body);
+            assert_eq!(self.event_count().await, before, "{from}: something was appended");
+            test_response
         }
     }
 }
@@ -194,19 +194,19 @@ impl Drop for Instance {
 }
 
 /// The answer as a whole.
-pub(crate) async fn read(response: axum::response::Response) -> Answer {
+pub(crate) async fn read_response(response: axum::response::Response) -> TestResponse {
     let (head, body) = response.into_parts();
     let bytes = body.collect().await.unwrap().to_bytes();
     let body = serde_json::from_slice(&bytes).unwrap_or(Value::Null);
     let kind = head.headers.get(header::CONTENT_TYPE).and_then(|kind| kind.to_str().ok());
     let expected = if head.status.is_success() { "application/json" } else { "application/problem+json" };
     assert_eq!(kind, Some(expected), "{} {body}", head.status);
-    Answer { status: head.status.as_u16(), headers: head.headers, body }
+    TestResponse { status: head.status.as_u16(), headers: head.headers, body }
 }
 
 pub(crate) const WAIT: Wait = Wait::DEFAULT.every_ms(2);
 
-fn embedded(directory: &Path) -> Arc<dyn Log> {
+fn embedded_log(directory: &Path) -> Arc<dyn Log> {
     Arc::new(EmbeddedLog::open(&directory.join("log.usher"), PARTITIONS).unwrap())
 }
 
@@ -218,13 +218,14 @@ pub(crate) fn writer_config(address: &str) -> WriterConfig {
 }
 
 /// The key ring of the deployment called `issuer`, made of `letter`.
-pub(crate) fn passes(issuer: &str, letter: char) -> PassKeys {
+pub(crate) fn pass_keys(issuer: &str, letter: char) -> PassKeys {
     let seed = SecretString::from(format!("{}A", letter.to_string().repeat(42)));
     PassKeys::new(issuer, vec![("test".to_owned(), seed)]).unwrap()
 }
 
-fn keys() -> Keys {
-    let key = |name, kind, text: &str| Keys::hashed(name, kind, &SecretString::from(text)).unwrap();
+fn api_keys() -> Keys {
+    let key =
+        |name, kind, text: &str| Keys::config_from_plaintext(name, kind, &SecretString::from(text)).unwrap();
     Keys::new(vec![
         key("box-office", KeyKind::Operator, OPERATOR),
         key("till", KeyKind::Merchant, MERCHANT),
@@ -234,7 +235,7 @@ fn keys() -> Keys {
 }
 
 /// The keys of receipts.
-pub(crate) fn receipts() -> ReceiptKeys {
+pub(crate) fn receipt_keys() -> ReceiptKeys {
     let seed = SecretString::from(format!("{}A", "r".repeat(42)));
     ReceiptKeys::new("usher", vec![("receipts".to_owned(), seed)]).unwrap()
 }

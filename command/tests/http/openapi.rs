@@ -2,20 +2,20 @@
 
 use std::collections::BTreeSet;
 
-use usher_http::openapi::check::{Answered, ApiSpec};
+use usher_http::openapi::check::{AnsweredRequest, ApiSpec};
 
-use crate::http::calls::{Answer, Call};
 use crate::http::instance::Instance;
+use crate::http::requests::{TestRequest, TestResponse};
 
 /// Panics unless the answer is one that the route announces.
 #[track_caller]
-pub(crate) fn check(spec: &ApiSpec, call: &Call, answer: &Answer) {
-    let answered = Answered {
+pub(crate) fn assert_matches_spec(spec: &ApiSpec, call: &TestRequest, actual: &TestResponse) {
+    let answered = AnsweredRequest {
         method: call.method.as_str(),
         path: &call.path,
-        status: answer.status,
-        media_type: if answer.status < 400 { "application/json" } else { "application/problem+json" },
-        body: &answer.body,
+        status: actual.status,
+        media_type: if actual.status < 400 { "application/json" } else { "application/problem+json" },
+        body: &actual.body,
     };
     spec.check(&answered).unwrap_or_else(|fault| panic!("{fault}"));
 }
@@ -76,8 +76,8 @@ async fn every_command_of_the_interface_has_its_route() {
 #[tokio::test]
 async fn every_route_shows_what_it_answers_and_what_problems_look_like() {
     let instance = Instance::new().await;
-    for (path, method, said) in instance.spec.operations() {
-        for (status, response) in said["responses"].as_object().unwrap() {
+    for (path, method, spec_entry) in instance.spec.operations() {
+        for (status, response) in spec_entry["responses"].as_object().unwrap() {
             let what = format!("{method} {path} {status}: {response}");
             if status.starts_with('2') {
                 let schema = &response["content"]["application/json"]["schema"];
@@ -99,11 +99,13 @@ async fn every_body_and_every_answer_has_an_example() {
         if name == "Problem" || schema.get("example").is_some() {
             continue;
         }
-        for (field, said) in schema["properties"].as_object().unwrap() {
-            let told = said.get("example").is_some() || said["format"] == "uuid" || said["type"] == "boolean";
+        for (field, spec_entry) in schema["properties"].as_object().unwrap() {
+            let has_example = spec_entry.get("example").is_some()
+                || spec_entry["format"] == "uuid"
+                || spec_entry["type"] == "boolean";
             let required =
                 schema["required"].as_array().is_some_and(|all| all.contains(&field.as_str().into()));
-            assert!(told || !required, "{name}.{field}: {said}");
+            assert!(has_example || !required, "{name}.{field}: {spec_entry}");
         }
     }
 }
@@ -115,9 +117,10 @@ async fn a_generated_client_authenticates_everywhere_and_erases_nothing() {
     let instance = Instance::new().await;
     let schemes = instance.spec.document()["components"]["securitySchemes"].as_object().unwrap();
     assert_eq!(schemes.keys().collect::<Vec<_>>(), ["bearer"]);
-    for (path, _, said) in instance.spec.operations().into_iter().filter(|(_, method, _)| *method == "patch")
+    for (path, _, spec_entry) in
+        instance.spec.operations().into_iter().filter(|(_, method, _)| *method == "patch")
     {
-        let body = instance.spec.schema(&said["requestBody"]["content"]["application/json"]["schema"]);
+        let body = instance.spec.schema(&spec_entry["requestBody"]["content"]["application/json"]["schema"]);
         for (name, field) in body["properties"].as_object().into_iter().flatten() {
             let required = body["required"].as_array().is_some_and(|all| all.contains(&name.as_str().into()));
             assert!(required || (field["type"] != "object" && field["type"] != "array"), "{path}: {name}");

@@ -6,26 +6,26 @@ use std::time::Duration;
 use futures::stream::{FuturesUnordered, StreamExt};
 use usher_log::simulated::SimulatedLog;
 
-use crate::http::calls::visitor;
+use crate::http::fixtures::{crowd_joins, enter, join};
 use crate::http::instance::{Instance, PARTITIONS, writer_config};
-use crate::http::scenes::{crowd_joins, enter, join};
+use crate::http::requests::visitor;
 
 #[tokio::test]
 async fn a_full_mailbox_refuses_at_once_and_says_when_to_come_again() {
-    let instance = Instance::with(|config| config.mailbox = 0).await;
-    let answer = instance.refused(join(&visitor('a'))).await;
-    let seconds: u64 = answer.headers["retry-after"].to_str().unwrap().parse().unwrap();
+    let instance = Instance::with_config(|config| config.mailbox = 0).await;
+    let response = instance.send_refused(join(&visitor('a'))).await;
+    let seconds: u64 = response.headers["retry-after"].to_str().unwrap().parse().unwrap();
     assert!((1..=60).contains(&seconds), "{seconds}");
-    assert_eq!(answer.problem(503, "overloaded")["retry_after_s"], seconds);
+    assert_eq!(response.problem(503, "overloaded")["retry_after_s"], seconds);
 }
 
 #[tokio::test]
 async fn not_all_who_are_refused_come_again_at_the_same_time() {
-    let instance = Instance::with(|config| config.mailbox = 0).await;
+    let instance = Instance::with_config(|config| config.mailbox = 0).await;
     let mut seconds = std::collections::BTreeSet::new();
     for _ in 0..200 {
-        let answer = instance.send(&join(&visitor('a'))).await;
-        seconds.insert(answer.headers["retry-after"].clone().to_str().unwrap().to_owned());
+        let response = instance.send(&join(&visitor('a'))).await;
+        seconds.insert(response.headers["retry-after"].clone().to_str().unwrap().to_owned());
     }
     assert!(seconds.len() > 1, "{seconds:?}");
 }
@@ -35,10 +35,10 @@ async fn a_command_that_nobody_decided_in_time_may_be_repeated_with_its_id() {
     let log = Arc::new(SimulatedLog::new(PARTITIONS).node(0));
     let mut config = writer_config("http://127.0.0.1:1");
     config.patience = Duration::from_millis(50);
-    let instance = Instance::over(log, config, None);
-    let answer = instance.refused(join(&visitor('a'))).await;
-    assert!(answer.headers.contains_key("retry-after"));
-    answer.problem(503, "outcome-unknown");
+    let instance = Instance::on_log(log, config, None);
+    let response = instance.send_refused(join(&visitor('a'))).await;
+    assert!(response.headers.contains_key("retry-after"));
+    response.problem(503, "outcome-unknown");
 }
 
 #[tokio::test]
@@ -47,11 +47,11 @@ async fn joins_that_fill_the_mailbox_leave_room_for_an_entry() {
     let mut config = writer_config("http://127.0.0.1:1");
     config.mailbox = 3;
     // Nobody owns the partition yet, so every command waits.
-    let instance = Instance::over(log, config, None);
+    let instance = Instance::on_log(log, config, None);
     let crowd = crowd_joins(4);
     let mut joining: FuturesUnordered<_> = crowd.iter().map(|call| instance.send(call)).collect();
     joining.next().await.unwrap().problem(503, "overloaded");
     let entry = enter(&visitor('a'));
-    let (entered, ()) = futures::join!(instance.send(&entry), instance.own_everything());
+    let (entered, ()) = futures::join!(instance.send(&entry), instance.own_all_partitions());
     entered.problem(404, "unknown-opening");
 }

@@ -8,47 +8,47 @@ use usher_events::ids::{OpeningId, Ticket};
 use usher_events::time::Timestamp;
 use usher_http::pass::Visit;
 
-use crate::http::calls::{Call, MERCHANT, Visitor, delete, id, put, visitor};
-use crate::http::instance::{Instance, passes};
-use crate::http::scenes::{CONCERT, confirm, enter, extend, hold, join, leave_window, release};
+use crate::http::fixtures::{CONCERT, confirm, enter, extend, hold, join, leave_window, release};
+use crate::http::instance::{Instance, pass_keys};
+use crate::http::requests::{MERCHANT, TestRequest, Visitor, delete, put, test_id, visitor};
 
-fn by_pass(call: Call, pass: &str) -> Call {
-    call.by(pass)
+fn with_pass(call: TestRequest, pass: &str) -> TestRequest {
+    call.bearer(pass)
 }
 
-async fn pass_of(instance: &Instance, visitor: &Visitor) -> String {
+async fn fetch_pass(instance: &Instance, visitor: &Visitor) -> String {
     instance.send(&enter(visitor)).await.expect(200)["pass"].as_str().unwrap().to_owned()
 }
 
 /// A pass for `visitor`, of another opening, deployment, key or time.
-fn other_pass(visitor: &Visitor, opening: &str, issuer: &str, letter: char, at_s: i64) -> String {
+fn signed_pass(visitor: &Visitor, opening: &str, issuer: &str, letter: char, at_s: i64) -> String {
     let opening = OpeningId::new(opening).unwrap();
     let ticket: Ticket = visitor.ticket.parse().unwrap();
     let now = Timestamp(Timestamp::now().0 + at_s * 1_000);
     let visit = Visit { opening: &opening, ticket, leave_by: now.plus_s(600), max_seats: 4 };
-    passes(issuer, letter).sign(visit, now).unwrap()
+    pass_keys(issuer, letter).sign(visit, now).unwrap()
 }
 
 #[tokio::test]
 async fn who_enters_gets_a_pass_that_tells_the_visit() {
     let instance = Instance::new().await;
-    let [a] = instance.inside(['a']).await;
+    let [a] = instance.open_and_enter(['a']).await;
     let entered = instance.send(&enter(&a)).await;
     assert_eq!(entered.headers[header::CACHE_CONTROL], "no-store");
     let entered = entered.expect(200);
     let opening = OpeningId::new("concert").unwrap();
     let pass = entered["pass"].as_str().unwrap();
-    let told = passes("usher", 'p').verify(pass, &opening, Timestamp::now()).unwrap();
-    assert_eq!((told.sub.to_string(), told.max_seats), (a.ticket.clone(), 4));
-    assert_eq!(told.exp - told.iat, 60);
+    let claims = pass_keys("usher", 'p').verify(pass, &opening, Timestamp::now()).unwrap();
+    assert_eq!((claims.sub.to_string(), claims.max_seats), (a.ticket.clone(), 4));
+    assert_eq!(claims.exp - claims.iat, 60);
     assert_eq!(entered["max_seats"], 4);
-    assert_ne!(pass_of(&instance, &a).await, pass, "a fresh one each time");
+    assert_ne!(fetch_pass(&instance, &a).await, pass, "a fresh one each time");
 }
 
 #[tokio::test]
 async fn the_keys_are_public_and_may_be_kept_for_a_while() {
     let instance = Instance::new().await;
-    let call = Call { method: axum::http::Method::GET, ..put("/.well-known/jwks.json") };
+    let call = TestRequest { method: axum::http::Method::GET, ..put("/.well-known/jwks.json") };
     let response = instance.router.clone().oneshot(call.request()).await.unwrap();
     assert_eq!(response.status(), 200);
     assert_eq!(response.headers()[header::CACHE_CONTROL], "public, max-age=300");
@@ -62,86 +62,89 @@ async fn the_keys_are_public_and_may_be_kept_for_a_while() {
 #[tokio::test]
 async fn a_pass_holds_extends_and_releases_seats_of_its_visitor() {
     let instance = Instance::new().await;
-    let [a, b] = instance.inside(['a', 'b']).await;
-    let (of_a, of_b) = (pass_of(&instance, &a).await, pass_of(&instance, &b).await);
-    instance.send(&by_pass(hold(1, &a, &["G7"]), &of_a)).await.expect(201);
+    let [a, b] = instance.open_and_enter(['a', 'b']).await;
+    let (of_a, of_b) = (fetch_pass(&instance, &a).await, fetch_pass(&instance, &b).await);
+    instance.send(&with_pass(hold(1, &a, &["G7"]), &of_a)).await.expect(201);
     // The same visitor, whichever way they show who they are.
     instance.send(&hold(1, &a, &["G7"])).await.expect(200);
-    instance.send(&by_pass(extend(1, 2, &a), &of_a)).await.expect(201);
-    instance.refused(by_pass(release(1, &b), &of_b)).await.problem(404, "unknown-hold");
-    assert_eq!(instance.send(&by_pass(release(1, &a), &of_a)).await.expect(200)["state"], "released");
+    instance.send(&with_pass(extend(1, 2, &a), &of_a)).await.expect(201);
+    instance.send_refused(with_pass(release(1, &b), &of_b)).await.problem(404, "unknown-hold");
+    assert_eq!(instance.send(&with_pass(release(1, &a), &of_a)).await.expect(200)["state"], "released");
 }
 
 #[tokio::test]
 async fn a_site_renews_and_ends_a_visit_with_its_pass_or_the_merchant_key_but_cannot_start_one() {
     let instance = Instance::new().await;
-    let [a, b] = instance.inside(['a', 'b']).await;
-    let pass = pass_of(&instance, &a).await;
+    let [a, b] = instance.open_and_enter(['a', 'b']).await;
+    let pass = fetch_pass(&instance, &a).await;
     for call in [enter(&b), leave_window(&b)] {
-        instance.refused(call.by(&pass)).await.problem(403, "forbidden");
+        instance.send_refused(call.bearer(&pass)).await.problem(403, "forbidden");
     }
     for (visitor, credential) in [(&a, pass.as_str()), (&b, MERCHANT)] {
-        let renewed = instance.send(&enter(visitor).by(credential)).await.expect(200);
+        let renewed = instance.send(&enter(visitor).bearer(credential)).await.expect(200);
         assert!(renewed["pass"].as_str().is_some_and(|renewed| renewed != pass), "{renewed}");
-        assert_eq!(instance.send(&leave_window(visitor).by(credential)).await.expect(200)["state"], "left");
-        instance.send(&enter(visitor).by(credential)).await.problem(410, "gone");
+        assert_eq!(
+            instance.send(&leave_window(visitor).bearer(credential)).await.expect(200)["state"],
+            "left"
+        );
+        instance.send(&enter(visitor).bearer(credential)).await.problem(410, "gone");
     }
     instance.send(&join(&visitor('c'))).await.expect(201);
-    instance.send(&enter(&visitor('c')).by(MERCHANT)).await.problem(403, "not-inside");
+    instance.send(&enter(&visitor('c')).bearer(MERCHANT)).await.problem(403, "not-inside");
 }
 
 #[tokio::test]
 async fn a_pass_is_good_for_nothing_else() {
     let instance = Instance::new().await;
-    let mut body = crate::http::scenes::opening(-1);
+    let mut body = crate::http::fixtures::opening(-1);
     body["policy"]["payment"] = json!("none");
     instance.open_with(body).await;
-    let [a] = instance.let_in(['a']).await;
-    let pass = pass_of(&instance, &a).await;
+    let [a] = instance.join_and_enter(['a']).await;
+    let pass = fetch_pass(&instance, &a).await;
     instance.send(&hold(1, &a, &["G7"])).await.expect(201);
     let ticket = format!("{CONCERT}/tickets/{}", a.ticket);
     for call in [
         delete(ticket),
         confirm(2, 1, "p-1"),
-        delete(format!("{CONCERT}/bookings/{}", id(2))),
-        crate::http::scenes::present(&a),
+        delete(format!("{CONCERT}/bookings/{}", test_id(2))),
+        crate::http::fixtures::heartbeat_request(&a),
     ] {
-        instance.refused(by_pass(call, &pass)).await.problem(401, "unauthorized");
+        instance.send_refused(with_pass(call, &pass)).await.problem(401, "unauthorized");
     }
-    let in_url = put(format!("{CONCERT}/holds/{}?pass={pass}", id(3)));
-    instance.refused(in_url).await.problem(401, "unauthorized");
+    let in_url = put(format!("{CONCERT}/holds/{}?pass={pass}", test_id(3)));
+    instance.send_refused(in_url).await.problem(401, "unauthorized");
 }
 
 #[tokio::test]
 async fn a_pass_that_is_not_of_this_visit_is_refused_with_the_reason() {
     let instance = Instance::new().await;
-    let [a] = instance.inside(['a']).await;
-    let good = pass_of(&instance, &a).await;
+    let [a] = instance.open_and_enter(['a']).await;
+    let good = fetch_pass(&instance, &a).await;
     let (message, signature) = good.rsplit_once('.').unwrap();
     for (pass, reason) in [
-        (other_pass(&a, "play-1", "usher", 'p', 0), "audience"),
-        (other_pass(&a, "concert", "another", 'p', 0), "issuer"),
-        (other_pass(&a, "concert", "usher", 'q', 0), "signature"),
-        (other_pass(&a, "concert", "usher", 'p', -61), "expired"),
+        (signed_pass(&a, "play-1", "usher", 'p', 0), "audience"),
+        (signed_pass(&a, "concert", "another", 'p', 0), "issuer"),
+        (signed_pass(&a, "concert", "usher", 'q', 0), "signature"),
+        (signed_pass(&a, "concert", "usher", 'p', -61), "expired"),
         (format!("{message}."), "signature"),
         (format!("{message}.{signature}A"), "signature"),
         (format!("{good}{}", "A".repeat(4_096)), "malformed"),
         ("a.b.c".to_owned(), "malformed"),
     ] {
-        let answer = instance.refused(by_pass(hold(1, &a, &["G7"]), &pass)).await;
-        assert_eq!(answer.headers["www-authenticate"], "Bearer");
-        assert_eq!(answer.problem(401, "pass-refused")["reason"], reason, "{pass}");
+        let response = instance.send_refused(with_pass(hold(1, &a, &["G7"]), &pass)).await;
+        assert_eq!(response.headers["www-authenticate"], "Bearer");
+        assert_eq!(response.problem(401, "pass-refused")["reason"], reason, "{pass}");
     }
-    instance.send(&by_pass(hold(1, &a, &["G7"]), &good)).await.expect(201);
+    instance.send(&with_pass(hold(1, &a, &["G7"]), &good)).await.expect(201);
 }
 
 #[tokio::test]
 async fn after_the_visit_there_is_no_pass_and_the_old_one_holds_nothing() {
     let instance = Instance::new().await;
-    let [a] = instance.inside(['a']).await;
-    let pass = pass_of(&instance, &a).await;
+    let [a] = instance.open_and_enter(['a']).await;
+    let pass = fetch_pass(&instance, &a).await;
     let left = instance.send(&leave_window(&a)).await.expect(200);
     assert!(left.get("pass").is_none(), "{left}");
-    instance.refused(enter(&a)).await.problem(410, "gone");
-    instance.refused(by_pass(hold(1, &a, &["G7"]), &pass)).await.problem(410, "gone");
+    instance.send_refused(enter(&a)).await.problem(410, "gone");
+    instance.send_refused(with_pass(hold(1, &a, &["G7"]), &pass)).await.problem(410, "gone");
 }

@@ -2,51 +2,51 @@
 
 use serde_json::json;
 
-use crate::http::calls::{Call, MERCHANT, OPERATOR, delete, id, put};
+use crate::http::fixtures::{CONCERT, confirm, enter, hold, opening, release, swap};
 use crate::http::instance::Instance;
-use crate::http::scenes::{CONCERT, confirm, enter, hold, opening, release, swap};
+use crate::http::requests::{MERCHANT, OPERATOR, TestRequest, delete, put, test_id};
 
-fn payment(hold: u128, payment: u128) -> String {
-    format!("{CONCERT}/holds/{}/payments/{}", id(hold), id(payment))
+fn payment_path(hold: u128, payment: u128) -> String {
+    format!("{CONCERT}/holds/{}/payments/{}", test_id(hold), test_id(payment))
 }
 
-fn start(hold: u128, n: u128, by: &str) -> Call {
-    put(payment(hold, n)).by(by)
+fn start_payment(hold: u128, n: u128, credential: &str) -> TestRequest {
+    put(payment_path(hold, n)).bearer(credential)
 }
 
-fn end(hold: u128, n: u128) -> Call {
-    delete(payment(hold, n)).by(MERCHANT)
+fn end_payment(hold: u128, n: u128) -> TestRequest {
+    delete(payment_path(hold, n)).bearer(MERCHANT)
 }
 
 #[tokio::test]
 async fn seats_are_not_swapped_while_they_are_paid_for() {
     let instance = Instance::new().await;
-    let [a, b] = instance.inside(['a', 'b']).await;
+    let [a, b] = instance.open_and_enter(['a', 'b']).await;
     instance.send(&hold(1, &a, &["G7", "G8"])).await.expect(201);
-    let paying = instance.send(&start(1, 2, &a.secret)).await.expect(201);
+    let paying = instance.send(&start_payment(1, 2, &a.secret)).await.expect(201);
     assert_eq!((&paying["paying"], &paying["seats"]), (&json!(true), &json!(["G7", "G8"])));
-    assert_eq!(instance.send(&start(1, 2, &a.secret)).await.expect(200)["paying"], true);
-    instance.refused(swap(1, 3, &a, &["G2"])).await.problem(409, "payment-under-way");
-    instance.refused(end(1, 2).by(&a.secret)).await.problem(403, "forbidden");
+    assert_eq!(instance.send(&start_payment(1, 2, &a.secret)).await.expect(200)["paying"], true);
+    instance.send_refused(swap(1, 3, &a, &["G2"])).await.problem(409, "payment-under-way");
+    instance.send_refused(end_payment(1, 2).bearer(&a.secret)).await.problem(403, "forbidden");
     for _ in 0..2 {
-        assert_eq!(instance.send(&end(1, 2)).await.expect(200)["paying"], false);
+        assert_eq!(instance.send(&end_payment(1, 2)).await.expect(200)["paying"], false);
     }
     instance.send(&swap(1, 4, &a, &["G2"])).await.expect(200);
-    instance.refused(start(1, 5, &b.secret)).await.problem(404, "unknown-hold");
-    instance.refused(start(1, 2, &b.secret)).await.problem(404, "unknown-hold");
+    instance.send_refused(start_payment(1, 5, &b.secret)).await.problem(404, "unknown-hold");
+    instance.send_refused(start_payment(1, 2, &b.secret)).await.problem(404, "unknown-hold");
 }
 
 #[tokio::test]
 async fn a_payment_begins_by_the_shop_or_with_a_pass_and_ends_with_its_hold() {
     let instance = Instance::new().await;
-    let [a] = instance.inside(['a']).await;
+    let [a] = instance.open_and_enter(['a']).await;
     instance.send(&hold(1, &a, &["G7"])).await.expect(201);
     let pass = instance.send(&enter(&a)).await.expect(200)["pass"].as_str().unwrap().to_owned();
-    instance.send(&start(1, 2, &pass)).await.expect(201);
-    instance.send(&start(1, 3, MERCHANT)).await.expect(201);
-    instance.send(&start(1, 4, OPERATOR)).await.expect(201);
+    instance.send(&start_payment(1, 2, &pass)).await.expect(201);
+    instance.send(&start_payment(1, 3, MERCHANT)).await.expect(201);
+    instance.send(&start_payment(1, 4, OPERATOR)).await.expect(201);
     assert_eq!(instance.send(&release(1, &a)).await.expect(200)["paying"], false);
-    instance.refused(start(1, 5, MERCHANT)).await.problem(409, "hold-over");
+    instance.send_refused(start_payment(1, 5, MERCHANT)).await.problem(409, "hold-over");
 }
 
 #[tokio::test]
@@ -55,10 +55,10 @@ async fn where_the_rules_ask_for_it_a_merchant_names_the_seats_that_were_paid_fo
     let mut body = opening(-1);
     body["policy"]["booking_names_seats"] = json!(true);
     instance.open_with(body).await;
-    let [a] = instance.let_in(['a']).await;
+    let [a] = instance.join_and_enter(['a']).await;
     instance.send(&hold(1, &a, &["G7"])).await.expect(201);
-    let refused = instance.refused(confirm(2, 1, "p-1")).await.problem(422, "invalid");
+    let refused = instance.send_refused(confirm(2, 1, "p-1")).await.problem(422, "invalid");
     assert_eq!(refused["field"], "seats");
-    let named = json!({"hold": id(1), "payment_reference": "p-1", "seats": ["G7"]});
+    let named = json!({"hold": test_id(1), "payment_reference": "p-1", "seats": ["G7"]});
     instance.send(&confirm(2, 1, "p-1").json(&named)).await.expect(201);
 }

@@ -2,14 +2,15 @@
 
 use serde_json::{Value, json};
 
-use crate::http::calls::{OPERATOR, id, put, visitor};
-use crate::http::instance::Instance;
-use crate::http::scenes::{
-    CONCERT, admit, confirm, enter, extend, hold, hold_best, join, leave, opening, present, release, schedule,
+use crate::http::fixtures::{
+    CONCERT, admit, confirm, enter, extend, heartbeat_request, hold, hold_best, join, leave, opening,
+    release, schedule,
 };
+use crate::http::instance::Instance;
+use crate::http::requests::{OPERATOR, put, test_id, visitor};
 
 /// What differs from run to run does not show.
-fn steady(mut problem: Value) -> Value {
+fn redact_volatile_fields(mut problem: Value) -> Value {
     for name in ["as_of", "retry_after_s", "expired_at"] {
         if let Some(value) = problem.get_mut(name) {
             *value = json!(format!("[{name}]"));
@@ -24,7 +25,7 @@ macro_rules! shows {
         assert!(answer.status >= 400, "{}", answer.body);
         let name = answer.body["type"].as_str().unwrap().trim_start_matches("urn:usher:problem:").to_owned();
         insta::with_settings!({ prepend_module_to_snapshot => false }, {
-            insta::assert_json_snapshot!(format!("http__problems__{name}"), steady(answer.body));
+            insta::assert_json_snapshot!(format!("http__problems__{name}"), redact_volatile_fields(answer.body));
         });
     }};
 }
@@ -37,7 +38,7 @@ async fn problems_of_the_queue() {
     body["policy"]["max_tickets"] = json!(3);
     instance.open_with(body.clone()).await;
     shows!(instance, admit(1, 1));
-    shows!(instance, present(&visitor('a')));
+    shows!(instance, heartbeat_request(&visitor('a')));
     for letter in ['a', 'b', 'c'] {
         instance.send(&join(&visitor(letter))).await.expect(201);
     }
@@ -53,7 +54,7 @@ async fn problems_of_the_queue() {
 #[tokio::test]
 async fn problems_of_seats_and_payments() {
     let instance = Instance::new().await;
-    let [a, b] = instance.inside(['a', 'b']).await;
+    let [a, b] = instance.open_and_enter(['a', 'b']).await;
     instance.send(&hold(1, &a, &["G7", "G8"])).await.expect(201);
     shows!(instance, hold(1, &b, &["G7"]));
     shows!(instance, hold(2, &b, &["G1", "G2", "G7"]));
@@ -61,7 +62,7 @@ async fn problems_of_seats_and_payments() {
     shows!(instance, hold(2, &b, &["G2", "G2"]));
     shows!(instance, hold(2, &b, &["G2", "G3", "G4", "G5", "G6"]));
     shows!(instance, hold_best(2, &b, json!({"count": 4})));
-    shows!(instance, confirm(2, 1, "p-1").by(&a.secret));
+    shows!(instance, confirm(2, 1, "p-1").bearer(&a.secret));
     shows!(instance, confirm(2, 9, "p-1"));
     instance.send(&extend(1, 3, &a)).await.expect(201);
     shows!(instance, extend(1, 4, &a));
@@ -73,7 +74,7 @@ async fn problems_of_seats_and_payments() {
 #[tokio::test]
 async fn problems_of_who_calls_and_what_they_send() {
     let instance = Instance::new().await;
-    shows!(instance, schedule(&json!({})).by("a-key-that-nobody-has-been-given-yet"));
-    shows!(instance, schedule(&json!({})).by(&visitor('a').secret));
-    shows!(instance, put(format!("{CONCERT}/admissions/{}", id(1))).by(OPERATOR).text("{"));
+    shows!(instance, schedule(&json!({})).bearer("a-key-that-nobody-has-been-given-yet"));
+    shows!(instance, schedule(&json!({})).bearer(&visitor('a').secret));
+    shows!(instance, put(format!("{CONCERT}/admissions/{}", test_id(1))).bearer(OPERATOR).text("{"));
 }

@@ -14,85 +14,86 @@ use usher_events::ids::Ticket;
 use usher_http::peer::{Peer, Proxies};
 use usher_log::simulated::SimulatedLog;
 
-use crate::http::calls::{Answer, Call, put, visitor};
+use crate::http::fixtures::{CONCERT, admit, enter, join, leave, opening, schedule};
 use crate::http::forwarding::TIMEOUT;
-use crate::http::instance::{Instance, PARTITIONS, read, writer_config};
-use crate::http::scenes::{CONCERT, admit, enter, join, leave, opening, schedule};
+use crate::http::instance::{Instance, PARTITIONS, read_response, writer_config};
+use crate::http::requests::{TestRequest, TestResponse, put, visitor};
 
-const HOME: &str = "192.0.2.1";
-const SCHOOL: &str = "192.0.2.2";
+const HOME_ADDRESS: &str = "192.0.2.1";
+const SCHOOL_ADDRESS: &str = "192.0.2.2";
 
-fn two_from_each_address(trusted: &[&str]) -> JoinRateLimits {
+fn two_joins_per_address(trusted: &[&str]) -> JoinRateLimits {
     let trusted: Vec<String> = trusted.iter().map(|network| (*network).to_owned()).collect();
     JoinRateLimits::new(Some(2), 0, Proxies::new(&trusted).unwrap())
 }
 
 impl Instance {
     /// Sends a request as it comes in from `address`.
-    async fn send_from(&self, address: &str, call: &Call) -> Answer {
+    async fn send_from(&self, address: &str, call: &TestRequest) -> TestResponse {
         let mut request = call.request();
         let peer: IpAddr = address.parse().unwrap();
         request.extensions_mut().insert(ConnectInfo(Peer(peer)));
-        read(self.router.clone().oneshot(request).await.unwrap()).await
+        read_response(self.router.clone().oneshot(request).await.unwrap()).await
     }
 }
 
-fn header<'a>(answer: &'a Answer, name: &str) -> &'a str {
-    answer.headers[name].to_str().unwrap()
+fn header<'a>(response: &'a TestResponse, name: &str) -> &'a str {
+    response.headers[name].to_str().unwrap()
 }
 
 #[track_caller]
-fn too_many(answer: Answer, limit: &str) -> Value {
-    let after: u64 = header(&answer, "retry-after").parse().unwrap();
+fn assert_rate_limited(response: TestResponse, limit: &str) -> Value {
+    let after: u64 = header(&response, "retry-after").parse().unwrap();
     assert!(after >= 1, "{after}");
-    let problem = answer.problem(429, "too-many-joins");
+    let problem = response.problem(429, "too-many-joins");
     assert_eq!((&problem["limit"], &problem["retry_after_s"]), (&limit.into(), &after.into()));
     problem
 }
 
 #[tokio::test]
 async fn an_address_that_sends_too_many_joins_is_told_when_to_come_again_and_others_are_not() {
-    let instance = Instance::with_limits(two_from_each_address(&[])).await;
+    let instance = Instance::with_limits(two_joins_per_address(&[])).await;
     instance.open().await;
-    let first = instance.send_from(HOME, &join(&visitor('a'))).await;
+    let first = instance.send_from(HOME_ADDRESS, &join(&visitor('a'))).await;
     assert_eq!(header(&first, "ratelimit-policy"), r#""address";q=2;w=60"#);
     assert_eq!(header(&first, "ratelimit"), r#""address";a=1;w=30;r=1;t=30"#);
     first.expect(201);
     // The same again counts, too: it costs as much.
-    instance.send_from(HOME, &join(&visitor('a'))).await.expect(200);
-    let refused = instance.send_from(HOME, &join(&visitor('b'))).await;
+    instance.send_from(HOME_ADDRESS, &join(&visitor('a'))).await.expect(200);
+    let refused = instance.send_from(HOME_ADDRESS, &join(&visitor('b'))).await;
     assert!(header(&refused, "ratelimit").starts_with(r#""address";a=0;w="#));
-    too_many(refused, "address");
-    instance.send_from(SCHOOL, &join(&visitor('b'))).await.expect(201);
+    assert_rate_limited(refused, "address");
+    instance.send_from(SCHOOL_ADDRESS, &join(&visitor('b'))).await.expect(201);
 }
 
 #[tokio::test]
 async fn only_joins_are_counted() {
-    let instance = Instance::with_limits(two_from_each_address(&[])).await;
+    let instance = Instance::with_limits(two_joins_per_address(&[])).await;
     instance.open().await;
-    instance.send_from(HOME, &join(&visitor('a'))).await.expect(201);
-    instance.send_from(HOME, &admit(1, 1)).await.expect(201);
+    instance.send_from(HOME_ADDRESS, &join(&visitor('a'))).await.expect(201);
+    instance.send_from(HOME_ADDRESS, &admit(1, 1)).await.expect(201);
     for _ in 0..5 {
-        let entered = instance.send_from(HOME, &enter(&visitor('a'))).await;
+        let entered = instance.send_from(HOME_ADDRESS, &enter(&visitor('a'))).await;
         assert!(!entered.headers.contains_key("ratelimit"));
         assert!(entered.status < 300, "{}", entered.body);
     }
-    instance.send_from(HOME, &leave(&visitor('a'))).await.expect(200);
-    instance.send_from(HOME, &join(&visitor('b'))).await.expect(201);
+    instance.send_from(HOME_ADDRESS, &leave(&visitor('a'))).await.expect(200);
+    instance.send_from(HOME_ADDRESS, &join(&visitor('b'))).await.expect(201);
 }
 
 #[tokio::test]
 async fn an_opening_takes_so_many_joins_in_a_second_whoever_sends_them() {
     let instance = Instance::with_limits(JoinRateLimits::new(Some(0), 3, Proxies::default())).await;
     instance.open().await;
-    let calls: Vec<Call> = ('a'..='z').map(|letter| join(&visitor(letter))).collect();
-    let answers = join_all(calls.iter().cycle().take(200).map(|call| instance.send(call))).await;
-    let (refused, taken): (Vec<_>, Vec<_>) = answers.into_iter().partition(|answer| answer.status == 429);
+    let calls: Vec<TestRequest> = ('a'..='z').map(|letter| join(&visitor(letter))).collect();
+    let responses = join_all(calls.iter().cycle().take(200).map(|call| instance.send(call))).await;
+    let (refused, taken): (Vec<_>, Vec<_>) =
+        responses.into_iter().partition(|response| response.status == 429);
     assert!(taken.len() >= 3 && !refused.is_empty(), "{} taken", taken.len());
-    assert!(taken.iter().all(|answer| answer.status < 300));
+    assert!(taken.iter().all(|response| response.status < 300));
     for refused in refused {
         assert_eq!(header(&refused, "ratelimit-policy"), r#""opening";q=3;w=1"#);
-        too_many(refused, "opening");
+        assert_rate_limited(refused, "opening");
     }
 }
 
@@ -105,35 +106,36 @@ async fn an_opening_is_limited_under_every_spelling_of_its_path() {
         call.path = call.path.replace("concert", "%63oncert");
         call
     };
-    let calls: Vec<Call> = ('a'..='z').flat_map(|letter| [join(&visitor(letter)), spelled(letter)]).collect();
-    let answers = join_all(calls.iter().map(|call| instance.send(call))).await;
-    assert!(answers.iter().all(|answer| answer.headers.contains_key("ratelimit")), "all are counted");
-    assert!(answers.iter().any(|answer| answer.status == 429));
+    let calls: Vec<TestRequest> =
+        ('a'..='z').flat_map(|letter| [join(&visitor(letter)), spelled(letter)]).collect();
+    let responses = join_all(calls.iter().map(|call| instance.send(call))).await;
+    assert!(responses.iter().all(|response| response.headers.contains_key("ratelimit")), "all are counted");
+    assert!(responses.iter().any(|response| response.status == 429));
 }
 
 /// Which proxy is told of, if one is.
-async fn unlisted(limits: &JoinRateLimits) -> Option<String> {
-    let told = tokio::time::timeout(Duration::from_millis(1), limits.unlisted_proxy()).await;
-    told.ok().map(|address| address.to_string())
+async fn detected_proxy(limits: &JoinRateLimits) -> Option<String> {
+    let reported = tokio::time::timeout(Duration::from_millis(1), limits.unlisted_proxy()).await;
+    reported.ok().map(|address| address.to_string())
 }
 
 #[tokio::test]
 async fn a_proxy_that_is_not_configured_is_told_of_where_it_has_visitors_share_a_limit() {
-    let through = |letter| join(&visitor(letter)).header("x-forwarded-for", SCHOOL);
+    let through = |letter| join(&visitor(letter)).header("x-forwarded-for", SCHOOL_ADDRESS);
     let cases: [(&[&str], &str, Option<&str>); 3] =
-        [(&[], "10.1.2.3", Some("10.1.2.3")), (&["10.0.0.0/8"], "10.1.2.3", None), (&[], HOME, None)];
-    for (trusted, peer, told) in cases {
-        let limits = Arc::new(two_from_each_address(trusted));
+        [(&[], "10.1.2.3", Some("10.1.2.3")), (&["10.0.0.0/8"], "10.1.2.3", None), (&[], HOME_ADDRESS, None)];
+    for (trusted, peer, reported) in cases {
+        let limits = Arc::new(two_joins_per_address(trusted));
         let instance = Instance::with_limits(Arc::clone(&limits)).await;
         instance.open().await;
         instance.send_from(peer, &join(&visitor('a'))).await.expect(201);
-        assert_eq!(unlisted(&limits).await, None);
+        assert_eq!(detected_proxy(&limits).await, None);
         instance.send_from(peer, &through('b')).await.expect(201);
-        assert_eq!(unlisted(&limits).await.as_deref(), told, "{peer}");
-        if peer == HOME {
+        assert_eq!(detected_proxy(&limits).await.as_deref(), reported, "{peer}");
+        if peer == HOME_ADDRESS {
             // They may have made it up, until somebody is refused for it.
-            too_many(instance.send_from(peer, &through('c')).await, "address");
-            assert_eq!(unlisted(&limits).await.as_deref(), Some(HOME));
+            assert_rate_limited(instance.send_from(peer, &through('c')).await, "address");
+            assert_eq!(detected_proxy(&limits).await.as_deref(), Some(HOME_ADDRESS));
         }
     }
 }
@@ -143,11 +145,11 @@ async fn owner_and_other(trusted: &[&str]) -> (Instance, Instance) {
     let log = SimulatedLog::new(PARTITIONS);
     let instance = |node, address: &str| {
         let (config, forwarder) = (writer_config(address), Some(Forwarder::new(PARTITIONS, TIMEOUT)));
-        Instance::over_with_limits(
+        Instance::on_log_with_limits(
             Arc::new(log.node(node)),
             config,
             forwarder,
-            two_from_each_address(trusted),
+            two_joins_per_address(trusted),
         )
     };
     let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
@@ -155,8 +157,8 @@ async fn owner_and_other(trusted: &[&str]) -> (Instance, Instance) {
     let other = instance(1, "http://127.0.0.1:1");
     let router = owner.router.clone();
     tokio::spawn(usher_http::server::serve(listener, router, std::future::pending()));
-    owner.own_everything().await;
-    other.sees_another_owner().await;
+    owner.own_all_partitions().await;
+    other.wait_for_other_owner().await;
     (owner, other)
 }
 
@@ -166,12 +168,14 @@ async fn a_join_counts_once_for_whom_it_came_from_whichever_instance_it_came_to(
     owner.open().await;
     other.send_from("192.0.2.3", &join(&visitor('x'))).await.expect(201);
     owner.send_from("192.0.2.3", &join(&visitor('y'))).await.expect(201);
-    too_many(owner.send_from("192.0.2.3", &join(&visitor('z'))).await, "address");
-    for (address, letters) in [(HOME, ['a', 'b']), (SCHOOL, ['c', 'd']), ("2001:db8::1", ['e', 'f'])] {
+    assert_rate_limited(owner.send_from("192.0.2.3", &join(&visitor('z'))).await, "address");
+    for (address, letters) in
+        [(HOME_ADDRESS, ['a', 'b']), (SCHOOL_ADDRESS, ['c', 'd']), ("2001:db8::1", ['e', 'f'])]
+    {
         for letter in letters {
             other.send_from(address, &join(&visitor(letter))).await.expect(201);
         }
-        too_many(other.send_from(address, &join(&visitor('g'))).await, "address");
+        assert_rate_limited(other.send_from(address, &join(&visitor('g'))).await, "address");
     }
 }
 
@@ -179,14 +183,14 @@ async fn a_join_counts_once_for_whom_it_came_from_whichever_instance_it_came_to(
 async fn the_owner_counts_batched_joins_by_client_without_trusting_the_other_instance_as_a_proxy() {
     let (owner, other) = owner_and_other(&[]).await;
     owner.open().await;
-    for (address, letters) in [(HOME, ['a', 'b']), (SCHOOL, ['c', 'd'])] {
+    for (address, letters) in [(HOME_ADDRESS, ['a', 'b']), (SCHOOL_ADDRESS, ['c', 'd'])] {
         for letter in letters {
             let response = other.send_from(address, &join(&visitor(letter))).await;
             assert_eq!(header(&response, "ratelimit-policy"), r#""address";q=2;w=60"#);
             response.expect(201);
         }
         let disguised = join(&visitor('e')).header("x-forwarded-for", "192.0.2.99");
-        too_many(other.send_from(address, &disguised).await, "address");
+        assert_rate_limited(other.send_from(address, &disguised).await, "address");
     }
 }
 
@@ -194,11 +198,12 @@ async fn the_owner_counts_batched_joins_by_client_without_trusting_the_other_ins
 async fn a_stranger_who_says_that_they_passed_it_on_is_counted() {
     let (owner, _other) = owner_and_other(&["127.0.0.1"]).await;
     owner.open().await;
-    let made_up =
-        |letter, of: &str| join(&visitor(letter)).header("usher-hop", "1").header("x-forwarded-for", of);
-    owner.send_from(HOME, &made_up('a', "192.0.2.7")).await.expect(201);
-    owner.send_from(HOME, &made_up('b', "192.0.2.8")).await.expect(201);
-    too_many(owner.send_from(HOME, &made_up('c', "192.0.2.9")).await, "address");
+    let forged = |letter, client: &str| {
+        join(&visitor(letter)).header("usher-hop", "1").header("x-forwarded-for", client)
+    };
+    owner.send_from(HOME_ADDRESS, &forged('a', "192.0.2.7")).await.expect(201);
+    owner.send_from(HOME_ADDRESS, &forged('b', "192.0.2.8")).await.expect(201);
+    assert_rate_limited(owner.send_from(HOME_ADDRESS, &forged('c', "192.0.2.9")).await, "address");
 }
 
 #[tokio::test]
@@ -206,35 +211,35 @@ async fn who_has_a_trusted_proxy_say_that_they_passed_it_on_is_counted() {
     let (owner, other) = owner_and_other(&["127.0.0.1", "10.0.0.0/8"]).await;
     owner.open().await;
     // Proxies pass on what clients send, and add from whom they have it.
-    let made_up = |letter| {
-        let said = format!("192.0.2.99, {HOME}");
-        join(&visitor(letter)).header("usher-hop", "1").header("x-forwarded-for", &said)
+    let forged = |letter| {
+        let forwarded_for = format!("192.0.2.99, {HOME_ADDRESS}");
+        join(&visitor(letter)).header("usher-hop", "1").header("x-forwarded-for", &forwarded_for)
     };
-    owner.send_from("10.1.2.3", &made_up('a')).await.expect(201);
-    owner.send_from("10.1.2.3", &made_up('b')).await.expect(201);
-    too_many(owner.send_from("10.1.2.3", &made_up('c')).await, "address");
-    other.send_from("10.1.2.3", &made_up('d')).await.problem(503, "owner-changed");
+    owner.send_from("10.1.2.3", &forged('a')).await.expect(201);
+    owner.send_from("10.1.2.3", &forged('b')).await.expect(201);
+    assert_rate_limited(owner.send_from("10.1.2.3", &forged('c')).await, "address");
+    other.send_from("10.1.2.3", &forged('d')).await.problem(503, "owner-changed");
 }
 
 #[tokio::test]
 async fn whom_a_trusted_proxy_asks_for_is_counted_and_not_the_proxy() {
-    let instance = Instance::with_limits(two_from_each_address(&["10.0.0.0/8"])).await;
+    let instance = Instance::with_limits(two_joins_per_address(&["10.0.0.0/8"])).await;
     instance.open().await;
-    let asks_for = |letter, address| join(&visitor(letter)).header("x-forwarded-for", address);
-    for (address, letters) in [(HOME, ['a', 'b']), (SCHOOL, ['c', 'd'])] {
+    let join_for = |letter, address| join(&visitor(letter)).header("x-forwarded-for", address);
+    for (address, letters) in [(HOME_ADDRESS, ['a', 'b']), (SCHOOL_ADDRESS, ['c', 'd'])] {
         for letter in letters {
-            instance.send_from("10.1.2.3", &asks_for(letter, address)).await.expect(201);
+            instance.send_from("10.1.2.3", &join_for(letter, address)).await.expect(201);
         }
-        too_many(instance.send_from("10.1.2.3", &asks_for('e', address)).await, "address");
+        assert_rate_limited(instance.send_from("10.1.2.3", &join_for('e', address)).await, "address");
     }
 }
 
 /// An opening whose lobby takes `most`, with what holds where nothing is
 /// configured.
-async fn lobby_for(most: u32) -> Instance {
+async fn lobby_with_default_limits(max_tickets: u32) -> Instance {
     let instance = Instance::with_limits(JoinRateLimits::new(None, 0, Proxies::default())).await;
     let mut body = opening(3_600);
-    body["policy"]["max_tickets"] = json!(most);
+    body["policy"]["max_tickets"] = json!(max_tickets);
     instance.send(&schedule(&body)).await.expect(201);
     instance
 }
@@ -242,40 +247,44 @@ async fn lobby_for(most: u32) -> Instance {
 #[tokio::test]
 async fn a_flood_from_one_address_does_not_fill_the_lobby_and_others_join_meanwhile() {
     const PLACES: u32 = 11_000;
-    let instance = lobby_for(PLACES).await;
-    let ticket = |n: u32| Ticket::of_secret(&std::array::from_fn(|at| n.to_le_bytes()[at % 4]));
+    let instance = lobby_with_default_limits(PLACES).await;
+    let ticket = |n: u32| Ticket::from_secret(&std::array::from_fn(|at| n.to_le_bytes()[at % 4]));
     let one_of_many = |n| put(format!("{CONCERT}/tickets/{}", ticket(n)));
     let (mut taken, mut refused) = (0, 0);
     for (first, letter) in (0..PLACES + 1_000).step_by(500).zip('B'..='Z') {
-        let flood: Vec<Call> = (first..first + 500).map(one_of_many).collect();
-        for answer in join_all(flood.iter().map(|call| instance.send_from(HOME, call))).await {
-            match answer.status {
+        let flood: Vec<TestRequest> = (first..first + 500).map(one_of_many).collect();
+        for response in join_all(flood.iter().map(|call| instance.send_from(HOME_ADDRESS, call))).await {
+            match response.status {
                 201 => taken += 1,
                 _ => {
-                    too_many(answer, "address");
+                    assert_rate_limited(response, "address");
                     refused += 1;
                 }
             }
         }
-        instance.send_from(SCHOOL, &join(&visitor(letter))).await.expect(201);
+        instance.send_from(SCHOOL_ADDRESS, &join(&visitor(letter))).await.expect(201);
     }
     assert!(taken >= 10_000 && refused > 0, "{taken} taken, {refused} refused");
 }
 
 #[tokio::test]
 async fn what_holds_for_whom_is_told_where_nothing_is_configured() {
-    let instance = lobby_for(100).await;
-    let told = async |peer, call: Call| {
-        let answer = instance.send_from(peer, &call).await;
-        let policy = answer.headers.get("ratelimit-policy").map(|policy| policy.to_str().unwrap().to_owned());
-        answer.expect(201);
+    let instance = lobby_with_default_limits(100).await;
+    let reported = async |peer, call: TestRequest| {
+        let response = instance.send_from(peer, &call).await;
+        let policy =
+            response.headers.get("ratelimit-policy").map(|policy| policy.to_str().unwrap().to_owned());
+        response.expect(201);
         policy
     };
     let address = Some(r#""address";q=10000;w=3600"#.to_owned());
-    assert_eq!(told(HOME, join(&visitor('a'))).await, address);
-    let for_another = |letter| join(&visitor(letter)).header("x-forwarded-for", SCHOOL);
-    assert_eq!(told("10.0.0.1", for_another('b')).await, address);
-    assert_eq!(told(HOME, for_another('c')).await, Some(r#""network";q=200000;w=3600"#.to_owned()));
+    assert_eq!(reported(HOME_ADDRESS, join(&visitor('a'))).await, address);
+    let for_another = |letter| join(&visitor(letter)).header("x-forwarded-for", SCHOOL_ADDRESS);
+    assert_eq!(reported("10.0.0.1", for_another('b')).await, address);
+    assert_eq!(
+        reported(HOME_ADDRESS, for_another('c')).await,
+        Some(r#""network";q=200000;w=3600"#.to_owned())
+    );
     // A rehearsal, or a proxy that names nobody.
-    assert_eq!(told("127.0.0.1", join(&visitor('d'))).await, None);
+    assert_eq!(reported("127.0.0.1", join(&visitor('d'))).await, None);
 }

@@ -3,27 +3,30 @@
 use futures::future::join_all;
 use serde_json::json;
 
-use crate::http::calls::{Call, OPERATOR, patch, post, visitor};
+use crate::http::fixtures::{CONCERT, admit, crowd_joins, enter, heartbeat_request, join};
 use crate::http::forwarding::owner_and_other;
-use crate::http::scenes::{CONCERT, admit, crowd_joins, enter, join, present};
+use crate::http::requests::{OPERATOR, TestRequest, patch, post, visitor};
 
 #[tokio::test]
 async fn a_client_that_asks_for_quiet_intervals_gets_ordinary_ones_and_its_turn_at_once() {
     let (owner, other) = owner_and_other().await;
     owner.open().await;
-    let crowd: Vec<Call> = crowd_joins(600);
+    let crowd: Vec<TestRequest> = crowd_joins(600);
     for response in join_all(crowd.iter().map(|call| owner.send(call))).await {
         response.expect(201);
     }
     let last = visitor('a');
     owner.send(&join(&last)).await.expect(201);
-    let heartbeat = post(format!("{}?quiet=true", present(&last).path)).by(&last.secret);
+    let heartbeat = post(format!("{}?quiet=true", heartbeat_request(&last).path)).bearer(&last.secret);
     for instance in [&owner, &other] {
         let body = instance.send(&heartbeat).await.expect(200);
         assert!(body.get("quiet").is_none() && body["next_in_s"].as_u64() <= Some(11), "{body}");
     }
 
-    let capacity = patch(format!("{CONCERT}/policy")).by(OPERATOR).key(1).json(&json!({"capacity": 5_000}));
+    let capacity = patch(format!("{CONCERT}/policy"))
+        .bearer(OPERATOR)
+        .idempotency_key(1)
+        .json(&json!({"capacity": 5_000}));
     owner.send(&capacity).await.expect(200);
     assert_eq!(owner.send(&admit(2, 601)).await.expect(201)["count"], 601);
     owner.send(&enter(&last)).await.expect(201);

@@ -6,36 +6,36 @@ use std::sync::Arc;
 
 use secrecy::SecretString;
 use usher_command::draw_keys::DrawKeys;
-use usher_command::writer::{Output, Partition, Reply, Submitted, WriterConfig};
+use usher_command::writer::{Output, Partition, Reply, SubmittedCommand, WriterConfig};
 use usher_events::draw::commitment;
 use usher_events::event::{Event, TicketState};
 use usher_events::ids::{Actor, CommandId, OpeningId, PlanName, SeatId, ShowingId, Ticket};
 use usher_events::plan::{Plan, SeatDetails, Showing};
 use usher_events::policy::{Payment, Policy};
 use usher_events::time::Timestamp;
-use usher_log::Report;
+use usher_log::AppendReport;
 use usher_log::record::StoredRecord;
-use usher_opening::{Command, Refusal, Request, Resource, Schedule, schedule_id};
+use usher_opening::{Command, CommandResult, Refusal, Request, Schedule, schedule_id};
 use uuid::Uuid;
 
 /// When every opening here opens.
 const OPENS_AT: Timestamp = Timestamp(1_800_000_000_000);
 
 /// The moment `ms` milliseconds after the opening opens.
-pub(crate) fn ms(ms: i64) -> Timestamp {
+pub(crate) fn at_ms(ms: i64) -> Timestamp {
     Timestamp(OPENS_AT.0 + ms)
 }
 
 /// The moment `seconds` after the opening opens.
 pub(crate) fn at(seconds: i64) -> Timestamp {
-    ms(seconds * 1_000)
+    at_ms(seconds * 1_000)
 }
 
 pub(crate) fn concert() -> OpeningId {
     OpeningId::new("concert").unwrap()
 }
 
-pub(crate) fn evening() -> ShowingId {
+pub(crate) fn showing_id() -> ShowingId {
     ShowingId::new("evening").unwrap()
 }
 
@@ -54,16 +54,16 @@ pub(crate) fn visitor(n: u8) -> Ticket {
 }
 
 /// A process that owns the only partition, while it runs.
-pub(crate) struct Writer {
+pub(crate) struct TestWriter {
     config: Arc<WriterConfig>,
     partition: Option<Partition<u64>>,
     pub(crate) log: Vec<StoredRecord>,
     pub(crate) now: Timestamp,
     replies: HashMap<u64, Reply>,
-    asked: u64,
+    last_token: u64,
 }
 
-impl Writer {
+impl TestWriter {
     /// One that has just taken its partition over, an hour before the opening.
     pub(crate) fn start() -> Self {
         let key = SecretString::from("a-draw-key-of-at-least-32-characters");
@@ -74,14 +74,14 @@ impl Writer {
             log: Vec::new(),
             now: at(-3_600),
             replies: HashMap::new(),
-            asked: 0,
+            last_token: 0,
         };
-        writer.starts();
+        writer.restart();
         writer
     }
 
     /// The opening with these rules, that drains and closes at these times.
-    pub(crate) fn with(policy: Policy, drains_at: Option<Timestamp>, closes_at: Timestamp) -> Self {
+    pub(crate) fn with_opening(policy: Policy, drains_at: Option<Timestamp>, closes_at: Timestamp) -> Self {
         let mut writer = Self::start();
         let seats = [serde_json::json!({"seat_guid": "G7"}), serde_json::json!({"seat_guid": "G8"})];
         let seating = serde_json::json!({"name": "Hall", "zones": [{"rows": [{"seats": seats}]}]});
@@ -101,7 +101,7 @@ impl Writer {
                 cancelled: false,
                 released: Default::default(),
                 titles: Default::default(),
-                showing: evening(),
+                showing: showing_id(),
                 title: "Evening".to_owned(),
                 starts_at: at(90_000),
                 time_zone: None,
@@ -116,16 +116,16 @@ impl Writer {
             draw_key_id: "a".to_owned(),
             poster: None,
         };
-        writer.does(Command::Schedule(Box::new(schedule)));
+        writer.submit_ok(Command::Schedule(Box::new(schedule)));
         writer
     }
 
     /// The opening is open, with so many visitors in line.
     pub(crate) fn open(policy: Policy, visitors: u8) -> Self {
-        let mut writer = Self::with(policy, None, at(86_400));
-        writer.passes_to(at(0));
+        let mut writer = Self::with_opening(policy, None, at(86_400));
+        writer.advance_to(at(0));
         for n in 1..=visitors {
-            writer.does(Command::Join { ticket: visitor(n) });
+            writer.submit_ok(Command::Join { ticket: visitor(n) });
         }
         writer
     }
@@ -133,27 +133,27 @@ impl Writer {
     // --- the process --------------------------------------------------------
 
     /// The process starts again, and takes its partition over.
-    pub(crate) fn starts(&mut self) {
+    pub(crate) fn restart(&mut self) {
         let mut partition = Partition::new(0, Arc::clone(&self.config));
         partition.catch_up_to(self.log.len() as u64);
-        partition.followed(self.log.clone(), self.now, 7);
-        partition.want(true, self.now, 8);
+        partition.on_records_read(self.log.clone(), self.now, 7);
+        partition.set_wanted(true, self.now, 8);
         self.partition = Some(partition);
-        self.settle();
-        assert!(self.partition().serving());
+        self.drain_outputs();
+        assert!(self.partition().is_serving());
     }
 
     /// The process is gone.
-    pub(crate) fn stops(&mut self) {
+    pub(crate) fn stop(&mut self) {
         self.partition = None;
     }
 
     /// The process is gone until `then`.
-    pub(crate) fn is_down_until(&mut self, then: Timestamp) {
-        self.stops();
+    pub(crate) fn outage_until(&mut self, then: Timestamp) {
+        self.stop();
         self.now = then;
-        self.starts();
-        self.passes_to(then);
+        self.restart();
+        self.advance_to(then);
     }
 
     fn partition(&mut self) -> &mut Partition<u64> {
@@ -161,18 +161,18 @@ impl Writer {
     }
 
     /// Time passes; every timer fires when it is due.
-    pub(crate) fn passes_to(&mut self, then: Timestamp) {
+    pub(crate) fn advance_to(&mut self, then: Timestamp) {
         while self.partition().next_tick() <= then {
             self.now = self.now.max(self.partition().next_tick());
             let now = self.now;
             self.partition().tick(now, 9);
-            self.settle();
+            self.drain_outputs();
         }
         self.now = self.now.max(then);
     }
 
     /// Carries out all that the writer wants until it wants nothing.
-    fn settle(&mut self) {
+    fn drain_outputs(&mut self) {
         loop {
             let (now, outputs) = (self.now, self.partition().take_outputs());
             if outputs.is_empty() {
@@ -181,46 +181,46 @@ impl Writer {
             for output in outputs {
                 match output {
                     Output::Append(records) => {
-                        let reports = records.into_iter().map(|record| self.land(record)).collect();
-                        self.partition().reported(reports, now, 10);
+                        let reports = records.into_iter().map(|record| self.append_record(record)).collect();
+                        self.partition().on_delivery_reports(reports, now, 10);
                     }
-                    Output::Reply(asked, reply) => drop(self.replies.insert(asked, reply)),
+                    Output::Reply(token, reply) => drop(self.replies.insert(token, reply)),
                     Output::Follow(from) => {
                         let records = self.log[usize::try_from(from).unwrap()..].to_vec();
-                        self.partition().followed(records, now, 11);
+                        self.partition().on_records_read(records, now, 11);
                     }
                     Output::Hash(order) => {
                         let command = order.job.run(order.seed);
-                        self.partition().hashed(order.purpose, &order.opening, command, now, 1);
+                        self.partition().on_hash_result(order.purpose, &order.opening, command, now, 1);
                     }
                     Output::Unfollow | Output::Owner(_) | Output::Fault(_) => {}
                     Output::Beacons(_) | Output::Changed(..) => {}
                 }
             }
-            if self.partition().following() {
+            if self.partition().is_following() {
                 let from = usize::try_from(self.partition().state().position).unwrap();
                 let records = self.log[from..].to_vec();
-                self.partition().followed(records, now, 12);
+                self.partition().on_records_read(records, now, 12);
             }
         }
     }
 
-    fn land(&mut self, record: usher_log::record::Record) -> Report {
+    fn append_record(&mut self, record: usher_log::record::Record) -> AppendReport {
         let offset = self.log.len() as u64;
         let (tenure, n) = (record.headers.tenure, record.headers.n);
         self.log.push(StoredRecord { offset, appended_at: self.now, record });
-        Report { partition: 0, tenure, n, outcome: Ok(offset) }
+        AppendReport { partition: 0, tenure, n, outcome: Ok(offset) }
     }
 
     // --- commands -----------------------------------------------------------
 
     /// What becomes of a command.
-    pub(crate) fn asks(&mut self, command: Command) -> Result<Resource, Refusal> {
-        self.asked += 1;
+    pub(crate) fn submit(&mut self, command: Command) -> Result<CommandResult, Refusal> {
+        self.last_token += 1;
         let digest = command.digest(&concert());
         let id = match &command {
             Command::Schedule(_) => schedule_id(&concert()),
-            command => command.own_id(&digest).unwrap_or(CommandId(Uuid::from_u128(self.asked.into()))),
+            command => command.own_id(&digest).unwrap_or(CommandId(Uuid::from_u128(self.last_token.into()))),
         };
         let actor = match &command {
             Command::Join { ticket }
@@ -231,13 +231,13 @@ impl Writer {
             Command::Confirm { .. } => Actor::Visitor(visitor(1)),
             _ => Actor::Operator("desk".into()),
         };
-        let (now, asked) = (self.now, self.asked);
+        let (now, token) = (self.now, self.last_token);
         let request = Request { id, digest, actor, now, command };
         let patience_until = now.plus_s(5);
-        let submitted = Submitted { opening: concert(), request, patience_until, reply_to: asked };
+        let submitted = SubmittedCommand { opening: concert(), request, patience_until, reply_to: token };
         self.partition().submit(Box::new(submitted), now);
-        self.settle();
-        match self.replies.remove(&asked).expect("every command is answered at once here") {
+        self.drain_outputs();
+        match self.replies.remove(&token).expect("every command is answered at once here") {
             Reply::Done { resource, .. } => Ok(*resource),
             Reply::Refused { refusal, .. } => Err(*refusal),
             other => panic!("{other:?}"),
@@ -246,18 +246,18 @@ impl Writer {
 
     /// A command that is accepted.
     #[track_caller]
-    pub(crate) fn does(&mut self, command: Command) {
+    pub(crate) fn submit_ok(&mut self, command: Command) {
         let name = command.name();
-        if let Err(refusal) = self.asks(command) {
+        if let Err(refusal) = self.submit(command) {
             panic!("{name}: {refusal}");
         }
     }
 
     /// Presence notices something of the `n`th visitor who joined.
-    pub(crate) fn notices(&mut self, command: Command) {
+    pub(crate) fn report_presence(&mut self, command: Command) {
         let now = self.now;
-        self.partition().noticed(&concert(), command, now);
-        self.settle();
+        self.partition().on_presence_notice(&concert(), command, now);
+        self.drain_outputs();
     }
 
     // --- what happened ------------------------------------------------------

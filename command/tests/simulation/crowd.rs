@@ -18,7 +18,9 @@ use usher_events::plan::{Plan, SeatDetails, Showing};
 use usher_events::policy::{Payment, Policy};
 use usher_events::states::HoldState;
 use usher_events::time::Timestamp;
-use usher_opening::{Best, Command, Refusal, Relax, Request, Resource, Schedule, schedule_id};
+use usher_opening::{
+    BestSeatsRequest, Command, CommandResult, Refusal, Relaxation, Request, Schedule, schedule_id,
+};
 use uuid::Uuid;
 
 /// How many visitors there are at a time.
@@ -26,7 +28,7 @@ const VISITORS: u8 = 8;
 /// How many seats the hall has.
 const SEATS: usize = 12;
 /// What every visitor's secret begins with.
-const SECRET: [u8; 16] = [0xc3; 16];
+const SECRET_PREFIX: [u8; 16] = [0xc3; 16];
 /// The draw key.
 const DRAW_KEY: &str = "the draw key of the simulated keyring";
 
@@ -36,13 +38,13 @@ pub(crate) fn opening() -> OpeningId {
 }
 
 /// The keys of all its writers.
-pub(crate) fn keys() -> Arc<DrawKeys> {
+pub(crate) fn draw_keys() -> Arc<DrawKeys> {
     Arc::new(DrawKeys::new(vec![("a".to_owned(), DRAW_KEY.into())]).unwrap())
 }
 
 /// How secrets would show in a log: as text, in hexadecimal, in base64.
-pub(crate) fn secret_marks() -> [String; 3] {
-    let hex = SECRET.map(|byte| format!("{byte:02x}")).concat();
+pub(crate) fn secret_encodings() -> [String; 3] {
+    let hex = SECRET_PREFIX.map(|byte| format!("{byte:02x}")).concat();
     [DRAW_KEY.to_owned(), hex, "w8PDw8PDw8PDw8PD".to_owned()]
 }
 
@@ -71,7 +73,7 @@ fn seat(i: usize) -> SeatId {
 
 /// What a visitor wants next.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-enum Want {
+enum VisitorGoal {
     Join,
     Enter,
     Seats,
@@ -81,23 +83,23 @@ enum Want {
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-enum Who {
+enum ClientRole {
     Operator,
-    Visitor { ticket: Ticket, wants: Want },
+    Visitor { ticket: Ticket, goal: VisitorGoal },
 }
 
 /// One who sends a command at a time, and repeats it until it is answered.
 #[derive(Debug)]
 struct Client {
-    seat_in_crowd: u8,
+    client_index: u8,
     /// How many visitors it was before.
-    before: u8,
-    who: Who,
+    generation: u8,
+    role: ClientRole,
     /// Holds it has asked for, whether it got them or not.
     holds: Vec<HoldId>,
     bookings: Vec<BookingId>,
     /// The last one that was accepted.
-    accepted: Option<Request>,
+    last_accepted: Option<Request>,
 }
 
 /// Everybody.
@@ -105,7 +107,7 @@ struct Client {
 pub(crate) struct Crowd {
     clients: Vec<Client>,
     /// Holds that anyone asked for.
-    overheard: Vec<HoldId>,
+    all_holds: Vec<HoldId>,
 }
 
 /// The command that lets the opening be.
@@ -116,7 +118,7 @@ pub(crate) fn schedule(now: Timestamp, random: &mut StdRng) -> Request {
     }));
     let plan = Plan { seating: seating.unwrap(), details: SeatDetails::default() };
     let id = schedule_id(&opening());
-    let seed = keys().seed("a", &opening(), id).unwrap();
+    let seed = draw_keys().seed("a", &opening(), id).unwrap();
     let schedule = Schedule {
         titles: Default::default(),
         title: "Concert".to_owned(),
@@ -157,11 +159,11 @@ fn uuid(random: &mut StdRng) -> Uuid {
 impl Crowd {
     /// The operator, then the visitors.
     pub(crate) fn new() -> Self {
-        let clients = (0..=VISITORS).map(|seat_in_crowd| {
-            let who = if seat_in_crowd == 0 { Who::Operator } else { visitor(seat_in_crowd, 0) };
-            Client { seat_in_crowd, before: 0, who, holds: vec![], bookings: vec![], accepted: None }
+        let clients = (0..=VISITORS).map(|client_index| {
+            let role = if client_index == 0 { ClientRole::Operator } else { visitor(client_index, 0) };
+            Client { client_index, generation: 0, role, holds: vec![], bookings: vec![], last_accepted: None }
         });
-        Self { clients: clients.collect(), overheard: Vec::new() }
+        Self { clients: clients.collect(), all_holds: Vec::new() }
     }
 
     pub(crate) fn len(&self) -> usize {
@@ -170,57 +172,62 @@ impl Crowd {
 
     /// What a client asks for next.
     pub(crate) fn next(&mut self, client: usize, random: &mut StdRng) -> Request {
-        let request = self.clients[client].next(&self.overheard, random);
+        let request = self.clients[client].next(&self.all_holds, random);
         if let Command::Hold { hold, .. } | Command::HoldBest { hold, .. } = &request.command {
             self.clients[client].holds.push(*hold);
-            self.overheard.push(*hold);
+            self.all_holds.push(*hold);
         }
         request
     }
 
     /// A client is answered.
-    pub(crate) fn told(&mut self, client: usize, request: &Request, reply: &Reply, random: &mut StdRng) {
+    pub(crate) fn on_reply(&mut self, client: usize, request: &Request, reply: &Reply, random: &mut StdRng) {
         let client = &mut self.clients[client];
         if let Reply::Done { created: true, .. } = reply {
-            client.accepted = Some(request.clone());
+            client.last_accepted = Some(request.clone());
         }
-        let Who::Visitor { ticket, wants } = client.who else { return };
-        let wants = learned(wants, &request.command, reply, random);
-        client.who = match wants {
-            Some(wants) => Who::Visitor { ticket, wants },
+        let ClientRole::Visitor { ticket, goal } = client.role else { return };
+        let goal = next_goal(goal, &request.command, reply, random);
+        client.role = match goal {
+            Some(goal) => ClientRole::Visitor { ticket, goal },
             // Their place is used up: somebody else comes.
             None => {
-                client.before += 1;
-                visitor(client.seat_in_crowd, client.before)
+                client.generation += 1;
+                visitor(client.client_index, client.generation)
             }
         };
     }
 }
 
-fn visitor(seat_in_crowd: u8, before: u8) -> Who {
+fn visitor(client_index: u8, generation: u8) -> ClientRole {
     let mut secret = [0; 32];
-    secret[..16].copy_from_slice(&SECRET);
-    secret[16..18].copy_from_slice(&[seat_in_crowd, before]);
-    Who::Visitor { ticket: Ticket::of_secret(&secret), wants: Want::Join }
+    secret[..16].copy_from_slice(&SECRET_PREFIX);
+    secret[16..18].copy_from_slice(&[client_index, generation]);
+    ClientRole::Visitor { ticket: Ticket::from_secret(&secret), goal: VisitorGoal::Join }
 }
 
 /// What a visitor wants after an answer; none when their place is used up.
-fn learned(wants: Want, command: &Command, reply: &Reply, random: &mut StdRng) -> Option<Want> {
+fn next_goal(
+    goal: VisitorGoal,
+    command: &Command,
+    reply: &Reply,
+    random: &mut StdRng,
+) -> Option<VisitorGoal> {
     Some(match (command, reply) {
         (_, Reply::Done { resource, .. }) => match resource.as_ref() {
-            Resource::Ticket { state, .. } | Resource::Entry { state, .. } if state.is_final() => {
+            CommandResult::Ticket { state, .. } | CommandResult::Entry { state, .. } if state.is_final() => {
                 return None;
             }
-            Resource::Entry { state: TicketState::Inside, .. } => match wants {
-                Want::Pay(..) => wants,
-                _ => Want::Seats,
+            CommandResult::Entry { state: TicketState::Inside, .. } => match goal {
+                VisitorGoal::Pay(..) => goal,
+                _ => VisitorGoal::Seats,
             },
-            Resource::Hold { hold, state: HoldState::Live, .. } => {
+            CommandResult::Hold { hold, state: HoldState::Live, .. } => {
                 let patient = random.random_bool(0.7);
-                Want::Pay(*hold, if patient { 0 } else { random.random_range(1..8) })
+                VisitorGoal::Pay(*hold, if patient { 0 } else { random.random_range(1..8) })
             }
-            Resource::Booking { .. } if random.random_bool(0.2) => Want::Leave,
-            _ => Want::Enter,
+            CommandResult::Booking { .. } if random.random_bool(0.2) => VisitorGoal::Leave,
+            _ => VisitorGoal::Enter,
         },
         (
             Command::Hold { .. } | Command::HoldBest { .. } | Command::Enter { .. },
@@ -228,37 +235,37 @@ fn learned(wants: Want, command: &Command, reply: &Reply, random: &mut StdRng) -
         ) => {
             match refusal.as_ref() {
                 // Who has a hold to pay for pays late.
-                Refusal::Gone { .. } if !matches!(wants, Want::Pay(..)) => return None,
-                Refusal::NotInside { .. } => Want::Enter,
-                Refusal::TooManySeats { .. } => Want::Leave,
-                _ => wants,
+                Refusal::Gone { .. } if !matches!(goal, VisitorGoal::Pay(..)) => return None,
+                Refusal::NotInside { .. } => VisitorGoal::Enter,
+                Refusal::TooManySeats { .. } => VisitorGoal::Leave,
+                _ => goal,
             }
         }
-        _ => wants,
+        _ => goal,
     })
 }
 
 impl Client {
-    fn next(&mut self, overheard: &[HoldId], random: &mut StdRng) -> Request {
-        let (ticket, wants) = match self.who {
-            Who::Operator => return operate(random),
-            Who::Visitor { ticket, wants } => (ticket, wants),
+    fn next(&mut self, all_holds: &[HoldId], random: &mut StdRng) -> Request {
+        let (ticket, goal) = match self.role {
+            ClientRole::Operator => return operator_request(random),
+            ClientRole::Visitor { ticket, goal } => (ticket, goal),
         };
-        match (random.random_range(0..100), self.accepted.clone()) {
+        match (random.random_range(0..100), self.last_accepted.clone()) {
             (0..5, Some(again)) => again,
-            (5..8, Some(other)) => self.same_id(other, ticket),
-            (8..11, _) if !overheard.is_empty() => {
-                let hold = *overheard.choose(random).unwrap();
+            (5..8, Some(other)) => self.reuse_id(other, ticket),
+            (8..11, _) if !all_holds.is_empty() => {
+                let hold = *all_holds.choose(random).unwrap();
                 request(Actor::Visitor(ticket), None, self.hold(hold, ticket, random))
             }
-            (11..30, _) => self.anything(ticket, random),
+            (11..30, _) => self.random_request(ticket, random),
             (30..34, _) => request(Actor::Visitor(ticket), None, Command::AskReceipt { ticket }),
-            _ => self.want(ticket, wants, random),
+            _ => self.pursue_goal(ticket, goal, random),
         }
     }
 
     /// What was accepted comes with other content.
-    fn same_id(&self, other: Request, ticket: Ticket) -> Request {
+    fn reuse_id(&self, other: Request, ticket: Ticket) -> Request {
         let command = match other.command.clone() {
             Command::Hold { hold, ticket, seats, .. } => Command::Hold {
                 hold,
@@ -273,18 +280,18 @@ impl Client {
         request(other.actor, Some(other.id), command)
     }
 
-    fn want(&mut self, ticket: Ticket, wants: Want, random: &mut StdRng) -> Request {
+    fn pursue_goal(&mut self, ticket: Ticket, goal: VisitorGoal, random: &mut StdRng) -> Request {
         let visitor = Actor::Visitor(ticket);
-        let command = match wants {
-            Want::Join => Command::Join { ticket },
-            Want::Enter => Command::Enter { ticket },
-            Want::Seats => self.hold(HoldId(uuid(random)), ticket, random),
-            Want::Pay(hold, 0) => return self.pay(hold, ticket, random),
-            Want::Pay(hold, more) => {
-                self.who = Who::Visitor { ticket, wants: Want::Pay(hold, more - 1) };
+        let command = match goal {
+            VisitorGoal::Join => Command::Join { ticket },
+            VisitorGoal::Enter => Command::Enter { ticket },
+            VisitorGoal::Seats => self.hold(HoldId(uuid(random)), ticket, random),
+            VisitorGoal::Pay(hold, 0) => return self.pay(hold, ticket, random),
+            VisitorGoal::Pay(hold, more) => {
+                self.role = ClientRole::Visitor { ticket, goal: VisitorGoal::Pay(hold, more - 1) };
                 Command::Enter { ticket }
             }
-            Want::Leave => Command::LeaveWindow { ticket },
+            VisitorGoal::Leave => Command::LeaveWindow { ticket },
         };
         request(visitor, None, command)
     }
@@ -294,15 +301,15 @@ impl Client {
         let seats = (first..SEATS.min(first + random.random_range(1..4))).map(seat).collect();
         let showing = showing(["evening", "matinee"].choose(random).unwrap()).showing;
         if random.random_bool(0.3) {
-            let relax = *[Relax::Nothing, Relax::Single, Relax::Split].choose(random).unwrap();
+            let relax = *[Relaxation::Nothing, Relaxation::Single, Relaxation::Split].choose(random).unwrap();
             let (count, wheelchair) = (random.random_range(1..4), random.random_bool(0.1));
-            let best = Best { count, category: None, relax, wheelchair };
+            let best = BestSeatsRequest { count, category: None, relax, wheelchair };
             return Command::HoldBest { hold, ticket, showing, best, ticket_types: Default::default() };
         }
         Command::Hold { hold, ticket, showing, seats, wheelchair: false, ticket_types: Default::default() }
     }
 
-    fn anything(&mut self, ticket: Ticket, random: &mut StdRng) -> Request {
+    fn random_request(&mut self, ticket: Ticket, random: &mut StdRng) -> Request {
         let hold = self.holds.choose(random).copied().unwrap_or(HoldId(Uuid::nil()));
         let command = match random.random_range(0..12) {
             0 => Command::Join { ticket },
@@ -340,7 +347,7 @@ impl Client {
     }
 }
 
-fn operate(random: &mut StdRng) -> Request {
+fn operator_request(random: &mut StdRng) -> Request {
     let actor = Actor::Operator("simulated".into());
     let key = Some(CommandId(uuid(random)));
     match random.random_range(0..600) {

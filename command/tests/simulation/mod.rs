@@ -11,7 +11,7 @@
 #![allow(clippy::print_stdout)]
 
 mod crowd;
-mod referee;
+mod rule_checker;
 mod summary;
 mod world;
 
@@ -20,25 +20,27 @@ use std::sync::Mutex;
 
 use usher_command::writer::WriterRules;
 
-use crate::simulation::summary::Summary;
+use crate::simulation::summary::CoverageCounts;
 use crate::simulation::world::World;
 
 /// How many seeds each run of the tests plays.
 const SEEDS: u64 = 1_500;
 /// How many seeds a broken rule may survive.
-const PATIENCE: u64 = 1_500;
+const MAX_SEEDS_TO_DETECT: u64 = 1_500;
 
 /// Plays one seed; what broke, if something did.
-fn play(seed: u64, rules: WriterRules) -> Result<Summary, String> {
-    let played = catch_unwind(AssertUnwindSafe(|| {
+fn run_seed(seed: u64, rules: WriterRules) -> Result<CoverageCounts, String> {
+    let result = catch_unwind(AssertUnwindSafe(|| {
         let mut world = World::new(seed, rules);
         world.run();
         world.settle()?;
-        referee::check(&world)
+        rule_checker::check(&world)
     }));
-    played.unwrap_or_else(|panic| {
-        let said = panic.downcast_ref::<String>().cloned();
-        Err(said.or_else(|| panic.downcast_ref::<&str>().map(|said| (*said).to_owned())).unwrap_or_default())
+    result.unwrap_or_else(|panic| {
+        let message = panic.downcast_ref::<String>().cloned();
+        Err(message
+            .or_else(|| panic.downcast_ref::<&str>().map(|message| (*message).to_owned()))
+            .unwrap_or_default())
     })
 }
 
@@ -47,15 +49,15 @@ fn no_rule_bends_under_any_fault() {
     let one =
         std::env::var("USHER_STACK_SEED").ok().map(|seed| seed.parse::<u64>().expect("a seed is a number"));
     let seeds = one.map_or(0..SEEDS, |seed| seed..seed + 1);
-    let all = Mutex::new(Summary::default());
+    let all = Mutex::new(CoverageCounts::default());
     let cores = std::thread::available_parallelism().unwrap().get();
     std::thread::scope(|scope| {
         for first in 0..cores {
             let (seeds, all) = (seeds.clone().skip(first).step_by(cores), &all);
             scope.spawn(move || {
                 for seed in seeds {
-                    let played = play(seed, WriterRules::default());
-                    let summary = played.unwrap_or_else(|broken| panic!("seed {seed}: {broken}"));
+                    let result = run_seed(seed, WriterRules::default());
+                    let summary = result.unwrap_or_else(|violation| panic!("seed {seed}: {violation}"));
                     all.lock().unwrap().add(&summary);
                 }
             });
@@ -66,14 +68,20 @@ fn no_rule_bends_under_any_fault() {
     if one.is_none() {
         // A simulation in which nothing happens would find nothing.
         assert!(
-            all.bookings > SEEDS && all.takeovers > 2 * SEEDS && all.voids > SEEDS && all.refunds > SEEDS / 2,
+            all.bookings > SEEDS
+                && all.takeovers > 2 * SEEDS
+                && all.void_records > SEEDS
+                && all.refunds > SEEDS / 2,
             "{all:?}"
         );
         assert!(
-            all.late > SEEDS / 10 && all.cancelled > SEEDS / 2 && all.expired > SEEDS && all.moves > SEEDS,
+            all.late_bookings > SEEDS / 10
+                && all.cancelled > SEEDS / 2
+                && all.expired_holds > SEEDS
+                && all.owner_changes > SEEDS,
             "{all:?}"
         );
-        assert!(all.missed > SEEDS && all.closed > SEEDS / 10 && all.archived > SEEDS, "{all:?}");
+        assert!(all.missed_admissions > SEEDS && all.closed > SEEDS / 10 && all.archived > SEEDS, "{all:?}");
         assert!(all.batched > SEEDS && all.during_handover > SEEDS / 2, "{all:?}");
         assert!(all.followers_receipts > SEEDS / 20, "{all:?}");
     }
@@ -93,25 +101,28 @@ fn a_seed_replays_exactly() {
 }
 
 /// The first seed at which a writer without a rule is caught.
-fn caught(rules: WriterRules) -> Option<(u64, String)> {
-    (0..PATIENCE).find_map(|seed| play(seed, rules).err().map(|broken| (seed, broken)))
+fn first_failing_seed(rules: WriterRules) -> Option<(u64, String)> {
+    (0..MAX_SEEDS_TO_DETECT).find_map(|seed| run_seed(seed, rules).err().map(|violation| (seed, violation)))
 }
 
 #[test]
 fn it_bites_when_replies_are_sent_before_they_are_durable() {
-    let (seed, broken) =
-        caught(WriterRules { reply_when_durable: false, ..WriterRules::default() }).expect("caught");
-    println!("replies before durability: seed {seed}: {broken}");
+    let (seed, violation) =
+        first_failing_seed(WriterRules { reply_when_durable: false, ..WriterRules::default() })
+            .expect("caught");
+    println!("replies before durability: seed {seed}: {violation}");
 }
 
 #[test]
 fn it_bites_when_a_failed_append_does_not_end_the_tenure() {
-    let (seed, broken) = caught(WriterRules { latch: false, ..WriterRules::default() }).expect("caught");
-    println!("no latch: seed {seed}: {broken}");
+    let (seed, violation) =
+        first_failing_seed(WriterRules { latch: false, ..WriterRules::default() }).expect("caught");
+    println!("no latch: seed {seed}: {violation}");
 }
 
 #[test]
 fn it_bites_when_void_records_are_folded() {
-    let (seed, broken) = caught(WriterRules { void: false, ..WriterRules::default() }).expect("caught");
-    println!("no voiding: seed {seed}: {broken}");
+    let (seed, violation) =
+        first_failing_seed(WriterRules { void: false, ..WriterRules::default() }).expect("caught");
+    println!("no voiding: seed {seed}: {violation}");
 }

@@ -7,47 +7,49 @@ use std::time::Duration;
 use rand::rngs::StdRng;
 use rand::{Rng, SeedableRng};
 use tempfile::TempDir;
-use usher_command::writer::{Output, Partition, Reply, Snapshots, Submitted, WriterConfig, WriterRules};
+use usher_command::writer::{
+    Output, Partition, Reply, Snapshots, SubmittedCommand, WriterConfig, WriterRules,
+};
 use usher_events::time::Timestamp;
-use usher_log::Report;
-use usher_log::simulated::{Faults, SimulatedLog};
-use usher_opening::{Command, Refusal, Request, Resource};
-use usher_shelf::Shelf;
+use usher_log::AppendReport;
+use usher_log::simulated::{FaultRates, SimulatedLog};
+use usher_opening::{Command, CommandResult, Refusal, Request};
+use usher_shelf::SpillFile;
 
 use crate::simulation::crowd::{self, Crowd, opening};
-use crate::simulation::summary::Summary;
+use crate::simulation::summary::CoverageCounts;
 
 /// How many things happen before the world is left in peace.
 const STEPS: usize = 2_500;
 /// How many processes there are at a time.
 const NODES: usize = 3;
 /// In one of so many worlds, an opening is over for long before the end.
-const LONG_LIVED: u64 = 9;
+const LONG_LIVED_ONE_IN: u64 = 9;
 /// How many things happen in each of the half-years that follow.
 const LATE_STEPS: usize = 150;
 /// How long peace may take to settle everything.
-const SETTLING: usize = 20_000;
+const MAX_SETTLING_STEPS: usize = 20_000;
 
 /// After so many seconds an opening that is over is archived.
 pub(crate) const HALF_A_YEAR_S: u32 = 180 * 24 * 3_600;
 
 /// A command on its way, and who waits for it.
 #[derive(Debug, Clone)]
-struct Waiting {
+struct PendingRequest {
     client: usize,
     request: Request,
 }
 
 /// A definite answer that a client got.
 #[derive(Debug, Clone)]
-pub(crate) struct Answer {
+pub(crate) struct ObservedReply {
     pub(crate) request: Request,
     pub(crate) reply: Reply,
     /// When it came.
     pub(crate) at: Timestamp,
 }
 
-impl Answer {
+impl ObservedReply {
     /// Whether it says that the opening is archived.
     pub(crate) fn is_archived(&self) -> bool {
         matches!(&self.reply, Reply::Refused { refusal, .. } if matches!(**refusal, Refusal::Archived { .. }))
@@ -59,7 +61,7 @@ struct Node {
     /// Anew after each crash: its old records are nobody's.
     id: usize,
     partition: Partition<u64>,
-    inbox: VecDeque<Report>,
+    inbox: VecDeque<AppendReport>,
     paused_until: Timestamp,
     /// Whether the consumer group has revoked its assignment.
     is_revoked: bool,
@@ -68,14 +70,14 @@ struct Node {
 /// Everything.
 pub(crate) struct World {
     pub(crate) log: SimulatedLog,
-    pub(crate) answers: Vec<Answer>,
+    pub(crate) replies: Vec<ObservedReply>,
     pub(crate) unanswered: usize,
     /// What the log does not show.
-    pub(crate) counts: Summary,
+    pub(crate) counts: CoverageCounts,
     /// Where closed openings rest, and snapshots are.
     directory: TempDir,
     random: StdRng,
-    faults: Faults,
+    faults: FaultRates,
     long_lived: bool,
     now: Timestamp,
     config: WriterConfig,
@@ -84,11 +86,11 @@ pub(crate) struct World {
     crowd: Crowd,
     /// What each client waits for, if it does.
     outstanding: Vec<Option<u64>>,
-    waiting: HashMap<u64, Waiting>,
+    waiting: HashMap<u64, PendingRequest>,
     /// Batches in flight: each member, with its reply once there is one.
     batches: Vec<Vec<(u64, Option<Reply>)>>,
     /// Commands that are to be sent again.
-    unanswered_yet: Vec<u64>,
+    to_retry: Vec<u64>,
     next_token: u64,
 }
 
@@ -100,21 +102,21 @@ impl World {
             // Where callers give up soon, less gets done.
             patience: Duration::from_secs(if seed.is_multiple_of(4) { 5 } else { 60 }),
             max_in_flight: 64,
-            shelf: Some(Shelf::passing(directory.path()).expect("there is room")),
-            ..WriterConfig::new(1, String::new(), crowd::keys())
+            shelf: Some(SpillFile::temporary(directory.path()).expect("there is room")),
+            ..WriterConfig::new(1, String::new(), crowd::draw_keys())
         };
         let crowd = Crowd::new();
         let mut world = Self {
             directory,
             log: SimulatedLog::new(1),
-            answers: Vec::new(),
+            replies: Vec::new(),
             unanswered: 0,
-            counts: Summary::default(),
+            counts: CoverageCounts::default(),
             batches: Vec::new(),
             random: StdRng::seed_from_u64(seed),
             // Half of the worlds are quieter, so that more gets done in them.
-            faults: if seed.is_multiple_of(2) { Faults::ALL } else { Faults::ALL.scaled(0.2) },
-            long_lived: seed % LONG_LIVED == 1,
+            faults: if seed.is_multiple_of(2) { FaultRates::ALL } else { FaultRates::ALL.scaled(0.2) },
+            long_lived: seed % LONG_LIVED_ONE_IN == 1,
             now: Timestamp(1_700_000_000_000),
             config,
             nodes: Vec::new(),
@@ -122,7 +124,7 @@ impl World {
             outstanding: vec![None; crowd.len()],
             crowd,
             waiting: HashMap::new(),
-            unanswered_yet: Vec::new(),
+            to_retry: Vec::new(),
             next_token: 0,
         };
         for _ in 0..NODES {
@@ -149,33 +151,33 @@ impl World {
 
     /// Lets everything happen that can.
     pub(crate) fn run(&mut self) {
-        self.suggest(0);
-        self.happen(STEPS);
+        self.assign_exclusively(0);
+        self.run_steps(STEPS);
         for _ in 0..if self.long_lived { 3 } else { 0 } {
             self.now = self.now.plus_s(HALF_A_YEAR_S);
-            self.happen(LATE_STEPS);
+            self.run_steps(LATE_STEPS);
         }
     }
 
-    fn happen(&mut self, steps: usize) {
+    fn run_steps(&mut self, steps: usize) {
         for _ in 0..steps {
             self.log.set_now(self.now);
             match self.random.random_range(0..1_000) {
                 0..300 => self.step_log(),
-                300..480 => self.deliver(),
+                300..480 => self.deliver_reports(),
                 480..600 => self.follow(),
-                600..815 => self.ask(),
-                815..830 => self.ask_in_a_batch(),
-                830..840 => self.notice(),
+                600..815 => self.send_next_request(),
+                815..830 => self.send_batch(),
+                830..840 => self.report_random_presence(),
                 840..975 => self.pass_time(2_000),
                 975..980 => self.pass_time(40_000),
                 980..983 => {
                     let owner = self.random.random_range(0..NODES);
-                    self.suggest(owner);
+                    self.assign_exclusively(owner);
                 }
                 983..985 => self.rebalance(),
-                985..990 => self.one_sided_suggestion(),
-                990..994 => self.look_at_end(),
+                985..990 => self.assign_one_node_only(),
+                990..994 => self.check_end_offset(),
                 994..997 => self.pause(),
                 _ => self.crash(),
             }
@@ -184,20 +186,20 @@ impl World {
 
     /// Leaves the world in peace until every caller has an answer.
     pub(crate) fn settle(&mut self) -> Result<(), String> {
-        self.faults = Faults::NONE;
+        self.faults = FaultRates::NONE;
         for node in &mut self.nodes {
             node.paused_until = Timestamp(0);
         }
-        self.suggest(0);
-        for step in 0..SETTLING {
+        self.assign_exclusively(0);
+        for step in 0..MAX_SETTLING_STEPS {
             self.log.set_now(self.now);
             for _ in 0..20 {
                 self.step_log();
             }
-            self.deliver();
+            self.deliver_reports();
             self.follow();
             self.pass_time(200);
-            self.look_at_end();
+            self.check_end_offset();
             let answered = self.outstanding.iter().all(Option::is_none);
             if step > 50 && answered && self.log.in_flight() == 0 && self.nodes[0].partition.in_flight() == 0
             {
@@ -213,7 +215,7 @@ impl World {
         &self.nodes[0].partition
     }
 
-    fn awake(&mut self) -> Option<usize> {
+    fn random_running_node(&mut self) -> Option<usize> {
         let node = self.random.random_range(0..NODES);
         (self.nodes[node].paused_until <= self.now).then_some(node)
     }
@@ -226,28 +228,28 @@ impl World {
         }
     }
 
-    fn deliver(&mut self) {
-        let Some(at) = self.awake() else { return };
-        let count = self.random.random_range(0..=self.nodes[at].inbox.len());
-        let reports: Vec<Report> = self.nodes[at].inbox.drain(..count).collect();
+    fn deliver_reports(&mut self) {
+        let Some(node_index) = self.random_running_node() else { return };
+        let count = self.random.random_range(0..=self.nodes[node_index].inbox.len());
+        let reports: Vec<AppendReport> = self.nodes[node_index].inbox.drain(..count).collect();
         let random = self.random.random();
-        self.nodes[at].partition.reported(reports, self.now, random);
-        self.carry_out(at);
+        self.nodes[node_index].partition.on_delivery_reports(reports, self.now, random);
+        self.execute_outputs(node_index);
     }
 
     fn follow(&mut self) {
-        let Some(at) = self.awake() else { return };
-        if !self.nodes[at].partition.following() {
+        let Some(node_index) = self.random_running_node() else { return };
+        if !self.nodes[node_index].partition.is_following() {
             return;
         }
-        let from = self.nodes[at].partition.next_read();
+        let from = self.nodes[node_index].partition.next_read_offset();
         let records = self.log.read_from(0, from, &self.faults, &mut self.random);
         let random = self.random.random();
-        self.nodes[at].partition.followed(records, self.now, random);
-        self.carry_out(at);
+        self.nodes[node_index].partition.on_records_read(records, self.now, random);
+        self.execute_outputs(node_index);
     }
 
-    fn ask(&mut self) {
+    fn send_next_request(&mut self) {
         let client = self.random.random_range(0..self.crowd.len());
         if self.outstanding[client].is_none() {
             let request = self.crowd.next(client, &mut self.random);
@@ -256,64 +258,64 @@ impl World {
     }
 
     /// Several clients' commands reach one node together, and their replies return together.
-    fn ask_in_a_batch(&mut self) {
-        let (at, mut batch) = (self.addressee(), Vec::new());
+    fn send_batch(&mut self) {
+        let (node_index, mut batch) = (self.pick_node(), Vec::new());
         for client in 1..self.crowd.len() {
             if self.outstanding[client].is_none() && self.random.random_bool(0.5) {
                 let request = self.crowd.next(client, &mut self.random);
-                batch.push((self.submit(at, client, request), None));
+                batch.push((self.submit(node_index, client, request), None));
             }
         }
         self.batches.extend((!batch.is_empty()).then_some(batch));
-        self.carry_out(at);
+        self.execute_outputs(node_index);
     }
 
     fn send(&mut self, client: usize, request: Request) {
-        let at = self.addressee();
-        self.submit(at, client, request);
-        self.carry_out(at);
+        let node_index = self.pick_node();
+        self.submit(node_index, client, request);
+        self.execute_outputs(node_index);
     }
 
     /// Usually the owner is asked, sometimes whoever answers.
-    fn addressee(&mut self) -> usize {
-        match self.nodes.iter().position(|node| node.partition.serving()) {
+    fn pick_node(&mut self) -> usize {
+        match self.nodes.iter().position(|node| node.partition.is_serving()) {
             Some(owner) if self.random.random_bool(0.9) => owner,
             _ => self.random.random_range(0..NODES),
         }
     }
 
-    fn submit(&mut self, at: usize, client: usize, request: Request) -> u64 {
+    fn submit(&mut self, node_index: usize, client: usize, request: Request) -> u64 {
         let token = self.next_token;
         self.next_token += 1;
         self.outstanding[client] = Some(token);
-        self.waiting.insert(token, Waiting { client, request: request.clone() });
+        self.waiting.insert(token, PendingRequest { client, request: request.clone() });
         let patience_until = self.now + self.config.patience;
-        let submitted = Submitted { opening: opening(), request, patience_until, reply_to: token };
-        self.nodes[at].partition.submit(Box::new(submitted), self.now);
+        let submitted = SubmittedCommand { opening: opening(), request, patience_until, reply_to: token };
+        self.nodes[node_index].partition.submit(Box::new(submitted), self.now);
         token
     }
 
-    fn pass_time(&mut self, most_ms: i64) {
-        self.now = Timestamp(self.now.0 + self.random.random_range(1..=most_ms));
-        for token in std::mem::take(&mut self.unanswered_yet) {
-            self.again(token);
+    fn pass_time(&mut self, max_ms: i64) {
+        self.now = Timestamp(self.now.0 + self.random.random_range(1..=max_ms));
+        for token in std::mem::take(&mut self.to_retry) {
+            self.retry(token);
         }
-        for at in 0..NODES {
-            if self.nodes[at].paused_until <= self.now {
+        for node_index in 0..NODES {
+            if self.nodes[node_index].paused_until <= self.now {
                 let random = self.random.random();
-                self.nodes[at].partition.tick(self.now, random);
-                self.nodes[at].partition.evict(self.now);
-                self.carry_out(at);
+                self.nodes[node_index].partition.tick(self.now, random);
+                self.nodes[node_index].partition.evict(self.now);
+                self.execute_outputs(node_index);
             }
         }
     }
 
-    fn suggest(&mut self, owner: usize) {
-        for at in 0..NODES {
-            self.assign(at, at == owner);
-            if at != owner {
-                self.nodes[at].partition.want(false, self.now, self.random.random());
-                self.carry_out(at);
+    fn assign_exclusively(&mut self, owner: usize) {
+        for node_index in 0..NODES {
+            self.assign(node_index, node_index == owner);
+            if node_index != owner {
+                self.nodes[node_index].partition.set_wanted(false, self.now, self.random.random());
+                self.execute_outputs(node_index);
             }
         }
     }
@@ -321,95 +323,104 @@ impl World {
     /// The consumer group revokes the partition, and assigns it now or in its next rebalance.
     fn rebalance(&mut self) {
         let assignee = self.random.random_range(0..=NODES);
-        for at in 0..NODES {
-            self.assign(at, at == assignee);
+        for node_index in 0..NODES {
+            self.assign(node_index, node_index == assignee);
         }
     }
 
-    fn assign(&mut self, at: usize, assigned: bool) {
-        self.nodes[at].is_revoked = !assigned;
-        self.nodes[at].partition.assign(assigned, self.now, self.random.random());
-        self.carry_out(at);
+    fn assign(&mut self, node_index: usize, assigned: bool) {
+        self.nodes[node_index].is_revoked = !assigned;
+        self.nodes[node_index].partition.assign(assigned, self.now, self.random.random());
+        self.execute_outputs(node_index);
     }
 
     /// Somebody is told, and the others are not: two think that they own it,
     /// or nobody does.
-    fn one_sided_suggestion(&mut self) {
-        let at = self.random.random_range(0..NODES);
+    fn assign_one_node_only(&mut self) {
+        let node_index = self.random.random_range(0..NODES);
         let assigned = self.random.random_bool(0.8);
-        self.assign(at, assigned);
+        self.assign(node_index, assigned);
     }
 
-    fn look_at_end(&mut self) {
-        let Some(at) = self.awake() else { return };
+    fn check_end_offset(&mut self) {
+        let Some(node_index) = self.random_running_node() else { return };
         let random = self.random.random();
-        self.nodes[at].partition.end_seen(self.log.end_of(0), self.now, random);
-        self.carry_out(at);
+        self.nodes[node_index].partition.on_end_offset(self.log.end_of(0), self.now, random);
+        self.execute_outputs(node_index);
     }
 
     /// Presence notices that somebody fell silent, or is back: rightly or not,
     /// and also where nobody owns the partition.
-    fn notice(&mut self) {
-        let Some(at) = self.awake() else { return };
-        let partition = &mut self.nodes[at].partition;
+    fn report_random_presence(&mut self) {
+        let Some(node_index) = self.random_running_node() else { return };
+        let partition = &mut self.nodes[node_index].partition;
         let known = partition.state().openings.get(&opening());
         let tickets = known.map_or(0, |chained| chained.opening.queue().len());
-        let some = if self.random.random_bool(0.2) { 0.2 } else { 0.8 };
+        let probability = if self.random.random_bool(0.2) { 0.2 } else { 0.8 };
         let indexes =
-            (0..u32::try_from(tickets).unwrap()).filter(|_| self.random.random_bool(some)).collect();
-        let command = if some < 0.5 { Command::GoAway { indexes } } else { Command::Return { indexes } };
-        partition.noticed(&opening(), command, self.now);
-        self.carry_out(at);
+            (0..u32::try_from(tickets).unwrap()).filter(|_| self.random.random_bool(probability)).collect();
+        let command =
+            if probability < 0.5 { Command::GoAway { indexes } } else { Command::Return { indexes } };
+        partition.on_presence_notice(&opening(), command, self.now);
+        self.execute_outputs(node_index);
     }
 
     fn pause(&mut self) {
-        let at = self.random.random_range(0..NODES);
-        self.nodes[at].paused_until = Timestamp(self.now.0 + self.random.random_range(1_000..30_000));
+        let node_index = self.random.random_range(0..NODES);
+        self.nodes[node_index].paused_until = Timestamp(self.now.0 + self.random.random_range(1_000..30_000));
     }
 
     /// A process dies: whoever waited for it asks another.
     fn crash(&mut self) {
-        let at = self.random.random_range(0..NODES);
-        self.log.crash(self.nodes[at].id, &mut self.random);
+        let node_index = self.random.random_range(0..NODES);
+        self.log.crash(self.nodes[node_index].id, &mut self.random);
         let mut node = self.new_node();
         if self.random.random_bool(0.5) {
             // Whoever took it.
-            let of = self.random.random_range(0..NODES);
+            let source_node = self.random.random_range(0..NODES);
             let snapshots = Snapshots::in_directory(self.directory.path().to_owned());
-            snapshots.keep(0, self.nodes[of].partition.state().clone()).expect("a state can be kept");
-            node.partition.resume(snapshots.find(0).expect("and read again"));
+            snapshots
+                .save(0, self.nodes[source_node].partition.state().clone())
+                .expect("a state can be kept");
+            node.partition.resume(snapshots.load(0).expect("and read again"));
         }
-        self.nodes[at] = node;
+        self.nodes[node_index] = node;
         // A real caller's connection breaks; here everyone asks again after
         // a while, which is the same command with the same id.
         self.batches.clear();
         let mut lost: Vec<u64> = self.waiting.keys().copied().collect();
         lost.sort_unstable();
         for token in lost {
-            self.again(token);
+            self.retry(token);
         }
         let owner = self.random.random_range(0..NODES);
-        self.suggest(owner);
+        self.assign_exclusively(owner);
     }
 
-    fn again(&mut self, token: u64) {
-        if let Some(Waiting { client, request }) = self.waiting.remove(&token) {
+    fn retry(&mut self, token: u64) {
+        if let Some(PendingRequest { client, request }) = self.waiting.remove(&token) {
             self.send(client, request);
         }
     }
 
-    fn carry_out(&mut self, at: usize) {
-        for output in self.nodes[at].partition.take_outputs() {
+    fn execute_outputs(&mut self, node_index: usize) {
+        for output in self.nodes[node_index].partition.take_outputs() {
             match output {
-                Output::Append(records) => self.log.submit(self.nodes[at].id, 0, records),
+                Output::Append(records) => self.log.submit(self.nodes[node_index].id, 0, records),
                 Output::Reply(token, reply) => {
-                    self.count(at, &reply);
-                    self.replied(token, reply);
+                    self.count_reply(node_index, &reply);
+                    self.route_reply(token, reply);
                 }
                 Output::Hash(order) => {
-                    let made = order.job.run(order.seed);
+                    let command = order.job.run(order.seed);
                     let (purpose, random) = (order.purpose, self.random.random());
-                    self.nodes[at].partition.hashed(purpose, &order.opening, made, self.now, random);
+                    self.nodes[node_index].partition.on_hash_result(
+                        purpose,
+                        &order.opening,
+                        command,
+                        self.now,
+                        random,
+                    );
                 }
                 Output::Follow(_) | Output::Unfollow | Output::Owner(_) => {}
                 Output::Fault(_) | Output::Beacons(_) | Output::Changed(..) => {}
@@ -417,41 +428,41 @@ impl World {
         }
     }
 
-    fn count(&mut self, at: usize, reply: &Reply) {
+    fn count_reply(&mut self, node_index: usize, reply: &Reply) {
         let Reply::Done { created, resource, .. } = reply else { return };
-        let Node { partition, is_revoked, .. } = &self.nodes[at];
-        let is_receipt = matches!(**resource, Resource::Receipt { .. });
+        let Node { partition, is_revoked, .. } = &self.nodes[node_index];
+        let is_receipt = matches!(**resource, CommandResult::Receipt { .. });
         self.counts.during_handover += u64::from(*created && *is_revoked);
-        self.counts.followers_receipts += u64::from(is_receipt && partition.following());
+        self.counts.followers_receipts += u64::from(is_receipt && partition.is_following());
     }
 
     /// A batch's replies wait for its last one. Its response can be lost, and all its clients then retry.
-    fn replied(&mut self, token: u64, reply: Reply) {
+    fn route_reply(&mut self, token: u64, reply: Reply) {
         let is_member = |(member, _): &(u64, _)| *member == token;
         let Some(nth) = self.batches.iter().position(|batch| batch.iter().any(is_member)) else {
-            return self.answered(token, reply);
+            return self.deliver_reply(token, reply);
         };
         self.batches[nth].iter_mut().find(|member| member.0 == token).unwrap().1 = Some(reply);
         if self.batches[nth].iter().all(|(_, reply)| reply.is_some()) {
-            let (batch, answers) = (self.batches.remove(nth), self.answers.len());
+            let (batch, answers) = (self.batches.remove(nth), self.replies.len());
             let is_lost = self.random.random_bool(0.1);
             for (token, reply) in batch {
-                self.answered(token, reply.filter(|_| !is_lost).unwrap_or(Reply::Unknown));
+                self.deliver_reply(token, reply.filter(|_| !is_lost).unwrap_or(Reply::Unknown));
             }
-            self.counts.batched += (self.answers.len() - answers) as u64;
+            self.counts.batched += (self.replies.len() - answers) as u64;
         }
     }
 
-    fn answered(&mut self, token: u64, reply: Reply) {
+    fn deliver_reply(&mut self, token: u64, reply: Reply) {
         match reply {
             // Whoever gets no definite answer asks again, after a while.
-            Reply::Unknown | Reply::Elsewhere(_) => self.unanswered_yet.push(token),
+            Reply::Unknown | Reply::Elsewhere(_) => self.to_retry.push(token),
             definite => {
                 // A late answer to a command that was sent again is one, too.
-                if let Some(Waiting { client, request }) = self.waiting.remove(&token) {
+                if let Some(PendingRequest { client, request }) = self.waiting.remove(&token) {
                     self.outstanding[client] = None;
-                    self.crowd.told(client, &request, &definite, &mut self.random);
-                    self.answers.push(Answer { request, reply: definite, at: self.now });
+                    self.crowd.on_reply(client, &request, &definite, &mut self.random);
+                    self.replies.push(ObservedReply { request, reply: definite, at: self.now });
                 }
             }
         }

@@ -6,25 +6,27 @@ use usher_command::writer::{LogLocation, WriterConfig};
 use usher_events::event::{Event, HoldReleased, ReleasedHold, WriterClaimed};
 use usher_events::ids::{CommandId, Hash, HoldId};
 use usher_log::record::{Headers, Record, encode};
-use usher_log::tenure::Stamp;
+use usher_log::tenure::FencingToken;
 use uuid::Uuid;
 
-use crate::writer::asks::{join, opening, seat, showing, ticket};
-use crate::writer::bench::{Bench, config};
+use crate::writer::cluster::{TestCluster, config};
+use crate::writer::commands::{join, opening, seat, showing, ticket};
 
 /// Another version of usher takes the partition over, and releases a hold that
 /// nobody has; where that stands.
-fn release_of_nothing(bench: &mut Bench) -> u64 {
+fn append_release_of_unknown_hold(cluster: &mut TestCluster) -> u64 {
     let takeover = WriterClaimed {
-        at: bench.now,
+        at: cluster.now,
         address: "http://other".to_owned(),
         version: "7.0".to_owned(),
         partitions: 1,
     };
-    let epoch = bench.end();
-    bench.write(Record::of_writer(Stamp { tenure: 5, n: 0 }, &Event::WriterClaimed(takeover)).unwrap());
+    let epoch = cluster.end_offset();
+    cluster.append_external(
+        Record::for_writer(FencingToken { tenure: 5, n: 0 }, &Event::WriterClaimed(takeover)).unwrap(),
+    );
     let released = ReleasedHold { hold: HoldId(Uuid::nil()), showing: showing(), seats: vec![seat(0)] };
-    let event = HoldReleased { at: bench.now, ticket: ticket(1), released };
+    let event = HoldReleased { at: cluster.now, ticket: ticket(1), released };
     let headers = Headers {
         tenure: 5 + epoch,
         n: 1,
@@ -34,29 +36,33 @@ fn release_of_nothing(bench: &mut Bench) -> u64 {
         actor: "timer:test".into(),
         chain: Hash([9; 32]),
     };
-    bench.write(Record { key: Some(opening()), value: encode(&event.into()).unwrap().into(), headers });
+    cluster.append_external(Record {
+        key: Some(opening()),
+        value: encode(&event.into()).unwrap().into(),
+        headers,
+    });
     epoch + 1
 }
 
 #[test]
 fn a_record_that_does_not_fit_stops_its_partition_until_an_operator_names_it() {
-    let mut bench = Bench::opened();
-    let offset = release_of_nothing(&mut bench);
-    let late = bench.add(config());
-    bench.read(late);
-    bench.want(late, true);
-    bench.pass(60_000);
-    assert_eq!(bench.in_flight(late), 0, "nobody knows which seats are free");
+    let mut cluster = TestCluster::opened();
+    let offset = append_release_of_unknown_hold(&mut cluster);
+    let late = cluster.add_node(config());
+    cluster.read(late);
+    cluster.set_wanted(late, true);
+    cluster.advance_ms(60_000);
+    assert_eq!(cluster.in_flight(late), 0, "nobody knows which seats are free");
     assert!(
-        bench.fault(late).contains(&format!("record at offset {offset} cannot be applied")),
+        cluster.blocking_error(late).contains(&format!("record at offset {offset} cannot be applied")),
         "{}",
-        bench.fault(late)
+        cluster.blocking_error(late)
     );
-    assert!(!bench.partition(late).caught_up(), "and no snapshot is taken of it");
-    let told = BTreeSet::from([LogLocation { partition: 0, offset }]);
-    let told = bench.add(WriterConfig { pass_over: told, ..config() });
-    bench.serve(told);
-    let chained = &bench.partition(told).state().openings[&opening()];
+    assert!(!cluster.partition(late).is_caught_up(), "and no snapshot is taken of it");
+    let skipping = BTreeSet::from([LogLocation { partition: 0, offset }]);
+    let skipping = cluster.add_node(WriterConfig { pass_over: skipping, ..config() });
+    cluster.make_owner(skipping);
+    let chained = &cluster.partition(skipping).state().openings[&opening()];
     assert_eq!((chained.seq, chained.chain), (99, Hash([9; 32])), "its chain goes on behind the record");
-    bench.done(told, join(9));
+    cluster.send_ok(skipping, join(9));
 }

@@ -9,19 +9,19 @@ use usher_command::writer::{Reply, Snapshots};
 use usher_events::event::{Event, TicketState};
 use usher_events::states::BookingState;
 use usher_events::time::Timestamp;
-use usher_opening::{Command, Decision, Fact, Opening, Refusal, Resource};
+use usher_opening::{Command, CommandResult, Decision, EventEnvelope, Opening, Refusal};
 
-use crate::writer::asks::{cancel, confirm, enter, hold, join, message, request};
-use crate::writer::bench::{Bench, config};
+use crate::writer::cluster::{TestCluster, config};
+use crate::writer::commands::{cancel, confirm, enter, hold, join, message, request};
 
 /// What somebody asks, and how long after the last one.
 #[derive(Debug, Clone)]
-struct Ask {
+struct DelayedCommand {
     after_s: i64,
     command: Command,
 }
 
-fn ask(pauses: &'static [i64], payments: u32) -> impl Strategy<Value = Ask> {
+fn delayed_command(pauses: &'static [i64], payments: u32) -> impl Strategy<Value = DelayedCommand> {
     let (hold_id, visitor, seats) = (1..8_u128, 1..3_u8, prop::collection::btree_set(0..6_usize, 1..3));
     let payment = prop::sample::select(&["p-1", "p-2"][..]);
     let command = prop_oneof![
@@ -33,77 +33,83 @@ fn ask(pauses: &'static [i64], payments: u32) -> impl Strategy<Value = Ask> {
         2 => (1..8_u128, prop::option::of(0..6_usize)).prop_map(|(id, one)| cancel(id, one)),
         1 => (0..2_u8).prop_map(|day| message(&format!("Doors open at {day}"))),
     ];
-    (prop::sample::select(pauses), command).prop_map(|(after_s, command)| Ask { after_s, command })
+    (prop::sample::select(pauses), command).prop_map(|(after_s, command)| DelayedCommand { after_s, command })
 }
 
 /// An evening, and who comes after its end.
-fn history() -> impl Strategy<Value = (Vec<Ask>, Vec<Ask>)> {
-    let busy = prop::collection::vec(ask(&[0, 1, 20], 2), 10..40);
-    (busy, prop::collection::vec(ask(&[5, 61, 3_700, 3_700], 20), 5..25))
+fn history() -> impl Strategy<Value = (Vec<DelayedCommand>, Vec<DelayedCommand>)> {
+    let busy = prop::collection::vec(delayed_command(&[0, 1, 20], 2), 10..40);
+    (busy, prop::collection::vec(delayed_command(&[5, 61, 3_700, 3_700], 20), 5..25))
 }
 
 /// Time passes, and all that it brings is durable.
-fn pass(bench: &mut Bench, seconds: i64) {
-    bench.pass(seconds * 1_000);
-    while bench.in_flight(0) > 0 {
-        bench.land(0);
-        bench.tick(0);
+fn advance_and_flush(cluster: &mut TestCluster, seconds: i64) {
+    cluster.advance_ms(seconds * 1_000);
+    while cluster.in_flight(0) > 0 {
+        cluster.append_and_report(0);
+        cluster.tick(0);
     }
 }
 
 /// The opening as the log alone tells it, and when its last event was.
-fn told_by_log(bench: &Bench) -> (Opening, Timestamp) {
+fn replay_log(cluster: &TestCluster) -> (Opening, Timestamp) {
     let (mut opening, mut last_at) = (Opening::default(), Timestamp(0));
-    for stored in bench.log.records(0, 0, usize::MAX) {
+    for stored in cluster.log.records(0, 0, usize::MAX) {
         let (event, headers) = (stored.record.event().unwrap(), stored.record.headers);
         if stored.record.key.is_some() {
             last_at = last_at.max(event.at());
             let (command_id, digest) = (headers.command_id, headers.digest);
-            opening.fold(&Fact { command_id, digest, event, numbering: None, by_visitor: false }).unwrap();
+            opening
+                .fold(&EventEnvelope { command_id, digest, event, numbering: None, by_visitor: false })
+                .unwrap();
         }
     }
     (opening, last_at)
 }
 
 /// Who paid late still gets their seats five hours later.
-fn opened() -> Bench {
-    let mut bench = Bench::opened();
+fn opened_with_long_payment_grace() -> TestCluster {
+    let mut cluster = TestCluster::opened();
     let patch = serde_json::json!({ "late_payment_grace_s": 18_000 });
-    bench.done(0, Command::ChangePolicy { patch });
-    bench
+    cluster.send_ok(0, Command::ChangePolicy { patch });
+    cluster
 }
 
 /// Plays an evening until it is closed; whoever comes then is answered as the
 /// log's own opening decides. Counts what became of them, and how often the
 /// opening rested before.
-fn played(before: Vec<Ask>, after: Vec<Ask>, met: &mut BTreeMap<&'static str, usize>) {
-    let mut bench = opened();
-    for Ask { after_s, command } in before {
-        pass(&mut bench, after_s);
-        bench.ask(0, command);
-        bench.land(0);
+fn run_history(
+    before: Vec<DelayedCommand>,
+    after: Vec<DelayedCommand>,
+    outcomes: &mut BTreeMap<&'static str, usize>,
+) {
+    let mut cluster = opened_with_long_payment_grace();
+    for DelayedCommand { after_s, command } in before {
+        advance_and_flush(&mut cluster, after_s);
+        cluster.send(0, command);
+        cluster.append_and_report(0);
     }
-    bench.done(0, Command::Close);
-    for (key, Ask { after_s, command }) in (1_000..).zip(after) {
-        pass(&mut bench, after_s);
-        let is_evicted = bench.partition(0).state().evicted().count() == 1;
-        let (opening, last_at) = told_by_log(&bench);
-        let mut asked = request(command.clone(), key);
-        asked.now = bench.now.max(last_at);
-        let decided = opening.decide(&asked);
-        let token = bench.ask_again(0, command.clone(), key);
-        bench.land(0);
-        let kind = match (decided, bench.reply(token)) {
+    cluster.send_ok(0, Command::Close);
+    for (key, DelayedCommand { after_s, command }) in (1_000..).zip(after) {
+        advance_and_flush(&mut cluster, after_s);
+        let is_evicted = cluster.partition(0).state().evicted().count() == 1;
+        let (opening, last_at) = replay_log(&cluster);
+        let mut submitted = request(command.clone(), key);
+        submitted.now = cluster.now.max(last_at);
+        let decided = opening.decide(&submitted);
+        let token = cluster.send_with_key(0, command.clone(), key);
+        cluster.append_and_report(0);
+        let kind = match (decided, cluster.reply(token)) {
             (Err(expected), Some(Reply::Refused { refusal, .. })) => {
                 assert_eq!(**refusal, expected, "{command:?}");
                 "refused"
             }
             (Ok(decision), Some(Reply::Done { created, resource, .. })) => {
-                assert_eq!(**resource, told_by_log(&bench).0.resource(&command), "{command:?}");
+                assert_eq!(**resource, replay_log(&cluster).0.resource(&command), "{command:?}");
                 assert_eq!(*created, matches!(decision, Decision::Accepted(_)), "{command:?}");
                 match decision {
                     Decision::Accepted(event) => {
-                        let last = bench
+                        let last = cluster
                             .events()
                             .into_iter()
                             .rfind(|event| !matches!(event, Event::RefusalsCounted(_)));
@@ -116,7 +122,7 @@ fn played(before: Vec<Ask>, after: Vec<Ask>, met: &mut BTreeMap<&'static str, us
             (decided, reply) => panic!("{command:?} led to {decided:?}, and was answered {reply:?}"),
         };
         if is_evicted {
-            *met.entry(kind).or_default() += 1;
+            *outcomes.entry(kind).or_default() += 1;
         }
     }
 }
@@ -126,26 +132,26 @@ proptest! {
 
     #[test]
     fn whoever_comes_to_a_closed_opening_is_answered_as_if_it_had_never_rested((before, after) in history()) {
-        played(before, after, &mut BTreeMap::new());
+        run_history(before, after, &mut BTreeMap::new());
     }
 }
 
 /// Without this, the other could pass on evenings that nobody comes back to.
 #[test]
 fn those_who_come_while_it_rests_are_of_every_kind() {
-    let (mut runner, mut met) = (TestRunner::deterministic(), BTreeMap::new());
+    let (mut runner, mut outcomes) = (TestRunner::deterministic(), BTreeMap::new());
     for _ in 0..64 {
         let (before, after) = history().new_tree(&mut runner).unwrap().current();
-        played(before, after, &mut met);
+        run_history(before, after, &mut outcomes);
     }
     for kind in ["BookingConfirmed", "BookingCancelled", "RefundDue", "again", "refused"] {
-        assert!(met.get(kind).is_some_and(|count| *count >= 3), "{kind} in {met:?}");
+        assert!(outcomes.get(kind).is_some_and(|count| *count >= 3), "{kind} in {outcomes:?}");
     }
 }
 
 /// Where the opening is: in memory twice, once, or not at all.
-fn in_memory(bench: &mut Bench) -> usize {
-    let partition = bench.partition(0);
+fn copies_in_memory(cluster: &mut TestCluster) -> usize {
+    let partition = cluster.partition(0);
     let copies = partition.state().openings.len() + partition.working_copies();
     assert_eq!(partition.state().evicted().count(), usize::from(copies == 0), "it is somewhere");
     copies
@@ -153,73 +159,73 @@ fn in_memory(bench: &mut Bench) -> usize {
 
 #[test]
 fn an_opening_leaves_memory_when_it_has_been_closed_and_quiet_for_a_minute() {
-    let mut bench = Bench::opened();
-    pass(&mut bench, 580);
-    bench.done(0, hold(1, 1, &[0]));
-    pass(&mut bench, 400);
-    assert_eq!(in_memory(&mut bench), 2, "it is open");
-    bench.done(0, Command::Close);
-    pass(&mut bench, 200);
-    bench.done(0, message("Thanks for coming"));
-    pass(&mut bench, 59);
-    assert_eq!(in_memory(&mut bench), 2, "somebody may still be paying");
-    pass(&mut bench, 61);
-    assert_eq!(in_memory(&mut bench), 0);
-    let late = bench.ask(0, confirm(1, "p-1"));
-    bench.pass(120_000);
-    assert_eq!(in_memory(&mut bench), 2, "its payment is not durable yet");
-    bench.expect_unknown(late);
-    bench.land(0);
-    pass(&mut bench, 120);
-    assert_eq!(in_memory(&mut bench), 1, "who came once may come again");
-    pass(&mut bench, 3_600);
-    assert_eq!(in_memory(&mut bench), 0);
-    let again = bench.ask(0, confirm(1, "p-1"));
-    bench.land(0);
-    let Some(Reply::Done { created: false, resource, .. }) = bench.reply(again) else {
+    let mut cluster = TestCluster::opened();
+    advance_and_flush(&mut cluster, 580);
+    cluster.send_ok(0, hold(1, 1, &[0]));
+    advance_and_flush(&mut cluster, 400);
+    assert_eq!(copies_in_memory(&mut cluster), 2, "it is open");
+    cluster.send_ok(0, Command::Close);
+    advance_and_flush(&mut cluster, 200);
+    cluster.send_ok(0, message("Thanks for coming"));
+    advance_and_flush(&mut cluster, 59);
+    assert_eq!(copies_in_memory(&mut cluster), 2, "somebody may still be paying");
+    advance_and_flush(&mut cluster, 61);
+    assert_eq!(copies_in_memory(&mut cluster), 0);
+    let late = cluster.send(0, confirm(1, "p-1"));
+    cluster.advance_ms(120_000);
+    assert_eq!(copies_in_memory(&mut cluster), 2, "its payment is not durable yet");
+    cluster.expect_unknown(late);
+    cluster.append_and_report(0);
+    advance_and_flush(&mut cluster, 120);
+    assert_eq!(copies_in_memory(&mut cluster), 1, "who came once may come again");
+    advance_and_flush(&mut cluster, 3_600);
+    assert_eq!(copies_in_memory(&mut cluster), 0);
+    let again = cluster.send(0, confirm(1, "p-1"));
+    cluster.append_and_report(0);
+    let Some(Reply::Done { created: false, resource, .. }) = cluster.reply(again) else {
         panic!("it was paid")
     };
-    assert!(matches!(**resource, Resource::Booking { state: BookingState::Booked, late: true, .. }));
+    assert!(matches!(**resource, CommandResult::Booking { state: BookingState::Booked, late: true, .. }));
 }
 
 /// Passes the time until the last visit is over, and a quiet minute.
-fn fall_asleep(bench: &mut Bench) {
+fn advance_until_evicted(cluster: &mut TestCluster) {
     for _ in 0..100 {
-        pass(bench, 61);
+        advance_and_flush(cluster, 61);
     }
-    assert_eq!(in_memory(bench), 0);
+    assert_eq!(copies_in_memory(cluster), 0);
 }
 
 #[test]
 fn when_an_opening_is_over_is_told_without_waking_it() {
-    let mut bench = Bench::opened();
-    bench.done(0, Command::Close);
-    let over_at = told_by_log(&bench).0.resource(&Command::AskWhenOver);
-    fall_asleep(&mut bench);
-    let asked = bench.ask(0, Command::AskWhenOver);
-    bench.land(0);
-    let Some(Reply::Done { resource, .. }) = bench.reply(asked) else { panic!("it is known") };
+    let mut cluster = TestCluster::opened();
+    cluster.send_ok(0, Command::Close);
+    let over_at = replay_log(&cluster).0.resource(&Command::AskWhenOver);
+    advance_until_evicted(&mut cluster);
+    let submitted = cluster.send(0, Command::AskWhenOver);
+    cluster.append_and_report(0);
+    let Some(Reply::Done { resource, .. }) = cluster.reply(submitted) else { panic!("it is known") };
     assert_eq!(**resource, over_at);
-    assert_eq!(in_memory(&mut bench), 0);
+    assert_eq!(copies_in_memory(&mut cluster), 0);
 }
 
 #[test]
 fn whoever_shows_up_after_the_end_is_told_how_their_ticket_stands() {
-    let mut bench = Bench::opened();
-    bench.done(0, Command::Close);
-    fall_asleep(&mut bench);
-    let mut told = |visitor| {
+    let mut cluster = TestCluster::opened();
+    cluster.send_ok(0, Command::Close);
+    advance_until_evicted(&mut cluster);
+    let mut query_ticket = |visitor| {
         let Command::Join { ticket } = join(visitor) else { unreachable!() };
-        let asked = bench.ask(0, Command::AskTicket { ticket });
-        bench.land(0);
-        bench.reply(asked).cloned().unwrap()
+        let submitted = cluster.send(0, Command::AskTicket { ticket });
+        cluster.append_and_report(0);
+        cluster.reply(submitted).cloned().unwrap()
     };
     // Nobody let the third one in.
-    let Reply::Done { resource, .. } = told(3) else { panic!("they wait still") };
-    assert!(matches!(*resource, Resource::There { state: TicketState::Waiting, next_in_s: 60.. }));
-    let Reply::Refused { refusal, .. } = told(1) else { panic!("their visit is over") };
+    let Reply::Done { resource, .. } = query_ticket(3) else { panic!("they wait still") };
+    assert!(matches!(*resource, CommandResult::There { state: TicketState::Waiting, next_in_s: 60.. }));
+    let Reply::Refused { refusal, .. } = query_ticket(1) else { panic!("their visit is over") };
     assert_eq!(*refusal, Refusal::Gone { state: TicketState::Spent });
-    let Reply::Refused { refusal, .. } = told(9) else { panic!("nobody knows them") };
+    let Reply::Refused { refusal, .. } = query_ticket(9) else { panic!("nobody knows them") };
     assert_eq!(*refusal, Refusal::UnknownTicket);
 }
 
@@ -227,23 +233,25 @@ fn whoever_shows_up_after_the_end_is_told_how_their_ticket_stands() {
 fn who_asks_for_an_opening_that_the_disk_has_lost_is_answered_once_the_log_was_read_again() {
     let directory = tempfile::tempdir().unwrap();
     let snapshots = Snapshots::in_directory(directory.path().to_owned());
-    let mut bench = opened();
-    bench.done(0, hold(1, 1, &[0]));
-    bench.done(0, Command::Close);
-    fall_asleep(&mut bench);
-    snapshots.keep(0, bench.partition(0).state().clone()).unwrap();
-    let late = bench.add(config());
-    bench.partition(late).resume(snapshots.find(0).unwrap());
-    bench.serve(late);
+    let mut cluster = opened_with_long_payment_grace();
+    cluster.send_ok(0, hold(1, 1, &[0]));
+    cluster.send_ok(0, Command::Close);
+    advance_until_evicted(&mut cluster);
+    snapshots.save(0, cluster.partition(0).state().clone()).unwrap();
+    let late = cluster.add_node(config());
+    cluster.partition(late).resume(snapshots.load(0).unwrap());
+    cluster.make_owner(late);
     let file = std::fs::read_dir(directory.path()).unwrap().next().unwrap().unwrap().path();
     let whole = std::fs::read(&file).unwrap();
     std::fs::write(&file, vec![b'x'; whole.len()]).unwrap();
-    let asked = bench.ask(late, confirm(1, "p-1"));
-    assert!(!bench.serving(late));
-    bench.read(late);
-    bench.pass(2_000);
-    bench.take_over(late);
-    bench.land(late);
-    let Some(Reply::Done { created: true, resource, .. }) = bench.reply(asked) else { panic!("it was held") };
-    assert!(matches!(**resource, Resource::Booking { state: BookingState::Booked, .. }));
+    let submitted = cluster.send(late, confirm(1, "p-1"));
+    assert!(!cluster.is_serving(late));
+    cluster.read(late);
+    cluster.advance_ms(2_000);
+    cluster.complete_takeover(late);
+    cluster.append_and_report(late);
+    let Some(Reply::Done { created: true, resource, .. }) = cluster.reply(submitted) else {
+        panic!("it was held")
+    };
+    assert!(matches!(**resource, CommandResult::Booking { state: BookingState::Booked, .. }));
 }

@@ -11,52 +11,52 @@ use usher_events::ids::{HoldId, PaymentId};
 use usher_opening::{Command, Refusal};
 use uuid::Uuid;
 
-use crate::writer::asks::{hold, join, keys, schedule};
-use crate::writer::bench::{Bench, config};
+use crate::writer::cluster::{TestCluster, config};
+use crate::writer::commands::{draw_keys, hold, join, schedule};
 
 /// An instance beside which one runs that reads format 1, until the test says otherwise.
-fn beside_an_older_one() -> (Bench, Arc<AtomicU32>) {
+fn with_older_instance() -> (TestCluster, Arc<AtomicU32>) {
     let format = Arc::new(AtomicU32::new(1));
-    let mut bench = Bench::with(1, WriterConfig { format: Arc::clone(&format), ..config() });
-    bench.serve(0);
-    (bench, format)
+    let mut cluster = TestCluster::with_config(1, WriterConfig { format: Arc::clone(&format), ..config() });
+    cluster.make_owner(0);
+    (cluster, format)
 }
 
-fn names_seats() -> Command {
-    let Command::Schedule(mut scheduled) = schedule(&keys("k")) else { panic!("it schedules") };
+fn schedule_needing_newer_format() -> Command {
+    let Command::Schedule(mut scheduled) = schedule(&draw_keys("k")) else { panic!("it schedules") };
     scheduled.policy.booking_names_seats = true;
     Command::Schedule(scheduled)
 }
 
 #[test]
 fn an_opening_with_a_rule_that_an_older_instance_does_not_know_waits_until_that_is_gone() {
-    let (mut bench, format) = beside_an_older_one();
-    let early = bench.ask(0, names_seats());
-    bench.land(0);
-    assert_eq!(*bench.expect_refused(early).0, Refusal::OlderInstances);
-    assert_eq!(bench.events(), []);
+    let (mut cluster, format) = with_older_instance();
+    let early = cluster.send(0, schedule_needing_newer_format());
+    cluster.append_and_report(0);
+    assert_eq!(*cluster.expect_refused(early).0, Refusal::OlderInstances);
+    assert_eq!(cluster.events(), []);
     format.store(formats::NEWEST, Ordering::Relaxed);
-    bench.done(0, names_seats());
+    cluster.send_ok(0, schedule_needing_newer_format());
 }
 
 #[test]
 fn all_else_goes_on_beside_an_older_instance_and_is_written_as_that_reads_it() {
-    let (mut bench, _) = beside_an_older_one();
-    bench.done(0, schedule(&keys("k")));
-    bench.pass_to(crate::writer::asks::at(1));
-    bench.done(0, join(1));
-    bench.pass_to(crate::writer::asks::at(2));
-    bench.land(0);
-    bench.done(0, crate::writer::asks::enter(1));
-    bench.done(0, hold(1, 1, &[0]));
+    let (mut cluster, _) = with_older_instance();
+    cluster.send_ok(0, schedule(&draw_keys("k")));
+    cluster.advance_to(crate::writer::commands::at(1));
+    cluster.send_ok(0, join(1));
+    cluster.advance_to(crate::writer::commands::at(2));
+    cluster.append_and_report(0);
+    cluster.send_ok(0, crate::writer::commands::enter(1));
+    cluster.send_ok(0, hold(1, 1, &[0]));
     let started = Command::StartPayment {
         hold: HoldId(Uuid::from_u128(1)),
         payment: PaymentId(Uuid::from_u128(7)),
         pay_by: None,
     };
-    let refused = bench.ask(0, started);
-    bench.land(0);
-    assert_eq!(*bench.expect_refused(refused).0, Refusal::OlderInstances);
-    assert!(bench.events().iter().all(|event| event.format() == 1));
-    assert!(bench.events().iter().any(|event| matches!(event, Event::SeatsHeld(_))));
+    let refused = cluster.send(0, started);
+    cluster.append_and_report(0);
+    assert_eq!(*cluster.expect_refused(refused).0, Refusal::OlderInstances);
+    assert!(cluster.events().iter().all(|event| event.format() == 1));
+    assert!(cluster.events().iter().any(|event| matches!(event, Event::SeatsHeld(_))));
 }

@@ -7,48 +7,48 @@ use usher_events::event::{KeyAction, KeyChange};
 use usher_events::ids::Hash;
 use usher_events::time::Timestamp;
 
-use crate::writer::bench::{Bench, config};
+use crate::writer::cluster::{TestCluster, config};
 
 fn revocations(count: usize) -> Vec<KeyChange> {
     let action = |n| KeyAction::Revoked { name: format!("door-{n}"), sha256: Hash::default() };
     (0..count).map(|n| KeyChange { at: Timestamp(1), by: "chief".to_owned(), action: action(n) }).collect()
 }
 
-fn record(bench: &mut Bench, changes: &[KeyChange]) -> LoggedKeys {
-    let now = bench.now;
-    bench.partition(0).record_keys(changes.to_vec(), now);
-    bench.tick(0);
-    bench.land(0);
-    bench.partition(0).state().keys.clone()
+fn record_key_changes(cluster: &mut TestCluster, changes: &[KeyChange]) -> LoggedKeys {
+    let now = cluster.now;
+    cluster.partition(0).record_keys(changes.to_vec(), now);
+    cluster.tick(0);
+    cluster.append_and_report(0);
+    cluster.partition(0).state().keys.clone()
 }
 
 #[test]
 fn each_change_is_logged_once_and_the_log_is_complete_only_after_the_last() {
-    let (mut bench, changes) = (Bench::new(2), revocations(401));
-    bench.serve(0);
-    assert!(!record(&mut bench, &changes).is_complete);
-    let (logged, end) = (record(&mut bench, &changes), bench.end());
+    let (mut cluster, changes) = (TestCluster::new(2), revocations(401));
+    cluster.make_owner(0);
+    assert!(!record_key_changes(&mut cluster, &changes).is_complete);
+    let (logged, end) = (record_key_changes(&mut cluster, &changes), cluster.end_offset());
     assert_eq!(logged, LoggedKeys { changes: changes.clone(), is_complete: true });
-    record(&mut bench, &changes);
-    assert_eq!(bench.end(), end);
-    bench.read(1);
-    assert_eq!(bench.partition(1).state().keys, logged);
+    record_key_changes(&mut cluster, &changes);
+    assert_eq!(cluster.end_offset(), end);
+    cluster.read(1);
+    assert_eq!(cluster.partition(1).state().keys, logged);
 }
 
 #[test]
 fn a_deployment_without_key_changes_stays_readable_for_earlier_releases() {
-    let mut bench = Bench::new(1);
-    bench.serve(0);
-    let end = bench.end();
-    assert!(record(&mut bench, &[]).is_complete);
-    assert_eq!((bench.alive(), bench.end()), (1, end + 1));
+    let mut cluster = TestCluster::new(1);
+    cluster.make_owner(0);
+    let end = cluster.end_offset();
+    assert!(record_key_changes(&mut cluster, &[]).is_complete);
+    assert_eq!((cluster.heartbeat_count(), cluster.end_offset()), (1, end + 1));
 }
 
 #[test]
 fn nothing_is_logged_beside_an_older_instance() {
-    let mut bench = Bench::with(1, WriterConfig { format: Arc::new(2.into()), ..config() });
-    bench.serve(0);
+    let mut cluster = TestCluster::with_config(1, WriterConfig { format: Arc::new(2.into()), ..config() });
+    cluster.make_owner(0);
     for count in [0, 1] {
-        assert_eq!(record(&mut bench, &revocations(count)), LoggedKeys::default());
+        assert_eq!(record_key_changes(&mut cluster, &revocations(count)), LoggedKeys::default());
     }
 }

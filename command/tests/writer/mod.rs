@@ -1,19 +1,19 @@
 //! The writer of a partition: when it takes over, serves, answers, counts and
 //! hands over; by hand on the simulated log, and in threads on real ones.
 
-mod answering;
 mod apply_errors;
 mod archiving;
-mod asks;
-mod bench;
-mod counting;
+mod cluster;
+mod commands;
 mod eviction;
 mod formats;
+mod handover;
 mod keys;
-mod moving;
 mod priority;
+mod refusal_counts;
+mod replies;
 mod shared_snapshots;
 mod snapshots;
-mod taking_over;
+mod takeover;
 mod threads;
-mod timing;
+mod timers;

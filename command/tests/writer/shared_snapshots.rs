@@ -19,15 +19,15 @@ use usher_opening::{Command, schedule_id};
 use usher_testing::{Wait, create_database, stack_env};
 use uuid::Uuid;
 
-use crate::writer::asks::{join, keys, request, schedule_at};
+use crate::writer::commands::{draw_keys, join, request, schedule_at};
 
 const MIGRATION: &str = include_str!("../../../migrations/0025_snapshots.sql");
 
-fn id(name: &str) -> OpeningId {
+fn opening_id(name: &str) -> OpeningId {
     OpeningId::new(name).unwrap()
 }
 
-async fn run(database: &PgPool, sql: &str) {
+async fn execute_sql(database: &PgPool, sql: &str) {
     sqlx::raw_sql(AssertSqlSafe(sql.to_owned())).execute(database).await.unwrap();
 }
 
@@ -36,52 +36,53 @@ async fn empty_database() -> PgPool {
     PgPool::connect(&create_database(&stack_env("USHER_POSTGRES__URL"), &name).await).await.unwrap()
 }
 
-async fn database() -> PgPool {
+async fn migrated_database() -> PgPool {
     let database = empty_database().await;
-    run(&database, MIGRATION).await;
+    execute_sql(&database, MIGRATION).await;
     database
 }
 
 /// Each stored part, with the transaction that wrote it.
-async fn parts(database: &PgPool) -> BTreeMap<String, String> {
+async fn stored_parts(database: &PgPool) -> BTreeMap<String, String> {
     let query = sqlx::query_as("SELECT part, xmin::text FROM usher_snapshots.chunks");
     query.fetch_all(database).await.unwrap().into_iter().collect()
 }
 
 /// The openings that have been uploaded since `before`.
 async fn uploaded_since(database: &PgPool, before: &BTreeMap<String, String>) -> Vec<String> {
-    let new = parts(database).await.into_iter().filter(|(part, by)| before.get(part) != Some(by));
+    let new = stored_parts(database).await.into_iter().filter(|(part, by)| before.get(part) != Some(by));
     new.filter_map(|(part, _)| Some(part.strip_prefix("opening/")?.split_once('/')?.0.to_owned())).collect()
 }
 
 /// A log of one partition, and its owner.
-struct Sales {
+struct LogFixture {
     log: Arc<dyn Log>,
     owner: WriterThreads,
 }
 
-impl Sales {
+impl LogFixture {
     /// The openings `ballet` and `concert` are in their lobbies, and `matinee` is closed.
     async fn new() -> Self {
         let log: Arc<dyn Log> = Arc::new(SimulatedLog::new(1).node(0));
-        let sales = Self { owner: take_over(&log, None).await, log };
+        let fixture = Self { owner: take_over(&log, None).await, log };
         for name in ["ballet", "concert", "matinee"] {
-            let mut command = schedule_at(&keys("k"), Timestamp::now().plus_s(36_000));
+            let mut command = schedule_at(&draw_keys("k"), Timestamp::now().plus_s(36_000));
             let Command::Schedule(schedule) = &mut command else { panic!("it schedules") };
-            schedule.seed_commitment = keys("k").commit(&id(name), schedule_id(&id(name))).unwrap().1;
-            sales.done(name, command).await;
-            sales.done(name, join(1)).await;
+            schedule.seed_commitment =
+                draw_keys("k").commit(&opening_id(name), schedule_id(&opening_id(name))).unwrap().1;
+            fixture.send_ok(name, command).await;
+            fixture.send_ok(name, join(1)).await;
         }
-        sales.done("matinee", Command::Close).await;
-        sales
+        fixture.send_ok("matinee", Command::Close).await;
+        fixture
     }
 
-    async fn done(&self, opening: &str, command: Command) {
+    async fn send_ok(&self, opening: &str, command: Command) {
         let mut request = request(command, 1);
         if matches!(request.command, Command::Schedule(_)) {
-            request.id = schedule_id(&id(opening));
+            request.id = schedule_id(&opening_id(opening));
         }
-        let reply = self.owner.writers().decide(id(opening), request).await.unwrap();
+        let reply = self.owner.writers().decide(opening_id(opening), request).await.unwrap();
         assert!(matches!(reply, Reply::Done { .. }), "{reply:?}");
     }
 
@@ -91,7 +92,7 @@ impl Sales {
         Self { owner: take_over(&log, snapshots).await, log }
     }
 
-    async fn replayed(&self) -> PartitionState {
+    async fn replay_log(&self) -> PartitionState {
         let (mut state, end) = (PartitionState::default(), self.log.end(0).await.unwrap());
         let mut reader = self.log.read(0, 0);
         while state.position < end {
@@ -105,33 +106,36 @@ impl Sales {
     /// An instance with an empty disk.
     fn instance(&self, database: &PgPool) -> Instance {
         let disk = TempDir::new().unwrap();
-        let local = Snapshots::in_directory(disk.path().join("snapshots")).worth(1);
+        let local = Snapshots::in_directory(disk.path().join("snapshots")).min_new_records(1);
         let shared = SharedSnapshots::new(local.clone(), database.clone().into(), Arc::clone(&self.log), 1);
         Instance { local, shared, _disk: disk }
     }
 
     /// An instance that has replayed the log and written a snapshot.
-    async fn follower(&self, database: &PgPool) -> Instance {
+    async fn instance_with_snapshot(&self, database: &PgPool) -> Instance {
         let instance = self.instance(database);
-        instance.local.keep(0, self.replayed().await).unwrap();
+        instance.local.save(0, self.replay_log().await).unwrap();
         instance
     }
 
     async fn upload(&self, database: &PgPool) {
-        self.follower(database).await.shared.upload(0).await.unwrap();
+        self.instance_with_snapshot(database).await.shared.upload(0).await.unwrap();
     }
 
     /// What a new instance starts from.
     async fn download(&self, database: &PgPool) -> Option<PartitionState> {
         let instance = self.instance(database);
         instance.shared.download().await;
-        instance.local.find(0)
+        instance.local.load(0)
     }
 
     async fn assert_shared_snapshot_equals_the_log(&self, database: &PgPool) {
         let mut state = self.download(database).await.expect("there is a snapshot");
-        assert!(state.wake(&id("matinee")).unwrap(), "a closed opening is decoded only on demand");
-        let replayed = self.replayed().await;
+        assert!(
+            state.restore_evicted(&opening_id("matinee")).unwrap(),
+            "a closed opening is decoded only on demand"
+        );
+        let replayed = self.replay_log().await;
         assert!(serde_json::to_value(state).unwrap() == serde_json::to_value(replayed).unwrap());
     }
 }
@@ -143,10 +147,10 @@ struct Instance {
 }
 
 async fn take_over(log: &Arc<dyn Log>, snapshots: Option<Snapshots>) -> WriterThreads {
-    let config = WriterConfig { snapshots, ..WriterConfig::new(1, "http://one".to_owned(), keys("k")) };
+    let config = WriterConfig { snapshots, ..WriterConfig::new(1, "http://one".to_owned(), draw_keys("k")) };
     let threads = WriterThreads::start(config, Arc::clone(log)).unwrap();
-    threads.want(&[0]);
-    let (writers, opening) = (threads.writers(), id("concert"));
+    threads.set_wanted_partitions(&[0]);
+    let (writers, opening) = (threads.writers(), opening_id("concert"));
     while let owner @ (Owner::Nobody | Owner::Other(_)) = writers.owner(&opening) {
         writers.owner_changed(&opening, &owner).await;
     }
@@ -155,57 +159,57 @@ async fn take_over(log: &Arc<dyn Log>, snapshots: Option<Snapshots>) -> WriterTh
 
 #[tokio::test(flavor = "multi_thread")]
 async fn only_changed_openings_are_uploaded_and_their_old_parts_are_deleted() {
-    let (sales, database) = (Sales::new().await, database().await);
-    sales.upload(&database).await;
-    let before = parts(&database).await;
-    sales.done("concert", join(2)).await;
-    sales.upload(&database).await;
+    let (fixture, database) = (LogFixture::new().await, migrated_database().await);
+    fixture.upload(&database).await;
+    let before = stored_parts(&database).await;
+    fixture.send_ok("concert", join(2)).await;
+    fixture.upload(&database).await;
     assert_eq!(uploaded_since(&database, &before).await, ["concert"]);
-    assert_eq!(parts(&database).await.len(), before.len());
-    sales.assert_shared_snapshot_equals_the_log(&database).await;
+    assert_eq!(stored_parts(&database).await.len(), before.len());
+    fixture.assert_shared_snapshot_equals_the_log(&database).await;
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn a_takeover_changes_the_openings_that_are_not_closed() {
-    let (sales, database) = (Sales::new().await, database().await);
-    sales.upload(&database).await;
-    let before = parts(&database).await;
-    let sales = sales.restart(None).await;
-    sales.upload(&database).await;
+    let (fixture, database) = (LogFixture::new().await, migrated_database().await);
+    fixture.upload(&database).await;
+    let before = stored_parts(&database).await;
+    let fixture = fixture.restart(None).await;
+    fixture.upload(&database).await;
     assert_eq!(uploaded_since(&database, &before).await, ["ballet", "concert"]);
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn a_large_opening_is_stored_in_several_chunks() {
-    let (sales, database) = (Sales::new().await, database().await);
+    let (fixture, database) = (LogFixture::new().await, migrated_database().await);
     for _ in 0..8 {
-        let join = || Command::Join { ticket: Ticket::of_secret(&rand::random()) };
-        join_all((0..4_500).map(|_| sales.done("concert", join()))).await;
+        let join = || Command::Join { ticket: Ticket::from_secret(&rand::random()) };
+        join_all((0..4_500).map(|_| fixture.send_ok("concert", join()))).await;
     }
-    sales.upload(&database).await;
+    fixture.upload(&database).await;
     let last = sqlx::query_scalar::<_, i32>("SELECT max(n) FROM usher_snapshots.chunks");
     assert!(last.fetch_one(&database).await.unwrap() > 0);
-    let state = sales.download(&database).await.unwrap();
-    assert_eq!(state.openings[&id("concert")].opening.queue().count(TicketState::Lobby), 36_001);
+    let state = fixture.download(&database).await.unwrap();
+    assert_eq!(state.openings[&opening_id("concert")].opening.queue().count(TicketState::Lobby), 36_001);
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn concurrent_uploads_leave_the_newest_snapshot() {
-    let (sales, database) = (Sales::new().await, database().await);
+    let (fixture, database) = (LogFixture::new().await, migrated_database().await);
     let mut instances = Vec::new();
     for visitor in 2..6 {
-        sales.done("concert", join(visitor)).await;
-        instances.push(sales.follower(&database).await);
+        fixture.send_ok("concert", join(visitor)).await;
+        instances.push(fixture.instance_with_snapshot(&database).await);
     }
     try_join_all(instances.iter().map(|instance| instance.shared.upload(0))).await.unwrap();
     instances[0].shared.upload(0).await.unwrap();
-    sales.assert_shared_snapshot_equals_the_log(&database).await;
+    fixture.assert_shared_snapshot_equals_the_log(&database).await;
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn a_damaged_snapshot_is_ignored_and_replaced_by_the_next_upload() {
-    let (sales, database) = (Sales::new().await, database().await);
-    sales.upload(&database).await;
+    let (fixture, database) = (LogFixture::new().await, migrated_database().await);
+    fixture.upload(&database).await;
     for damage in [
         "UPDATE usher_snapshots.chunks SET bytes = set_byte(bytes, 20, get_byte(bytes, 20) # 1)
          WHERE part LIKE 'opening/matinee/%'",
@@ -213,110 +217,117 @@ async fn a_damaged_snapshot_is_ignored_and_replaced_by_the_next_upload() {
         "DELETE FROM usher_snapshots.chunks WHERE part LIKE 'hall/%'",
         "DELETE FROM usher_snapshots.chunks",
     ] {
-        run(&database, damage).await;
-        assert!(sales.download(&database).await.is_none(), "{damage}");
-        sales.upload(&database).await;
-        sales.assert_shared_snapshot_equals_the_log(&database).await;
+        execute_sql(&database, damage).await;
+        assert!(fixture.download(&database).await.is_none(), "{damage}");
+        fixture.upload(&database).await;
+        fixture.assert_shared_snapshot_equals_the_log(&database).await;
     }
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn a_snapshot_of_a_longer_or_shorter_log_is_ignored_and_replaced() {
-    let (shorter, longer, database) = (Sales::new().await, Sales::new().await, database().await);
-    longer.done("concert", join(2)).await;
+    let (shorter, longer, database) =
+        (LogFixture::new().await, LogFixture::new().await, migrated_database().await);
+    longer.send_ok("concert", join(2)).await;
     shorter.upload(&database).await;
-    for sales in [&longer, &shorter] {
-        assert!(sales.download(&database).await.is_none());
-        sales.upload(&database).await;
-        sales.assert_shared_snapshot_equals_the_log(&database).await;
+    for fixture in [&longer, &shorter] {
+        assert!(fixture.download(&database).await.is_none());
+        fixture.upload(&database).await;
+        fixture.assert_shared_snapshot_equals_the_log(&database).await;
     }
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn a_local_snapshot_of_another_log_is_not_uploaded_and_gives_way_to_the_shared_one() {
-    let (sales, other, database) = (Sales::new().await, Sales::new().await, database().await);
-    other.done("concert", join(2)).await;
-    sales.upload(&database).await;
-    let instance = sales.instance(&database);
-    instance.local.keep(0, other.replayed().await).unwrap();
+    let (fixture, other, database) =
+        (LogFixture::new().await, LogFixture::new().await, migrated_database().await);
+    other.send_ok("concert", join(2)).await;
+    fixture.upload(&database).await;
+    let instance = fixture.instance(&database);
+    instance.local.save(0, other.replay_log().await).unwrap();
     instance.shared.upload(0).await.unwrap();
     instance.shared.download().await;
-    assert_eq!(instance.local.find(0).unwrap().position, sales.log.end(0).await.unwrap());
+    assert_eq!(instance.local.load(0).unwrap().position, fixture.log.end(0).await.unwrap());
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn a_local_snapshot_is_replaced_only_by_a_newer_one() {
-    let (sales, database) = (Sales::new().await, database().await);
-    let behind = sales.follower(&database).await;
-    sales.done("concert", join(2)).await;
-    sales.upload(&database).await;
-    let shared = sales.log.end(0).await.unwrap();
-    sales.done("concert", join(3)).await;
-    for (instance, position) in [(behind, shared), (sales.follower(&database).await, shared + 1)] {
+    let (fixture, database) = (LogFixture::new().await, migrated_database().await);
+    let behind = fixture.instance_with_snapshot(&database).await;
+    fixture.send_ok("concert", join(2)).await;
+    fixture.upload(&database).await;
+    let shared = fixture.log.end(0).await.unwrap();
+    fixture.send_ok("concert", join(3)).await;
+    for (instance, position) in
+        [(behind, shared), (fixture.instance_with_snapshot(&database).await, shared + 1)]
+    {
         instance.shared.download().await;
-        assert_eq!(instance.local.find(0).unwrap().position, position);
+        assert_eq!(instance.local.load(0).unwrap().position, position);
     }
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn another_version_is_ignored_and_kept_until_it_has_been_unused_for_a_week() {
-    let (sales, database) = (Sales::new().await, database().await);
-    sales.upload(&database).await;
+    let (fixture, database) = (LogFixture::new().await, migrated_database().await);
+    fixture.upload(&database).await;
     let relabel = "
         INSERT INTO usher_snapshots.heads SELECT 'other', partition, position, tenure, rank FROM usher_snapshots.heads;
         UPDATE usher_snapshots.chunks SET version = 'other';
         DELETE FROM usher_snapshots.heads WHERE version <> 'other'";
-    run(&database, relabel).await;
-    assert!(sales.download(&database).await.is_none());
+    execute_sql(&database, relabel).await;
+    assert!(fixture.download(&database).await.is_none());
     for (days, expected) in [(6, 2), (8, 1)] {
-        run(&database, &format!("UPDATE usher_snapshots.heads SET used_at = now() - interval '{days} days'"))
-            .await;
-        sales.instance(&database).shared.build(&BTreeSet::new()).await.unwrap();
+        execute_sql(
+            &database,
+            &format!("UPDATE usher_snapshots.heads SET used_at = now() - interval '{days} days'"),
+        )
+        .await;
+        fixture.instance(&database).shared.build(&BTreeSet::new()).await.unwrap();
         let versions =
             sqlx::query_scalar::<_, i64>("SELECT count(DISTINCT version) FROM usher_snapshots.chunks");
         assert_eq!(versions.fetch_one(&database).await.unwrap(), expected, "after {days} days");
-        sales.assert_shared_snapshot_equals_the_log(&database).await;
+        fixture.assert_shared_snapshot_equals_the_log(&database).await;
     }
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn building_continues_from_the_shared_snapshot_and_skips_a_recent_one() {
-    let (sales, database) = (Sales::new().await, database().await);
-    let build = async || sales.instance(&database).shared.build(&BTreeSet::new()).await.unwrap();
+    let (fixture, database) = (LogFixture::new().await, migrated_database().await);
+    let build = async || fixture.instance(&database).shared.build(&BTreeSet::new()).await.unwrap();
     build().await;
-    let before = parts(&database).await;
+    let before = stored_parts(&database).await;
     build().await;
-    assert_eq!(parts(&database).await, before);
-    sales.done("ballet", join(2)).await;
+    assert_eq!(stored_parts(&database).await, before);
+    fixture.send_ok("ballet", join(2)).await;
     build().await;
     assert_eq!(uploaded_since(&database, &before).await, ["ballet"]);
-    sales.assert_shared_snapshot_equals_the_log(&database).await;
+    fixture.assert_shared_snapshot_equals_the_log(&database).await;
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn a_running_instance_uploads_the_snapshots_of_its_writers() {
-    let (sales, database) = (Sales::new().await, database().await);
-    let instance = sales.instance(&database);
+    let (fixture, database) = (LogFixture::new().await, migrated_database().await);
+    let instance = fixture.instance(&database);
     tokio::spawn(instance.shared.clone().keep_uploading());
-    let sales = sales.restart(Some(instance.local.clone())).await;
-    let uploaded = async || sales.download(&database).await.is_some();
+    let fixture = fixture.restart(Some(instance.local.clone())).await;
+    let uploaded = async || fixture.download(&database).await.is_some();
     Wait::up_to(Duration::from_secs(60)).every_ms(100).until("the upload", uploaded).await;
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn the_migration_gives_access_to_the_role_that_writes_subject_keys_and_to_no_other() {
-    let (sales, admin, suffix) = (Sales::new().await, empty_database().await, Uuid::new_v4().simple());
-    run(&admin, include_str!("../../../migrations/0003_subject_keys.sql")).await;
+    let (fixture, admin, suffix) = (LogFixture::new().await, empty_database().await, Uuid::new_v4().simple());
+    execute_sql(&admin, include_str!("../../../migrations/0003_subject_keys.sql")).await;
     let mut logins = Vec::new();
     for (role, rights) in [(format!("writer_{suffix}"), "INSERT"), (format!("reader_{suffix}"), "SELECT")] {
-        run(&admin, &format!("CREATE ROLE {role} LOGIN PASSWORD 'test'")).await;
-        run(&admin, &format!("GRANT {rights} ON usher_subjects.keys TO {role}")).await;
+        execute_sql(&admin, &format!("CREATE ROLE {role} LOGIN PASSWORD 'test'")).await;
+        execute_sql(&admin, &format!("GRANT {rights} ON usher_subjects.keys TO {role}")).await;
         logins.push(PgPool::connect_lazy_with(
             (*admin.connect_options()).clone().username(&role).password("test"),
         ));
     }
-    run(&admin, MIGRATION).await;
-    sales.upload(&logins[0]).await;
-    sales.assert_shared_snapshot_equals_the_log(&logins[0]).await;
-    assert!(sales.download(&logins[1]).await.is_none());
+    execute_sql(&admin, MIGRATION).await;
+    fixture.upload(&logins[0]).await;
+    fixture.assert_shared_snapshot_equals_the_log(&logins[0]).await;
+    assert!(fixture.download(&logins[1]).await.is_none());
 }

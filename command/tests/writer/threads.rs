@@ -18,72 +18,72 @@ use usher_log::simulated::SimulatedLog;
 use usher_opening::{Command, Refusal};
 use usher_testing::Wait;
 
-use crate::writer::asks::{enter, join, keys, message, opening, request, schedule_at, ticket};
+use crate::writer::commands::{draw_keys, enter, join, message, opening, request, schedule_at, ticket};
 
 const PARTITIONS: u32 = 4;
 
 fn config(address: &str) -> WriterConfig {
-    WriterConfig::new(PARTITIONS, address.to_owned(), keys("k"))
+    WriterConfig::new(PARTITIONS, address.to_owned(), draw_keys("k"))
 }
 
 fn start(config: WriterConfig, log: &Arc<dyn Log>) -> WriterThreads {
     WriterThreads::start(config, Arc::clone(log)).unwrap()
 }
 
-fn everything() -> Vec<u32> {
+fn all_partitions() -> Vec<u32> {
     (0..PARTITIONS).collect()
 }
 
 /// Owns everything from when it returns.
-async fn started(config: WriterConfig, log: &Arc<dyn Log>) -> WriterThreads {
+async fn start_as_owner(config: WriterConfig, log: &Arc<dyn Log>) -> WriterThreads {
     let threads = start(config, log);
-    threads.want(&everything());
-    owns(&threads.writers()).await;
+    threads.set_wanted_partitions(&all_partitions());
+    wait_until_owner(&threads.writers()).await;
     threads
 }
 
-async fn owns(writers: &Writers) {
+async fn wait_until_owner(writers: &Writers) {
     while writers.owner(&opening()) != Owner::Me {
         writers.owner_changed(&opening(), &writers.owner(&opening())).await;
     }
 }
 
 /// Closes a log, once the followers that were told to stop have let go of it.
-async fn close(log: Arc<dyn Log>) {
+async fn wait_until_released(log: Arc<dyn Log>) {
     while Arc::strong_count(&log) > 1 {
         tokio::task::yield_now().await;
     }
 }
 
-fn embedded(directory: &TempDir) -> Arc<dyn Log> {
+fn embedded_log(directory: &TempDir) -> Arc<dyn Log> {
     Arc::new(EmbeddedLog::open(&directory.path().join("log.usher"), PARTITIONS).unwrap())
 }
 
-async fn ask(writers: &Writers, command: Command, key: u128) -> Reply {
+async fn send(writers: &Writers, command: Command, key: u128) -> Reply {
     writers.decide(opening(), request(command, key)).await.unwrap()
 }
 
 /// An opening whose lobby is open for hours.
-fn in_lobby() -> Command {
-    schedule_at(&keys("k"), Timestamp::now().plus_s(36_000))
+fn schedule_with_open_lobby() -> Command {
+    schedule_at(&draw_keys("k"), Timestamp::now().plus_s(36_000))
 }
 
 /// An opening that is open, with a visitor inside.
-async fn with_visitor_inside(writers: &Writers) {
+async fn open_with_visitor_inside(writers: &Writers) {
     let opens_at = Timestamp(Timestamp::now().0 - 1_000);
-    done(writers, schedule_at(&keys("k"), opens_at)).await;
-    done(writers, join(1)).await;
+    send_ok(writers, schedule_at(&draw_keys("k"), opens_at)).await;
+    send_ok(writers, join(1)).await;
     // Admitted by a timer, as soon as there is one to admit.
-    while !matches!(ask(writers, enter(1), 1).await, Reply::Done { .. }) {}
+    while !matches!(send(writers, enter(1), 1).await, Reply::Done { .. }) {}
 }
 
-async fn done(writers: &Writers, command: Command) {
-    let reply = ask(writers, command, 99).await;
+async fn send_ok(writers: &Writers, command: Command) {
+    let reply = send(writers, command, 99).await;
     assert!(matches!(reply, Reply::Done { .. }), "{reply:?}");
 }
 
 /// What stands in the log, folded.
-async fn folded(log: &Arc<dyn Log>) -> PartitionState {
+async fn fold_log(log: &Arc<dyn Log>) -> PartitionState {
     let partition = partition_of(&opening(), PARTITIONS);
     let mut state = PartitionState::default();
     let end = log.end(partition).await.unwrap();
@@ -99,16 +99,16 @@ async fn folded(log: &Arc<dyn Log>) -> PartitionState {
 #[tokio::test(flavor = "multi_thread")]
 async fn what_is_acknowledged_is_in_the_log_when_it_is_opened_again() {
     let directory = TempDir::new().unwrap();
-    let log = embedded(&directory);
-    let threads = started(config("http://one"), &log).await;
+    let log = embedded_log(&directory);
+    let threads = start_as_owner(config("http://one"), &log).await;
     let writers = threads.writers();
-    done(&writers, in_lobby()).await;
-    let joins = (1..=50).map(|visitor| ask(&writers, join(visitor), 1));
+    send_ok(&writers, schedule_with_open_lobby()).await;
+    let joins = (1..=50).map(|visitor| send(&writers, join(visitor), 1));
     let replies = futures::future::join_all(joins).await;
     assert!(replies.iter().all(|reply| matches!(reply, Reply::Done { created: true, .. })), "{replies:?}");
     tokio::task::spawn_blocking(move || threads.stop()).await.unwrap();
-    close(log).await;
-    let state = folded(&embedded(&directory)).await;
+    wait_until_released(log).await;
+    let state = fold_log(&embedded_log(&directory)).await;
     let queue = state.openings[&opening()].opening.queue();
     assert_eq!(queue.count(TicketState::Lobby), 50);
     let position = replies.iter().filter_map(|reply| match reply {
@@ -132,20 +132,20 @@ async fn a_full_mailbox_refuses_at_once() {
     }
     assert!(matches!(writers.decide(opening(), request(join(3), 1)).await, Err(Overloaded)));
     // Once somebody serves, the two are answered, and there is room again.
-    threads.want(&everything());
+    threads.set_wanted_partitions(&all_partitions());
     for decided in waiting {
         let reply = decided.await.unwrap();
         let Reply::Refused { refusal, .. } = reply else { panic!("{reply:?}") };
         assert_eq!(*refusal, Refusal::UnknownOpening);
     }
-    done(&writers, in_lobby()).await;
+    send_ok(&writers, schedule_with_open_lobby()).await;
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn who_asks_while_nobody_serves_is_told_in_the_end_that_nobody_knows() {
     let log: Arc<dyn Log> = Arc::new(SimulatedLog::new(PARTITIONS).node(0));
     let threads = start(WriterConfig { patience: Duration::from_millis(20), ..config("http://one") }, &log);
-    let reply = ask(&threads.writers(), join(1), 1).await;
+    let reply = send(&threads.writers(), join(1), 1).await;
     assert!(matches!(reply, Reply::Unknown), "{reply:?}");
 }
 
@@ -153,21 +153,21 @@ async fn who_asks_while_nobody_serves_is_told_in_the_end_that_nobody_knows() {
 async fn the_next_owner_goes_on_where_the_last_one_ended() {
     let log = SimulatedLog::new(PARTITIONS);
     let nodes: [Arc<dyn Log>; 2] = [Arc::new(log.node(0)), Arc::new(log.node(1))];
-    let one = started(config("http://one"), &nodes[0]).await;
+    let one = start_as_owner(config("http://one"), &nodes[0]).await;
     let two = start(config("http://two"), &nodes[1]);
-    done(&one.writers(), in_lobby()).await;
-    done(&one.writers(), join(1)).await;
-    one.want(&[]);
-    two.want(&everything());
-    owns(&two.writers()).await;
-    let again = ask(&two.writers(), join(1), 1).await;
+    send_ok(&one.writers(), schedule_with_open_lobby()).await;
+    send_ok(&one.writers(), join(1)).await;
+    one.set_wanted_partitions(&[]);
+    two.set_wanted_partitions(&all_partitions());
+    wait_until_owner(&two.writers()).await;
+    let again = send(&two.writers(), join(1), 1).await;
     assert!(matches!(again, Reply::Done { created: false, .. }), "{again:?}");
-    done(&two.writers(), join(2)).await;
+    send_ok(&two.writers(), join(2)).await;
     // Whoever asks the first one is sent to the second.
     while one.writers().owner(&opening()) != Owner::Other("http://two".into()) {
         one.writers().owner_changed(&opening(), &one.writers().owner(&opening())).await;
     }
-    let reply = ask(&one.writers(), join(3), 1).await;
+    let reply = send(&one.writers(), join(3), 1).await;
     assert!(matches!(reply, Reply::Elsewhere(Owner::Other(to)) if &*to == "http://two"));
 }
 
@@ -175,26 +175,26 @@ async fn the_next_owner_goes_on_where_the_last_one_ended() {
 async fn an_owner_that_was_replaced_notices_by_itself() {
     let log = SimulatedLog::new(PARTITIONS);
     let nodes: [Arc<dyn Log>; 2] = [Arc::new(log.node(0)), Arc::new(log.node(1))];
-    let one = started(config("http://one"), &nodes[0]).await;
+    let one = start_as_owner(config("http://one"), &nodes[0]).await;
     // Nobody tells the first one.
-    let two = started(config("http://two"), &nodes[1]).await;
+    let two = start_as_owner(config("http://two"), &nodes[1]).await;
     one.writers().owner_changed(&opening(), &Owner::Me).await;
-    one.want(&[]);
-    owns(&two.writers()).await;
-    done(&two.writers(), in_lobby()).await;
+    one.set_wanted_partitions(&[]);
+    wait_until_owner(&two.writers()).await;
+    send_ok(&two.writers(), schedule_with_open_lobby()).await;
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn what_is_so_already_is_told_after_a_sign_of_life() {
     let directory = TempDir::new().unwrap();
-    let log = embedded(&directory);
-    let threads = started(config("http://one"), &log).await;
+    let log = embedded_log(&directory);
+    let threads = start_as_owner(config("http://one"), &log).await;
     let writers = threads.writers();
-    with_visitor_inside(&writers).await;
-    let before = folded(&log).await.position;
-    let reply = ask(&writers, enter(1), 1).await;
+    open_with_visitor_inside(&writers).await;
+    let before = fold_log(&log).await.position;
+    let reply = send(&writers, enter(1), 1).await;
     assert!(matches!(reply, Reply::Done { created: false, .. }), "{reply:?}");
-    let state = folded(&log).await;
+    let state = fold_log(&log).await;
     assert_eq!(state.position, before + 1);
     let partition = partition_of(&opening(), PARTITIONS);
     let last = log.read(partition, before).next().await.unwrap().remove(0);
@@ -208,18 +208,18 @@ async fn what_is_so_already_is_told_after_a_sign_of_life() {
 #[tokio::test(flavor = "multi_thread")]
 async fn whoever_stops_has_answered_what_it_took() {
     let directory = TempDir::new().unwrap();
-    let log = embedded(&directory);
-    let threads = started(config("http://one"), &log).await;
+    let log = embedded_log(&directory);
+    let threads = start_as_owner(config("http://one"), &log).await;
     let writers = threads.writers();
-    done(&writers, in_lobby()).await;
+    send_ok(&writers, schedule_with_open_lobby()).await;
     let joins: Vec<_> = (1..=20)
         .map(|visitor| {
             let writers = writers.clone();
-            tokio::spawn(async move { ask(&writers, join(visitor), 1).await })
+            tokio::spawn(async move { send(&writers, join(visitor), 1).await })
         })
         .collect();
     tokio::task::spawn_blocking(move || threads.stop()).await.unwrap();
-    let state = folded(&log).await;
+    let state = fold_log(&log).await;
     let queue = state.openings[&opening()].opening.queue();
     for (visitor, reply) in (1..).zip(futures::future::join_all(joins).await) {
         let joined = queue.ticket(&ticket(visitor)).is_some();
@@ -236,33 +236,33 @@ async fn a_log_of_another_number_of_partitions_is_refused() {
     let log = SimulatedLog::new(PARTITIONS);
     let node: Arc<dyn Log> = Arc::new(log.node(0));
     check_partition_count(&*node, PARTITIONS).await.unwrap();
-    let threads = started(config("http://one"), &node).await;
+    let threads = start_as_owner(config("http://one"), &node).await;
     check_partition_count(&*node, PARTITIONS).await.unwrap();
     let refused = check_partition_count(&*node, PARTITIONS - 1).await;
     assert!(matches!(refused, Err(StartError::PartitionCount { configured: 3, actual: 4 })), "{refused:?}");
-    done(&threads.writers(), in_lobby()).await;
-    done(&threads.writers(), message("Welcome")).await;
+    send_ok(&threads.writers(), schedule_with_open_lobby()).await;
+    send_ok(&threads.writers(), message("Welcome")).await;
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn an_instance_starts_with_whatever_is_left_of_its_snapshots() {
     let directory = TempDir::new().unwrap();
-    let log = embedded(&directory);
-    let kept = directory.path().join("snapshots");
-    let file = kept.join(format!("{}.snapshot", partition_of(&opening(), PARTITIONS)));
-    let snapshots = Some(Snapshots::in_directory(kept).worth(1));
-    let threads = started(config("http://one"), &log).await;
-    done(&threads.writers(), in_lobby()).await;
-    done(&threads.writers(), join(1)).await;
+    let log = embedded_log(&directory);
+    let snapshot_dir = directory.path().join("snapshots");
+    let file = snapshot_dir.join(format!("{}.snapshot", partition_of(&opening(), PARTITIONS)));
+    let snapshots = Some(Snapshots::in_directory(snapshot_dir).min_new_records(1));
+    let threads = start_as_owner(config("http://one"), &log).await;
+    send_ok(&threads.writers(), schedule_with_open_lobby()).await;
+    send_ok(&threads.writers(), join(1)).await;
     tokio::task::spawn_blocking(move || threads.stop()).await.unwrap();
-    for left in ["nothing", "all", "a part"] {
-        if left == "a part" {
+    for remaining in ["nothing", "all", "a part"] {
+        if remaining == "a part" {
             fs::write(&file, &fs::read(&file).unwrap()[..100]).unwrap();
         }
         let config = WriterConfig { snapshots: snapshots.clone(), ..config("http://one") };
-        let threads = started(config, &log).await;
-        let again = ask(&threads.writers(), join(1), 1).await;
-        assert!(matches!(again, Reply::Done { created: false, .. }), "{left}: {again:?}");
+        let threads = start_as_owner(config, &log).await;
+        let again = send(&threads.writers(), join(1), 1).await;
+        assert!(matches!(again, Reply::Done { created: false, .. }), "{remaining}: {again:?}");
         Wait::DEFAULT.every_ms(5).until("the snapshot", async || file.exists()).await;
         tokio::task::spawn_blocking(move || threads.stop()).await.unwrap();
     }

@@ -12,17 +12,17 @@ mod crowd;
 use std::cell::RefCell;
 use std::time::Instant;
 
-use usher_audit::judge::Judge;
+use usher_audit::validation::LogValidator;
 
-use crowd::{Log, VISITORS, most_memory_mib};
+use crowd::{LogGenerator, VISITORS, peak_memory_mib};
 
 /// As in the binary.
 #[global_allocator]
 static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 
 /// The CPU time of this process or thread, which Linux counts in hundredths of a second.
-fn cpu_s(of: &str) -> f64 {
-    let stat = std::fs::read_to_string(format!("/proc/{of}/stat")).unwrap();
+fn cpu_s(proc_entry: &str) -> f64 {
+    let stat = std::fs::read_to_string(format!("/proc/{proc_entry}/stat")).unwrap();
     let times = stat.rsplit_once(") ").unwrap().1.split(' ').skip(11).take(2);
     times.map(|ticks| ticks.parse::<f64>().unwrap() / 100.0).sum()
 }
@@ -33,23 +33,23 @@ fn main() {
         let rules = cpu_s("thread-self");
         [start.elapsed().as_secs_f64(), rules, cpu_s("self") - rules]
     };
-    let (mut judge, spent) = (Judge::default(), RefCell::new([0.0; 3]));
-    let mut log = Log::new(|records| {
+    let (mut validator, spent) = (LogValidator::default(), RefCell::new([0.0; 3]));
+    let mut log = LogGenerator::new(|records| {
         let before = clocks();
-        judge.see_all(0, records, |_| {}).unwrap();
+        validator.validate_batch(0, records, |_| {}).unwrap();
         for ((spent, after), before) in spent.borrow_mut().iter_mut().zip(clocks()).zip(before) {
             *spent += after - before;
         }
-        assert_eq!(judge.referee.violations().first(), None);
+        assert_eq!(validator.referee.violations().first(), None);
     });
     for opening in 1..=11 {
         let before = log.offset;
-        log.plays(opening, VISITORS * 3 / 10);
+        log.generate_opening(opening, VISITORS * 3 / 10);
         let [wall, rules, others] = spent.take().map(|spent| spent * 1e6 / (log.offset - before) as f64);
         println!(
             "{} events; a million took {wall:.2} s (CPU: rules {rules:.2} s, other threads {others:.2} s); {} MiB at most",
             log.offset,
-            most_memory_mib()
+            peak_memory_mib()
         );
     }
 }

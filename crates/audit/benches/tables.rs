@@ -9,33 +9,34 @@ mod crowd;
 
 use std::time::{Duration, Instant};
 
-use usher_audit::judge::{Judge, Seen};
-use usher_audit::tables::Recorded;
+use usher_audit::tables::TableSource;
+use usher_audit::validation::{LogValidator, RecordClass};
 
-use crowd::{Log, VISITORS, most_memory_mib};
+use crowd::{LogGenerator, VISITORS, peak_memory_mib};
 
 /// As in the binary.
 #[global_allocator]
 static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 
 fn main() {
-    let (mut judge, mut recorded, mut took) = (Judge::default(), Recorded::default(), Duration::ZERO);
-    let mut log = Log::new(|records| {
+    let (mut validator, mut source, mut took) =
+        (LogValidator::default(), TableSource::default(), Duration::ZERO);
+    let mut log = LogGenerator::new(|records| {
         let begun = Instant::now();
         for stored in records {
-            if let Seen::Counted(counted) = judge.see(0, stored).unwrap() {
-                recorded.see(&counted);
+            if let RecordClass::Counted(valid_record) = validator.validate(0, stored).unwrap() {
+                source.apply(&valid_record);
             }
         }
         took += begun.elapsed();
     });
-    log.plays(1, VISITORS);
+    log.generate_opening(1, VISITORS);
     let events = log.offset;
-    println!("{events} events were read in {:.1} s; {} MiB at most", took.as_secs_f64(), most_memory_mib());
-    for table in recorded.tables() {
+    println!("{events} events were read in {:.1} s; {} MiB at most", took.as_secs_f64(), peak_memory_mib());
+    for table in source.tables() {
         let (name, begun) = (table.name, Instant::now());
         let rows = table.rows.count();
         println!("{rows:>9} rows of {name} in {:.2} s", begun.elapsed().as_secs_f64());
     }
-    println!("{} MiB at most", most_memory_mib());
+    println!("{} MiB at most", peak_memory_mib());
 }

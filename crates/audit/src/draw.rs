@@ -9,7 +9,8 @@ mod quicknet;
 mod tests;
 mod tree;
 
-pub use checks::{Check, Published, all, kept};
-pub(crate) use log::{is_signed, opens, order_of, root_of};
+pub use crate::deprecated::draw::*;
+pub use checks::{CheckResult, PublishedDraw, check_unchanged, run_checks};
+pub(crate) use log::{compute_drawn_order, matches_commitment, merkle_root_of, verify_beacon};
 pub use published::{Draw, Proof};
 pub(crate) use quicknet::BeaconError;

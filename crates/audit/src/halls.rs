@@ -2,6 +2,7 @@
 
 use std::sync::{Arc, OnceLock};
 
+pub use crate::deprecated::halls::*;
 use hashbrown::HashMap;
 use usher_events::event::{Event, HallChanged, HouseSeatsReleased, ShowingChanged};
 use usher_events::ids::{PlanName, SeatId, ShowingId};
@@ -28,7 +29,7 @@ impl Hall {
     fn new(plan: &Plan, keeps_plan: bool) -> Self {
         let seats: Vec<SeatId> = plan.seating.seats().map(|seat| seat.seat_guid.clone()).collect();
         let index: HashMap<SeatId, u32> = seats.iter().cloned().zip(0..).collect();
-        let blocked = plan.details.blocked_at_first();
+        let blocked = plan.details.initially_blocked();
         let blocked = blocked.into_iter().filter_map(|seat| index.get(seat).copied()).collect();
         let prices = if keeps_plan { plan.details.prices() } else { Prices::default() };
         let plan = keeps_plan.then(|| Box::new(plan.clone()));
@@ -72,23 +73,24 @@ impl Hall {
     }
 
     /// The seats that only the house can hold in `showing`.
-    pub(crate) fn kept(&self, showing: &Showing) -> impl Iterator<Item = u32> {
+    pub(crate) fn house_seats(&self, showing: &Showing) -> impl Iterator<Item = u32> {
         let kinds = self.plan.iter().flat_map(|plan| &plan.details.kinds);
-        let kept = kinds.filter(|(seat, kind)| **kind == SeatKind::House && !showing.released.contains(seat));
-        kept.filter_map(|(seat, _)| self.find(seat))
+        let house_seats =
+            kinds.filter(|(seat, kind)| **kind == SeatKind::House && !showing.released.contains(seat));
+        house_seats.filter_map(|(seat, _)| self.find(seat))
     }
 
     /// The seats that somebody may mean by `name`: its id, or what people call it.
-    pub fn named(&self, name: &str) -> Vec<u32> {
+    pub fn seats_named(&self, name: &str) -> Vec<u32> {
         if let Ok(Some(seat)) = SeatId::new(name).map(|id| self.find(&id)) {
             return vec![seat];
         }
-        let plain = |text: &str| {
+        let normalize = |text: &str| {
             let letters = text.chars().filter(|letter| letter.is_alphanumeric());
             letters.flat_map(char::to_uppercase).collect::<String>()
         };
-        let name = plain(name);
-        (0..).zip(self.labels()).filter(|(_, label)| plain(label) == name).map(|(seat, _)| seat).collect()
+        let name = normalize(name);
+        (0..).zip(self.labels()).filter(|(_, label)| normalize(label) == name).map(|(seat, _)| seat).collect()
     }
 
     /// Where a seat is in the plan.
@@ -99,7 +101,7 @@ impl Hall {
 
 /// A showing with its hall.
 #[derive(Debug, Clone)]
-pub struct Shown {
+pub struct ShowingState {
     /// The showing.
     pub showing: Showing,
     /// Where it is.
@@ -109,21 +111,21 @@ pub struct Shown {
 /// All of one opening.
 #[derive(Debug, Default)]
 pub struct Halls {
-    seats_alone: bool,
+    without_plans: bool,
     plans: HashMap<PlanName, Arc<Hall>>,
     /// In the order in which they were added.
-    pub showings: Vec<Shown>,
-    at: HashMap<ShowingId, u32>,
+    pub showings: Vec<ShowingState>,
+    showing_indexes: HashMap<ShowingId, u32>,
 }
 
 impl Halls {
     /// Without plans, for whoever neither draws halls nor tells prices.
-    pub fn seats_alone() -> Self {
-        Self { seats_alone: true, ..Self::default() }
+    pub fn without_plans() -> Self {
+        Self { without_plans: true, ..Self::default() }
     }
 
     /// Takes note of halls and showings that are added; how many showings are new.
-    pub fn see(&mut self, event: &Event) -> usize {
+    pub fn apply(&mut self, event: &Event) -> usize {
         match event {
             Event::OpeningScheduled(event) => {
                 event.plans.iter().for_each(|(name, plan)| self.add_plan(name, plan));
@@ -137,8 +139,9 @@ impl Halls {
             Event::ShowingChanged(ShowingChanged { showing, .. })
             | Event::HallChanged(HallChanged { showing, .. })
             | Event::HouseSeatsReleased(HouseSeatsReleased { showing, .. }) => {
-                if let Some((at, hall)) = self.find(&showing.showing).zip(self.plans.get(&showing.plan)) {
-                    self.showings[at as usize] = Shown { showing: showing.clone(), hall: Arc::clone(hall) };
+                if let Some((index, hall)) = self.find(&showing.showing).zip(self.plans.get(&showing.plan)) {
+                    self.showings[index as usize] =
+                        ShowingState { showing: showing.clone(), hall: Arc::clone(hall) };
                 }
                 0
             }
@@ -147,13 +150,14 @@ impl Halls {
     }
 
     fn add_plan(&mut self, name: &PlanName, plan: &Plan) {
-        self.plans.insert(name.clone(), Arc::new(Hall::new(plan, !self.seats_alone)));
+        self.plans.insert(name.clone(), Arc::new(Hall::new(plan, !self.without_plans)));
     }
 
     fn add_showing(&mut self, showing: &Showing) -> usize {
         let Some(hall) = self.plans.get(&showing.plan) else { return 0 };
-        self.at.insert(showing.showing.clone(), u32::try_from(self.showings.len()).unwrap_or(u32::MAX));
-        self.showings.push(Shown { showing: showing.clone(), hall: Arc::clone(hall) });
+        self.showing_indexes
+            .insert(showing.showing.clone(), u32::try_from(self.showings.len()).unwrap_or(u32::MAX));
+        self.showings.push(ShowingState { showing: showing.clone(), hall: Arc::clone(hall) });
         1
     }
 
@@ -164,35 +168,35 @@ impl Halls {
 
     /// Before a showing's new hall is seen: its place in the list, and where each of its seats
     /// will be.
-    pub fn moved(&self, showing: &Showing) -> Option<(u32, Vec<Option<u32>>)> {
-        let (at, new) = (self.find(&showing.showing)?, self.hall(&showing.plan)?);
-        Some((at, self.shown(at)?.hall.seats.iter().map(|seat| new.find(seat)).collect()))
+    pub fn seat_mapping(&self, showing: &Showing) -> Option<(u32, Vec<Option<u32>>)> {
+        let (index, new) = (self.find(&showing.showing)?, self.hall(&showing.plan)?);
+        Some((index, self.showing_at(index)?.hall.seats.iter().map(|seat| new.find(seat)).collect()))
     }
 
     /// A showing's place in the list.
     pub fn find(&self, showing: &ShowingId) -> Option<u32> {
-        self.at.get(showing).copied()
+        self.showing_indexes.get(showing).copied()
     }
 
     /// The showing at a place of the list.
-    pub fn shown(&self, at: u32) -> Option<&Shown> {
-        self.showings.get(at as usize)
+    pub fn showing_at(&self, index: u32) -> Option<&ShowingState> {
+        self.showings.get(index as usize)
     }
 
     /// The id of a seat.
     pub fn seat(&self, showing: u32, seat: u32) -> Option<&SeatId> {
-        self.shown(showing)?.hall.seats.get(seat as usize)
+        self.showing_at(showing)?.hall.seats.get(seat as usize)
     }
 
     /// What people call some seats of a showing, as `G7 G8`.
-    pub fn called(&self, showing: u32, seats: &[u32]) -> String {
-        let Some(shown) = self.shown(showing) else { return String::new() };
-        let labels = seats.iter().filter_map(|seat| shown.hall.labels().get(*seat as usize));
+    pub fn seat_labels(&self, showing: u32, seats: &[u32]) -> String {
+        let Some(state) = self.showing_at(showing) else { return String::new() };
+        let labels = seats.iter().filter_map(|seat| state.hall.labels().get(*seat as usize));
         labels.map(|label| &**label).collect::<Vec<_>>().join(" ")
     }
 
     /// The ids of some seats of a showing.
-    pub fn ids(&self, showing: u32, seats: &[u32]) -> Vec<&SeatId> {
+    pub fn seat_ids(&self, showing: u32, seats: &[u32]) -> Vec<&SeatId> {
         seats.iter().filter_map(|seat| self.seat(showing, *seat)).collect()
     }
 }

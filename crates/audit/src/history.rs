@@ -4,12 +4,12 @@
 mod exceptions;
 mod hold_log;
 mod outages;
+mod past_state;
 mod prices;
 mod sales;
 mod seats;
 mod showings;
 mod stock;
-mod then;
 
 use std::collections::HashMap;
 use std::sync::Arc;
@@ -17,7 +17,7 @@ use std::sync::Arc;
 use usher_events::event::{
     DrawHeld, Event, OpeningRescheduled, OpeningScheduled, PolicyChanged, RefusalsCounted, TicketState,
 };
-use usher_events::ids::{ActedBy, Hash, OpeningId, Ticket};
+use usher_events::ids::{ActorHeader, Hash, OpeningId, Ticket};
 use usher_events::ledger::{self, Cause};
 use usher_events::policy::Policy;
 use usher_events::time::Timestamp;
@@ -27,18 +27,22 @@ use usher_log::record::Offset;
 
 use crate::draw;
 use crate::halls::Halls;
-use crate::judge::Counted;
+use crate::validation::ValidRecord;
 
-pub(crate) use exceptions::Exception;
+pub use crate::deprecated::history::*;
+pub(crate) use exceptions::RelaxedRule;
 pub(crate) use hold_log::{HoldChange, HoldRecord};
-pub use prices::{Sums, add, sums};
-pub use sales::{Booking, Cancelled, End, Hold, Later, Owed, Refund, Sales, Span, Stay};
-pub use seats::{Holder, Lost};
-pub use stock::Stock;
+pub use prices::{CurrencyTotals, add_totals, currency_totals};
+pub use sales::{
+    BookedSeatPeriod, Booking, BookingFollowUp, Cancellation, Hold, HoldEnd, HoldSpan, Refund, RefundAmount,
+    Sales,
+};
+pub use seats::{SeatHolder, SeatLossReason};
+pub use stock::SeatCounts;
 
 /// When something happened, and where the log says so.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord)]
-pub struct Moment {
+pub struct EventTime {
     pub at: Timestamp,
     pub offset: Offset,
 }
@@ -50,14 +54,14 @@ pub struct Visitor {
     pub ticket: Ticket,
     /// From 1; 0 is none yet.
     pub number: u32,
-    pub joined: Moment,
+    pub joined: EventTime,
     /// As of the last record.
     pub state: TicketState,
 }
 
 /// How a place became what it is.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum How {
+pub enum TransitionCause {
     Joined,
     /// Got its number in the draw.
     Drawn,
@@ -84,10 +88,10 @@ pub enum How {
 
 /// Something that happened to a place in line.
 #[derive(Debug, Clone, Copy)]
-pub struct Step {
+pub struct TicketTransition {
     pub visitor: u32,
-    pub when: Moment,
-    pub how: How,
+    pub when: EventTime,
+    pub how: TransitionCause,
     /// What it is from then on.
     pub became: TicketState,
     /// Until when there was time for what comes next.
@@ -96,16 +100,16 @@ pub struct Step {
 
 /// Something that happened to the opening itself, or that staff did.
 #[derive(Debug, Clone)]
-pub struct Act {
-    pub when: Moment,
+pub struct OpeningEvent {
+    pub when: EventTime,
     /// `kind:name`.
     pub actor: Box<str>,
     pub event: Arc<Event>,
 }
 
-impl Act {
+impl OpeningEvent {
     /// Whether a person of the staff did it.
-    pub fn is_by_hand(&self) -> bool {
+    pub fn is_by_staff(&self) -> bool {
         ["operator:", "merchant:"].iter().any(|kind| self.actor.starts_with(kind))
     }
 }
@@ -124,33 +128,33 @@ pub struct History {
     /// As it was announced.
     pub scheduled: Option<Arc<Event>>,
     pub drawn: Option<Arc<Event>>,
-    pub acts: Vec<Act>,
+    pub acts: Vec<OpeningEvent>,
     pub visitors: Vec<Visitor>,
     /// What happened to them, in order.
-    pub steps: Vec<Step>,
+    pub steps: Vec<TicketTransition>,
     pub sales: Sales,
     /// What was refused, counted about once a minute.
-    pub refusals: Vec<(Moment, RefusalsCounted)>,
+    pub refusals: Vec<(EventTime, RefusalsCounted)>,
     /// Changes of writer while visitors were being admitted, choosing or paying. The log does not say when the
     /// former writer stopped, so each is the longest time for which it can have been down.
     pub outages: Vec<(Timestamp, Timestamp)>,
     /// How many records count; the first one and the last one with their chain values.
     pub records: u64,
-    pub first: (Moment, Hash),
-    pub last: (Moment, Hash),
+    pub first: (EventTime, Hash),
+    pub last: (EventTime, Hash),
     /// Joins under a limit per source that had neither a claim nor a source.
     pub joins_without_source: u64,
     /// The actor, where staff, a shop or the gate ended a visit.
     pub(crate) visits_ended_by: HashMap<Offset, Box<str>>,
     limits_sources: bool,
-    changes: stock::Changes,
+    stock_changes: stock::SeatChanges,
     is_taken_over: bool,
     hold_log: Vec<HoldRecord>,
     /// The first place of each person with a claim.
     subjects: HashMap<Hash, u32>,
     /// For each place with a claim, the first place of the same person.
-    persons: HashMap<u32, u32>,
-    places: HashMap<Ticket, u32>,
+    first_visitor_of_person: HashMap<u32, u32>,
+    visitor_indexes: HashMap<Ticket, u32>,
     /// Whom the draw is about.
     cohort: Vec<Ticket>,
     cohort_root: Hash,
@@ -158,229 +162,270 @@ pub struct History {
 
 impl History {
     /// Takes note of the next event that counts.
-    pub fn see(&mut self, counted: &Counted<'_>) {
-        let (headers, event) = (&counted.stored.record.headers, &counted.event);
-        let when = Moment { at: event.at(), offset: counted.stored.offset };
+    pub fn apply(&mut self, valid_record: &ValidRecord<'_>) {
+        let (headers, event) = (&valid_record.stored.record.headers, &valid_record.event);
+        let when = EventTime { at: event.at(), offset: valid_record.stored.offset };
         if self.records == 0 {
-            (self.opening, self.partition) = (Some(counted.opening.clone()), counted.partition);
+            (self.opening, self.partition) = (Some(valid_record.opening.clone()), valid_record.partition);
             self.first = (when, headers.chain);
         }
         if std::mem::take(&mut self.is_taken_over) {
-            self.note_outage(event);
+            self.record_outage(event);
         }
         self.records += 1;
         self.last = (when, headers.chain);
         if let Event::HallChanged(event) = &**event
-            && let Some((showing, moved)) = self.halls.moved(&event.showing)
-            && let Some(shown) = self.halls.shown(showing)
+            && let Some((showing, moved)) = self.halls.seat_mapping(&event.showing)
+            && let Some(shown) = self.halls.showing_at(showing)
         {
-            self.sales.reseat(showing, &shown.hall, &moved);
+            self.sales.remap_seats(showing, &shown.hall, &moved);
         }
         if let Event::OpeningScheduled(OpeningScheduled { policy, .. })
         | Event::PolicyChanged(PolicyChanged { policy, .. }) = &**event
         {
             self.limits_sources = policy.max_per_source.is_some();
         }
-        let added = self.halls.see(event);
-        self.happened(when, event, &headers.actor);
-        let entries = ledger::entries(event, Some(ActedBy::read(&headers.actor)));
-        self.changes.see(when, event, &entries, &self.halls, added);
+        let added = self.halls.apply(event);
+        self.apply_queue_event(when, event, &headers.actor);
+        let entries = ledger::entries(event, Some(ActorHeader::parse(&headers.actor)));
+        self.stock_changes.apply(when, event, &entries, &self.halls, added);
         for entry in &entries {
             let visitor = entry.ticket.and_then(|ticket| self.find(&ticket));
-            self.sales.see((when, event.kind(), &headers.actor), entry, &self.halls, visitor);
+            self.sales.apply((when, event.kind(), &headers.actor), entry, &self.halls, visitor);
             self.log_hold(when, &headers.actor, entry);
         }
-        let is_act = entries.first().is_some_and(|entry| match entry.cause {
+        let is_staff_action = entries.first().is_some_and(|entry| match entry.cause {
             Cause::Blocked(_) | Cause::Unblocked => !matches!(**event, Event::HouseSeatsReleased(_)),
             Cause::MovedFrom { .. } | Cause::Cancelled => true,
             Cause::Held => entry.is_house(),
             _ => false,
         });
         // Keeping seats blocked changes no seat, so it has no entry.
-        if is_act || matches!(**event, Event::SeatsBlocked(_)) {
-            self.act(when, &headers.actor, event);
+        if is_staff_action || matches!(**event, Event::SeatsBlocked(_)) {
+            self.record_opening_event(when, &headers.actor, event);
         }
     }
 
-    fn act(&mut self, when: Moment, actor: &str, event: &Arc<Event>) {
-        self.acts.push(Act { when, actor: actor.into(), event: Arc::clone(event) });
+    fn record_opening_event(&mut self, when: EventTime, actor: &str, event: &Arc<Event>) {
+        self.acts.push(OpeningEvent { when, actor: actor.into(), event: Arc::clone(event) });
     }
 
-    fn happened(&mut self, when: Moment, event: &Arc<Event>, actor: &str) {
+    fn apply_queue_event(&mut self, when: EventTime, event: &Arc<Event>, actor: &str) {
         match &**event {
             Event::OpeningScheduled(_) => {
                 self.scheduled = Some(Arc::clone(event));
-                self.act(when, actor, event);
+                self.record_opening_event(when, actor, event);
             }
-            Event::RefusalsCounted(counted) => self.refusals.push((when, counted.clone())),
+            Event::RefusalsCounted(refusals) => self.refusals.push((when, refusals.clone())),
             Event::VisitorJoined(joined) => {
                 let state = if joined.number.is_some() { TicketState::Waiting } else { TicketState::Lobby };
                 let visitor = u32::try_from(self.visitors.len()).unwrap_or(u32::MAX);
                 let (ticket, number) = (joined.ticket, joined.number.unwrap_or(0));
                 let is_unknown = joined.source.is_none() && joined.subject.is_none();
                 self.joins_without_source += u64::from(self.limits_sources && is_unknown);
-                self.places.insert(ticket, visitor);
+                self.visitor_indexes.insert(ticket, visitor);
                 if let Some(subject) = joined.subject {
-                    self.persons.insert(visitor, *self.subjects.entry(subject).or_insert(visitor));
+                    self.first_visitor_of_person
+                        .insert(visitor, *self.subjects.entry(subject).or_insert(visitor));
                 }
                 self.visitors.push(Visitor { ticket, number, joined: when, state });
-                self.steps.push(Step { visitor, when, how: How::Joined, became: state, until: None });
+                self.steps.push(TicketTransition {
+                    visitor,
+                    when,
+                    how: TransitionCause::Joined,
+                    became: state,
+                    until: None,
+                });
             }
             Event::TicketMoved(moved) => {
-                if let Some(visitor) = self.places.get(&moved.from).copied() {
-                    self.places.insert(moved.to, visitor);
+                if let Some(visitor) = self.visitor_indexes.get(&moved.from).copied() {
+                    self.visitor_indexes.insert(moved.to, visitor);
                     self.visitors[visitor as usize].ticket = moved.to;
                 }
-                self.step(when, &moved.to, How::Moved, moved.state, None);
+                self.record_transition(when, &moved.to, TransitionCause::Moved, moved.state, None);
             }
             Event::LobbyClosed(closed) => {
                 let lobby = self.visitors.iter().filter(|place| place.number == 0 && !place.state.is_final());
                 self.cohort = lobby.map(|place| place.ticket).collect();
                 self.cohort.sort_unstable();
                 self.cohort_root = closed.cohort_root;
-                self.act(when, actor, event);
+                self.record_opening_event(when, actor, event);
             }
             Event::DrawHeld(drawn) => {
-                self.number_lobby(when, drawn);
+                self.assign_draw_numbers(when, drawn);
                 self.drawn = Some(Arc::clone(event));
-                self.act(when, actor, event);
+                self.record_opening_event(when, actor, event);
             }
             Event::VisitorsAdmitted(admitted) => {
-                for one in &admitted.admitted {
+                for admission in &admitted.admitted {
                     let until = Some(admitted.enter_by);
-                    self.step(when, &one.ticket, How::Admitted, TicketState::Admitted, until);
+                    self.record_transition(
+                        when,
+                        &admission.ticket,
+                        TransitionCause::Admitted,
+                        TicketState::Admitted,
+                        until,
+                    );
                 }
                 if admitted.admission.is_some() {
-                    self.act(when, actor, event);
+                    self.record_opening_event(when, actor, event);
                 }
             }
             Event::AdmissionsExpired(expired) => {
-                expired.away.iter().for_each(|it| self.step(when, it, How::Missed, TicketState::Away, None));
-                expired
-                    .spent
-                    .iter()
-                    .for_each(|it| self.step(when, it, How::Missed, TicketState::Spent, None));
+                expired.away.iter().for_each(|it| {
+                    self.record_transition(when, it, TransitionCause::Missed, TicketState::Away, None)
+                });
+                expired.spent.iter().for_each(|it| {
+                    self.record_transition(when, it, TransitionCause::Missed, TicketState::Spent, None)
+                });
             }
             Event::VisitorsWentAway(away) => {
                 away.tickets.iter().for_each(|it| {
-                    self.step(when, it, How::FellSilent, TicketState::Away, None);
+                    self.record_transition(when, it, TransitionCause::FellSilent, TicketState::Away, None);
                 });
             }
-            Event::VisitorsReturned(back) => {
-                for ticket in &back.tickets {
-                    let visitor = self.places.get(ticket).and_then(|at| self.visitors.get(*at as usize));
+            Event::VisitorsReturned(returned) => {
+                for ticket in &returned.tickets {
+                    let visitor =
+                        self.visitor_indexes.get(ticket).and_then(|at| self.visitors.get(*at as usize));
                     let numbered = visitor.is_some_and(|visitor| visitor.number > 0);
                     let became = if numbered { TicketState::Waiting } else { TicketState::Lobby };
-                    self.step(when, ticket, How::CameBack, became, None);
+                    self.record_transition(when, ticket, TransitionCause::CameBack, became, None);
                 }
             }
             Event::VisitorEntered(entered) => {
                 let until = Some(entered.leave_by);
-                self.step(when, &entered.ticket, How::Entered, TicketState::Inside, until);
+                self.record_transition(
+                    when,
+                    &entered.ticket,
+                    TransitionCause::Entered,
+                    TicketState::Inside,
+                    until,
+                );
             }
-            Event::VisitorLeft(left) => self.step(when, &left.ticket, How::Left, left.state, None),
+            Event::VisitorLeft(left) => {
+                self.record_transition(when, &left.ticket, TransitionCause::Left, left.state, None)
+            }
             Event::VisitsEnded(ended) => {
-                let how = if actor.starts_with("timer:") { How::TimeUp } else { How::WentOut };
-                if how == How::WentOut && !actor.starts_with("visitor:") {
+                let cause = if actor.starts_with("timer:") {
+                    TransitionCause::TimeUp
+                } else {
+                    TransitionCause::WentOut
+                };
+                if cause == TransitionCause::WentOut && !actor.starts_with("visitor:") {
                     self.visits_ended_by.insert(when.offset, actor.into());
                 }
-                ended.visits.iter().for_each(|visit| self.step(when, &visit.ticket, how, visit.state, None));
-            }
-            Event::BookingConfirmed(booked) if booked.visit_ended => {
-                self.step(when, &booked.ticket, How::Booked, TicketState::Done, None);
-            }
-            Event::VisitorWaitlisted(listed) => {
-                self.step(when, &listed.ticket, How::Waitlisted, TicketState::Waiting, None);
-            }
-            Event::TicketsRemoved(removed) => {
-                removed
+                ended
                     .visits
                     .iter()
-                    .for_each(|visit| self.step(when, &visit.ticket, How::Removed, visit.state, None));
-                self.act(when, actor, event);
+                    .for_each(|visit| self.record_transition(when, &visit.ticket, cause, visit.state, None));
             }
-            Event::SourceRuled(_) | setup_events!() => self.act(when, actor, event),
+            Event::BookingConfirmed(booked) if booked.visit_ended => {
+                self.record_transition(
+                    when,
+                    &booked.ticket,
+                    TransitionCause::Booked,
+                    TicketState::Done,
+                    None,
+                );
+            }
+            Event::VisitorWaitlisted(listed) => {
+                self.record_transition(
+                    when,
+                    &listed.ticket,
+                    TransitionCause::Waitlisted,
+                    TicketState::Waiting,
+                    None,
+                );
+            }
+            Event::TicketsRemoved(removed) => {
+                removed.visits.iter().for_each(|visit| {
+                    self.record_transition(when, &visit.ticket, TransitionCause::Removed, visit.state, None)
+                });
+                self.record_opening_event(when, actor, event);
+            }
+            Event::SourceRuled(_) | setup_events!() => self.record_opening_event(when, actor, event),
             sale_events!() | writer_events!() => {}
         }
     }
 
-    fn step(
+    fn record_transition(
         &mut self,
-        when: Moment,
+        when: EventTime,
         ticket: &Ticket,
-        how: How,
+        cause: TransitionCause,
         became: TicketState,
         until: Option<Timestamp>,
     ) {
-        let Some(visitor) = self.places.get(ticket).copied() else { return };
+        let Some(visitor) = self.visitor_indexes.get(ticket).copied() else { return };
         self.visitors[visitor as usize].state = became;
-        self.steps.push(Step { visitor, when, how, became, until });
+        self.steps.push(TicketTransition { visitor, when, how: cause, became, until });
     }
 
-    fn number_lobby(&mut self, when: Moment, drawn: &DrawHeld) {
+    fn assign_draw_numbers(&mut self, when: EventTime, drawn: &DrawHeld) {
         let beacon = drawn.beacon.as_ref().map(|value| &value.randomness);
         let cohort = std::mem::take(&mut self.cohort);
-        let order = draw::order_of(&drawn.seed, &self.cohort_root, beacon, cohort);
+        let order = draw::compute_drawn_order(&drawn.seed, &self.cohort_root, beacon, cohort);
         for (number, ticket) in (1..).zip(order) {
-            let Some(visitor) = self.places.get(&ticket).copied() else { continue };
+            let Some(visitor) = self.visitor_indexes.get(&ticket).copied() else { continue };
             let place = &mut self.visitors[visitor as usize];
             place.number = number;
             if place.state == TicketState::Lobby {
                 place.state = TicketState::Waiting;
             }
-            let (how, became) = (How::Drawn, place.state);
-            self.steps.push(Step { visitor, when, how, became, until: None });
+            let (cause, became) = (TransitionCause::Drawn, place.state);
+            self.steps.push(TicketTransition { visitor, when, how: cause, became, until: None });
         }
     }
 
     /// The place of a ticket, also of one that was exchanged for another.
     pub fn find(&self, ticket: &Ticket) -> Option<u32> {
-        self.places.get(ticket).copied()
+        self.visitor_indexes.get(ticket).copied()
     }
 
     /// How many visitors booked, whether or not they cancelled later.
-    pub fn buyers(&self) -> usize {
+    pub fn buyer_count(&self) -> usize {
         let buyers =
-            self.sales.bookings.iter().filter_map(|booking| self.sales.hold_of(booking.hold).visitor);
+            self.sales.bookings.iter().filter_map(|booking| self.sales.hold_by_index(booking.hold).visitor);
         buyers.collect::<std::collections::HashSet<u32>>().len()
     }
 
     /// The opening as it was announced.
-    pub fn announced(&self) -> Option<&OpeningScheduled> {
+    pub fn initial_schedule(&self) -> Option<&OpeningScheduled> {
         if let Event::OpeningScheduled(event) = self.scheduled.as_deref()? { Some(event) } else { None }
     }
 
     /// What people read, as it was last.
     pub fn title(&self) -> &str {
-        let renamed = self.rescheduled().map(|event| event.title.as_str());
-        renamed.or_else(|| self.announced().map(|event| event.title.as_str())).unwrap_or_default()
+        let renamed = self.last_reschedule().map(|event| event.title.as_str());
+        renamed.or_else(|| self.initial_schedule().map(|event| event.title.as_str())).unwrap_or_default()
     }
 
     /// The last change of its title or times.
-    fn rescheduled(&self) -> Option<&OpeningRescheduled> {
+    fn last_reschedule(&self) -> Option<&OpeningRescheduled> {
         let mut events = self.acts.iter().rev().map(|act| &*act.event);
         events.find_map(|event| if let Event::OpeningRescheduled(event) = event { Some(event) } else { None })
     }
 
     /// When it opens and when it closes, as it was scheduled last.
-    fn times(&self) -> (Timestamp, Timestamp) {
-        let last = self.rescheduled().map(|event| (event.opens_at, event.closes_at));
-        let last = last.or_else(|| self.announced().map(|event| (event.opens_at, event.closes_at)));
+    fn opening_times(&self) -> (Timestamp, Timestamp) {
+        let last = self.last_reschedule().map(|event| (event.opens_at, event.closes_at));
+        let last = last.or_else(|| self.initial_schedule().map(|event| (event.opens_at, event.closes_at)));
         last.unwrap_or_default()
     }
 
     /// When the lobby had to close.
     pub fn opened_at(&self) -> Timestamp {
-        self.times().0
+        self.opening_times().0
     }
 
     /// When the sale has to be over.
     pub fn closes_at(&self) -> Timestamp {
-        self.times().1
+        self.opening_times().1
     }
 
     /// When the sale was closed.
-    pub(crate) fn closed(&self) -> Option<Moment> {
+    pub(crate) fn closed(&self) -> Option<EventTime> {
         self.acts.iter().find(|act| matches!(*act.event, Event::OpeningClosed(_))).map(|act| act.when)
     }
 
@@ -392,9 +437,9 @@ impl History {
 
     /// How long each waited for the first call, in milliseconds: from the opening on, or
     /// from coming if that was later.
-    pub fn waits(&self) -> Vec<Option<i64>> {
+    pub fn admission_waits_ms(&self) -> Vec<Option<i64>> {
         let (began, mut waits) = (self.began_at(), vec![None; self.visitors.len()]);
-        for step in self.steps.iter().filter(|step| step.how == How::Admitted) {
+        for step in self.steps.iter().filter(|step| step.how == TransitionCause::Admitted) {
             let from = self.visitors[step.visitor as usize].joined.at.max(began);
             waits[step.visitor as usize].get_or_insert(step.when.at.ms_since(from));
         }
@@ -402,7 +447,7 @@ impl History {
     }
 
     /// The rules with the time from which on they were in force, in order.
-    pub fn policies(&self) -> impl Iterator<Item = (Moment, &Policy)> {
+    pub fn policies(&self) -> impl Iterator<Item = (EventTime, &Policy)> {
         self.acts.iter().filter_map(|act| {
             let (Event::OpeningScheduled(OpeningScheduled { policy, .. })
             | Event::PolicyChanged(PolicyChanged { policy, .. })) = &*act.event

@@ -8,17 +8,18 @@ mod deadlines;
 mod deprecated;
 pub mod draw;
 pub mod evidence;
+pub mod formatting;
 pub mod halls;
 pub mod history;
-pub mod judge;
 mod messages;
 pub mod published_heads;
-pub mod referee;
 pub mod report;
+pub mod rule_checker;
 pub mod tables;
+pub mod validation;
 pub mod what_if;
 pub mod why;
-pub mod words;
 
+pub use crate::deprecated::root::*;
 #[allow(deprecated)]
 pub use crate::deprecated::told;

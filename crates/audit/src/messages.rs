@@ -5,7 +5,7 @@ use std::sync::LazyLock;
 use fluent_bundle::concurrent::FluentBundle;
 use fluent_bundle::{FluentArgs, FluentResource, FluentValue};
 
-use crate::words::{Language, count};
+use crate::formatting::{Language, format_count};
 
 const ENGLISH: [&str; 2] =
     [include_str!("../messages/en/report.ftl"), include_str!("../messages/en/why.ftl")];
@@ -26,7 +26,7 @@ fn bundle(locale: &str, files: [&str; 2]) -> FluentBundle<FluentResource> {
     // Terminals show the isolation marks, and neither language is written from right to left.
     bundle.set_use_isolating(false);
     bundle.set_formatter(Some(|value, _| match value {
-        FluentValue::Number(number) => number.as_string().parse::<u64>().ok().map(count),
+        FluentValue::Number(number) => number.as_string().parse::<u64>().ok().map(format_count),
         _ => None,
     }));
     for file in files {

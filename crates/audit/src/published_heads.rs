@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+pub use crate::deprecated::published_heads::*;
 use serde::{Deserialize, Serialize};
 use usher_events::ids::{Hash, OpeningId};
 use usher_log::Partition;
@@ -9,7 +10,7 @@ use usher_log::record::Offset;
 
 /// Where an opening's chain stood at a position, as a receipt or a checkpoint tells.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Head {
+pub struct ChainHead {
     /// Which opening.
     pub opening: OpeningId,
     /// In which partition.
@@ -24,16 +25,16 @@ pub struct Head {
 
 /// Heads that a log has yet to come to.
 #[derive(Debug, Default)]
-pub(crate) struct PublishedHeads(BTreeMap<Partition, BTreeMap<Offset, Vec<Head>>>);
+pub(crate) struct PublishedHeads(BTreeMap<Partition, BTreeMap<Offset, Vec<ChainHead>>>);
 
 impl PublishedHeads {
-    pub(crate) fn add(&mut self, head: Head) {
+    pub(crate) fn add(&mut self, head: ChainHead) {
         let heads = self.0.entry(head.partition).or_default();
         heads.entry(head.position).or_default().push(head);
     }
 
     /// Those that a partition has come to, if everything before `position` is read.
-    pub(crate) fn due(&mut self, partition: Partition, position: Offset) -> Vec<Head> {
+    pub(crate) fn take_due(&mut self, partition: Partition, position: Offset) -> Vec<ChainHead> {
         let Some(heads) = self.0.get_mut(&partition) else { return Vec::new() };
         if heads.first_key_value().is_none_or(|(first, _)| *first > position) {
             return Vec::new();
@@ -43,7 +44,7 @@ impl PublishedHeads {
     }
 
     /// Those that are left.
-    pub(crate) fn left(&mut self) -> Vec<Head> {
+    pub(crate) fn take_remaining(&mut self) -> Vec<ChainHead> {
         std::mem::take(&mut self.0).into_values().flat_map(BTreeMap::into_values).flatten().collect()
     }
 }

@@ -3,6 +3,8 @@
 //! The same records of the opening, evidence, language and time zone give the same bytes. Nothing may depend
 //! on other openings, because an extract has to give the same report as the whole log.
 
+pub use crate::deprecated::report::*;
+
 /// A message from `messages/*/report.ftl` in the page's language.
 macro_rules! t {
     ($page:expr, $($message:tt)*) => { $crate::messages::say!($page.report.language, $($message)*) };
@@ -14,6 +16,7 @@ mod changed_rules;
 mod checks;
 mod drawing;
 mod figures;
+mod incidents;
 mod limits;
 mod money;
 mod order;
@@ -25,38 +28,37 @@ mod seats;
 mod staff_actions;
 mod timeline;
 mod verdict;
-mod wrong;
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use maud::{DOCTYPE, Markup, PreEscaped, html};
 use sha2::{Digest as _, Sha256};
 use usher_events::event::{Event, LobbyClosed};
-use usher_events::ids::ActedBy;
+use usher_events::ids::ActorHeader;
 use usher_events::time::Timestamp;
 
-use crate::history::{Act, History};
-use crate::judge::Judge;
-use crate::referee::Rule;
-use crate::words::{Clock, Language, name};
+use crate::formatting::{Language, TimeFormatter, api_name};
+use crate::history::{History, OpeningEvent};
+use crate::rule_checker::Rule;
+use crate::validation::LogValidator;
 
-pub use benefits::{Benefit, BenefitKind, Case, TemporaryRule};
-pub use figures::Figures;
-pub use limits::{Question, Unprovable};
+pub use benefits::{Benefit, BenefitCase, BenefitKind, TemporaryRule};
+pub use figures::ReportFigures;
+pub use limits::{Unprovable, UnprovableKind};
 pub use removals::{Removal, SourceRuling};
 
 const STYLE: &str = include_str!("report/page.css");
 /// The most rows of a table, unless it sets its own limit.
-const ROWS: usize = 50;
+const MAX_TABLE_ROWS: usize = 50;
 /// The most seats or queue numbers that one sentence names.
-const NAMED: usize = 12;
+const MAX_NAMED_ITEMS: usize = 12;
 
 /// The inputs of a report.
 #[derive(Debug, Clone, Copy)]
 pub struct Report<'a> {
     pub history: &'a History,
-    pub judge: &'a Judge,
-    pub clock: &'a Clock,
+    pub judge: &'a LogValidator,
+    pub clock: &'a TimeFormatter,
     pub language: Language,
     /// The version of usher.
     pub version: &'a str,
@@ -64,13 +66,13 @@ pub struct Report<'a> {
 
 impl<'a> Report<'a> {
     /// The figures for programs.
-    pub fn figures(&self) -> Figures {
-        Figures::of(self, false)
+    pub fn figures(&self) -> ReportFigures {
+        ReportFigures::from_report(self, false)
     }
 
     /// The page.
     pub fn html(&self) -> String {
-        Page::new(*self, self.figures()).html()
+        ReportPage::new(*self, self.figures()).html()
     }
 
     /// The same report without free text typed by staff, which can contain names.
@@ -85,28 +87,28 @@ pub struct WithoutReasons<'a>(Report<'a>);
 
 impl WithoutReasons<'_> {
     /// The figures for programs.
-    pub fn figures(&self) -> Figures {
-        Figures::of(&self.0, true)
+    pub fn figures(&self) -> ReportFigures {
+        ReportFigures::from_report(&self.0, true)
     }
 
     /// The page.
     pub fn html(&self) -> String {
-        Page::new(self.0, self.figures()).html()
+        ReportPage::new(self.0, self.figures()).html()
     }
 }
 
 /// A report that is being rendered. Each module adds its section.
-struct Page<'a> {
+struct ReportPage<'a> {
     report: Report<'a>,
     history: &'a History,
-    clock: &'a Clock,
-    figures: Figures,
+    clock: &'a TimeFormatter,
+    figures: ReportFigures,
     /// When the sale opened, or is scheduled to. Charts count from there.
     opened: Timestamp,
 }
 
 /// A hash that may wrap.
-fn code(hash: &impl ToString) -> Markup {
+fn hash_markup(hash: &impl ToString) -> Markup {
     let digits = hash.to_string();
     let parts = (0..digits.len()).step_by(8).filter_map(|at| digits.get(at..at + 8));
     html! { code { @for part in parts { (part) wbr; } } }
@@ -117,13 +119,13 @@ fn figure(title: &str, caption: &str, content: Markup) -> Markup {
 }
 
 /// An actor header without its reason: `kind:name`.
-fn who(actor: &str) -> String {
-    let ActedBy { kind, name, .. } = ActedBy::read(actor);
+fn actor_without_reason(actor: &str) -> String {
+    let ActorHeader { kind, name, .. } = ActorHeader::parse(actor);
     format!("{kind}:{name}")
 }
 
-impl<'a> Page<'a> {
-    fn new(report: Report<'a>, figures: Figures) -> Self {
+impl<'a> ReportPage<'a> {
+    fn new(report: Report<'a>, figures: ReportFigures) -> Self {
         Self {
             report,
             history: report.history,
@@ -134,7 +136,7 @@ impl<'a> Page<'a> {
     }
 
     fn html(&self) -> String {
-        let Figures { opening, records, chain, .. } = &self.figures;
+        let ReportFigures { opening, records, chain, .. } = &self.figures;
         // The footer goes into the style sheet unescaped: an opening id has no quotes or angle brackets.
         let footer = t!(self, "footer", opening = opening.as_str(), records = *records, chain = &chain[..32]);
         let style = STYLE.replace("THE-LOG", &footer);
@@ -151,11 +153,11 @@ impl<'a> Page<'a> {
                     style { (PreEscaped(&style)) }
                 }
                 body {
-                    (self.verdict())
+                    (self.verdict_header())
                     main {
-                        (self.halls()) (self.broken()) (self.checks()) (self.benefits()) (self.timeline())
-                        (self.order()) (self.draw()) (self.removals()) (self.seats()) (self.money())
-                        (self.staff_actions()) (self.wrong()) (self.proof())
+                        (self.halls_figure()) (self.violations_section()) (self.checks_section()) (self.benefits_section()) (self.timeline_section())
+                        (self.order_section()) (self.draw_section()) (self.removals_section()) (self.seats_section()) (self.money_section())
+                        (self.staff_actions_section()) (self.incidents_section()) (self.proof_section())
                     }
                 }
             }
@@ -175,7 +177,7 @@ impl<'a> Page<'a> {
         &self,
         class: &str,
         columns: &[&str],
-        most: usize,
+        max_rows: usize,
         items: impl ExactSizeIterator<Item = T>,
         cells: impl Fn(T) -> Markup,
     ) -> Markup {
@@ -183,19 +185,19 @@ impl<'a> Page<'a> {
         html! {
             @if all > 0 {
                 table class=(class) {
-                    (self.columns(columns))
-                    tbody { @for item in items.take(most) { "\n" tr { (cells(item)) } } }
+                    (self.table_header(columns))
+                    tbody { @for item in items.take(max_rows) { "\n" tr { (cells(item)) } } }
                 }
-                (self.not_listed(all.saturating_sub(most)))
+                (self.omitted_rows_note(all.saturating_sub(max_rows)))
             }
         }
     }
 
-    fn columns(&self, columns: &[&str]) -> Markup {
+    fn table_header(&self, columns: &[&str]) -> Markup {
         html! {
             thead { tr {
                 @for column in columns {
-                    th.n[matches!(*column, "count" | "amount")] scope="col" {
+                    th.count_with_unit[matches!(*column, "count" | "amount")] scope="col" {
                         (t!(self, &format!("column-{column}")))
                     }
                 }
@@ -203,12 +205,12 @@ impl<'a> Page<'a> {
         }
     }
 
-    fn not_listed(&self, rest: usize) -> Markup {
+    fn omitted_rows_note(&self, rest: usize) -> Markup {
         html! { @if rest > 0 { p.note { (t!(self, "not-listed", n = rest)) } } }
     }
 
     /// A count with its unit, such as `2 seats`.
-    fn n(&self, unit: &str, number: impl TryInto<u64>) -> String {
+    fn count_with_unit(&self, unit: &str, number: impl TryInto<u64>) -> String {
         t!(self, &format!("n-{unit}"), n = number.try_into().unwrap_or_default())
     }
 
@@ -230,24 +232,24 @@ impl<'a> Page<'a> {
     }
 
     fn duration(&self, ms: i64) -> String {
-        if ms < 1_000 { t!(self, "unit-ms", n = ms.max(0)) } else { self.report.language.lasting(ms) }
+        if ms < 1_000 { t!(self, "unit-ms", n = ms.max(0)) } else { self.report.language.format_duration(ms) }
     }
 
     /// `operator kim`.
     fn actor(&self, actor: &str) -> String {
-        let ActedBy { kind, name, .. } = ActedBy::read(actor);
+        let ActorHeader { kind, name, .. } = ActorHeader::parse(actor);
         t!(self, "actor", kind = kind, name = name)
     }
 
     /// The title of a showing, or its hall and start where the title does not identify it.
-    fn showing(&self, at: u32) -> String {
-        let Some(shown) = self.history.halls.shown(at) else { return String::new() };
-        let (title, starts_at) = (&shown.showing.title, shown.showing.starts_at);
+    fn showing_name(&self, at: u32) -> String {
+        let Some(state) = self.history.halls.showing_at(at) else { return String::new() };
+        let (title, starts_at) = (&state.showing.title, state.showing.starts_at);
         let same = self.history.halls.showings.iter().filter(|other| other.showing.title == *title).count();
         if same > 1 || title == self.history.title() {
             return format!(
                 "{}, {} {}",
-                shown.hall.name(),
+                state.hall.name(),
                 self.clock.day(starts_at),
                 self.clock.minute(starts_at)
             );
@@ -256,19 +258,19 @@ impl<'a> Page<'a> {
     }
 
     /// `G7 G8 (Evening)`.
-    fn seats_at(&self, showing: u32, seats: &[u32]) -> String {
-        let (named, rest) = seats.split_at(seats.len().min(NAMED));
-        let named = self.and_more(self.history.halls.called(showing, named), rest.len());
-        format!("{named} ({})", self.showing(showing)).trim_start().to_owned()
+    fn seats_with_showing(&self, showing: u32, seats: &[u32]) -> String {
+        let (named, rest) = seats.split_at(seats.len().min(MAX_NAMED_ITEMS));
+        let named = self.and_more(self.history.halls.seat_labels(showing, named), rest.len());
+        format!("{named} ({})", self.showing_name(showing)).trim_start().to_owned()
     }
 
-    fn held(&self, rule: Rule) -> bool {
-        self.report.judge.referee.broken_of(rule) == 0
+    fn rule_holds(&self, rule: Rule) -> bool {
+        self.report.judge.referee.violations_of_rule(rule) == 0
     }
 
     /// The heading of a section about one rule.
-    fn answer(&self, rule: Rule) -> String {
-        t!(self, &format!("{}-{}", name(&rule), if self.held(rule) { "held" } else { "broken" }))
+    fn rule_heading(&self, rule: Rule) -> String {
+        t!(self, &format!("{}-{}", api_name(&rule), if self.rule_holds(rule) { "held" } else { "broken" }))
     }
 
     /// False for a gate, or an opening without showings so far.
@@ -276,12 +278,12 @@ impl<'a> Page<'a> {
         !self.history.halls.showings.is_empty()
     }
 
-    fn first_act(&self, kind: &str) -> Option<&'a Act> {
+    fn first_event_of_kind(&self, kind: &str) -> Option<&'a OpeningEvent> {
         self.history.acts.iter().find(|act| act.event.kind() == kind)
     }
 
-    fn lobby(&self) -> Option<&'a LobbyClosed> {
-        if let Event::LobbyClosed(event) = &*self.first_act("LobbyClosed")?.event {
+    fn lobby_closed_event(&self) -> Option<&'a LobbyClosed> {
+        if let Event::LobbyClosed(event) = &*self.first_event_of_kind("LobbyClosed")?.event {
             Some(event)
         } else {
             None

@@ -2,7 +2,7 @@
 //! views in Postgres (`migrations/0009_seat_events.sql` and later).
 
 mod bookings;
-mod notes;
+mod ledger_details;
 mod openings;
 mod seats;
 mod times;
@@ -13,12 +13,13 @@ use std::collections::BTreeMap;
 use serde_json::Value;
 use usher_events::time::Timestamp;
 
+pub use crate::deprecated::tables::*;
 use crate::history::{History, is_rehearsal};
-use crate::judge::Counted;
+use crate::validation::ValidRecord;
 
 /// What a column holds. Each may be empty.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Kind {
+pub enum ColumnType {
     Yes,
     Whole,
     Decimal,
@@ -94,23 +95,23 @@ pub type Row = Vec<Cell>;
 /// A table whose rows are made as they are asked for.
 pub struct Table<'a> {
     pub name: &'static str,
-    pub columns: Vec<(&'static str, Kind)>,
+    pub columns: Vec<(&'static str, ColumnType)>,
     pub rows: Box<dyn Iterator<Item = Row> + 'a>,
 }
 
 impl<'a> Table<'a> {
     /// Each row says first which opening it is of, and last up to where the log was read.
-    fn of(
+    fn new(
         history: &History,
         name: &'static str,
-        columns: &[(&'static str, Kind)],
+        columns: &[(&'static str, ColumnType)],
         rows: impl Iterator<Item = Row> + 'a,
     ) -> Self {
-        let opening = [Cell::from(history.name()), history.is_rehearsal().into()];
+        let opening = [Cell::from(history.opening_name()), history.is_rehearsal().into()];
         let as_of = Cell::from(history.as_of());
-        let mut all = vec![("opening", Kind::Text), ("rehearsal", Kind::Yes)];
+        let mut all = vec![("opening", ColumnType::Text), ("rehearsal", ColumnType::Yes)];
         all.extend(columns);
-        all.push(("as_of", Kind::Text));
+        all.push(("as_of", ColumnType::Text));
         let rows = rows.map(move |row| opening.iter().cloned().chain(row).chain([as_of.clone()]).collect());
         Self { name, columns: all, rows: Box::new(rows) }
     }
@@ -118,16 +119,16 @@ impl<'a> Table<'a> {
 
 /// Everything that the tables of one opening are made from.
 #[derive(Debug, Default)]
-pub struct Recorded {
+pub struct TableSource {
     history: History,
-    notes: notes::Notes,
+    notes: ledger_details::LedgerDetails,
 }
 
-impl Recorded {
+impl TableSource {
     /// Takes note of the opening's next event.
-    pub fn see(&mut self, counted: &Counted<'_>) {
-        self.history.see(counted);
-        self.notes.see(self.history.last.0, &counted.event, &self.history);
+    pub fn apply(&mut self, valid_record: &ValidRecord<'_>) {
+        self.history.apply(valid_record);
+        self.notes.apply(self.history.last.0, &valid_record.event, &self.history);
     }
 
     /// The opening's history.
@@ -138,40 +139,40 @@ impl Recorded {
     /// All tables, in the same order for every opening.
     pub fn tables(&self) -> impl Iterator<Item = Table<'_>> {
         let more: [fn(&Self) -> Table<'_>; 5] = [
-            |recorded| visitors::visitors(&recorded.history),
-            bookings::bookings,
-            bookings::refunds,
-            bookings::check_ins,
-            bookings::showings,
+            |source| visitors::visitors_table(&source.history),
+            bookings::bookings_table,
+            bookings::refunds_table,
+            bookings::check_ins_table,
+            bookings::showings_table,
         ];
-        all(&self.history).into_iter().chain(more.into_iter().map(|table| table(self)))
+        history_tables(&self.history).into_iter().chain(more.into_iter().map(|table| table(self)))
     }
 }
 
 /// The tables of totals and holds, for which a history is enough. [`Recorded::tables`] has all tables.
-pub fn all(history: &History) -> Vec<Table<'_>> {
+pub fn history_tables(history: &History) -> Vec<Table<'_>> {
     vec![
-        times::openings(history),
-        times::changes(history),
-        times::waiting(history),
-        seats::holds(history),
-        seats::wanted(history),
-        seats::sales(history),
-        openings::sell_through(history),
-        openings::openings(history),
-        openings::estimates(history),
+        times::openings_table(history),
+        times::changes_table(history),
+        times::waiting_table(history),
+        seats::holds_table(history),
+        seats::demand_table(history),
+        seats::sales_table(history),
+        openings::sell_through_table(history),
+        openings::opening_summary_table(history),
+        openings::estimates_table(history),
     ]
 }
 
 impl History {
-    fn name(&self) -> String {
+    fn opening_name(&self) -> String {
         self.opening.as_ref().map(ToString::to_string).unwrap_or_default()
     }
 
     /// Whether `usher rehearse` played it.
     pub fn is_rehearsal(&self) -> bool {
-        let title = self.announced().map_or("", |event| event.title.as_str());
-        is_rehearsal(&self.name(), title)
+        let title = self.initial_schedule().map_or("", |event| event.title.as_str());
+        is_rehearsal(&self.opening_name(), title)
     }
 
     /// Everything before it is in the tables.
@@ -186,7 +187,7 @@ fn seconds(ms: i64) -> f64 {
 }
 
 /// JSON as text, in the order in which databases write its fields.
-fn json(value: &impl serde::Serialize) -> Cell {
+fn json_cell(value: &impl serde::Serialize) -> Cell {
     let fields: BTreeMap<String, Value> =
         serde_json::to_value(value).and_then(serde_json::from_value).unwrap_or_default();
     serde_json::to_string(&fields).unwrap_or_default().into()

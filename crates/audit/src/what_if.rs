@@ -5,16 +5,17 @@
 //! themselves: they do what somebody else did, who is chosen by their ticket.
 //! Any free seats will do for anybody.
 
-mod people;
-mod play;
+mod behaviour;
+mod simulation;
 
 use serde::Serialize;
 
+pub use crate::deprecated::what_if::*;
 use crate::history::{Booking, History};
 
 /// Rules that are to be tried; none are as they were.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize)]
-pub struct Rules {
+pub struct RuleOverrides {
     pub capacity: Option<u32>,
     pub admissions_per_minute: Option<u32>,
     pub hold_for_s: Option<u32>,
@@ -23,7 +24,7 @@ pub struct Rules {
 
 /// How an evening went. Times are in milliseconds.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
-pub struct Outcome {
+pub struct SaleOutcome {
     /// From the opening until nineteen of twenty seats were sold, if they were.
     pub mostly_sold_after_ms: Option<i64>,
     /// From the opening on; none if seats were left.
@@ -42,8 +43,8 @@ pub struct Outcome {
 }
 
 /// The value below which `part` of a hundred are.
-fn at_part(sorted: &[i64], part: usize) -> i64 {
-    let at = (sorted.len() * part).div_ceil(100).saturating_sub(1);
+fn percentile(sorted: &[i64], percent: usize) -> i64 {
+    let at = (sorted.len() * percent).div_ceil(100).saturating_sub(1);
     sorted.get(at).copied().unwrap_or(0)
 }
 
@@ -52,23 +53,23 @@ fn is_mostly_sold(sold: i64, for_sale: i64) -> bool {
     for_sale > 0 && sold * 20 >= for_sale * 19
 }
 
-impl Outcome {
-    fn waited(mut self, mut waits: Vec<i64>) -> Self {
+impl SaleOutcome {
+    fn with_waits(mut self, mut waits: Vec<i64>) -> Self {
         waits.sort_unstable();
-        (self.half_waited_ms, self.most_waited_ms) = (at_part(&waits, 50), at_part(&waits, 95));
+        (self.half_waited_ms, self.most_waited_ms) = (percentile(&waits, 50), percentile(&waits, 95));
         self
     }
 
     /// How it was, by the same measures.
-    pub fn of(history: &History) -> Self {
+    pub fn actual(history: &History) -> Self {
         let opened = history.began_at();
-        let waits = history.waits();
+        let waits = history.admission_waits_ms();
         let called = waits.iter().flatten().count();
-        let bought = |booking: &Booking| history.sales.hold_of(booking.hold).visitor;
-        let mut buyers: Vec<u32> = history.sales.bookings.iter().filter_map(bought).collect();
+        let buyer_of = |booking: &Booking| history.sales.hold_by_index(booking.hold).visitor;
+        let mut buyers: Vec<u32> = history.sales.bookings.iter().filter_map(buyer_of).collect();
         buyers.sort_unstable();
         buyers.dedup();
-        let stock = history.stock(None);
+        let stock = history.seat_counts(None);
         let mostly = stock.iter().find(|stock| is_mostly_sold(stock.sold, stock.for_sale));
         Self {
             mostly_sold_after_ms: mostly.map(|stock| stock.when.at.ms_since(opened)),
@@ -79,11 +80,11 @@ impl Outcome {
             buyers: buyers.len(),
             ..Self::default()
         }
-        .waited(waits.into_iter().flatten().collect())
+        .with_waits(waits.into_iter().flatten().collect())
     }
 
     /// How it would have been under these rules.
-    pub fn under(history: &History, rules: &Rules) -> Self {
-        play::play(history, rules)
+    pub fn simulate(history: &History, rules: &RuleOverrides) -> Self {
+        simulation::run_simulation(history, rules)
     }
 }

@@ -3,34 +3,35 @@
 mod availability;
 mod booking;
 mod hold;
-mod line;
 mod seat;
+mod ticket;
 mod wait;
 
 use std::fmt;
 
-use usher_events::ids::{ActedBy, Ticket};
+use usher_events::ids::{ActorHeader, Ticket};
 use usher_events::time::Timestamp;
 
+use crate::formatting::{Language, TimeFormatter};
 use crate::halls::Hall;
-use crate::history::{Act, History, Moment};
+use crate::history::{EventTime, History, OpeningEvent};
 use crate::messages::say;
-use crate::words::{Clock, Language};
 
+pub use crate::deprecated::why::*;
 #[allow(deprecated)]
 pub use crate::deprecated::{Teller, Told};
 
 /// A sentence, and where the log says so.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Statement {
-    pub when: Moment,
+    pub when: EventTime,
     pub event: &'static str,
     pub says: String,
 }
 
 /// What is told of a ticket, a seat or a booking.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
-pub struct Story {
+pub struct Explanation {
     pub title: String,
     pub told: Vec<Statement>,
     /// What follows from it.
@@ -40,7 +41,7 @@ pub struct Story {
 /// Why there is no story.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 #[error("{}", self.text(Language::English))]
-pub enum Unknown {
+pub enum ExplainError {
     Ticket(Ticket),
     /// The name, and an example of a valid one.
     Seat(String, String),
@@ -49,7 +50,7 @@ pub enum Unknown {
     Booking(String),
 }
 
-impl Unknown {
+impl ExplainError {
     /// The error message in a language.
     pub fn text(&self, language: Language) -> String {
         match self.clone() {
@@ -65,46 +66,46 @@ impl Unknown {
 #[derive(Debug, Clone, Copy)]
 pub struct Explainer<'a> {
     pub history: &'a History,
-    pub clock: &'a Clock,
+    pub clock: &'a TimeFormatter,
 }
 
 impl<'a> Explainer<'a> {
     /// The same explanations in a chosen language.
-    pub fn in_language(&self, language: Language) -> Narrator<'a> {
-        Narrator { history: self.history, clock: self.clock, language }
+    pub fn in_language(&self, language: Language) -> LocalizedExplainer<'a> {
+        LocalizedExplainer { history: self.history, clock: self.clock, language }
     }
 
     /// See [`Narrator::ticket`].
-    pub fn ticket(&self, ticket: &Ticket) -> Result<Story, Unknown> {
+    pub fn ticket(&self, ticket: &Ticket) -> Result<Explanation, ExplainError> {
         self.in_language(Language::English).ticket(ticket)
     }
 
     /// See [`Narrator::seat`].
-    pub fn seat(&self, name: &str, at: Option<Timestamp>) -> Result<Story, Unknown> {
+    pub fn seat(&self, name: &str, at: Option<Timestamp>) -> Result<Explanation, ExplainError> {
         self.in_language(Language::English).seat(name, at)
     }
 
     /// See [`Narrator::booking`].
-    pub fn booking(&self, name: &str) -> Result<Story, Unknown> {
+    pub fn booking(&self, name: &str) -> Result<Explanation, ExplainError> {
         self.in_language(Language::English).booking(name)
     }
 }
 
 /// An [`Explainer`] with a language.
 #[derive(Debug, Clone, Copy)]
-pub struct Narrator<'a> {
+pub struct LocalizedExplainer<'a> {
     history: &'a History,
-    clock: &'a Clock,
+    clock: &'a TimeFormatter,
     language: Language,
 }
 
-impl Narrator<'_> {
+impl LocalizedExplainer<'_> {
     fn opening(&self) -> &str {
         self.history.opening.as_ref().map_or("", |opening| opening.as_str())
     }
 
     /// Visitors are named by their number, where they have one. Holds without a visitor are the box office's.
-    fn visitor(&self, visitor: Option<u32>) -> String {
+    fn visitor_name(&self, visitor: Option<u32>) -> String {
         let Some(visitor) = visitor.and_then(|at| self.history.visitors.get(at as usize)) else {
             return say!(self.language, "why-box-office");
         };
@@ -115,8 +116,8 @@ impl Narrator<'_> {
     }
 
     /// Who an actor header names.
-    fn actor(&self, actor: &str) -> String {
-        let ActedBy { kind, name, .. } = ActedBy::read(actor);
+    fn actor_name(&self, actor: &str) -> String {
+        let ActorHeader { kind, name, .. } = ActorHeader::parse(actor);
         match kind {
             "merchant" => say!(self.language, "why-merchant", name = name),
             "operator" => say!(self.language, "why-operator", name = name),
@@ -128,24 +129,25 @@ impl Narrator<'_> {
     /// Adds the reason that the actor gave, if any.
     fn with_reason(&self, says: String, actor: &str) -> String {
         let reason =
-            ActedBy::read(actor).reason.map(|reason| say!(self.language, "why-reason", reason = reason));
-        sentences([Some(says), reason])
+            ActorHeader::parse(actor).reason.map(|reason| say!(self.language, "why-reason", reason = reason));
+        join_sentences([Some(says), reason])
     }
 
-    fn act_at(&self, when: Moment) -> Option<&Act> {
+    fn event_at(&self, when: EventTime) -> Option<&OpeningEvent> {
         self.history.acts.iter().find(|act| act.when == when)
     }
 
-    fn seats(&self, showing: u32, seats: &[u32]) -> String {
+    fn seat_labels(&self, showing: u32, seats: &[u32]) -> String {
         self.history
             .halls
-            .shown(showing)
-            .map(|shown| self.seats_in(&shown.hall, showing, seats))
+            .showing_at(showing)
+            .map(|shown| self.seat_labels_in_hall(&shown.hall, showing, seats))
             .unwrap_or_default()
     }
 
-    fn seats_in(&self, hall: &Hall, showing: u32, seats: &[u32]) -> String {
-        let showing = self.history.halls.shown(showing).map_or("", |shown| shown.showing.showing.as_str());
+    fn seat_labels_in_hall(&self, hall: &Hall, showing: u32, seats: &[u32]) -> String {
+        let showing =
+            self.history.halls.showing_at(showing).map_or("", |shown| shown.showing.showing.as_str());
         let labels: Vec<&str> =
             seats.iter().filter_map(|seat| hall.labels().get(*seat as usize)).map(|it| &**it).collect();
         format!("{} ({showing})", labels.join(" "))
@@ -153,10 +155,10 @@ impl Narrator<'_> {
 
     /// A time, with its date unless that is the date of `near`.
     fn time(&self, at: Timestamp, near: Timestamp) -> String {
-        self.dated(self.clock.time(at), at, near)
+        self.with_date_if_different(self.clock.time(at), at, near)
     }
 
-    fn dated(&self, time: String, at: Timestamp, near: Timestamp) -> String {
+    fn with_date_if_different(&self, time: String, at: Timestamp, near: Timestamp) -> String {
         let day = self.clock.day(at);
         if day == self.clock.day(near) { time } else { format!("{day} {time}") }
     }
@@ -166,17 +168,17 @@ impl Narrator<'_> {
         if ms < 1_000 {
             say!(self.language, "why-milliseconds", ms = ms.max(0))
         } else {
-            self.language.lasting(ms)
+            self.language.format_duration(ms)
         }
     }
 }
 
-fn statement(when: Moment, event: &'static str, says: String) -> Statement {
-    Statement { when, event, says: sentences([Some(says)]) }
+fn statement(when: EventTime, event: &'static str, says: String) -> Statement {
+    Statement { when, event, says: join_sentences([Some(says)]) }
 }
 
 /// Joins sentences. Each gets a capital, because it may begin with a name such as "number 4".
-fn sentences(parts: impl IntoIterator<Item = Option<String>>) -> String {
+fn join_sentences(parts: impl IntoIterator<Item = Option<String>>) -> String {
     let capital = |text: String| {
         let mut letters = text.chars();
         letters.next().map(|first| first.to_uppercase().chain(letters).collect::<String>())
@@ -184,9 +186,9 @@ fn sentences(parts: impl IntoIterator<Item = Option<String>>) -> String {
     parts.into_iter().flatten().filter_map(capital).collect::<Vec<_>>().join(" ")
 }
 
-impl Story {
+impl Explanation {
     /// As a page of text; every line ends with where the log says so.
-    pub fn text(&self, clock: &Clock, partition: u32) -> String {
+    pub fn text(&self, clock: &TimeFormatter, partition: u32) -> String {
         let mut text = format!("{}\n\n", self.title);
         let mut day = String::new();
         for Statement { when, event, says } in &self.told {
@@ -195,11 +197,11 @@ impl Story {
                 text += &format!("{today}, {}\n", clock.offset(when.at));
                 day = today;
             }
-            text += &format!("  {}  {says}\n", clock.exactly(when.at));
+            text += &format!("  {}  {says}\n", clock.time_with_millis(when.at));
             text += &format!("                {event}, {partition}.{}\n", when.offset);
         }
-        for end in &self.ends {
-            text += &format!("\n{end}\n");
+        for conclusion in &self.ends {
+            text += &format!("\n{conclusion}\n");
         }
         text
     }

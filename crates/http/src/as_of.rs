@@ -3,6 +3,7 @@
 use std::fmt;
 use std::str::FromStr;
 
+pub use crate::deprecated::as_of::*;
 use serde::{Deserialize, Deserializer, Serialize, Serializer, de};
 use usher_log::Partition;
 use usher_log::record::Offset;
@@ -46,9 +47,9 @@ impl AsOf {
 
 /// A plain decimal number: no sign, no leading zero, so that a token has one
 /// way to be written.
-fn number<N: FromStr>(text: &str) -> Result<N, NotAnAsOf> {
+fn parse_canonical_number<N: FromStr>(text: &str) -> Result<N, ParseAsOfError> {
     let plain = text.bytes().all(|b| b.is_ascii_digit()) && (text.len() == 1 || !text.starts_with('0'));
-    if plain { text.parse().map_err(|_| NotAnAsOf) } else { Err(NotAnAsOf) }
+    if plain { text.parse().map_err(|_| ParseAsOfError) } else { Err(ParseAsOfError) }
 }
 
 impl fmt::Display for AsOf {
@@ -66,19 +67,19 @@ impl fmt::Display for AsOf {
 /// A text that is no `as_of`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 #[error("expected the `as_of` of an earlier response")]
-pub struct NotAnAsOf;
+pub struct ParseAsOfError;
 
 impl FromStr for AsOf {
-    type Err = NotAnAsOf;
+    type Err = ParseAsOfError;
 
-    fn from_str(text: &str) -> Result<Self, NotAnAsOf> {
+    fn from_str(text: &str) -> Result<Self, ParseAsOfError> {
         let pair = |part: &str| {
-            let (partition, position) = part.split_once('.').ok_or(NotAnAsOf)?;
-            Ok((number(partition)?, number(position)?))
+            let (partition, position) = part.split_once('.').ok_or(ParseAsOfError)?;
+            Ok((parse_canonical_number(partition)?, parse_canonical_number(position)?))
         };
         let positions: Vec<_> =
             text.split('_').take(MAX_POSITIONS + 1).map(pair).collect::<Result<_, _>>()?;
-        if positions.len() > MAX_POSITIONS { Err(NotAnAsOf) } else { Ok(Self(positions)) }
+        if positions.len() > MAX_POSITIONS { Err(ParseAsOfError) } else { Ok(Self(positions)) }
     }
 }
 
@@ -119,7 +120,7 @@ mod tests {
     #[test]
     fn garbage_is_refused() {
         for text in ["", "3", "3.", ".4", "3.4_", "+3.4", "3.-4", "03.4", "3.4 ", "4294967296.1", "a.b"] {
-            assert_eq!(text.parse::<AsOf>(), Err(NotAnAsOf), "{text}");
+            assert_eq!(text.parse::<AsOf>(), Err(ParseAsOfError), "{text}");
         }
         assert!(vec!["1.1"; MAX_POSITIONS].join("_").parse::<AsOf>().is_ok());
         assert!(vec!["1.1"; MAX_POSITIONS + 1].join("_").parse::<AsOf>().is_err());

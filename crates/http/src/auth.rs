@@ -18,6 +18,7 @@ use subtle::ConstantTimeEq;
 use usher_events::ids::{Actor, Hash, OpeningId, Ticket};
 
 pub use self::roles::{KeyKind, Right, Scope};
+pub use crate::deprecated::auth::*;
 use crate::problem::Problem;
 
 /// The least length of an API key, in characters.
@@ -42,16 +43,17 @@ pub struct KeyConfig {
 }
 
 impl KeyConfig {
-    fn has(&self, scope: Scope) -> bool {
+    fn has_scope(&self, scope: Scope) -> bool {
         self.scopes.is_empty() || self.scopes.contains(&scope)
     }
 
     /// What its holder may do, as staff.
     pub fn rights(&self) -> impl Iterator<Item = Right> {
         // Who could make keys could make one without their own limits.
-        let is_whole = self.prefixes.is_empty() && self.has(Scope::Read);
+        let is_unrestricted = self.prefixes.is_empty() && self.has_scope(Scope::Read);
         let rights = self.kind.rights().iter().copied();
-        rights.filter(move |right| self.has(right.scope()) && (*right != Right::Keys || is_whole))
+        rights
+            .filter(move |right| self.has_scope(right.scope()) && (*right != Right::Keys || is_unrestricted))
     }
 }
 
@@ -95,7 +97,7 @@ impl Key {
         {
             return Err(Problem::forbidden("this key is restricted to other openings"));
         }
-        if !self.config.has(scope) {
+        if !self.config.has_scope(scope) {
             return Err(Problem::forbidden("this key lacks the required scope"));
         }
         Ok(())
@@ -105,14 +107,14 @@ impl Key {
 /// All API keys. Clones have the same ones.
 #[derive(Debug, Clone, Default)]
 pub struct Keys {
-    keys: Arc<RwLock<Known>>,
+    keys: Arc<RwLock<KeyRegistry>>,
 }
 
 #[derive(Debug, Default)]
-struct Known {
+struct KeyRegistry {
     configured: Vec<Arc<Key>>,
     /// By operators, while usher runs.
-    made: Vec<Arc<Key>>,
+    created: Vec<Arc<Key>>,
     /// Of either sort.
     revoked: Vec<Hash>,
     /// While the revocations are unknown.
@@ -124,8 +126,8 @@ impl Keys {
     pub fn new(configs: Vec<KeyConfig>) -> Result<Self, KeyError> {
         let mut keys: Vec<Arc<Key>> = Vec::with_capacity(configs.len());
         for config in configs {
-            let good = |b: u8| b.is_ascii_lowercase() || b.is_ascii_digit() || b == b'-';
-            if config.name.is_empty() || config.name.len() > 40 || !config.name.bytes().all(good) {
+            let is_allowed_byte = |b: u8| b.is_ascii_lowercase() || b.is_ascii_digit() || b == b'-';
+            if config.name.is_empty() || config.name.len() > 40 || !config.name.bytes().all(is_allowed_byte) {
                 return Err(KeyError::BadName(config.name));
             }
             if let Some(same) = keys.iter().find(|key| key.config.sha256 == config.sha256) {
@@ -134,7 +136,7 @@ impl Keys {
             let name = config.name.as_str().into();
             keys.push(Arc::new(Key { config, name }));
         }
-        Ok(Self { keys: Arc::new(RwLock::new(Known { configured: keys, ..Known::default() })) })
+        Ok(Self { keys: Arc::new(RwLock::new(KeyRegistry { configured: keys, ..KeyRegistry::default() })) })
     }
 
     /// From now on these are the configured keys.
@@ -144,10 +146,11 @@ impl Keys {
     }
 
     /// From now on `made` are valid beside the configured keys, and of both none that is `withdrawn`.
-    pub fn amend(&self, made: impl Iterator<Item = KeyConfig>, revoked: Vec<Hash>) {
-        let made = made.map(|config| Arc::new(Key { name: config.name.as_str().into(), config })).collect();
+    pub fn set_runtime_keys(&self, created: impl Iterator<Item = KeyConfig>, revoked: Vec<Hash>) {
+        let created =
+            created.map(|config| Arc::new(Key { name: config.name.as_str().into(), config })).collect();
         let mut known = self.keys.write();
-        (known.made, known.revoked, known.is_suspended) = (made, revoked, false);
+        (known.created, known.revoked, known.is_suspended) = (created, revoked, false);
     }
 
     /// Responds to every API key with 503 until [`Keys::amend`] says which are revoked.
@@ -157,15 +160,19 @@ impl Keys {
 
     /// Those of the settings.
     pub fn configured(&self) -> Vec<Arc<Key>> {
-        self.all().configured.clone()
+        self.read_registry().configured.clone()
     }
 
-    fn all(&self) -> RwLockReadGuard<'_, Known> {
+    fn read_registry(&self) -> RwLockReadGuard<'_, KeyRegistry> {
         self.keys.read()
     }
 
     /// A key that is given in clear, of which only the hash is kept.
-    pub fn hashed(name: &'static str, kind: KeyKind, key: &SecretString) -> Result<KeyConfig, KeyError> {
+    pub fn config_from_plaintext(
+        name: &'static str,
+        kind: KeyKind,
+        key: &SecretString,
+    ) -> Result<KeyConfig, KeyError> {
         if key.expose_secret().chars().count() < MIN_KEY_CHARS {
             return Err(KeyError::TooShort(name));
         }
@@ -175,17 +182,20 @@ impl Keys {
 
     /// Whether there is an operator's key that may give commands.
     pub fn has_operator(&self) -> bool {
-        self.all().configured.iter().any(|key| key.config.rights().any(|right| right == Right::Manage))
+        self.read_registry()
+            .configured
+            .iter()
+            .any(|key| key.config.rights().any(|right| right == Right::Manage))
     }
 
     fn find(&self, credential: &str) -> Result<Option<Arc<Key>>, Problem> {
         let hash = hash_of(credential);
         // Every key is compared, in constant time: how long it takes tells nothing.
         let mut found = None;
-        let all = self.all();
+        let all = self.read_registry();
         // Visitors' secrets, which come in crowds, are compared with none of the many that are made.
-        let made = if credential.starts_with("usher_") { &all.made[..] } else { &[] };
-        for key in made.iter().chain(&all.configured) {
+        let created = if credential.starts_with("usher_") { &all.created[..] } else { &[] };
+        for key in created.iter().chain(&all.configured) {
             if bool::from(key.config.sha256.0.ct_eq(&hash.0)) {
                 found = Some(Arc::clone(key));
             }
@@ -210,8 +220,8 @@ impl Keys {
                 KeyKind::BoxOffice | KeyKind::Door | KeyKind::Reader => Caller::Staff(key),
             });
         }
-        match secret(credential) {
-            Some(secret) => Ok(Caller::Visitor(Ticket::of_secret(&secret))),
+        match decode_secret(credential) {
+            Some(secret) => Ok(Caller::Visitor(Ticket::from_secret(&secret))),
             None => Err(Problem::unauthorized("the token is neither a known API key nor a visitor's secret")),
         }
     }
@@ -237,25 +247,25 @@ fn bearer(value: &str) -> Option<&str> {
 }
 
 /// A visitor's secret: 32 bytes as 43 characters of base64url.
-pub fn secret(text: &str) -> Option<[u8; 32]> {
+pub fn decode_secret(text: &str) -> Option<[u8; 32]> {
     let mut bytes = [0; 32];
     // One spare byte: the decoder asks for room for whole groups of three.
-    let mut room = [0; 33];
-    if text.len() != 43 || URL_SAFE_NO_PAD.decode_slice(text, &mut room).ok()? != 32 {
+    let mut buffer = [0; 33];
+    if text.len() != 43 || URL_SAFE_NO_PAD.decode_slice(text, &mut buffer).ok()? != 32 {
         return None;
     }
-    bytes.copy_from_slice(&room[..32]);
+    bytes.copy_from_slice(&buffer[..32]);
     Some(bytes)
 }
 
 /// Makes a random secret: 32 bytes as base64url.
-pub fn mint() -> String {
+pub fn generate_secret() -> String {
     URL_SAFE_NO_PAD.encode(rand::random::<[u8; 32]>())
 }
 
 /// Makes an API key with what to configure for it. Keys that are made here
 /// begin with `usher_` and their kind, so that one that leaked can be found.
-pub fn mint_key(name: &str, kind: KeyKind) -> (SecretString, KeyConfig) {
+pub fn generate_key(name: &str, kind: KeyKind) -> (SecretString, KeyConfig) {
     let prefix = match kind {
         KeyKind::Operator => "usher_op_",
         KeyKind::Merchant => "usher_mr_",
@@ -263,7 +273,7 @@ pub fn mint_key(name: &str, kind: KeyKind) -> (SecretString, KeyConfig) {
         KeyKind::Door => "usher_dr_",
         KeyKind::Reader => "usher_rd_",
     };
-    let key = format!("{prefix}{}", mint());
+    let key = format!("{prefix}{}", generate_secret());
     let sha256 = hash_of(&key);
     let config = KeyConfig { name: name.to_owned(), kind, sha256, scopes: Vec::new(), prefixes: Vec::new() };
     (SecretString::from(key), config)
@@ -287,14 +297,14 @@ pub enum Caller {
 impl Caller {
     /// The name of whoever of the staff has `right` in `opening`, or where no
     /// opening is concerned; or why not.
-    pub fn with(&self, right: Right, opening: Option<&OpeningId>) -> Result<&Arc<str>, Problem> {
-        let forbidden = || Problem::forbidden(right.needs());
+    pub fn authorize(&self, right: Right, opening: Option<&OpeningId>) -> Result<&Arc<str>, Problem> {
+        let forbidden = || Problem::forbidden(right.denial_message());
         match self {
             Self::Operator(key) | Self::Staff(key) => {
                 key.allows(right.scope(), opening)?;
                 key.config.rights().any(|own| own == right).then_some(&key.name).ok_or_else(forbidden)
             }
-            Self::Anonymous => Err(Problem::unauthorized(right.needs())),
+            Self::Anonymous => Err(Problem::unauthorized(right.denial_message())),
             Self::Visitor(_) | Self::Merchant(_) => Err(forbidden()),
         }
     }
@@ -309,29 +319,29 @@ impl Caller {
     }
 
     /// To the log all staff are operators, told apart by their keys' names.
-    fn acting(&self, right: Right, opening: &OpeningId) -> Result<Actor, Problem> {
-        self.with(right, Some(opening)).map(|name| Actor::Operator(Arc::clone(name)))
+    fn actor_with(&self, right: Right, opening: &OpeningId) -> Result<Actor, Problem> {
+        self.authorize(right, Some(opening)).map(|name| Actor::Operator(Arc::clone(name)))
     }
 
     /// The operator who may manage `opening`, or why not.
     pub fn operator(&self, opening: &OpeningId) -> Result<Actor, Problem> {
-        self.acting(Right::Manage, opening)
+        self.actor_with(Right::Manage, opening)
     }
 
     /// Who may sell the seats of `opening` for the house, or why not.
     pub fn box_office(&self, opening: &OpeningId) -> Result<Actor, Problem> {
-        self.acting(Right::Sell, opening)
+        self.actor_with(Right::Sell, opening)
     }
 
     /// Who may let the guests of `opening` in, or why not.
     pub fn door(&self, opening: &OpeningId) -> Result<Actor, Problem> {
-        self.acting(Right::CheckIn, opening)
+        self.actor_with(Right::CheckIn, opening)
     }
 
     /// The name of whoever may read what operators see of `opening`, or of the
     /// deployment as a whole; or why not.
-    pub fn reading_operator(&self, opening: Option<&OpeningId>) -> Result<&Arc<str>, Problem> {
-        self.with(Right::See, opening)
+    pub fn authorize_staff_read(&self, opening: Option<&OpeningId>) -> Result<&Arc<str>, Problem> {
+        self.authorize(Right::See, opening)
     }
 
     /// The merchant who may act on bookings of `opening`, or why not.
@@ -365,33 +375,33 @@ impl Caller {
 
     /// Nothing, if this caller may read what belongs to `ticket` in `opening`; else why
     /// not.
-    pub fn reader_of(&self, opening: &OpeningId, ticket: &Ticket) -> Result<(), Problem> {
+    pub fn authorize_ticket_read(&self, opening: &OpeningId, ticket: &Ticket) -> Result<(), Problem> {
         match self {
-            Self::Operator(_) | Self::Staff(_) | Self::Merchant(_) => self.reading_staff(opening),
+            Self::Operator(_) | Self::Staff(_) | Self::Merchant(_) => self.authorize_opening_read(opening),
             Self::Anonymous | Self::Visitor(_) => self.visitor_of(ticket).map(drop),
         }
     }
 
     /// Nothing, if this is staff who may read all of `opening`, or its merchant; else why not.
-    pub fn reading_staff(&self, opening: &OpeningId) -> Result<(), Problem> {
-        self.merchant_or(Right::See, opening)
+    pub fn authorize_opening_read(&self, opening: &OpeningId) -> Result<(), Problem> {
+        self.authorize_merchant_or_right(Right::See, opening)
     }
 
     /// Nothing, if this caller may know who has booked in `opening`, as doors may too; else why not.
-    pub fn reading_guests(&self, opening: &OpeningId) -> Result<(), Problem> {
-        self.merchant_or(Right::Guests, opening)
+    pub fn authorize_guest_list_read(&self, opening: &OpeningId) -> Result<(), Problem> {
+        self.authorize_merchant_or_right(Right::Guests, opening)
     }
 
-    fn merchant_or(&self, right: Right, opening: &OpeningId) -> Result<(), Problem> {
+    fn authorize_merchant_or_right(&self, right: Right, opening: &OpeningId) -> Result<(), Problem> {
         match self {
             Self::Merchant(key) => key.allows(right.scope(), Some(opening)),
-            _ => self.with(right, Some(opening)).map(drop),
+            _ => self.authorize(right, Some(opening)).map(drop),
         }
     }
 
     /// Whether this caller may read what belongs to `ticket` in `opening`.
-    pub fn may_read(&self, opening: &OpeningId, ticket: &Ticket) -> bool {
-        self.reader_of(opening, ticket).is_ok()
+    pub fn can_read(&self, opening: &OpeningId, ticket: &Ticket) -> bool {
+        self.authorize_ticket_read(opening, ticket).is_ok()
     }
 }
 

@@ -13,18 +13,19 @@ use serde::de::DeserializeOwned;
 use usher_events::ids::CommandId;
 use uuid::Uuid;
 
+pub use crate::deprecated::body::*;
 use crate::problem::Problem;
 
 /// More than any command of a visitor or a merchant needs, in bytes.
-pub const SMALL: usize = 64 * 1024;
+pub const SMALL_LIMIT_BYTES: usize = 64 * 1024;
 /// What operators may send, in bytes: with what is added to it, it fits into a
 /// record of the log.
-pub const LARGE: usize = 15 * 1024 * 1024;
+pub const LARGE_LIMIT_BYTES: usize = 15 * 1024 * 1024;
 
 /// A JSON body of type `T`, of at most `MAX` bytes. An empty one is read as
 /// `{}`.
 #[derive(Debug, Clone)]
-pub struct Json<T, const MAX: usize = SMALL>(pub T);
+pub struct Json<T, const MAX: usize = SMALL_LIMIT_BYTES>(pub T);
 
 impl<S: Send + Sync, T: DeserializeOwned, const MAX: usize> FromRequest<S> for Json<T, MAX> {
     type Rejection = Problem;
@@ -64,10 +65,10 @@ pub fn parse<T: DeserializeOwned>(json: &[u8]) -> Result<T, Problem> {
         Ok(value) => value,
         Err(error) => {
             return match serde_json::from_slice(json) {
-                Ok(body) if nulls::is_at(&body, error.path()) => {
-                    nulls::read_as_omitted(&body).map_err(refused)
+                Ok(body) if nulls::is_null_at(&body, error.path()) => {
+                    nulls::read_as_omitted(&body).map_err(json_problem)
                 }
-                _ => Err(refused(error)),
+                _ => Err(json_problem(error)),
             };
         }
     };
@@ -75,7 +76,7 @@ pub fn parse<T: DeserializeOwned>(json: &[u8]) -> Result<T, Problem> {
     Ok(value)
 }
 
-fn refused(error: serde_path_to_error::Error<serde_json::Error>) -> Problem {
+fn json_problem(error: serde_path_to_error::Error<serde_json::Error>) -> Problem {
     let field = error.path().to_string();
     let error = error.into_inner();
     if error.is_data() {
@@ -86,10 +87,10 @@ fn refused(error: serde_path_to_error::Error<serde_json::Error>) -> Problem {
 }
 
 fn is_json(headers: &HeaderMap) -> bool {
-    let essence = headers.get(header::CONTENT_TYPE).and_then(|value| value.to_str().ok());
-    let essence = essence.and_then(|value| value.split(';').next()).unwrap_or("").trim();
-    essence.eq_ignore_ascii_case("application/json")
-        || essence.eq_ignore_ascii_case("application/merge-patch+json")
+    let media_type = headers.get(header::CONTENT_TYPE).and_then(|value| value.to_str().ok());
+    let media_type = media_type.and_then(|value| value.split(';').next()).unwrap_or("").trim();
+    media_type.eq_ignore_ascii_case("application/json")
+        || media_type.eq_ignore_ascii_case("application/merge-patch+json")
 }
 
 /// Path parameters of type `T`.
@@ -102,12 +103,12 @@ impl<S: Send + Sync, T: DeserializeOwned + Send> FromRequestParts<S> for Path<T>
     async fn from_request_parts(parts: &mut Parts, state: &S) -> Result<Self, Problem> {
         match axum::extract::Path::<T>::from_request_parts(parts, state).await {
             Ok(axum::extract::Path(value)) => Ok(Self(value)),
-            Err(rejection) => Err(misnamed(rejection)),
+            Err(rejection) => Err(path_problem(rejection)),
         }
     }
 }
 
-fn misnamed(rejection: PathRejection) -> Problem {
+fn path_problem(rejection: PathRejection) -> Problem {
     let PathRejection::FailedToDeserializePathParams(rejection) = rejection else {
         return Problem::internal(rejection);
     };
@@ -206,36 +207,36 @@ mod tests {
         since: Option<u64>,
     }
 
-    async fn asked(uri: &str) -> Result<(OpeningId, Option<u64>), Problem> {
-        let answer = std::sync::Arc::new(std::sync::Mutex::new(None));
-        let noted = std::sync::Arc::clone(&answer);
+    async fn extract_parameters(uri: &str) -> Result<(OpeningId, Option<u64>), Problem> {
+        let result = std::sync::Arc::new(std::sync::Mutex::new(None));
+        let result_slot = std::sync::Arc::clone(&result);
         let handler = move |path: Result<Path<OpeningId>, Problem>, query| async move {
             let query: Result<Query<Parameters>, Problem> = query;
             let both = path.and_then(|path| query.map(|query| (path.0, query.0.since)));
-            *noted.lock().unwrap() = Some(both);
+            *result_slot.lock().unwrap() = Some(both);
         };
         let router = axum::Router::new().route("/v1/openings/{opening}", axum::routing::get(handler));
         let request = Request::get(uri).body(axum::body::Body::empty()).unwrap();
         router.oneshot(request).await.unwrap();
-        let answer = answer.lock().unwrap().take();
-        answer.unwrap()
+        let result = result.lock().unwrap().take();
+        result.unwrap()
     }
 
     #[tokio::test]
     async fn a_parameter_that_cannot_be_is_400_and_named() {
-        assert_eq!(asked("/v1/openings/concert?since=3").await.unwrap().1, Some(3));
-        for (uri, field, said) in [
+        assert_eq!(extract_parameters("/v1/openings/concert?since=3").await.unwrap().1, Some(3));
+        for (uri, field, detail) in [
             ("/v1/openings/Concert", Some("opening"), "[a-z0-9]"),
             ("/v1/openings/%FF", Some("opening"), "UTF-8"),
             ("/v1/openings/concert?since=x", Some("since"), "invalid digit"),
             ("/v1/openings/concert?sinse=3", Some("sinse"), "unknown field"),
             ("/v1/openings/concert?since=1&since=2", None, "duplicate field `since`"),
         ] {
-            let problem = asked(uri).await.unwrap_err();
+            let problem = extract_parameters(uri).await.unwrap_err();
             let document = serde_json::to_value(&problem).unwrap();
             let named = document.get("field").and_then(|field| field.as_str());
             assert_eq!((problem.status().as_u16(), named), (400, field), "{uri}");
-            assert!(document["detail"].as_str().unwrap().contains(said), "{document}");
+            assert!(document["detail"].as_str().unwrap().contains(detail), "{document}");
         }
     }
 
@@ -243,10 +244,10 @@ mod tests {
     async fn a_body_that_is_too_large_or_no_json_is_refused_and_none_is_an_empty_object() {
         #[derive(Debug, Deserialize)]
         #[serde(deny_unknown_fields)]
-        struct Nothing {}
+        struct EmptyBody {}
 
         let send = |content_type: &'static str, body: &'static str| async move {
-            let route = axum::routing::post(|_: Json<Nothing, 8>| async {});
+            let route = axum::routing::post(|_: Json<EmptyBody, 8>| async {});
             let router = axum::Router::new().route("/", route);
             let request = Request::post("/").header(header::CONTENT_TYPE, content_type);
             router

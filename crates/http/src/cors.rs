@@ -8,7 +8,7 @@ use tower_http::cors::{AllowOrigin, CorsLayer};
 use tower_http::set_header::SetResponseHeaderLayer;
 
 /// For so long browsers need not ask again; Chromium takes no more.
-const ASK_AGAIN_AFTER: Duration = Duration::from_hours(2);
+const PREFLIGHT_MAX_AGE: Duration = Duration::from_hours(2);
 
 /// It is no site.
 #[derive(Debug, thiserror::Error)]
@@ -29,7 +29,9 @@ impl Cors {
         let allowed = match sites {
             [] => return Ok(Self::default()),
             sites if sites.iter().any(|site| site.trim() == "*") => AllowOrigin::any(),
-            sites => AllowOrigin::list(sites.iter().map(|site| origin(site)).collect::<Result<Vec<_>, _>>()?),
+            sites => AllowOrigin::list(
+                sites.iter().map(|site| normalize_origin(site)).collect::<Result<Vec<_>, _>>()?,
+            ),
         };
         let names = HeaderName::from_static;
         Ok(Self(Some(
@@ -51,7 +53,7 @@ impl Cors {
                     names("ratelimit-policy"),
                     names("x-request-id"),
                 ])
-                .max_age(ASK_AGAIN_AFTER),
+                .max_age(PREFLIGHT_MAX_AGE),
         )))
     }
 
@@ -61,7 +63,7 @@ impl Cors {
 }
 
 /// As browsers write it: a scheme, a host, a port if it is not the scheme's.
-fn origin(site: &str) -> Result<HeaderValue, InvalidOrigin> {
+fn normalize_origin(site: &str) -> Result<HeaderValue, InvalidOrigin> {
     let refused = || InvalidOrigin(site.to_owned());
     let uri: Uri = site.trim().trim_end_matches('/').parse().map_err(|_| refused())?;
     let (Some(scheme @ ("http" | "https")), Some(authority)) = (uri.scheme_str(), uri.authority()) else {
@@ -70,22 +72,22 @@ fn origin(site: &str) -> Result<HeaderValue, InvalidOrigin> {
     if !matches!(uri.path(), "" | "/") || uri.query().is_some() || authority.as_str().contains('@') {
         return Err(refused());
     }
-    let usual = if scheme == "https" { ":443" } else { ":80" };
+    let default_port = if scheme == "https" { ":443" } else { ":80" };
     let authority = authority.as_str().to_lowercase();
-    let origin = format!("{scheme}://{}", authority.strip_suffix(usual).unwrap_or(&authority));
+    let origin = format!("{scheme}://{}", authority.strip_suffix(default_port).unwrap_or(&authority));
     HeaderValue::from_str(&origin).map_err(|_| refused())
 }
 
 /// What anybody may read, any page may: the same answer for all, so that a cache
 /// on the way gives nobody one that is meant for another site.
-pub(crate) type Public = SetResponseHeaderLayer<fn(&Response) -> Option<HeaderValue>>;
+pub(crate) type PublicCorsLayer = SetResponseHeaderLayer<fn(&Response) -> Option<HeaderValue>>;
 
-pub(crate) fn public() -> Public {
-    fn for_all(response: &Response) -> Option<HeaderValue> {
+pub(crate) fn public_cors_layer() -> PublicCorsLayer {
+    fn wildcard_if_public(response: &Response) -> Option<HeaderValue> {
         let cached = response.headers().get(header::CACHE_CONTROL)?;
         cached.as_bytes().starts_with(b"public").then(|| HeaderValue::from_static("*"))
     }
-    SetResponseHeaderLayer::overriding(header::ACCESS_CONTROL_ALLOW_ORIGIN, for_all)
+    SetResponseHeaderLayer::overriding(header::ACCESS_CONTROL_ALLOW_ORIGIN, wildcard_if_public)
 }
 
 #[cfg(test)]
@@ -94,13 +96,13 @@ mod tests {
 
     #[test]
     fn a_site_is_named_as_people_copy_it_and_no_path_of_it() {
-        for (written, meant) in [
+        for (written, expected) in [
             ("https://shop.example", "https://shop.example"),
             (" https://Shop.example/ ", "https://shop.example"),
             ("https://shop.example:443", "https://shop.example"),
             ("http://localhost:3000", "http://localhost:3000"),
         ] {
-            assert_eq!(origin(written).unwrap(), meant);
+            assert_eq!(normalize_origin(written).unwrap(), expected);
         }
         for wrong in [
             "shop.example",
@@ -109,7 +111,7 @@ mod tests {
             "ftp://shop.example",
             "",
         ] {
-            assert!(origin(wrong).is_err(), "{wrong}");
+            assert!(normalize_origin(wrong).is_err(), "{wrong}");
         }
     }
 }

@@ -9,10 +9,10 @@ use serde::{Deserialize, Serialize};
 use usher_events::ids::{OpeningId, ShowingId};
 
 use crate::problem::Problem;
-use crate::receipt::{NoReceipt, ReceiptKeys, read_signed};
+use crate::receipt::{ReceiptError, ReceiptKeys, verify_signed};
 
 /// What its header calls it.
-const TYPE: &str = "usher-booking+jwt";
+const JWT_TYPE: &str = "usher-booking+jwt";
 
 /// What the code of a booking says.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -36,16 +36,16 @@ impl ReceiptKeys {
     /// # Errors
     /// The ring has no key.
     pub fn sign_booking(&self, booking: &DoorCode) -> Result<String, Problem> {
-        self.keys.sign(TYPE, booking)
+        self.keys.sign(JWT_TYPE, booking)
     }
 
     /// What such a code says, if it is one of ours.
     ///
     /// # Errors
     /// It is none, or was changed.
-    pub fn read_booking(&self, code: &str) -> Result<DoorCode, NoReceipt> {
-        let published = serde_json::from_slice(&self.published()).map_err(|_| NoReceipt::Malformed)?;
-        read_signed(TYPE, code, &published)
+    pub fn read_booking(&self, code: &str) -> Result<DoorCode, ReceiptError> {
+        let published = serde_json::from_slice(&self.published()).map_err(|_| ReceiptError::Malformed)?;
+        verify_signed(JWT_TYPE, code, &published)
     }
 }
 
@@ -55,12 +55,12 @@ mod tests {
     use jsonwebtoken::{Algorithm, DecodingKey, Validation};
 
     use super::*;
-    use crate::auth::mint;
+    use crate::auth::generate_secret;
     use crate::receipt::Receipt;
 
     #[test]
     fn a_door_that_has_the_published_keys_reads_what_was_booked() {
-        let keys = ReceiptKeys::new("usher", vec![("a".to_owned(), mint().into())]).unwrap();
+        let keys = ReceiptKeys::new("usher", vec![("a".to_owned(), generate_secret().into())]).unwrap();
         let booking = DoorCode {
             opening: OpeningId::new("concert").unwrap(),
             showing: ShowingId::new("evening").unwrap(),
@@ -81,11 +81,11 @@ mod tests {
         let forged = code.replacen('.', ".e30", 1);
         assert!(read(&forged).is_err());
         assert_eq!(keys.read_booking(&code), Ok(booking));
-        let others = ReceiptKeys::new("usher", vec![("a".to_owned(), mint().into())]).unwrap();
-        assert_eq!(others.read_booking(&code), Err(NoReceipt::Signature));
+        let others = ReceiptKeys::new("usher", vec![("a".to_owned(), generate_secret().into())]).unwrap();
+        assert_eq!(others.read_booking(&code), Err(ReceiptError::Signature));
         assert_eq!(
-            Receipt::read(&code, &published),
-            Err(NoReceipt::Malformed),
+            Receipt::verify(&code, &published),
+            Err(ReceiptError::Malformed),
             "a receipt is something else"
         );
     }

@@ -16,6 +16,7 @@ use serde_json::json;
 use sha2::{Digest, Sha256};
 
 use crate::auth;
+pub use crate::deprecated::key_ring::*;
 use crate::problem::Problem;
 
 /// Why there is no key ring.
@@ -36,7 +37,7 @@ pub enum KeyRingError {
 }
 
 /// The key ring. What it shows of itself are the keys' names.
-pub struct KeyRing(RwLock<Arc<Ring>>);
+pub struct KeyRing(RwLock<Arc<KeyRingState>>);
 
 /// The public half of a signing key.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -47,30 +48,31 @@ pub struct PublicKey {
     pub x: String,
 }
 
-struct Ring {
-    keys: Vec<Key>,
+struct KeyRingState {
+    keys: Vec<SigningKey>,
     /// Former keys, which only verify.
     retained: Vec<PublicKey>,
     published: Bytes,
 }
 
 #[derive(Clone)]
-struct Key {
+struct SigningKey {
     public: PublicKey,
     /// Parsed once: deriving the pair from its seed costs as much as a signature.
     signing: Arc<Ed25519KeyPair>,
     seed: [u8; 32],
 }
 
-impl Ring {
-    fn new(keys: Vec<Key>, retained: Vec<PublicKey>) -> Arc<Self> {
+impl KeyRingState {
+    fn new(keys: Vec<SigningKey>, retained: Vec<PublicKey>) -> Arc<Self> {
         let mut ring = Self { keys, retained, published: Bytes::new() };
         let jwk = |key: &PublicKey| json!({ "kty": "OKP", "crv": "Ed25519", "use": "sig", "alg": "EdDSA", "kid": key.id, "x": key.x });
-        ring.published = json!({ "keys": ring.public().map(jwk).collect::<Vec<_>>() }).to_string().into();
+        ring.published =
+            json!({ "keys": ring.public_keys().map(jwk).collect::<Vec<_>>() }).to_string().into();
         Arc::new(ring)
     }
 
-    fn public(&self) -> impl Iterator<Item = &PublicKey> {
+    fn public_keys(&self) -> impl Iterator<Item = &PublicKey> {
         let active = || self.keys.iter().map(|key| &key.public);
         active().chain(self.retained.iter().filter(move |retained| active().all(|key| key != *retained)))
     }
@@ -78,7 +80,7 @@ impl Ring {
 
 impl fmt::Debug for KeyRing {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.debug_list().entries(self.ring().public().map(|key| &key.id)).finish()
+        f.debug_list().entries(self.ring().public_keys().map(|key| &key.id)).finish()
     }
 }
 
@@ -88,18 +90,18 @@ impl KeyRing {
         if keys.is_empty() {
             return Err(KeyRingError::Empty);
         }
-        let mut ring: Vec<Key> = Vec::with_capacity(keys.len());
+        let mut ring: Vec<SigningKey> = Vec::with_capacity(keys.len());
         for (id, secret) in keys {
             if ring.iter().any(|earlier| earlier.public.id == id) {
                 return Err(KeyRingError::Twice(id));
             }
-            ring.push(Key::new(id, &secret)?);
+            ring.push(SigningKey::new(id, &secret)?);
         }
-        Ok(Self(RwLock::new(Ring::new(ring, Vec::new()))))
+        Ok(Self(RwLock::new(KeyRingState::new(ring, Vec::new()))))
     }
 
     pub(crate) fn empty() -> Self {
-        Self(RwLock::new(Ring::new(Vec::new(), Vec::new())))
+        Self(RwLock::new(KeyRingState::new(Vec::new(), Vec::new())))
     }
 
     /// From now on this is the ring. Who follows the steps by which a key is
@@ -107,13 +109,13 @@ impl KeyRing {
     pub fn replace(&self, keys: &Self) {
         let keys = keys.ring().keys.clone();
         let mut ring = self.0.write();
-        *ring = Ring::new(keys, ring.retained.clone());
+        *ring = KeyRingState::new(keys, ring.retained.clone());
     }
 
     /// Sets the former keys that stay published and valid for verification.
     pub fn retain(&self, retained: Vec<PublicKey>) {
         let mut ring = self.0.write();
-        *ring = Ring::new(ring.keys.clone(), retained);
+        *ring = KeyRingState::new(ring.keys.clone(), retained);
     }
 
     /// The keys whose secrets the ring has.
@@ -124,16 +126,17 @@ impl KeyRing {
     /// A symmetric key for `purpose` from each secret, in the ring's order. It reveals nothing about the
     /// secret, or about the keys for other purposes.
     pub fn derive(&self, purpose: &str) -> Vec<[u8; 32]> {
-        let derive = |key: &Key| Sha256::new().chain_update(purpose).chain_update(key.seed).finalize().into();
+        let derive =
+            |key: &SigningKey| Sha256::new().chain_update(purpose).chain_update(key.seed).finalize().into();
         self.ring().keys.iter().map(derive).collect()
     }
 
     /// Whether it can neither sign nor verify.
     pub fn is_empty(&self) -> bool {
-        self.ring().public().next().is_none()
+        self.ring().public_keys().next().is_none()
     }
 
-    fn ring(&self) -> Arc<Ring> {
+    fn ring(&self) -> Arc<KeyRingState> {
         Arc::clone(&self.0.read())
     }
 
@@ -156,18 +159,18 @@ impl KeyRing {
     }
 
     /// What checks signatures of the key with this id.
-    pub(crate) fn verifying(&self, id: &str) -> Option<DecodingKey> {
-        DecodingKey::from_ed_components(&self.ring().public().find(|key| key.id == id)?.x).ok()
+    pub(crate) fn verifying_key(&self, id: &str) -> Option<DecodingKey> {
+        DecodingKey::from_ed_components(&self.ring().public_keys().find(|key| key.id == id)?.x).ok()
     }
 }
 
-impl Key {
+impl SigningKey {
     fn new(id: String, secret: &SecretString) -> Result<Self, KeyRingError> {
-        let plain = |b: u8| b.is_ascii_alphanumeric() || matches!(b, b'.' | b'_' | b'-');
-        if id.is_empty() || id.len() > 64 || !id.bytes().all(plain) {
+        let is_allowed_byte = |b: u8| b.is_ascii_alphanumeric() || matches!(b, b'.' | b'_' | b'-');
+        if id.is_empty() || id.len() > 64 || !id.bytes().all(is_allowed_byte) {
             return Err(KeyRingError::BadId);
         }
-        let Some(seed) = auth::secret(secret.expose_secret()) else {
+        let Some(seed) = auth::decode_secret(secret.expose_secret()) else {
             return Err(KeyRingError::BadSecret(id));
         };
         let Ok(signing) = Ed25519KeyPair::from_seed_unchecked(&seed) else {
@@ -184,12 +187,12 @@ fn jwt_part(part: &impl Serialize) -> Result<String, Problem> {
 
 /// A name for a key that has none: what its public part hashes to, so that a
 /// new key never goes by an old one's name.
-pub fn id_of(secret: &SecretString) -> Result<String, KeyRingError> {
+pub fn derive_key_id(secret: &SecretString) -> Result<String, KeyRingError> {
     public_key_of(secret).map(|key| key.id)
 }
 
 /// The public half of an unnamed key, under the id that [`id_of`] gives it.
 pub fn public_key_of(secret: &SecretString) -> Result<PublicKey, KeyRingError> {
-    let x = Key::new("unnamed".to_owned(), secret)?.public.x;
+    let x = SigningKey::new("unnamed".to_owned(), secret)?.public.x;
     Ok(PublicKey { id: URL_SAFE_NO_PAD.encode(&Sha256::digest(&x)[..12]), x })
 }

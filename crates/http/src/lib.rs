@@ -11,6 +11,7 @@ pub mod cors;
 mod deprecated;
 pub mod door_code;
 pub mod etag;
+mod idle_timeout;
 pub mod key_ring;
 mod middleware;
 pub mod openapi;
@@ -19,9 +20,8 @@ pub mod pass;
 pub mod peer;
 pub mod problem;
 pub mod receipt;
+mod request_metrics;
 pub mod server;
-mod stall;
-mod times;
 
 #[allow(deprecated)]
 pub use crate::deprecated::description;

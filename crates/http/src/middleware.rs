@@ -20,9 +20,9 @@ use futures::future::BoxFuture;
 use tower::{Layer, Service};
 use tracing::{debug, error};
 
-use crate::problem::{Fault, Problem};
-use crate::server::Gate;
-use crate::times::Times;
+use crate::problem::{InternalErrorDetail, Problem};
+use crate::request_metrics::RequestMetrics;
+use crate::server::ApiGate;
 
 /// Differs from the module path because operators' log filters match on it.
 const LOG_TARGET: &str = "usher_http::bounded";
@@ -30,21 +30,21 @@ const LOG_TARGET: &str = "usher_http::bounded";
 /// Which request it is, in the log of every instance that it passes.
 pub(crate) const REQUEST_ID: HeaderName = HeaderName::from_static("x-request-id");
 /// The longest request id that is taken from a caller, in bytes.
-const MAX_REQUEST_ID: usize = 64;
+const MAX_REQUEST_ID_BYTES: usize = 64;
 
 /// Puts [`Middleware`] around a route.
 #[derive(Clone)]
-pub(crate) struct MiddlewareLayer(Arc<Shared>);
+pub(crate) struct MiddlewareLayer(Arc<MiddlewareState>);
 
-struct Shared {
+struct MiddlewareState {
     timeout: Duration,
-    gate: Gate,
-    times: Times,
+    gate: ApiGate,
+    request_metrics: RequestMetrics,
 }
 
 impl MiddlewareLayer {
-    pub(crate) fn new(timeout: Duration, gate: Gate) -> Self {
-        Self(Arc::new(Shared { timeout, gate, times: Times::default() }))
+    pub(crate) fn new(timeout: Duration, gate: ApiGate) -> Self {
+        Self(Arc::new(MiddlewareState { timeout, gate, request_metrics: RequestMetrics::default() }))
     }
 }
 
@@ -61,7 +61,7 @@ impl<S> Layer<S> for MiddlewareLayer {
 #[derive(Clone)]
 pub(crate) struct Middleware<S> {
     inner: S,
-    shared: Arc<Shared>,
+    shared: Arc<MiddlewareState>,
 }
 
 impl<S> Service<Request<Body>> for Middleware<S>
@@ -78,52 +78,54 @@ where
     }
 
     fn call(&mut self, mut request: Request<Body>) -> Self::Future {
-        let asked = Asked {
+        let request_context = RequestContext {
             start: Instant::now(),
             id: request_id(request.headers_mut()),
             route: request.extensions().get::<MatchedPath>().cloned(),
-            method: method_name(request.method()),
+            method: method_label(request.method()),
             shared: Arc::clone(&self.shared),
         };
         if let Some(problem) = self.shared.gate.refusal(request.uri().path()) {
-            return Box::pin(ready(Ok(asked.answered(problem.into_response()))));
+            return Box::pin(ready(Ok(request_context.finish(problem.into_response()))));
         }
-        let answering = match catch_unwind(AssertUnwindSafe(|| self.inner.call(request))) {
-            Ok(answering) => AssertUnwindSafe(answering).catch_unwind(),
-            Err(panic) => return Box::pin(ready(Ok(asked.answered(panicked(&*panic).into_response())))),
+        let response_future = match catch_unwind(AssertUnwindSafe(|| self.inner.call(request))) {
+            Ok(response_future) => AssertUnwindSafe(response_future).catch_unwind(),
+            Err(panic) => {
+                return Box::pin(ready(Ok(request_context.finish(panic_problem(&*panic).into_response()))));
+            }
         };
         // A crowd waits at a time: an `async` block would take twice the room.
         let timeout = self.shared.timeout;
-        Box::pin(tokio::time::timeout(timeout, answering).map(move |answer| {
-            let response = match answer {
+        Box::pin(tokio::time::timeout(timeout, response_future).map(move |outcome| {
+            let response = match outcome {
                 Ok(Ok(Ok(response))) => response,
-                Ok(Err(panic)) => panicked(&*panic).into_response(),
-                Err(_) => timed_out(timeout).into_response(),
+                Ok(Err(panic)) => panic_problem(&*panic).into_response(),
+                Err(_) => timeout_problem(timeout).into_response(),
             };
-            Ok(asked.answered(response))
+            Ok(request_context.finish(response))
         }))
     }
 }
 
 /// What is known of a request while it is answered.
-struct Asked {
+struct RequestContext {
     start: Instant,
     id: HeaderValue,
     route: Option<MatchedPath>,
     method: &'static str,
-    shared: Arc<Shared>,
+    shared: Arc<MiddlewareState>,
 }
 
-impl Asked {
+impl RequestContext {
     /// Measures and logs the answer, and names it.
-    fn answered(self, mut response: Response) -> Response {
+    fn finish(self, mut response: Response) -> Response {
         let Self { start, id, route, method, shared } = self;
         let took = start.elapsed();
         let route = route.as_ref().map_or("none", MatchedPath::as_str);
         let status = response.status();
-        shared.times.record(method, route, status, took);
+        shared.request_metrics.record(method, route, status, took);
         let id_text = id.to_str().unwrap_or_default();
-        if let Some(Fault(detail)) = response.extensions_mut().remove() {
+        if let Some(InternalErrorDetail(detail)) = response.extensions_mut().remove() {
             error!(
                 target: LOG_TARGET, request = id_text, method, route, detail,
                 "request failed with an internal error"
@@ -136,7 +138,7 @@ impl Asked {
     }
 }
 
-fn panicked(payload: &(dyn Any + Send)) -> Problem {
+fn panic_problem(payload: &(dyn Any + Send)) -> Problem {
     let text = payload.downcast_ref::<&str>().map(|text| Cow::Borrowed(*text));
     let text = text.or_else(|| payload.downcast_ref::<String>().map(|text| Cow::Borrowed(text.as_str())));
     let text = text.unwrap_or(Cow::Borrowed("non-string panic payload"));
@@ -144,7 +146,7 @@ fn panicked(payload: &(dyn Any + Send)) -> Problem {
 }
 
 /// The outcome is not known: what was asked may still happen.
-fn timed_out(after: Duration) -> Problem {
+fn timeout_problem(after: Duration) -> Problem {
     Problem::unavailable("timed-out", "the request timed out; retry, with the same id if it is a command")
         .with("timeout_s", after.as_secs())
 }
@@ -152,10 +154,10 @@ fn timed_out(after: Duration) -> Problem {
 /// The caller's request id, if it is a plain short one, or a new one; noted in
 /// the request, so that it goes along when the request is forwarded.
 pub(crate) fn request_id(headers: &mut HeaderMap) -> HeaderValue {
-    let plain = |b: &u8| b.is_ascii_alphanumeric() || matches!(b, b'-' | b'_' | b'.');
-    let given = headers
-        .get(REQUEST_ID)
-        .filter(|id| !id.is_empty() && id.len() <= MAX_REQUEST_ID && id.as_bytes().iter().all(plain));
+    let is_allowed_byte = |b: &u8| b.is_ascii_alphanumeric() || matches!(b, b'-' | b'_' | b'.');
+    let given = headers.get(REQUEST_ID).filter(|id| {
+        !id.is_empty() && id.len() <= MAX_REQUEST_ID_BYTES && id.as_bytes().iter().all(is_allowed_byte)
+    });
     if let Some(id) = given {
         return id.clone();
     }
@@ -166,7 +168,7 @@ pub(crate) fn request_id(headers: &mut HeaderMap) -> HeaderValue {
 }
 
 /// A stranger chooses the method: what is counted stays bounded.
-fn method_name(method: &Method) -> &'static str {
+fn method_label(method: &Method) -> &'static str {
     match *method {
         Method::GET => "GET",
         Method::HEAD => "HEAD",

@@ -10,40 +10,41 @@ use utoipa::openapi::path::{Operation, PathItem};
 use utoipa::openapi::security::{Http, HttpAuthScheme, SecurityRequirement, SecurityScheme};
 use utoipa::openapi::{Components, Content, OpenApi, Ref, RefOr, Response};
 
+pub use crate::deprecated::openapi::*;
 use crate::problem::Problem;
 use crate::problem::fields::RefusedSeat;
 
 /// The name of the only security scheme.
 const BEARER: &str = "bearer";
-const CREDENTIALS: &str = "Each route lists the roles that may call it. `visitor`: the visitor's secret, 32 random \
+const CREDENTIALS_DESCRIPTION: &str = "Each route lists the roles that may call it. `visitor`: the visitor's secret, 32 random \
     bytes as 43 characters of base64url. `pass`: the pass of a visitor who is inside, for the opening in the path. \
     `merchant`: a merchant's API key. `operator`: an operator key, or a staff key whose role has the permission.";
 
 /// A status with what it means.
-pub type Said = (&'static str, &'static str);
+pub type ResponseDoc = (&'static str, &'static str);
 
 /// The problems that many routes of a role have.
 #[derive(Debug, Clone, Copy)]
-pub struct Common {
+pub struct CommonProblems {
     /// Of every route.
-    pub any: &'static [Said],
+    pub any: &'static [ResponseDoc],
     /// Of routes that look at credentials.
-    pub with_credentials: &'static [Said],
+    pub with_credentials: &'static [ResponseDoc],
     /// Of routes that take a body.
-    pub with_body: &'static [Said],
+    pub with_body: &'static [ResponseDoc],
 }
 
 /// Completes what the routes say of themselves.
-pub fn complete(openapi: &mut OpenApi, common: &Common) {
+pub fn complete(openapi: &mut OpenApi, common: &CommonProblems) {
     let components = openapi.components.get_or_insert_with(Components::new);
     register::<Problem>(components);
     register::<RefusedSeat>(components);
     let mut bearer = Http::new(HttpAuthScheme::Bearer);
-    bearer.description = Some(CREDENTIALS.to_owned());
+    bearer.description = Some(CREDENTIALS_DESCRIPTION.to_owned());
     components.security_schemes.insert(BEARER.to_owned(), RefOr::T(SecurityScheme::Http(bearer)));
     for operation in openapi.paths.paths.values_mut().flat_map(operations) {
         add_problems(operation, common);
-        show_answers(operation);
+        add_response_schemas(operation);
         operation.security.iter_mut().flatten().for_each(as_bearer_role);
     }
 }
@@ -81,7 +82,7 @@ pub fn operations(path: &mut PathItem) -> impl Iterator<Item = &mut Operation> {
     [get, put, post, patch, delete].into_iter().flatten()
 }
 
-fn add_problems(operation: &mut Operation, common: &Common) {
+fn add_problems(operation: &mut Operation, common: &CommonProblems) {
     let mut problems = common.any.to_vec();
     if operation.security.is_some() {
         problems.extend(common.with_credentials);
@@ -92,13 +93,14 @@ fn add_problems(operation: &mut Operation, common: &Common) {
     for (status, description) in problems {
         let response = operation.responses.responses.entry(status.to_owned());
         let response = response.or_insert_with(|| Response::new("").into());
-        let RefOr::T(Response { description: said, .. }) = response else { continue };
-        *said = if said.is_empty() { description.to_owned() } else { format!("{said}. {description}") };
+        let RefOr::T(Response { description: existing, .. }) = response else { continue };
+        *existing =
+            if existing.is_empty() { description.to_owned() } else { format!("{existing}. {description}") };
     }
 }
 
 /// Problems all look alike, and a repeat is answered like the first time.
-fn show_answers(operation: &mut Operation) {
+fn add_response_schemas(operation: &mut Operation) {
     let responses = &mut operation.responses.responses;
     let content = |response: &RefOr<Response>| match response {
         RefOr::T(response) => response.content.clone(),

@@ -16,19 +16,19 @@ use serde::Serialize;
 /// The parts of this process that must be well before it is ready.
 #[derive(Debug, Clone, Default)]
 pub struct Readiness {
-    parts: Arc<RwLock<BTreeMap<&'static str, Part>>>,
-    leaving: Arc<AtomicBool>,
+    parts: Arc<RwLock<BTreeMap<&'static str, ComponentStatus>>>,
+    is_stopping: Arc<AtomicBool>,
 }
 
 #[derive(Debug)]
-struct Part {
-    fault: Option<String>,
+struct ComponentStatus {
+    error: Option<String>,
     /// Whether requests for it may be sent here.
     ready: bool,
 }
 
 #[derive(Serialize)]
-struct Ready {
+struct ReadinessReport {
     ready: bool,
     /// Each part, with what is wrong with it, or null.
     parts: BTreeMap<&'static str, Option<String>>,
@@ -37,52 +37,52 @@ struct Ready {
 impl Readiness {
     /// Says how `part` is.
     pub fn set(&self, part: &'static str, state: Result<(), String>) {
-        self.note(part, Part { ready: state.is_ok(), fault: state.err() });
+        self.set_status(part, ComponentStatus { ready: state.is_ok(), error: state.err() });
     }
 
     /// Says what is wrong with a piece of `part` when the rest of it goes on:
     /// the process stays ready, or one opening's fault would close all others.
-    pub fn set_in_part(&self, part: &'static str, fault: String) {
-        self.note(part, Part { ready: true, fault: Some(fault) });
+    pub fn set_degraded(&self, part: &'static str, fault: String) {
+        self.set_status(part, ComponentStatus { ready: true, error: Some(fault) });
     }
 
     /// This process ends soon: it is not ready any more, however its parts are.
     /// Who has a connection is served, and told that it ends.
-    pub fn leave(&self) {
+    pub fn begin_shutdown(&self) {
         self.set("serving", Err("stopping".to_owned()));
-        self.leaving.store(true, Ordering::Relaxed);
+        self.is_stopping.store(true, Ordering::Relaxed);
     }
 
-    pub(crate) fn is_leaving(&self) -> bool {
-        self.leaving.load(Ordering::Relaxed)
+    pub(crate) fn is_shutting_down(&self) -> bool {
+        self.is_stopping.load(Ordering::Relaxed)
     }
 
-    fn note(&self, part: &'static str, state: Part) {
+    fn set_status(&self, part: &'static str, state: ComponentStatus) {
         self.parts.write().insert(part, state);
     }
 
     /// Whether requests may be sent here.
     pub fn is_ready(&self) -> bool {
-        self.look().ready
+        self.report().ready
     }
 
     /// The parts with which something is wrong.
-    pub fn unwell(&self) -> Vec<&'static str> {
-        self.look().parts.into_iter().filter_map(|(part, fault)| fault.and(Some(part))).collect()
+    pub fn unhealthy_parts(&self) -> Vec<&'static str> {
+        self.report().parts.into_iter().filter_map(|(part, fault)| fault.and(Some(part))).collect()
     }
 
-    fn look(&self) -> Ready {
+    fn report(&self) -> ReadinessReport {
         let parts = self.parts.read();
-        Ready {
+        ReadinessReport {
             ready: parts.values().all(|state| state.ready),
-            parts: parts.iter().map(|(part, state)| (*part, state.fault.clone())).collect(),
+            parts: parts.iter().map(|(part, state)| (*part, state.error.clone())).collect(),
         }
     }
 }
 
 /// What the routes for operators need.
 #[derive(Clone)]
-pub struct Operations {
+pub struct OperationsState {
     /// The parts that must be well.
     pub readiness: Readiness,
     /// The metrics.
@@ -92,7 +92,7 @@ pub struct Operations {
 }
 
 /// `/health/live`, `/health/ready`, `/metrics`, `/openapi.json`, `/docs`.
-pub fn operations(state: Operations) -> Router {
+pub fn operations(state: OperationsState) -> Router {
     Router::new()
         .route("/health/live", get(|| async { Json(serde_json::json!({"live": true})) }))
         .route("/health/ready", get(ready))
@@ -103,18 +103,18 @@ pub fn operations(state: Operations) -> Router {
         .with_state(state)
 }
 
-async fn ready(State(state): State<Operations>) -> Response {
-    let ready = state.readiness.look();
+async fn ready(State(state): State<OperationsState>) -> Response {
+    let ready = state.readiness.report();
     let status = if ready.ready { StatusCode::OK } else { StatusCode::SERVICE_UNAVAILABLE };
     (status, Json(ready)).into_response()
 }
 
-async fn metrics(State(state): State<Operations>) -> Response {
+async fn metrics(State(state): State<OperationsState>) -> Response {
     let exposition = HeaderValue::from_static("text/plain; version=0.0.4; charset=utf-8");
     ([(header::CONTENT_TYPE, exposition)], state.metrics.render()).into_response()
 }
 
-async fn openapi(State(state): State<Operations>) -> Response {
+async fn openapi(State(state): State<OperationsState>) -> Response {
     let json = HeaderValue::from_static("application/json");
     ([(header::CONTENT_TYPE, json)], state.openapi.to_string()).into_response()
 }
@@ -133,11 +133,11 @@ mod tests {
 
     use super::*;
 
-    async fn ask(readiness: &Readiness, uri: &str) -> (StatusCode, HeaderValue, String) {
+    async fn get_route(readiness: &Readiness, uri: &str) -> (StatusCode, HeaderValue, String) {
         let recorder = PrometheusBuilder::new().build_recorder();
         metrics::with_local_recorder(&recorder, || metrics::counter!("usher_test_total").increment(3));
         let metrics = recorder.handle();
-        let state = Operations { readiness: readiness.clone(), metrics, openapi: "{}".into() };
+        let state = OperationsState { readiness: readiness.clone(), metrics, openapi: "{}".into() };
         let request = Request::get(uri).body(Body::empty()).unwrap();
         let response = operations(state).oneshot(request).await.unwrap();
         let (status, kind) = (response.status(), response.headers()[header::CONTENT_TYPE].clone());
@@ -150,18 +150,18 @@ mod tests {
         let readiness = Readiness::default();
         readiness.set("redis", Ok(()));
         readiness.set("postgres", Err("connection refused".to_owned()));
-        let (status, _, body) = ask(&readiness, "/health/ready").await;
+        let (status, _, body) = get_route(&readiness, "/health/ready").await;
         assert_eq!(status, StatusCode::SERVICE_UNAVAILABLE);
         assert_eq!(body, r#"{"ready":false,"parts":{"postgres":"connection refused","redis":null}}"#);
         readiness.set("postgres", Ok(()));
-        assert_eq!(ask(&readiness, "/health/ready").await.0, StatusCode::OK);
+        assert_eq!(get_route(&readiness, "/health/ready").await.0, StatusCode::OK);
     }
 
     #[tokio::test]
     async fn it_is_ready_when_a_part_is_well_but_for_a_piece_and_names_the_piece() {
         let readiness = Readiness::default();
-        readiness.set_in_part("partitions", "partition 3: a record is damaged".to_owned());
-        let (status, _, body) = ask(&readiness, "/health/ready").await;
+        readiness.set_degraded("partitions", "partition 3: a record is damaged".to_owned());
+        let (status, _, body) = get_route(&readiness, "/health/ready").await;
         assert_eq!(status, StatusCode::OK);
         assert_eq!(body, r#"{"ready":true,"parts":{"partitions":"partition 3: a record is damaged"}}"#);
     }
@@ -170,23 +170,23 @@ mod tests {
     async fn it_lives_even_when_it_is_not_ready() {
         let readiness = Readiness::default();
         readiness.set("redis", Err("away".to_owned()));
-        assert_eq!(ask(&readiness, "/health/live").await.0, StatusCode::OK);
+        assert_eq!(get_route(&readiness, "/health/live").await.0, StatusCode::OK);
     }
 
     #[tokio::test]
     async fn metrics_and_the_description_are_there() {
         let readiness = Readiness::default();
-        let (_, kind, body) = ask(&readiness, "/metrics").await;
+        let (_, kind, body) = get_route(&readiness, "/metrics").await;
         assert!(kind.to_str().unwrap().starts_with("text/plain; version=0.0.4"));
         assert!(body.contains("usher_test_total 3"), "{body}");
-        assert_eq!(ask(&readiness, "/openapi.json").await.1, "application/json");
+        assert_eq!(get_route(&readiness, "/openapi.json").await.1, "application/json");
     }
 
     #[tokio::test]
     async fn the_reader_page_needs_nothing_from_elsewhere() {
         let readiness = Readiness::default();
         for uri in ["/docs", "/docs.js"] {
-            let (status, _, body) = ask(&readiness, uri).await;
+            let (status, _, body) = get_route(&readiness, uri).await;
             assert_eq!(status, StatusCode::OK);
             assert!(!body.contains("http://") && !body.contains("https://"), "{uri}");
         }

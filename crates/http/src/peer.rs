@@ -2,6 +2,7 @@
 
 use std::net::{IpAddr, SocketAddr};
 
+pub use crate::deprecated::peer::*;
 use axum::http::{HeaderMap, HeaderName, HeaderValue};
 use ipnet::IpNet;
 
@@ -13,12 +14,12 @@ pub struct Peer(pub IpAddr);
 
 impl Peer {
     /// Who is at this address.
-    pub(crate) fn at(address: SocketAddr) -> Self {
+    pub(crate) fn from_socket_addr(address: SocketAddr) -> Self {
         Self(address.ip().to_canonical())
     }
 
     /// Notes in a request that is passed on who sent it here, as proxies do.
-    pub fn note(self, headers: &mut HeaderMap) {
+    pub fn append_forwarded_for(self, headers: &mut HeaderMap) {
         if let Ok(from) = HeaderValue::from_str(&self.0.to_string()) {
             headers.append(FORWARDED_FOR, from);
         }
@@ -32,32 +33,32 @@ pub struct Proxies(Vec<IpNet>);
 /// The text is neither an IP address nor a network in CIDR notation.
 #[derive(Debug, thiserror::Error)]
 #[error("`{0}` is not an IP address or a network like 10.0.0.0/8 or fd00::/8")]
-pub struct NoNetwork(String);
+pub struct InvalidNetwork(String);
 
 impl Proxies {
     /// Those in `networks`.
-    pub fn new(networks: &[String]) -> Result<Self, NoNetwork> {
+    pub fn new(networks: &[String]) -> Result<Self, InvalidNetwork> {
         let network = |text: &String| {
             let address = || text.parse::<IpAddr>().map(IpNet::from);
-            text.parse::<IpNet>().or_else(|_| address()).map_err(|_| NoNetwork(text.clone()))
+            text.parse::<IpNet>().or_else(|_| address()).map_err(|_| InvalidNetwork(text.clone()))
         };
         Ok(Self(networks.iter().map(network).collect::<Result<_, _>>()?))
     }
 
     /// Whether `address` is in one of the networks.
-    pub fn contain(&self, address: IpAddr) -> bool {
+    pub fn contains(&self, address: IpAddr) -> bool {
         self.0.iter().any(|network| network.contains(&address))
     }
 
     /// Who asks, when `peer` sent a request with these headers: the nearest
     /// one who is no proxy of ours. What strangers say of others is not heard.
     pub fn client(&self, peer: IpAddr, headers: &HeaderMap) -> IpAddr {
-        let said = headers.get_all(FORWARDED_FOR).into_iter().rev();
-        let said = said.flat_map(|value| value.to_str().unwrap_or_default().rsplit(','));
+        let forwarded_for = headers.get_all(FORWARDED_FOR).into_iter().rev();
+        let forwarded_for = forwarded_for.flat_map(|value| value.to_str().unwrap_or_default().rsplit(','));
         let mut client = peer.to_canonical();
-        for from in said {
-            match address(from.trim()) {
-                Some(from) if self.contain(client) => client = from,
+        for from in forwarded_for {
+            match parse_address(from.trim()) {
+                Some(from) if self.contains(client) => client = from,
                 _ => break,
             }
         }
@@ -66,7 +67,7 @@ impl Proxies {
 }
 
 /// An address, with a port or without.
-fn address(text: &str) -> Option<IpAddr> {
+fn parse_address(text: &str) -> Option<IpAddr> {
     let with_port = || text.parse::<SocketAddr>().ok().map(|address| address.ip());
     text.parse().ok().or_else(with_port).map(|address: IpAddr| address.to_canonical())
 }
@@ -78,10 +79,10 @@ mod tests {
     const PROXY: &str = "10.0.0.1";
 
     /// Who asks, when `peer` says that it has this request from `said`.
-    fn client(peer: &str, said: &[&str]) -> String {
+    fn client(peer: &str, forwarded_for: &[&str]) -> String {
         let proxies = Proxies::new(&["10.0.0.0/8".to_owned(), "fd00::1".to_owned()]).unwrap();
         let mut headers = HeaderMap::new();
-        for value in said {
+        for value in forwarded_for {
             headers.append(FORWARDED_FOR, value.parse().unwrap());
         }
         proxies.client(peer.parse().unwrap(), &headers).to_string()
@@ -109,9 +110,9 @@ mod tests {
         let proxies = Proxies::new(&["10.0.0.0/8".to_owned()]).unwrap();
         let mut headers = HeaderMap::new();
         headers.append(FORWARDED_FOR, "192.0.2.8".parse().unwrap());
-        let stranger: IpAddr = "2001:db8::7".parse().unwrap();
-        Peer(stranger).note(&mut headers);
-        assert_eq!(proxies.client(PROXY.parse().unwrap(), &headers), stranger);
+        let client_address: IpAddr = "2001:db8::7".parse().unwrap();
+        Peer(client_address).append_forwarded_for(&mut headers);
+        assert_eq!(proxies.client(PROXY.parse().unwrap(), &headers), client_address);
     }
 
     #[test]

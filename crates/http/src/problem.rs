@@ -47,12 +47,12 @@ pub struct Problem {
     #[schema(inline, value_type = ProblemFields)]
     facts: Map<String, Value>,
     #[serde(skip)]
-    fault: Option<Fault>,
+    fault: Option<InternalErrorDetail>,
 }
 
 /// A fault of ours, on its way to the log: never part of what is sent.
 #[derive(Debug, Clone, PartialEq)]
-pub(crate) struct Fault(pub(crate) Box<str>);
+pub(crate) struct InternalErrorDetail(pub(crate) Box<str>);
 
 fn as_urn<S: serde::Serializer>(kind: &&'static str, serializer: S) -> Result<S::Ok, S::Error> {
     serializer.collect_str(&format_args!("{TYPE_PREFIX}{kind}"))
@@ -85,8 +85,8 @@ impl Problem {
 
     /// Adds a fact that a program may need.
     #[must_use]
-    pub fn with(mut self, name: &str, fact: impl Serialize) -> Self {
-        self.facts.insert(name.to_owned(), serde_json::to_value(fact).unwrap_or(Value::Null));
+    pub fn with(mut self, name: &str, value: impl Serialize) -> Self {
+        self.facts.insert(name.to_owned(), serde_json::to_value(value).unwrap_or(Value::Null));
         self
     }
 
@@ -94,9 +94,9 @@ impl Problem {
     /// once, and never at once.
     #[must_use]
     pub fn retry_after(mut self, after: Duration) -> Self {
-        let least = after.as_secs().max(1);
-        let spread = (least / 2).max(1);
-        self.retry_after_s = Some(least + u64::from(rand::random::<u32>()) % (spread + 1));
+        let min_s = after.as_secs().max(1);
+        let jitter_s = (min_s / 2).max(1);
+        self.retry_after_s = Some(min_s + u64::from(rand::random::<u32>()) % (jitter_s + 1));
         self
     }
 
@@ -147,7 +147,7 @@ impl Problem {
     /// 500: a fault of ours; `detail` goes to the log, not to the caller.
     pub fn internal(detail: impl std::fmt::Display) -> Self {
         let problem = Self::new(StatusCode::INTERNAL_SERVER_ERROR, "internal", "Internal server error");
-        Self { fault: Some(Fault(detail.to_string().into())), ..problem }
+        Self { fault: Some(InternalErrorDetail(detail.to_string().into())), ..problem }
     }
 }
 
@@ -203,7 +203,7 @@ mod tests {
     #[test]
     fn a_fault_of_ours_is_kept_for_the_log_and_leaks_nothing() {
         let response = Problem::internal("the password is 1234").into_response();
-        assert_eq!(response.extensions().get(), Some(&Fault("the password is 1234".into())));
+        assert_eq!(response.extensions().get(), Some(&InternalErrorDetail("the password is 1234".into())));
         let sent = serde_json::to_string(&Problem::internal("the password is 1234")).unwrap();
         assert!(!sent.contains("1234"), "{sent}");
     }

@@ -19,14 +19,15 @@ use usher_events::time::Timestamp;
 
 use crate::as_of::AsOf;
 use crate::key_ring::{KeyRing, KeyRingError};
-use crate::pass::seconds;
+use crate::pass::unix_seconds;
 use crate::problem::Problem;
 
 #[allow(deprecated)]
 pub use crate::deprecated::Place;
+pub use crate::deprecated::receipt::*;
 
 /// What its header calls it.
-const TYPE: &str = "usher-receipt+jwt";
+const JWT_TYPE: &str = "usher-receipt+jwt";
 /// The longest text that is looked at as a receipt, in bytes; ours are a third of it.
 const MAX_BYTES: usize = 2_048;
 
@@ -108,14 +109,14 @@ impl ReceiptKeys {
     /// A receipt of `place`.
     pub fn sign(&self, place: QueuePosition<'_>, now: Timestamp) -> Result<String, Problem> {
         let QueuePosition { opening, ticket, state, number, as_of, seq, chain } = place;
-        let (iss, opening, iat) = (self.issuer.as_ref().to_owned(), opening.clone(), seconds(now));
-        self.keys.sign(TYPE, &Receipt { iss, opening, ticket, state, number, as_of, seq, chain, iat })
+        let (iss, opening, iat) = (self.issuer.as_ref().to_owned(), opening.clone(), unix_seconds(now));
+        self.keys.sign(JWT_TYPE, &Receipt { iss, opening, ticket, state, number, as_of, seq, chain, iat })
     }
 }
 
 /// Why a text is no receipt.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
-pub enum NoReceipt {
+pub enum ReceiptError {
     /// It is something else, or was cut off.
     #[error("the receipt is malformed or truncated")]
     Malformed,
@@ -129,36 +130,36 @@ pub enum NoReceipt {
 
 impl Receipt {
     /// What `text` says, if one of the `published` keys signed it.
-    pub fn read(text: &str, published: &JwkSet) -> Result<Self, NoReceipt> {
+    pub fn verify(text: &str, published: &JwkSet) -> Result<Self, ReceiptError> {
         if text.len() > MAX_BYTES {
-            return Err(NoReceipt::Malformed);
+            return Err(ReceiptError::Malformed);
         }
-        read_signed(TYPE, text, published)
+        verify_signed(JWT_TYPE, text, published)
     }
 }
 
 /// What a text of this type says, if one of the `published` keys signed it.
-pub(crate) fn read_signed<T: DeserializeOwned>(
+pub(crate) fn verify_signed<T: DeserializeOwned>(
     r#type: &str,
     text: &str,
     published: &JwkSet,
-) -> Result<T, NoReceipt> {
-    let header = jsonwebtoken::decode_header(text).map_err(|_| NoReceipt::Malformed)?;
+) -> Result<T, ReceiptError> {
+    let header = jsonwebtoken::decode_header(text).map_err(|_| ReceiptError::Malformed)?;
     if header.typ.as_deref() != Some(r#type) || header.alg != Algorithm::EdDSA {
-        return Err(NoReceipt::Malformed);
+        return Err(ReceiptError::Malformed);
     }
-    let kid = header.kid.ok_or(NoReceipt::Malformed)?;
+    let kid = header.kid.ok_or(ReceiptError::Malformed)?;
     let mut validation = Validation::new(Algorithm::EdDSA);
     validation.required_spec_claims.clear();
     (validation.validate_exp, validation.validate_aud) = (false, false);
-    let mut refusal = NoReceipt::UnknownKey(kid.clone());
+    let mut refusal = ReceiptError::UnknownKey(kid.clone());
     // An operator may have given a new key the id of a retained one.
     let named = published.keys.iter().filter(|key| key.common.key_id.as_ref() == Some(&kid));
     for key in named.filter_map(|key| DecodingKey::from_jwk(key).ok()) {
         match jsonwebtoken::decode::<T>(text, &key, &validation).map_err(|error| error.into_kind()) {
             Ok(read) => return Ok(read.claims),
-            Err(jsonwebtoken::errors::ErrorKind::InvalidSignature) => refusal = NoReceipt::Signature,
-            Err(_) => return Err(NoReceipt::Malformed),
+            Err(jsonwebtoken::errors::ErrorKind::InvalidSignature) => refusal = ReceiptError::Signature,
+            Err(_) => return Err(ReceiptError::Malformed),
         }
     }
     Err(refusal)
@@ -167,8 +168,8 @@ pub(crate) fn read_signed<T: DeserializeOwned>(
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::auth::mint;
-    use crate::pass::{PassKeys, PassRefused};
+    use crate::auth::generate_secret;
+    use crate::pass::{PassError, PassKeys};
 
     fn opening() -> OpeningId {
         OpeningId::new("concert").unwrap()
@@ -194,30 +195,33 @@ mod tests {
 
     #[test]
     fn a_receipt_says_what_was_so_to_whoever_has_the_published_keys() {
-        let keys = ReceiptKeys::new("usher", vec![("a".to_owned(), mint().into())]).unwrap();
+        let keys = ReceiptKeys::new("usher", vec![("a".to_owned(), generate_secret().into())]).unwrap();
         let text = keys.sign(place(&opening()), Timestamp(1_790_000_000_250)).unwrap();
-        let read = Receipt::read(&text, &published(&keys)).unwrap();
+        let read = Receipt::verify(&text, &published(&keys)).unwrap();
         assert_eq!((read.ticket, read.number, read.seq), (Ticket([7; 32]), Some(12), 901));
         assert_eq!((read.as_of, read.chain, read.iat), (AsOf::one(3, 1_042), Hash([9; 32]), 1_790_000_000));
-        let other = ReceiptKeys::new("usher", vec![("a".to_owned(), mint().into())]).unwrap();
-        assert_eq!(Receipt::read(&text, &published(&other)), Err(NoReceipt::Signature));
-        let renamed = ReceiptKeys::new("usher", vec![("b".to_owned(), mint().into())]).unwrap();
-        assert_eq!(Receipt::read(&text, &published(&renamed)), Err(NoReceipt::UnknownKey("a".to_owned())));
-        assert_eq!(Receipt::read(&text[1..], &published(&keys)), Err(NoReceipt::Malformed));
+        let other = ReceiptKeys::new("usher", vec![("a".to_owned(), generate_secret().into())]).unwrap();
+        assert_eq!(Receipt::verify(&text, &published(&other)), Err(ReceiptError::Signature));
+        let renamed = ReceiptKeys::new("usher", vec![("b".to_owned(), generate_secret().into())]).unwrap();
+        assert_eq!(
+            Receipt::verify(&text, &published(&renamed)),
+            Err(ReceiptError::UnknownKey("a".to_owned()))
+        );
+        assert_eq!(Receipt::verify(&text[1..], &published(&keys)), Err(ReceiptError::Malformed));
     }
 
     #[test]
     fn a_receipt_is_no_pass_and_a_pass_no_receipt_even_where_they_have_one_key() {
-        let secret = mint();
+        let secret = generate_secret();
         let ring = || vec![("a".to_owned(), SecretString::from(secret.clone()))];
         let (receipts, passes) =
             (ReceiptKeys::new("usher", ring()).unwrap(), PassKeys::new("usher", ring()).unwrap());
         let (opening, now) = (opening(), Timestamp(1_790_000_000_000));
         let receipt = receipts.sign(place(&opening), now).unwrap();
-        assert_eq!(passes.verify(&receipt, &opening, now), Err(PassRefused::Malformed));
+        assert_eq!(passes.verify(&receipt, &opening, now), Err(PassError::Malformed));
         let visit =
             crate::pass::Visit { opening: &opening, ticket: Ticket([7; 32]), leave_by: now, max_seats: 4 };
         let pass = passes.sign(visit, now).unwrap();
-        assert_eq!(Receipt::read(&pass, &published(&receipts)), Err(NoReceipt::Malformed));
+        assert_eq!(Receipt::verify(&pass, &published(&receipts)), Err(ReceiptError::Malformed));
     }
 }

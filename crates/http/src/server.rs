@@ -16,25 +16,30 @@ use tower::util::option_layer;
 use crate::cors::{self, Cors};
 #[allow(deprecated)]
 pub use crate::deprecated::Room;
+pub use crate::deprecated::server::*;
 use crate::middleware::MiddlewareLayer;
-pub use crate::operations::{Operations, Readiness, operations};
+pub use crate::operations::{OperationsState, Readiness, operations};
 use crate::problem::Problem;
 use acceptor::Acceptor;
 use connection::MakeConnection;
 pub use connection_limit::ConnectionLimit;
-pub use gate::Gate;
+pub use gate::ApiGate;
 
 /// Puts around all routes: the gate, the longest that an answer may take up to
 /// its head, request ids, measurements, and problems instead of bare errors.
 /// Pages of other sites may use them as `origins` says.
-pub fn layered(router: Router, timeout: Duration, gate: Gate, origins: &Cors) -> Router {
+pub fn with_middleware(router: Router, timeout: Duration, gate: ApiGate, origins: &Cors) -> Router {
     router
         .fallback(|| async { Problem::not_found("there is no such route") })
         .method_not_allowed_fallback(|| async {
             Problem::new(StatusCode::METHOD_NOT_ALLOWED, "method-not-allowed", "Method not allowed")
         })
         // One layer for the router, since each costs an allocation for a request.
-        .layer((cors::public(), option_layer(origins.layer()), MiddlewareLayer::new(timeout, gate)))
+        .layer((
+            cors::public_cors_layer(),
+            option_layer(origins.layer()),
+            MiddlewareLayer::new(timeout, gate),
+        ))
 }
 
 /// Serves `router` until `stop` is done, then finishes what is under way.
@@ -43,13 +48,13 @@ pub async fn serve(
     router: Router,
     stop: impl Future<Output = ()> + Send + 'static,
 ) -> std::io::Result<()> {
-    serve_within(ConnectionLimit::default(), Readiness::default(), listener, router, stop).await
+    serve_with_limits(ConnectionLimit::default(), Readiness::default(), listener, router, stop).await
 }
 
 /// The same where there is so much room for connections: who comes when it is
 /// used up is refused at once, which `readiness` tells. A connection on which
 /// nothing moves is given up.
-pub async fn serve_within(
+pub async fn serve_with_limits(
     connection_limit: ConnectionLimit,
     readiness: Readiness,
     listener: tokio::net::TcpListener,
@@ -86,7 +91,7 @@ mod tests {
             .route("/things/{thing}", get(|| async { "a thing" }))
             .route("/never", get(never))
             .route("/panics", get(panicking));
-        layered(router, TIMEOUT, Gate::new(true), &Cors::default())
+        with_middleware(router, TIMEOUT, ApiGate::new(true), &Cors::default())
     }
 
     async fn send(request: Request<Body>) -> Response {
@@ -127,36 +132,36 @@ mod tests {
 
     #[tokio::test]
     async fn the_interface_is_closed_until_its_gate_is_opened() {
-        let gate = Gate::new(false);
+        let gate = ApiGate::new(false);
         let inside = || async { "inside" };
         let router = Router::new().route("/v1/things", get(inside)).route("/health/live", get(inside));
-        let router = layered(router, TIMEOUT, gate.clone(), &Cors::default());
-        let asked = |uri| router.clone().oneshot(Request::get(uri).body(Body::empty()).unwrap());
-        let closed = asked("/v1/things").await.unwrap();
+        let router = with_middleware(router, TIMEOUT, gate.clone(), &Cors::default());
+        let pending = |uri| router.clone().oneshot(Request::get(uri).body(Body::empty()).unwrap());
+        let closed = pending("/v1/things").await.unwrap();
         assert!(closed.headers().contains_key(header::RETRY_AFTER));
         assert_eq!(problem(closed).await["type"], "urn:usher:problem:starting");
-        assert_eq!(asked("/health/live").await.unwrap().status(), StatusCode::OK);
+        assert_eq!(pending("/health/live").await.unwrap().status(), StatusCode::OK);
         gate.open();
-        assert_eq!(asked("/v1/things").await.unwrap().status(), StatusCode::OK);
+        assert_eq!(pending("/v1/things").await.unwrap().status(), StatusCode::OK);
         gate.close("endangered", "what is done now could be lost");
-        let closed = problem(asked("/v1/things").await.unwrap()).await;
+        let closed = problem(pending("/v1/things").await.unwrap()).await;
         assert_eq!(
             (&closed["type"], &closed["status"]),
             (&"urn:usher:problem:endangered".into(), &503.into())
         );
-        assert_eq!(asked("/health/live").await.unwrap().status(), StatusCode::OK);
+        assert_eq!(pending("/health/live").await.unwrap().status(), StatusCode::OK);
         gate.open();
-        assert_eq!(asked("/v1/things").await.unwrap().status(), StatusCode::OK);
+        assert_eq!(pending("/v1/things").await.unwrap().status(), StatusCode::OK);
     }
 
     #[tokio::test]
     async fn every_answer_names_its_request_by_the_callers_id_or_a_new_one() {
-        let answer = |id: &'static str| async move {
+        let reply = |id: &'static str| async move {
             let request = Request::get("/things/1").header(REQUEST_ID, id);
             send(request.body(Body::empty()).unwrap()).await.headers()[REQUEST_ID].clone()
         };
-        assert_eq!(answer("a-1_B.2").await, "a-1_B.2");
-        assert_ne!(answer("not a plain one").await, "not a plain one");
+        assert_eq!(reply("a-1_B.2").await, "a-1_B.2");
+        assert_ne!(reply("not a plain one").await, "not a plain one");
         assert_eq!(get_at("/nowhere").await.headers()[REQUEST_ID].len(), 16);
     }
 
@@ -181,40 +186,45 @@ mod tests {
     }
 
     /// The whole answer to a request whose connection the other side ends.
-    async fn told(address: std::net::SocketAddr, request: &str) -> String {
+    async fn send_raw(address: std::net::SocketAddr, request: &str) -> String {
         use tokio::io::{AsyncReadExt, AsyncWriteExt};
         let mut stream = tokio::net::TcpStream::connect(address).await.unwrap();
         stream.write_all(request.as_bytes()).await.unwrap();
-        let mut answer = String::new();
-        stream.read_to_string(&mut answer).await.unwrap();
-        answer
+        let mut reply = String::new();
+        stream.read_to_string(&mut reply).await.unwrap();
+        reply
     }
 
     /// The same for a request that wants just one answer.
-    async fn ask(address: std::net::SocketAddr) -> String {
-        told(address, "GET / HTTP/1.1\r\nhost: a\r\nconnection: close\r\n\r\n").await
+    async fn get_root(address: std::net::SocketAddr) -> String {
+        send_raw(address, "GET / HTTP/1.1\r\nhost: a\r\nconnection: close\r\n\r\n").await
     }
 
     #[tokio::test]
     async fn a_handler_knows_who_is_at_the_other_end() {
         use axum::extract::ConnectInfo;
-        let who = |ConnectInfo(Peer(address)): ConnectInfo<Peer>| async move { address.to_string() };
-        let router = layered(Router::new().route("/", get(who)), TIMEOUT, Gate::new(true), &Cors::default());
+        let peer_handler = |ConnectInfo(Peer(address)): ConnectInfo<Peer>| async move { address.to_string() };
+        let router = with_middleware(
+            Router::new().route("/", get(peer_handler)),
+            TIMEOUT,
+            ApiGate::new(true),
+            &Cors::default(),
+        );
         let listener = tokio::net::TcpListener::bind("127.0.0.1:0").await.unwrap();
         let address = listener.local_addr().unwrap();
         tokio::spawn(serve(listener, router, std::future::pending()));
-        assert!(ask(address).await.ends_with("127.0.0.1"));
+        assert!(get_root(address).await.ends_with("127.0.0.1"));
     }
 
     /// Serves a page and a command where there is so much room.
-    async fn serving(connection_limit: ConnectionLimit) -> std::net::SocketAddr {
+    async fn start_server(connection_limit: ConnectionLimit) -> std::net::SocketAddr {
         let router = Router::new()
             .route("/", get(|| async { "a page" }).put(|| async { "done" }))
             .route("/health/live", get(|| async { "live" }));
         let listener = tokio::net::TcpListener::bind("127.0.0.1:0").await.unwrap();
         let address = listener.local_addr().unwrap();
-        let router = layered(router, TIMEOUT, Gate::new(true), &Cors::default());
-        tokio::spawn(serve_within(
+        let router = with_middleware(router, TIMEOUT, ApiGate::new(true), &Cors::default());
+        tokio::spawn(serve_with_limits(
             connection_limit,
             Readiness::default(),
             listener,
@@ -226,23 +236,23 @@ mod tests {
 
     #[tokio::test]
     async fn with_little_room_health_and_commands_are_answered_and_all_else_is_refused() {
-        let address = serving(ConnectionLimit { stay: 0, any: u64::MAX }).await;
+        let address = start_server(ConnectionLimit { allowance: 0, hard_limit: u64::MAX }).await;
         for (request, status, body) in [
             ("GET /health/live", "200 OK", "live"),
             ("PUT /", "200 OK", "done"),
             ("GET /", "503 Service Unavailable", "urn:usher:problem:too-many-connections"),
         ] {
-            let answer = told(address, &format!("{request} HTTP/1.1\r\nhost: a\r\n\r\n")).await;
-            assert!(answer.starts_with(&format!("HTTP/1.1 {status}")) && answer.contains(body), "{answer}");
-            assert!(answer.contains("connection: close") && answer.contains("x-request-id: "), "{answer}");
-            assert_eq!(answer.contains("retry-after: "), status.starts_with("503"), "{answer}");
+            let reply = send_raw(address, &format!("{request} HTTP/1.1\r\nhost: a\r\n\r\n")).await;
+            assert!(reply.starts_with(&format!("HTTP/1.1 {status}")) && reply.contains(body), "{reply}");
+            assert!(reply.contains("connection: close") && reply.contains("x-request-id: "), "{reply}");
+            assert_eq!(reply.contains("retry-after: "), status.starts_with("503"), "{reply}");
         }
     }
 
     #[tokio::test]
     async fn without_room_who_comes_is_told_so_before_they_have_said_a_word() {
-        let answer = told(serving(ConnectionLimit { stay: 0, any: 0 }).await, "").await;
-        let (head, body) = answer.split_once("\r\n\r\n").unwrap();
+        let reply = send_raw(start_server(ConnectionLimit { allowance: 0, hard_limit: 0 }).await, "").await;
+        let (head, body) = reply.split_once("\r\n\r\n").unwrap();
         assert!(head.starts_with("HTTP/1.1 503 Service Unavailable\r\n"), "{head}");
         assert!(head.contains("retry-after: ") && head.contains("connection: close"), "{head}");
         assert!(head.contains(&format!("content-length: {}", body.len())), "{head}");
@@ -256,18 +266,18 @@ mod tests {
         let (listener, readiness) =
             (tokio::net::TcpListener::bind("127.0.0.1:0").await.unwrap(), Readiness::default());
         let address = listener.local_addr().unwrap();
-        let router = layered(router, TIMEOUT, Gate::new(true), &Cors::default());
-        tokio::spawn(serve_within(
+        let router = with_middleware(router, TIMEOUT, ApiGate::new(true), &Cors::default());
+        tokio::spawn(serve_with_limits(
             ConnectionLimit::default(),
             readiness.clone(),
             listener,
             router,
             std::future::pending(),
         ));
-        readiness.leave();
-        let answer = told(address, "GET / HTTP/1.1\r\nhost: a\r\n\r\n").await;
-        assert!(answer.starts_with("HTTP/1.1 200 OK") && answer.ends_with("a page"), "{answer}");
-        assert!(answer.contains("connection: close"), "{answer}");
+        readiness.begin_shutdown();
+        let reply = send_raw(address, "GET / HTTP/1.1\r\nhost: a\r\n\r\n").await;
+        assert!(reply.starts_with("HTTP/1.1 200 OK") && reply.ends_with("a page"), "{reply}");
+        assert!(reply.contains("connection: close"), "{reply}");
     }
 
     #[tokio::test]
@@ -276,24 +286,28 @@ mod tests {
             std::sync::Arc::new(tokio::sync::Notify::new()),
             std::sync::Arc::new(tokio::sync::Notify::new()),
         );
-        let (told, wait) = (entered.clone(), go.clone());
+        let (entered_signal, wait) = (entered.clone(), go.clone());
         let handler = move || async move {
-            told.notify_one();
+            entered_signal.notify_one();
             wait.notified().await;
             "finished"
         };
-        let router =
-            layered(Router::new().route("/", get(handler)), TIMEOUT, Gate::new(true), &Cors::default());
+        let router = with_middleware(
+            Router::new().route("/", get(handler)),
+            TIMEOUT,
+            ApiGate::new(true),
+            &Cors::default(),
+        );
         let listener = tokio::net::TcpListener::bind("127.0.0.1:0").await.unwrap();
         let address = listener.local_addr().unwrap();
         let stop = std::sync::Arc::new(tokio::sync::Notify::new());
         let stopped = stop.clone();
         let server = tokio::spawn(serve(listener, router, async move { stopped.notified().await }));
-        let asked = tokio::spawn(ask(address));
+        let pending = tokio::spawn(get_root(address));
         entered.notified().await;
         stop.notify_one();
         go.notify_one();
-        assert!(asked.await.unwrap().ends_with("finished"));
+        assert!(pending.await.unwrap().ends_with("finished"));
         server.await.unwrap().unwrap();
     }
 }

@@ -15,10 +15,10 @@ use tokio::sync::mpsc;
 use usher_events::ids::OpeningId;
 use usher_events::time::Timestamp;
 
-use crate::embedded::{Appended, BESIDE, EmbeddedLog, Frames, FramesError, Stretch};
+use crate::embedded::{AUXILIARY_PARTITION, Appended, EmbeddedLog, Frames, FramesError, RecordRange};
 use crate::record::{Offset, Record, StoredRecord};
 use crate::wire;
-use crate::{AppendError, Log, LogReader, Partition, ReadError, Report, ReportSink};
+use crate::{AppendError, AppendReport, Log, LogReader, Partition, ReadError, ReportSink};
 
 /// How much is read before it is written, in bytes of records' values.
 const BATCH_BYTES: usize = 4 * 1024 * 1024;
@@ -92,13 +92,13 @@ impl FileSource {
     }
 
     /// Whether the file ends within a record; see [`Frames::is_cut`].
-    pub fn is_cut(&mut self) -> Result<bool, FramesError> {
-        self.frames.is_cut()
+    pub fn is_truncated(&mut self) -> Result<bool, FramesError> {
+        self.frames.is_truncated()
     }
 
     /// What stands behind a torn place; see [`Frames::behind`].
-    pub fn behind(&mut self, later: u64) -> Result<Vec<Stretch>, FramesError> {
-        self.frames.behind(later)
+    pub fn scan_after_tear(&mut self, later: u64) -> Result<Vec<RecordRange>, FramesError> {
+        self.frames.scan_after_tear(later)
     }
 }
 
@@ -107,7 +107,7 @@ impl Source for FileSource {
     async fn more(&mut self) -> Result<Option<Appended>, CopyError> {
         loop {
             match self.frames.next_append()? {
-                Some(Appended { partition: BESIDE, records }) => self.beside = records,
+                Some(Appended { partition: AUXILIARY_PARTITION, records }) => self.beside = records,
                 appended => return Ok(appended),
             }
         }
@@ -118,19 +118,19 @@ impl Source for FileSource {
     }
 
     fn so_far(&self) -> (u64, u64) {
-        self.frames.so_far()
+        self.frames.progress()
     }
 }
 
 /// Any other log.
 pub struct LogSource {
     log: Arc<dyn Log>,
-    readers: Vec<Reading>,
+    readers: Vec<PartitionReader>,
     /// Whether the ends were fetched, and reaching them has not been reported yet.
     is_in_round: bool,
 }
 
-struct Reading {
+struct PartitionReader {
     partition: Partition,
     next: Offset,
     end: Offset,
@@ -140,7 +140,7 @@ struct Reading {
 impl LogSource {
     /// Reads these partitions of `log`, each from its offset on.
     pub fn new(log: Arc<dyn Log>, from: impl IntoIterator<Item = (Partition, Offset)>) -> Self {
-        let reading = |(partition, next): (Partition, Offset)| Reading {
+        let reading = |(partition, next): (Partition, Offset)| PartitionReader {
             partition,
             next,
             end: next,
@@ -174,7 +174,8 @@ impl Source for LogSource {
     }
 
     fn so_far(&self) -> (u64, u64) {
-        let add = |(read, all): (u64, u64), reading: &Reading| (read + reading.next, all + reading.end);
+        let add =
+            |(read, all): (u64, u64), reading: &PartitionReader| (read + reading.next, all + reading.end);
         self.readers.iter().fold((0, 0), add)
     }
 }
@@ -197,7 +198,7 @@ impl Target {
     }
 
     /// Makes all of it durable, or says why it may not be.
-    async fn put(&self, appends: Vec<Appended>) -> Result<(), CopyError> {
+    async fn write(&self, appends: Vec<Appended>) -> Result<(), CopyError> {
         if appends.is_empty() {
             return Ok(());
         }
@@ -205,7 +206,7 @@ impl Target {
             Self::File(log) => {
                 let log = Arc::clone(log);
                 let written = tokio::task::spawn_blocking(move || log.restore(&appends)).await;
-                Ok(written.unwrap_or_else(|fault| Err(AppendError::Unknown(fault.to_string())))?)
+                Ok(written.unwrap_or_else(|error| Err(AppendError::Unknown(error.to_string())))?)
             }
             Self::Log(log) => append_all(&**log, appends).await,
         }
@@ -214,21 +215,21 @@ impl Target {
 
 /// Appends in their order, and checks that each record landed where it belongs.
 async fn append_all(log: &dyn Log, appends: Vec<Appended>) -> Result<(), CopyError> {
-    let (tell, mut told) = mpsc::unbounded_channel();
-    let sink: ReportSink = Arc::new(move |reports: Vec<Report>| drop(tell.send(reports)));
+    let (sender, mut receiver) = mpsc::unbounded_channel();
+    let sink: ReportSink = Arc::new(move |reports: Vec<AppendReport>| drop(sender.send(reports)));
     let mut expected: Vec<VecDeque<Offset>> = Vec::new();
     let mut waiting = 0;
     for Appended { partition, records } in appends {
-        let place = partition as usize;
-        expected.resize_with(expected.len().max(place + 1), VecDeque::new);
-        expected[place].extend(records.iter().map(|stored| stored.offset));
+        let target_position = partition as usize;
+        expected.resize_with(expected.len().max(target_position + 1), VecDeque::new);
+        expected[target_position].extend(records.iter().map(|stored| stored.offset));
         waiting += records.len();
         log.append(partition, records.into_iter().map(|stored| stored.record).collect(), &sink);
     }
     while waiting > 0 {
-        let reports = told.recv().await.unwrap_or_default();
+        let reports = receiver.recv().await.unwrap_or_default();
         waiting = waiting.saturating_sub(reports.len().max(1));
-        for Report { partition, outcome, .. } in reports {
+        for AppendReport { partition, outcome, .. } in reports {
             let offset = expected[partition as usize].pop_front().unwrap_or_default();
             if outcome? != offset {
                 return Err(CopyError::Another { partition, offset });
@@ -240,27 +241,27 @@ async fn append_all(log: &dyn Log, appends: Vec<Appended>) -> Result<(), CopyErr
 
 /// How far one partition is copied.
 #[derive(Debug)]
-struct Copied {
+struct PartitionProgress {
     /// The copy's end when this began, and now.
-    began: Offset,
+    start: Offset,
     end: Offset,
     /// Whether the copy has what is before its end.
-    has_before: bool,
+    has_previous_record: bool,
     /// From which offset on records move forward, and by how much.
-    moved: Vec<(Offset, u64)>,
+    target_offset: Vec<(Offset, u64)>,
     /// Over what was written, to be compared with what can be read.
     written: blake3::Hasher,
 }
 
-impl Copied {
+impl PartitionProgress {
     /// The offset in the copy of what stands at `offset`.
-    fn moved(&self, offset: Offset) -> Offset {
-        let by = self.moved.iter().rev().find(|(from, _)| *from <= offset);
+    fn target_offset(&self, offset: Offset) -> Offset {
+        let by = self.target_offset.iter().rev().find(|(from, _)| *from <= offset);
         offset - by.map_or(0, |(_, by)| *by).min(offset)
     }
 }
 
-fn note(hasher: &mut blake3::Hasher, stored: &StoredRecord) {
+fn hash_record(hasher: &mut blake3::Hasher, stored: &StoredRecord) {
     let mut bytes = stored.offset.to_le_bytes().to_vec();
     wire::write(&stored.record, &mut bytes);
     hasher.update(&(bytes.len() as u64).to_le_bytes());
@@ -279,7 +280,7 @@ pub struct Summary {
 /// Copies a log to a target.
 pub struct Copier {
     target: Target,
-    partitions: Vec<Copied>,
+    partitions: Vec<PartitionProgress>,
     openings: BTreeSet<OpeningId>,
     summary: Summary,
 }
@@ -290,17 +291,23 @@ impl Copier {
     pub async fn new(target: Target, since: &[Offset]) -> Result<Self, CopyError> {
         let mut partitions = Vec::with_capacity(since.len());
         for (partition, since) in (0..).zip(since) {
-            let there = target.log().end(partition).await?;
-            let end = if there == 0 { *since } else { there };
+            let target_end = target.log().end(partition).await?;
+            let end = if target_end == 0 { *since } else { target_end };
             let written = blake3::Hasher::new();
-            partitions.push(Copied { began: end, end, has_before: there > 0, moved: Vec::new(), written });
+            partitions.push(PartitionProgress {
+                start: end,
+                end,
+                has_previous_record: target_end > 0,
+                target_offset: Vec::new(),
+                written,
+            });
         }
         Ok(Self { target, partitions, openings: BTreeSet::new(), summary: Summary::default() })
     }
 
     /// Where each partition has to be read from: its last record is compared.
-    pub fn from(&self) -> Vec<Offset> {
-        let from = |copied: &Copied| copied.end - u64::from(copied.has_before);
+    pub fn source_offsets(&self) -> Vec<Offset> {
+        let from = |copied: &PartitionProgress| copied.end - u64::from(copied.has_previous_record);
         self.partitions.iter().map(from).collect()
     }
 
@@ -311,7 +318,7 @@ impl Copier {
 
     /// The offset in the copy of what stands at `offset` in the log.
     pub fn moved(&self, partition: Partition, offset: Offset) -> Offset {
-        self.partitions.get(partition as usize).map_or(offset, |copied| copied.moved(offset))
+        self.partitions.get(partition as usize).map_or(offset, |copied| copied.target_offset(offset))
     }
 
     /// The openings whose records were copied.
@@ -326,58 +333,62 @@ impl Copier {
 
     /// Copies what `source` has now, and compares it with what can be read then.
     pub async fn copy(&mut self, source: &mut dyn Source) -> Result<(), CopyError> {
-        let read = self.take_all(source).await;
+        let read = self.copy_available(source).await;
         // What came before a fault is whole, too.
-        self.compare().await?;
+        self.verify_written().await?;
         read
     }
 
-    async fn take_all(&mut self, source: &mut dyn Source) -> Result<(), CopyError> {
+    async fn copy_available(&mut self, source: &mut dyn Source) -> Result<(), CopyError> {
         let (mut batch, mut bytes) = (Vec::new(), 0);
         loop {
             let more = source.more().await;
             let Ok(Some(appended)) = more else {
-                self.target.put(batch).await?;
+                self.target.write(batch).await?;
                 return more.map(drop);
             };
-            let appended = self.next(appended, source.has_gaps()).await?;
+            let appended = self.prepare_new_records(appended, source.has_gaps()).await?;
             if appended.records.is_empty() {
                 continue;
             }
             bytes += appended.records.iter().map(|stored| stored.record.value.len()).sum::<usize>();
             batch.push(appended);
             if bytes >= BATCH_BYTES {
-                self.target.put(std::mem::take(&mut batch)).await?;
+                self.target.write(std::mem::take(&mut batch)).await?;
                 bytes = 0;
             }
         }
     }
 
     /// What the copy has not yet of `appended`, as it will stand there.
-    async fn next(&mut self, appended: Appended, has_gaps: bool) -> Result<Appended, CopyError> {
+    async fn prepare_new_records(
+        &mut self,
+        appended: Appended,
+        has_gaps: bool,
+    ) -> Result<Appended, CopyError> {
         let Appended { partition, records } = appended;
         let copied = self.partitions.get_mut(partition as usize).ok_or(CopyError::Partition(partition))?;
         let mut new = Vec::with_capacity(records.len());
         for mut stored in records {
             let (offset, next) = (stored.offset, copied.end);
-            let place = copied.moved(offset);
-            if place < next {
-                if place + 1 == next && copied.has_before && next == copied.began {
-                    relocate(&mut stored.record, offset - place);
-                    same(self.target.log(), partition, place, &stored.record).await?;
+            let target_position = copied.target_offset(offset);
+            if target_position < next {
+                if target_position + 1 == next && copied.has_previous_record && next == copied.start {
+                    relocate(&mut stored.record, offset - target_position);
+                    verify_record_at(self.target.log(), partition, target_position, &stored.record).await?;
                 }
                 continue;
             }
-            if place > next {
-                if !has_gaps || next == copied.began && !copied.has_before {
-                    return Err(CopyError::Missing { partition, from: next, to: place - 1 });
+            if target_position > next {
+                if !has_gaps || next == copied.start && !copied.has_previous_record {
+                    return Err(CopyError::Missing { partition, from: next, to: target_position - 1 });
                 }
-                copied.moved.push((offset, offset - next));
+                copied.target_offset.push((offset, offset - next));
             }
             relocate(&mut stored.record, offset - next);
             stored.offset = next;
             copied.end = next + 1;
-            note(&mut copied.written, &stored);
+            hash_record(&mut copied.written, &stored);
             if let Some(opening) = &stored.record.key
                 && !self.openings.contains(opening)
             {
@@ -391,24 +402,24 @@ impl Copier {
     }
 
     /// Reads what was written since the last time, and finds it the same.
-    async fn compare(&mut self) -> Result<(), CopyError> {
+    async fn verify_written(&mut self) -> Result<(), CopyError> {
         for (partition, copied) in (0..).zip(&mut self.partitions) {
-            if copied.began == copied.end {
+            if copied.start == copied.end {
                 continue;
             }
-            let (mut read, mut next) = (blake3::Hasher::new(), copied.began);
+            let (mut read, mut next) = (blake3::Hasher::new(), copied.start);
             let mut reader = self.target.log().read(partition, next);
             while next < copied.end {
                 for stored in reader.next().await?.iter().take_while(|stored| stored.offset < copied.end) {
-                    note(&mut read, stored);
+                    hash_record(&mut read, stored);
                     next = stored.offset + 1;
                 }
             }
             if read.finalize() != copied.written.finalize() {
-                return Err(CopyError::Another { partition, offset: copied.began });
+                return Err(CopyError::Another { partition, offset: copied.start });
             }
-            copied.has_before = true;
-            copied.began = copied.end;
+            copied.has_previous_record = true;
+            copied.start = copied.end;
             copied.written.reset();
         }
         Ok(())
@@ -423,7 +434,12 @@ fn relocate(record: &mut Record, by: u64) {
 }
 
 /// Finds `record` at `offset` of `log`.
-async fn same(log: &dyn Log, partition: Partition, offset: Offset, record: &Record) -> Result<(), CopyError> {
+async fn verify_record_at(
+    log: &dyn Log,
+    partition: Partition,
+    offset: Offset,
+    record: &Record,
+) -> Result<(), CopyError> {
     let found = log.read(partition, offset).next().await?;
     let is_same = found.first().is_some_and(|stored| stored.offset == offset && stored.record == *record);
     if is_same { Ok(()) } else { Err(CopyError::Another { partition, offset }) }

@@ -24,13 +24,14 @@ use parking_lot::Mutex;
 use tokio::sync::watch;
 use tracing::info;
 
-use self::file::{LogFile, Pen};
-pub use self::frames::{Appended, BESIDE, Frames, FramesError, Stretch};
+use self::file::{LogFile, WriteCursor};
+pub use self::frames::{AUXILIARY_PARTITION, Appended, Frames, FramesError, RecordRange};
 use self::storage::DirectFile;
-pub use self::storage::{BLOCK, Storage};
-use super::{AppendError, Log, LogReader, Partition, ReadError, Report, ReportSink};
+pub use self::storage::{BLOCK_BYTES, Storage};
+use super::{AppendError, AppendReport, Log, LogReader, Partition, ReadError, ReportSink};
+pub use crate::deprecated::embedded::*;
 use crate::record::{Offset, Record, StoredRecord};
-use crate::tenure::Stamp;
+use crate::tenure::FencingToken;
 
 /// Why the log could not be opened.
 #[derive(Debug, thiserror::Error)]
@@ -52,7 +53,7 @@ pub enum OpenError {
 #[derive(Debug)]
 pub struct EmbeddedLog {
     file: Arc<LogFile>,
-    pen: Mutex<Pen>,
+    write_cursor: Mutex<WriteCursor>,
     /// After a failed append nothing may land any more: what follows in a
     /// partition would stand in the wrong place.
     failed: watch::Sender<Option<String>>,
@@ -62,7 +63,7 @@ impl EmbeddedLog {
     /// Opens the log in `path`, or makes it, with `partitions` partitions.
     pub fn open(path: &Path, partitions: u32) -> Result<Self, OpenError> {
         let log = Self::open_file(path, partitions, Some(&path.with_extension("index")))?;
-        if let Some((partition, first)) = log.file.begins_late() {
+        if let Some((partition, first)) = log.file.first_incomplete_partition() {
             let error = format!(
                 "partition {partition} begins with record {first}: this is an incremental backup; restore \
                  it on top of the full one with `usher log copy`"
@@ -74,7 +75,7 @@ impl EmbeddedLog {
 
     /// The same for a copy that may have only the last part of a log. All of it
     /// is read.
-    pub fn open_part(path: &Path, partitions: u32) -> Result<Self, OpenError> {
+    pub fn open_partial(path: &Path, partitions: u32) -> Result<Self, OpenError> {
         Self::open_file(path, partitions, None)
     }
 
@@ -92,24 +93,24 @@ impl EmbeddedLog {
             // Else a power cut may take the file's name away.
             File::open(directory).and_then(|directory| directory.sync_all()).map_err(storage)?;
         }
-        Self::begin(name, file, partitions, index)
+        Self::open_storage(name, file, partitions, index)
     }
 
     /// The same on another storage than a file, e.g. one that fails.
     pub fn open_on(storage: impl Storage, partitions: u32) -> Result<Self, OpenError> {
-        Self::begin(format!("{storage:?}"), storage, partitions, None)
+        Self::open_storage(format!("{storage:?}"), storage, partitions, None)
     }
 
-    fn begin(
+    fn open_storage(
         path: String,
         storage: impl Storage,
         partitions: u32,
         index: Option<&Path>,
     ) -> Result<Self, OpenError> {
-        let (file, pen) = LogFile::open(Arc::new(storage), partitions, index)
+        let (file, cursor) = LogFile::open(Arc::new(storage), partitions, index)
             .map_err(|error| OpenError::Storage { path: path.clone(), error: error.to_string() })?;
         info!(file = %path, "opened the log");
-        Ok(Self { file: Arc::new(file), pen: Mutex::new(pen), failed: watch::Sender::new(None) })
+        Ok(Self { file: Arc::new(file), write_cursor: Mutex::new(cursor), failed: watch::Sender::new(None) })
     }
 
     /// Waits until the storage fails, and says why. From then on nothing is
@@ -117,30 +118,30 @@ impl EmbeddedLog {
     pub async fn failed(&self) -> String {
         let mut failure = self.failed.subscribe();
         let failed = failure.wait_for(Option::is_some).await;
-        failed.ok().and_then(|fault| fault.clone()).unwrap_or_default()
+        failed.ok().and_then(|error| error.clone()).unwrap_or_default()
     }
 
     /// Takes over appends of another log, as they are there. For copies: no
     /// writer may be at work, and what comes must go on where each partition ends.
     pub fn restore(&self, appends: &[Appended]) -> Result<(), AppendError> {
-        let mut pen = self.pen.lock();
-        self.file.restore(&mut pen, appends).map_err(|fault| AppendError::Unknown(fault.to_string()))
+        let mut cursor = self.write_cursor.lock();
+        self.file.restore(&mut cursor, appends).map_err(|error| AppendError::Unknown(error.to_string()))
     }
 
     /// Removes the preallocated space after the last record.
     pub fn trim(&self) -> io::Result<()> {
-        self.file.trim(&self.pen.lock())
+        self.file.trim(&self.write_cursor.lock())
     }
 
     /// Makes the records durable; the offset of the first one.
     fn commit(&self, partition: Partition, records: Vec<Record>) -> Result<Offset, AppendError> {
-        let mut pen = self.pen.lock();
+        let mut cursor = self.write_cursor.lock();
         if self.failed.borrow().is_some() {
             return Err(AppendError::Terminal("the log's storage failed earlier".to_owned()));
         }
-        self.file.append(&mut pen, partition, records).map_err(|fault| {
-            self.failed.send_replace(Some(fault.to_string()));
-            AppendError::Unknown(fault.to_string())
+        self.file.append(&mut cursor, partition, records).map_err(|error| {
+            self.failed.send_replace(Some(error.to_string()));
+            AppendError::Unknown(error.to_string())
         })
     }
 }
@@ -150,7 +151,7 @@ impl Log for EmbeddedLog {
     fn append(&self, partition: Partition, records: Vec<Record>, reports: &ReportSink) {
         let stamps: Vec<_> = records.iter().map(Record::stamp).collect();
         let committed = self.commit(partition, records);
-        let report = |(offset, stamp): (u64, Stamp)| Report {
+        let report = |(offset, stamp): (u64, FencingToken)| AppendReport {
             partition,
             tenure: stamp.tenure,
             n: stamp.n,
@@ -181,12 +182,12 @@ struct EmbeddedReader {
 
 impl EmbeddedReader {
     /// What memory has from the next offset on, else the rest of its run.
-    fn read_some(&mut self) -> Result<Vec<StoredRecord>, ReadError> {
+    fn read_batch(&mut self) -> Result<Vec<StoredRecord>, ReadError> {
         if let Some(records) = self.file.recent(self.partition, self.next) {
             return Ok(records);
         }
         let mut records = Vec::new();
-        let Some(run) = self.file.run_of(self.partition, self.next) else { return Ok(records) };
+        let Some(run) = self.file.run_containing(self.partition, self.next) else { return Ok(records) };
         let is_begun = (run.begin..run.end).contains(&self.position);
         let begin = if is_begun { self.position } else { run.begin };
         let frames =
@@ -207,7 +208,7 @@ impl LogReader for EmbeddedReader {
         if end.wait_for(|end| *end > next).await.is_err() {
             return Err(ReadError::Terminal("the log is closed".to_owned()));
         }
-        let records = self.read_some()?;
+        let records = self.read_batch()?;
         if let Some(last) = records.last() {
             self.next = last.offset + 1;
         }

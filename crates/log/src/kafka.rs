@@ -12,16 +12,16 @@
 //! of them agree.
 
 mod admin;
-mod contact;
 mod dead_letters;
 mod headers;
+mod health;
 mod members;
 mod options;
+mod owner_group;
 mod producer;
 mod reader;
 mod reasons;
 mod security;
-mod suggest;
 mod topic;
 mod watermarks;
 mod work_group;
@@ -36,23 +36,24 @@ use rdkafka::config::RDKafkaLogLevel;
 use rdkafka::consumer::BaseConsumer;
 use secrecy::SecretString;
 
-use self::contact::Contact;
+use self::health::BrokerHealth;
 use self::producer::PartitionProducer;
 use self::reader::Readers;
 use self::security::CachedClient;
 use self::watermarks::Watermarks;
-use super::{AppendError, Log, LogReader, Partition, ReadError, Report, ReportSink};
+use super::{AppendError, AppendReport, Log, LogReader, Partition, ReadError, ReportSink};
 use crate::record::{MAX_RECORD_BYTES, Offset, Record};
 
-pub use self::admin::{AdminFault, TopicClient, check_topic, ensure_topics, repair_topic};
-pub use self::contact::wait_for_ended;
-pub use self::dead_letters::{DeadLetter, DeadLetterFault, DeadLetters};
+pub use self::admin::{TopicAdminError, TopicClient, check_topic, ensure_topics, repair_topic};
+pub use self::dead_letters::{DeadLetter, DeadLetterError, DeadLetters};
+pub use self::health::wait_for_closed_clients;
 pub use self::members::Members;
 pub use self::options::refused_option;
+pub use self::owner_group::{JoinGroupError, Membership, OwnerGroup};
 pub use self::security::{Access, HAS_TLS, Login, Security, Tls, Token};
-pub use self::suggest::{Membership, SuggestFault, Suggestions};
-pub use self::topic::{Setting, Severity, TopicFacts, TopicFault};
+pub use self::topic::{Setting, Severity, TopicInfo, TopicProblem};
 pub use self::work_group::{Assignment, WorkGroup};
+pub use crate::deprecated::kafka::*;
 
 /// The most bytes of a record with its key, headers and batch: the
 /// `max.message.bytes` that topics get where the brokers allow it.
@@ -123,7 +124,7 @@ impl KafkaConfig {
         wanted.clamp(1, self.partitions.max(1) as usize)
     }
 
-    fn has_partition(&self, partition: Partition) -> Result<(), ReadError> {
+    fn check_partition(&self, partition: Partition) -> Result<(), ReadError> {
         if partition < self.partitions {
             return Ok(());
         }
@@ -165,17 +166,17 @@ impl KafkaConfig {
 /// Why a client of Kafka could not be made: the configuration is wrong.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 #[error("invalid Kafka client configuration: {0}")]
-pub struct ConfigFault(String);
+pub struct KafkaConfigError(String);
 
 /// The log in Kafka. Producers and other clients are made when first needed.
 pub struct KafkaLog {
     config: Arc<KafkaConfig>,
-    contact: Contact,
+    contact: BrokerHealth,
     /// The partition `p` belongs to the lane `p % lanes`, also after it was
     /// taken over anew: its older records go out before the new takeover.
     producers: Vec<Mutex<Option<PartitionProducer>>>,
     readers: Arc<Readers>,
-    metadata: Arc<CachedClient<BaseConsumer<Contact>>>,
+    metadata: Arc<CachedClient<BaseConsumer<BrokerHealth>>>,
     watermarks: Arc<Watermarks>,
 }
 
@@ -188,11 +189,11 @@ impl std::fmt::Debug for KafkaLog {
 impl KafkaLog {
     /// A log that is not connected yet; it connects when it is used. Whether
     /// the topic is fit for it is for [`check_topic`] to say.
-    pub fn new(config: KafkaConfig) -> Result<Self, ConfigFault> {
+    pub fn new(config: KafkaConfig) -> Result<Self, KafkaConfigError> {
         config.check(&producer::config(&config))?;
         config.check(&reader::config(&config))?;
         let producers = (0..config.producer_count()).map(|_| Mutex::new(None)).collect();
-        let contact = Contact::new(&config.security);
+        let contact = BrokerHealth::new(&config.security);
         let (config, metadata) = (Arc::new(config), Arc::default());
         let readers = Readers::new(Arc::clone(&config), contact.clone());
         let watermarks = Watermarks::new(Arc::clone(&config), contact.clone(), Arc::clone(&metadata));
@@ -208,9 +209,11 @@ impl KafkaLog {
     fn producer<'a>(
         &self,
         slot: &'a mut Option<PartitionProducer>,
-    ) -> Result<&'a PartitionProducer, ConfigFault> {
-        if let Some(old) = slot.take_if(|producer| producer.is_over(self.config.security.certificates())) {
-            contact::drop_elsewhere(old);
+    ) -> Result<&'a PartitionProducer, KafkaConfigError> {
+        if let Some(old) =
+            slot.take_if(|producer| producer.needs_replacement(self.config.security.certificate_generation()))
+        {
+            health::drop_in_background(old);
         }
         match slot {
             Some(producer) => Ok(producer),
@@ -224,7 +227,7 @@ impl Log for KafkaLog {
     fn append(&self, partition: Partition, records: Vec<Record>, reports: &ReportSink) {
         if partition >= self.config.partitions {
             let error = AppendError::Terminal(format!("there is no partition {partition}"));
-            return reports(refuse(partition, &records, &error));
+            return reports(failure_reports(partition, &records, &error));
         }
         let slot = &self.producers[partition as usize % self.producers.len()];
         // Held until the records are queued, so that the producer is not replaced as idle meanwhile.
@@ -237,7 +240,7 @@ impl Log for KafkaLog {
             }
             Err(error) => {
                 drop(slot);
-                reports(refuse(partition, &records, &AppendError::Retryable(error.to_string())));
+                reports(failure_reports(partition, &records, &AppendError::Retryable(error.to_string())));
             }
         }
     }
@@ -247,18 +250,21 @@ impl Log for KafkaLog {
     }
 
     async fn end(&self, partition: Partition) -> Result<Offset, ReadError> {
-        self.config.has_partition(partition)?;
-        let (low, high) =
-            self.watermarks.of(partition).await.map_err(|error| ReadError::Retryable(error.to_string()))?;
-        self.contact.reached();
-        whole(partition, low)?;
+        self.config.check_partition(partition)?;
+        let (low, high) = self
+            .watermarks
+            .fetch(partition)
+            .await
+            .map_err(|error| ReadError::Retryable(error.to_string()))?;
+        self.contact.mark_reachable();
+        check_not_truncated(partition, low)?;
         u64::try_from(high).map_err(|_| ReadError::Retryable("the end offset is unknown".to_owned()))
     }
 }
 
 /// Refuses a partition that begins at `first`: a new one begins at 0, and of
 /// this one something was deleted.
-fn whole(partition: Partition, first: i64) -> Result<(), ReadError> {
+fn check_not_truncated(partition: Partition, first: i64) -> Result<(), ReadError> {
     if first <= 0 {
         return Ok(());
     }
@@ -269,8 +275,8 @@ fn whole(partition: Partition, first: i64) -> Result<(), ReadError> {
 }
 
 /// Reports that none of `records` was sent.
-fn refuse(partition: Partition, records: &[Record], error: &AppendError) -> Vec<Report> {
-    let report = |record: &Record| Report {
+fn failure_reports(partition: Partition, records: &[Record], error: &AppendError) -> Vec<AppendReport> {
+    let report = |record: &Record| AppendReport {
         partition,
         tenure: record.headers.tenure,
         n: record.headers.n,
@@ -280,6 +286,6 @@ fn refuse(partition: Partition, records: &[Record], error: &AppendError) -> Vec<
 }
 
 /// A partition as Kafka counts them.
-fn signed(partition: Partition) -> i32 {
+fn kafka_partition(partition: Partition) -> i32 {
     i32::try_from(partition).unwrap_or(i32::MAX)
 }

@@ -31,6 +31,7 @@
 #![cfg_attr(test, allow(clippy::unwrap_used, clippy::expect_used, clippy::panic))]
 
 pub mod copy;
+mod deprecated;
 pub mod embedded;
 #[cfg(feature = "kafka")]
 pub mod kafka;
@@ -45,6 +46,7 @@ use std::sync::Arc;
 
 use async_trait::async_trait;
 
+pub use crate::deprecated::root::*;
 use crate::record::{Offset, Record, StoredRecord};
 
 /// Which partition of the log, from 0.
@@ -67,7 +69,7 @@ pub enum AppendError {
 
 /// What became of one appended record.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Report {
+pub struct AppendReport {
     /// The record's partition.
     pub partition: Partition,
     /// The record's tenure.
@@ -80,7 +82,7 @@ pub struct Report {
 
 /// Takes reports, in any thread, without blocking. One call tells of one
 /// partition.
-pub type ReportSink = Arc<dyn Fn(Vec<Report>) + Send + Sync>;
+pub type ReportSink = Arc<dyn Fn(Vec<AppendReport>) + Send + Sync>;
 
 /// Why reading stopped.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]

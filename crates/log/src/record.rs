@@ -10,7 +10,7 @@ use usher_events::ids::{CommandId, Hash, OpeningId};
 use usher_events::time::Timestamp;
 use uuid::Uuid;
 
-use crate::tenure::Stamp;
+use crate::tenure::FencingToken;
 
 /// A place in a partition, from 0.
 pub type Offset = u64;
@@ -49,12 +49,12 @@ pub struct Value {
 
 impl Value {
     /// The value of a record about to be appended.
-    pub fn of(event: Arc<Event>) -> Result<Self, serde_json::Error> {
+    pub fn from_event(event: Arc<Event>) -> Result<Self, serde_json::Error> {
         Ok(Self { json: encode(&event)?, event: Some(event) })
     }
 
     /// As whoever has nothing but the log reads it.
-    pub fn as_read(&self) -> Self {
+    pub fn without_cached_event(&self) -> Self {
         self.json.clone().into()
     }
 
@@ -62,22 +62,22 @@ impl Value {
         if let Some(event) = &self.event {
             return Ok(Arc::clone(event));
         }
-        serde_json::from_slice(&self.json).map(Arc::new).map_err(|fault| {
+        serde_json::from_slice(&self.json).map(Arc::new).map_err(|error| {
             // Only a fault is looked at twice.
-            self.newer().unwrap_or_else(|| fault.into())
+            self.newer_event_error().unwrap_or_else(|| error.into())
         })
     }
 
     /// Which event it is, if it is one that this build is too old for.
-    fn newer(&self) -> Option<DecodeError> {
-        let Head { kind, version } = serde_json::from_slice(&self.json).ok()?;
+    fn newer_event_error(&self) -> Option<DecodeError> {
+        let EventTag { kind, version } = serde_json::from_slice(&self.json).ok()?;
         (!Event::is_known(&kind, version)).then_some(DecodeError::NewerEvent { kind, version })
     }
 }
 
 /// What every event begins with, whatever else it says.
 #[derive(Deserialize)]
-struct Head {
+struct EventTag {
     #[serde(rename = "type")]
     kind: String,
     #[serde(rename = "v")]
@@ -165,7 +165,7 @@ impl DecodeError {
 
 impl Record {
     /// A record of the writer itself: a takeover or a sign of life.
-    pub fn of_writer(stamp: Stamp, event: &Event) -> Result<Self, serde_json::Error> {
+    pub fn for_writer(stamp: FencingToken, event: &Event) -> Result<Self, serde_json::Error> {
         Ok(Self {
             key: None,
             value: encode(event)?.into(),
@@ -185,16 +185,16 @@ impl Record {
     ///
     /// Whether it is a takeover is decided without decoding the value: a takeover is
     /// the only record with `n` = 0.
-    pub fn stamp(&self) -> Stamp {
-        Stamp { tenure: self.headers.tenure, n: self.headers.n }
+    pub fn stamp(&self) -> FencingToken {
+        FencingToken { tenure: self.headers.tenure, n: self.headers.n }
     }
 
     /// The event it holds.
     pub fn event(&self) -> Result<Arc<Event>, DecodeError> {
         let event = self.value.event()?;
-        let of_writer =
+        let is_writer_event =
             matches!(*event, Event::WriterClaimed(_) | Event::KeysChanged(_) | Event::WriterAlive(_));
-        if of_writer == self.key.is_some() {
+        if is_writer_event == self.key.is_some() {
             return Err(DecodeError::Misplaced(event.kind()));
         }
         Ok(event)

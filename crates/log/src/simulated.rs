@@ -14,7 +14,8 @@ use rand::rngs::StdRng;
 use tokio::sync::watch;
 use usher_events::time::Timestamp;
 
-use super::{AppendError, Log, LogReader, Partition, ReadError, Report, ReportSink};
+use super::{AppendError, AppendReport, Log, LogReader, Partition, ReadError, ReportSink};
+pub use crate::deprecated::simulated::*;
 use crate::record::{Offset, Record, StoredRecord};
 
 /// Which of several processes that share the log.
@@ -22,7 +23,7 @@ pub type Node = usize;
 
 /// How probable each fault is, for each record, from 0 to 1.
 #[derive(Debug, Clone, Copy, PartialEq)]
-pub struct Faults {
+pub struct FaultRates {
     /// It lands, but its report says that nobody knows.
     pub lost_acknowledgement: f64,
     /// It never lands, while its successors may.
@@ -39,7 +40,7 @@ pub struct Faults {
     pub stale_read: f64,
 }
 
-impl Faults {
+impl FaultRates {
     /// Nothing goes wrong.
     pub const NONE: Self = Self {
         lost_acknowledgement: 0.0,
@@ -85,7 +86,7 @@ struct State {
     partitions: Vec<Vec<StoredRecord>>,
     queues: HashMap<(Node, Partition), InFlight>,
     /// Reported already, and yet to land.
-    ghosts: Vec<(Partition, Record)>,
+    delayed: Vec<(Partition, Record)>,
     now: Timestamp,
 }
 
@@ -121,17 +122,17 @@ impl SimulatedLog {
     /// How many records are on their way.
     pub fn in_flight(&self) -> usize {
         let state = self.lock();
-        state.queues.values().map(VecDeque::len).sum::<usize>() + state.ghosts.len()
+        state.queues.values().map(VecDeque::len).sum::<usize>() + state.delayed.len()
     }
 
     /// Lets something happen to one record, or to one that was given up; the
     /// report that its node gets, if it gets one now.
-    pub fn step(&self, faults: &Faults, random: &mut StdRng) -> Option<(Node, Report)> {
+    pub fn step(&self, faults: &FaultRates, random: &mut StdRng) -> Option<(Node, AppendReport)> {
         let mut state = self.lock();
-        if !state.ghosts.is_empty() && random.random_bool(0.2) {
-            let ghost = random.random_range(0..state.ghosts.len());
-            let (partition, record) = state.ghosts.swap_remove(ghost);
-            self.land(&mut state, partition, record);
+        if !state.delayed.is_empty() && random.random_bool(0.2) {
+            let ghost = random.random_range(0..state.delayed.len());
+            let (partition, record) = state.delayed.swap_remove(ghost);
+            self.store(&mut state, partition, record);
             return None;
         }
         let mut queues: Vec<(Node, Partition)> =
@@ -147,16 +148,16 @@ impl SimulatedLog {
         }
         let record = queue.pop_front()?;
         let stamp = record.stamp();
-        let outcome = self.fate(&mut state, partition, record, faults, random);
-        Some((node, Report { partition, tenure: stamp.tenure, n: stamp.n, outcome }))
+        let outcome = self.deliver_with_faults(&mut state, partition, record, faults, random);
+        Some((node, AppendReport { partition, tenure: stamp.tenure, n: stamp.n, outcome }))
     }
 
-    fn fate(
+    fn deliver_with_faults(
         &self,
         state: &mut State,
         partition: Partition,
         record: Record,
-        faults: &Faults,
+        faults: &FaultRates,
         random: &mut StdRng,
     ) -> Result<Offset, AppendError> {
         let n = record.stamp().n;
@@ -165,13 +166,13 @@ impl SimulatedLog {
             return unknown("timed out");
         }
         if random.random_bool(faults.late) {
-            state.ghosts.push((partition, record));
+            state.delayed.push((partition, record));
             return unknown("timed out, and still on its way");
         }
         if random.random_bool(faults.doubled) {
-            self.land(state, partition, record.clone());
+            self.store(state, partition, record.clone());
         }
-        let offset = self.land(state, partition, record);
+        let offset = self.store(state, partition, record);
         if random.random_bool(faults.lost_acknowledgement) {
             return unknown("the acknowledgement was lost");
         }
@@ -182,12 +183,12 @@ impl SimulatedLog {
         Ok(offset)
     }
 
-    fn land(&self, state: &mut State, partition: Partition, record: Record) -> Offset {
+    fn store(&self, state: &mut State, partition: Partition, record: Record) -> Offset {
         let appended_at = state.now;
-        let landed = &mut state.partitions[partition as usize];
-        let offset = landed.len() as Offset;
-        let record = Record { value: record.value.as_read(), ..record };
-        landed.push(StoredRecord { offset, appended_at, record });
+        let stored = &mut state.partitions[partition as usize];
+        let offset = stored.len() as Offset;
+        let record = Record { value: record.value.without_cached_event(), ..record };
+        stored.push(StoredRecord { offset, appended_at, record });
         self.ends[partition as usize].send_replace(offset + 1);
         offset
     }
@@ -201,7 +202,7 @@ impl SimulatedLog {
         for key in queues {
             let Some(queue) = state.queues.remove(&key) else { continue };
             let prefix = random.random_range(0..=queue.len());
-            state.ghosts.extend(queue.into_iter().take(prefix).map(|record| (key.1, record)));
+            state.delayed.extend(queue.into_iter().take(prefix).map(|record| (key.1, record)));
         }
     }
 
@@ -210,7 +211,7 @@ impl SimulatedLog {
         &self,
         partition: Partition,
         from: Offset,
-        faults: &Faults,
+        faults: &FaultRates,
         random: &mut StdRng,
     ) -> Vec<StoredRecord> {
         let records = self.records(partition, from, usize::MAX);
@@ -222,16 +223,16 @@ impl SimulatedLog {
     }
 
     /// At most `most` records from `from` on, as they stand.
-    pub fn records(&self, partition: Partition, from: Offset, most: usize) -> Vec<StoredRecord> {
+    pub fn records(&self, partition: Partition, from: Offset, max: usize) -> Vec<StoredRecord> {
         let state = self.lock();
-        let landed = state.partitions.get(partition as usize).map(Vec::as_slice).unwrap_or_default();
-        let from = usize::try_from(from).unwrap_or(usize::MAX).min(landed.len());
-        landed[from..].iter().take(most).cloned().collect()
+        let stored = state.partitions.get(partition as usize).map(Vec::as_slice).unwrap_or_default();
+        let from = usize::try_from(from).unwrap_or(usize::MAX).min(stored.len());
+        stored[from..].iter().take(max).cloned().collect()
     }
 
     /// The offset after the last record.
     pub fn end_of(&self, partition: Partition) -> Offset {
-        self.lock().partitions.get(partition as usize).map_or(0, |landed| landed.len() as Offset)
+        self.lock().partitions.get(partition as usize).map_or(0, |stored| stored.len() as Offset)
     }
 
     /// The log as one process sees it, without faults.
@@ -252,7 +253,7 @@ impl Log for SimulatedNode {
     fn append(&self, partition: Partition, records: Vec<Record>, reports: &ReportSink) {
         if partition as usize >= self.log.ends.len() {
             let error = AppendError::Terminal(format!("there is no partition {partition}"));
-            let refused = |record: &Record| Report {
+            let refused = |record: &Record| AppendReport {
                 partition,
                 tenure: record.headers.tenure,
                 n: record.headers.n,
@@ -264,14 +265,14 @@ impl Log for SimulatedNode {
         state.now = Timestamp::now();
         // What the simulator left on its way goes first.
         let earlier = state.queues.remove(&(self.node, partition)).unwrap_or_default();
-        let mut landed = Vec::with_capacity(earlier.len() + records.len());
+        let mut stored = Vec::with_capacity(earlier.len() + records.len());
         for record in earlier.into_iter().chain(records) {
             let stamp = record.stamp();
-            let outcome = Ok(self.log.land(&mut state, partition, record));
-            landed.push(Report { partition, tenure: stamp.tenure, n: stamp.n, outcome });
+            let outcome = Ok(self.log.store(&mut state, partition, record));
+            stored.push(AppendReport { partition, tenure: stamp.tenure, n: stamp.n, outcome });
         }
         drop(state);
-        reports(landed);
+        reports(stored);
     }
 
     fn read(&self, partition: Partition, from: Offset) -> Box<dyn LogReader> {

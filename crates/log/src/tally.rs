@@ -12,8 +12,9 @@ use usher_events::ids::{CommandId, Hash, OpeningId};
 use usher_events::time::Timestamp;
 
 use crate::copy::{CopyError, Source};
+pub use crate::deprecated::tally::*;
 use crate::record::{self, Offset, StoredRecord};
-use crate::tenure::{Cursor, Verdict, named};
+use crate::tenure::{Cursor, Verdict, tenure_id};
 use crate::{Partition, ReadError, wire};
 
 /// How long a source may take to deliver records that it is known to have.
@@ -21,7 +22,7 @@ const READ_TIMEOUT: Duration = Duration::from_secs(60);
 
 /// Where a partition ends.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Tip {
+pub struct PartitionTip {
     /// The number of records.
     pub end: Offset,
     /// The hash of the last record. Tenures are random, so it identifies the whole history.
@@ -29,7 +30,7 @@ pub struct Tip {
     cursor: Cursor,
 }
 
-impl Tip {
+impl PartitionTip {
     /// The tip before `first`, for a partial log that does not record what it continues.
     pub fn assumed_before(first: &StoredRecord) -> Self {
         let stamp = first.record.stamp();
@@ -41,7 +42,7 @@ impl Tip {
 
 /// Where an opening's hash chain ends.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct Head {
+pub struct ChainHead {
     /// The number of its valid events.
     pub events: u64,
     /// The chain value of the last one.
@@ -52,7 +53,7 @@ pub struct Head {
 
 /// What an opening that is not drawn yet has committed to.
 #[derive(Debug, Clone)]
-pub struct Undrawn {
+pub struct PendingDraw {
     /// The draw key that its seed derives from.
     pub key_id: String,
     /// The command that scheduled it.
@@ -65,11 +66,11 @@ pub struct Undrawn {
 #[derive(Debug, Clone, Default)]
 pub struct Tally {
     /// Of each partition that has records.
-    pub tips: BTreeMap<Partition, Tip>,
+    pub tips: BTreeMap<Partition, PartitionTip>,
     /// Of each opening.
-    pub heads: BTreeMap<OpeningId, Head>,
+    pub heads: BTreeMap<OpeningId, ChainHead>,
     /// The openings that still need their draw key.
-    pub undrawn: BTreeMap<OpeningId, Undrawn>,
+    pub undrawn: BTreeMap<OpeningId, PendingDraw>,
     /// The partition count that its takeovers state.
     pub partitions: Option<u32>,
     /// Each with the offset of its event.
@@ -85,7 +86,7 @@ impl Tally {
     }
 
     /// Checks that nothing is missing between this log and a part that begins at `base`.
-    pub fn reaches(&self, base: &BTreeMap<Partition, Tip>) -> Result<(), CopyError> {
+    pub fn check_continuous_with(&self, base: &BTreeMap<Partition, PartitionTip>) -> Result<(), CopyError> {
         for (&partition, base) in base {
             let own = self.tips.get(&partition).copied().unwrap_or_default();
             if own.end < base.end {
@@ -122,7 +123,7 @@ impl Tally {
                 self.newest = self.newest.max(Some(stored.appended_at));
                 // Void records are checked too: a part of another log looks like them.
                 let record = &stored.record;
-                let is_void = tip.cursor.judge(offset, record.stamp()) == Verdict::Void;
+                let is_void = tip.cursor.advance(offset, record.stamp()) == Verdict::Void;
                 if let Some((opening, head)) = record.key.as_ref().and_then(|key| unlinked.remove_entry(key))
                     && (!is_void || record.headers.seq == head.events + 1)
                     && record.headers.chain
@@ -151,12 +152,13 @@ impl Tally {
             return;
         };
         let (events, chain) = (record.headers.seq.saturating_sub(1), record.headers.chain);
-        let head = self.heads.entry(opening.clone()).or_insert(Head { events, chain, has_subjects: false });
+        let head =
+            self.heads.entry(opening.clone()).or_insert(ChainHead { events, chain, has_subjects: false });
         (head.events, head.chain) = (head.events + 1, chain);
         match record.event().as_deref() {
             Ok(Event::VisitorJoined(joined)) => head.has_subjects |= joined.subject.is_some(),
             Ok(Event::OpeningScheduled(scheduled)) => {
-                let undrawn = Undrawn {
+                let undrawn = PendingDraw {
                     key_id: scheduled.draw_key_id.clone(),
                     scheduled_by: record.headers.command_id,
                     commitment: scheduled.seed_commitment,
@@ -173,7 +175,7 @@ impl Tally {
 fn fingerprint(stored: &StoredRecord) -> Hash {
     let (mut record, mut bytes) = (stored.record.clone(), Vec::new());
     if record.stamp().is_takeover() {
-        record.headers.tenure = named(record.headers.tenure, stored.offset);
+        record.headers.tenure = tenure_id(record.headers.tenure, stored.offset);
     }
     wire::write(&record, &mut bytes);
     Hash(blake3::hash(&bytes).into())

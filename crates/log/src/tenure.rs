@@ -8,5 +8,6 @@
 mod reader;
 mod writer;
 
-pub use reader::{Cursor, CursorRules, Stamp, Verdict, named};
-pub use writer::{Progress, Reign, Rules};
+pub use crate::deprecated::tenure::*;
+pub use reader::{Cursor, CursorRules, FencingToken, Verdict, tenure_id};
+pub use writer::{Progress, TenureState, WriterRules};

@@ -11,7 +11,7 @@ use usher_events::ids::{CommandId, Hash, OpeningId};
 use uuid::Uuid;
 
 use crate::record::{DecodeError, Headers, Record};
-use crate::tenure::Stamp;
+use crate::tenure::FencingToken;
 
 /// The format that is written.
 const VERSION: u8 = 1;
@@ -19,7 +19,7 @@ const VERSION: u8 = 1;
 /// Appends the record's blob to `out`.
 pub fn write(record: &Record, out: &mut Vec<u8>) {
     write_head(&record.headers, out);
-    short(record.key.as_ref().map_or(&[], |key| key.as_str().as_bytes()), out);
+    write_length_prefixed(record.key.as_ref().map_or(&[], |key| key.as_str().as_bytes()), out);
     out.extend_from_slice(&record.value);
 }
 
@@ -32,10 +32,10 @@ pub fn write_head(headers: &Headers, out: &mut Vec<u8>) {
     out.extend_from_slice(headers.command_id.0.as_bytes());
     out.extend_from_slice(&headers.digest.0);
     out.extend_from_slice(&headers.chain.0);
-    short(headers.actor.as_bytes(), out);
+    write_length_prefixed(headers.actor.as_bytes(), out);
 }
 
-fn short(bytes: &[u8], out: &mut Vec<u8>) {
+fn write_length_prefixed(bytes: &[u8], out: &mut Vec<u8>) {
     let bytes = &bytes[..bytes.len().min(usize::from(u16::MAX))];
     out.extend_from_slice(&u16::try_from(bytes.len()).unwrap_or(u16::MAX).to_be_bytes());
     out.extend_from_slice(bytes);
@@ -43,13 +43,13 @@ fn short(bytes: &[u8], out: &mut Vec<u8>) {
 
 /// Reads a blob that [`write()`] made. The value is shared with `whole`, not
 /// copied; `like` is what the key probably is, and spares making it again.
-pub fn read(whole: &Bytes, like: Option<&OpeningId>) -> Result<Record, DecodeError> {
+pub fn read(whole: &Bytes, key_hint: Option<&OpeningId>) -> Result<Record, DecodeError> {
     let mut blob = &whole[..];
     let headers = read_head(&mut blob)?;
-    let key = take_short(&mut blob, "key")?;
-    let key = match like {
+    let key = take_length_prefixed(&mut blob, "key")?;
+    let key = match key_hint {
         _ if key.is_empty() => None,
-        Some(like) if like.as_str().as_bytes() == key => Some(like.clone()),
+        Some(key_hint) if key_hint.as_str().as_bytes() == key => Some(key_hint.clone()),
         _ => Some(opening(key)?),
     };
     Ok(Record { key, value: whole.slice_ref(blob).into(), headers })
@@ -62,12 +62,12 @@ pub fn read_head(blob: &mut &[u8]) -> Result<Headers, DecodeError> {
     let command_id = CommandId(Uuid::from_bytes(take(blob, "command_id")?));
     let digest = Hash(take(blob, "digest")?);
     let chain = Hash(take(blob, "chain")?);
-    let actor = actor(take_short(blob, "actor")?)?;
+    let actor = actor(take_length_prefixed(blob, "actor")?)?;
     Ok(Headers { tenure: stamp.tenure, n: stamp.n, seq, command_id, digest, actor, chain })
 }
 
 /// Takes the front of a head: which record it is of.
-pub fn read_stamp(blob: &mut &[u8]) -> Result<Stamp, DecodeError> {
+pub fn read_stamp(blob: &mut &[u8]) -> Result<FencingToken, DecodeError> {
     match take(blob, "version")? {
         [VERSION] => {}
         // Text begins with a space or more: that is somebody else's.
@@ -76,7 +76,7 @@ pub fn read_stamp(blob: &mut &[u8]) -> Result<Stamp, DecodeError> {
     }
     let tenure = u64::from_be_bytes(take(blob, "tenure")?);
     let n = u64::from_be_bytes(take(blob, "n")?);
-    Ok(Stamp { tenure, n })
+    Ok(FencingToken { tenure, n })
 }
 
 /// A key of a record as an opening's id.
@@ -101,7 +101,7 @@ fn take<const N: usize>(blob: &mut &[u8], name: &'static str) -> Result<[u8; N],
     Ok(*head)
 }
 
-fn take_short<'a>(blob: &mut &'a [u8], name: &'static str) -> Result<&'a [u8], DecodeError> {
+fn take_length_prefixed<'a>(blob: &mut &'a [u8], name: &'static str) -> Result<&'a [u8], DecodeError> {
     let len = usize::from(u16::from_be_bytes(take(blob, name)?));
     let (head, rest) = blob.split_at_checked(len).ok_or(DecodeError::Header(name))?;
     *blob = rest;
@@ -114,7 +114,7 @@ mod tests {
 
     use super::*;
 
-    fn record() -> impl Strategy<Value = Record> {
+    fn any_record() -> impl Strategy<Value = Record> {
         let ids = (
             any::<u64>(),
             any::<u64>(),
@@ -144,7 +144,7 @@ mod tests {
 
     proptest! {
         #[test]
-        fn a_record_reads_as_it_was_written(record in record()) {
+        fn a_record_reads_as_it_was_written(record in any_record()) {
             let mut blob = Vec::new();
             write(&record, &mut blob);
             let (blob, other) = (Bytes::from(blob), OpeningId::new("other").unwrap());
@@ -159,7 +159,7 @@ mod tests {
         }
 
         #[test]
-        fn a_record_cut_short_is_never_read_as_another(record in record(), cut in 1usize..120) {
+        fn a_record_cut_short_is_never_read_as_another(record in any_record(), cut in 1usize..120) {
             let mut blob = Vec::new();
             write(&record, &mut blob);
             let fixed = blob.len() - record.value.len();

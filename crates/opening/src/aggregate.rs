@@ -6,9 +6,9 @@
 use cqrs_es::event_sink::EventSink;
 use cqrs_es::{Aggregate, DomainEvent};
 
-use super::{Decision, Fact, Opening, Refusal, Request};
+use super::{Decision, EventEnvelope, Opening, Refusal, Request};
 
-impl DomainEvent for Fact {
+impl DomainEvent for EventEnvelope {
     fn event_type(&self) -> String {
         self.event.kind().to_owned()
     }
@@ -21,7 +21,7 @@ impl DomainEvent for Fact {
 impl Aggregate for Opening {
     const TYPE: &'static str = "opening";
     type Command = Request;
-    type Event = Fact;
+    type Event = EventEnvelope;
     type Error = Refusal;
     type Services = ();
 
@@ -29,8 +29,11 @@ impl Aggregate for Opening {
         if let Decision::Accepted(event) = self.decide(&request)? {
             let (command_id, digest) = (request.id, request.digest);
             let by_visitor = matches!(request.actor, usher_events::ids::Actor::Visitor(_));
-            sink.write(Fact { command_id, digest, event: event.into(), by_visitor, numbering: None }, self)
-                .await;
+            sink.write(
+                EventEnvelope { command_id, digest, event: event.into(), by_visitor, numbering: None },
+                self,
+            )
+            .await;
         }
         Ok(())
     }
@@ -39,7 +42,7 @@ impl Aggregate for Opening {
     /// If the event does not apply. The trait cannot return an error, and deciding on without the
     /// event could sell a seat twice. [`Opening::fold`] returns the error instead.
     #[allow(clippy::panic, reason = "the trait has no other way to fail")]
-    fn apply(&mut self, fact: Fact) {
+    fn apply(&mut self, fact: EventEnvelope) {
         if let Err(error) = self.fold(&fact) {
             panic!("cannot apply {}: {error}", fact.event.kind());
         }

@@ -19,7 +19,7 @@ use usher_events::time::Timestamp;
 pub(crate) use self::accepted::AcceptedCommands;
 pub use self::ids::schedule_id;
 use super::bookings::Arrival;
-use super::choosing::Best;
+use super::choosing::BestSeatsRequest;
 use super::joining::Joiner;
 use super::queue::Numbering;
 use super::showings::ShowingPatch;
@@ -74,7 +74,7 @@ pub struct Schedule {
 
 impl Request {
     /// A timer's command, with the id that the state gives it.
-    pub fn of_timer(opening: &OpeningId, command: Command, due: Timestamp, now: Timestamp) -> Self {
+    pub fn for_timer(opening: &OpeningId, command: Command, due: Timestamp, now: Timestamp) -> Self {
         let id = command.timer_id(opening, due);
         let digest = command.digest(opening);
         Self { id, digest, actor: Actor::Timer(command.name()), now, command }
@@ -83,7 +83,7 @@ impl Request {
 
 /// The lobby's order, as it was hashed.
 #[derive(Debug, Clone, PartialEq, Serialize)]
-pub struct Drawn {
+pub struct DrawResult {
     /// Opens the commitment.
     pub seed: Hash,
     /// RFC 6962 tree hash of the tickets in drawn order.
@@ -141,7 +141,7 @@ pub enum Command {
         /// What the round leads to; not part of what the caller asked. See
         /// [`Opening::hashes_for`](super::Opening::hashes_for).
         #[serde(skip)]
-        drawn: Option<Drawn>,
+        drawn: Option<DrawResult>,
     },
     /// Get in line.
     Join { ticket: Ticket },
@@ -201,7 +201,7 @@ pub enum Command {
         hold: HoldId,
         ticket: Ticket,
         showing: ShowingId,
-        best: Best,
+        best: BestSeatsRequest,
         /// One for each seat, or none.
         #[serde(skip_serializing_if = "Vec::is_empty")]
         ticket_types: Vec<String>,
@@ -265,7 +265,7 @@ pub enum Command {
     /// Timer: `opens_at` has come.
     CloseLobby { cohort_root: Hash, count: u32 },
     /// Timer: the lobby is closed, draw its order.
-    HoldDraw(Drawn),
+    HoldDraw(DrawResult),
     /// Timer: the order is drawn, open.
     Open,
     /// Timer: slots are free and visitors wait.
@@ -314,7 +314,7 @@ impl Command {
     }
 
     /// What was hashed for it.
-    pub fn drawn(&self) -> Option<&Drawn> {
+    pub fn drawn(&self) -> Option<&DrawResult> {
         match self {
             Self::HoldDraw(drawn) | Self::BringBeacon { drawn: Some(drawn), .. } => Some(drawn),
             _ => None,

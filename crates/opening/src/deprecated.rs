@@ -50,3 +50,88 @@ impl crate::Opening {
         false
     }
 }
+
+pub(crate) mod root {
+    #[deprecated(note = "renamed to `BestSeatsRequest`")]
+    pub type Best = crate::BestSeatsRequest;
+    #[deprecated(note = "renamed to `DrawResult`")]
+    pub type Drawn = crate::DrawResult;
+    #[deprecated(note = "renamed to `DueTimer`")]
+    pub use crate::DueTimer as Due;
+    #[deprecated(note = "renamed to `EventEnvelope`")]
+    pub type Fact = crate::EventEnvelope;
+    #[deprecated(note = "renamed to `RestrictedSeat`")]
+    pub type KeptSeat = crate::RestrictedSeat;
+    #[deprecated(note = "renamed to `CommandResult`")]
+    pub use crate::CommandResult as Resource;
+    #[deprecated(note = "renamed to `Relaxation`")]
+    pub use crate::Relaxation as Relax;
+    #[deprecated(note = "renamed to `SeatRule`")]
+    pub use crate::SeatRule as PlaceRule;
+    #[deprecated(note = "renamed to `SeedInputs`")]
+    pub type SeedNeeded = crate::SeedInputs;
+    #[deprecated(note = "renamed to `PendingDraw`")]
+    pub type Undrawn = crate::PendingDraw;
+}
+
+pub(crate) mod presence {
+    #[deprecated(note = "renamed to `MAX_MISSED_HEARTBEATS`")]
+    pub const MISSED: u32 = crate::presence::MAX_MISSED_HEARTBEATS;
+    #[deprecated(note = "renamed to `PresenceRules`")]
+    pub type Rules = crate::presence::PresenceRules;
+    #[deprecated(note = "renamed to `TicketSnapshot`")]
+    pub type TicketNow = crate::presence::TicketSnapshot;
+    #[deprecated(note = "renamed to `max_heartbeat_interval_s`")]
+    pub fn slowest_s(away_after_s: u32) -> u32 {
+        crate::presence::max_heartbeat_interval_s(away_after_s)
+    }
+}
+
+impl crate::Alternative {
+    #[deprecated(note = "renamed to `with_result`")]
+    pub fn with(&self, found: Option<Vec<usher_events::ids::SeatId>>) -> Self {
+        self.with_result(found)
+    }
+}
+
+impl crate::Opening {
+    #[deprecated(note = "renamed to `apply_takeover`")]
+    pub fn new_writer(&mut self, takeover_at: usher_events::time::Timestamp) {
+        self.apply_takeover(takeover_at)
+    }
+    #[deprecated(note = "renamed to `pending_draw`")]
+    pub fn undrawn(&self) -> Option<crate::PendingDraw> {
+        self.pending_draw()
+    }
+}
+
+impl crate::Queue {
+    #[deprecated(note = "renamed to `live_count`")]
+    pub fn there(&self) -> usize {
+        self.live_count()
+    }
+    #[deprecated(note = "renamed to `ticket_status`")]
+    pub fn ticket_now(&self, ticket: &usher_events::ids::Ticket) -> Option<crate::presence::TicketSnapshot> {
+        self.ticket_status(ticket)
+    }
+    #[deprecated(note = "renamed to `all_statuses`")]
+    pub fn all_now(&self) -> impl Iterator<Item = crate::presence::TicketSnapshot> {
+        self.all_statuses()
+    }
+    #[deprecated(note = "renamed to `transferred_before_draw`")]
+    pub fn new_owners(&self) -> impl Iterator<Item = usher_events::ids::Ticket> {
+        self.transferred_before_draw()
+    }
+}
+
+impl crate::Request {
+    #[deprecated(note = "renamed to `for_timer`")]
+    pub fn of_timer(
+        opening: &usher_events::ids::OpeningId,
+        command: crate::Command,
+        due: usher_events::time::Timestamp,
+        now: usher_events::time::Timestamp,
+    ) -> Self {
+        Self::for_timer(opening, command, due, now)
+    }
+}

@@ -45,17 +45,18 @@ use usher_events::states::{HoldState, OpeningState};
 pub use crate::deprecated::Misfit;
 pub use apply_error::ApplyError;
 pub use bookings::{Arrival, CheckIn};
-pub use choosing::{Best, PlaceRule, Relax};
-pub use command::{Command, Drawn, Request, Schedule, schedule_id};
-pub use draw::{HashJob, SeedNeeded, Undrawn, quicknet};
+pub use choosing::{BestSeatsRequest, Relaxation, SeatRule};
+pub use command::{Command, DrawResult, Request, Schedule, schedule_id};
+pub use draw::{HashJob, PendingDraw, SeedInputs, quicknet};
 pub use inventory::{Alternative, Hall, NamedSeats};
 pub use joining::{Joiner, Pseudonyms, presence};
 pub use queue::{Numbering, Queue, ReportedSource, SourceFigures};
-pub use refusal::{KeptSeat, Refusal, SeatConflict, SeatProblem};
-pub use resource::Resource;
+pub use refusal::{Refusal, RestrictedSeat, SeatConflict, SeatProblem};
+pub use resource::CommandResult;
 pub use showings::ShowingPatch;
-pub use timers::Due;
+pub use timers::DueTimer;
 
+pub use crate::deprecated::root::*;
 use admission::{Admissions, Visits};
 use bookings::{Bookings, Cancellation};
 use command::AcceptedCommands;
@@ -76,7 +77,7 @@ pub const MAX_MEMBERS: usize = 4_096;
 
 /// An event with the command that caused it.
 #[derive(Debug, Clone, Serialize, Deserialize)]
-pub struct Fact {
+pub struct EventEnvelope {
     /// The command's id.
     pub command_id: CommandId,
     /// BLAKE3 of the command's canonical request.
@@ -91,7 +92,7 @@ pub struct Fact {
     pub numbering: Option<Arc<Numbering>>,
 }
 
-impl PartialEq for Fact {
+impl PartialEq for EventEnvelope {
     fn eq(&self, other: &Self) -> bool {
         self.command_id == other.command_id && self.digest == other.digest && self.event == other.event
     }
@@ -217,13 +218,13 @@ impl Opening {
             Command::Enter { ticket } => self.enter(now, *ticket),
             Command::LeaveWindow { ticket } => self.leave_window(now, *ticket),
             Command::AskWhenOver | Command::AskSubjects | Command::AskSources => Ok(Decision::Already),
-            Command::AskTicket { ticket } => self.ask_ticket(ticket),
+            Command::AskTicket { ticket } => self.check_ticket_live(ticket),
             Command::AskReceipt { ticket } => self.queue.require(ticket).map(|_| Decision::Already),
             Command::AskBooking { booking } => {
                 self.check_booking_access(&request.actor, *booking).map(|()| Decision::Already)
             }
             Command::AskCalled { reference } => self.bookings.find(reference).map(|_| Decision::Already),
-            Command::AdmitByHand { admission, count } => self.admit_by_hand(now, *admission, *count),
+            Command::AdmitByHand { admission, count } => self.admit_manually(now, *admission, *count),
             Command::Hold { hold, ticket, showing, seats, wheelchair, ticket_types } => self.hold(
                 now,
                 *hold,
@@ -270,17 +271,17 @@ impl Opening {
             Command::ReplaceCode { booking } => {
                 self.bookings.replace_code(now, *booking, &self.inventory, &self.draw)
             }
-            Command::PayBack { refund } => self.settlements.pay_back(now, *refund),
+            Command::PayBack { refund } => self.settlements.record_refund_paid(now, *refund),
             timer => self.decide_timer(now, timer),
         }
     }
 
     /// Applies an event. After an error the opening may be partly updated, and must be discarded.
-    pub fn fold(&mut self, fact: &Fact) -> Result<(), ApplyError> {
-        self.commands.record(fact, &self.queue);
-        match &*fact.event {
-            Event::OpeningScheduled(event) => self.scheduled(fact.command_id, event)?,
-            Event::OpeningRescheduled(event) => self.lifecycle.rescheduled(event),
+    pub fn fold(&mut self, envelope: &EventEnvelope) -> Result<(), ApplyError> {
+        self.commands.record(envelope, &self.queue);
+        match &*envelope.event {
+            Event::OpeningScheduled(event) => self.apply_scheduled(envelope.command_id, event)?,
+            Event::OpeningRescheduled(event) => self.lifecycle.apply_rescheduled(event),
             Event::PlanAdded(event) => self.inventory.plan_added(&event.name, &event.plan),
             Event::ShowingAdded(event) => self.inventory.showing_added(&event.showing, &self.policy)?,
             Event::ShowingChanged(event) => self.showing_changed(event)?,
@@ -295,7 +296,7 @@ impl Opening {
             Event::OpeningDrained(event) => self.admissions_started(OpeningState::Draining, event.at),
             Event::OpeningClosed(event) => self.lifecycle.state_changed(OpeningState::Closed, event.at),
             Event::VisitorJoined(event) => {
-                self.queue.joined(event);
+                self.queue.apply_joined(event);
                 if let Some(subject) = &event.subject {
                     self.subjects.link(&event.ticket, subject, &self.queue);
                 }
@@ -306,18 +307,20 @@ impl Opening {
             }
             Event::VisitorLeft(event) => self.visit_ended(event.ticket, event.state, &event.released)?,
             Event::LobbyClosed(event) => self.lobby_closed(event),
-            Event::DrawHeld(event) => self.draw_held(event, fact.numbering.as_deref()),
-            Event::VisitorsAdmitted(event) => self.admitted(event)?,
-            Event::AdmissionsExpired(event) => self.queue.missed(&event.away, &event.spent)?,
-            Event::VisitorsWentAway(event) => self.queue.went_away(&event.tickets)?,
-            Event::VisitorsReturned(event) => self.queue.returned(&event.tickets)?,
-            Event::VisitorEntered(event) => self.entered(event)?,
+            Event::DrawHeld(event) => self.draw_held(event, envelope.numbering.as_deref()),
+            Event::VisitorsAdmitted(event) => self.apply_admitted(event)?,
+            Event::AdmissionsExpired(event) => {
+                self.queue.apply_missed_admissions(&event.away, &event.spent)?
+            }
+            Event::VisitorsWentAway(event) => self.queue.apply_went_away(&event.tickets)?,
+            Event::VisitorsReturned(event) => self.queue.apply_returned(&event.tickets)?,
+            Event::VisitorEntered(event) => self.apply_entered(event)?,
             Event::VisitsEnded(event) => {
                 for visit in &event.visits {
                     self.visit_ended(visit.ticket, visit.state, &visit.released)?;
                 }
             }
-            Event::VisitorWaitlisted(event) => self.queue.waitlisted(&event.ticket)?,
+            Event::VisitorWaitlisted(event) => self.queue.apply_waitlisted(&event.ticket)?,
             Event::TicketsRemoved(event) => self.tickets_removed(event)?,
             Event::SourceRuled(event) => self.queue.source_ruled(event),
             Event::SeatsBlocked(event) => self.seats_blocked(event)?,
@@ -335,12 +338,12 @@ impl Opening {
                     self.hold_ended(&expired.released, HoldState::Expired)?;
                 }
             }
-            Event::BookingConfirmed(event) => self.booking_confirmed(event, fact.by_visitor)?,
+            Event::BookingConfirmed(event) => self.booking_confirmed(event, envelope.by_visitor)?,
             Event::BookingCancelled(event) => self.booking_cancelled(event)?,
             Event::RefundDue(event) => self.refund_due(event),
             Event::RefundPaid(event) => self.settlements.refund_paid(event)?,
             Event::BookingMoved(event) => self.booking_moved(event)?,
-            Event::CheckedIn(event) => self.bookings.checked_in(event)?,
+            Event::CheckedIn(event) => self.bookings.apply_checked_in(event)?,
             Event::CheckInUndone(event) => self.bookings.check_in_undone(event)?,
             Event::CodeReplaced(event) => self.bookings.code_replaced(event)?,
             Event::RefusalsCounted(_)
@@ -348,13 +351,18 @@ impl Opening {
             | Event::KeysChanged(_)
             | Event::WriterAlive(_) => {}
         }
-        self.returns.review(fact.event.at(), &self.inventory, &self.policy, self.lifecycle.is_closed());
+        self.returns.update_pending(
+            envelope.event.at(),
+            &self.inventory,
+            &self.policy,
+            self.lifecycle.is_closed(),
+        );
         Ok(())
     }
 }
 
 /// The longest prefix of `items` that one event can list: their `members` add up to at most [`MAX_MEMBERS`].
-fn as_many_as_fit<T>(items: impl Iterator<Item = T>, members: impl Fn(&T) -> usize) -> Vec<T> {
+fn take_within_event_limit<T>(items: impl Iterator<Item = T>, members: impl Fn(&T) -> usize) -> Vec<T> {
     let mut room = MAX_MEMBERS;
     let fits = |item: &T| {
         let left = room.checked_sub(members(item));

@@ -6,7 +6,7 @@ use usher_events::ids::{HoldId, SeatId, ShowingId};
 use usher_events::states::OpeningState;
 use usher_events::time::Timestamp;
 
-use super::choosing::{PlaceRule, Relax};
+use super::choosing::{Relaxation, SeatRule};
 use super::{Alternative, CheckIn};
 
 /// Why a seat cannot be held.
@@ -34,11 +34,11 @@ pub struct SeatConflict {
 
 /// A seat that a rule is about, and which.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
-pub struct KeptSeat {
+pub struct RestrictedSeat {
     /// Which seat.
     pub seat: SeatId,
     /// The rule that keeps it, or that would leave it alone.
-    pub rule: PlaceRule,
+    pub rule: SeatRule,
 }
 
 /// Why a command is refused. Nothing was changed, and the same command may be
@@ -128,10 +128,10 @@ pub enum Refusal {
     NothingToAdmit { free_slots: u32, present: u32 },
     #[error("not every seat is free")]
     SeatsTaken { showing: ShowingId, conflicts: Vec<SeatConflict>, alternative: Alternative },
-    #[error("{}", .rule.says())]
-    PlaceRule { showing: ShowingId, rule: PlaceRule, seats: Vec<KeptSeat>, alternative: Alternative },
+    #[error("{}", .rule.message())]
+    PlaceRule { showing: ShowingId, rule: SeatRule, seats: Vec<RestrictedSeat>, alternative: Alternative },
     #[error("no free seats match the request")]
-    NoSuchChoice { showing: ShowingId, count: u32, free: u32, would_do: Option<Relax> },
+    NoSuchChoice { showing: ShowingId, count: u32, free: u32, would_do: Option<Relaxation> },
     #[error("the request exceeds the seat limit per visitor")]
     TooManySeats { max_seats: u32, held: u32, booked: u32 },
     #[error("the deadline for new holds has passed; existing holds remain valid")]

@@ -19,7 +19,7 @@ use super::{CheckIn, Command, Opening, presence};
 /// What a showing says of itself.
 #[derive(Debug, Clone, PartialEq, Serialize)]
 #[allow(missing_docs, reason = "fields are named as in the HTTP answers and the events")]
-pub struct ShownAs {
+pub struct ShowingDetails {
     pub showing: ShowingId,
     pub title: String,
     #[serde(skip_serializing_if = "Titles::is_empty")]
@@ -41,7 +41,7 @@ pub struct ShownAs {
     pub prices: Prices,
 }
 
-impl From<&Showing> for ShownAs {
+impl From<&Showing> for ShowingDetails {
     fn from(showing: &Showing) -> Self {
         let Showing {
             showing,
@@ -77,7 +77,7 @@ impl From<&Showing> for ShownAs {
 #[derive(Debug, Clone, PartialEq, Serialize)]
 #[serde(untagged)]
 #[allow(missing_docs, reason = "fields are named as in the HTTP answers and the events")]
-pub enum Resource {
+pub enum CommandResult {
     Opening {
         #[serde(skip_serializing_if = "Option::is_none")]
         opening: Option<OpeningId>,
@@ -103,7 +103,7 @@ pub enum Resource {
     },
     Showing {
         #[serde(flatten)]
-        shown: Box<ShownAs>,
+        shown: Box<ShowingDetails>,
         plan: PlanName,
         seats: usize,
     },
@@ -219,11 +219,11 @@ pub enum Resource {
 
 impl Opening {
     /// The current state of the resource that `command` concerns.
-    pub fn resource(&self, command: &Command) -> Resource {
-        self.find_resource(command).unwrap_or(Resource::Nothing {})
+    pub fn resource(&self, command: &Command) -> CommandResult {
+        self.find_resource(command).unwrap_or(CommandResult::Nothing {})
     }
 
-    fn find_resource(&self, command: &Command) -> Option<Resource> {
+    fn find_resource(&self, command: &Command) -> Option<CommandResult> {
         let booking_resource = |id| self.bookings.resource(id, &self.inventory, &self.holds);
         match command {
             Command::AddPlan { name, .. } => self.inventory.plan_resource(name),
@@ -238,27 +238,33 @@ impl Opening {
             | Command::Remove { ticket, .. }
             | Command::Leave { ticket } => {
                 let (state, number) = self.queue.ticket(ticket)?;
-                Some(Resource::Ticket { ticket: *ticket, state, number })
+                Some(CommandResult::Ticket { ticket: *ticket, state, number })
             }
             Command::RemoveSource { source, .. } | Command::RuleSource { source, .. } => {
-                self.queue.sources().get(source).copied().map(Resource::Source)
+                self.queue.sources().get(source).copied().map(CommandResult::Source)
             }
             Command::AskSources => Some(self.source_report()),
             Command::Enter { ticket } | Command::LeaveWindow { ticket } => {
                 let entry = self.queue.get(ticket)?;
                 let leave_by = (entry.state == TicketState::Inside).then_some(entry.deadline);
                 let max_seats = self.policy.max_seats;
-                Some(Resource::Entry { ticket: *ticket, state: entry.state, leave_by, max_seats })
+                Some(CommandResult::Entry { ticket: *ticket, state: entry.state, leave_by, max_seats })
             }
-            Command::AskSubjects => Some(Resource::Subjects { count: self.subjects.count() }),
-            Command::AskWhenOver => Some(Resource::Over { over_at: self.over_at() }),
+            Command::AskSubjects => Some(CommandResult::Subjects { count: self.subjects.count() }),
+            Command::AskWhenOver => Some(CommandResult::Over { over_at: self.over_at() }),
             Command::AskTicket { ticket } => {
-                let next_in_s = presence::slowest_s(self.policy.away_after_s);
-                Some(Resource::There { state: self.queue.get(ticket)?.state, next_in_s })
+                let next_in_s = presence::max_heartbeat_interval_s(self.policy.away_after_s);
+                Some(CommandResult::There { state: self.queue.get(ticket)?.state, next_in_s })
             }
             Command::AskReceipt { ticket } => {
                 let (state, number) = self.queue.ticket(ticket)?;
-                Some(Resource::Receipt { ticket: *ticket, state, number, seq: 0, chain: Hash::default() })
+                Some(CommandResult::Receipt {
+                    ticket: *ticket,
+                    state,
+                    number,
+                    seq: 0,
+                    chain: Hash::default(),
+                })
             }
             Command::AdmitByHand { admission, .. } => Some(self.admissions.resource(*admission)),
             Command::Hold { hold, .. }

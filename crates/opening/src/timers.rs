@@ -19,7 +19,7 @@ enum Timer {
     Drain,
     OpenSeats,
     ExpireHolds,
-    CallOff,
+    CancelBooking,
     ExpireAdmissions,
     EndVisits,
     Close,
@@ -28,7 +28,7 @@ enum Timer {
 
 /// What is due now.
 #[derive(Debug)]
-pub enum Due {
+pub enum DueTimer {
     /// This command.
     Decide(Command),
     /// The command that these hashes lead to.
@@ -44,25 +44,27 @@ impl Opening {
     }
 
     /// The first timer that is due at `now`, if one is.
-    pub fn due(&self, now: Timestamp) -> Option<Due> {
+    pub fn due(&self, now: Timestamp) -> Option<DueTimer> {
         let (timer, _) = self.timers(now).find(|(_, at)| at.is_some_and(|at| at <= now))?;
         Some(match timer {
-            Timer::WithholdSeats => Due::Random(|random| Command::WithholdSeats { random }),
-            Timer::StartPhase => Due::Decide(Command::StartPhase),
-            Timer::CloseLobby => Due::Hash(HashJob::close_lobby(self.queue.cohort())),
-            Timer::HoldDraw => Due::Hash(self.draw_job(None)?),
-            Timer::Open => Due::Decide(Command::Open),
-            Timer::Drain => Due::Decide(Command::DrainOnTime),
-            Timer::OpenSeats => Due::Decide(Command::OpenSeats),
-            Timer::ExpireHolds => Due::Decide(match self.next_payment_extension(now) {
+            Timer::WithholdSeats => DueTimer::Random(|random| Command::WithholdSeats { random }),
+            Timer::StartPhase => DueTimer::Decide(Command::StartPhase),
+            Timer::CloseLobby => DueTimer::Hash(HashJob::close_lobby(self.queue.cohort())),
+            Timer::HoldDraw => DueTimer::Hash(self.draw_job(None)?),
+            Timer::Open => DueTimer::Decide(Command::Open),
+            Timer::Drain => DueTimer::Decide(Command::DrainOnTime),
+            Timer::OpenSeats => DueTimer::Decide(Command::OpenSeats),
+            Timer::ExpireHolds => DueTimer::Decide(match self.next_payment_extension(now) {
                 Some((hold, _)) => Command::ExtendForPayment { hold },
                 None => Command::ExpireHolds,
             }),
-            Timer::CallOff => Due::Decide(Command::CallOff { booking: self.bookings.next_to_cancel()? }),
-            Timer::ExpireAdmissions => Due::Decide(Command::ExpireAdmissions),
-            Timer::EndVisits => Due::Decide(Command::EndVisits),
-            Timer::Close => Due::Decide(Command::CloseOnTime),
-            Timer::AdmitNext => Due::Decide(Command::AdmitNext),
+            Timer::CancelBooking => {
+                DueTimer::Decide(Command::CallOff { booking: self.bookings.next_to_cancel()? })
+            }
+            Timer::ExpireAdmissions => DueTimer::Decide(Command::ExpireAdmissions),
+            Timer::EndVisits => DueTimer::Decide(Command::EndVisits),
+            Timer::Close => DueTimer::Decide(Command::CloseOnTime),
+            Timer::AdmitNext => DueTimer::Decide(Command::AdmitNext),
         })
     }
 
@@ -77,7 +79,7 @@ impl Opening {
             Command::DrainOnTime => timer == Timer::Drain,
             Command::OpenSeats => timer == Timer::OpenSeats,
             Command::ExpireHolds | Command::ExtendForPayment { .. } => timer == Timer::ExpireHolds,
-            Command::CallOff { .. } => timer == Timer::CallOff,
+            Command::CallOff { .. } => timer == Timer::CancelBooking,
             Command::ExpireAdmissions => timer == Timer::ExpireAdmissions,
             Command::EndVisits => timer == Timer::EndVisits,
             Command::CloseOnTime => timer == Timer::Close,
@@ -95,12 +97,12 @@ impl Opening {
             (Timer::WithholdSeats, self.returns.has_pending().then(Timestamp::default)),
             (Timer::StartPhase, self.next_phase_at()),
             (Timer::CloseLobby, self.lifecycle.lobby_closes_at().filter(|_| self.exists())),
-            (Timer::HoldDraw, self.draw.due(&self.lifecycle)),
+            (Timer::HoldDraw, self.draw.due_at(&self.lifecycle)),
             (Timer::Open, self.open_due()),
             (Timer::Drain, self.lifecycle.drain_due()),
             (Timer::OpenSeats, self.next_sale_start().map(|(time, _)| time)),
             (Timer::ExpireHolds, self.holds.next_expiry()),
-            (Timer::CallOff, self.bookings.next_to_cancel().map(|_| Timestamp::default())),
+            (Timer::CancelBooking, self.bookings.next_to_cancel().map(|_| Timestamp::default())),
             (Timer::ExpireAdmissions, self.queue.next_admission_expiry()),
             (Timer::EndVisits, self.queue.next_visit_end()),
             (Timer::Close, self.close_due()),
@@ -136,10 +138,10 @@ impl Opening {
             Command::EndVisits => self.end_visits(now),
             Command::OpenSeats => self.open_seats(now),
             Command::ExpireHolds => self.expire_holds(now),
-            Command::CallOff { booking } => self.call_off(now, *booking),
+            Command::CallOff { booking } => self.cancel_with_showing(now, *booking),
             Command::ExtendForPayment { hold } => self.extend_for_payment(now, *hold),
-            Command::GoAway { indexes } => self.go_away(now, indexes),
-            Command::Return { indexes } => self.come_back(now, indexes),
+            Command::GoAway { indexes } => self.mark_away(now, indexes),
+            Command::Return { indexes } => self.mark_returned(now, indexes),
             Command::DrainOnTime if self.lifecycle.drain_due().is_some_and(|at| at <= now) => {
                 Ok(Decision::Accepted(OpeningDrained { at: now }.into()))
             }
@@ -160,7 +162,7 @@ impl Opening {
     }
 
     /// A writer took the partition over at `takeover_at`: part of the fold.
-    pub fn new_writer(&mut self, takeover_at: Timestamp) {
+    pub fn apply_takeover(&mut self, takeover_at: Timestamp) {
         let floor = takeover_at.plus_s(TAKEOVER_GRACE_S);
         self.queue.raise_deadlines(floor);
         self.holds.raise_deadlines(floor);

@@ -14,16 +14,17 @@ use sqlx::{Acquire, Either, Error, Execute, Executor, Postgres, SqlStr, Transact
 use tokio::sync::Semaphore;
 use tokio::time::timeout;
 
+pub use crate::deprecated::database::*;
 use crate::rotation::Rotating;
 use crate::trust;
 
 /// How Postgres says that a password or a role is wrong.
-const REFUSED: [&str; 2] = ["28P01", "28000"];
+const AUTH_ERROR_CODES: [&str; 2] = ["28P01", "28000"];
 
 /// So many connections are made at a time. A server that is slow to take one, as on a
 /// new database or after a failover, would take too long for each of many, and all
 /// would be given up and begun again, for ever.
-const MADE_AT_ONCE: usize = 4;
+const MAX_CONCURRENT_CONNECTS: usize = 4;
 
 /// A pool of connections. What a statement needs a new one for waits where the
 /// server refuses the password, until there is another. Cheap to clone.
@@ -32,51 +33,56 @@ pub struct Database {
     pool: PgPool,
     server: Rotating<PgConnectOptions>,
     /// What new connections are made with.
-    used: Arc<Mutex<Arc<PgConnectOptions>>>,
-    making: Arc<Semaphore>,
+    current_options: Arc<Mutex<Arc<PgConnectOptions>>>,
+    connect_permits: Arc<Semaphore>,
 }
 
 impl Database {
     /// Connects when it is needed.
     pub fn new(server: Rotating<PgConnectOptions>, pool: PgPoolOptions) -> Self {
-        let used = server.get();
-        let pool = pool.connect_lazy_with((*used).clone());
-        Self::of(pool, server, used)
+        let current_options = server.get();
+        let pool = pool.connect_lazy_with((*current_options).clone());
+        Self::from_parts(pool, server, current_options)
     }
 
-    fn of(pool: PgPool, server: Rotating<PgConnectOptions>, used: Arc<PgConnectOptions>) -> Self {
-        let making = Arc::new(Semaphore::new(MADE_AT_ONCE));
-        Self { pool, server, used: Arc::new(Mutex::new(used)), making }
+    fn from_parts(
+        pool: PgPool,
+        server: Rotating<PgConnectOptions>,
+        current_options: Arc<PgConnectOptions>,
+    ) -> Self {
+        let connect_permits = Arc::new(Semaphore::new(MAX_CONCURRENT_CONNECTS));
+        Self { pool, server, current_options: Arc::new(Mutex::new(current_options)), connect_permits }
     }
 
     /// Has new connections made as the server is reached now; how that is.
-    fn now(&self) -> Arc<PgConnectOptions> {
-        let mut used = self.used.lock();
-        if self.server.is_old(&used) {
-            *used = self.server.get();
-            self.pool.set_connect_options((**used).clone());
+    fn refresh_options(&self) -> Arc<PgConnectOptions> {
+        let mut current_options = self.current_options.lock();
+        if self.server.is_stale(&current_options) {
+            *current_options = self.server.get();
+            self.pool.set_connect_options((**current_options).clone());
         }
-        Arc::clone(&used)
+        Arc::clone(&current_options)
     }
 
     /// A connection of the pool.
     pub async fn acquire(&self) -> Result<PoolConnection<Postgres>, Error> {
         loop {
-            let used = self.now();
-            match self.acquire_or_make().await {
-                Err(error) if is_refused(&error) && self.server.after(&used).await => {}
+            let current_options = self.refresh_options();
+            match self.acquire_or_connect().await {
+                Err(error)
+                    if is_auth_error(&error) && self.server.wait_for_replacement(&current_options).await => {}
                 acquired => return acquired,
             }
         }
     }
 
     /// One of the pool, or a new one as soon as few others are being made.
-    async fn acquire_or_make(&self) -> Result<PoolConnection<Postgres>, Error> {
+    async fn acquire_or_connect(&self) -> Result<PoolConnection<Postgres>, Error> {
         if self.pool.num_idle() > 0 || self.pool.size() >= self.pool.options().get_max_connections() {
             return self.pool.acquire().await;
         }
-        let in_turn = async {
-            let (turn, pool) = (Arc::clone(&self.making).acquire_owned().await, self.pool.clone());
+        let throttled = async {
+            let (turn, pool) = (Arc::clone(&self.connect_permits).acquire_owned().await, self.pool.clone());
             // The login outlives a caller who waited long for its turn, and then fills the pool.
             // Otherwise a queue of such callers would cancel every login.
             let login = tokio::spawn(async move {
@@ -85,8 +91,8 @@ impl Database {
             });
             login.await.unwrap_or(Err(Error::WorkerCrashed))
         };
-        let within = self.pool.options().get_acquire_timeout();
-        timeout(within, in_turn).await.unwrap_or(Err(Error::PoolTimedOut))
+        let acquire_timeout = self.pool.options().get_acquire_timeout();
+        timeout(acquire_timeout, throttled).await.unwrap_or(Err(Error::PoolTimedOut))
     }
 
     /// Begins a transaction.
@@ -97,7 +103,7 @@ impl Database {
 
 /// How the server at `url` is reached. A name or password that is not empty
 /// takes the place of what stands there; both may have any character.
-pub fn options(url: &str, username: &str, password: &str) -> Result<PgConnectOptions, Error> {
+pub fn connect_options(url: &str, username: &str, password: &str) -> Result<PgConnectOptions, Error> {
     // Poolers refuse a connection that begins with settings they do not know.
     let mut options = url.parse::<PgConnectOptions>()?.extra_float_digits(None);
     if !username.is_empty() {
@@ -107,25 +113,25 @@ pub fn options(url: &str, username: &str, password: &str) -> Result<PgConnectOpt
         options = options.password(password);
     }
     let (_, parameters) = url.split_once('?').unwrap_or_default();
-    let names_authorities = form_urlencoded::parse(parameters.as_bytes())
+    let has_root_cert = form_urlencoded::parse(parameters.as_bytes())
         .any(|(name, _)| ["sslrootcert", "ssl-root-cert", "ssl-ca"].contains(&&*name));
-    if names_authorities || std::env::var_os("PGSSLROOTCERT").is_some() {
+    if has_root_cert || std::env::var_os("PGSSLROOTCERT").is_some() {
         return Ok(options);
     }
     Ok(options.ssl_root_cert_from_pem(trust::authorities_in_pem().into()))
 }
 
-fn is_refused(error: &Error) -> bool {
+fn is_auth_error(error: &Error) -> bool {
     let code = error.as_database_error().and_then(|error| error.code());
-    code.is_some_and(|code| REFUSED.contains(&&*code))
+    code.is_some_and(|code| AUTH_ERROR_CODES.contains(&&*code))
 }
 
 impl From<PgPool> for Database {
     /// A pool whose password nobody replaces.
     fn from(pool: PgPool) -> Self {
         let server = Rotating::from((*pool.connect_options()).clone());
-        let used = server.get();
-        Self::of(pool, server, used)
+        let current_options = server.get();
+        Self::from_parts(pool, server, current_options)
     }
 }
 
@@ -204,17 +210,17 @@ mod tests {
         let slow = TcpListener::bind("127.0.0.1:0").await.unwrap();
         let url = format!("postgres://usher@{}/usher", slow.local_addr().unwrap());
         let pool = PgPoolOptions::new().max_connections(16).acquire_timeout(Duration::from_millis(500));
-        let database = Database::new(options(&url, "", "").unwrap().into(), pool);
+        let database = Database::new(connect_options(&url, "", "").unwrap().into(), pool);
         // It takes them, and never says a word.
         let mut taken = Vec::new();
-        let mut asked: FuturesUnordered<_> = (0..16).map(|_| database.acquire()).collect();
-        let given_up = loop {
+        let mut attempts: FuturesUnordered<_> = (0..16).map(|_| database.acquire()).collect();
+        let first_result = loop {
             tokio::select! {
                 connection = slow.accept() => taken.push(connection.unwrap()),
-                Some(answer) = asked.next() => break answer,
+                Some(result) = attempts.next() => break result,
             }
         };
-        assert!(matches!(given_up, Err(Error::PoolTimedOut)));
-        assert_eq!(taken.len(), MADE_AT_ONCE);
+        assert!(matches!(first_result, Err(Error::PoolTimedOut)));
+        assert_eq!(taken.len(), MAX_CONCURRENT_CONNECTS);
     }
 }

@@ -19,7 +19,7 @@ pub enum FetchError {
     #[error("`{0}` is not a valid URL")]
     Address(String),
     /// Nobody answers there, or not in TLS.
-    #[error("no connection: {}", causes(.0))]
+    #[error("no connection: {}", error_chain(.0))]
     Connection(#[from] hyper_util::client::legacy::Error),
     /// The server says no.
     #[error("answered {0}")]
@@ -33,7 +33,7 @@ pub enum FetchError {
 }
 
 /// An error with what caused it: the outermost one says only that there was one.
-fn causes(error: &dyn std::error::Error) -> String {
+fn error_chain(error: &dyn std::error::Error) -> String {
     let causes = std::iter::successors(Some(error), |error| error.source());
     causes.map(ToString::to_string).collect::<Vec<_>>().join(": ")
 }
@@ -47,35 +47,36 @@ pub struct Fetcher {
 impl Fetcher {
     /// Trusts whom all of usher trusts.
     pub fn new() -> Result<Self, rustls::Error> {
-        let tls = HttpsConnectorBuilder::new().with_tls_config(trust::tls()?);
+        let tls = HttpsConnectorBuilder::new().with_tls_config(trust::tls_client_config()?);
         let connector = tls.https_or_http().enable_http1().enable_http2().build();
         Ok(Self { client: Client::builder(TokioExecutor::new()).build(connector) })
     }
 
     /// What stands at `url`: at most `most` bytes, within a time.
-    pub async fn get(&self, url: &str, most: usize, within: Duration) -> Result<Bytes, FetchError> {
+    pub async fn get(&self, url: &str, max_bytes: usize, timeout: Duration) -> Result<Bytes, FetchError> {
         let address: Uri = url.parse().map_err(|_| FetchError::Address(url.to_owned()))?;
         let mut request = Request::new(Full::default());
         *request.uri_mut() = address;
-        match self.ask(request, most, within).await? {
+        match self.send(request, max_bytes, timeout).await? {
             (status, body) if status.is_success() => Ok(body),
             (status, _) => Err(FetchError::Status(status)),
         }
     }
 
     /// What is answered to `request`, whatever its status.
-    pub async fn ask(
+    pub async fn send(
         &self,
         request: Request<Full<Bytes>>,
-        most: usize,
-        within: Duration,
+        max_bytes: usize,
+        timeout: Duration,
     ) -> Result<(StatusCode, Bytes), FetchError> {
         let reading = async {
-            let answer = self.client.request(request).await?;
-            let status = answer.status();
-            let body = Limited::new(answer.into_body(), most).collect().await.map_err(FetchError::Body)?;
+            let response = self.client.request(request).await?;
+            let status = response.status();
+            let body =
+                Limited::new(response.into_body(), max_bytes).collect().await.map_err(FetchError::Body)?;
             Ok((status, body.to_bytes()))
         };
-        tokio::time::timeout(within, reading).await.unwrap_or(Err(FetchError::Late(within)))
+        tokio::time::timeout(timeout, reading).await.unwrap_or(Err(FetchError::Late(timeout)))
     }
 }

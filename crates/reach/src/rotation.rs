@@ -6,51 +6,52 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 
+pub use crate::deprecated::rotation::*;
 use tokio::sync::{Notify, watch};
 
 /// How long who was refused waits for another value: a rotation changes the
 /// server's password a moment before the secret's.
-const PATIENCE: Duration = Duration::from_secs(5);
+const ROTATION_WAIT: Duration = Duration::from_secs(5);
 
 /// Asks for secrets to be fetched again. Cheap to clone.
 #[derive(Debug, Clone, Default)]
-pub struct RotationTrigger(Option<Arc<Asked>>);
+pub struct RotationTrigger(Option<Arc<RotationSignal>>);
 
 #[derive(Debug, Default)]
-struct Asked {
-    wanted: Notify,
+struct RotationSignal {
+    requested: Notify,
     /// The last ones who asked got nothing new.
-    in_vain: AtomicBool,
+    last_fetch_unchanged: AtomicBool,
 }
 
 /// Who fetches secrets, as those who ask see them.
 #[derive(Debug, Default)]
-pub struct Asking(Arc<Asked>);
+pub struct RotationListener(Arc<RotationSignal>);
 
-impl Asking {
+impl RotationListener {
     /// For those who may ask.
     pub fn trigger(&self) -> RotationTrigger {
         RotationTrigger(Some(Arc::clone(&self.0)))
     }
 
     /// Waits until somebody asks.
-    pub async fn asked(&self) {
-        self.0.wanted.notified().await;
+    pub async fn wait_for_request(&self) {
+        self.0.requested.notified().await;
     }
 
     /// Says whether asking has led to something: nobody waits for what does
     /// not come.
-    pub fn answered(&self, rotated: bool) {
-        self.0.in_vain.store(!rotated, Ordering::Relaxed);
+    pub fn report_result(&self, rotated: bool) {
+        self.0.last_fetch_unchanged.store(!rotated, Ordering::Relaxed);
     }
 }
 
 impl RotationTrigger {
     /// Has the secrets fetched again at once. Whether that may help.
-    pub fn ask(&self) -> bool {
-        let Some(asked) = &self.0 else { return false };
-        asked.wanted.notify_one();
-        !asked.in_vain.load(Ordering::Relaxed)
+    pub fn request_refresh(&self) -> bool {
+        let Some(signal) = &self.0 else { return false };
+        signal.requested.notify_one();
+        !signal.last_fetch_unchanged.load(Ordering::Relaxed)
     }
 }
 
@@ -69,7 +70,7 @@ impl<T> Clone for Rotating<T> {
 impl<T> fmt::Debug for Rotating<T> {
     /// Values are secrets, or contain them.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.debug_struct("Renewed").finish_non_exhaustive()
+        f.debug_struct("Rotating").finish_non_exhaustive()
     }
 }
 
@@ -92,7 +93,7 @@ impl<T> Rotating<T> {
     }
 
     /// Whether `value` was replaced.
-    pub fn is_old(&self, value: &Arc<T>) -> bool {
+    pub fn is_stale(&self, value: &Arc<T>) -> bool {
         !Arc::ptr_eq(&self.values.borrow(), value)
     }
 
@@ -103,16 +104,16 @@ impl<T> Rotating<T> {
 
     /// Waits for another value than the one that a server `refused`. False:
     /// there is none, and no reason to think that there will be one.
-    pub async fn after(&self, refused: &Arc<T>) -> bool {
+    pub async fn wait_for_replacement(&self, refused: &Arc<T>) -> bool {
         let mut values = self.values.subscribe();
-        if self.is_old(refused) {
+        if self.is_stale(refused) {
             return true;
         }
-        if !self.trigger.ask() {
+        if !self.trigger.request_refresh() {
             return false;
         }
-        let another = values.wait_for(|value| !Arc::ptr_eq(value, refused));
-        tokio::time::timeout(PATIENCE, another).await.is_ok_and(|another| another.is_ok())
+        let replacement = values.wait_for(|value| !Arc::ptr_eq(value, refused));
+        tokio::time::timeout(ROTATION_WAIT, replacement).await.is_ok_and(|replacement| replacement.is_ok())
     }
 }
 
@@ -122,33 +123,33 @@ mod tests {
 
     #[tokio::test(start_paused = true)]
     async fn who_is_refused_has_the_secret_fetched_and_goes_on_with_the_new_one() {
-        let asking = Asking::default();
-        let password = Rotating::new("old", asking.trigger());
-        let (renewing, refused) = (password.clone(), password.get());
+        let listener = RotationListener::default();
+        let password = Rotating::new("old", listener.trigger());
+        let (rotator, refused) = (password.clone(), password.get());
         tokio::spawn(async move {
-            asking.asked().await;
-            tokio::time::sleep(PATIENCE / 2).await;
-            renewing.replace("new");
+            listener.wait_for_request().await;
+            tokio::time::sleep(ROTATION_WAIT / 2).await;
+            rotator.replace("new");
         });
-        assert!(password.after(&refused).await);
+        assert!(password.wait_for_replacement(&refused).await);
         assert_eq!(*password.get(), "new");
-        assert!(password.after(&refused).await, "it is there already");
+        assert!(password.wait_for_replacement(&refused).await, "it is there already");
     }
 
     #[tokio::test(start_paused = true)]
     async fn nobody_waits_for_a_secret_that_does_not_come() {
         let fixed = Rotating::from("fixed");
-        assert!(!fixed.after(&fixed.get()).await);
-        let asking = Asking::default();
-        let password = Rotating::new("wrong", asking.trigger());
-        let begun = tokio::time::Instant::now();
-        assert!(!password.after(&password.get()).await);
-        assert_eq!(begun.elapsed(), PATIENCE);
-        asking.answered(false);
-        assert!(!password.after(&password.get()).await);
-        assert_eq!(begun.elapsed(), PATIENCE, "the second one does not wait");
-        asking.answered(true);
-        assert!(!password.after(&password.get()).await);
-        assert_eq!(begun.elapsed(), 2 * PATIENCE);
+        assert!(!fixed.wait_for_replacement(&fixed.get()).await);
+        let listener = RotationListener::default();
+        let password = Rotating::new("wrong", listener.trigger());
+        let started = tokio::time::Instant::now();
+        assert!(!password.wait_for_replacement(&password.get()).await);
+        assert_eq!(started.elapsed(), ROTATION_WAIT);
+        listener.report_result(false);
+        assert!(!password.wait_for_replacement(&password.get()).await);
+        assert_eq!(started.elapsed(), ROTATION_WAIT, "the second one does not wait");
+        listener.report_result(true);
+        assert!(!password.wait_for_replacement(&password.get()).await);
+        assert_eq!(started.elapsed(), 2 * ROTATION_WAIT);
     }
 }

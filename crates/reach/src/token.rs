@@ -14,11 +14,11 @@ use serde::Deserialize;
 use crate::fetch::{FetchError, Fetcher};
 
 /// How long a provider may take to answer.
-const ANSWER_WITHIN: Duration = Duration::from_secs(10);
+const REQUEST_TIMEOUT: Duration = Duration::from_secs(10);
 /// The longest answer, in bytes.
-const LONGEST_ANSWER: usize = 256 * 1024;
+const MAX_RESPONSE_BYTES: usize = 256 * 1024;
 /// How long a token is used that does not say how long it is good.
-const UNTOLD: Duration = Duration::from_mins(5);
+const DEFAULT_TOKEN_LIFETIME: Duration = Duration::from_mins(5);
 
 /// Shown to a server, for a while.
 #[derive(Debug, Clone)]
@@ -62,61 +62,65 @@ pub struct ClientCredentials {
 }
 
 #[derive(Deserialize)]
-struct Given {
+struct TokenResponse {
     access_token: SecretString,
     expires_in: Option<u64>,
 }
 
 /// How a provider says no.
 #[derive(Deserialize)]
-struct Refusal {
+struct TokenErrorResponse {
     error: String,
     error_description: Option<String>,
 }
 
-fn encoded(text: &str) -> String {
+fn form_encode(text: &str) -> String {
     form_urlencoded::byte_serialize(text.as_bytes()).collect()
 }
 
 impl ClientCredentials {
     /// Asks for a token.
-    pub async fn token(&self, fetcher: &Fetcher) -> Result<Token, TokenError> {
-        let login = format!("{}:{}", encoded(&self.id), encoded(self.secret.expose_secret()));
-        let scope =
-            if self.scope.is_empty() { String::new() } else { format!("&scope={}", encoded(&self.scope)) };
+    pub async fn fetch_token(&self, fetcher: &Fetcher) -> Result<Token, TokenError> {
+        let login = format!("{}:{}", form_encode(&self.id), form_encode(self.secret.expose_secret()));
+        let scope = if self.scope.is_empty() {
+            String::new()
+        } else {
+            format!("&scope={}", form_encode(&self.scope))
+        };
         let request = Request::post(&self.endpoint)
             .header(header::AUTHORIZATION, format!("Basic {}", STANDARD.encode(login)))
             .header(header::CONTENT_TYPE, "application/x-www-form-urlencoded")
             .header(header::ACCEPT, "application/json")
             .body(Full::new(Bytes::from(format!("grant_type=client_credentials{scope}"))))
             .map_err(|_| TokenError::Address(self.endpoint.clone()))?;
-        let asked_at = SystemTime::now();
-        let (status, answer) = fetcher.ask(request, LONGEST_ANSWER, ANSWER_WITHIN).await?;
+        let requested_at = SystemTime::now();
+        let (status, body) = fetcher.send(request, MAX_RESPONSE_BYTES, REQUEST_TIMEOUT).await?;
         if !status.is_success() {
-            return Err(TokenError::Refused(refusal(status, &answer)));
+            return Err(TokenError::Refused(error_message(status, &body)));
         }
-        let given: Given = serde_json::from_slice(&answer).map_err(|_| TokenError::NoToken)?;
-        let lasts = given.expires_in.map(Duration::from_secs);
-        let expires_at =
-            lasts.map(|lasts| asked_at + lasts).or_else(|| expiry(given.access_token.expose_secret()));
+        let response: TokenResponse = serde_json::from_slice(&body).map_err(|_| TokenError::NoToken)?;
+        let lifetime = response.expires_in.map(Duration::from_secs);
+        let expires_at = lifetime
+            .map(|lifetime| requested_at + lifetime)
+            .or_else(|| jwt_expiry(response.access_token.expose_secret()));
         Ok(Token {
-            value: given.access_token,
+            value: response.access_token,
             principal: self.id.clone(),
-            expires_at: expires_at.unwrap_or(asked_at + UNTOLD),
+            expires_at: expires_at.unwrap_or(requested_at + DEFAULT_TOKEN_LIFETIME),
         })
     }
 }
 
-fn refusal(status: StatusCode, answer: &[u8]) -> String {
-    match serde_json::from_slice::<Refusal>(answer) {
-        Ok(Refusal { error, error_description: Some(why) }) => format!("{error}: {why}"),
-        Ok(Refusal { error, error_description: None }) => error,
+fn error_message(status: StatusCode, body: &[u8]) -> String {
+    match serde_json::from_slice::<TokenErrorResponse>(body) {
+        Ok(TokenErrorResponse { error, error_description: Some(why) }) => format!("{error}: {why}"),
+        Ok(TokenErrorResponse { error, error_description: None }) => error,
         Err(_) => status.to_string(),
     }
 }
 
 /// When a JSON Web Token says that it expires.
-fn expiry(token: &str) -> Option<SystemTime> {
+fn jwt_expiry(token: &str) -> Option<SystemTime> {
     #[derive(Deserialize)]
     struct Claims {
         exp: u64,

@@ -1,6 +1,6 @@
 //! Checks the events of one opening in tests, independently of the aggregate.
 //!
-//! The audit's [`Referee`] does nearly all of it. This crate adds only what the audit cannot see or deliberately
+//! The audit's [`RuleChecker`] does nearly all of it. This crate adds only what the audit cannot see or deliberately
 //! allows in a real log. Add a new rule to the audit if the log can prove it.
 
 /// Returns the formatted message as an error unless the condition holds.
@@ -18,7 +18,7 @@ mod places;
 
 use std::collections::HashMap;
 
-use usher_audit::referee::{Fact, Referee};
+use usher_audit::rule_checker::{RecordedEvent, RuleChecker};
 use usher_events::event::{EndedVisit, Event, ReleasedHold};
 use usher_events::ids::{HoldId, OpeningId, PaymentReference, PlanName, SeatId, ShowingId, Ticket};
 use usher_events::plan::Showing;
@@ -33,8 +33,8 @@ const MAX_MEMBERS: usize = 4_096;
 
 /// The state of one opening, rebuilt from its events.
 #[derive(Debug)]
-pub struct RuleChecker {
-    referee: Referee,
+pub struct HistoryChecker {
+    audit: RuleChecker,
     opening: OpeningId,
     last_at: Timestamp,
     policy: Policy,
@@ -45,19 +45,19 @@ pub struct RuleChecker {
     settled: HashMap<(HoldId, PaymentReference), bool>,
 }
 
-impl RuleChecker {
+impl HistoryChecker {
     pub fn new(opening: OpeningId) -> Self {
-        let (referee, last_at, policy, is_closed, halls, showings, deadlines, settled) = Default::default();
-        Self { referee, opening, last_at, policy, is_closed, halls, showings, deadlines, settled }
+        let (audit, last_at, policy, is_closed, halls, showings, deadlines, settled) = Default::default();
+        Self { audit, opening, last_at, policy, is_closed, halls, showings, deadlines, settled }
     }
 
     /// Checks and applies the next event. `wheelchair` is the request's flag, which no event records.
     pub fn apply(&mut self, event: &Event, actor: &str, wheelchair: bool) -> Result<(), String> {
-        let fact = Fact { partition: 0, offset: 0, opening: &self.opening, actor, event };
+        let fact = RecordedEvent { partition: 0, offset: 0, opening: &self.opening, actor, event };
         // These rules need the state before the event, but the audit's finding takes precedence.
         let unaudited = self.check_unaudited(fact).and_then(|()| self.check_choice(event, wheelchair));
-        self.referee.see(fact);
-        if let Some(violation) = self.referee.violations().first() {
+        self.audit.check_event(fact);
+        if let Some(violation) = self.audit.violations().first() {
             return Err(format!("audit: {}", violation.broken));
         }
         self.record(event);
@@ -66,7 +66,7 @@ impl RuleChecker {
 
     /// A writer takes the partition over, which extends the running deadlines.
     pub fn taken_over(&mut self, at: Timestamp) {
-        self.referee.taken_over(0, at);
+        self.audit.record_takeover(0, at);
         self.deadlines.taken_over(at);
     }
 
@@ -80,7 +80,7 @@ impl RuleChecker {
         self.deadlines.holds.contains_key(&hold)
     }
 
-    fn check_unaudited(&self, fact: Fact<'_>) -> Result<(), String> {
+    fn check_unaudited(&self, fact: RecordedEvent<'_>) -> Result<(), String> {
         let (event, at) = (fact.event, fact.event.at());
         // The audit checks this with the hash chain, which these events lack.
         rule!(at >= self.last_at, "time runs backwards");
@@ -90,7 +90,7 @@ impl RuleChecker {
         rule!(!is_phase_due || fact.is_by_timer(), "{} came before a phase that was due", event.kind());
         let withholds = matches!(event, Event::SeatsBlocked(blocked) if blocked.until.is_some());
         rule!(
-            withholds || !self.referee.has_pending_returns(&self.opening),
+            withholds || !self.audit.has_pending_returns(&self.opening),
             "returned seats were not withheld"
         );
         if fact.is_by_timer() { Ok(()) } else { self.deadlines.check_command(event) }
@@ -107,7 +107,7 @@ impl RuleChecker {
         };
         // A swap may choose among the hold's own seats too.
         let free = |seat: &SeatId| {
-            seats.contains(seat) || freed.contains(seat) || self.referee.is_free(&self.opening, showing, seat)
+            seats.contains(seat) || freed.contains(seat) || self.audit.is_free(&self.opening, showing, seat)
         };
         self.halls[&shown.plan].may_be_held(seats, free, &self.policy, (shown, event.at(), wheelchair))
     }

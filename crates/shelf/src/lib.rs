@@ -9,8 +9,8 @@
 mod deprecated;
 #[cfg(feature = "packed")]
 mod packed;
-mod shelf;
 pub mod snapshot;
+mod spill_file;
 
 use std::io;
 
@@ -19,13 +19,14 @@ use serde::de::DeserializeOwned;
 
 #[allow(deprecated)]
 pub use crate::deprecated::Place;
+pub use crate::deprecated::root::*;
 #[cfg(feature = "packed")]
 pub use packed::Packed;
-pub use shelf::{Extent, Shelf, Shelved};
+pub use spill_file::{Extent, SpillFile, SpillHandle};
 
 /// Why something cannot be put into a file or read back.
 #[derive(Debug, thiserror::Error)]
-pub enum Fault {
+pub enum SpillError {
     /// The file's.
     #[error(transparent)]
     File(#[from] io::Error),
@@ -45,10 +46,10 @@ pub enum Fault {
 
 /// With the names of fields: types that leave some out, or have others flattened
 /// into them, cannot be read back without.
-fn encode(value: &impl Serialize) -> Result<Vec<u8>, Fault> {
+fn encode(value: &impl Serialize) -> Result<Vec<u8>, SpillError> {
     Ok(rmp_serde::to_vec_named(value)?)
 }
 
-fn decode<T: DeserializeOwned>(bytes: &[u8]) -> Result<T, Fault> {
+fn decode<T: DeserializeOwned>(bytes: &[u8]) -> Result<T, SpillError> {
     Ok(rmp_serde::from_slice(bytes)?)
 }

@@ -3,8 +3,8 @@
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 
-use super::shelf::shortened;
-use super::{Fault, Shelf, Shelved, decode, encode};
+use super::spill_file::truncate_hash;
+use super::{SpillError, SpillFile, SpillHandle, decode, encode};
 
 /// The start of a zstd frame. No encoded value starts like this: in MessagePack, the first byte is a whole value.
 const ZSTD_MAGIC: [u8; 4] = [0x28, 0xb5, 0x2f, 0xfd];
@@ -15,14 +15,14 @@ pub struct Packed(Vec<u8>);
 
 impl Packed {
     /// Encodes and compresses `value`.
-    pub fn of(value: &impl Serialize) -> Result<Self, Fault> {
+    pub fn from_value(value: &impl Serialize) -> Result<Self, SpillError> {
         compress(encode(value)?)
     }
 
     /// Accepts `bytes` from elsewhere if they match the sender's [`Self::digest`].
-    pub fn verified(bytes: Vec<u8>, digest: &[u8]) -> Result<Self, Fault> {
+    pub fn verified(bytes: Vec<u8>, digest: &[u8]) -> Result<Self, SpillError> {
         let packed = Self(bytes);
-        if packed.digest() == digest { Ok(packed) } else { Err(Fault::Damaged) }
+        if packed.digest() == digest { Ok(packed) } else { Err(SpillError::Damaged) }
     }
 
     /// The compressed bytes.
@@ -32,40 +32,40 @@ impl Packed {
 
     /// The hash of the compressed bytes.
     pub fn digest(&self) -> [u8; 16] {
-        shortened(&blake3::hash(&self.0))
+        truncate_hash(&blake3::hash(&self.0))
     }
 
     /// Decodes the value.
-    pub fn unpack<T: DeserializeOwned>(self) -> Result<T, Fault> {
+    pub fn unpack<T: DeserializeOwned>(self) -> Result<T, SpillError> {
         decode(&decompress(self.0)?)
     }
 
     /// Like [`Self::verified`], but stores the compressed value on `shelf`, which hashes it anyway.
-    pub fn shelve_verified(bytes: &[u8], digest: &[u8], shelf: &Shelf) -> Result<Shelved, Fault> {
+    pub fn spill_verified(bytes: &[u8], digest: &[u8], shelf: &SpillFile) -> Result<SpillHandle, SpillError> {
         let shelved = shelf.put_bytes(bytes)?;
-        if shelved.extent().hash == digest { Ok(shelved) } else { Err(Fault::Damaged) }
+        if shelved.extent().hash == digest { Ok(shelved) } else { Err(SpillError::Damaged) }
     }
 }
 
-impl Shelved {
+impl SpillHandle {
     /// Reads and compresses the value without decoding it.
-    pub fn pack(&self) -> Result<Packed, Fault> {
+    pub fn pack(&self) -> Result<Packed, SpillError> {
         compress(self.read()?)
     }
 }
 
-fn compress(bytes: Vec<u8>) -> Result<Packed, Fault> {
+fn compress(bytes: Vec<u8>) -> Result<Packed, SpillError> {
     if bytes.starts_with(&ZSTD_MAGIC) {
         return Ok(Packed(bytes));
     }
     Ok(Packed(zstd::bulk::compress(&bytes, zstd::DEFAULT_COMPRESSION_LEVEL)?))
 }
 
-pub(super) fn decompress(bytes: Vec<u8>) -> Result<Vec<u8>, Fault> {
+pub(super) fn decompress(bytes: Vec<u8>) -> Result<Vec<u8>, SpillError> {
     if !bytes.starts_with(&ZSTD_MAGIC) {
         return Ok(bytes);
     }
-    zstd::decode_all(&*bytes).map_err(|_| Fault::Damaged)
+    zstd::decode_all(&*bytes).map_err(|_| SpillError::Damaged)
 }
 
 #[cfg(test)]
@@ -74,13 +74,13 @@ mod tests {
 
     #[test]
     fn a_packed_value_is_smaller_and_reads_back_from_another_shelf() {
-        let shelf = || Shelf::passing(&std::env::temp_dir()).unwrap();
+        let shelf = || SpillFile::temporary(&std::env::temp_dir()).unwrap();
         let value = vec!["a booking".to_owned(); 1_000];
         let sent = shelf().put(&value).unwrap().pack().unwrap();
         assert!(sent.bytes().len() < 1_000);
-        let truncated = Packed::shelve_verified(&sent.bytes()[1..], &sent.digest(), &shelf());
-        assert!(matches!(truncated, Err(Fault::Damaged)));
-        let shelved = Packed::shelve_verified(sent.bytes(), &sent.digest(), &shelf()).unwrap();
+        let truncated = Packed::spill_verified(&sent.bytes()[1..], &sent.digest(), &shelf());
+        assert!(matches!(truncated, Err(SpillError::Damaged)));
+        let shelved = Packed::spill_verified(sent.bytes(), &sent.digest(), &shelf()).unwrap();
         assert_eq!(shelf().copy(&shelved).unwrap().get::<Vec<String>>().unwrap(), value);
         assert_eq!(shelved.pack().unwrap().bytes(), sent.bytes(), "it is not compressed twice");
     }

@@ -13,10 +13,10 @@ use std::path::Path;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 
-use super::shelf::Shelf;
-use super::{Fault, decode, encode};
+use super::spill_file::SpillFile;
+use super::{SpillError, decode, encode};
 
-const LEN: usize = size_of::<u64>();
+const OFFSET_BYTES: usize = size_of::<u64>();
 
 /// Writes a snapshot in the place of the last one at `path`: what `fill` puts on
 /// the shelf, and the index that it gives back. `version` tells what can be read
@@ -24,8 +24,8 @@ const LEN: usize = size_of::<u64>();
 pub fn write<I: Serialize>(
     path: &Path,
     version: &str,
-    fill: impl FnOnce(&Shelf) -> Result<I, Fault>,
-) -> Result<(), Fault> {
+    fill: impl FnOnce(&SpillFile) -> Result<I, SpillError>,
+) -> Result<(), SpillError> {
     let unfinished = path.with_extension(std::process::id().to_string());
     let written = write_to(&unfinished, version, fill).and_then(|()| Ok(fs::rename(&unfinished, path)?));
     if written.is_err() {
@@ -38,13 +38,13 @@ pub fn write<I: Serialize>(
 fn write_to<I: Serialize>(
     path: &Path,
     version: &str,
-    fill: impl FnOnce(&Shelf) -> Result<I, Fault>,
-) -> Result<(), Fault> {
+    fill: impl FnOnce(&SpillFile) -> Result<I, SpillError>,
+) -> Result<(), SpillError> {
     let file =
         OpenOptions::new().read(true).write(true).create(true).truncate(true).mode(0o600).open(path)?;
-    let version = line(version);
+    let version = version_line(version);
     file.write_all_at(version.as_bytes(), 0)?;
-    let shelf = Shelf::on(file, version.len() as u64);
+    let shelf = SpillFile::from_file(file, version.len() as u64);
     let mut index = encode(&fill(&shelf)?)?;
     let at = shelf.end();
     index.extend(at.to_le_bytes());
@@ -55,35 +55,35 @@ fn write_to<I: Serialize>(
 }
 
 /// Reads a snapshot's index, and the shelf with its values.
-pub fn read<I: DeserializeOwned>(path: &Path, version: &str) -> Result<(I, Shelf), Fault> {
+pub fn read<I: DeserializeOwned>(path: &Path, version: &str) -> Result<(I, SpillFile), SpillError> {
     let file = File::open(path)?;
     let len = file.metadata()?.len();
-    let expected = line(version);
+    let expected = version_line(version);
     let mut start = vec![0; expected.len()];
-    file.read_exact_at(&mut start, 0).map_err(torn)?;
+    file.read_exact_at(&mut start, 0).map_err(read_error)?;
     if start != expected.as_bytes() {
-        return Err(Fault::OtherVersion);
+        return Err(SpillError::OtherVersion);
     }
-    let tail = (LEN + blake3::OUT_LEN) as u64;
-    let mut at = [0; LEN];
-    file.read_exact_at(&mut at, len.checked_sub(tail).ok_or(Fault::Damaged)?).map_err(torn)?;
+    let tail = (OFFSET_BYTES + blake3::OUT_LEN) as u64;
+    let mut at = [0; OFFSET_BYTES];
+    file.read_exact_at(&mut at, len.checked_sub(tail).ok_or(SpillError::Damaged)?).map_err(read_error)?;
     let at = u64::from_le_bytes(at);
-    let index = len.checked_sub(at).filter(|index| *index >= tail).ok_or(Fault::Damaged)?;
-    let mut index = vec![0; usize::try_from(index).map_err(|_| Fault::Damaged)?];
-    file.read_exact_at(&mut index, at).map_err(torn)?;
-    let (index, hash) = index.split_last_chunk::<{ blake3::OUT_LEN }>().ok_or(Fault::Damaged)?;
+    let index = len.checked_sub(at).filter(|index| *index >= tail).ok_or(SpillError::Damaged)?;
+    let mut index = vec![0; usize::try_from(index).map_err(|_| SpillError::Damaged)?];
+    file.read_exact_at(&mut index, at).map_err(read_error)?;
+    let (index, hash) = index.split_last_chunk::<{ blake3::OUT_LEN }>().ok_or(SpillError::Damaged)?;
     if blake3::hash(index) != *hash {
-        return Err(Fault::Damaged);
+        return Err(SpillError::Damaged);
     }
-    Ok((decode(&index[..index.len() - LEN])?, Shelf::on(file, at)))
+    Ok((decode(&index[..index.len() - OFFSET_BYTES])?, SpillFile::from_file(file, at)))
 }
 
-fn line(version: &str) -> String {
+fn version_line(version: &str) -> String {
     format!("usher snapshot {version}\n")
 }
 
-fn torn(error: io::Error) -> Fault {
-    if error.kind() == io::ErrorKind::UnexpectedEof { Fault::Damaged } else { Fault::File(error) }
+fn read_error(error: io::Error) -> SpillError {
+    if error.kind() == io::ErrorKind::UnexpectedEof { SpillError::Damaged } else { SpillError::File(error) }
 }
 
 #[cfg(test)]
@@ -91,7 +91,7 @@ mod tests {
     use super::*;
     use crate::Extent;
 
-    fn written(path: &Path) {
+    fn write_test_snapshot(path: &Path) {
         write(path, "seats 1", |shelf| {
             Ok(vec![shelf.put(&"A1")?.extent(), shelf.put(&vec!["B1", "B2"])?.extent()])
         })
@@ -102,9 +102,9 @@ mod tests {
     fn a_snapshot_gives_back_its_index_and_each_value_when_it_is_asked_for() {
         let directory = tempfile::tempdir().unwrap();
         let path = directory.path().join("0.snapshot");
-        written(&path);
+        write_test_snapshot(&path);
         let (places, shelf) = read::<Vec<Extent>>(&path, "seats 1").unwrap();
-        written(&path);
+        write_test_snapshot(&path);
         assert_eq!(shelf.at(places[1]).get::<Vec<String>>().unwrap(), ["B1", "B2"]);
         assert_eq!(shelf.at(places[0]).get::<String>().unwrap(), "A1");
         assert_eq!(fs::read_dir(directory.path()).unwrap().count(), 1, "nothing else is left");
@@ -114,8 +114,8 @@ mod tests {
     fn one_that_is_torn_or_of_another_version_is_refused() {
         let directory = tempfile::tempdir().unwrap();
         let path = directory.path().join("0.snapshot");
-        written(&path);
-        assert!(matches!(read::<Vec<Extent>>(&path, "seats 2"), Err(Fault::OtherVersion)));
+        write_test_snapshot(&path);
+        assert!(matches!(read::<Vec<Extent>>(&path, "seats 2"), Err(SpillError::OtherVersion)));
         let whole = fs::read(&path).unwrap();
         for len in (0..whole.len()).rev().step_by(7) {
             fs::write(&path, &whole[..len]).unwrap();
@@ -127,8 +127,8 @@ mod tests {
     fn one_that_cannot_be_finished_leaves_the_last_one_and_nothing_else() {
         let directory = tempfile::tempdir().unwrap();
         let path = directory.path().join("0.snapshot");
-        written(&path);
-        let failed = write(&path, "seats 1", |_| Err::<(), _>(Fault::Damaged));
+        write_test_snapshot(&path);
+        let failed = write(&path, "seats 1", |_| Err::<(), _>(SpillError::Damaged));
         assert!(failed.is_err());
         assert_eq!(fs::read_dir(directory.path()).unwrap().count(), 1);
         assert!(read::<Vec<Extent>>(&path, "seats 1").is_ok());

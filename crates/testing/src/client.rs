@@ -218,7 +218,7 @@ impl Visitor {
         let mut bytes = [0; 32];
         bytes[..16].copy_from_slice(Uuid::new_v4().as_bytes());
         bytes[16..].copy_from_slice(Uuid::new_v4().as_bytes());
-        Self { secret: URL_SAFE_NO_PAD.encode(bytes), ticket: Ticket::of_secret(&bytes) }
+        Self { secret: URL_SAFE_NO_PAD.encode(bytes), ticket: Ticket::from_secret(&bytes) }
     }
 
     pub async fn join(&self, client: &ApiClient) -> ApiResponse {

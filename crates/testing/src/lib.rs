@@ -12,10 +12,10 @@
 mod client;
 pub mod events;
 mod process;
-#[cfg(feature = "sale")]
-pub mod sale;
 #[cfg(feature = "servers")]
 mod servers;
+#[cfg(feature = "sale")]
+pub mod simulated_sale;
 #[cfg(feature = "sale")]
 pub mod small_sale;
 mod stack;

@@ -140,10 +140,10 @@ impl Drop for Process {
     fn drop(&mut self) {
         if std::thread::panicking() {
             let load = std::fs::read_to_string("/proc/loadavg").unwrap_or_default();
-            let words: Vec<_> =
+            let command_line: Vec<_> =
                 [self.command.get_program()].into_iter().chain(self.command.get_args()).collect();
             println!(
-                "--- the log of {words:?} on port {} (load {}):\n{}",
+                "--- the log of {command_line:?} on port {} (load {}):\n{}",
                 self.port,
                 load.trim(),
                 self.log()

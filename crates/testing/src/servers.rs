@@ -60,8 +60,8 @@ impl RedisServer {
     }
 
     /// Runs a command that must succeed.
-    pub fn execute(&self, words: &[&str]) {
-        redis::cmd(words[0]).arg(&words[1..]).query::<()>(&mut self.connect().unwrap()).unwrap();
+    pub fn execute(&self, arguments: &[&str]) {
+        redis::cmd(arguments[0]).arg(&arguments[1..]).query::<()>(&mut self.connect().unwrap()).unwrap();
     }
 }
 

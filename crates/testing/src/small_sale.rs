@@ -28,7 +28,7 @@ use usher_events::ids::{Actor, Ticket};
 use usher_log::record::StoredRecord;
 use usher_opening::Command;
 
-use crate::sale::{ScriptedSale, evening, seats, shop, staff};
+use crate::simulated_sale::{ScriptedSale, evening_showing, seats, shop, staff};
 
 pub struct SmallSale {
     pub log: Vec<StoredRecord>,
@@ -41,8 +41,8 @@ pub fn small_sale() -> SmallSale {
         ScriptedSale::new(json!({"capacity": 2, "enter_within_s": 30, "stay_for_s": 120, "hold_for_s": 60,
         "max_seats": 2, "max_extensions": 0}));
     sale.advance_to(-60);
-    for who in 1..=4 {
-        sale.join(who);
+    for visitor in 1..=4 {
+        sale.join(visitor);
     }
     sale.advance_to(10);
     let one = sale.number(1);
@@ -60,7 +60,7 @@ pub fn small_sale() -> SmallSale {
     sale.enter(four);
     let hold_a3 = |sale: &mut ScriptedSale| {
         let hold = usher_events::ids::HoldId(sale.id());
-        let (ticket, showing, seats) = (four, evening(), seats("A3"));
+        let (ticket, showing, seats) = (four, evening_showing(), seats("A3"));
         Command::Hold { hold, ticket, showing, seats, wheelchair: false, ticket_types: Default::default() }
     };
     let command = hold_a3(&mut sale);
@@ -72,7 +72,7 @@ pub fn small_sale() -> SmallSale {
     sale.advance_to(60);
     sale.submit(Actor::Visitor(four), Command::Release { hold: given_back, ticket: four });
     sale.submit(Actor::Visitor(four), Command::LeaveWindow { ticket: four });
-    let by_seat = vec![SeatRefusals { showing: evening(), seat: seats("A3").remove(0), count: 1 }];
+    let by_seat = vec![SeatRefusals { showing: evening_showing(), seat: seats("A3").remove(0), count: 1 }];
     let by_reason = [("seats-taken".to_owned(), 1)].into();
     let since = sale.now;
     sale.submit(Actor::Timer("count_refusals"), Command::CountRefusals { since, by_reason, by_seat });

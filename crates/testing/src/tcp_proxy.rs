@@ -13,11 +13,11 @@ use tokio_util::sync::CancellationToken;
 pub struct TcpProxy {
     /// The `host:port` to connect to instead of the server's.
     pub address: String,
-    shared: Arc<Shared>,
+    shared: Arc<ProxyState>,
     runtime: Option<Runtime>,
 }
 
-struct Shared {
+struct ProxyState {
     upstream: Mutex<String>,
     /// Stalls the existing connections.
     stall: Mutex<CancellationToken>,
@@ -35,7 +35,7 @@ impl TcpProxy {
         let listener = std::net::TcpListener::bind("127.0.0.1:0").unwrap();
         listener.set_nonblocking(true).unwrap();
         let address = listener.local_addr().unwrap().to_string();
-        let shared = Arc::new(Shared {
+        let shared = Arc::new(ProxyState {
             upstream: Mutex::new(server.to_owned()),
             stall: Mutex::default(),
             stall_on: Mutex::default(),
@@ -46,7 +46,7 @@ impl TcpProxy {
         runtime.spawn(async move {
             let listener = TcpListener::from_std(listener).unwrap();
             while let Ok((client, _)) = listener.accept().await {
-                tokio::spawn(connect(client, Arc::clone(&state)));
+                tokio::spawn(proxy_connection(client, Arc::clone(&state)));
             }
         });
         Self { address, shared, runtime: Some(runtime) }
@@ -64,8 +64,8 @@ impl TcpProxy {
     }
 
     /// From now on, a connection stalls when its client sends `word`.
-    pub fn stall_on(&self, word: Option<&'static str>) {
-        *self.shared.stall_on.lock().unwrap() = word;
+    pub fn stall_on(&self, trigger: Option<&'static str>) {
+        *self.shared.stall_on.lock().unwrap() = trigger;
     }
 
     /// Closes the stalled connections, as a TCP timeout would.
@@ -85,7 +85,7 @@ impl Drop for TcpProxy {
     }
 }
 
-async fn connect(client: TcpStream, shared: Arc<Shared>) {
+async fn proxy_connection(client: TcpStream, shared: Arc<ProxyState>) {
     let (to, stall) = (shared.upstream.lock().unwrap().clone(), shared.stall.lock().unwrap().child_token());
     let Ok(server) = TcpStream::connect(to).await else { return };
     let ((from_client, to_client), (from_server, to_server)) = (client.into_split(), server.into_split());
@@ -100,7 +100,7 @@ async fn copy(
     mut from: impl AsyncRead + Unpin,
     mut to: impl AsyncWrite + Unpin,
     stall: &CancellationToken,
-    shared: &Shared,
+    shared: &ProxyState,
     is_client: bool,
 ) {
     let mut buffer = vec![0; 64 * 1024];
@@ -115,8 +115,8 @@ async fn copy(
         };
         let Ok(count @ 1..) = read else { return };
         if is_client
-            && let Some(word) = *shared.stall_on.lock().unwrap()
-            && buffer[..count].windows(word.len()).any(|sent| sent == word.as_bytes())
+            && let Some(trigger) = *shared.stall_on.lock().unwrap()
+            && buffer[..count].windows(trigger.len()).any(|sent| sent == trigger.as_bytes())
         {
             shared.stalled.fetch_add(1, Ordering::Relaxed);
             stall.cancel();

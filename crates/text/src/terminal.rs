@@ -1,16 +1,17 @@
 //! Output of subcommands.
 
+pub use crate::deprecated::terminal::*;
 use std::io::{ErrorKind, Write};
 use std::process::ExitCode;
 
 /// Prints what was asked for to standard output. Whoever has read enough of it
 /// closes the pipe, as `head` does: then there is nobody to print for.
-pub fn say(text: &str) -> ExitCode {
+pub fn print(text: &str) -> ExitCode {
     let mut out = std::io::stdout().lock();
     match out.write_all(text.as_bytes()).and_then(|()| out.flush()) {
         Ok(()) => ExitCode::SUCCESS,
-        Err(fault) if fault.kind() == ErrorKind::BrokenPipe => ExitCode::SUCCESS,
-        Err(fault) => fail(&format!("standard output: {fault}")),
+        Err(error) if error.kind() == ErrorKind::BrokenPipe => ExitCode::SUCCESS,
+        Err(error) => fail(&format!("standard output: {error}")),
     }
 }
 

@@ -1,11 +1,12 @@
 //! Text as people and their programs save it.
 
+pub use crate::deprecated::text_file::*;
 use std::io::{self, Write};
 use std::os::unix::fs::{MetadataExt, fchown};
 use std::path::Path;
 
 /// What is said of text in an encoding that has no mark.
-pub const NO_UTF_8: &str = "this is not UTF-8: save it with that encoding";
+pub const NOT_UTF_8_MESSAGE: &str = "this is not UTF-8: save it with that encoding";
 
 /// Reads a file of text, in UTF-8 or as Windows saves it: with a mark in front,
 /// in UTF-16 too.
@@ -32,7 +33,7 @@ pub fn decode(bytes: Vec<u8>) -> Result<String, &'static str> {
         [0, 1..=0x7f, ..] => wide(u16::from_be_bytes, &bytes),
         _ => str::from_utf8(&bytes)
             .map(|text| text.trim_start_matches('\u{feff}').to_owned())
-            .map_err(|_| NO_UTF_8),
+            .map_err(|_| NOT_UTF_8_MESSAGE),
     }
 }
 

@@ -17,7 +17,7 @@ pub struct Caller(SpanContext);
 
 impl Caller {
     /// None unless `traceparent` is valid and sampled.
-    pub fn of(headers: &HeaderMap) -> Option<Self> {
+    pub fn from_headers(headers: &HeaderMap) -> Option<Self> {
         let context =
             TraceContextPropagator::new().extract_with_context(&Context::new(), &HeaderExtractor(headers));
         let span = context.span().span_context().clone();

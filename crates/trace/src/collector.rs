@@ -17,13 +17,13 @@ use usher_reach::fetch::Fetcher;
 
 /// How long the collector may take for a batch. What comes meanwhile waits, up
 /// to the most that may; the rest is not told.
-const ANSWERS_WITHIN: Duration = Duration::from_secs(5);
+const EXPORT_TIMEOUT: Duration = Duration::from_secs(5);
 /// The longest answer, in bytes; it says how many steps were not taken.
-const MAX_ANSWER: usize = 64 * 1024;
+const MAX_RESPONSE_BYTES: usize = 64 * 1024;
 /// Steps of a second at a thousand followed commands, with room.
-const MOST_THAT_WAIT: usize = 16_384;
+const MAX_QUEUED_SPANS: usize = 16_384;
 /// So often is the collector told.
-const TELL_EVERY: Duration = Duration::from_secs(1);
+const EXPORT_INTERVAL: Duration = Duration::from_secs(1);
 
 /// Why nothing can be told to a collector.
 #[derive(Debug, thiserror::Error)]
@@ -37,19 +37,19 @@ pub enum CollectorError {
 }
 
 /// Where steps go that have ended. They are sent in batches, by a thread of its own.
-pub(crate) fn spans(endpoint: &str, role: &str) -> Result<BatchSpanProcessor, CollectorError> {
+pub(crate) fn span_processor(endpoint: &str, role: &str) -> Result<BatchSpanProcessor, CollectorError> {
     let client =
-        Client { fetcher: Fetcher::new()?, runtime: Handle::current(), is_away: AtomicBool::new(false) };
+        Client { fetcher: Fetcher::new()?, runtime: Handle::current(), is_failing: AtomicBool::new(false) };
     let exporter = SpanExporter::builder()
         .with_http()
         .with_http_client(client)
         .with_endpoint(format!("{}/v1/traces", endpoint.trim_end_matches('/')))
-        .with_timeout(ANSWERS_WITHIN)
+        .with_timeout(EXPORT_TIMEOUT)
         .build()?;
     let batches = BatchConfigBuilder::default()
-        .with_max_queue_size(MOST_THAT_WAIT)
-        .with_max_export_batch_size(MOST_THAT_WAIT / 4)
-        .with_scheduled_delay(TELL_EVERY)
+        .with_max_queue_size(MAX_QUEUED_SPANS)
+        .with_max_export_batch_size(MAX_QUEUED_SPANS / 4)
+        .with_scheduled_delay(EXPORT_INTERVAL)
         .build();
     let mut spans = BatchSpanProcessor::new(exporter, batches);
     spans.set_resource(&Resource::builder().with_service_name(format!("usher-{role}")).build());
@@ -62,7 +62,7 @@ struct Client {
     fetcher: Fetcher,
     /// The thread that sends is not of the runtime.
     runtime: Handle,
-    is_away: AtomicBool,
+    is_failing: AtomicBool,
 }
 
 #[async_trait]
@@ -70,15 +70,15 @@ impl HttpClient for Client {
     async fn send_bytes(&self, request: Request<Bytes>) -> Result<Response<Bytes>, HttpError> {
         let fetcher = self.fetcher.clone();
         let request = request.map(Full::new);
-        let asking = async move { fetcher.ask(request, MAX_ANSWER, ANSWERS_WITHIN).await };
-        let answer = self.runtime.spawn(asking).await?;
-        let fault = match &answer {
+        let sending = async move { fetcher.send(request, MAX_RESPONSE_BYTES, EXPORT_TIMEOUT).await };
+        let result = self.runtime.spawn(sending).await?;
+        let fault = match &result {
             Ok((status, _)) if status.is_success() => None,
             Ok((status, _)) => Some(format!("answered {status}")),
             Err(error) => Some(error.to_string()),
         };
-        self.say(fault);
-        let (status, body) = answer?;
+        self.log_state_change(fault);
+        let (status, body) = result?;
         let mut response = Response::new(body);
         *response.status_mut() = status;
         Ok(response)
@@ -87,11 +87,11 @@ impl HttpClient for Client {
 
 impl Client {
     /// Once when it goes, and once when it is back: nobody waits for it.
-    fn say(&self, fault: Option<String>) {
-        let was_away = self.is_away.swap(fault.is_some(), Ordering::Relaxed);
+    fn log_state_change(&self, fault: Option<String>) {
+        let was_failing = self.is_failing.swap(fault.is_some(), Ordering::Relaxed);
         match fault {
-            Some(fault) if !was_away => warn!(fault, "trace export failed; dropping traces"),
-            None if was_away => info!("trace export has recovered"),
+            Some(fault) if !was_failing => warn!(fault, "trace export failed; dropping traces"),
+            None if was_failing => info!("trace export has recovered"),
             _ => {}
         }
     }

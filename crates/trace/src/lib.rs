@@ -27,9 +27,10 @@ pub use self::collector::CollectorError;
 #[allow(deprecated)]
 pub use self::deprecated::{Place, follows};
 use self::sample::Sample;
+pub use crate::deprecated::root::*;
 
 /// How long the last steps may take to reach the collector.
-const LAST_WORD: Duration = Duration::from_secs(2);
+const FLUSH_TIMEOUT: Duration = Duration::from_secs(2);
 
 /// There is one for the process, as there is of log lines and metrics.
 static TRACER: OnceLock<Tracer> = OnceLock::new();
@@ -44,9 +45,12 @@ struct Tracer {
 /// Follows a share of all commands from now on, and tells the collector at
 /// `endpoint`. `role` is what this process is called there. Needs a runtime.
 pub fn start(endpoint: &str, ratio: f64, role: &str) -> Result<(), CollectorError> {
-    let spans = collector::spans(endpoint, role)?;
-    let tracer =
-        Tracer { sample: Sample::of(ratio), spans, scope: InstrumentationScope::builder("usher").build() };
+    let spans = collector::span_processor(endpoint, role)?;
+    let tracer = Tracer {
+        sample: Sample::with_ratio(ratio),
+        spans,
+        scope: InstrumentationScope::builder("usher").build(),
+    };
     // A second start changes nothing: there is one collector.
     drop(TRACER.set(tracer));
     Ok(())
@@ -55,17 +59,17 @@ pub fn start(endpoint: &str, ratio: f64, role: &str) -> Result<(), CollectorErro
 /// Tells the collector what it was not told yet. Blocks for a moment, and
 /// needs the runtime still.
 pub fn stop() {
-    if let Some(Err(error)) = TRACER.get().map(|tracer| tracer.spans.shutdown_with_timeout(LAST_WORD)) {
+    if let Some(Err(error)) = TRACER.get().map(|tracer| tracer.spans.shutdown_with_timeout(FLUSH_TIMEOUT)) {
         info!(%error, "failed to flush the last traces to the collector");
     }
 }
 
 fn tracer_for(command: CommandId) -> Option<&'static Tracer> {
-    TRACER.get().filter(|tracer| tracer.sample.has(command))
+    TRACER.get().filter(|tracer| tracer.sample.contains(command))
 }
 
 /// Whether some commands are followed at all.
-pub fn is_on() -> bool {
+pub fn is_enabled() -> bool {
     TRACER.get().is_some()
 }
 
@@ -88,10 +92,10 @@ pub enum Stage {
 /// A step of a followed command that is under way. Small where there is none.
 #[derive(Debug)]
 #[must_use = "a step is told when it ends"]
-pub struct Step(Box<Begun>);
+pub struct Step(Box<OpenSpan>);
 
 #[derive(Debug)]
-struct Begun {
+struct OpenSpan {
     command: CommandId,
     stage: Stage,
     at: SystemTime,
@@ -104,32 +108,32 @@ impl Step {
     pub fn request(command: CommandId, name: &'static str, trusted: bool) -> Option<Self> {
         let caller = caller::current();
         (is_traced(command) || trusted && caller.is_some()).then(|| {
-            Self(Box::new(Begun { command, stage: Stage::Request(name), at: SystemTime::now(), caller }))
+            Self(Box::new(OpenSpan { command, stage: Stage::Request(name), at: SystemTime::now(), caller }))
         })
     }
 
     /// The first step of `command`, or its next; none if it is not followed.
     pub fn begin(command: CommandId, stage: Stage) -> Option<Self> {
-        is_traced(command).then(|| Self::begun(command, stage, SystemTime::now()))
+        is_traced(command).then(|| Self::begin_at(command, stage, SystemTime::now()))
     }
 
     /// The same for one that began earlier.
-    pub fn begun(command: CommandId, stage: Stage, at: SystemTime) -> Self {
-        Self(Box::new(Begun { command, stage, at, caller: None }))
+    pub fn begin_at(command: CommandId, stage: Stage, at: SystemTime) -> Self {
+        Self(Box::new(OpenSpan { command, stage, at, caller: None }))
     }
 
     /// Tells the collector, and of a request the log lines too. `fault` is for
     /// what usher failed at, not for a refusal.
-    pub fn end(mut self, outcome: &'static str, fault: bool) {
+    pub fn end(mut self, outcome: &'static str, failed: bool) {
         let Some(tracer) = TRACER.get() else { return };
         let (command, stage, caller) = (self.0.command, self.0.stage, self.0.caller.take());
-        let span = self.0.span(outcome, fault, tracer.scope.clone());
-        let is_sampled = tracer.sample.has(command);
+        let span = self.0.span(outcome, failed, tracer.scope.clone());
+        let is_sampled = tracer.sample.contains(command);
         if let Some(caller) = caller {
             let mut child = span.clone();
             let state = caller.trace_state().clone();
             child.span_context =
-                SpanContext::new(caller.trace_id(), any_span(), TraceFlags::SAMPLED, false, state);
+                SpanContext::new(caller.trace_id(), random_span_id(), TraceFlags::SAMPLED, false, state);
             (child.parent_span_id, child.parent_span_is_remote) = (caller.span_id(), true);
             child.attributes.push(KeyValue::new("usher.command_id", command.0.simple().to_string()));
             child.links.links.extend(is_sampled.then(|| Link::with_context(span.span_context.clone())));
@@ -147,13 +151,15 @@ impl Step {
     }
 }
 
-impl Begun {
-    fn span(self, outcome: &'static str, fault: bool, scope: InstrumentationScope) -> SpanData {
-        let of_request = span_of_request(self.command);
+impl OpenSpan {
+    fn span(self, outcome: &'static str, failed: bool, scope: InstrumentationScope) -> SpanData {
+        let request_span = request_span_id(self.command);
         let (name, span, parent, kind) = match self.stage {
-            Stage::Request(name) => (name.into(), of_request, SpanId::INVALID, SpanKind::Server),
-            Stage::Writer => ("writer".into(), any_span(), of_request, SpanKind::Internal),
-            Stage::View(name) => (format!("view {name}").into(), any_span(), of_request, SpanKind::Consumer),
+            Stage::Request(name) => (name.into(), request_span, SpanId::INVALID, SpanKind::Server),
+            Stage::Writer => ("writer".into(), random_span_id(), request_span, SpanKind::Internal),
+            Stage::View(name) => {
+                (format!("view {name}").into(), random_span_id(), request_span, SpanKind::Consumer)
+            }
         };
         let trace = TraceId::from(self.command.0.as_u128());
         SpanData {
@@ -168,18 +174,18 @@ impl Begun {
             dropped_attributes_count: 0,
             events: SpanEvents::default(),
             links: SpanLinks::default(),
-            status: if fault { Status::error(outcome) } else { Status::Unset },
+            status: if failed { Status::error(outcome) } else { Status::Unset },
             instrumentation_scope: scope,
         }
     }
 }
 
 /// The span that all others of a command are under, wherever they are made.
-fn span_of_request(command: CommandId) -> SpanId {
+fn request_span_id(command: CommandId) -> SpanId {
     // Zero would be none.
     SpanId::from(command.0.as_u64_pair().0 | 1)
 }
 
-fn any_span() -> SpanId {
+fn random_span_id() -> SpanId {
     SpanId::from(rand::random::<u64>() | 1)
 }

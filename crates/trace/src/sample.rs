@@ -9,12 +9,12 @@ const RANDOM_BITS: u32 = 56;
 /// A share of all commands, the same ones in each process.
 #[derive(Debug, Clone, Copy)]
 pub(crate) struct Sample {
-    from: u64,
+    threshold: u64,
 }
 
 impl Sample {
     /// About so many of all: between 0 and 1.
-    pub(crate) fn of(ratio: f64) -> Self {
+    pub(crate) fn with_ratio(ratio: f64) -> Self {
         let all = 1_u64 << RANDOM_BITS;
         #[allow(
             clippy::cast_possible_truncation,
@@ -22,13 +22,13 @@ impl Sample {
             reason = "it is between 0 and 2^56"
         )]
         let left_out = ((1.0 - ratio.clamp(0.0, 1.0)) * all as f64) as u64;
-        Self { from: left_out }
+        Self { threshold: left_out }
     }
 
     /// Whether this one is among them. A trace cannot have the id 0.
-    pub(crate) fn has(self, command: CommandId) -> bool {
+    pub(crate) fn contains(self, command: CommandId) -> bool {
         let random = command.0.as_u64_pair().1 & ((1 << RANDOM_BITS) - 1);
-        random >= self.from && !command.0.is_nil()
+        random >= self.threshold && !command.0.is_nil()
     }
 }
 
@@ -44,10 +44,10 @@ mod tests {
         let ids =
             (0..10_000_u64).map(|i| CommandId(Uuid::from_u64_pair(7, i * ((1 << RANDOM_BITS) / 10_000))));
         for (ratio, expected) in [(0.0, 0), (0.01, 100), (0.5, 5_000), (1.0, 10_000)] {
-            let sample = Sample::of(ratio);
-            let traced = ids.clone().filter(|id| sample.has(*id)).count();
+            let sample = Sample::with_ratio(ratio);
+            let traced = ids.clone().filter(|id| sample.contains(*id)).count();
             assert!(traced.abs_diff(expected) <= 1, "{ratio}: {traced}");
         }
-        assert!(!Sample::of(1.0).has(CommandId(Uuid::nil())));
+        assert!(!Sample::with_ratio(1.0).contains(CommandId(Uuid::nil())));
     }
 }

@@ -81,7 +81,7 @@ pub struct AreaText {
 
 impl Area {
     /// Its middle, relative to its zone.
-    pub(super) fn middle(&self) -> Point {
+    pub(super) fn center(&self) -> Point {
         let corners = self.corners();
         let count = corners.len().max(1) as f64;
         let sum = corners.iter().fold(Point::default(), |sum, at| Point { x: sum.x + at.x, y: sum.y + at.y });
@@ -102,18 +102,19 @@ impl Area {
             (.., Some(polygon)) if self.shape == "polygon" => polygon.points.clone(),
             _ => vec![self.text.as_ref().map(|text| text.position).unwrap_or_default()],
         };
-        beside.into_iter().map(|at| self.turned(at)).collect()
+        beside.into_iter().map(|at| self.rotate_and_translate(at)).collect()
     }
 
     /// Where a point beside its position is: editors turn an area around that.
-    fn turned(&self, beside: Point) -> Point {
+    fn rotate_and_translate(&self, offset: Point) -> Point {
         let (Point { x, y }, (sin, cos)) = (self.position, self.rotation.to_radians().sin_cos());
-        Point { x: x + beside.x * cos - beside.y * sin, y: y + beside.x * sin + beside.y * cos }
+        Point { x: x + offset.x * cos - offset.y * sin, y: y + offset.x * sin + offset.y * cos }
     }
 
-    fn is_readable(&self) -> bool {
+    fn has_valid_text(&self) -> bool {
         let text = self.text.as_ref().map(|text| [&text.text, &text.color]).into_iter().flatten();
-        text.chain([&self.shape, &self.color, &self.border_color]).all(|text| text::fault(text).is_none())
+        text.chain([&self.shape, &self.color, &self.border_color])
+            .all(|text| text::validation_error(text).is_none())
     }
 }
 
@@ -126,13 +127,13 @@ fn or_default<'de, D: Deserializer<'de>, T: Default + Deserialize<'de>>(
 
 #[derive(Deserialize)]
 #[serde(untagged)]
-enum Read<T> {
+enum Lenient<T> {
     Known(T),
     Other(IgnoredAny),
 }
 
-impl<T> Read<T> {
-    fn known(self) -> Option<T> {
+impl<T> Lenient<T> {
+    fn into_option(self) -> Option<T> {
         match self {
             Self::Known(value) => Some(value),
             Self::Other(_) => None,
@@ -141,15 +142,19 @@ impl<T> Read<T> {
 }
 
 /// Those that can be read.
-pub(super) fn readable<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Vec<Area>, D::Error> {
-    let areas = Read::<Vec<Read<Area>>>::deserialize(deserializer)?.known().unwrap_or_default();
-    Ok(areas.into_iter().filter_map(Read::known).filter(Area::is_readable).collect())
+pub(super) fn deserialize_valid_areas<'de, D: Deserializer<'de>>(
+    deserializer: D,
+) -> Result<Vec<Area>, D::Error> {
+    let areas = Lenient::<Vec<Lenient<Area>>>::deserialize(deserializer)?.into_option().unwrap_or_default();
+    Ok(areas.into_iter().filter_map(Lenient::into_option).filter(Area::has_valid_text).collect())
 }
 
 /// A text, if it is one that says something.
-pub(super) fn readable_text<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Option<String>, D::Error> {
-    let says_something = |text: &String| !text.trim().is_empty() && text::fault(text).is_none();
-    Ok(Read::<String>::deserialize(deserializer)?.known().filter(says_something))
+pub(super) fn deserialize_optional_text<'de, D: Deserializer<'de>>(
+    deserializer: D,
+) -> Result<Option<String>, D::Error> {
+    let is_valid = |text: &String| !text.trim().is_empty() && text::validation_error(text).is_none();
+    Ok(Lenient::<String>::deserialize(deserializer)?.into_option().filter(is_valid))
 }
 
 #[cfg(test)]
@@ -179,8 +184,8 @@ mod tests {
             rectangle: Some(Size { width: 100.0, height: 20.0 }),
             ..Area::default()
         };
-        assert_eq!(area.middle(), Point { x: 50.0, y: 10.0 });
-        let turned = Area { rotation: 90.0, ..area }.middle();
+        assert_eq!(area.center(), Point { x: 50.0, y: 10.0 });
+        let turned = Area { rotation: 90.0, ..area }.center();
         assert!((turned.x + 10.0).abs() < 1e-9 && (turned.y - 50.0).abs() < 1e-9, "{turned:?}");
     }
 }

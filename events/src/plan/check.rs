@@ -12,8 +12,8 @@ use crate::text;
 /// The most bytes of a plan as JSON: so many, and so many more for each seat.
 /// Twice what editors write, so that plans cost what their seats say; a drawing
 /// beside them may be of many corners.
-const MAX_BYTES: usize = 256 * 1024;
-const MAX_BYTES_OF_SEAT: usize = 1_000;
+const BASE_PLAN_BYTES: usize = 256 * 1024;
+const MAX_BYTES_PER_SEAT: usize = 1_000;
 
 /// What is wrong with a plan, and where.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
@@ -49,11 +49,13 @@ impl Seating {
     }
 
     /// Texts that people cannot have meant so.
-    fn text_faults(&self) -> Vec<PlanError> {
-        let mut faults = Vec::new();
+    fn text_errors(&self) -> Vec<PlanError> {
+        let mut errors = Vec::new();
         // Paths are written only where there is a fault: there are many seats.
         let mut check = |text: &str, path: Arguments<'_>| {
-            faults.extend(text::fault(text).map(|problem| PlanError::new(path.to_string(), problem)));
+            errors.extend(
+                text::validation_error(text).map(|problem| PlanError::new(path.to_string(), problem)),
+            );
         };
         check(&self.name, format_args!("name"));
         for (i, category) in self.categories.iter().enumerate() {
@@ -69,7 +71,7 @@ impl Seating {
                 }
             }
         }
-        faults
+        errors
     }
 }
 
@@ -78,45 +80,50 @@ impl Plan {
     /// texts that are some, and details only of seats and categories that
     /// exist. Names the first fault's path.
     pub fn check(&self) -> Result<(), PlanError> {
-        self.faults().next().map_or(Ok(()), Err)
+        self.errors().next().map_or(Ok(()), Err)
     }
 
     /// All faults that [`Plan::check`] looks for, in the order of the plan.
-    pub fn faults(&self) -> impl Iterator<Item = PlanError> {
+    pub fn errors(&self) -> impl Iterator<Item = PlanError> {
         let mut seats = HashSet::new();
         let mut categories = HashSet::new();
-        let counted = self.too_much_fault();
-        let of_categories: Vec<_> = self.category_faults(&mut categories).collect();
+        let over_limit = self.limit_error();
+        let category_errors: Vec<_> = self.category_errors(&mut categories).collect();
         // Who has too much is not told of each seat.
-        let (of_texts, of_seats): (Vec<_>, Vec<_>) = match counted {
+        let (text_errors, seat_errors): (Vec<_>, Vec<_>) = match over_limit {
             Some(_) => Default::default(),
-            None => (self.seating.text_faults(), self.seat_faults(&mut seats, &categories).collect()),
+            None => (self.seating.text_errors(), self.seat_errors(&mut seats, &categories).collect()),
         };
-        let of_details =
-            if counted.is_some() { Vec::new() } else { self.details.faults(&seats, &categories) };
-        counted.into_iter().chain(of_texts).chain(of_categories).chain(of_seats).chain(of_details)
+        let detail_errors =
+            if over_limit.is_some() { Vec::new() } else { self.details.errors(&seats, &categories) };
+        over_limit
+            .into_iter()
+            .chain(text_errors)
+            .chain(category_errors)
+            .chain(seat_errors)
+            .chain(detail_errors)
     }
 
-    fn too_much_fault(&self) -> Option<PlanError> {
+    fn limit_error(&self) -> Option<PlanError> {
         match self.seating.seats().count() {
             0 => Some(PlanError::new("zones", "the plan has no seat")),
             count if count > MAX_SEATS => {
                 let problem = format!("the plan has {count} seats, but the limit is {MAX_SEATS}");
                 Some(PlanError::new("zones", problem))
             }
-            count => self.size_fault(MAX_BYTES + count * MAX_BYTES_OF_SEAT),
+            count => self.size_error(BASE_PLAN_BYTES + count * MAX_BYTES_PER_SEAT),
         }
     }
 
-    fn size_fault(&self, most: usize) -> Option<PlanError> {
-        let mut length = Length(0);
+    fn size_error(&self, most: usize) -> Option<PlanError> {
+        let mut length = ByteCounter(0);
         let written = serde_json::to_writer(&mut length, self);
         let problem =
             || format!("the plan has {} bytes, but the limit for its number of seats is {most}", length.0);
         (written.is_err() || length.0 > most).then(|| PlanError::new(".", problem()))
     }
 
-    fn category_faults<'a>(&'a self, known: &mut HashSet<&'a str>) -> impl Iterator<Item = PlanError> {
+    fn category_errors<'a>(&'a self, known: &mut HashSet<&'a str>) -> impl Iterator<Item = PlanError> {
         self.seating.categories.iter().enumerate().filter_map(|(i, category)| {
             let path = format!("categories[{i}].name");
             let twice = || PlanError::new(path, format!("duplicate category `{}`", category.name));
@@ -124,7 +131,7 @@ impl Plan {
         })
     }
 
-    fn seat_faults<'a>(
+    fn seat_errors<'a>(
         &'a self,
         known: &mut HashSet<&'a str>,
         categories: &HashSet<&str>,
@@ -145,36 +152,37 @@ impl Plan {
 }
 
 impl SeatDetails {
-    fn faults(&self, seats: &HashSet<&str>, categories: &HashSet<&str>) -> Vec<PlanError> {
+    fn errors(&self, seats: &HashSet<&str>, categories: &HashSet<&str>) -> Vec<PlanError> {
         let named = (self.kinds.keys().map(|seat| ("kinds", seat)))
             .chain(self.blocked.keys().map(|seat| ("blocked", seat)))
             .chain(self.opens_at.keys().map(|seat| ("opens_at", seat)));
         let stray = named.filter(|(_, seat)| !seats.contains(seat.as_str()));
-        let mut faults: Vec<PlanError> = stray
+        let mut errors: Vec<PlanError> = stray
             .map(|(field, seat)| PlanError::new(format!("details.{field}"), format!("no seat `{seat}`")))
             .collect();
         let never = self.opens_at.keys().filter(|seat| self.blocked.contains_key(*seat));
-        faults.extend(never.map(|seat| {
+        errors.extend(never.map(|seat| {
             PlanError::new("details.opens_at", format!("seat `{seat}` is blocked, and so never sold"))
         }));
-        faults.extend(self.blocked.iter().filter_map(|(seat, reason)| {
-            let problem = text::fault(reason)?;
+        errors.extend(self.blocked.iter().filter_map(|(seat, reason)| {
+            let problem = text::validation_error(reason)?;
             Some(PlanError::new(format!("details.blocked.{seat}"), problem))
         }));
-        faults.extend(self.opens_at.iter().filter_map(|(seat, at)| {
-            Some(PlanError::new(format!("details.opens_at.{seat}"), at.0.fault()?))
+        errors.extend(self.opens_at.iter().filter_map(|(seat, at)| {
+            Some(PlanError::new(format!("details.opens_at.{seat}"), at.0.validation_error()?))
         }));
         let has_seat = |seat: &SeatId| seats.contains(seat.as_str());
-        let of_prices = self.prices().faults(&Prices::default(), has_seat, |name| categories.contains(name));
-        faults.extend(of_prices.into_iter().map(|fault| fault.within("details")));
-        faults
+        let price_errors =
+            self.prices().errors(&Prices::default(), has_seat, |name| categories.contains(name));
+        errors.extend(price_errors.into_iter().map(|fault| fault.within("details")));
+        errors
     }
 }
 
 /// Counts what is written.
-struct Length(usize);
+struct ByteCounter(usize);
 
-impl io::Write for Length {
+impl io::Write for ByteCounter {
     fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
         self.0 += bytes.len();
         Ok(bytes.len())
@@ -211,10 +219,10 @@ mod tests {
             "blocked": {"G7": "a pillar"}
         }))
         .unwrap();
-        let faults: Vec<String> = plan.faults().map(|fault| fault.to_string()).collect();
+        let errors: Vec<String> = plan.errors().map(|fault| fault.to_string()).collect();
         let expected =
             ["details.opens_at: no seat `G9`", "details.opens_at: seat `G7` is blocked, and so never sold"];
-        assert_eq!(faults, expected);
+        assert_eq!(errors, expected);
         let wrong = serde_json::from_value::<SeatDetails>(serde_json::json!({"opens_at": {"G7": "soon"}}));
         assert!(wrong.unwrap_err().to_string().contains("RFC 3339"));
     }
@@ -242,9 +250,9 @@ mod tests {
         assert_eq!(error.to_string(), "zones: the plan has 100001 seats, but the limit is 100000");
         // Only the seats' own share of the bytes grows with them.
         let mut wordy = plan(hall(seats(2)));
-        wordy.seating.name = "x".repeat(MAX_BYTES + MAX_BYTES_OF_SEAT);
+        wordy.seating.name = "x".repeat(BASE_PLAN_BYTES + MAX_BYTES_PER_SEAT);
         assert_eq!(wordy.check(), Ok(()));
-        wordy.seating.name = "x".repeat(MAX_BYTES + 2 * MAX_BYTES_OF_SEAT);
+        wordy.seating.name = "x".repeat(BASE_PLAN_BYTES + 2 * MAX_BYTES_PER_SEAT);
         let error = wordy.check().unwrap_err();
         assert_eq!(error.path, ".");
         assert!(error.problem.ends_with("bytes, but the limit for its number of seats is 264144"), "{error}");

@@ -22,7 +22,7 @@ pub enum Front {
 }
 
 /// What plans call what people look at.
-const STAGES: &[&str] = &[
+const STAGE_WORDS: &[&str] = &[
     "stage",
     "screen",
     "court",
@@ -64,20 +64,20 @@ const STAGES: &[&str] = &[
 
 /// Farther from the seats' middle than this, in halves of their extent, it is on a
 /// side of them.
-const ASIDE: f64 = 0.5;
+const SIDE_THRESHOLD: f64 = 0.5;
 
 impl Plan {
     /// The middle of the stage, the screen or the court, where the plan draws it.
     pub fn stage(&self) -> Option<Point> {
         let zones = self.seating.zones.iter();
         let areas = zones.flat_map(|zone| zone.areas.iter().map(move |area| (zone.position, area)));
-        let called = areas.filter_map(|(from, area)| {
-            let Point { x, y } = area.middle();
+        let labelled = areas.filter_map(|(from, area)| {
+            let Point { x, y } = area.center();
             let text = area.text.as_ref().map(|text| text.text.to_lowercase())?;
             Some((text, Point { x: from.x + x, y: from.y + y }))
         });
         // "Stage" is the stage, sooner than "To the stage" is.
-        let named: Vec<_> = called.filter(|(text, _)| words(text).any(|word| is_stage(&word))).collect();
+        let named: Vec<_> = labelled.filter(|(text, _)| words(text).any(|word| is_stage(&word))).collect();
         let exactly = named.iter().find(|(text, _)| is_stage(&text.split_whitespace().collect::<String>()));
         exactly.or(named.first()).map(|(_, at)| *at)
     }
@@ -97,13 +97,13 @@ impl Plan {
         });
         let places: Vec<Point> = places.collect();
         // How far it is from the middle, in halves of the extent.
-        let aside = |at: f64, of: fn(&Point) -> f64| {
-            let least = places.iter().map(of).fold(f64::INFINITY, f64::min);
-            let most = places.iter().map(of).fold(f64::NEG_INFINITY, f64::max);
-            (at - (least + most) / 2.0) / ((most - least) / 2.0).max(f64::MIN_POSITIVE)
+        let relative_offset = |at: f64, of: fn(&Point) -> f64| {
+            let min = places.iter().map(of).fold(f64::INFINITY, f64::min);
+            let max = places.iter().map(of).fold(f64::NEG_INFINITY, f64::max);
+            (at - (min + max) / 2.0) / ((max - min) / 2.0).max(f64::MIN_POSITIVE)
         };
-        let (x, y) = (aside(stage.x, |at| at.x), aside(stage.y, |at| at.y));
-        match (x.abs() > y.abs(), x.abs().max(y.abs()) > ASIDE) {
+        let (x, y) = (relative_offset(stage.x, |at| at.x), relative_offset(stage.y, |at| at.y));
+        match (x.abs() > y.abs(), x.abs().max(y.abs()) > SIDE_THRESHOLD) {
             (_, false) => Front::Middle,
             (true, _) if x < 0.0 => Front::Left,
             (true, _) => Front::Right,
@@ -114,7 +114,7 @@ impl Plan {
 }
 
 fn is_stage(text: &str) -> bool {
-    STAGES.contains(&text)
+    STAGE_WORDS.contains(&text)
 }
 
 /// The words of a text; one that is spaced out, `S T A G E`, is one word.

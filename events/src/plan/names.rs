@@ -89,10 +89,10 @@ struct SeatName {
 
 /// Texts, each once.
 #[derive(Default)]
-struct Once<'a>(HashMap<&'a str, u32>, Vec<String>);
+struct Interner<'a>(HashMap<&'a str, u32>, Vec<String>);
 
-impl<'a> Once<'a> {
-    fn at(&mut self, text: &'a str) -> u32 {
+impl<'a> Interner<'a> {
+    fn intern(&mut self, text: &'a str) -> u32 {
         let Self(known, texts) = self;
         *known.entry(text).or_insert_with(|| {
             texts.push(text.to_owned());
@@ -107,16 +107,16 @@ fn at(index: usize) -> u32 {
 }
 
 /// `Table 3`, of `Table %s`.
-fn filled(label: Option<&String>, number: &str) -> Option<String> {
+fn fill_template(label: Option<&String>, number: &str) -> Option<String> {
     label.map(|label| label.replace("%s", number))
 }
 
 impl RowName {
-    fn of(zone: &Zone, row: &Row) -> Self {
+    fn new(zone: &Zone, row: &Row) -> Self {
         Self {
             zone: zone.name.clone(),
             row: row.row_number.clone(),
-            row_label: filled(row.row_label.as_ref(), &row.row_number),
+            row_label: fill_template(row.row_label.as_ref(), &row.row_number),
             seat_label: row.seat_label.clone(),
         }
     }
@@ -124,8 +124,9 @@ impl RowName {
 
 impl Names {
     /// Those of a plan's seats.
-    pub fn of(plan: &Plan) -> Self {
-        let (details, mut numbers, mut categories) = (&plan.details, Once::default(), Once::default());
+    pub fn from_plan(plan: &Plan) -> Self {
+        let (details, mut numbers, mut categories) =
+            (&plan.details, Interner::default(), Interner::default());
         let (mut rows, mut seats, mut prices) = (Vec::new(), Vec::new(), BTreeMap::new());
         for (zone, row) in
             plan.seating.zones.iter().flat_map(|zone| zone.rows.iter().map(move |row| (zone, row)))
@@ -134,10 +135,11 @@ impl Names {
                 if let Some(price) = details.seat_prices.get(&seat.seat_guid) {
                     prices.insert(at(seats.len()), price.clone());
                 }
-                let (number, category) = (numbers.at(&seat.seat_number), categories.at(&seat.category));
+                let (number, category) =
+                    (numbers.intern(&seat.seat_number), categories.intern(&seat.category));
                 seats.push(SeatName { row: at(rows.len()), number, category });
             }
-            rows.push(RowName::of(zone, row));
+            rows.push(RowName::new(zone, row));
         }
         let price = |name: String| {
             let price = details.category_prices.get(&name).cloned();
@@ -148,7 +150,7 @@ impl Names {
     }
 
     /// What the plan's nth seat is called, whose id is `seat`.
-    pub fn place(&self, nth: usize, seat: SeatId) -> Option<SeatLabel> {
+    pub fn label(&self, nth: usize, seat: SeatId) -> Option<SeatLabel> {
         let name = self.seats.get(nth)?;
         let (row, number) = (self.rows.get(name.row as usize)?, self.numbers.get(name.number as usize)?);
         let (category, price) = self.categories.get(name.category as usize)?;
@@ -158,7 +160,7 @@ impl Names {
             row: row.row.clone(),
             number: number.clone(),
             row_label: row.row_label.clone(),
-            seat_label: filled(row.seat_label.as_ref(), number),
+            seat_label: fill_template(row.seat_label.as_ref(), number),
             category: category.clone(),
             ticket_type: None,
             price: self.prices.get(&at(nth)).or(price.as_ref()).cloned(),
@@ -191,8 +193,8 @@ mod tests {
                 "seat_prices": {"t-3-1": {"amount": 300, "currency": "EUR"}},
             },
         });
-        let names = Names::of(&Plan::read(&plan.to_string()).unwrap());
-        let place = |nth, id| serde_json::to_value(names.place(nth, SeatId::new(id).unwrap())).unwrap();
+        let names = Names::from_plan(&Plan::read(&plan.to_string()).unwrap());
+        let place = |nth, id| serde_json::to_value(names.label(nth, SeatId::new(id).unwrap())).unwrap();
         assert_eq!(
             place(0, "s-A-1"),
             json!({
@@ -208,8 +210,8 @@ mod tests {
                 "seat_label": "Chair 1", "category": "Prime", "price": {"amount": 300, "currency": "EUR"},
             })
         );
-        assert_eq!(names.place(3, SeatId::new("x").unwrap()), None);
-        let text = |nth, id| names.place(nth, SeatId::new(id).unwrap()).unwrap().text();
+        assert_eq!(names.label(3, SeatId::new("x").unwrap()), None);
+        let text = |nth, id| names.label(nth, SeatId::new(id).unwrap()).unwrap().text();
         assert_eq!([text(0, "s-A-1"), text(2, "t-3-1")], ["Stalls A1", "Balcony Table 3 Chair 1"]);
     }
 }

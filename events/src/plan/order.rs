@@ -3,14 +3,14 @@
 use super::{Point, Seat};
 
 /// Sorting must shorten the walk along the row to this share. Around a table, any sorted order is longer.
-const CLEARLY_SHORTER: f64 = 0.8;
+const MAX_SORTED_PATH_RATIO: f64 = 0.8;
 
-fn walk(places: &[Point]) -> f64 {
+fn path_length(places: &[Point]) -> f64 {
     places.windows(2).map(|pair| (pair[0].x - pair[1].x).hypot(pair[0].y - pair[1].y)).sum()
 }
 
 /// Sorts a row that is listed in another order, as with odd numbers on the left and even ones on the right.
-pub(super) fn by_position(seats: &mut [Seat]) {
+pub(super) fn sort_by_position(seats: &mut [Seat]) {
     let listed: Vec<Point> = seats.iter().map(|seat| seat.position).collect();
     let extent = |of: fn(&Point) -> f64| {
         listed.iter().map(of).fold(f64::MIN, f64::max) - listed.iter().map(of).fold(f64::MAX, f64::min)
@@ -18,7 +18,7 @@ pub(super) fn by_position(seats: &mut [Seat]) {
     let along: fn(&Point) -> f64 = if extent(|at| at.x) >= extent(|at| at.y) { |at| at.x } else { |at| at.y };
     let mut sorted = listed.clone();
     sorted.sort_by(|a, b| along(a).total_cmp(&along(b)));
-    if walk(&sorted) < CLEARLY_SHORTER * walk(&listed) {
+    if path_length(&sorted) < MAX_SORTED_PATH_RATIO * path_length(&listed) {
         seats.sort_by(|a, b| along(&a.position).total_cmp(&along(&b.position)));
     }
 }
@@ -28,7 +28,7 @@ mod tests {
     use super::*;
     use crate::ids::SeatId;
 
-    fn ordered(places: &[(i32, i32)]) -> Vec<u32> {
+    fn sorted_seat_numbers(places: &[(i32, i32)]) -> Vec<u32> {
         let seat = |(number, (x, y)): (u32, &(i32, i32))| Seat {
             seat_guid: SeatId::new(&number.to_string()).unwrap(),
             seat_number: number.to_string(),
@@ -36,20 +36,26 @@ mod tests {
             category: String::new(),
         };
         let mut seats: Vec<_> = (1..).zip(places).map(seat).collect();
-        by_position(&mut seats);
+        sort_by_position(&mut seats);
         seats.iter().map(|seat| seat.seat_number.parse().unwrap()).collect()
     }
 
     #[test]
     fn odd_and_even_numbers_from_the_middle_are_sorted_by_position() {
-        assert_eq!(ordered(&[(2, 0), (3, 0), (1, 0), (4, 0), (0, 0), (5, 0)]), [5, 3, 1, 2, 4, 6]);
-        assert_eq!(ordered(&[(0, 1), (0, 2), (0, 0), (0, 3)]), [3, 1, 2, 4]);
+        assert_eq!(
+            sorted_seat_numbers(&[(2, 0), (3, 0), (1, 0), (4, 0), (0, 0), (5, 0)]),
+            [5, 3, 1, 2, 4, 6]
+        );
+        assert_eq!(sorted_seat_numbers(&[(0, 1), (0, 2), (0, 0), (0, 3)]), [3, 1, 2, 4]);
     }
 
     #[test]
     fn tables_reversed_rows_and_rows_without_positions_keep_their_order() {
-        assert_eq!(ordered(&[(2, 0), (1, 2), (-1, 2), (-2, 0), (-1, -2), (1, -2)]), [1, 2, 3, 4, 5, 6]);
-        assert_eq!(ordered(&[(2, 0), (1, 0), (0, 0)]), [1, 2, 3]);
-        assert_eq!(ordered(&[(0, 0); 3]), [1, 2, 3]);
+        assert_eq!(
+            sorted_seat_numbers(&[(2, 0), (1, 2), (-1, 2), (-2, 0), (-1, -2), (1, -2)]),
+            [1, 2, 3, 4, 5, 6]
+        );
+        assert_eq!(sorted_seat_numbers(&[(2, 0), (1, 0), (0, 0)]), [1, 2, 3]);
+        assert_eq!(sorted_seat_numbers(&[(0, 0); 3]), [1, 2, 3]);
     }
 }

@@ -16,21 +16,22 @@ impl Plan {
         // Some editors begin a file with a mark of its encoding.
         let value: Value = serde_json::from_str(json.trim_start_matches('\u{feff}'))
             .map_err(|error| vec![PlanError::new(".", format!("this is not JSON: {error}"))])?;
-        let beside = value.get("seating").is_some();
+        let is_wrapped = value.get("seating").is_some();
         let (seating, details) =
-            if beside { (&value["seating"], value.get("details")) } else { (&value, None) };
+            if is_wrapped { (&value["seating"], value.get("details")) } else { (&value, None) };
         let within = |faults: Vec<PlanError>| -> Vec<PlanError> {
-            faults.into_iter().map(|fault| if beside { fault.within_seating() } else { fault }).collect()
+            faults.into_iter().map(|fault| if is_wrapped { fault.within_seating() } else { fault }).collect()
         };
-        let mut faults = within(seating_faults(seating));
-        let details = details.map_or(Ok(SeatDetails::default()), |details| part(details, "details"));
+        let mut faults = within(seating_errors(seating));
+        let details =
+            details.map_or(Ok(SeatDetails::default()), |details| deserialize_at(details, "details"));
         let details = details.map_err(|fault| faults.push(fault)).unwrap_or_default();
         if !faults.is_empty() {
             return Err(faults);
         }
-        let seating = part::<Seating>(seating, "").map_err(|fault| vec![fault])?;
+        let seating = deserialize_at::<Seating>(seating, "").map_err(|fault| vec![fault])?;
         let plan = Self::new(seating, details);
-        let faults: Vec<PlanError> = plan.faults().collect();
+        let faults: Vec<PlanError> = plan.errors().collect();
         if faults.is_empty() { Ok(plan) } else { Err(within(faults)) }
     }
 }
@@ -47,19 +48,19 @@ impl PlanError {
 }
 
 /// What cannot be read of the parts of a plan, each part on its own.
-fn seating_faults(seating: &Value) -> Vec<PlanError> {
+fn seating_errors(seating: &Value) -> Vec<PlanError> {
     let mut faults = Vec::new();
     let mut note = |fault: Option<PlanError>| faults.extend(fault);
-    note(shell::<Seating>(seating, "", &["zones", "categories"]));
-    for (path, category) in list(seating, "", "categories") {
-        note(part::<Category>(category, &path).err());
+    note(shallow_error::<Seating>(seating, "", &["zones", "categories"]));
+    for (path, category) in items_with_paths(seating, "", "categories") {
+        note(deserialize_at::<Category>(category, &path).err());
     }
-    for (path, zone) in list(seating, "", "zones") {
-        note(shell::<Zone>(zone, &path, &["rows"]));
-        for (path, row) in list(zone, &path, "rows") {
-            note(shell::<Row>(row, &path, &["seats"]));
-            for (path, seat) in list(row, &path, "seats") {
-                note(part::<Seat>(seat, &path).err());
+    for (path, zone) in items_with_paths(seating, "", "zones") {
+        note(shallow_error::<Zone>(zone, &path, &["rows"]));
+        for (path, row) in items_with_paths(zone, &path, "rows") {
+            note(shallow_error::<Row>(row, &path, &["seats"]));
+            for (path, seat) in items_with_paths(row, &path, "seats") {
+                note(deserialize_at::<Seat>(seat, &path).err());
             }
         }
     }
@@ -67,36 +68,40 @@ fn seating_faults(seating: &Value) -> Vec<PlanError> {
 }
 
 /// The members of the list `field` of `value`, each with its path.
-fn list<'a>(value: &'a Value, path: &str, field: &str) -> impl Iterator<Item = (String, &'a Value)> {
+fn items_with_paths<'a>(
+    value: &'a Value,
+    path: &str,
+    field: &str,
+) -> impl Iterator<Item = (String, &'a Value)> {
     let members = value.get(field).and_then(Value::as_array).map(Vec::as_slice).unwrap_or_default();
-    let path = join(path, field);
+    let path = join_path(path, field);
     members.iter().enumerate().map(move |(i, member)| (format!("{path}[{i}]"), member))
 }
 
 /// What cannot be read of `value` itself, when its `lists` are read apart.
-fn shell<T: DeserializeOwned>(value: &Value, path: &str, lists: &[&str]) -> Option<PlanError> {
-    let Value::Object(fields) = value else { return part::<T>(value, path).err() };
+fn shallow_error<T: DeserializeOwned>(value: &Value, path: &str, lists: &[&str]) -> Option<PlanError> {
+    let Value::Object(fields) = value else { return deserialize_at::<T>(value, path).err() };
     let empty = |(field, value): (&String, &Value)| {
         let apart = lists.contains(&field.as_str()) && value.is_array();
         (field.clone(), if apart { Value::Array(Vec::new()) } else { value.clone() })
     };
     let shell: Map<String, Value> = fields.iter().map(empty).collect();
-    part::<T>(&Value::Object(shell), path).err()
+    deserialize_at::<T>(&Value::Object(shell), path).err()
 }
 
-fn part<T: DeserializeOwned>(value: &Value, path: &str) -> Result<T, PlanError> {
+fn deserialize_at<T: DeserializeOwned>(value: &Value, path: &str) -> Result<T, PlanError> {
     serde_path_to_error::deserialize(value).map_err(|error| {
         let within = error.path().to_string();
         let problem = error.into_inner().to_string();
         match (path, within.as_str()) {
             ("", within) => PlanError::new(within, problem),
             (path, ".") => PlanError::new(path, problem),
-            (path, within) => PlanError::new(join(path, within), problem),
+            (path, within) => PlanError::new(join_path(path, within), problem),
         }
     })
 }
 
-fn join(path: &str, field: &str) -> String {
+fn join_path(path: &str, field: &str) -> String {
     if path.is_empty() { field.to_owned() } else { format!("{path}.{field}") }
 }
 
@@ -104,7 +109,7 @@ fn join(path: &str, field: &str) -> String {
 mod tests {
     use super::*;
 
-    fn faults(json: &Value) -> Vec<String> {
+    fn read_errors(json: &Value) -> Vec<String> {
         let faults = Plan::read(&json.to_string()).expect_err("it is broken");
         faults.iter().map(ToString::to_string).collect()
     }
@@ -125,7 +130,7 @@ mod tests {
         let mut broken = hall(&[seat("A1"), serde_json::json!({"seat_number": 2}), seat("")]);
         broken["zones"][0]["position"] = serde_json::json!({"x": "left", "y": 0});
         broken["categories"][0]["name"] = Value::Null;
-        let named = faults(&broken);
+        let named = read_errors(&broken);
         let starts = [
             "categories[0].name: invalid type: null",
             "zones[0].position.x: invalid type: string",
@@ -147,7 +152,7 @@ mod tests {
             "category_prices": {"Prime": {"amount": 1, "currency": "won"}, "Silver": {"amount": 1, "currency": "KRW"}},
         });
         assert_eq!(
-            faults(&plan),
+            read_errors(&plan),
             [
                 "seating.zones[0].rows[0].seats[0].category: unknown category `Gold`",
                 "seating.zones[0].rows[0].seats[1].seat_guid: duplicate seat `A1`",
@@ -175,11 +180,11 @@ mod tests {
     #[test]
     fn seating_alone_and_with_details_beside_it_are_both_read() {
         let alone = Plan::read(&hall(&[seat("A1")]).to_string()).unwrap();
-        let beside = serde_json::json!({
+        let is_wrapped = serde_json::json!({
             "seating": hall(&[seat("A1")]), "details": {"blocked": {"A1": "pillar"}},
         });
-        let beside = Plan::read(&beside.to_string()).unwrap();
-        assert_eq!(alone.seating, beside.seating);
-        assert_eq!((alone.details.blocked.len(), beside.details.blocked.len()), (0, 1));
+        let is_wrapped = Plan::read(&is_wrapped.to_string()).unwrap();
+        assert_eq!(alone.seating, is_wrapped.seating);
+        assert_eq!((alone.details.blocked.len(), is_wrapped.details.blocked.len()), (0, 1));
     }
 }

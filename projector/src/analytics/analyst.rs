@@ -4,7 +4,7 @@ use sqlx::postgres::PgPool;
 use sqlx::{AssertSqlSafe, Executor};
 
 /// What a role that usher made says of itself.
-const MADE_HERE: &str = "Made by usher migrate: reads the views of the schema analytics.";
+const MANAGED_ROLE_COMMENT: &str = "Made by usher migrate: reads the views of the schema analytics.";
 
 /// Why the role is not there.
 #[derive(Debug, thiserror::Error)]
@@ -26,18 +26,18 @@ pub enum AnalystError {
     Postgres(#[from] sqlx::Error),
 }
 
-fn is_name(name: &str) -> bool {
+fn is_valid_role_name(name: &str) -> bool {
     let plain = |byte: u8| byte.is_ascii_lowercase() || byte.is_ascii_digit() || byte == b'_';
     name.len() <= 63 && name.starts_with(|c: char| c.is_ascii_lowercase()) && name.bytes().all(plain)
 }
 
 /// What makes large objects, which everybody may in a new database.
-const LARGE_OBJECTS: &str =
+const LARGE_OBJECT_FUNCTIONS: &str =
     "pg_catalog.lo_creat(integer), pg_catalog.lo_create(oid), pg_catalog.lo_from_bytea(oid, bytea)";
 
 /// What is left for the role to write.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Writes {
+pub enum AnalystWriteAccess {
     /// Nothing at all.
     Nothing,
     /// Large objects: only a superuser can forbid them.
@@ -50,24 +50,24 @@ pub enum Writes {
 /// It has no password until somebody gives it one, e.g. by `\password` in
 /// psql. Safe to repeat; a role that was not made here is refused, and not
 /// changed. The caller's role needs CREATEROLE, and to own the views.
-pub async fn let_analyst_in(pool: &PgPool, name: &str) -> Result<Writes, AnalystError> {
-    if !is_name(name) {
+pub async fn grant_analyst_access(pool: &PgPool, name: &str) -> Result<AnalystWriteAccess, AnalystError> {
+    if !is_valid_role_name(name) {
         return Err(AnalystError::Name(name.to_owned()));
     }
     let mut transaction = pool.begin().await?;
     // Two at once would both find no role.
     transaction.execute("SELECT pg_advisory_xact_lock(hashtext('usher analyst'))").await?;
-    let known = "SELECT shobj_description(oid, 'pg_authid') FROM pg_roles WHERE rolname = $1";
-    let known: Option<Option<String>> =
-        sqlx::query_scalar(known).bind(name).fetch_optional(&mut *transaction).await?;
-    match known {
+    let existing = "SELECT shobj_description(oid, 'pg_authid') FROM pg_roles WHERE rolname = $1";
+    let existing: Option<Option<String>> =
+        sqlx::query_scalar(existing).bind(name).fetch_optional(&mut *transaction).await?;
+    match existing {
         None => {
             let create = format!("CREATE ROLE {name} LOGIN CONNECTION LIMIT 10");
             transaction.execute(AssertSqlSafe(create)).await?;
-            let sign = format!("COMMENT ON ROLE {name} IS '{MADE_HERE}'");
-            transaction.execute(AssertSqlSafe(sign)).await?;
+            let add_comment = format!("COMMENT ON ROLE {name} IS '{MANAGED_ROLE_COMMENT}'");
+            transaction.execute(AssertSqlSafe(add_comment)).await?;
         }
-        Some(Some(says)) if says == MADE_HERE => {}
+        Some(Some(comment)) if comment == MANAGED_ROLE_COMMENT => {}
         Some(_) => return Err(AnalystError::Taken(name.to_owned())),
     }
     let views = "SELECT viewname::text FROM pg_views WHERE schemaname = 'analytics' ORDER BY viewname";
@@ -77,7 +77,7 @@ pub async fn let_analyst_in(pool: &PgPool, name: &str) -> Result<Writes, Analyst
         sqlx::query_scalar("SELECT quote_ident(current_database())").fetch_one(&mut *transaction).await?;
     let is_superuser = "SELECT rolsuper FROM pg_roles WHERE rolname = current_user";
     if sqlx::query_scalar(is_superuser).fetch_one(&mut *transaction).await? {
-        let revoke = format!("REVOKE EXECUTE ON FUNCTION {LARGE_OBJECTS} FROM PUBLIC");
+        let revoke = format!("REVOKE EXECUTE ON FUNCTION {LARGE_OBJECT_FUNCTIONS} FROM PUBLIC");
         transaction.execute(AssertSqlSafe(revoke)).await?;
     }
     for statement in [
@@ -94,10 +94,12 @@ pub async fn let_analyst_in(pool: &PgPool, name: &str) -> Result<Writes, Analyst
     ] {
         transaction.execute(AssertSqlSafe(statement)).await?;
     }
-    let may = "SELECT has_function_privilege($1, 'pg_catalog.lo_create(oid)', 'EXECUTE')";
-    let may = sqlx::query_scalar(may).bind(name).fetch_one(&mut *transaction).await?;
+    let can_create_large_objects =
+        "SELECT has_function_privilege($1, 'pg_catalog.lo_create(oid)', 'EXECUTE')";
+    let can_create_large_objects =
+        sqlx::query_scalar(can_create_large_objects).bind(name).fetch_one(&mut *transaction).await?;
     transaction.commit().await?;
-    Ok(if may { Writes::LargeObjects } else { Writes::Nothing })
+    Ok(if can_create_large_objects { AnalystWriteAccess::LargeObjects } else { AnalystWriteAccess::Nothing })
 }
 
 #[cfg(test)]
@@ -106,8 +108,10 @@ mod tests {
 
     #[test]
     fn a_role_s_name_needs_no_quotes() {
-        assert!([crate::ANALYST, "a", "bi_2"].into_iter().all(is_name));
+        assert!([crate::ANALYST, "a", "bi_2"].into_iter().all(is_valid_role_name));
         let long = "a".repeat(64);
-        assert!(!["", "2nd", "_x", "Ann", "a b", "a\"; DROP", "ä", &long].into_iter().any(is_name));
+        assert!(
+            !["", "2nd", "_x", "Ann", "a b", "a\"; DROP", "ä", &long].into_iter().any(is_valid_role_name)
+        );
     }
 }

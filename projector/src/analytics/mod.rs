@@ -2,7 +2,7 @@
 //! its own. `migrations/0004_analytics.sql` says what its views mean.
 
 mod analyst;
-mod facts;
+mod changes;
 mod outcomes;
 mod rows;
 mod seat_events;
@@ -15,15 +15,16 @@ use usher_reach::database::Database;
 
 use crate::checkpoints::Checkpoints;
 use crate::store::Batch;
-use crate::tables::{Fault, REPORTING_INTERVAL, Tables};
+use crate::tables::{REPORTING_INTERVAL, TableWriteError, Tables};
 
 pub use crate::ANALYST;
-pub use analyst::{AnalystError, Writes, let_analyst_in};
+pub use analyst::{AnalystError, AnalystWriteAccess, grant_analyst_access};
 pub use outcomes::PostgresOutcomes;
 pub use seat_events::PostgresSeatEvents;
 
-use facts::Facts;
-use rows::Joins;
+pub use crate::deprecated::analytics::*;
+use changes::AnalyticsChanges;
+use rows::JoinWriteMode;
 
 /// The analysts' tables in Postgres. Cheap to clone.
 #[derive(Debug, Clone)]
@@ -47,11 +48,19 @@ impl Tables for PostgresAnalytics {
         &self.checkpoints
     }
 
-    async fn write(&self, connection: &mut PgConnection, batch: &Batch) -> Result<(), Fault> {
-        Ok(rows::write(connection, batch, Facts::of(batch), Joins::Upsert).await?)
+    async fn write_in_transaction(
+        &self,
+        connection: &mut PgConnection,
+        batch: &Batch,
+    ) -> Result<(), TableWriteError> {
+        Ok(rows::write(connection, batch, AnalyticsChanges::from_batch(batch), JoinWriteMode::Upsert).await?)
     }
 
-    async fn write_optimistically(&self, connection: &mut PgConnection, batch: &Batch) -> Result<(), Fault> {
-        Ok(rows::write(connection, batch, Facts::of(batch), Joins::Insert).await?)
+    async fn write_optimistically(
+        &self,
+        connection: &mut PgConnection,
+        batch: &Batch,
+    ) -> Result<(), TableWriteError> {
+        Ok(rows::write(connection, batch, AnalyticsChanges::from_batch(batch), JoinWriteMode::Insert).await?)
     }
 }

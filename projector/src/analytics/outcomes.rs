@@ -17,9 +17,9 @@ use usher_events::plan::Showing;
 use usher_events::{queue_events, sale_events, setup_events, writer_events};
 use usher_reach::database::Database;
 
-use crate::checkpoints::{Checkpoints, signed};
-use crate::store::{Batch, Located};
-use crate::tables::{Fault, REPORTING_INTERVAL, Tables};
+use crate::checkpoints::{Checkpoints, to_bigint};
+use crate::store::{Batch, PositionedEvent};
+use crate::tables::{REPORTING_INTERVAL, TableWriteError, Tables};
 
 const TABLES: [&str; 5] = ["statuses", "refunds", "check_ins", "halls", "withheld"];
 
@@ -36,7 +36,7 @@ impl PostgresOutcomes {
     }
 }
 
-fn status(state: TicketState) -> &'static str {
+fn status_label(state: TicketState) -> &'static str {
     match state {
         TicketState::Lobby | TicketState::Waiting => "waiting",
         TicketState::Away => "away",
@@ -49,18 +49,20 @@ fn status(state: TicketState) -> &'static str {
 }
 
 /// The visitors whose status an event sets. A join needs no row: the view takes no status as `waiting`.
-fn statuses(event: &Event) -> Vec<(Ticket, &'static str)> {
+fn status_changes(event: &Event) -> Vec<(Ticket, &'static str)> {
     let all = |tickets: &[Ticket], status| tickets.iter().map(|ticket| (*ticket, status)).collect::<Vec<_>>();
     match event {
-        Event::TicketMoved(event) => vec![(event.to, status(event.state))],
+        Event::TicketMoved(event) => vec![(event.to, status_label(event.state))],
         Event::VisitorsWentAway(event) => all(&event.tickets, "away"),
         Event::VisitorsReturned(event) => all(&event.tickets, "waiting"),
         Event::VisitorWaitlisted(event) => vec![(event.ticket, "waitlisted")],
         Event::VisitorsAdmitted(event) => event.admitted.iter().map(|one| (one.ticket, "admitted")).collect(),
         Event::AdmissionsExpired(event) => [all(&event.away, "missed"), all(&event.spent, "missed")].concat(),
         Event::VisitorEntered(event) => vec![(event.ticket, "inside")],
-        Event::VisitorLeft(event) => vec![(event.ticket, status(event.state))],
-        Event::VisitsEnded(event) => event.visits.iter().map(|it| (it.ticket, status(it.state))).collect(),
+        Event::VisitorLeft(event) => vec![(event.ticket, status_label(event.state))],
+        Event::VisitsEnded(event) => {
+            event.visits.iter().map(|it| (it.ticket, status_label(it.state))).collect()
+        }
         Event::TicketsRemoved(event) => event.visits.iter().map(|visit| (visit.ticket, "removed")).collect(),
         Event::BookingConfirmed(event) if event.visit_ended => vec![(event.ticket, "finished")],
         setup_events!() | queue_events!() | sale_events!() | writer_events!() => Vec::new(),
@@ -68,7 +70,7 @@ fn statuses(event: &Event) -> Vec<(Ticket, &'static str)> {
 }
 
 /// The showings that get a plan, and whether their seats start afresh.
-fn halls(event: &Event) -> Vec<(&Showing, bool)> {
+fn plan_assignments(event: &Event) -> Vec<(&Showing, bool)> {
     match event {
         Event::OpeningScheduled(event) => event.showings.iter().map(|showing| (showing, true)).collect(),
         Event::ShowingAdded(event) => vec![(&event.showing, true)],
@@ -79,7 +81,7 @@ fn halls(event: &Event) -> Vec<(&Showing, bool)> {
 
 /// The columns that all tables share, and a table's own.
 #[derive(Serialize)]
-struct Row<'a> {
+struct OutcomeRow<'a> {
     opening: &'a OpeningId,
     partition: i32,
     at_offset: i64,
@@ -90,27 +92,28 @@ struct Row<'a> {
 
 /// The rows that one batch adds, and its changes to earlier rows.
 #[derive(Default)]
-struct Rows<'a> {
-    statuses: HashMap<(&'a OpeningId, Ticket), Row<'a>>,
-    refunds: Vec<Row<'a>>,
-    check_ins: Vec<Row<'a>>,
-    halls: Vec<Row<'a>>,
-    withheld: Vec<Row<'a>>,
-    paid: Vec<Row<'a>>,
-    undone: Vec<Row<'a>>,
-    moves: Vec<Row<'a>>,
+struct OutcomeRows<'a> {
+    status_changes: HashMap<(&'a OpeningId, Ticket), OutcomeRow<'a>>,
+    refunds: Vec<OutcomeRow<'a>>,
+    check_ins: Vec<OutcomeRow<'a>>,
+    plan_assignments: Vec<OutcomeRow<'a>>,
+    withheld: Vec<OutcomeRow<'a>>,
+    paid: Vec<OutcomeRow<'a>>,
+    undone: Vec<OutcomeRow<'a>>,
+    moves: Vec<OutcomeRow<'a>>,
 }
 
-impl<'a> Rows<'a> {
-    fn add(&mut self, partition: i32, located: &'a Located) {
-        let (opening, at_offset, at) = (&located.opening, signed(located.offset), located.event.at().0);
-        let row = |own| Row { opening, partition, at_offset, at, own };
-        for (ticket, status) in statuses(&located.event) {
+impl<'a> OutcomeRows<'a> {
+    fn add(&mut self, partition: i32, located: &'a PositionedEvent) {
+        let (opening, at_offset, at) = (&located.opening, to_bigint(located.offset), located.event.at().0);
+        let row = |own| OutcomeRow { opening, partition, at_offset, at, own };
+        for (ticket, status) in status_changes(&located.event) {
             let own = json!({"ticket": format!("\\x{ticket}"), "status": status});
-            self.statuses.insert((opening, ticket), row(own));
+            self.status_changes.insert((opening, ticket), row(own));
         }
-        for (showing, fresh) in halls(&located.event) {
-            self.halls.push(row(json!({"showing": showing.showing, "plan": showing.plan, "fresh": fresh})));
+        for (showing, fresh) in plan_assignments(&located.event) {
+            self.plan_assignments
+                .push(row(json!({"showing": showing.showing, "plan": showing.plan, "fresh": fresh})));
         }
         if let Event::SeatsBlocked(event) = &*located.event {
             let withheld = event.seats.iter().filter(|_| event.until.is_some()).map(|seat| (seat, true));
@@ -121,7 +124,7 @@ impl<'a> Rows<'a> {
         }
         let mut vacated: &[SeatId] = &[];
         for entry in located.ledger() {
-            if let Some((rows, own)) = self.of_entry(&entry, vacated) {
+            if let Some((rows, own)) = self.row_for_entry(&entry, vacated) {
                 rows.push(row(own));
             }
             vacated = entry.seats;
@@ -129,7 +132,11 @@ impl<'a> Rows<'a> {
     }
 
     /// `vacated` are the seats of the entry before, which in a move is its first half.
-    fn of_entry(&mut self, entry: &Entry<'_>, vacated: &[SeatId]) -> Option<(&mut Vec<Row<'a>>, Value)> {
+    fn row_for_entry(
+        &mut self,
+        entry: &Entry<'_>,
+        vacated: &[SeatId],
+    ) -> Option<(&mut Vec<OutcomeRow<'a>>, Value)> {
         let (booking, seats) = (entry.booking?, entry.seats);
         let refund = |reason: Value| {
             Some(json!({
@@ -184,7 +191,7 @@ const MOVE_CHECK_INS: &str = "
     FROM jsonb_to_record($1) AS moved (opening text, booking uuid, at_offset bigint, vacated text[], taken text[])
     WHERE (known.opening, known.booking) = (moved.opening, moved.booking) AND known.at_offset < moved.at_offset";
 
-fn insert(table: &str) -> String {
+fn insert_sql(table: &str) -> String {
     format!(
         "INSERT INTO analytics.{table} SELECT * FROM jsonb_populate_recordset(NULL::analytics.{table}, $1)
          ON CONFLICT DO NOTHING"
@@ -200,7 +207,11 @@ impl Tables for PostgresOutcomes {
         &self.checkpoints
     }
 
-    async fn write(&self, connection: &mut PgConnection, batch: &Batch) -> Result<(), Fault> {
+    async fn write_in_transaction(
+        &self,
+        connection: &mut PgConnection,
+        batch: &Batch,
+    ) -> Result<(), TableWriteError> {
         let partition = batch.partition.cast_signed();
         if batch.follows.position == 0 {
             // The checkpoint was reset, so the log is read again.
@@ -209,15 +220,15 @@ impl Tables for PostgresOutcomes {
                 sqlx::query(AssertSqlSafe(delete)).bind(partition).execute(&mut *connection).await?;
             }
         }
-        let mut rows = Rows::default();
+        let mut rows = OutcomeRows::default();
         batch.events.iter().for_each(|located| rows.add(partition, located));
         // Inserts come first, since the same batch may change what it adds.
         for (statement, rows) in [
-            (SET_STATUSES.to_owned(), rows.statuses.into_values().collect()),
-            (insert("refunds"), rows.refunds),
-            (insert("check_ins"), rows.check_ins),
-            (insert("halls"), rows.halls),
-            (insert("withheld"), rows.withheld),
+            (SET_STATUSES.to_owned(), rows.status_changes.into_values().collect()),
+            (insert_sql("refunds"), rows.refunds),
+            (insert_sql("check_ins"), rows.check_ins),
+            (insert_sql("halls"), rows.plan_assignments),
+            (insert_sql("withheld"), rows.withheld),
             (PAY_REFUNDS.to_owned(), rows.paid),
             (UNDO_CHECK_INS.to_owned(), rows.undone),
         ] {
@@ -231,7 +242,7 @@ impl Tables for PostgresOutcomes {
         }
         let mark = "INSERT INTO analytics.outcome_marks (partition, position) VALUES ($1, $2)
                     ON CONFLICT (partition) DO UPDATE SET position = excluded.position";
-        sqlx::query(mark).bind(partition).bind(signed(batch.to.position)).execute(connection).await?;
+        sqlx::query(mark).bind(partition).bind(to_bigint(batch.to.position)).execute(connection).await?;
         Ok(())
     }
 }

@@ -7,19 +7,19 @@ use usher_events::ids::{OpeningId, Ticket};
 use usher_events::time::Timestamp;
 use usher_log::Partition;
 
-use super::facts::{Facts, Reached, Refused, Setup, many};
-use crate::checkpoints::signed;
+use super::changes::{AnalyticsChanges, RefusalCount, SetupChange, StageTimes, saturating_i32};
+use crate::checkpoints::to_bigint;
 use crate::store::Batch;
 
 /// All tables with rows of a partition.
 const TABLES: [&str; 9] =
     ["openings", "plans", "showings", "visitors", "holds", "sales", "refusals", "conflicts", "watermarks"];
 
-type Written = Result<(), sqlx::Error>;
+type WriteResult = Result<(), sqlx::Error>;
 
 /// How to write the rows of visitors who joined in this step.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum Joins {
+pub(super) enum JoinWriteMode {
     /// Fails if one of them has a row already.
     Insert,
     Upsert,
@@ -37,40 +37,42 @@ const MERGE_VISITOR: &str = "
 pub(super) async fn write(
     connection: &mut PgConnection,
     batch: &Batch,
-    mut facts: Facts,
-    joins: Joins,
-) -> Written {
+    mut changes: AnalyticsChanges,
+    joins: JoinWriteMode,
+) -> WriteResult {
     let partition = batch.partition;
     if batch.follows.position == 0 {
         // Sent back to the beginning: what the log says is counted once.
         for table in TABLES {
             let delete = format!("DELETE FROM analytics.{table} WHERE partition = $1");
-            let delete = sqlx::query(sqlx::AssertSqlSafe(delete)).bind(number(partition));
+            let delete = sqlx::query(sqlx::AssertSqlSafe(delete)).bind(partition_column(partition));
             delete.execute(&mut *connection).await?;
         }
     }
     // First: a change of halls counts on from those before it.
-    sales(connection, partition, &facts).await?;
-    let is_showing = |(_, setup): &(OpeningId, Setup)| matches!(setup, Setup::Showing { .. });
-    for setups in facts.setups.chunk_by(|one, next| is_showing(one) && is_showing(next)) {
+    insert_sales(connection, partition, &changes).await?;
+    let is_showing = |(_, setup): &(OpeningId, SetupChange)| matches!(setup, SetupChange::Showing { .. });
+    for setups in changes.setups.chunk_by(|one, next| is_showing(one) && is_showing(next)) {
         match setups {
-            [one] if !is_showing(one) => set_up(connection, partition, &one.0, &one.1).await?,
+            [one] if !is_showing(one) => apply_setup_change(connection, partition, &one.0, &one.1).await?,
             showings => add_showings(connection, partition, showings).await?,
         }
     }
-    move_checkpoints(connection, &mut facts).await?;
-    let (new, others): (Vec<_>, Vec<_>) =
-        facts.visitors.iter().partition(|(_, reached)| joins == Joins::Insert && reached.joined.is_some());
-    visitors(connection, partition, &new, "").await?;
-    visitors(connection, partition, &others, MERGE_VISITOR).await?;
-    holds_begun(connection, partition, &facts).await?;
-    holds_went_on(connection, &facts).await?;
-    reasons(connection, partition, &facts.reasons).await?;
-    conflicts(connection, partition, &facts).await?;
-    watermark(connection, batch).await
+    transfer_stage_times(connection, &mut changes).await?;
+    let (new, others): (Vec<_>, Vec<_>) = changes
+        .visitors
+        .iter()
+        .partition(|(_, reached)| joins == JoinWriteMode::Insert && reached.joined.is_some());
+    insert_visitors(connection, partition, &new, "").await?;
+    insert_visitors(connection, partition, &others, MERGE_VISITOR).await?;
+    insert_holds(connection, partition, &changes).await?;
+    update_holds(connection, &changes).await?;
+    insert_refusals(connection, partition, &changes.reasons).await?;
+    insert_conflicts(connection, partition, &changes).await?;
+    update_watermark(connection, batch).await
 }
 
-fn number(partition: Partition) -> i32 {
+fn partition_column(partition: Partition) -> i32 {
     partition.cast_signed()
 }
 
@@ -78,13 +80,13 @@ fn number(partition: Partition) -> i32 {
 async fn add_showings(
     connection: &mut PgConnection,
     partition: Partition,
-    setups: &[(OpeningId, Setup)],
-) -> Written {
+    setups: &[(OpeningId, SetupChange)],
+) -> WriteResult {
     let rows = setups.iter().filter_map(|(opening, setup)| {
-        let Setup::Showing { showing, offset, at } = setup else { return None };
+        let SetupChange::Showing { showing, offset, at } = setup else { return None };
         Some(json!({
             "opening": opening, "showing": showing.showing, "title": showing.title, "plan": showing.plan,
-            "starts_at": showing.starts_at.0, "at_offset": signed(*offset), "at": at.0,
+            "starts_at": showing.starts_at.0, "at_offset": to_bigint(*offset), "at": at.0,
         }))
     });
     let insert = sqlx::query(
@@ -101,39 +103,44 @@ async fn add_showings(
          INSERT INTO analytics.sales (opening, partition, at_offset, showing, at, booked, cancelled, blocked)
          SELECT opening, $1, at_offset, showing, at, 0, 0, blocked FROM added ON CONFLICT DO NOTHING",
     );
-    insert.bind(number(partition)).bind(Json(rows.collect::<Vec<_>>())).execute(connection).await.map(drop)
+    insert
+        .bind(partition_column(partition))
+        .bind(Json(rows.collect::<Vec<_>>()))
+        .execute(connection)
+        .await
+        .map(drop)
 }
 
-async fn set_up(
+async fn apply_setup_change(
     connection: &mut PgConnection,
     partition: Partition,
     opening: &OpeningId,
-    setup: &Setup,
-) -> Written {
+    setup: &SetupChange,
+) -> WriteResult {
     let query = match setup {
-        Setup::Opening { title, opens_at } => sqlx::query(
+        SetupChange::Opening { title, opens_at } => sqlx::query(
             "INSERT INTO analytics.openings (opening, partition, title, opens_at) VALUES ($1, $2, $3, $4)
              ON CONFLICT (opening) DO UPDATE SET title = excluded.title, opens_at = excluded.opens_at",
         )
         .bind(opening.as_str())
-        .bind(number(partition))
+        .bind(partition_column(partition))
         .bind(title)
         .bind(opens_at.0),
-        Setup::Plan { name, seats, on_sale } => sqlx::query(
+        SetupChange::Plan { name, seats, on_sale } => sqlx::query(
             "INSERT INTO analytics.plans (opening, partition, plan, seats, blocked, seat_ids, on_sale)
              VALUES ($1, $2, $3, cardinality($4), cardinality($4) - cardinality($5), $4, $5)
              ON CONFLICT DO NOTHING",
         )
         .bind(opening.as_str())
-        .bind(number(partition))
+        .bind(partition_column(partition))
         .bind(name.as_str())
         .bind(seats)
         .bind(on_sale),
         // Written by `add_showings`.
-        Setup::Showing { .. } => return Ok(()),
+        SetupChange::Showing { .. } => return Ok(()),
         // A showing keeps its first count of seats, and what a hall adds or takes away counts as
         // unblocked or blocked: so earlier minutes stay as they were.
-        Setup::Hall { changed, offset } => sqlx::query(
+        SetupChange::Hall { changed, offset } => sqlx::query(
             "WITH moved AS (
                  UPDATE analytics.showings SET title = $4, starts_at = $5, plan = $6 WHERE opening = $1 AND showing = $3
              )
@@ -151,20 +158,20 @@ async fn set_up(
              WHERE shown.opening = $1 AND shown.showing = $3 ON CONFLICT DO NOTHING",
         )
         .bind(opening.as_str())
-        .bind(number(partition))
+        .bind(partition_column(partition))
         .bind(changed.showing.showing.as_str())
         .bind(&changed.showing.title)
         .bind(changed.showing.starts_at.0)
         .bind(changed.showing.plan.as_str())
-        .bind(signed(*offset))
+        .bind(to_bigint(*offset))
         .bind(changed.at.0)
         .bind(changed.fresh),
-        Setup::Changed { showing } => sqlx::query(
+        SetupChange::Changed { showing } => sqlx::query(
             "UPDATE analytics.showings SET title = $4, starts_at = $5
              WHERE opening = $1 AND partition = $2 AND showing = $3",
         )
         .bind(opening.as_str())
-        .bind(number(partition))
+        .bind(partition_column(partition))
         .bind(showing.showing.as_str())
         .bind(&showing.title)
         .bind(showing.starts_at.0),
@@ -174,12 +181,12 @@ async fn set_up(
 
 /// Takes what is known of places that go on under other tickets, to be added
 /// there.
-async fn move_checkpoints(connection: &mut PgConnection, facts: &mut Facts) -> Written {
-    if facts.moved.is_empty() {
+async fn transfer_stage_times(connection: &mut PgConnection, changes: &mut AnalyticsChanges) -> WriteResult {
+    if changes.moved.is_empty() {
         return Ok(());
     }
     let moved: Vec<_> =
-        facts.moved.iter().map(|((opening, from), to)| (opening.clone(), *from, *to)).collect();
+        changes.moved.iter().map(|((opening, from), to)| (opening.clone(), *from, *to)).collect();
     let openings: Vec<&str> = moved.iter().map(|(opening, ..)| opening.as_str()).collect();
     let tickets: Vec<Vec<u8>> = moved.iter().map(|(_, from, _)| from.0.to_vec()).collect();
     let query = sqlx::query(
@@ -188,10 +195,10 @@ async fn move_checkpoints(connection: &mut PgConnection, facts: &mut Facts) -> W
          WHERE known.opening = gone.opening AND known.ticket = gone.ticket
          RETURNING gone.nth, joined_at, admitted_at, entered_at, held_at, booked_at",
     );
-    let gone = query.bind(&openings[..]).bind(&tickets[..]).fetch_all(connection).await?;
-    for row in gone {
+    let deleted = query.bind(&openings[..]).bind(&tickets[..]).fetch_all(connection).await?;
+    for row in deleted {
         let time = |column| row.try_get(column).map(|at: Option<i64>| at.map(Timestamp));
-        let reached = Reached {
+        let reached = StageTimes {
             joined: time("joined_at")?,
             admitted: time("admitted_at")?,
             entered: time("entered_at")?,
@@ -201,18 +208,18 @@ async fn move_checkpoints(connection: &mut PgConnection, facts: &mut Facts) -> W
         // Counted from 1.
         let nth = usize::try_from(row.try_get::<i64, _>("nth")? - 1).unwrap_or(usize::MAX);
         if let Some((opening, _, to)) = moved.get(nth) {
-            facts.reached(opening, *to, reached);
+            changes.record_stage_times(opening, *to, reached);
         }
     }
     Ok(())
 }
 
-async fn visitors(
+async fn insert_visitors(
     connection: &mut PgConnection,
     partition: Partition,
-    visitors: &[(&(OpeningId, Ticket), &Reached)],
+    visitors: &[(&(OpeningId, Ticket), &StageTimes)],
     on_conflict: &'static str,
-) -> Written {
+) -> WriteResult {
     if visitors.is_empty() {
         return Ok(());
     }
@@ -237,13 +244,17 @@ async fn visitors(
     let [joined, admitted, entered, held, booked] = &times;
     let query = query.bind(&openings[..]).bind(&tickets[..]);
     let query = query.bind(&joined[..]).bind(&admitted[..]).bind(&entered[..]).bind(&held[..]);
-    query.bind(&booked[..]).bind(number(partition)).execute(connection).await.map(drop)
+    query.bind(&booked[..]).bind(partition_column(partition)).execute(connection).await.map(drop)
 }
 
-async fn holds_begun(connection: &mut PgConnection, partition: Partition, facts: &Facts) -> Written {
+async fn insert_holds(
+    connection: &mut PgConnection,
+    partition: Partition,
+    changes: &AnalyticsChanges,
+) -> WriteResult {
     let (mut openings, mut holds, mut tickets) = (Vec::new(), Vec::new(), Vec::new());
     let (mut showings, mut times) = (Vec::new(), Vec::new());
-    for ((opening, hold), marks) in &facts.holds {
+    for ((opening, hold), marks) in &changes.holds {
         if let Some(begun) = &marks.begun {
             openings.push(opening.as_str());
             holds.push(hold.0);
@@ -263,20 +274,20 @@ async fn holds_begun(connection: &mut PgConnection, partition: Partition, facts:
          ON CONFLICT DO NOTHING",
     );
     let query = query.bind(&openings[..]).bind(&holds[..]).bind(&tickets[..]).bind(&showings[..]);
-    query.bind(&times[..]).bind(number(partition)).execute(connection).await.map(drop)
+    query.bind(&times[..]).bind(partition_column(partition)).execute(connection).await.map(drop)
 }
 
-async fn holds_went_on(connection: &mut PgConnection, facts: &Facts) -> Written {
-    if facts.holds.is_empty() {
+async fn update_holds(connection: &mut PgConnection, changes: &AnalyticsChanges) -> WriteResult {
+    if changes.holds.is_empty() {
         return Ok(());
     }
     let (mut openings, mut holds, mut seats) = (Vec::new(), Vec::new(), Vec::new());
     let (mut swaps, mut extensions) = (Vec::new(), Vec::new());
     let (mut outcomes, mut ends) = (Vec::new(), Vec::new());
-    for ((opening, hold), marks) in &facts.holds {
+    for ((opening, hold), marks) in &changes.holds {
         openings.push(opening.as_str());
         holds.push(hold.0);
-        seats.push(marks.seats.map(many));
+        seats.push(marks.seats.map(saturating_i32));
         swaps.push(marks.swaps);
         extensions.push(marks.extensions);
         outcomes.push(marks.ended.map(|(outcome, _)| outcome as i16));
@@ -296,17 +307,21 @@ async fn holds_went_on(connection: &mut PgConnection, facts: &Facts) -> Written 
     query.execute(connection).await.map(drop)
 }
 
-async fn sales(connection: &mut PgConnection, partition: Partition, facts: &Facts) -> Written {
-    if facts.sales.is_empty() {
+async fn insert_sales(
+    connection: &mut PgConnection,
+    partition: Partition,
+    changes: &AnalyticsChanges,
+) -> WriteResult {
+    if changes.sales.is_empty() {
         return Ok(());
     }
-    let openings: Vec<&str> = facts.sales.iter().map(|sale| sale.opening.as_str()).collect();
-    let offsets: Vec<i64> = facts.sales.iter().map(|sale| signed(sale.offset)).collect();
-    let showings: Vec<&str> = facts.sales.iter().map(|sale| sale.showing.as_str()).collect();
-    let times: Vec<i64> = facts.sales.iter().map(|sale| sale.at.0).collect();
-    let booked: Vec<i32> = facts.sales.iter().map(|sale| sale.booked).collect();
-    let cancelled: Vec<i32> = facts.sales.iter().map(|sale| sale.cancelled).collect();
-    let blocked: Vec<i32> = facts.sales.iter().map(|sale| sale.blocked).collect();
+    let openings: Vec<&str> = changes.sales.iter().map(|sale| sale.opening.as_str()).collect();
+    let offsets: Vec<i64> = changes.sales.iter().map(|sale| to_bigint(sale.offset)).collect();
+    let showings: Vec<&str> = changes.sales.iter().map(|sale| sale.showing.as_str()).collect();
+    let times: Vec<i64> = changes.sales.iter().map(|sale| sale.at.0).collect();
+    let booked: Vec<i32> = changes.sales.iter().map(|sale| sale.booked).collect();
+    let cancelled: Vec<i32> = changes.sales.iter().map(|sale| sale.cancelled).collect();
+    let blocked: Vec<i32> = changes.sales.iter().map(|sale| sale.blocked).collect();
     let query = sqlx::query(
         "INSERT INTO analytics.sales (opening, partition, at_offset, showing, at, booked, cancelled, blocked)
          SELECT opening, $8, at_offset, showing, at, booked, cancelled, blocked
@@ -316,38 +331,38 @@ async fn sales(connection: &mut PgConnection, partition: Partition, facts: &Fact
     );
     let query = query.bind(&openings[..]).bind(&offsets[..]).bind(&showings[..]).bind(&times[..]);
     let query = query.bind(&booked[..]).bind(&cancelled[..]).bind(&blocked[..]);
-    query.bind(number(partition)).execute(connection).await.map(drop)
+    query.bind(partition_column(partition)).execute(connection).await.map(drop)
 }
 
 /// The columns that all counts of refusals share.
-struct Counts<'a> {
+struct RefusalColumns<'a> {
     openings: Vec<&'a str>,
     offsets: Vec<i64>,
     since: Vec<i64>,
     until: Vec<i64>,
-    counts: Vec<i64>,
+    refusal_columns: Vec<i64>,
 }
 
-fn counts<T>(refused: &[Refused<T>]) -> Counts<'_> {
-    Counts {
+fn refusal_columns<T>(refused: &[RefusalCount<T>]) -> RefusalColumns<'_> {
+    RefusalColumns {
         openings: refused.iter().map(|refused| refused.opening.as_str()).collect(),
-        offsets: refused.iter().map(|refused| signed(refused.offset)).collect(),
+        offsets: refused.iter().map(|refused| to_bigint(refused.offset)).collect(),
         since: refused.iter().map(|refused| refused.since.0).collect(),
         until: refused.iter().map(|refused| refused.until.0).collect(),
-        counts: refused.iter().map(|refused| signed(refused.count)).collect(),
+        refusal_columns: refused.iter().map(|refused| to_bigint(refused.count)).collect(),
     }
 }
 
-async fn reasons(
+async fn insert_refusals(
     connection: &mut PgConnection,
     partition: Partition,
-    refused: &[Refused<String>],
-) -> Written {
+    refused: &[RefusalCount<String>],
+) -> WriteResult {
     if refused.is_empty() {
         return Ok(());
     }
-    let columns = counts(refused);
-    let whats: Vec<&str> = refused.iter().map(|refused| refused.what.as_str()).collect();
+    let columns = refusal_columns(refused);
+    let reason_codes: Vec<&str> = refused.iter().map(|refused| refused.subject.as_str()).collect();
     let query = sqlx::query(
         "INSERT INTO analytics.refusals (opening, partition, at_offset, since, until, reason, count)
          SELECT opening, $7, at_offset, since, until, reason, count
@@ -356,17 +371,21 @@ async fn reasons(
          ON CONFLICT DO NOTHING",
     );
     let query = query.bind(&columns.openings[..]).bind(&columns.offsets[..]).bind(&columns.since[..]);
-    let query = query.bind(&columns.until[..]).bind(&whats[..]).bind(&columns.counts[..]);
-    query.bind(number(partition)).execute(connection).await.map(drop)
+    let query = query.bind(&columns.until[..]).bind(&reason_codes[..]).bind(&columns.refusal_columns[..]);
+    query.bind(partition_column(partition)).execute(connection).await.map(drop)
 }
 
-async fn conflicts(connection: &mut PgConnection, partition: Partition, facts: &Facts) -> Written {
-    if facts.conflicts.is_empty() {
+async fn insert_conflicts(
+    connection: &mut PgConnection,
+    partition: Partition,
+    changes: &AnalyticsChanges,
+) -> WriteResult {
+    if changes.conflicts.is_empty() {
         return Ok(());
     }
-    let columns = counts(&facts.conflicts);
-    let showings: Vec<&str> = facts.conflicts.iter().map(|refused| refused.what.0.as_str()).collect();
-    let seats: Vec<&str> = facts.conflicts.iter().map(|refused| refused.what.1.as_str()).collect();
+    let columns = refusal_columns(&changes.conflicts);
+    let showings: Vec<&str> = changes.conflicts.iter().map(|refused| refused.subject.0.as_str()).collect();
+    let seats: Vec<&str> = changes.conflicts.iter().map(|refused| refused.subject.1.as_str()).collect();
     let query = sqlx::query(
         "INSERT INTO analytics.conflicts
              (opening, partition, at_offset, since, until, showing, seat, count)
@@ -377,10 +396,15 @@ async fn conflicts(connection: &mut PgConnection, partition: Partition, facts: &
     );
     let query = query.bind(&columns.openings[..]).bind(&columns.offsets[..]).bind(&columns.since[..]);
     let query = query.bind(&columns.until[..]).bind(&showings[..]).bind(&seats[..]);
-    query.bind(&columns.counts[..]).bind(number(partition)).execute(connection).await.map(drop)
+    query
+        .bind(&columns.refusal_columns[..])
+        .bind(partition_column(partition))
+        .execute(connection)
+        .await
+        .map(drop)
 }
 
-async fn watermark(connection: &mut PgConnection, batch: &Batch) -> Written {
+async fn update_watermark(connection: &mut PgConnection, batch: &Batch) -> WriteResult {
     // The same however the log is cut: a takeover may follow the events of its step.
     let takeover = batch.to.takeover.map(|takeover| takeover.at.0);
     let newest = batch.events.iter().map(|located| located.event.at().0).chain(takeover).max();
@@ -389,7 +413,9 @@ async fn watermark(connection: &mut PgConnection, batch: &Batch) -> Written {
          ON CONFLICT (partition) DO UPDATE
          SET position = excluded.position, newest_at = GREATEST(known.newest_at, excluded.newest_at)",
     );
-    let query =
-        query.bind(number(batch.partition)).bind(signed(batch.to.position)).bind(newest.unwrap_or_default());
+    let query = query
+        .bind(partition_column(batch.partition))
+        .bind(to_bigint(batch.to.position))
+        .bind(newest.unwrap_or_default());
     query.execute(connection).await.map(drop)
 }

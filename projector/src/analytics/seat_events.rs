@@ -14,14 +14,14 @@ use usher_events::{queue_events, sale_events, writer_events};
 use usher_reach::database::Database;
 use uuid::Uuid;
 
-use crate::checkpoints::{Checkpoints, away, signed};
-use crate::progress::Ends;
-use crate::store::{Batch, Located, StoreError};
-use crate::tables::{Fault, QUEUE_TRAFFIC, REPORTING_INTERVAL, Tables};
+use crate::checkpoints::{Checkpoints, store_error, to_bigint};
+use crate::progress::EndOffsets;
+use crate::store::{Batch, PositionedEvent, StoreError};
+use crate::tables::{FREQUENT_QUEUE_EVENTS, REPORTING_INTERVAL, TableWriteError, Tables};
 
 /// One insert has at most so many rows: each value is a parameter, of which
 /// there are 65,535.
-const ROWS: usize = 4_000;
+const MAX_ROWS_PER_INSERT: usize = 4_000;
 const TABLES: [&str; 3] = ["seat_events", "plan_seats", "changes"];
 
 /// The tables in Postgres. Cheap to clone.
@@ -40,7 +40,7 @@ impl PostgresSeatEvents {
 /// Something that happened to seats of one showing.
 #[derive(Debug, Clone, Default)]
 struct SeatEvent {
-    what: &'static str,
+    kind: &'static str,
     hold: Option<Uuid>,
     booking: Option<Uuid>,
     ticket: Option<Ticket>,
@@ -53,7 +53,7 @@ struct SeatEvent {
 }
 
 impl SeatEvent {
-    fn of(entry: &Entry<'_>) -> Option<Self> {
+    fn from_entry(entry: &Entry<'_>) -> Option<Self> {
         let (what, reason) = match entry.cause {
             Cause::Blocked(_) => ("blocked", None),
             Cause::Unblocked => ("unblocked", None),
@@ -75,9 +75,9 @@ impl SeatEvent {
             | Cause::CheckInUndone(_)
             | Cause::CodeReplaced => return None,
         };
-        let fares = entry.fares.only(entry.seats);
+        let fares = entry.fares.restricted_to(entry.seats);
         Some(Self {
-            what,
+            kind: what,
             hold: entry.hold.map(|hold| hold.0),
             booking: entry.booking.map(|booking| booking.0),
             ticket: entry.ticket,
@@ -93,10 +93,10 @@ impl SeatEvent {
 fn seat_events(event: &Event) -> Vec<SeatEvent> {
     if let Event::RefusalsCounted(event) = event {
         let refused = event.by_seat.iter().map(|refused| SeatEvent {
-            what: "refused",
+            kind: "refused",
             showing: refused.showing.to_string(),
             seats: json!([refused.seat]),
-            times: signed(refused.count),
+            times: to_bigint(refused.count),
             ..SeatEvent::default()
         });
         return refused.collect();
@@ -105,11 +105,11 @@ fn seat_events(event: &Event) -> Vec<SeatEvent> {
     let vacated = entries.iter().filter(|entry| matches!(entry.cause, Cause::MovedFrom { blocked: Some(_) }));
     let blocked =
         vacated.map(|entry| Entry { cause: Cause::Blocked(""), ticket: None, booking: None, ..*entry });
-    entries.iter().copied().chain(blocked).filter_map(|entry| SeatEvent::of(&entry)).collect()
+    entries.iter().copied().chain(blocked).filter_map(|entry| SeatEvent::from_entry(&entry)).collect()
 }
 
 /// What changed of the opening itself: what its event is called, and what it says.
-fn changes(event: &Event) -> Vec<(&'static str, Value)> {
+fn opening_changes(event: &Event) -> Vec<(&'static str, Value)> {
     let shown = |showing: &Showing| ("Showing", json!(showing));
     match event {
         Event::OpeningScheduled(scheduled) => {
@@ -139,7 +139,7 @@ fn changes(event: &Event) -> Vec<(&'static str, Value)> {
 }
 
 /// The halls that an event brings.
-fn plans(event: &Event) -> Vec<(&str, &Plan)> {
+fn added_plans(event: &Event) -> Vec<(&str, &Plan)> {
     if let Event::OpeningScheduled(event) = event {
         return event.plans.iter().map(|(name, plan)| (name.as_str(), plan)).collect();
     }
@@ -148,8 +148,8 @@ fn plans(event: &Event) -> Vec<(&str, &Plan)> {
 }
 
 /// Each row with where its event stands, and its rank in it.
-fn ranked<T>(batch: &Batch, rows: fn(&Event) -> Vec<T>) -> Vec<(&Located, i32, T)> {
-    let of = |located: &'_ Located| (0..).zip(rows(&located.event)).collect::<Vec<(i32, T)>>();
+fn positioned_rows<T>(batch: &Batch, rows: fn(&Event) -> Vec<T>) -> Vec<(&PositionedEvent, i32, T)> {
+    let of = |located: &'_ PositionedEvent| (0..).zip(rows(&located.event)).collect::<Vec<(i32, T)>>();
     let ranked = batch.events.iter().map(|located| (located, of(located)));
     ranked.flat_map(|(located, rows)| rows.into_iter().map(move |(nth, row)| (located, nth, row))).collect()
 }
@@ -157,13 +157,17 @@ fn ranked<T>(batch: &Batch, rows: fn(&Event) -> Vec<T>) -> Vec<(&Located, i32, T
 #[async_trait]
 impl Tables for PostgresSeatEvents {
     const STEP_INTERVAL: Duration = REPORTING_INTERVAL;
-    const IGNORED_EVENTS: &'static [&'static str] = QUEUE_TRAFFIC;
+    const IGNORED_EVENTS: &'static [&'static str] = FREQUENT_QUEUE_EVENTS;
 
     fn checkpoints(&self) -> &Checkpoints {
         &self.checkpoints
     }
 
-    async fn write(&self, connection: &mut PgConnection, batch: &Batch) -> Result<(), Fault> {
+    async fn write_in_transaction(
+        &self,
+        connection: &mut PgConnection,
+        batch: &Batch,
+    ) -> Result<(), TableWriteError> {
         let partition = batch.partition.cast_signed();
         if batch.follows.position == 0 {
             // Sent back to the beginning: what the log says is there once.
@@ -173,15 +177,15 @@ impl Tables for PostgresSeatEvents {
                 delete.execute(&mut *connection).await?;
             }
         }
-        for some in ranked(batch, seat_events).chunks(ROWS) {
+        for chunk in positioned_rows(batch, seat_events).chunks(MAX_ROWS_PER_INSERT) {
             let mut insert = QueryBuilder::<Postgres>::new(
                 "INSERT INTO analytics.seat_events (opening, partition, at_offset, nth, at, what, hold, booking, \
                  ticket, showing, seats, reason, times, fares) ",
             );
-            insert.push_values(some, |mut row, (located, nth, event)| {
+            insert.push_values(chunk, |mut row, (located, nth, event)| {
                 row.push_bind(located.opening.as_str()).push_bind(partition);
-                row.push_bind(signed(located.offset)).push_bind(nth).push_bind(located.event.at().0);
-                row.push_bind(event.what).push_bind(event.hold).push_bind(event.booking);
+                row.push_bind(to_bigint(located.offset)).push_bind(nth).push_bind(located.event.at().0);
+                row.push_bind(event.kind).push_bind(event.hold).push_bind(event.booking);
                 row.push_bind(event.ticket.map(|ticket| ticket.0.to_vec())).push_bind(&event.showing);
                 row.push_bind(&event.seats)
                     .push_bind(&event.reason)
@@ -190,20 +194,20 @@ impl Tables for PostgresSeatEvents {
             });
             insert.push(" ON CONFLICT DO NOTHING").build().execute(&mut *connection).await?;
         }
-        for some in ranked(batch, changes).chunks(ROWS) {
+        for chunk in positioned_rows(batch, opening_changes).chunks(MAX_ROWS_PER_INSERT) {
             let mut insert = QueryBuilder::<Postgres>::new(
                 "INSERT INTO analytics.changes (opening, partition, at_offset, nth, at, what, body) ",
             );
-            insert.push_values(some, |mut row, (located, nth, (what, body))| {
+            insert.push_values(chunk, |mut row, (located, nth, (what, body))| {
                 row.push_bind(located.opening.as_str()).push_bind(partition);
-                row.push_bind(signed(located.offset)).push_bind(nth).push_bind(located.event.at().0);
+                row.push_bind(to_bigint(located.offset)).push_bind(nth).push_bind(located.event.at().0);
                 row.push_bind(*what).push_bind(body);
             });
             insert.push(" ON CONFLICT DO NOTHING").build().execute(&mut *connection).await?;
         }
         for located in &batch.events {
-            for (name, plan) in plans(&located.event) {
-                hall(connection, located.opening.as_str(), partition, name, plan).await?;
+            for (name, plan) in added_plans(&located.event) {
+                insert_plan_seats(connection, located.opening.as_str(), partition, name, plan).await?;
             }
             if let Event::HallChanged(changed) = &*located.event {
                 change_hall(connection, located, partition, changed).await?;
@@ -211,42 +215,42 @@ impl Tables for PostgresSeatEvents {
         }
         let mark = "INSERT INTO analytics.marks (partition, position) VALUES ($1, $2)
                     ON CONFLICT (partition) DO UPDATE SET position = excluded.position";
-        sqlx::query(mark).bind(partition).bind(signed(batch.to.position)).execute(connection).await?;
+        sqlx::query(mark).bind(partition).bind(to_bigint(batch.to.position)).execute(connection).await?;
         Ok(())
     }
 
-    async fn note_ends(&self, ends: &Ends) -> Result<(), StoreError> {
+    async fn save_end_offsets(&self, ends: &EndOffsets) -> Result<(), StoreError> {
         let note = "INSERT INTO analytics.marks (partition, log_end)
                     SELECT nth - 1, log_end FROM UNNEST($1::bigint[]) WITH ORDINALITY AS ends (log_end, nth)
                     ON CONFLICT (partition) DO UPDATE SET log_end = excluded.log_end";
-        let offsets: Vec<i64> = ends.offsets.iter().map(|offset| signed(*offset)).collect();
+        let offsets: Vec<i64> = ends.offsets.iter().map(|offset| to_bigint(*offset)).collect();
         let noted = sqlx::query(note).bind(&offsets[..]).execute(&self.checkpoints.pool).await;
-        noted.map(drop).map_err(away)
+        noted.map(drop).map_err(store_error)
     }
 }
 
-async fn hall(
+async fn insert_plan_seats(
     connection: &mut PgConnection,
     opening: &str,
     partition: i32,
     name: &str,
     plan: &Plan,
 ) -> Result<(), sqlx::Error> {
-    let blocked = plan.details.blocked_at_first();
-    let (mut seats, mut categories, mut off) = (Vec::new(), Vec::new(), Vec::new());
-    let (mut amounts, mut currencies, mut own) = (Vec::new(), Vec::new(), Vec::new());
+    let blocked = plan.details.initially_blocked();
+    let (mut seats, mut categories, mut blocked_flags) = (Vec::new(), Vec::new(), Vec::new());
+    let (mut amounts, mut currencies, mut has_own_price) = (Vec::new(), Vec::new(), Vec::new());
     let (mut zones, mut rows, mut numbers) = (Vec::new(), Vec::new(), Vec::new());
-    let names = Names::of(plan);
+    let names = Names::from_plan(plan);
     for (nth, seat) in plan.seating.seats().enumerate() {
-        let Some(place) = names.place(nth, seat.seat_guid.clone()) else { continue };
-        off.push(blocked.contains(&seat.seat_guid));
+        let Some(place) = names.label(nth, seat.seat_guid.clone()) else { continue };
+        blocked_flags.push(blocked.contains(&seat.seat_guid));
         seats.push(seat.seat_guid.as_str());
-        own.push(plan.details.seat_prices.contains_key(&seat.seat_guid));
+        has_own_price.push(plan.details.seat_prices.contains_key(&seat.seat_guid));
         zones.push(place.zone);
         rows.push(place.row_label.unwrap_or(place.row));
         numbers.push(place.seat_label.unwrap_or(place.number));
         categories.push(place.category);
-        amounts.push(place.price.as_ref().map(|price| signed(price.amount)));
+        amounts.push(place.price.as_ref().map(|price| to_bigint(price.amount)));
         currencies.push(place.price.map(|price| price.currency));
     }
     let insert = sqlx::query(
@@ -257,12 +261,12 @@ async fn hall(
          ON CONFLICT DO NOTHING",
     );
     let insert = insert.bind(opening).bind(partition).bind(name).bind(&seats[..]).bind(&categories[..]);
-    let insert = insert.bind(&off[..]).bind(&amounts[..]).bind(&currencies[..]);
+    let insert = insert.bind(&blocked_flags[..]).bind(&amounts[..]).bind(&currencies[..]);
     insert
         .bind(&zones[..])
         .bind(&rows[..])
         .bind(&numbers[..])
-        .bind(&own[..])
+        .bind(&has_own_price[..])
         .execute(connection)
         .await
         .map(drop)
@@ -272,7 +276,7 @@ async fn hall(
 /// the showing its new plan, and an event to each seat of which they would be wrong then.
 async fn change_hall(
     connection: &mut PgConnection,
-    located: &Located,
+    located: &PositionedEvent,
     partition: i32,
     changed: &HallChanged,
 ) -> Result<(), sqlx::Error> {
@@ -304,7 +308,7 @@ async fn change_hall(
          ) AS truth
          WHERE blocked <> coalesce(by_event, by_new) GROUP BY blocked ON CONFLICT DO NOTHING",
     );
-    let insert = insert.bind(located.opening.as_str()).bind(partition).bind(signed(located.offset));
+    let insert = insert.bind(located.opening.as_str()).bind(partition).bind(to_bigint(located.offset));
     let insert = insert.bind(changed.at.0).bind(changed.showing.showing.as_str());
     insert.bind(changed.showing.plan.as_str()).bind(changed.fresh).execute(connection).await.map(drop)
 }

@@ -9,8 +9,10 @@ use usher_events::states::{BookingState, HoldState};
 use usher_events::time::Timestamp;
 use usher_events::{queue_events, sale_events, writer_events};
 
-use super::{BookingEdit, BookingView, CheckIn, HoldView, Refund, SeatStep, SettlementView, StaffAction};
-use crate::store::{Deadline, Located, Takeover};
+use super::{
+    BookingEdit, BookingView, CheckIn, HoldView, Refund, SeatHistoryEntry, SettlementView, StaffAction,
+};
+use crate::store::{Deadline, PositionedEvent, Takeover};
 
 /// One change of a booking view.
 #[derive(Debug, Clone, PartialEq)]
@@ -30,7 +32,7 @@ pub enum Change {
         /// Which.
         seats: Vec<SeatId>,
         /// What they are now, and by whom.
-        step: SeatStep,
+        step: SeatHistoryEntry,
     },
     /// A hold is there.
     Hold(HoldView),
@@ -58,18 +60,18 @@ pub struct HoldEdit {
     pub(super) expires_at: Option<Deadline>,
     pub(super) slow: Option<bool>,
     /// The newest takeover when it ended. Later ones no longer move its deadline.
-    pub(super) ended_under: Option<Takeover>,
+    pub(super) takeover_at_end: Option<Takeover>,
 }
 
 impl HoldEdit {
     /// This edit followed by `later`.
-    pub(super) fn then(&mut self, later: Self) {
+    pub(super) fn merge(&mut self, later: Self) {
         *self = Self {
             state: later.state.or(self.state),
             seats: later.seats.or(self.seats.take()),
             expires_at: later.expires_at.or(self.expires_at),
             slow: later.slow.or(self.slow),
-            ended_under: later.ended_under.or(self.ended_under),
+            takeover_at_end: later.takeover_at_end.or(self.takeover_at_end),
         };
     }
 
@@ -77,7 +79,7 @@ impl HoldEdit {
         hold.state = self.state.unwrap_or(hold.state);
         hold.slow = self.slow.unwrap_or(hold.slow);
         hold.expires_at = self.expires_at.unwrap_or(hold.expires_at);
-        hold.expires_at.at = hold.expires_at.falls(self.ended_under);
+        hold.expires_at.at = hold.expires_at.effective_at(self.takeover_at_end);
         if let Some(seats) = self.seats {
             (hold.seats, hold.fares) = seats;
         }
@@ -86,25 +88,29 @@ impl HoldEdit {
 
 impl Change {
     /// What `located` changes, in order.
-    pub fn of(located: &Located) -> Vec<Self> {
-        let mut changes: Vec<Self> = StaffAction::of(located).map(Self::Operated).into_iter().collect();
-        Self::of_setup(&located.event, &mut changes);
+    pub fn from_event(located: &PositionedEvent) -> Vec<Self> {
+        let mut changes: Vec<Self> =
+            StaffAction::from_event(located).map(Self::Operated).into_iter().collect();
+        Self::push_setup_changes(&located.event, &mut changes);
         let (entries, mut vacated) = (located.ledger(), &[][..]);
         for entry in &entries {
-            Self::of_entry(located, entry, vacated, &mut changes);
+            Self::push_entry_changes(located, entry, vacated, &mut changes);
             vacated = entry.seats;
         }
         changes.extend(
-            entries.iter().filter_map(|entry| Refund::of(entry, located.event.at())).map(Self::Refund),
+            entries
+                .iter()
+                .filter_map(|entry| Refund::from_entry(entry, located.event.at()))
+                .map(Self::Refund),
         );
         changes.extend(entries.iter().filter_map(|entry| {
-            let step = SeatStep::of(entry, &located.event)?;
+            let step = SeatHistoryEntry::from_entry(entry, &located.event)?;
             Some(Self::Seats { showing: entry.showing?.clone(), seats: entry.seats.to_vec(), step })
         }));
         changes
     }
 
-    fn of_setup(event: &Event, changes: &mut Vec<Self>) {
+    fn push_setup_changes(event: &Event, changes: &mut Vec<Self>) {
         match event {
             Event::OpeningScheduled(event) => {
                 let plans = event.plans.iter();
@@ -133,15 +139,22 @@ impl Change {
     }
 
     /// `vacated` are the seats of the entry before.
-    fn of_entry(located: &Located, entry: &Entry<'_>, vacated: &[SeatId], changes: &mut Vec<Self>) {
+    fn push_entry_changes(
+        located: &PositionedEvent,
+        entry: &Entry<'_>,
+        vacated: &[SeatId],
+        changes: &mut Vec<Self>,
+    ) {
         let expires_at = entry.deadline.map(|at| Deadline { at, given: located.offset });
-        let remaining = || (entry.remaining.to_vec(), entry.fares.only(entry.remaining));
+        let remaining = || (entry.remaining.to_vec(), entry.fares.restricted_to(entry.remaining));
         let hold = |edit| entry.hold.map(|hold| Self::HoldEdit(hold, edit));
-        let ended =
-            |state, ended_under| hold(HoldEdit { state: Some(state), ended_under, ..HoldEdit::default() });
+        let ended = |state, takeover_at_end| {
+            hold(HoldEdit { state: Some(state), takeover_at_end, ..HoldEdit::default() })
+        };
         let booking = |edit| entry.booking.map(|booking| Self::BookingEdit(booking, edit));
-        let reseated =
-            || booking(BookingEdit::Seats(entry.remaining.to_vec(), entry.fares.only(entry.remaining)));
+        let reseated = || {
+            booking(BookingEdit::Seats(entry.remaining.to_vec(), entry.fares.restricted_to(entry.remaining)))
+        };
         let settled = |refund| {
             Some(Self::Settlement(
                 entry.hold?,

@@ -9,7 +9,7 @@ use super::{BookingView, HoldView, RefundState, RefundView};
 
 /// What all three lists are narrowed by.
 #[derive(Debug, Clone, Default)]
-pub struct About {
+pub struct CommonFilter {
     /// Of one showing.
     pub showing: Option<ShowingId>,
     /// Of one visitor, or of the house.
@@ -21,7 +21,7 @@ pub struct About {
 /// Whether the guests of a booking came in.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "lowercase")]
-pub enum CameIn {
+pub enum CheckInFilter {
     /// Never.
     No,
     /// Once or more.
@@ -32,9 +32,9 @@ pub enum CameIn {
 
 /// Which bookings.
 #[derive(Debug, Clone, Default)]
-pub struct BookingsAsked {
+pub struct BookingFilter {
     /// Whose, and where.
-    pub about: About,
+    pub about: CommonFilter,
     /// In one state.
     pub state: Option<BookingState>,
     /// Paid by this payment.
@@ -42,71 +42,73 @@ pub struct BookingsAsked {
     /// Called so.
     pub reference: Option<BookingReference>,
     /// By what the doors said.
-    pub checked_in: Option<CameIn>,
+    pub checked_in: Option<CheckInFilter>,
 }
 
 /// Which holds.
 #[derive(Debug, Clone, Default)]
-pub struct HoldsAsked {
+pub struct HoldFilter {
     /// Whose, and where.
-    pub about: About,
+    pub about: CommonFilter,
     /// In one state.
     pub state: Option<HoldState>,
 }
 
 /// Which refunds.
 #[derive(Debug, Clone, Default)]
-pub struct RefundsAsked {
+pub struct RefundFilter {
     /// Whose, and where.
-    pub about: About,
+    pub about: CommonFilter,
     /// In one state.
     pub state: Option<RefundState>,
     /// Of this payment.
     pub payment_reference: Option<PaymentReference>,
 }
 
-fn fits<T: PartialEq>(asked: &Option<T>, found: &T) -> bool {
-    asked.as_ref().is_none_or(|asked| asked == found)
+fn matches_if_set<T: PartialEq>(expected: &Option<T>, actual: &T) -> bool {
+    expected.as_ref().is_none_or(|expected| expected == actual)
 }
 
-impl About {
-    fn has(&self, showing: &ShowingId, ticket: &Ticket, seats: &[SeatId]) -> bool {
-        fits(&self.showing, showing)
-            && fits(&self.ticket, ticket)
+impl CommonFilter {
+    fn matches(&self, showing: &ShowingId, ticket: &Ticket, seats: &[SeatId]) -> bool {
+        matches_if_set(&self.showing, showing)
+            && matches_if_set(&self.ticket, ticket)
             && self.seat.as_ref().is_none_or(|seat| seats.contains(seat))
     }
 }
 
-impl BookingsAsked {
+impl BookingFilter {
     /// How many check-ins a booking may have.
-    pub(super) fn check_ins(&self) -> std::ops::RangeInclusive<u32> {
+    pub(super) fn check_in_range(&self) -> std::ops::RangeInclusive<u32> {
         match self.checked_in {
             None => 0..=u32::MAX,
-            Some(CameIn::No) => 0..=0,
-            Some(CameIn::Yes) => 1..=u32::MAX,
-            Some(CameIn::Twice) => 2..=u32::MAX,
+            Some(CheckInFilter::No) => 0..=0,
+            Some(CheckInFilter::Yes) => 1..=u32::MAX,
+            Some(CheckInFilter::Twice) => 2..=u32::MAX,
         }
     }
 
-    pub(super) fn has(&self, booking: &BookingView) -> bool {
-        self.about.has(&booking.showing, &booking.ticket, &booking.seats)
-            && fits(&self.state, &booking.state)
-            && fits(&self.payment_reference, &booking.payment_reference)
-            && self.reference.is_none_or(|called| booking.reference == Some(called.to_string()))
-            && u32::try_from(booking.scans()).is_ok_and(|times| self.check_ins().contains(&times))
+    pub(super) fn matches(&self, booking: &BookingView) -> bool {
+        self.about.matches(&booking.showing, &booking.ticket, &booking.seats)
+            && matches_if_set(&self.state, &booking.state)
+            && matches_if_set(&self.payment_reference, &booking.payment_reference)
+            && self.reference.is_none_or(|reference| booking.reference == Some(reference.to_string()))
+            && u32::try_from(booking.max_check_ins())
+                .is_ok_and(|times| self.check_in_range().contains(&times))
     }
 }
 
-impl HoldsAsked {
-    pub(super) fn has(&self, hold: &HoldView) -> bool {
-        self.about.has(&hold.showing, &hold.ticket, &hold.seats) && fits(&self.state, &hold.state)
+impl HoldFilter {
+    pub(super) fn matches(&self, hold: &HoldView) -> bool {
+        self.about.matches(&hold.showing, &hold.ticket, &hold.seats)
+            && matches_if_set(&self.state, &hold.state)
     }
 }
 
-impl RefundsAsked {
-    pub(super) fn has(&self, refund: &RefundView) -> bool {
-        self.about.has(&refund.showing, &refund.ticket, &refund.seats)
-            && fits(&self.state, &refund.state())
-            && fits(&self.payment_reference, &refund.payment_reference)
+impl RefundFilter {
+    pub(super) fn matches(&self, refund: &RefundView) -> bool {
+        self.about.matches(&refund.showing, &refund.ticket, &refund.seats)
+            && matches_if_set(&self.state, &refund.state())
+            && matches_if_set(&self.payment_reference, &refund.payment_reference)
     }
 }

@@ -5,20 +5,20 @@ use usher_events::plan::Plan;
 use usher_events::states::SeatState;
 
 use super::SeatView;
-use super::counts::Counts;
+use super::counts::SeatStateCounts;
 
 /// The seats of a plan by id, each with what it is before anything happens.
 /// A plan never changes, so all showings there share it.
 #[derive(Debug)]
 pub(super) struct Hall {
     seats: Box<[(SeatId, SeatState)]>,
-    counts: Counts,
+    counts: SeatStateCounts,
 }
 
 impl Hall {
     /// The seats of `plan`.
-    pub(super) fn of(plan: &Plan) -> Self {
-        let blocked = plan.details.blocked_at_first();
+    pub(super) fn from_plan(plan: &Plan) -> Self {
+        let blocked = plan.details.initially_blocked();
         let first = |seat| if blocked.contains(seat) { SeatState::Blocked } else { SeatState::Free };
         let seats = plan.seating.seats().map(|seat| (seat.seat_guid.clone(), first(&seat.seat_guid)));
         Self::new(seats.collect())
@@ -37,20 +37,20 @@ impl Hall {
     }
 
     /// How many there are of each kind.
-    pub(super) fn counts(&self) -> Counts {
+    pub(super) fn counts(&self) -> SeatStateCounts {
         self.counts
     }
 
     /// Where `seat` is among the seats; none when it is not there.
-    pub(super) fn find(&self, seat: &SeatId) -> Option<usize> {
+    pub(super) fn index_of(&self, seat: &SeatId) -> Option<usize> {
         self.seats.binary_search_by(|(known, _)| known.cmp(seat)).ok()
     }
 
     /// What each seat is when a showing comes here that keeps the states of `kept`.
-    pub(super) fn states_with(&self, kept: &[SeatView]) -> Vec<SeatState> {
+    pub(super) fn states_with(&self, retained: &[SeatView]) -> Vec<SeatState> {
         let mut states: Vec<_> = self.seats.iter().map(|(_, first)| *first).collect();
-        for seat in kept {
-            if let Some(at) = self.find(&seat.seat) {
+        for seat in retained {
+            if let Some(at) = self.index_of(&seat.seat) {
                 states[at] = seat.state;
             }
         }
@@ -58,7 +58,7 @@ impl Hall {
     }
 
     /// The seats as a new showing has them.
-    pub(super) fn views(&self) -> Vec<SeatView> {
+    pub(super) fn initial_seat_views(&self) -> Vec<SeatView> {
         let view =
             |(seat, state): &(SeatId, SeatState)| SeatView { seat: seat.clone(), state: *state, version: 0 };
         self.seats.iter().map(view).collect()

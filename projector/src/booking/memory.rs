@@ -1,9 +1,9 @@
 //! Booking views in memory: the embedded default, and the oracle for Postgres.
 
 mod bookings;
-mod houses;
 mod lists;
 mod seats;
+mod shared_plans;
 
 use std::collections::BTreeMap;
 use std::path::PathBuf;
@@ -17,17 +17,19 @@ use usher_events::plan::{Plan, Showing};
 use usher_events::prices::Fares;
 use usher_events::reference::BookingReference;
 use usher_log::{Log, Partition};
-use usher_shelf::{Fault, Shelf};
+use usher_shelf::{SpillError, SpillFile};
 
 use self::bookings::Bookings;
-use self::houses::Houses;
+use self::shared_plans::PlanCache;
 use super::{
-    BookingReader, BookingView, BookingsAsked, Change, Guests, HoldView, HoldsAsked, RefundView,
-    RefundsAsked, SeatChanges, SeatCounts, SeatMap, SeatStep, SettlementView, StaffAction,
+    BookingFilter, BookingReader, BookingView, Change, GuestCounts, HoldFilter, HoldView, RefundFilter,
+    RefundView, SeatChanges, SeatCounts, SeatHistoryEntry, SeatMap, SettlementView, StaffAction,
 };
-use crate::memory_store::{MemoryStore, PartitionState, Snapshots, When};
+use crate::memory_store::{MemoryStore, PartitionState, SnapshotStore, SnapshotTrigger};
 use crate::page::{Page, Paging};
-use crate::store::{Act, AsOf, Batch, Checkpoint, Located, Skip, Stop, Store, StoreError, ViewError};
+use crate::store::{
+    AsOf, Batch, Checkpoint, Halt, OperatorAction, PositionedEvent, Skip, Store, StoreError, ViewError,
+};
 
 /// Booking views in memory. Cheap to clone.
 #[derive(Debug, Clone)]
@@ -44,43 +46,43 @@ impl MemoryBookings {
     /// The same with snapshots in `directory`: a view of `log` begins with the
     /// last one.
     pub fn in_directory(partitions: u32, directory: PathBuf, log: Arc<dyn Log>) -> Self {
-        Self { store: MemoryStore::new(partitions, Some(Snapshots { directory, log })) }
+        Self { store: MemoryStore::new(partitions, Some(SnapshotStore { directory, log })) }
     }
 
     /// Takes a snapshot of each partition that has much new since its last one.
-    pub async fn look(&self) -> Result<(), Fault> {
-        self.store.take_snapshots(When::Running).await
+    pub async fn take_due_snapshots(&self) -> Result<(), SpillError> {
+        self.store.take_snapshots(SnapshotTrigger::Periodic).await
     }
 
     /// Takes the last snapshots, for the next start.
-    pub async fn end(&self) -> Result<(), Fault> {
-        self.store.take_snapshots(When::Ending).await
+    pub async fn take_final_snapshots(&self) -> Result<(), SpillError> {
+        self.store.take_snapshots(SnapshotTrigger::Shutdown).await
     }
 
     /// Puts openings on `shelf` that are over and that nobody needed since the
     /// last time, and lets go of them but for what lists show. Blocks.
-    pub fn evict(&self, shelf: &Shelf) -> Result<(), Fault> {
-        self.store.evict(shelf)
+    pub fn evict(&self, spill_file: &SpillFile) -> Result<(), SpillError> {
+        self.store.evict(spill_file)
     }
 
     /// How many openings are in memory whole.
-    pub fn awake(&self) -> usize {
-        self.store.awake()
+    pub fn resident_count(&self) -> usize {
+        self.store.resident_count()
     }
 }
 
 impl PartitionState<Bookings> {
-    fn apply(&mut self, located: &Located, houses: &Houses) -> Result<(), StoreError> {
-        let changes = Change::of(located);
+    fn apply(&mut self, located: &PositionedEvent, houses: &PlanCache) -> Result<(), StoreError> {
+        let changes = Change::from_event(located);
         if !changes.is_empty() {
-            let opening = self.part_or_new(&located.opening).ok_or(StoreError::Refused)?;
+            let opening = self.view_mut_or_default(&located.opening).ok_or(StoreError::Refused)?;
             opening
                 .check(&changes)
                 .map_err(|error| StoreError::Poison { offset: located.offset, reason: error.to_string() })?;
             let mut bumped = Vec::new();
             changes.into_iter().for_each(|change| opening.apply(change, houses, &mut bumped));
         }
-        self.note(&located.opening, &located.event);
+        self.update_current(&located.opening, &located.event);
         Ok(())
     }
 }
@@ -103,34 +105,39 @@ impl Store for MemoryBookings {
     async fn apply(&self, batch: &Batch) -> Result<(), StoreError> {
         let mut at = 0;
         loop {
-            self.store.expect(batch, at).await?;
-            let apply = |state: &mut PartitionState<Bookings>, located: &Located| {
-                state.apply(located, &self.store.common)
+            self.store.prepare_event(batch, at).await?;
+            let apply = |state: &mut PartitionState<Bookings>, located: &PositionedEvent| {
+                state.apply(located, &self.store.shared)
             };
-            at = self.store.apply_some(batch, at, |_| false, apply)?;
+            at = self.store.apply_until_blocked(batch, at, |_| false, apply)?;
             if at >= batch.events.len() {
                 return Ok(());
             }
         }
     }
 
-    async fn stop(&self, partition: Partition, stop: &Stop) -> Result<(), StoreError> {
+    async fn stop(&self, partition: Partition, stop: &Halt) -> Result<(), StoreError> {
         self.store.write(partition, |state| {
-            state.stops.stop = Some(stop.clone());
+            state.halt_state.stop = Some(stop.clone());
             Ok(())
         })
     }
 
-    async fn stopped(&self, partition: Partition) -> Result<Option<Stop>, StoreError> {
-        self.store.write(partition, |state| Ok(state.stops.stop.clone()))
+    async fn stopped(&self, partition: Partition) -> Result<Option<Halt>, StoreError> {
+        self.store.write(partition, |state| Ok(state.halt_state.stop.clone()))
     }
 
-    async fn go_on(&self, partition: Partition, skip: Option<&Skip>, act: &Act) -> Result<(), StoreError> {
-        self.store.write(partition, |state| state.stops.go_on(&mut state.checkpoint, skip, act))
+    async fn go_on(
+        &self,
+        partition: Partition,
+        skip: Option<&Skip>,
+        act: &OperatorAction,
+    ) -> Result<(), StoreError> {
+        self.store.write(partition, |state| state.halt_state.resume(&mut state.checkpoint, skip, act))
     }
 
-    async fn acts(&self, partition: Partition) -> Result<Vec<Act>, StoreError> {
-        self.store.write(partition, |state| Ok(state.stops.acts()))
+    async fn acts(&self, partition: Partition) -> Result<Vec<OperatorAction>, StoreError> {
+        self.store.write(partition, |state| Ok(state.halt_state.acts()))
     }
 }
 
@@ -141,8 +148,12 @@ impl BookingReader for MemoryBookings {
         opening: &OpeningId,
         partition: Partition,
     ) -> Result<AsOf<Vec<Showing>>, ViewError> {
-        self.store.brief(opening, partition, |brief| {
-            brief.into_iter().flat_map(|brief| &brief.showings).map(|shown| shown.showing.clone()).collect()
+        self.store.read_summary(opening, partition, |summary| {
+            summary
+                .into_iter()
+                .flat_map(|summary| &summary.showings)
+                .map(|entry| entry.showing.clone())
+                .collect()
         })
     }
 
@@ -153,7 +164,7 @@ impl BookingReader for MemoryBookings {
         plan: &PlanName,
     ) -> Result<AsOf<Option<Plan>>, ViewError> {
         let read = |bookings: &Bookings| bookings.houses.get(plan).map(|house| house.plan.clone());
-        self.store.ask(opening, partition, |bookings| bookings.and_then(read)).await
+        self.store.read_opening(opening, partition, |bookings| bookings.and_then(read)).await
     }
 
     async fn seats(
@@ -170,7 +181,7 @@ impl BookingReader for MemoryBookings {
                 seats: seats.all(hall),
             })
         };
-        self.store.ask(opening, partition, |bookings| bookings.and_then(read)).await
+        self.store.read_opening(opening, partition, |bookings| bookings.and_then(read)).await
     }
 
     async fn changes(
@@ -183,10 +194,11 @@ impl BookingReader for MemoryBookings {
         let read = |bookings: &Bookings| {
             let (seats, hall) = bookings.showing(showing)?;
             let plan = bookings.brief.plan_of(showing)?;
-            let changes = || SeatChanges { plan, version: seats.version, seats: seats.since(hall, since) };
+            let changes =
+                || SeatChanges { plan, version: seats.version, seats: seats.changed_since(hall, since) };
             (since <= seats.version).then(changes)
         };
-        self.store.ask(opening, partition, |bookings| bookings.and_then(read)).await
+        self.store.read_opening(opening, partition, |bookings| bookings.and_then(read)).await
     }
 
     async fn counts(
@@ -194,9 +206,9 @@ impl BookingReader for MemoryBookings {
         opening: &OpeningId,
         partition: Partition,
     ) -> Result<AsOf<BTreeMap<ShowingId, SeatCounts>>, ViewError> {
-        self.store.brief(opening, partition, |brief| {
-            let showings = brief.into_iter().flat_map(|brief| &brief.showings);
-            showings.map(|shown| (shown.showing.showing.clone(), shown.counts.told())).collect()
+        self.store.read_summary(opening, partition, |summary| {
+            let showings = summary.into_iter().flat_map(|summary| &summary.showings);
+            showings.map(|entry| (entry.showing.showing.clone(), entry.counts.to_map())).collect()
         })
     }
 
@@ -206,9 +218,9 @@ impl BookingReader for MemoryBookings {
         partition: Partition,
         showings: &[ShowingId],
     ) -> Result<AsOf<BTreeMap<ShowingId, SeatCounts>>, ViewError> {
-        self.store.brief(opening, partition, |brief| {
-            let found = showings.iter().filter_map(|showing| brief?.shown(showing));
-            found.map(|shown| (shown.showing.showing.clone(), shown.counts.told())).collect()
+        self.store.read_summary(opening, partition, |summary| {
+            let found = showings.iter().filter_map(|showing| summary?.showing_summary(showing));
+            found.map(|entry| (entry.showing.showing.clone(), entry.counts.to_map())).collect()
         })
     }
 
@@ -219,7 +231,7 @@ impl BookingReader for MemoryBookings {
         hold: HoldId,
     ) -> Result<AsOf<Option<HoldView>>, ViewError> {
         let read = |bookings: &Bookings| bookings.holds.get(&hold).cloned();
-        self.store.ask(opening, partition, |bookings| bookings.and_then(read)).await
+        self.store.read_opening(opening, partition, |bookings| bookings.and_then(read)).await
     }
 
     async fn booking(
@@ -229,7 +241,7 @@ impl BookingReader for MemoryBookings {
         booking: BookingId,
     ) -> Result<AsOf<Option<BookingView>>, ViewError> {
         let read = |bookings: &Bookings| bookings.bookings.get(&booking).cloned();
-        self.store.ask(opening, partition, |bookings| bookings.and_then(read)).await
+        self.store.read_opening(opening, partition, |bookings| bookings.and_then(read)).await
     }
 
     async fn booking_called(
@@ -243,57 +255,59 @@ impl BookingReader for MemoryBookings {
             let booking = bookings.bookings.get(bookings.references.get(&reference)?)?;
             (booking.reference == Some(reference)).then(|| booking.clone())
         };
-        self.store.ask(opening, partition, |bookings| bookings.and_then(read)).await
+        self.store.read_opening(opening, partition, |bookings| bookings.and_then(read)).await
     }
 
     async fn bookings(
         &self,
         opening: &OpeningId,
         partition: Partition,
-        asked: &BookingsAsked,
+        filter: &BookingFilter,
         paging: Paging<BookingId>,
     ) -> Result<AsOf<Page<BookingView>>, ViewError> {
         let read = |all: Option<&Bookings>| {
             let all = all.into_iter().flat_map(|all| all.bookings.iter()).map(|(_, booking)| booking);
-            paging.of(all.filter(|booking| asked.has(booking)), |booking| booking.booking).cloned()
+            paging
+                .select_page(all.filter(|booking| filter.matches(booking)), |booking| booking.booking)
+                .cloned()
         };
-        self.store.ask(opening, partition, read).await
+        self.store.read_opening(opening, partition, read).await
     }
 
     async fn holds(
         &self,
         opening: &OpeningId,
         partition: Partition,
-        asked: &HoldsAsked,
+        filter: &HoldFilter,
         paging: Paging<HoldId>,
     ) -> Result<AsOf<Page<HoldView>>, ViewError> {
         let read = |all: Option<&Bookings>| {
             let all = all.into_iter().flat_map(|all| all.holds.iter()).map(|(_, hold)| hold);
-            paging.of(all.filter(|hold| asked.has(hold)), |hold| hold.hold).cloned()
+            paging.select_page(all.filter(|hold| filter.matches(hold)), |hold| hold.hold).cloned()
         };
-        self.store.ask(opening, partition, read).await
+        self.store.read_opening(opening, partition, read).await
     }
 
     async fn refunds(
         &self,
         opening: &OpeningId,
         partition: Partition,
-        asked: &RefundsAsked,
+        filter: &RefundFilter,
         paging: Paging<RefundId>,
     ) -> Result<AsOf<Page<RefundView>>, ViewError> {
         let read = |all: Option<&Bookings>| {
             let all = all.into_iter().flat_map(Bookings::refund_views);
-            paging.of(all.filter(|refund| asked.has(refund)), |refund| refund.refund)
+            paging.select_page(all.filter(|refund| filter.matches(refund)), |refund| refund.refund)
         };
-        self.store.ask(opening, partition, read).await
+        self.store.read_opening(opening, partition, read).await
     }
 
     async fn guests(
         &self,
         opening: &OpeningId,
         partition: Partition,
-    ) -> Result<AsOf<BTreeMap<ShowingId, Guests>>, ViewError> {
-        self.store.ask(opening, partition, |all| all.map(Bookings::guests).unwrap_or_default()).await
+    ) -> Result<AsOf<BTreeMap<ShowingId, GuestCounts>>, ViewError> {
+        self.store.read_opening(opening, partition, |all| all.map(Bookings::guests).unwrap_or_default()).await
     }
 
     async fn booked_fares(
@@ -310,7 +324,7 @@ impl BookingReader for MemoryBookings {
                     .collect(),
             )
         };
-        self.store.ask(opening, partition, read).await
+        self.store.read_opening(opening, partition, read).await
     }
 
     async fn seat_steps(
@@ -319,9 +333,11 @@ impl BookingReader for MemoryBookings {
         partition: Partition,
         showing: &ShowingId,
         seat: &SeatId,
-    ) -> Result<AsOf<Vec<SeatStep>>, ViewError> {
-        let read = |bookings: &Bookings| Some(bookings.showing(showing)?.0.steps_of(seat));
-        self.store.ask(opening, partition, |bookings| bookings.and_then(read).unwrap_or_default()).await
+    ) -> Result<AsOf<Vec<SeatHistoryEntry>>, ViewError> {
+        let read = |bookings: &Bookings| Some(bookings.showing(showing)?.0.history_of(seat));
+        self.store
+            .read_opening(opening, partition, |bookings| bookings.and_then(read).unwrap_or_default())
+            .await
     }
 
     async fn plan_of(
@@ -330,7 +346,7 @@ impl BookingReader for MemoryBookings {
         partition: Partition,
         showing: &ShowingId,
     ) -> Result<AsOf<Option<PlanName>>, ViewError> {
-        self.store.brief(opening, partition, |brief| brief?.plan_of(showing))
+        self.store.read_summary(opening, partition, |summary| summary?.plan_of(showing))
     }
 
     async fn settlement(
@@ -342,7 +358,7 @@ impl BookingReader for MemoryBookings {
     ) -> Result<AsOf<Option<SettlementView>>, ViewError> {
         let read =
             |bookings: &Bookings| bookings.settlements.get(&(hold, payment_reference.clone())).cloned();
-        self.store.ask(opening, partition, |bookings| bookings.and_then(read)).await
+        self.store.read_opening(opening, partition, |bookings| bookings.and_then(read)).await
     }
 
     async fn operated(
@@ -353,10 +369,10 @@ impl BookingReader for MemoryBookings {
         let read = |bookings: Option<&Bookings>| {
             bookings.into_iter().flat_map(|bookings| &bookings.operated).cloned().collect()
         };
-        self.store.ask(opening, partition, read).await
+        self.store.read_opening(opening, partition, read).await
     }
 
     async fn reached(&self, partition: Partition) -> Result<Checkpoint, ViewError> {
-        self.store.reached(partition)
+        self.store.checkpoint(partition)
     }
 }

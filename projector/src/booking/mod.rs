@@ -11,7 +11,7 @@ pub mod postgres;
 mod record;
 mod refund;
 mod rows;
-mod seat_step;
+mod seat_history;
 mod staff_actions;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -32,15 +32,16 @@ use usher_log::Partition;
 use crate::page::{Page, Paging};
 use crate::store::{AsOf, Checkpoint, Deadline, Takeover, ViewError};
 
+pub use crate::deprecated::booking::*;
 #[allow(deprecated)]
 pub use crate::deprecated::{OPERATED_SHOWN, Operated};
 pub use change::{Change, HoldEdit};
-pub use filter::{About, BookingsAsked, CameIn, HoldsAsked, RefundsAsked};
+pub use filter::{BookingFilter, CheckInFilter, CommonFilter, HoldFilter, RefundFilter};
 pub use names::{NamedHall, SeatNames};
 pub use record::{BookingEdit, BookingView, CheckIn};
 pub use refund::{Refund, RefundState, RefundView};
-pub use seat_step::{SEAT_STEPS_TOLD, SeatStep};
-pub use staff_actions::{STAFF_ACTIONS_SHOWN, StaffAction};
+pub use seat_history::{MAX_SEAT_HISTORY_ENTRIES, SeatHistoryEntry};
+pub use staff_actions::{MAX_STAFF_ACTIONS, StaffAction};
 
 /// A seat of a showing.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
@@ -104,7 +105,7 @@ pub struct HoldView {
 impl HoldView {
     /// When it expires, given the partition's newest takeover, or when it would have.
     pub fn deadline(&self, takeover: Option<Takeover>) -> Timestamp {
-        self.expires_at.falls(takeover.filter(|_| self.state == HoldState::Live))
+        self.expires_at.effective_at(takeover.filter(|_| self.state == HoldState::Live))
     }
 
     /// The deadline of its slow payment, while it waits for one.
@@ -115,7 +116,7 @@ impl HoldView {
 
 /// Who is expected at a showing, and who came: of the bookings that are not cancelled.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
-pub struct Guests {
+pub struct GuestCounts {
     /// How many bookings.
     pub bookings: u64,
     /// Their seats.
@@ -231,7 +232,7 @@ pub trait BookingReader: Send + Sync + 'static {
         &self,
         opening: &OpeningId,
         partition: Partition,
-        asked: &BookingsAsked,
+        asked: &BookingFilter,
         paging: Paging<BookingId>,
     ) -> Result<AsOf<Page<BookingView>>, ViewError>;
 
@@ -240,7 +241,7 @@ pub trait BookingReader: Send + Sync + 'static {
         &self,
         opening: &OpeningId,
         partition: Partition,
-        asked: &HoldsAsked,
+        asked: &HoldFilter,
         paging: Paging<HoldId>,
     ) -> Result<AsOf<Page<HoldView>>, ViewError>;
 
@@ -249,7 +250,7 @@ pub trait BookingReader: Send + Sync + 'static {
         &self,
         opening: &OpeningId,
         partition: Partition,
-        asked: &RefundsAsked,
+        asked: &RefundFilter,
         paging: Paging<RefundId>,
     ) -> Result<AsOf<Page<RefundView>>, ViewError>;
 
@@ -258,7 +259,7 @@ pub trait BookingReader: Send + Sync + 'static {
         &self,
         opening: &OpeningId,
         partition: Partition,
-    ) -> Result<AsOf<BTreeMap<ShowingId, Guests>>, ViewError>;
+    ) -> Result<AsOf<BTreeMap<ShowingId, GuestCounts>>, ViewError>;
 
     /// The fares of a showing's booked seats.
     async fn booked_fares(
@@ -276,7 +277,7 @@ pub trait BookingReader: Send + Sync + 'static {
         partition: Partition,
         showing: &ShowingId,
         seat: &SeatId,
-    ) -> Result<AsOf<Vec<SeatStep>>, ViewError>;
+    ) -> Result<AsOf<Vec<SeatHistoryEntry>>, ViewError>;
 
     /// Which plan a showing has now.
     async fn plan_of(

@@ -13,7 +13,7 @@ use super::{BookingReader, HoldView};
 use crate::store::{AsOf, ViewError};
 
 /// How many seats the halls may have whose names are kept.
-const SEATS_CACHED: usize = 1_000_000;
+const MAX_CACHED_SEATS: usize = 1_000_000;
 
 /// What a plan says of each of its seats.
 #[derive(Debug)]
@@ -27,12 +27,12 @@ pub struct NamedHall {
 }
 
 impl NamedHall {
-    fn of(plan: Plan) -> Self {
+    fn from_plan(plan: Plan) -> Self {
         let seats = plan.seating.seats().enumerate();
         let index = seats.map(|(nth, seat)| (seat.seat_guid.clone(), nth)).collect();
         let mut categories = BTreeMap::new();
         plan.seating.seats().for_each(|seat| *categories.entry(seat.category.clone()).or_default() += 1);
-        Self { names: Names::of(&plan), index, categories, details: plan.details }
+        Self { names: Names::from_plan(&plan), index, categories, details: plan.details }
     }
 
     /// All seats, in no order.
@@ -41,29 +41,29 @@ impl NamedHall {
     }
 
     /// What a seat is called, if it is here.
-    pub fn place(&self, seat: &SeatId) -> Option<SeatLabel> {
-        self.names.place(*self.index.get(seat)?, seat.clone())
+    pub fn label(&self, seat: &SeatId) -> Option<SeatLabel> {
+        self.names.label(*self.index.get(seat)?, seat.clone())
     }
 
     /// The same of several, in their order.
-    pub fn places(&self, seats: &[SeatId]) -> Vec<SeatLabel> {
-        seats.iter().filter_map(|seat| self.place(seat)).collect()
+    pub fn labels(&self, seats: &[SeatId]) -> Vec<SeatLabel> {
+        seats.iter().filter_map(|seat| self.label(seat)).collect()
     }
 
     /// A seat with the standard price that `showing` has now.
-    pub fn offered(&self, showing: &Showing, place: SeatLabel) -> SeatLabel {
-        showing.prices.offered(&self.details.prices(), place)
+    pub fn with_current_price(&self, showing: &Showing, place: SeatLabel) -> SeatLabel {
+        showing.prices.with_standard_price(&self.details.prices(), place)
     }
 
     /// The amount of a hold, booking or refund.
     pub fn total(&self, seats: &[SeatId], fares: &Fares) -> Option<Money> {
-        fares.total(seats, |seat| self.place(seat)?.price)
+        fares.total(seats, |seat| self.label(seat)?.price)
     }
 }
 
 /// A plan keeps its seats: what was read once stays true. Which plan a showing has does not.
 #[derive(Debug, Default)]
-struct Cached {
+struct NamedHallCache {
     halls: HashMap<(OpeningId, PlanName), Arc<NamedHall>>,
     seats: usize,
 }
@@ -72,18 +72,18 @@ struct Cached {
 pub struct SeatNames {
     bookings: Arc<dyn BookingReader>,
     partitions: u32,
-    kept: Mutex<Cached>,
+    cache: Mutex<NamedHallCache>,
 }
 
 impl SeatNames {
     /// By `bookings` of a log with so many partitions.
     pub fn new(bookings: Arc<dyn BookingReader>, partitions: u32) -> Self {
-        Self { bookings, partitions, kept: Mutex::default() }
+        Self { bookings, partitions, cache: Mutex::default() }
     }
 
     /// Drops the cached halls: in another log a plan's name may mean another hall.
-    pub async fn forget(&self) {
-        *self.kept.lock().await = Cached::default();
+    pub async fn clear_cache(&self) {
+        *self.cache.lock().await = NamedHallCache::default();
     }
 
     /// What `seats` of a showing are called, in this order; none as long as the
@@ -91,13 +91,13 @@ impl SeatNames {
     ///
     /// # Errors
     /// The views cannot be read now.
-    pub async fn places(
+    pub async fn labels(
         &self,
         opening: &OpeningId,
         showing: &ShowingId,
         seats: &[SeatId],
     ) -> Result<AsOf<Option<Vec<SeatLabel>>>, ViewError> {
-        Ok(self.hall_of(opening, showing).await?.map(|hall| hall.map(|hall| hall.places(seats))))
+        Ok(self.hall_of(opening, showing).await?.map(|hall| hall.map(|hall| hall.labels(seats))))
     }
 
     /// A hold; none as long as the views do not know it.
@@ -130,18 +130,19 @@ impl SeatNames {
     pub async fn hall(&self, opening: &OpeningId, plan: &PlanName) -> Result<Arc<NamedHall>, ViewError> {
         let key = (opening.clone(), plan.clone());
         // One reads a hall for all who ask meanwhile.
-        let mut kept = self.kept.lock().await;
-        if let Some(hall) = kept.halls.get(&key) {
+        let mut cache = self.cache.lock().await;
+        if let Some(hall) = cache.halls.get(&key) {
             return Ok(Arc::clone(hall));
         }
         let body = self.bookings.plan(opening, partition_of(opening, self.partitions), plan).await?.value;
-        let lost = || ViewError { view: "booking view", reason: format!("there is no plan `{plan}`") };
-        let hall = Arc::new(NamedHall::of(body.ok_or_else(lost)?));
-        if kept.seats + hall.index.len() > SEATS_CACHED {
-            *kept = Cached::default();
+        let missing_plan =
+            || ViewError { view: "booking view", reason: format!("there is no plan `{plan}`") };
+        let hall = Arc::new(NamedHall::from_plan(body.ok_or_else(missing_plan)?));
+        if cache.seats + hall.index.len() > MAX_CACHED_SEATS {
+            *cache = NamedHallCache::default();
         }
-        kept.seats += hall.index.len();
-        kept.halls.insert(key, Arc::clone(&hall));
+        cache.seats += hall.index.len();
+        cache.halls.insert(key, Arc::clone(&hall));
         Ok(hall)
     }
 }

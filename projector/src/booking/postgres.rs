@@ -10,17 +10,17 @@ use async_trait::async_trait;
 use sqlx::PgConnection;
 use usher_reach::database::Database;
 
-use self::halls::Halls;
-use super::rows::Rows;
+use self::halls::HallCache;
+use super::rows::BookingRows;
 use crate::checkpoints::Checkpoints;
 use crate::store::Batch;
-use crate::tables::{Fault, QUEUE_TRAFFIC, Tables};
+use crate::tables::{FREQUENT_QUEUE_EVENTS, TableWriteError, Tables};
 
 /// Booking views in Postgres. Cheap to clone.
 #[derive(Debug, Clone)]
 pub struct PostgresBookings {
     checkpoints: Checkpoints,
-    halls: Halls,
+    halls: HallCache,
 }
 
 impl PostgresBookings {
@@ -28,22 +28,26 @@ impl PostgresBookings {
     pub fn new(pool: impl Into<Database>) -> Self {
         Self {
             checkpoints: Checkpoints { pool: pool.into(), projection: "booking" },
-            halls: Halls::default(),
+            halls: HallCache::default(),
         }
     }
 }
 
 #[async_trait]
 impl Tables for PostgresBookings {
-    const IGNORED_EVENTS: &'static [&'static str] = QUEUE_TRAFFIC;
+    const IGNORED_EVENTS: &'static [&'static str] = FREQUENT_QUEUE_EVENTS;
 
     fn checkpoints(&self) -> &Checkpoints {
         &self.checkpoints
     }
 
-    async fn write(&self, connection: &mut PgConnection, batch: &Batch) -> Result<(), Fault> {
-        for rows in Rows::of(&batch.events) {
-            write::all(connection, &self.halls, rows).await?;
+    async fn write_in_transaction(
+        &self,
+        connection: &mut PgConnection,
+        batch: &Batch,
+    ) -> Result<(), TableWriteError> {
+        for rows in BookingRows::from_events(&batch.events) {
+            write::write_rows(connection, &self.halls, rows).await?;
         }
         Ok(())
     }

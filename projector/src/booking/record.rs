@@ -83,11 +83,11 @@ impl BookingView {
             }
             BookingEdit::CheckIn(check_in) => self.check_ins.push(check_in),
             BookingEdit::UndoCheckIn(undone) => {
-                let is_it = |known: &CheckIn| match known.check_in {
-                    Some(_) => known.check_in == undone.check_in,
-                    None => known.at == undone.at && known.door == undone.door,
+                let is_undone = |existing: &CheckIn| match existing.check_in {
+                    Some(_) => existing.check_in == undone.check_in,
+                    None => existing.at == undone.at && existing.door == undone.door,
                 };
-                if let Some(at) = self.check_ins.iter().position(is_it) {
+                if let Some(at) = self.check_ins.iter().position(is_undone) {
                     self.check_ins.remove(at);
                 }
             }
@@ -98,20 +98,23 @@ impl BookingView {
         }
     }
 
-    fn scans_of(&self, seat: &SeatId) -> usize {
-        self.check_ins.iter().filter(|known| known.seats.is_empty() || known.seats.contains(seat)).count()
+    fn check_in_count(&self, seat: &SeatId) -> usize {
+        self.check_ins
+            .iter()
+            .filter(|existing| existing.seats.is_empty() || existing.seats.contains(seat))
+            .count()
     }
 
     /// How many of its seats are checked in.
-    pub fn seats_in(&self) -> usize {
-        self.seats.iter().filter(|seat| self.scans_of(seat) > 0).count()
+    pub fn checked_in_seats(&self) -> usize {
+        self.seats.iter().filter(|seat| self.check_in_count(seat) > 0).count()
     }
 
     /// How often the most used seat was checked in. For a cancelled booking, that includes its former seats.
-    pub fn scans(&self) -> usize {
-        let whole = self.check_ins.iter().filter(|known| known.seats.is_empty()).count();
-        let listed = self.check_ins.iter().flat_map(|known| &known.seats);
+    pub fn max_check_ins(&self) -> usize {
+        let whole = self.check_ins.iter().filter(|existing| existing.seats.is_empty()).count();
+        let listed = self.check_ins.iter().flat_map(|existing| &existing.seats);
         let counted = listed.filter(|seat| self.seats.is_empty() || self.seats.contains(seat));
-        counted.map(|seat| self.scans_of(seat)).max().unwrap_or(whole)
+        counted.map(|seat| self.check_in_count(seat)).max().unwrap_or(whole)
     }
 }

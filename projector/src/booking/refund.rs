@@ -23,12 +23,13 @@ pub struct Refund {
 
 impl Refund {
     /// The one that is due because of `entry`.
-    pub(super) fn of(entry: &Entry<'_>, due_at: Timestamp) -> Option<Self> {
+    pub(super) fn from_entry(entry: &Entry<'_>, due_at: Timestamp) -> Option<Self> {
         let unbooked =
             if let Cause::Unbooked(reason) = entry.cause { entry.hold.zip(Some(reason)) } else { None };
-        let (refund, payment_reference) = (entry.owed()?, entry.payment?.clone());
+        let (refund, payment_reference) = (entry.refund_due()?, entry.payment?.clone());
         let seats = Some(entry.seats.to_vec()).filter(|seats| !seats.is_empty());
-        let fares = seats.as_ref().map_or_else(|| entry.fares.clone(), |seats| entry.fares.only(seats));
+        let fares =
+            seats.as_ref().map_or_else(|| entry.fares.clone(), |seats| entry.fares.restricted_to(seats));
         Some(Self { refund, payment_reference, unbooked, seats, fares, due_at, paid_at: None })
     }
 }

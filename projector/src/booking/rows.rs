@@ -12,32 +12,33 @@ use usher_events::time::Timestamp;
 use usher_log::record::Offset;
 
 use super::{
-    BookingEdit, BookingView, Change, HoldEdit, HoldView, Refund, SeatStep, SettlementView, StaffAction,
+    BookingEdit, BookingView, Change, HoldEdit, HoldView, Refund, SeatHistoryEntry, SettlementView,
+    StaffAction,
 };
-use crate::store::Located;
+use crate::store::PositionedEvent;
 
 /// A showing's seats: how often its version rises, and each seat's last state
 /// with the rise that changed it.
 #[derive(Debug, Clone, Default, PartialEq)]
 pub(super) struct SeatRows {
-    pub(super) rises: u64,
+    pub(super) version_increments: u64,
     pub(super) seats: HashMap<SeatId, (SeatState, u64)>,
 }
 
 /// A row of the seats' history.
 #[derive(Debug)]
-pub(super) struct StepRow {
+pub(super) struct SeatHistoryRow {
     pub(super) opening: OpeningId,
     pub(super) showing: ShowingId,
     /// Where its event stands, and its rank there.
-    pub(super) at: (Offset, i32),
+    pub(super) position: (Offset, i32),
     pub(super) seats: Vec<SeatId>,
-    pub(super) step: SeatStep,
+    pub(super) step: SeatHistoryEntry,
 }
 
 /// All rows of a batch. Within it, only the last state of each row is kept.
 #[derive(Debug, Default)]
-pub(super) struct Rows {
+pub(super) struct BookingRows {
     pub(super) plans: Vec<(OpeningId, PlanName, Box<Plan>)>,
     pub(super) showings: Vec<(OpeningId, Showing)>,
     /// Showings that are in the table already, as they are now.
@@ -48,25 +49,25 @@ pub(super) struct Rows {
     pub(super) bookings: HashMap<(OpeningId, BookingId), BookingView>,
     pub(super) booking_edits: HashMap<(OpeningId, BookingId), Vec<BookingEdit>>,
     pub(super) settlements: Vec<(OpeningId, HoldId, PaymentReference, SettlementView)>,
-    pub(super) operated: Vec<(OpeningId, Offset, StaffAction)>,
-    pub(super) steps: Vec<StepRow>,
+    pub(super) staff_actions: Vec<(OpeningId, Offset, StaffAction)>,
+    pub(super) seat_history: Vec<SeatHistoryRow>,
     pub(super) refunds: Vec<(OpeningId, Refund)>,
     pub(super) refunds_paid: Vec<(OpeningId, RefundId, Timestamp)>,
     /// Comes after all others.
-    pub(super) hall: Option<(OpeningId, HallChanged)>,
+    pub(super) hall_change: Option<(OpeningId, HallChanged)>,
 }
 
-impl Rows {
+impl BookingRows {
     /// The rows that `events` change, in order. Seats before and after a change of halls are not
     /// the same ones, so each such change ends a part.
-    pub(super) fn of(events: &[Located]) -> Vec<Self> {
+    pub(super) fn from_events(events: &[PositionedEvent]) -> Vec<Self> {
         let (mut parts, mut rows) = (Vec::new(), Self::default());
         for located in events {
-            let mut risen = Vec::new();
-            for (nth, change) in (0..).zip(Change::of(located)) {
-                rows.add(&located.opening, (located.offset, nth), change, &mut risen);
+            let mut incremented_showings = Vec::new();
+            for (nth, change) in (0..).zip(Change::from_event(located)) {
+                rows.add(&located.opening, (located.offset, nth), change, &mut incremented_showings);
             }
-            if rows.hall.is_some() {
+            if rows.hall_change.is_some() {
                 parts.push(std::mem::take(&mut rows));
             }
         }
@@ -74,33 +75,39 @@ impl Rows {
         parts
     }
 
-    fn add(&mut self, opening: &OpeningId, at: (Offset, i32), change: Change, risen: &mut Vec<ShowingId>) {
+    fn add(
+        &mut self,
+        opening: &OpeningId,
+        at: (Offset, i32),
+        change: Change,
+        incremented_showings: &mut Vec<ShowingId>,
+    ) {
         let opening = opening.clone();
         match change {
             Change::Plan(name, plan) => self.plans.push((opening, name, plan)),
             Change::Showing(showing) => self.showings.push((opening, showing)),
             Change::ShowingIs(showing) => {
                 let mut new = self.showings.iter_mut();
-                match new.find(|(of, known)| *of == opening && known.showing == showing.showing) {
-                    Some((_, known)) => *known = showing,
+                match new.find(|(of, existing)| *of == opening && existing.showing == showing.showing) {
+                    Some((_, existing)) => *existing = showing,
                     None => drop(self.showing_patches.insert((opening, showing.showing.clone()), showing)),
                 }
             }
-            Change::Hall(changed) => self.hall = Some((opening, changed)),
+            Change::Hall(changed) => self.hall_change = Some((opening, changed)),
             Change::Seats { showing, seats, step } => {
                 let rows = self.seats.entry((opening.clone(), showing.clone())).or_default();
-                if !risen.contains(&showing) {
-                    rows.rises += 1;
-                    risen.push(showing.clone());
+                if !incremented_showings.contains(&showing) {
+                    rows.version_increments += 1;
+                    incremented_showings.push(showing.clone());
                 }
-                let rise = rows.rises;
-                rows.seats.extend(seats.iter().map(|seat| (seat.clone(), (step.state, rise))));
-                self.steps.push(StepRow { opening, showing, at, seats, step });
+                let increment = rows.version_increments;
+                rows.seats.extend(seats.iter().map(|seat| (seat.clone(), (step.state, increment))));
+                self.seat_history.push(SeatHistoryRow { opening, showing, position: at, seats, step });
             }
             Change::Hold(hold) => drop(self.holds.insert((opening, hold.hold), hold)),
             Change::HoldEdit(hold, edit) => match self.holds.get_mut(&(opening.clone(), hold)) {
-                Some(known) => edit.apply(known),
-                None => self.hold_patches.entry((opening, hold)).or_default().then(edit),
+                Some(existing) => edit.apply(existing),
+                None => self.hold_patches.entry((opening, hold)).or_default().merge(edit),
             },
             Change::Booking(booking) => drop(self.bookings.insert((opening, booking.booking), booking)),
             Change::BookingEdit(booking, edit) => {
@@ -111,7 +118,7 @@ impl Rows {
             }
             Change::Refund(refund) => self.refunds.push((opening, refund)),
             Change::RefundPaid(refund, paid_at) => self.refunds_paid.push((opening, refund, paid_at)),
-            Change::Operated(act) => self.operated.push((opening, at.0, act)),
+            Change::Operated(action) => self.staff_actions.push((opening, at.0, action)),
         }
     }
 }

@@ -9,10 +9,10 @@ use usher_events::plan::Showing;
 use usher_events::time::Timestamp;
 use usher_events::{queue_events, sale_events, writer_events};
 
-use crate::store::Located;
+use crate::store::PositionedEvent;
 
 /// How many acts of an opening are shown, the newest.
-pub const STAFF_ACTIONS_SHOWN: usize = 200;
+pub const MAX_STAFF_ACTIONS: usize = 200;
 
 /// One act of an operator.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -29,23 +29,23 @@ pub struct StaffAction {
 
 impl StaffAction {
     /// The act that `located` is; none when no operator caused it.
-    pub(super) fn of(located: &Located) -> Option<Self> {
-        let (by, reason) = located.by_and_why()?;
+    pub(super) fn from_event(located: &PositionedEvent) -> Option<Self> {
+        let (by, reason) = located.operator_and_reason()?;
         let event = &located.event;
         // They stand with their bookings: one full hall would leave room for nothing else here.
         if matches!(**event, Event::CheckedIn(_)) {
             return None;
         }
         // What was done, and why.
-        let said = [detail(event), reason.to_owned()].into_iter().filter(|said| !said.is_empty());
-        let detail = said.collect::<Vec<_>>().join(": ");
+        let parts = [describe_event(event), reason.to_owned()].into_iter().filter(|parts| !parts.is_empty());
+        let detail = parts.collect::<Vec<_>>().join(": ");
         Some(Self { at: event.at(), by: by.to_owned(), what: event.kind().to_owned(), detail })
     }
 }
 
-fn detail(event: &Event) -> String {
+fn describe_event(event: &Event) -> String {
     match event {
-        Event::PolicyChanged(event) => changed_rules(event),
+        Event::PolicyChanged(event) => describe_policy_change(event),
         Event::MessageChanged(event) => event.message.clone().unwrap_or_default(),
         Event::OpeningRescheduled(event) => {
             let drains = event.drains_at.map(|at| format!(", drains {at}")).unwrap_or_default();
@@ -63,7 +63,7 @@ fn detail(event: &Event) -> String {
             format!(
                 "{}: {} ({})",
                 event.showing,
-                listed(&[&event.seats[..], &event.kept].concat()),
+                format_seat_list(&[&event.seats[..], &event.kept].concat()),
                 event.reason
             )
         }
@@ -85,9 +85,11 @@ fn detail(event: &Event) -> String {
                 .chain(&event.showing.released)
                 .cloned()
                 .collect();
-            format!("{}: {}", event.showing.showing, listed(&seats))
+            format!("{}: {}", event.showing.showing, format_seat_list(&seats))
         }
-        sale_events!() => usher_events::ledger::entries(event, None).iter().map(sale_detail).collect(),
+        sale_events!() => {
+            usher_events::ledger::entries(event, None).iter().map(describe_ledger_entry).collect()
+        }
         Event::OpeningScheduled(_)
         | Event::OpeningOpened(_)
         | Event::OpeningPaused(_)
@@ -99,11 +101,11 @@ fn detail(event: &Event) -> String {
     }
 }
 
-fn sale_detail(entry: &Entry<'_>) -> String {
+fn describe_ledger_entry(entry: &Entry<'_>) -> String {
     fn text(value: Option<impl ToString>) -> String {
         value.map(|value| value.to_string()).unwrap_or_default()
     }
-    let (showing, seats) = (text(entry.showing), listed(entry.seats));
+    let (showing, seats) = (text(entry.showing), format_seat_list(entry.seats));
     match entry.cause {
         // It follows a cancellation.
         Cause::Blocked(reason) => format!(", {showing}: {seats} ({reason})"),
@@ -118,24 +120,24 @@ fn sale_detail(entry: &Entry<'_>) -> String {
 }
 
 /// The first seats of a list, and how many more there are.
-fn listed(seats: &[SeatId]) -> String {
-    const SHOWN: usize = 12;
-    let first = seats.iter().take(SHOWN).map(SeatId::as_str).collect::<Vec<_>>().join(" ");
-    let more = seats.len().saturating_sub(SHOWN);
+fn format_seat_list(seats: &[SeatId]) -> String {
+    const MAX_LISTED_SEATS: usize = 12;
+    let first = seats.iter().take(MAX_LISTED_SEATS).map(SeatId::as_str).collect::<Vec<_>>().join(" ");
+    let more = seats.len().saturating_sub(MAX_LISTED_SEATS);
     if more > 0 { format!("{first} and {more} more") } else { first }
 }
 
 /// Each rule that changed with what it is now, e.g. `capacity 300`.
-fn changed_rules(event: &PolicyChanged) -> String {
+fn describe_policy_change(event: &PolicyChanged) -> String {
     let rules = serde_json::to_value(&event.policy).unwrap_or_default();
-    let told = event.changed.iter().map(|rule| match rules.get(rule) {
+    let described = event.changed.iter().map(|rule| match rules.get(rule) {
         // A rule that is not written is as it is by default.
         None => format!("{rule} by default"),
         Some(Value::Null) => format!("{rule} none"),
         Some(Value::String(value)) => format!("{rule} {value}"),
         Some(value) => format!("{rule} {value}"),
     });
-    told.collect::<Vec<_>>().join(", ")
+    described.collect::<Vec<_>>().join(", ")
 }
 
 #[cfg(test)]
@@ -146,14 +148,14 @@ mod tests {
 
     #[test]
     fn a_change_of_the_rules_names_those_that_changed_and_no_others() {
-        let told = |policy: Policy, changed: &[&str]| {
+        let described = |policy: Policy, changed: &[&str]| {
             let changed = changed.iter().map(ToString::to_string).collect();
-            detail(&PolicyChanged { at: Timestamp(0), policy, changed }.into())
+            describe_event(&PolicyChanged { at: Timestamp(0), policy, changed }.into())
         };
         let policy = Policy { stay_for_s: 90, join: Join::Claim, ..Policy::default() };
-        assert_eq!(told(policy.clone(), &["stay_for_s"]), "stay_for_s 90");
+        assert_eq!(described(policy.clone(), &["stay_for_s"]), "stay_for_s 90");
         assert_eq!(
-            told(policy, &["admissions_per_minute", "join", "no_single_seat"]),
+            described(policy, &["admissions_per_minute", "join", "no_single_seat"]),
             "admissions_per_minute none, join claim, no_single_seat by default"
         );
     }

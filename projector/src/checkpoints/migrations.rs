@@ -10,10 +10,10 @@ static FILES: Dir<'_> = include_dir!("$CARGO_MANIFEST_DIR/../migrations");
 
 /// The schema migrations that `usher migrate` applies.
 pub static MIGRATIONS: LazyLock<Migrator> =
-    LazyLock::new(|| Migrator::with_migrations(FILES.files().filter_map(migration).collect()));
+    LazyLock::new(|| Migrator::with_migrations(FILES.files().filter_map(parse_migration).collect()));
 
 /// Reads a file named `VERSION_DESCRIPTION.sql`.
-fn migration(file: &'static File<'static>) -> Option<Migration> {
+fn parse_migration(file: &'static File<'static>) -> Option<Migration> {
     let (version, description) = file.path().to_str()?.strip_suffix(".sql")?.split_once('_')?;
     let (description, sql) = (description.replace('_', " ").into(), file.contents_utf8()?.into_sql_str());
     Some(Migration::new(version.parse().ok()?, description, MigrationType::Simple, sql, false))

@@ -10,8 +10,8 @@ use usher_log::Partition;
 use usher_log::partition::partition_of;
 use uuid::Uuid;
 
-use super::{Checkpoints, away, number, signed};
-use crate::pool::{Cancellable, in_time, silent};
+use super::{Checkpoints, partition_column, store_error, to_bigint};
+use crate::pool::{CancellableConnection, timeout_error, with_statement_timeout};
 use crate::repair::{Generation, Rebuild};
 use crate::store::{Batch, Checkpoint, StoreError};
 
@@ -21,7 +21,7 @@ const CLEAR_TIMEOUT: Duration = Duration::from_mins(15);
 const CLEAR_EMPTY_TIMEOUT: Duration = Duration::from_secs(35);
 
 /// Each projection's tables whose primary key starts with `opening`.
-const BY_OPENING: [(&str, &[&str]); 5] = [
+const TABLES_BY_OPENING: [(&str, &[&str]); 5] = [
     (
         "booking",
         &[
@@ -65,7 +65,7 @@ const BY_OPENING: [(&str, &[&str]); 5] = [
 ];
 
 /// Tables with one row per partition.
-const BY_PARTITION: [(&str, &str); 3] = [
+const TABLES_BY_PARTITION: [(&str, &str); 3] = [
     ("analytics", "analytics.watermarks"),
     ("seat_events", "analytics.marks"),
     ("outcomes", "analytics.outcome_marks"),
@@ -111,17 +111,19 @@ impl Checkpoints {
         timeout.bind(CLEAR_TIMEOUT.as_millis().to_string()).execute(&mut *connection).await?;
         // Partitions that only the other log had lose their rows here, so their checkpoints must go too.
         let surplus = sqlx::query("DELETE FROM places WHERE projection = $1 AND partition >= $2");
-        surplus.bind(self.projection).bind(number(partitions)).execute(&mut *connection).await?;
-        let own = BY_OPENING.iter().find(|(projection, _)| *projection == self.projection);
+        surplus.bind(self.projection).bind(partition_column(partitions)).execute(&mut *connection).await?;
+        let own = TABLES_BY_OPENING.iter().find(|(projection, _)| *projection == self.projection);
         for table in own.map_or(&[][..], |(_, tables)| tables) {
             delete_openings(connection, table, partition, partitions).await?;
         }
-        if let Some((_, table)) = BY_PARTITION.iter().find(|(projection, _)| *projection == self.projection) {
+        if let Some((_, table)) =
+            TABLES_BY_PARTITION.iter().find(|(projection, _)| *projection == self.projection)
+        {
             let delete =
                 AssertSqlSafe(format!("DELETE FROM {table} WHERE partition = $1 OR partition >= $2"));
             sqlx::query(delete)
-                .bind(number(partition))
-                .bind(number(partitions))
+                .bind(partition_column(partition))
+                .bind(partition_column(partitions))
                 .execute(&mut *connection)
                 .await?;
         }
@@ -129,24 +131,29 @@ impl Checkpoints {
             "INSERT INTO rebuilds (projection, partition, generation) VALUES ($1, $2, $3)
              ON CONFLICT (projection, partition) DO UPDATE SET generation = excluded.generation",
         );
-        renew.bind(self.projection).bind(number(partition)).bind(Uuid::new_v4()).execute(connection).await?;
+        renew
+            .bind(self.projection)
+            .bind(partition_column(partition))
+            .bind(Uuid::new_v4())
+            .execute(connection)
+            .await?;
         Ok(())
     }
 
-    pub(crate) async fn delete_stop(
+    pub(crate) async fn delete_halt(
         &self,
         connection: &mut PgConnection,
         partition: Partition,
     ) -> Result<(), sqlx::Error> {
         let delete = sqlx::query("DELETE FROM stops WHERE projection = $1 AND partition = $2");
-        delete.bind(self.projection).bind(number(partition)).execute(connection).await.map(drop)
+        delete.bind(self.projection).bind(partition_column(partition)).execute(connection).await.map(drop)
     }
 }
 
 #[async_trait]
 impl Rebuild for Checkpoints {
     async fn furthest(&self, partition: Partition, _: u32) -> Result<Checkpoint, StoreError> {
-        self.get(partition).await.map_err(away)
+        self.get(partition).await.map_err(store_error)
     }
 
     async fn generations(&self, partitions: u32) -> Result<Vec<Generation>, StoreError> {
@@ -154,8 +161,8 @@ impl Rebuild for Checkpoints {
             "SELECT generation, COALESCE(rebuilding, false) FROM generate_series(0, $2 - 1) AS nth
              LEFT JOIN rebuilds ON projection = $1 AND partition = nth ORDER BY nth",
         );
-        let rows = query.bind(self.projection).bind(number(partitions)).fetch_all(&self.pool);
-        let rows = in_time(rows, identity).await.map_err(away)?;
+        let rows = query.bind(self.projection).bind(partition_column(partitions)).fetch_all(&self.pool);
+        let rows = with_statement_timeout(rows, identity).await.map_err(store_error)?;
         Ok(rows.into_iter().map(|(id, rebuilding)| Generation { id, rebuilding }).collect())
     }
 
@@ -166,9 +173,10 @@ impl Rebuild for Checkpoints {
              WHERE projection = $1 AND partition = $2 AND position = $3 AND tenure = $4 FOR SHARE
              ON CONFLICT (projection, partition) DO UPDATE SET rebuilding = excluded.rebuilding",
         );
-        let upsert = upsert.bind(self.projection).bind(number(partition));
-        let upsert = upsert.bind(signed(at.position)).bind(signed(at.cursor.tenure)).bind(rebuilding);
-        let marked = in_time(upsert.execute(&self.pool), identity).await.map_err(away)?;
+        let upsert = upsert.bind(self.projection).bind(partition_column(partition));
+        let upsert = upsert.bind(to_bigint(at.position)).bind(to_bigint(at.cursor.tenure)).bind(rebuilding);
+        let marked =
+            with_statement_timeout(upsert.execute(&self.pool), identity).await.map_err(store_error)?;
         if marked.rows_affected() == 1 { Ok(()) } else { Err(StoreError::Refused) }
     }
 
@@ -178,18 +186,18 @@ impl Rebuild for Checkpoints {
         partitions: u32,
         stale: Checkpoint,
     ) -> Result<(), StoreError> {
-        let mut held = Cancellable::acquire(&self.pool).await.map_err(away)?;
+        let mut held = CancellableConnection::acquire(&self.pool).await.map_err(store_error)?;
         let clearing = async {
             let step = Batch { partition, follows: stale, to: Checkpoint::default(), events: Vec::new() };
             let mut transaction = self.begin(&mut held.connection, &step).await?;
-            self.delete_rows(&mut transaction, partition, partitions).await.map_err(away)?;
+            self.delete_rows(&mut transaction, partition, partitions).await.map_err(store_error)?;
             if stale.position > 0 {
-                self.delete_stop(&mut transaction, partition).await.map_err(away)?;
+                self.delete_halt(&mut transaction, partition).await.map_err(store_error)?;
             }
-            transaction.commit().await.map_err(away)
+            transaction.commit().await.map_err(store_error)
         };
         let timeout = if stale.position > 0 { CLEAR_TIMEOUT } else { CLEAR_EMPTY_TIMEOUT };
-        tokio::time::timeout(timeout, clearing).await.map_err(|_| away(silent(timeout)))??;
+        tokio::time::timeout(timeout, clearing).await.map_err(|_| store_error(timeout_error(timeout)))??;
         held.release();
         Ok(())
     }

@@ -15,7 +15,7 @@ use crate::memory_store::cow_map::CowMap;
 /// How far a place in line got.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "lowercase")]
-pub enum Stage {
+pub enum FunnelStage {
     /// Into the lobby or the line.
     Joined,
     /// Its turn came.
@@ -28,12 +28,12 @@ pub enum Stage {
     Booked,
 }
 
-impl Stage {
+impl FunnelStage {
     /// All, in order.
     pub const ALL: [Self; 5] = [Self::Joined, Self::Admitted, Self::Entered, Self::Held, Self::Booked];
 
     /// The stage that a ledger entry proves.
-    pub(crate) fn of(entry: &Entry<'_>) -> Option<Self> {
+    pub(crate) fn from_entry(entry: &Entry<'_>) -> Option<Self> {
         match entry.cause {
             Cause::Held => Some(Self::Held),
             Cause::Booked { .. } => Some(Self::Booked),
@@ -55,26 +55,28 @@ pub struct OpeningFunnel {
 
 /// The course of an opening in memory.
 #[derive(Debug, Clone, Default, Serialize, Deserialize)]
-pub(crate) struct Tally {
+pub(crate) struct FunnelTracker {
     pub(crate) course: OpeningFunnel,
     /// Of those who were admitted: the crowd that only waits costs nothing.
-    stages: CowMap<Ticket, Stage>,
+    stages: CowMap<Ticket, FunnelStage>,
 }
 
-impl Tally {
+impl FunnelTracker {
     /// How far a ticket got that is there.
-    pub(crate) fn stage(&self, ticket: &Ticket) -> Stage {
-        self.stages.get(ticket).copied().unwrap_or(Stage::Joined)
+    pub(crate) fn stage(&self, ticket: &Ticket) -> FunnelStage {
+        self.stages.get(ticket).copied().unwrap_or(FunnelStage::Joined)
     }
 
-    pub(crate) fn count(&mut self, event: &Event) {
+    pub(crate) fn record_event(&mut self, event: &Event) {
         match event {
-            Event::VisitorJoined(_) => self.course.funnel[Stage::Joined as usize] += 1,
+            Event::VisitorJoined(_) => self.course.funnel[FunnelStage::Joined as usize] += 1,
             Event::TicketMoved(moved) => self.stages.insert(moved.to, self.stage(&moved.from)),
-            Event::VisitorsAdmitted(_) => event.tickets(|ticket| self.reach(*ticket, Stage::Admitted)),
-            Event::VisitorEntered(entered) => self.reach(entered.ticket, Stage::Entered),
+            Event::VisitorsAdmitted(_) => {
+                event.tickets(|ticket| self.advance_to(*ticket, FunnelStage::Admitted))
+            }
+            Event::VisitorEntered(entered) => self.advance_to(entered.ticket, FunnelStage::Entered),
             sale_events!() => {
-                ledger::entries(event, None).iter().for_each(|entry| self.count_sale(entry, event.at()))
+                ledger::entries(event, None).iter().for_each(|entry| self.record_sale(entry, event.at()))
             }
             Event::RefusalsCounted(refused) => {
                 for (reason, count) in &refused.by_reason {
@@ -85,25 +87,25 @@ impl Tally {
         }
     }
 
-    fn count_sale(&mut self, entry: &Entry<'_>, at: Timestamp) {
-        if let Some((ticket, stage)) = entry.ticket.zip(Stage::of(entry)) {
-            self.reach(ticket, stage);
+    fn record_sale(&mut self, entry: &Entry<'_>, at: Timestamp) {
+        if let Some((ticket, stage)) = entry.ticket.zip(FunnelStage::from_entry(entry)) {
+            self.advance_to(ticket, stage);
         }
         let (booked, cancelled) = entry.turnover();
         if let Some(showing) = entry.showing.filter(|_| booked + cancelled > 0) {
-            let minute = self.minute(showing, at);
+            let minute = self.minute_totals(showing, at);
             *minute = (minute.0 + booked as u64, minute.1 + cancelled as u64);
         }
     }
 
-    fn reach(&mut self, ticket: Ticket, stage: Stage) {
+    fn advance_to(&mut self, ticket: Ticket, stage: FunnelStage) {
         if ticket != Ticket::HOUSE && self.stage(&ticket) < stage {
             self.stages.insert(ticket, stage);
             self.course.funnel[stage as usize] += 1;
         }
     }
 
-    fn minute(&mut self, showing: &ShowingId, at: Timestamp) -> &mut (u64, u64) {
+    fn minute_totals(&mut self, showing: &ShowingId, at: Timestamp) -> &mut (u64, u64) {
         self.course.minutes.entry((showing.clone(), Timestamp(at.0 / 60_000 * 60_000))).or_default()
     }
 }

@@ -8,26 +8,29 @@ use usher_events::ids::{OpeningId, Ticket};
 use usher_log::record::{Offset, StoredRecord};
 use usher_log::{Log, Partition, ReadError};
 
-use super::{Details, Happened, HistoryReader, OpeningFunnel, Stage, details};
+use super::{
+    FunnelStage, HistoryDetails, HistoryEntry, HistoryReader, OpeningFunnel, for_each_ticket_detail,
+};
+pub use crate::deprecated::history_memory::*;
 use crate::page::{Page, Paging};
 use crate::queue::memory::MemoryQueues;
 use crate::store::{AsOf, ViewError};
 
 /// The visitors' history, by a log and the queue views of it.
-pub struct LoggedHistory {
+pub struct LogBackedHistory {
     /// Where it is told of whom.
     pub queues: MemoryQueues,
     /// What is told.
     pub log: Arc<dyn Log>,
 }
 
-fn unreadable(reason: impl ToString) -> ViewError {
+fn view_error(reason: impl ToString) -> ViewError {
     ViewError { view: "visitors' history", reason: reason.to_string() }
 }
 
-impl LoggedHistory {
+impl LogBackedHistory {
     /// The record at `offset`, which is there.
-    async fn record(&self, partition: Partition, offset: Offset) -> Result<StoredRecord, ReadError> {
+    async fn read_record(&self, partition: Partition, offset: Offset) -> Result<StoredRecord, ReadError> {
         let records = self.log.read(partition, offset).next().await?;
         let found = records.into_iter().find(|stored| stored.offset == offset);
         found.ok_or_else(|| ReadError::Terminal(format!("record {offset} is missing")))
@@ -35,37 +38,42 @@ impl LoggedHistory {
 }
 
 #[async_trait]
-impl HistoryReader for LoggedHistory {
+impl HistoryReader for LogBackedHistory {
     async fn of(
         &self,
         opening: &OpeningId,
         partition: Partition,
         ticket: &Ticket,
-    ) -> Result<AsOf<Vec<Happened>>, ViewError> {
+    ) -> Result<AsOf<Vec<HistoryEntry>>, ViewError> {
         let AsOf { position, takeover, value: offsets } =
-            self.queues.told_of(opening, partition, ticket).await?;
-        let mut told = Vec::with_capacity(offsets.len());
+            self.queues.history_offsets(opening, partition, ticket).await?;
+        let mut entries = Vec::with_capacity(offsets.len());
         for offset in offsets {
-            let stored = self.record(partition, offset).await.map_err(unreadable)?;
-            let event = stored.record.event().map_err(unreadable)?;
-            let mut own = Details::default();
-            details(&event, |of, details| {
+            let stored = self.read_record(partition, offset).await.map_err(view_error)?;
+            let event = stored.record.event().map_err(view_error)?;
+            let mut own = HistoryDetails::default();
+            for_each_ticket_detail(&event, |of, details| {
                 if of == ticket {
                     own = details;
                 }
             });
-            told.push(Happened { offset, at: event.at(), what: event.kind().to_owned(), details: own });
+            entries.push(HistoryEntry {
+                offset,
+                at: event.at(),
+                what: event.kind().to_owned(),
+                details: own,
+            });
         }
-        Ok(AsOf { position, takeover, value: told })
+        Ok(AsOf { position, takeover, value: entries })
     }
 
     async fn visitors(
         &self,
         opening: &OpeningId,
         partition: Partition,
-        reached: Option<Stage>,
+        reached: Option<FunnelStage>,
         paging: Paging<Ticket>,
-    ) -> Result<AsOf<Page<(Ticket, Stage)>>, ViewError> {
+    ) -> Result<AsOf<Page<(Ticket, FunnelStage)>>, ViewError> {
         self.queues.visitors(opening, partition, reached, paging).await
     }
 
@@ -74,6 +82,6 @@ impl HistoryReader for LoggedHistory {
         opening: &OpeningId,
         partition: Partition,
     ) -> Result<AsOf<OpeningFunnel>, ViewError> {
-        self.queues.course(opening, partition).await
+        self.queues.funnel(opening, partition).await
     }
 }

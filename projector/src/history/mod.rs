@@ -22,15 +22,16 @@ use crate::store::{AsOf, ViewError};
 
 #[allow(deprecated)]
 pub use crate::deprecated::Course;
-pub(crate) use funnel::Tally;
-pub use funnel::{OpeningFunnel, Stage};
+pub use crate::deprecated::history::*;
+pub(crate) use funnel::FunnelTracker;
+pub use funnel::{FunnelStage, OpeningFunnel};
 
 /// So much is told of a visitor: the newest.
-pub const TOLD: usize = 200;
+pub const MAX_HISTORY_ENTRIES: usize = 200;
 
 /// Something that happened to a ticket, or to all who wait.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Happened {
+pub struct HistoryEntry {
     /// Where the event stands.
     pub offset: Offset,
     /// When.
@@ -38,7 +39,7 @@ pub struct Happened {
     /// The event's type.
     pub what: String,
     /// What the event says of this ticket.
-    pub details: Details,
+    pub details: HistoryDetails,
 }
 
 /// Some seats of a showing.
@@ -53,7 +54,7 @@ pub struct Seats {
 /// What an event says of one ticket.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
-pub struct Details {
+pub struct HistoryDetails {
     /// What the ticket is then, where the event's type leaves it open.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub state: Option<TicketState>,
@@ -80,12 +81,12 @@ pub struct Details {
     pub reason: Option<String>,
 }
 
-impl Details {
-    fn becomes(state: TicketState) -> Self {
+impl HistoryDetails {
+    fn with_state(state: TicketState) -> Self {
         Self { state: Some(state), ..Self::default() }
     }
 
-    fn until(until: Timestamp) -> Self {
+    fn with_deadline(until: Timestamp) -> Self {
         Self { until: Some(until), ..Self::default() }
     }
 
@@ -106,53 +107,78 @@ impl Details {
 }
 
 /// Calls `each` with what an event says of each ticket that it is about; each once.
-pub(crate) fn details(event: &Event, mut each: impl FnMut(&Ticket, Details)) {
-    let mut of_seats = BTreeMap::<Ticket, Details>::new();
+pub(crate) fn for_each_ticket_detail(event: &Event, mut visit_ticket: impl FnMut(&Ticket, HistoryDetails)) {
+    let mut ledger_details = BTreeMap::<Ticket, HistoryDetails>::new();
     for entry in ledger::entries(event, None) {
         if let Some(ticket) = entry.ticket {
-            of_seats.entry(ticket).or_default().add(&entry);
+            ledger_details.entry(ticket).or_default().add(&entry);
         }
     }
-    let mut ends = |ticket: &Ticket, state| Details {
+    let mut end_details = |ticket: &Ticket, state| HistoryDetails {
         state: Some(state),
-        ..of_seats.remove(ticket).unwrap_or_default()
+        ..ledger_details.remove(ticket).unwrap_or_default()
     };
     match event {
         Event::VisitorJoined(event) => {
             let state = if event.number.is_some() { TicketState::Waiting } else { TicketState::Lobby };
-            each(&event.ticket, Details { number: event.number, ..Details::becomes(state) });
+            visit_ticket(
+                &event.ticket,
+                HistoryDetails { number: event.number, ..HistoryDetails::with_state(state) },
+            );
         }
         Event::TicketMoved(event) => {
-            each(&event.from, Details::becomes(TicketState::Left));
-            each(&event.to, Details { number: event.number, ..Details::becomes(event.state) });
+            visit_ticket(&event.from, HistoryDetails::with_state(TicketState::Left));
+            visit_ticket(
+                &event.to,
+                HistoryDetails { number: event.number, ..HistoryDetails::with_state(event.state) },
+            );
         }
-        Event::VisitorLeft(event) => each(&event.ticket, ends(&event.ticket, event.state)),
+        Event::VisitorLeft(event) => visit_ticket(&event.ticket, end_details(&event.ticket, event.state)),
         Event::VisitorsAdmitted(event) => {
             for admitted in &event.admitted {
                 let number = Some(admitted.number);
-                each(&admitted.ticket, Details { number, ..Details::until(event.enter_by) });
+                visit_ticket(
+                    &admitted.ticket,
+                    HistoryDetails { number, ..HistoryDetails::with_deadline(event.enter_by) },
+                );
             }
         }
         Event::AdmissionsExpired(event) => {
-            event.away.iter().for_each(|ticket| each(ticket, Details::becomes(TicketState::Away)));
-            event.spent.iter().for_each(|ticket| each(ticket, Details::becomes(TicketState::Spent)));
+            event
+                .away
+                .iter()
+                .for_each(|ticket| visit_ticket(ticket, HistoryDetails::with_state(TicketState::Away)));
+            event
+                .spent
+                .iter()
+                .for_each(|ticket| visit_ticket(ticket, HistoryDetails::with_state(TicketState::Spent)));
         }
-        Event::VisitorEntered(event) => each(&event.ticket, Details::until(event.leave_by)),
+        Event::VisitorEntered(event) => {
+            visit_ticket(&event.ticket, HistoryDetails::with_deadline(event.leave_by))
+        }
         Event::VisitsEnded(event) => {
-            event.visits.iter().for_each(|visit| each(&visit.ticket, ends(&visit.ticket, visit.state)));
+            event
+                .visits
+                .iter()
+                .for_each(|visit| visit_ticket(&visit.ticket, end_details(&visit.ticket, visit.state)));
         }
         Event::TicketsRemoved(event) => {
             for visit in &event.visits {
-                each(
+                visit_ticket(
                     &visit.ticket,
-                    Details { reason: Some(event.reason.clone()), ..ends(&visit.ticket, visit.state) },
+                    HistoryDetails {
+                        reason: Some(event.reason.clone()),
+                        ..end_details(&visit.ticket, visit.state)
+                    },
                 );
             }
         }
         Event::VisitorsWentAway(_) | Event::VisitorsReturned(_) | Event::VisitorWaitlisted(_) => {
-            event.tickets(|ticket| each(ticket, Details::default()));
+            event.tickets(|ticket| visit_ticket(ticket, HistoryDetails::default()));
         }
-        sale_events!() => of_seats.into_iter().for_each(|(ticket, details)| each(&ticket, details)),
+        sale_events!() => {
+            ledger_details.into_iter().for_each(|(ticket, details)| visit_ticket(&ticket, details))
+        }
         Event::LobbyClosed(_)
         | Event::DrawHeld(_)
         | Event::SourceRuled(_)
@@ -171,16 +197,16 @@ pub trait HistoryReader: Send + Sync + 'static {
         opening: &OpeningId,
         partition: Partition,
         ticket: &Ticket,
-    ) -> Result<AsOf<Vec<Happened>>, ViewError>;
+    ) -> Result<AsOf<Vec<HistoryEntry>>, ViewError>;
 
     /// The places in an opening's line, each under its last ticket and with how far it got.
     async fn visitors(
         &self,
         opening: &OpeningId,
         partition: Partition,
-        reached: Option<Stage>,
+        reached: Option<FunnelStage>,
         paging: Paging<Ticket>,
-    ) -> Result<AsOf<Page<(Ticket, Stage)>>, ViewError>;
+    ) -> Result<AsOf<Page<(Ticket, FunnelStage)>>, ViewError>;
 
     /// How an opening went so far.
     async fn course(

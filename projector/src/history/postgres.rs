@@ -11,16 +11,21 @@ use usher_events::time::Timestamp;
 use usher_log::Partition;
 use usher_reach::database::Database;
 
-use super::{Details, Happened, HistoryReader, OpeningFunnel, Stage, TOLD, details};
-use crate::answers::{decoded, page, paged, parsed, rows, ticket, with_checkpoint};
-use crate::checkpoints::{Checkpoints, signed, unsigned};
+use super::{
+    FunnelStage, HistoryDetails, HistoryEntry, HistoryReader, MAX_HISTORY_ENTRIES, OpeningFunnel,
+    for_each_ticket_detail,
+};
+use crate::checkpoints::{Checkpoints, from_bigint, to_bigint};
 use crate::page::{Page, Paging};
-use crate::store::{AsOf, Batch, Located, ViewError};
-use crate::tables::{Fault, REPORTING_INTERVAL, Tables};
+use crate::store::{AsOf, Batch, PositionedEvent, ViewError};
+use crate::tables::{REPORTING_INTERVAL, TableWriteError, Tables};
+use crate::view_queries::{
+    decode_json, decode_page, decode_rows, decode_ticket, fetch_rows, paged, with_checkpoint,
+};
 
 /// What happens to all who wait has rows under the house's ticket, which waits
 /// nowhere.
-const ALL: Ticket = Ticket::HOUSE;
+const ALL_VISITORS_TICKET: Ticket = Ticket::HOUSE;
 
 /// The visitors' history in Postgres. Cheap to clone.
 #[derive(Debug, Clone)]
@@ -35,12 +40,12 @@ impl PostgresHistory {
     }
 }
 
-fn happened(row: &PgRow) -> Result<Happened, sqlx::Error> {
+fn history_entry_from_row(row: &PgRow) -> Result<HistoryEntry, sqlx::Error> {
     // None in rows of earlier versions.
     let details: Option<&str> = row.try_get("details")?;
-    let details = details.map_or(Ok(Details::default()), serde_json::from_str);
-    Ok(Happened {
-        offset: unsigned(row.try_get("at_offset")?),
+    let details = details.map_or(Ok(HistoryDetails::default()), serde_json::from_str);
+    Ok(HistoryEntry {
+        offset: from_bigint(row.try_get("at_offset")?),
         at: Timestamp(row.try_get("at")?),
         what: row.try_get("what")?,
         details: details.map_err(|error| sqlx::Error::Decode(Box::new(error)))?,
@@ -54,7 +59,7 @@ impl HistoryReader for PostgresHistory {
         opening: &OpeningId,
         partition: Partition,
         ticket: &Ticket,
-    ) -> Result<AsOf<Vec<Happened>>, ViewError> {
+    ) -> Result<AsOf<Vec<HistoryEntry>>, ViewError> {
         let query = with_checkpoint!(
             "history",
             "SELECT true AS found, at_offset, at, what, details::text AS details FROM ticket_history
@@ -63,12 +68,14 @@ impl HistoryReader for PostgresHistory {
              ORDER BY at_offset DESC LIMIT $5"
         );
         let query = query.bind(partition.cast_signed()).bind(opening.as_str()).bind(ticket.0.to_vec());
-        let query = query.bind(ALL.0.to_vec()).bind(i64::try_from(TOLD).unwrap_or(i64::MAX));
-        let found = rows(&self.checkpoints.pool, query).await?;
-        decoded(found, |rows| {
-            let mut told = rows.iter().map(happened).collect::<Result<Vec<_>, _>>()?;
-            told.sort_by_key(|happened| happened.offset);
-            Ok(told)
+        let query = query
+            .bind(ALL_VISITORS_TICKET.0.to_vec())
+            .bind(i64::try_from(MAX_HISTORY_ENTRIES).unwrap_or(i64::MAX));
+        let found = fetch_rows(&self.checkpoints.pool, query).await?;
+        decode_rows(found, |rows| {
+            let mut entries = rows.iter().map(history_entry_from_row).collect::<Result<Vec<_>, _>>()?;
+            entries.sort_by_key(|happened| happened.offset);
+            Ok(entries)
         })
     }
 
@@ -76,9 +83,9 @@ impl HistoryReader for PostgresHistory {
         &self,
         opening: &OpeningId,
         partition: Partition,
-        reached: Option<Stage>,
+        reached: Option<FunnelStage>,
         paging: Paging<Ticket>,
-    ) -> Result<AsOf<Page<(Ticket, Stage)>>, ViewError> {
+    ) -> Result<AsOf<Page<(Ticket, FunnelStage)>>, ViewError> {
         let query = paged!(
             "analytics",
             "ticket" > "$4",
@@ -88,10 +95,12 @@ impl HistoryReader for PostgresHistory {
              ) AS staged WHERE $5 IS NULL OR stage = $5"
         );
         let query =
-            query.bind(partition.cast_signed()).bind(opening.as_str()).bind(signed(paging.limit as u64));
+            query.bind(partition.cast_signed()).bind(opening.as_str()).bind(to_bigint(paging.limit as u64));
         let query = query.bind(paging.behind.map(|last| last.0)).bind(reached.map(|stage| stage as i32));
-        let place = |row: &PgRow| Ok((ticket(row)?, Stage::ALL[row.try_get::<i32, _>("stage")? as usize]));
-        page(rows(&self.checkpoints.pool, query).await?, paging, place, |(ticket, _)| *ticket)
+        let place = |row: &PgRow| {
+            Ok((decode_ticket(row)?, FunnelStage::ALL[row.try_get::<i32, _>("stage")? as usize]))
+        };
+        decode_page(fetch_rows(&self.checkpoints.pool, query).await?, paging, place, |(ticket, _)| *ticket)
     }
 
     async fn course(
@@ -113,12 +122,12 @@ impl HistoryReader for PostgresHistory {
                   ) AS sold) AS minutes"
         );
         let query = query.bind(partition.cast_signed()).bind(opening.as_str());
-        decoded(rows(&self.checkpoints.pool, query).await?, |rows| {
+        decode_rows(fetch_rows(&self.checkpoints.pool, query).await?, |rows| {
             let row = rows.first().ok_or(sqlx::Error::RowNotFound)?;
             Ok(OpeningFunnel {
-                funnel: row.try_get::<[i64; 5], _>("funnel")?.map(unsigned),
-                refusals: parsed(row.try_get("refusals")?)?,
-                minutes: parsed::<Vec<_>>(row.try_get("minutes")?)?.into_iter().collect(),
+                funnel: row.try_get::<[i64; 5], _>("funnel")?.map(from_bigint),
+                refusals: decode_json(row.try_get("refusals")?)?,
+                minutes: decode_json::<Vec<_>>(row.try_get("minutes")?)?.into_iter().collect(),
             })
         })
     }
@@ -126,25 +135,30 @@ impl HistoryReader for PostgresHistory {
 
 /// Columns of new rows.
 #[derive(Default)]
-struct Rows<'a> {
+struct HistoryColumns<'a> {
     openings: Vec<&'a str>,
     tickets: Vec<Vec<u8>>,
     offsets: Vec<i64>,
     times: Vec<i64>,
-    whats: Vec<&'a str>,
+    event_types: Vec<&'a str>,
     details: Vec<String>,
     for_all: Vec<bool>,
 }
 
-impl<'a> Rows<'a> {
-    fn add(&mut self, located: &'a Located, ticket: &Ticket, details: &Details) -> Result<(), Fault> {
+impl<'a> HistoryColumns<'a> {
+    fn add(
+        &mut self,
+        located: &'a PositionedEvent,
+        ticket: &Ticket,
+        details: &HistoryDetails,
+    ) -> Result<(), TableWriteError> {
         let event: &Event = &located.event;
         self.details.push(serde_json::to_string(details)?);
         self.openings.push(located.opening.as_str());
         self.tickets.push(ticket.0.to_vec());
-        self.offsets.push(signed(located.offset));
+        self.offsets.push(to_bigint(located.offset));
         self.times.push(event.at().0);
-        self.whats.push(event.kind());
+        self.event_types.push(event.kind());
         self.for_all.push(event.concerns_all());
         Ok(())
     }
@@ -159,31 +173,39 @@ impl Tables for PostgresHistory {
         &self.checkpoints
     }
 
-    async fn write(&self, connection: &mut PgConnection, batch: &Batch) -> Result<(), Fault> {
-        insert(connection, batch, "ON CONFLICT DO NOTHING").await
+    async fn write_in_transaction(
+        &self,
+        connection: &mut PgConnection,
+        batch: &Batch,
+    ) -> Result<(), TableWriteError> {
+        insert_history(connection, batch, "ON CONFLICT DO NOTHING").await
     }
 
-    async fn write_optimistically(&self, connection: &mut PgConnection, batch: &Batch) -> Result<(), Fault> {
-        insert(connection, batch, "").await
+    async fn write_optimistically(
+        &self,
+        connection: &mut PgConnection,
+        batch: &Batch,
+    ) -> Result<(), TableWriteError> {
+        insert_history(connection, batch, "").await
     }
 }
 
-async fn insert(
+async fn insert_history(
     connection: &mut PgConnection,
     batch: &Batch,
     on_conflict: &'static str,
-) -> Result<(), Fault> {
-    let (mut rows, mut fault) = (Rows::default(), None);
+) -> Result<(), TableWriteError> {
+    let (mut rows, mut first_error) = (HistoryColumns::default(), None);
     for located in &batch.events {
-        details(&located.event, |ticket, details| {
-            fault = rows.add(located, ticket, &details).err().or(fault.take());
+        for_each_ticket_detail(&located.event, |ticket, details| {
+            first_error = rows.add(located, ticket, &details).err().or(first_error.take());
         });
         if located.event.concerns_all() {
-            rows.add(located, &ALL, &Details::default())?;
+            rows.add(located, &ALL_VISITORS_TICKET, &HistoryDetails::default())?;
         }
     }
-    if let Some(fault) = fault {
-        return Err(fault);
+    if let Some(first_error) = first_error {
+        return Err(first_error);
     }
     if !rows.openings.is_empty() {
         let insert = sqlx::query(AssertSqlSafe(format!(
@@ -194,7 +216,7 @@ async fn insert(
              {on_conflict}"
         )));
         let insert = insert.bind(&rows.openings[..]).bind(&rows.tickets[..]).bind(&rows.offsets[..]);
-        let insert = insert.bind(&rows.times[..]).bind(&rows.whats[..]).bind(&rows.details[..]);
+        let insert = insert.bind(&rows.times[..]).bind(&rows.event_types[..]).bind(&rows.details[..]);
         insert.bind(&rows.for_all[..]).execute(connection).await?;
     }
     Ok(())

@@ -12,11 +12,11 @@ use serde::ser::SerializeSeq;
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
 /// The index of a map with up to this many pairs has one shard.
-const FEW: usize = 1_024;
+const MAX_UNSHARDED_LEN: usize = 1_024;
 /// A larger one has this many, each of which is copied or grown in some microseconds.
-const SHARDS: usize = 256;
+const INDEX_SHARDS: usize = 256;
 /// Pairs per chunk.
-const CHUNK: usize = 256;
+const PAIRS_PER_CHUNK: usize = 256;
 
 /// A map in pieces. The pairs are in a dense list, because a hash table is up to half empty, and so that inserting
 /// after a copy was taken duplicates only the index.
@@ -36,8 +36,8 @@ impl<K, V> Default for CowMap<K, V> {
     }
 }
 
-fn pair<K, V>(chunks: &[Arc<Vec<(K, V)>>], position: u32) -> &(K, V) {
-    &chunks[position as usize / CHUNK][position as usize % CHUNK]
+fn pair_at<K, V>(chunks: &[Arc<Vec<(K, V)>>], position: u32) -> &(K, V) {
+    &chunks[position as usize / PAIRS_PER_CHUNK][position as usize % PAIRS_PER_CHUNK]
 }
 
 impl<K: Debug, V: Debug> Debug for CowMap<K, V> {
@@ -48,7 +48,7 @@ impl<K: Debug, V: Debug> Debug for CowMap<K, V> {
 
 impl<K, V> CowMap<K, V> {
     pub(crate) fn len(&self) -> usize {
-        self.chunks.last().map_or(0, |last| (self.chunks.len() - 1) * CHUNK + last.len())
+        self.chunks.last().map_or(0, |last| (self.chunks.len() - 1) * PAIRS_PER_CHUNK + last.len())
     }
 
     pub(crate) fn iter(&self) -> impl Iterator<Item = (&K, &V)> {
@@ -65,10 +65,10 @@ impl<K: Clone + Eq + Hash, V: Clone> CowMap<K, V> {
     /// With room for so many.
     pub(crate) fn with_capacity(capacity: usize) -> Self {
         let mut map = Self::default();
-        if capacity > FEW {
+        if capacity > MAX_UNSHARDED_LEN {
             // Some shards get more than others.
-            let each = capacity / SHARDS + capacity / SHARDS / 8;
-            map.shards = (0..SHARDS).map(|_| Arc::new(HashTable::with_capacity(each))).collect();
+            let each = capacity / INDEX_SHARDS + capacity / INDEX_SHARDS / 8;
+            map.shards = (0..INDEX_SHARDS).map(|_| Arc::new(HashTable::with_capacity(each))).collect();
         }
         map
     }
@@ -76,26 +76,27 @@ impl<K: Clone + Eq + Hash, V: Clone> CowMap<K, V> {
     /// The key's shard and hash.
     fn locate(&self, key: &K) -> (usize, u64) {
         let hash = self.hasher.hash_one(key);
-        (if self.shards.len() == 1 { 0 } else { (hash >> 32) as usize % SHARDS }, hash)
+        (if self.shards.len() == 1 { 0 } else { (hash >> 32) as usize % INDEX_SHARDS }, hash)
     }
 
     fn position(&self, key: &K) -> Option<u32> {
         let (shard, hash) = self.locate(key);
-        self.shards[shard].find(hash, |position| pair(&self.chunks, *position).0 == *key).copied()
+        self.shards[shard].find(hash, |position| pair_at(&self.chunks, *position).0 == *key).copied()
     }
 
     fn pair_mut(&mut self, position: u32) -> &mut (K, V) {
-        &mut Arc::make_mut(&mut self.chunks[position as usize / CHUNK])[position as usize % CHUNK]
+        &mut Arc::make_mut(&mut self.chunks[position as usize / PAIRS_PER_CHUNK])
+            [position as usize % PAIRS_PER_CHUNK]
     }
 
-    fn index(&mut self, position: u32) {
-        let (shard, hash) = self.locate(&pair(&self.chunks, position).0);
-        let rehash = |position: &u32| self.hasher.hash_one(&pair(&self.chunks, *position).0);
+    fn add_to_index(&mut self, position: u32) {
+        let (shard, hash) = self.locate(&pair_at(&self.chunks, position).0);
+        let rehash = |position: &u32| self.hasher.hash_one(&pair_at(&self.chunks, *position).0);
         Arc::make_mut(&mut self.shards[shard]).insert_unique(hash, position, rehash);
     }
 
-    fn unindex(&mut self, position: u32) {
-        let (shard, hash) = self.locate(&pair(&self.chunks, position).0);
+    fn remove_from_index(&mut self, position: u32) {
+        let (shard, hash) = self.locate(&pair_at(&self.chunks, position).0);
         if let Ok(entry) = Arc::make_mut(&mut self.shards[shard]).find_entry(hash, |other| *other == position)
         {
             entry.remove();
@@ -103,7 +104,7 @@ impl<K: Clone + Eq + Hash, V: Clone> CowMap<K, V> {
     }
 
     pub(crate) fn get(&self, key: &K) -> Option<&V> {
-        Some(&pair(&self.chunks, self.position(key)?).1)
+        Some(&pair_at(&self.chunks, self.position(key)?).1)
     }
 
     pub(crate) fn contains_key(&self, key: &K) -> bool {
@@ -120,28 +121,28 @@ impl<K: Clone + Eq + Hash, V: Clone> CowMap<K, V> {
             return;
         }
         let len = self.len();
-        if len == FEW && self.shards.len() == 1 {
-            self.shards = Self::with_capacity(FEW + 1).shards;
-            (0..FEW as u32).for_each(|position| self.index(position));
+        if len == MAX_UNSHARDED_LEN && self.shards.len() == 1 {
+            self.shards = Self::with_capacity(MAX_UNSHARDED_LEN + 1).shards;
+            (0..MAX_UNSHARDED_LEN as u32).for_each(|position| self.add_to_index(position));
         }
-        if len.is_multiple_of(CHUNK) {
-            self.chunks.push(Arc::new(Vec::with_capacity(len.min(CHUNK))));
+        if len.is_multiple_of(PAIRS_PER_CHUNK) {
+            self.chunks.push(Arc::new(Vec::with_capacity(len.min(PAIRS_PER_CHUNK))));
         }
-        Arc::make_mut(&mut self.chunks[len / CHUNK]).push((key, value));
-        self.index(len as u32);
+        Arc::make_mut(&mut self.chunks[len / PAIRS_PER_CHUNK]).push((key, value));
+        self.add_to_index(len as u32);
     }
 
     /// The last pair fills the gap.
     pub(crate) fn remove(&mut self, key: &K) {
         let Some(gap) = self.position(key) else { return };
         let last = self.len() as u32 - 1;
-        self.unindex(gap);
-        self.unindex(last);
-        let moved = Arc::make_mut(&mut self.chunks[last as usize / CHUNK]).pop();
+        self.remove_from_index(gap);
+        self.remove_from_index(last);
+        let moved = Arc::make_mut(&mut self.chunks[last as usize / PAIRS_PER_CHUNK]).pop();
         self.chunks.pop_if(|chunk| chunk.is_empty());
         if let Some(moved) = moved.filter(|_| gap != last) {
             *self.pair_mut(gap) = moved;
-            self.index(gap);
+            self.add_to_index(gap);
         }
     }
 }

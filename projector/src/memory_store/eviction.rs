@@ -6,9 +6,9 @@ use std::time::Duration;
 use tokio::time::{Instant, MissedTickBehavior, interval_at};
 use tokio_util::sync::CancellationToken;
 use tracing::warn;
-use usher_shelf::{Fault, Shelf};
+use usher_shelf::{SpillError, SpillFile};
 
-use super::{MemoryStore, Part};
+use super::{MemoryStore, OpeningView};
 use crate::booking::memory::MemoryBookings;
 use crate::queue::memory::MemoryQueues;
 
@@ -16,26 +16,28 @@ use crate::queue::memory::MemoryQueues;
 const LOG_TARGET: &str = "usher_projector::lanes::rest";
 
 /// How often to look which openings were not needed.
-const LOOK_EVERY: Duration = Duration::from_secs(60);
+const EVICTION_INTERVAL: Duration = Duration::from_secs(60);
 
-impl<P: Part> MemoryStore<P> {
+impl<P: OpeningView> MemoryStore<P> {
     /// Puts those openings on `shelf` that are over and were not needed since
     /// the last look. Blocks; who asks or writes does not wait.
-    pub(crate) fn evict(&self, shelf: &Shelf) -> Result<(), Fault> {
+    pub(crate) fn evict(&self, spill_file: &SpillFile) -> Result<(), SpillError> {
         for state in self.partitions.iter() {
             let found: Vec<_> = {
                 let state = state.read();
-                let over = state.openings.iter().filter(|(opening, _)| !state.current.contains(*opening));
-                over.filter_map(|(opening, stored)| Some((opening.clone(), stored.look()?))).collect()
+                let closed = state.openings.iter().filter(|(opening, _)| !state.current.contains(*opening));
+                closed
+                    .filter_map(|(opening, stored)| Some((opening.clone(), stored.eviction_candidate()?)))
+                    .collect()
             };
-            for (opening, (part, shelved)) in found {
-                let shelved = match shelved {
-                    Some(shelved) => shelved,
-                    None => part.put(shelf, &self.common)?,
+            for (opening, (view, handle)) in found {
+                let handle = match handle {
+                    Some(handle) => handle,
+                    None => view.spill(spill_file, &self.shared)?,
                 };
                 let mut state = state.write();
                 if let Some(stored) = state.openings.get_mut(&opening) {
-                    stored.evict(&part, shelved);
+                    stored.evict(&view, handle);
                 }
                 // What is large is let go of when nobody waits for it.
                 drop(state);
@@ -48,29 +50,29 @@ impl<P: Part> MemoryStore<P> {
 /// Looks after views in memory until told to stop: openings that are over rest
 /// in a file in `directory`, and snapshots are taken where much is new. Where
 /// nothing can be written, all stays in memory.
-pub async fn look_after(
+pub async fn run_maintenance(
     queues: MemoryQueues,
     bookings: MemoryBookings,
     directory: PathBuf,
     stop: CancellationToken,
 ) {
-    let mut looks = interval_at(Instant::now() + LOOK_EVERY, LOOK_EVERY);
-    looks.set_missed_tick_behavior(MissedTickBehavior::Delay);
-    let (mut shelf, mut told) = (None, false);
-    while stop.run_until_cancelled(looks.tick()).await.is_some() {
-        let looked = async {
-            shelf = Some(evict(&queues, &bookings, shelf.take(), &directory).await?);
-            queues.look().await?;
-            bookings.look().await
+    let mut ticks = interval_at(Instant::now() + EVICTION_INTERVAL, EVICTION_INTERVAL);
+    ticks.set_missed_tick_behavior(MissedTickBehavior::Delay);
+    let (mut spill_file, mut logged) = (None, false);
+    while stop.run_until_cancelled(ticks.tick()).await.is_some() {
+        let pass = async {
+            spill_file = Some(evict(&queues, &bookings, spill_file.take(), &directory).await?);
+            queues.take_due_snapshots().await?;
+            bookings.take_due_snapshots().await
         };
-        match looked.await {
-            Ok(()) => told = false,
-            Err(fault) if !told => {
+        match pass.await {
+            Ok(()) => logged = false,
+            Err(fault) if !logged => {
                 warn!(
                     target: LOG_TARGET, directory = %directory.display(), %fault,
                     "cannot evict views to disk; keeping them in memory"
                 );
-                told = true;
+                logged = true;
             }
             Err(_) => {}
         }
@@ -80,28 +82,28 @@ pub async fn look_after(
 async fn evict(
     queues: &MemoryQueues,
     bookings: &MemoryBookings,
-    shelf: Option<Shelf>,
+    spill_file: Option<SpillFile>,
     directory: &Path,
-) -> Result<Shelf, Fault> {
+) -> Result<SpillFile, SpillError> {
     let (queues, bookings, directory) = (queues.clone(), bookings.clone(), directory.to_owned());
     let evicting = tokio::task::spawn_blocking(move || {
-        let shelf = match shelf {
-            Some(shelf) => shelf,
+        let spill_file = match spill_file {
+            Some(spill_file) => spill_file,
             None => {
                 std::fs::create_dir_all(&directory)?;
-                Shelf::passing(&directory)?
+                SpillFile::temporary(&directory)?
             }
         };
-        queues.evict(&shelf)?;
-        bookings.evict(&shelf)?;
-        Ok(shelf)
+        queues.evict(&spill_file)?;
+        bookings.evict(&spill_file)?;
+        Ok(spill_file)
     });
     evicting.await.map_err(std::io::Error::other)?
 }
 
 /// Takes the last snapshots of views that nobody changes any more.
-pub async fn end(queues: &MemoryQueues, bookings: &MemoryBookings) {
-    let (queues, bookings) = tokio::join!(queues.end(), bookings.end());
+pub async fn take_final_snapshots(queues: &MemoryQueues, bookings: &MemoryBookings) {
+    let (queues, bookings) = tokio::join!(queues.take_final_snapshots(), bookings.take_final_snapshots());
     if let Err(fault) = queues.and(bookings) {
         warn!(
             target: LOG_TARGET, %fault,

@@ -8,16 +8,16 @@ use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 use tracing::{info, warn};
-use usher_events::background::in_turn;
+use usher_events::background::run_exclusively;
 use usher_events::ids::{Hash, OpeningId};
 use usher_log::record::Offset;
-use usher_log::tenure::Stamp;
+use usher_log::tenure::FencingToken;
 use usher_log::{Log, Partition, ReadError};
-use usher_shelf::{Fault, Shelf, Shelved, snapshot};
+use usher_shelf::{SpillError, SpillFile, SpillHandle, snapshot};
 
-use super::stored::Stored;
-use super::{MemoryStore, Part, PartitionState};
-use crate::stops::Stops;
+use super::stored::OpeningSlot;
+use super::{MemoryStore, OpeningView, PartitionState};
+use crate::halt_state::HaltState;
 use crate::store::{Checkpoint, StoreError};
 
 /// Differs from the module path because operators' log filters match on it.
@@ -29,18 +29,18 @@ pub const VERSION: u32 = 6;
 
 /// While the process runs, fewer new records than these are worth no snapshot:
 /// a start reads them in some tenths of a second.
-const WORTH: u64 = 100_000;
+const MIN_NEW_RECORDS: u64 = 100_000;
 /// Reading a record of the log takes about as long as writing so many bytes.
 const BYTES_PER_RECORD: u64 = 10_000;
 
 /// Where views in memory have their snapshots, and the log that they are of.
 #[derive(Clone)]
-pub(crate) struct Snapshots {
+pub(crate) struct SnapshotStore {
     pub(crate) directory: PathBuf,
     pub(crate) log: Arc<dyn Log>,
 }
 
-impl std::fmt::Debug for Snapshots {
+impl std::fmt::Debug for SnapshotStore {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         f.debug_tuple("Snapshots").field(&self.directory).finish()
     }
@@ -48,43 +48,43 @@ impl std::fmt::Debug for Snapshots {
 
 /// The last snapshot of a partition.
 #[derive(Debug, Clone, Copy, Default)]
-pub(super) struct Taken {
+pub(super) struct LastSnapshot {
     position: Offset,
     bytes: u64,
 }
 
 /// When a snapshot is taken.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum When {
+pub(crate) enum SnapshotTrigger {
     /// Others use the processor and the disk, too.
-    Running,
+    Periodic,
     /// The process ends.
-    Ending,
+    Shutdown,
 }
 
-impl Taken {
+impl LastSnapshot {
     /// Whether a start from `position` is so much faster that it is worth it.
-    fn is_old(self, position: Offset, when: When) -> bool {
+    fn is_outdated(self, position: Offset, trigger: SnapshotTrigger) -> bool {
         let new = position.saturating_sub(self.position);
-        let enough = if when == When::Running { WORTH } else { 1 };
+        let enough = if trigger == SnapshotTrigger::Periodic { MIN_NEW_RECORDS } else { 1 };
         new >= enough && new.saturating_mul(BYTES_PER_RECORD) >= self.bytes
     }
 }
 
 /// What a start reads of a snapshot.
 #[derive(Debug, Serialize, Deserialize)]
-struct Index<B> {
+struct SnapshotIndex<B> {
     checkpoint: Checkpoint,
     /// The record before that checkpoint, to know the log by.
-    last: Stamp,
-    stops: Stops,
-    openings: Vec<Written<B>>,
+    last: FencingToken,
+    stops: HaltState,
+    openings: Vec<SnapshotEntry<B>>,
     /// What the openings have in common.
     common: Vec<(Hash, usher_shelf::Extent)>,
 }
 
 #[derive(Debug, Serialize, Deserialize)]
-struct Written<B> {
+struct SnapshotEntry<B> {
     opening: OpeningId,
     is_current: bool,
     brief: B,
@@ -92,55 +92,64 @@ struct Written<B> {
 }
 
 /// A partition as it was at a position.
-struct Moment<P: Part> {
+struct CapturedPartition<P: OpeningView> {
     checkpoint: Checkpoint,
-    stops: Stops,
-    openings: Vec<(OpeningId, bool, Known<P>)>,
+    stops: HaltState,
+    openings: Vec<(OpeningId, bool, CapturedOpening<P>)>,
 }
 
 /// An opening as it was: shared with the view, until something happens to it.
-enum Known<P: Part> {
-    Here(Arc<P>),
-    Shelved(P::Brief, Shelved),
+enum CapturedOpening<P: OpeningView> {
+    Resident(Arc<P>),
+    Spilled(P::Summary, SpillHandle),
 }
 
-impl<P: Part> Moment<P> {
-    fn of(state: &PartitionState<P>) -> Self {
-        let known = |(opening, stored): (&OpeningId, &Stored<P>)| {
-            let known = match (stored.part(), stored.written()) {
-                (Some(part), None) => Known::Here(Arc::clone(part)),
-                (_, Some(shelved)) => Known::Shelved(stored.brief().clone(), shelved.clone()),
+impl<P: OpeningView> CapturedPartition<P> {
+    fn capture(state: &PartitionState<P>) -> Self {
+        let captured_opening = |(opening, stored): (&OpeningId, &OpeningSlot<P>)| {
+            let captured_opening = match (stored.view(), stored.up_to_date_handle()) {
+                (Some(part), None) => CapturedOpening::Resident(Arc::clone(part)),
+                (_, Some(handle)) => CapturedOpening::Spilled(stored.summary().clone(), handle.clone()),
                 (None, None) => return None,
             };
-            Some((opening.clone(), state.current.contains(opening), known))
+            Some((opening.clone(), state.current.contains(opening), captured_opening))
         };
-        let openings = state.openings.iter().filter_map(known).collect();
-        Self { checkpoint: state.checkpoint, stops: state.stops.clone(), openings }
+        let openings = state.openings.iter().filter_map(captured_opening).collect();
+        Self { checkpoint: state.checkpoint, stops: state.halt_state.clone(), openings }
     }
 
-    fn write(self, last: Stamp, common: &P::Common, shelf: &Shelf) -> Result<Index<P::Brief>, Fault> {
+    fn write(
+        self,
+        last: FencingToken,
+        common: &P::Shared,
+        spill_file: &SpillFile,
+    ) -> Result<SnapshotIndex<P::Summary>, SpillError> {
         let mut openings = Vec::with_capacity(self.openings.len());
-        for (opening, is_current, known) in self.openings {
-            let (brief, shelved) = match known {
-                Known::Here(part) => (part.brief().clone(), shelf.put(&*part)?),
-                Known::Shelved(brief, shelved) => (brief, shelf.copy(&shelved)?),
+        for (opening, is_current, captured_opening) in self.openings {
+            let (brief, handle) = match captured_opening {
+                CapturedOpening::Resident(part) => (part.summary().clone(), spill_file.put(&*part)?),
+                CapturedOpening::Spilled(brief, handle) => (brief, spill_file.copy(&handle)?),
             };
-            openings.push(Written { opening, is_current, brief, at: shelved.extent() });
+            openings.push(SnapshotEntry { opening, is_current, brief, at: handle.extent() });
             std::thread::yield_now();
         }
-        let common = P::put_common(openings.iter().map(|written| &written.brief), common, shelf)?;
-        Ok(Index { checkpoint: self.checkpoint, last, stops: self.stops, openings, common })
+        let common = P::write_shared(openings.iter().map(|written| &written.brief), common, spill_file)?;
+        Ok(SnapshotIndex { checkpoint: self.checkpoint, last, stops: self.stops, openings, common })
     }
 }
 
-impl Snapshots {
-    fn file<P: Part>(&self, partition: Partition) -> PathBuf {
+impl SnapshotStore {
+    fn file<P: OpeningView>(&self, partition: Partition) -> PathBuf {
         self.directory.join(format!("{}-{partition}.snapshot", P::NAME))
     }
 
     /// What is known of the record before `position`; none where the log has no
     /// such record.
-    async fn before(&self, partition: Partition, position: Offset) -> Result<Option<Stamp>, ReadError> {
+    async fn token_before(
+        &self,
+        partition: Partition,
+        position: Offset,
+    ) -> Result<Option<FencingToken>, ReadError> {
         let Some(last) = position.checked_sub(1) else { return Ok(None) };
         if self.log.end(partition).await? < position {
             return Ok(None);
@@ -166,45 +175,48 @@ fn unavailable(error: impl ToString) -> StoreError {
     StoreError::Unavailable(error.to_string())
 }
 
-fn version<P: Part>() -> String {
+fn version<P: OpeningView>() -> String {
     format!("{} {VERSION}", P::NAME)
 }
 
-impl<P: Part> MemoryStore<P> {
+impl<P: OpeningView> MemoryStore<P> {
     /// Takes a snapshot of each partition that is worth it.
-    pub(crate) async fn take_snapshots(&self, when: When) -> Result<(), Fault> {
+    pub(crate) async fn take_snapshots(&self, trigger: SnapshotTrigger) -> Result<(), SpillError> {
         let Some(snapshots) = &self.snapshots else { return Ok(()) };
         for (partition, state) in (0u32..).zip(self.partitions.iter()) {
-            let moment = {
+            let captured = {
                 let state = state.read();
-                let is_due = state.whole().is_ok() && state.taken.is_old(state.checkpoint.position, when);
-                is_due.then(|| Moment::of(&state))
+                let is_due = state.require_complete().is_ok()
+                    && state.last_snapshot.is_outdated(state.checkpoint.position, trigger);
+                is_due.then(|| CapturedPartition::capture(&state))
             };
-            let Some(moment) = moment else { continue };
+            let Some(captured) = captured else { continue };
             // Who cannot read the log now takes one later.
-            let Ok(Some(last)) = snapshots.before(partition, moment.checkpoint.position).await else {
+            let Ok(Some(last)) = snapshots.token_before(partition, captured.checkpoint.position).await else {
                 continue;
             };
             let (file, common, position) =
-                (snapshots.file::<P>(partition), Arc::clone(&self.common), moment.checkpoint.position);
+                (snapshots.file::<P>(partition), Arc::clone(&self.shared), captured.checkpoint.position);
             let writing = tokio::task::spawn_blocking(move || {
-                in_turn(|| {
+                run_exclusively(|| {
                     if let Some(directory) = file.parent() {
                         std::fs::create_dir_all(directory)?;
                     }
-                    snapshot::write(&file, &version::<P>(), |shelf| moment.write(last, &common, shelf))?;
-                    Ok::<_, Fault>(std::fs::metadata(&file)?.len())
+                    snapshot::write(&file, &version::<P>(), |spill_file| {
+                        captured.write(last, &common, spill_file)
+                    })?;
+                    Ok::<_, SpillError>(std::fs::metadata(&file)?.len())
                 })
             });
             let bytes = match writing.await.map_err(std::io::Error::other)? {
                 Ok(bytes) => bytes,
-                Err(fault @ (Fault::Damaged | Fault::Decode(_))) => {
-                    drop(self.begin_anew(partition, &fault));
+                Err(fault @ (SpillError::Damaged | SpillError::Decode(_))) => {
+                    drop(self.reset_partition(partition, &fault));
                     continue;
                 }
                 Err(fault) => return Err(fault),
             };
-            state.write().taken = Taken { position, bytes };
+            state.write().last_snapshot = LastSnapshot { position, bytes };
         }
         Ok(())
     }
@@ -214,20 +226,20 @@ impl<P: Part> MemoryStore<P> {
     pub(crate) async fn resume(&self, partition: Partition) -> Result<(), StoreError> {
         let Some(snapshots) = &self.snapshots else { return Ok(()) };
         // One that is made anew had something that could not be read.
-        if self.write(partition, |state| Ok(state.checkpoint.position > 0 || state.stood > 0))? {
+        if self.write(partition, |state| Ok(state.checkpoint.position > 0 || state.rebuild_until > 0))? {
             return Ok(());
         }
         let file = snapshots.file::<P>(partition);
         let path = file.clone();
-        let read = move || -> Result<(Index<P::Brief>, Shelf, u64), Fault> {
+        let read = move || -> Result<(SnapshotIndex<P::Summary>, SpillFile, u64), SpillError> {
             remove_unfinished(&path)?;
-            let (index, shelf) = snapshot::read(&path, &version::<P>())?;
-            Ok((index, shelf, std::fs::metadata(&path)?.len()))
+            let (index, spill_file) = snapshot::read(&path, &version::<P>())?;
+            Ok((index, spill_file, std::fs::metadata(&path)?.len()))
         };
         let read = tokio::task::spawn_blocking(read).await.map_err(unavailable)?;
-        let (index, shelf, bytes) = match read {
+        let (index, spill_file, bytes) = match read {
             Ok(read) => read,
-            Err(Fault::File(fault)) if fault.kind() == ErrorKind::NotFound => return Ok(()),
+            Err(SpillError::File(fault)) if fault.kind() == ErrorKind::NotFound => return Ok(()),
             Err(fault) => {
                 info!(
                     target: LOG_TARGET, file = %file.display(), %fault,
@@ -236,24 +248,26 @@ impl<P: Part> MemoryStore<P> {
                 return Ok(());
             }
         };
-        let before = snapshots.before(partition, index.checkpoint.position).await;
+        let before = snapshots.token_before(partition, index.checkpoint.position).await;
         if before.map_err(unavailable)? != Some(index.last) {
             warn!(target: LOG_TARGET, file = %file.display(), "ignoring a snapshot from a different log");
             return Ok(());
         }
-        P::know_common(&self.common, index.common, &shelf);
-        let taken = Taken { position: index.checkpoint.position, bytes };
+        P::register_shared(&self.shared, index.common, &spill_file);
+        let taken = LastSnapshot { position: index.checkpoint.position, bytes };
         let mut state = PartitionState {
             checkpoint: index.checkpoint,
-            stops: index.stops,
-            taken,
+            halt_state: index.stops,
+            last_snapshot: taken,
             ..PartitionState::default()
         };
-        for Written { opening, is_current, brief, at } in index.openings {
+        for SnapshotEntry { opening, is_current, brief, at } in index.openings {
             if is_current {
                 state.current.insert(opening.clone());
             }
-            state.openings.insert(opening, Stored::Evicted { brief, shelved: shelf.at(at) });
+            state
+                .openings
+                .insert(opening, OpeningSlot::Evicted { summary: brief, spilled: spill_file.at(at) });
         }
         let current = state.current.clone();
         self.write(partition, |begun| {
@@ -262,7 +276,7 @@ impl<P: Part> MemoryStore<P> {
         })?;
         // They are needed at once. Those that are over wait until somebody asks.
         for opening in current {
-            if self.wake(&opening, partition).await.is_err() {
+            if self.ensure_resident(&opening, partition).await.is_err() {
                 // The view begins anew.
                 break;
             }

@@ -7,9 +7,9 @@ use usher_events::time::Timestamp;
 use usher_log::Partition;
 use usher_reach::database::Database;
 
-use super::{End, Progress, ProgressReader};
-use crate::checkpoints::{unreadable, unsigned};
-use crate::pool::in_time;
+use super::{EndOffset, Progress, ProgressReader};
+use crate::checkpoints::{from_bigint, view_error};
+use crate::pool::with_statement_timeout;
 use crate::queue::redis::RedisQueues;
 use crate::store::ViewError;
 
@@ -31,9 +31,9 @@ impl ProgressReader for StoredProgress {
         let query = sqlx::query_scalar(
             "SELECT projection FROM log_ends WHERE partition = $1 AND deferred_until > now() ORDER BY projection",
         );
-        let asked =
-            async { query.bind(partition.cast_signed()).fetch_all(&self.pool).await.map_err(unreadable) };
-        in_time(asked, unreadable).await
+        let fetch =
+            async { query.bind(partition.cast_signed()).fetch_all(&self.pool).await.map_err(view_error) };
+        with_statement_timeout(fetch, view_error).await
     }
 
     async fn progress(&self, partition: Partition) -> Result<Vec<Progress>, ViewError> {
@@ -42,21 +42,21 @@ impl ProgressReader for StoredProgress {
              FROM places FULL JOIN log_ends USING (projection, partition)
              WHERE partition = $1 ORDER BY projection",
         );
-        let asked =
-            async { query.bind(partition.cast_signed()).fetch_all(&self.pool).await.map_err(unreadable) };
-        let rows = in_time(asked, unreadable).await?;
-        let of_row = |row: &PgRow| -> Result<Progress, sqlx::Error> {
+        let fetch =
+            async { query.bind(partition.cast_signed()).fetch_all(&self.pool).await.map_err(view_error) };
+        let rows = with_statement_timeout(fetch, view_error).await?;
+        let from_row = |row: &PgRow| -> Result<Progress, sqlx::Error> {
             let (offset, at): (Option<i64>, Option<i64>) = (row.try_get("log_end")?, row.try_get("seen_at")?);
             let end = offset.zip(at);
             Ok(Progress {
                 projection: row.try_get("projection")?,
-                position: unsigned(row.try_get("position")?),
-                end: end.map(|(offset, at)| End { offset: unsigned(offset), at: Timestamp(at) }),
+                position: from_bigint(row.try_get("position")?),
+                end: end.map(|(offset, at)| EndOffset { offset: from_bigint(offset), at: Timestamp(at) }),
             })
         };
         let mut progress = vec![self.queues.progress(partition).await?];
         for row in &rows {
-            progress.push(of_row(row).map_err(unreadable)?);
+            progress.push(from_row(row).map_err(view_error)?);
         }
         Ok(progress)
     }

@@ -2,18 +2,18 @@
 
 use tracing::info;
 
-use super::{Ended, LOOK_EVERY, Projection};
+use super::{Interruption, Projection, STORE_POLL_INTERVAL};
 use crate::store::Checkpoint;
 
 impl Projection {
     /// Returns when the projection should apply its next step.
-    pub(super) async fn wait_while_deferred(&self, checkpoint: &Checkpoint) -> Result<(), Ended> {
+    pub(super) async fn wait_while_deferred(&self, checkpoint: &Checkpoint) -> Result<(), Interruption> {
         if !self.store.is_deferrable() || !self.tracker.should_defer() {
             return Ok(());
         }
         let (projection, partition) = (self.store.projection(), self.partition);
         info!(projection, partition, "deferring this view during a stampede");
-        let waited = self.wait_for_calm(checkpoint).await;
+        let waited = self.wait_for_stampede_end(checkpoint).await;
         self.tracker.end_deferral();
         if waited.is_ok() {
             info!(projection, partition, behind = self.tracker.lag(), "the deferral has ended; catching up");
@@ -21,15 +21,15 @@ impl Projection {
         waited
     }
 
-    async fn wait_for_calm(&self, checkpoint: &Checkpoint) -> Result<(), Ended> {
+    async fn wait_for_stampede_end(&self, checkpoint: &Checkpoint) -> Result<(), Interruption> {
         while self.tracker.should_defer() {
             // The deferral counts as progress only while the store responds, so it cannot hide a stall.
-            self.still_there(checkpoint).await?;
+            self.check_stored_position(checkpoint).await?;
             self.store.note_deferred(self.partition).await?;
             self.tracker.renew_deferral();
-            self.pause(LOOK_EVERY).await;
+            self.pause(STORE_POLL_INTERVAL).await;
             if self.stop.is_cancelled() {
-                return Err(Ended::Stopped);
+                return Err(Interruption::Cancelled);
             }
         }
         Ok(())

@@ -5,27 +5,27 @@ use std::time::Duration;
 use tracing::{info, warn};
 use usher_log::record::Offset;
 
-use super::{Ended, Projection};
-use crate::lineage::{belongs_to, divergence, is_cut_at};
+use super::{Interruption, Projection};
+use crate::lineage::{checkpoint_matches_log, find_divergence, is_truncated_at};
 use crate::repair::{POLL_INTERVAL, Rebuild, Repair, Rewind};
 use crate::store::Checkpoint;
 
 /// Readers get this long to see the mark before data disappears under them.
-const NOTICE_PERIOD: Duration = POLL_INTERVAL.saturating_mul(4);
+const REBUILD_NOTICE_DELAY: Duration = POLL_INTERVAL.saturating_mul(4);
 
-const REBUILDING: &str = "the view was built from another log and is being rebuilt";
+const REBUILDING_MESSAGE: &str = "the view was built from another log and is being rebuilt";
 
 impl Projection {
     /// Makes the store belong to the log. During a rebuild, returns the position
     /// from which the view may be served again.
-    pub(super) async fn verify(&self) -> Result<Option<Offset>, Ended> {
+    pub(super) async fn verify(&self) -> Result<Option<Offset>, Interruption> {
         let rebuild_until = match self.store.repair() {
             Repair::NotNeeded => return Ok(None),
             Repair::Rebuild(view) => self.verify_view(view).await?,
             Repair::Rewind(outbox) => self.verify_outbox(outbox).await.map(|()| None)?,
         };
         if let Some(stop) = self.store.stopped(self.partition).await?
-            && is_cut_at(&*self.log, self.partition, stop.offset).await?
+            && is_truncated_at(&*self.log, self.partition, stop.offset).await?
         {
             let (projection, partition) = (self.store.projection(), self.partition);
             info!(projection, partition, %stop, "the record is no longer in the log: resuming");
@@ -34,16 +34,16 @@ impl Projection {
         Ok(rebuild_until)
     }
 
-    async fn verify_view(&self, view: &dyn Rebuild) -> Result<Option<Offset>, Ended> {
+    async fn verify_view(&self, view: &dyn Rebuild) -> Result<Option<Offset>, Interruption> {
         let Self { partition, partitions, .. } = *self;
         let stored = self.store.checkpoint(partition).await?;
         let furthest = view.furthest(partition, partitions).await?;
-        let is_foreign = !belongs_to(&*self.log, partition, furthest).await?;
+        let is_foreign = !checkpoint_matches_log(&*self.log, partition, furthest).await?;
         if is_foreign {
             self.report_mismatch(furthest, "rebuilding the view");
-            self.note_stopped(&REBUILDING);
+            self.report_halt(&REBUILDING_MESSAGE);
             view.mark(partition, stored, true).await?;
-            tokio::time::sleep(NOTICE_PERIOD).await;
+            tokio::time::sleep(REBUILD_NOTICE_DELAY).await;
         }
         // Clear even without a checkpoint: an earlier log with a different partition count may have left rows.
         if is_foreign || furthest.position == 0 {
@@ -56,37 +56,43 @@ impl Projection {
         Ok(None)
     }
 
-    async fn verify_outbox(&self, outbox: &dyn Rewind) -> Result<(), Ended> {
+    async fn verify_outbox(&self, outbox: &dyn Rewind) -> Result<(), Interruption> {
         let stale = outbox.reinstate(self.partition).await?;
-        if belongs_to(&*self.log, self.partition, stale).await? {
+        if checkpoint_matches_log(&*self.log, self.partition, stale).await? {
             return Ok(());
         }
         self.report_mismatch(stale, "continuing with the first new event");
-        self.tracker.goes_on();
-        let to = divergence(&*self.log, self.partition, stale, |read| self.tracker.is_at(read)).await?;
+        self.tracker.clear_errors();
+        let to = find_divergence(&*self.log, self.partition, stale, |read| self.tracker.set_position(read))
+            .await?;
         Ok(outbox.rewind(self.partition, self.partitions, stale, to).await?)
     }
 
     /// A log that is replaced under a running reader looks like void records: checks which it is.
-    pub(super) async fn verify_continuity(&self, at: Checkpoint, voids: &[Offset]) -> Result<(), Ended> {
+    pub(super) async fn verify_continuity(
+        &self,
+        at: Checkpoint,
+        voids: &[Offset],
+    ) -> Result<(), Interruption> {
         let is_suspect = at.cursor.open && voids.first() == Some(&at.position);
         if !is_suspect || matches!(self.store.repair(), Repair::NotNeeded) {
             return Ok(());
         }
-        let belongs = self.stop.run_until_cancelled(belongs_to(&*self.log, self.partition, at)).await;
-        if belongs.ok_or(Ended::Stopped)?? { Ok(()) } else { Err(Ended::Refused) }
+        let belongs =
+            self.stop.run_until_cancelled(checkpoint_matches_log(&*self.log, self.partition, at)).await;
+        if belongs.ok_or(Interruption::Cancelled)?? { Ok(()) } else { Err(Interruption::CheckpointMismatch) }
     }
 
     /// Reports a running rebuild, or ends it at `until`. Returns whether it has ended.
-    pub(super) async fn finish_rebuild(&self, at: Checkpoint, until: Offset) -> Result<bool, Ended> {
+    pub(super) async fn finish_rebuild(&self, at: Checkpoint, until: Offset) -> Result<bool, Interruption> {
         if at.position < until {
-            self.note_stopped(&format_args!("{REBUILDING}: {} records to go", until - at.position));
+            self.report_halt(&format_args!("{REBUILDING_MESSAGE}: {} records to go", until - at.position));
             return Ok(false);
         }
         if let Repair::Rebuild(view) = self.store.repair() {
             view.mark(self.partition, at, false).await?;
         }
-        self.tracker.goes_on();
+        self.tracker.clear_errors();
         info!(projection = self.store.projection(), partition = self.partition, "the view is rebuilt");
         Ok(true)
     }

@@ -11,7 +11,7 @@ use usher_events::event::Event;
 use usher_events::ids::ShowingId;
 use usher_log::record::Offset;
 
-use crate::store::Located;
+use crate::store::PositionedEvent;
 
 /// Where in the log an opening's halls changed: how something was at that
 /// position or later is how it is.
@@ -26,18 +26,18 @@ pub struct HallChanges {
 
 /// What an event touches in the halls.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Touched {
+pub enum HallChangeScope {
     /// The list of showings.
     List,
     /// Seats of a showing.
     Seats(ShowingId),
 }
 
-impl Touched {
+impl HallChangeScope {
     /// What `located` touches, each once.
-    pub(super) fn by(located: &Located) -> Vec<Self> {
+    pub(super) fn from_event(located: &PositionedEvent) -> Vec<Self> {
         // These bring whole halls, which nobody needs to look through here.
-        let lists = |event: &Event| {
+        let changes_list = |event: &Event| {
             matches!(
                 event,
                 Event::OpeningScheduled(_)
@@ -47,28 +47,28 @@ impl Touched {
                     | Event::HouseSeatsReleased(_)
             )
         };
-        if lists(&located.event) {
+        if changes_list(&located.event) {
             return vec![Self::List];
         }
         let seats = located.event.seats().into_iter();
-        let mut touched: Vec<Self> = seats.map(|(showing, ..)| Self::Seats(showing.clone())).collect();
-        touched.sort_unstable();
-        touched.dedup();
-        touched
+        let mut scope: Vec<Self> = seats.map(|(showing, ..)| Self::Seats(showing.clone())).collect();
+        scope.sort_unstable();
+        scope.dedup();
+        scope
     }
 }
 
 impl HallChanges {
     /// Notes what a step touched that leads to position `to`.
-    pub(super) fn note(&mut self, touched: Touched, to: Offset) {
-        match touched {
-            Touched::List => self.listed = Some(to),
-            Touched::Seats(showing) => drop(self.seats.insert(showing, to)),
+    pub(super) fn record(&mut self, scope: HallChangeScope, to: Offset) {
+        match scope {
+            HallChangeScope::List => self.listed = Some(to),
+            HallChangeScope::Seats(showing) => drop(self.seats.insert(showing, to)),
         }
     }
 
     /// The same without what did not change after `since`.
-    pub(super) fn after(&self, since: Offset) -> Self {
+    pub(super) fn changed_after(&self, since: Offset) -> Self {
         let seats = self.seats.iter().filter(|(_, at)| **at > since);
         let seats = seats.map(|(showing, at)| (showing.clone(), *at)).collect();
         Self { listed: self.listed, seats }

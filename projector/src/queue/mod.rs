@@ -1,10 +1,10 @@
 //! Queue views: who is where in line.
 
+mod change;
 mod halls;
 pub mod memory;
 #[cfg(feature = "servers")]
 pub mod redis;
-mod step;
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -22,8 +22,9 @@ use usher_log::record::Offset;
 
 use crate::store::{AsOf, Checkpoint, Deadline, ViewError};
 
-pub use halls::{HallChanges, Touched};
-pub use step::{QueueStep, StatusPatch, TicketStep};
+pub use crate::deprecated::queue::*;
+pub use change::{QueueChange, StatusPatch, TicketChange};
+pub use halls::{HallChangeScope, HallChanges};
 
 /// Joins and admissions are counted in buckets of event time so long, in
 /// milliseconds.
@@ -54,7 +55,7 @@ pub struct DrawView {
 
 /// What happened to an opening's visitors since it was scheduled.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize)]
-pub struct Totals {
+pub struct VisitorTotals {
     /// Who joined; taking a place over is no other join.
     pub joined: u32,
     /// Admissions: who missed one and is admitted again counts twice.
@@ -95,7 +96,7 @@ pub struct OpeningStatus {
     /// How many tickets are in each state; states without any are left out.
     pub counts: BTreeMap<TicketState, u32>,
     /// What happened since it was scheduled.
-    pub totals: Totals,
+    pub totals: VisitorTotals,
     /// Joins by the start of their bucket, of the five minutes before the
     /// newest one.
     pub inflow: BTreeMap<i64, u32>,
@@ -182,9 +183,9 @@ pub trait QueueReader: Send + Sync + 'static {
 }
 
 /// Counts into a bucket; a new one lets those be forgotten that are too old.
-fn flow(buckets: &mut BTreeMap<i64, u32>, bucket: i64, count: u32) {
-    if let Some(known) = buckets.get_mut(&bucket) {
-        *known += count;
+fn add_to_bucket(buckets: &mut BTreeMap<i64, u32>, bucket: i64, count: u32) {
+    if let Some(existing) = buckets.get_mut(&bucket) {
+        *existing += count;
         return;
     }
     buckets.insert(bucket, count);
@@ -201,7 +202,7 @@ pub(crate) fn is_current_after(event: &Event) -> Option<bool> {
 }
 
 /// Who waits without a number is in the lobby, and who gets one there waits.
-fn resting(state: TicketState, number: u32) -> TicketState {
+fn normalise_state(state: TicketState, number: u32) -> TicketState {
     match (state, number) {
         (TicketState::Waiting, 0) => TicketState::Lobby,
         (TicketState::Lobby, 1..) => TicketState::Waiting,
@@ -210,6 +211,6 @@ fn resting(state: TicketState, number: u32) -> TicketState {
 }
 
 /// The start of the bucket that `at` falls into.
-fn bucket(at: Timestamp) -> i64 {
+fn bucket_start(at: Timestamp) -> i64 {
     at.0.div_euclid(BUCKET_MS) * BUCKET_MS
 }

@@ -39,20 +39,23 @@ use usher_log::{Log, Partition};
 use usher_reach::rotation::Rotating;
 use usher_reach::trust;
 
-use crate::progress::Ends;
+use crate::progress::EndOffsets;
 use crate::repair::Repair;
-use crate::store::{Act, Batch, Checkpoint, Located, Skip, Stop, Store, StoreError, ViewError};
+use crate::store::{
+    Batch, Checkpoint, Halt, OperatorAction, PositionedEvent, Skip, Store, StoreError, ViewError,
+};
 
+pub use crate::deprecated::queue_redis::*;
 use archive::Archive;
 use connection::Connection;
 pub use notices::{listen, publish};
-use tickets::Readings;
+use tickets::TicketReadBatcher;
 
 /// How views are written down, as a part of every key: another layout begins
 /// anew from the log, instead of taking what it finds for its own.
-const LAYOUT: u32 = 4;
+const LAYOUT_VERSION: u32 = 4;
 /// How many openings of a batch are under way at once.
-const OPENINGS_AT_ONCE: usize = 32;
+const MAX_CONCURRENT_OPENINGS: usize = 32;
 
 /// The scripts; each is sent once and then known by its hash.
 #[derive(Debug)]
@@ -62,7 +65,7 @@ struct Scripts {
     absent: Script,
     list: Script,
     checkpoint: Script,
-    act: Script,
+    operator_action: Script,
     tickets: Script,
     nth: Script,
     status: Script,
@@ -74,7 +77,7 @@ struct Scripts {
 
 /// The keys of one opening.
 #[derive(Debug)]
-struct Keys {
+struct OpeningKeys {
     status: String,
     tickets: String,
     /// The numbers in line that nobody waits with: who joins costs nothing here.
@@ -96,7 +99,7 @@ struct Keys {
     order: String,
 }
 
-impl Keys {
+impl OpeningKeys {
     /// The keys that grow with the number of visitors.
     fn per_visitor(&self) -> [&str; 9] {
         let Self {
@@ -122,7 +125,7 @@ pub struct RedisQueues {
     scripts: Arc<Scripts>,
     /// The position of each opening, as this process last knew it.
     positions: Arc<Mutex<HashMap<Partition, HashMap<OpeningId, Offset>>>>,
-    readings: Arc<Readings>,
+    ticket_reads: Arc<TicketReadBatcher>,
     archive: Option<Archive>,
 }
 
@@ -134,7 +137,7 @@ impl std::fmt::Debug for RedisQueues {
 
 /// What is shown to a server, beside its address.
 #[derive(Default)]
-pub struct Login<'a> {
+pub struct RedisCredentials<'a> {
     /// Who we are, if the address does not say it.
     pub username: &'a str,
     /// What shows it, if the address does not.
@@ -145,11 +148,11 @@ pub struct Login<'a> {
 
 /// A client for the server at `url`.
 pub fn client(url: &str) -> Result<Client, RedisError> {
-    client_with(url, &Login::default())
+    client_with(url, &RedisCredentials::default())
 }
 
 /// The same, with a login.
-pub fn client_with(url: &str, login: &Login<'_>) -> Result<Client, RedisError> {
+pub fn client_with(url: &str, login: &RedisCredentials<'_>) -> Result<Client, RedisError> {
     let info = url.into_connection_info()?;
     let mut settings = info.redis_settings().clone();
     if !login.username.is_empty() {
@@ -171,18 +174,18 @@ pub fn client_with(url: &str, login: &Login<'_>) -> Result<Client, RedisError> {
 }
 
 fn with_layout(prefix: &str) -> String {
-    format!("{prefix}:{LAYOUT}")
+    format!("{prefix}:{LAYOUT_VERSION}")
 }
 
-fn away(error: RedisError) -> StoreError {
+fn store_error(error: RedisError) -> StoreError {
     StoreError::Unavailable(format!("Redis: {error}"))
 }
 
-fn broken(what: impl std::fmt::Display) -> StoreError {
+fn unexpected_response(what: impl std::fmt::Display) -> StoreError {
     StoreError::Unavailable(format!("Redis: {what}"))
 }
 
-fn poison(located: &Located, reason: impl std::fmt::Display) -> StoreError {
+fn poison_error(located: &PositionedEvent, reason: impl std::fmt::Display) -> StoreError {
     StoreError::Poison { offset: located.offset, reason: reason.to_string() }
 }
 
@@ -207,7 +210,7 @@ impl RedisQueues {
             absent: Script::new(concat!(include_str!("redis/parts.lua"), include_str!("redis/absent.lua"))),
             list: Script::new(include_str!("redis/list.lua")),
             checkpoint: Script::new(include_str!("redis/place.lua")),
-            act: Script::new(include_str!("redis/act.lua")),
+            operator_action: Script::new(include_str!("redis/act.lua")),
             tickets: Script::new(concat!(include_str!("redis/lobby.lua"), include_str!("redis/tickets.lua"))),
             nth: Script::new(include_str!("redis/nth.lua")),
             status: Script::new(include_str!("redis/status.lua")),
@@ -221,38 +224,39 @@ impl RedisQueues {
             prefix: with_layout(prefix).into(),
             scripts: Arc::new(scripts),
             positions: Arc::default(),
-            readings: Arc::default(),
+            ticket_reads: Arc::default(),
             archive: None,
         })
     }
 
     /// By which policy the server throws away what it was given when memory is
     /// short, if it may. It spares keys without a time to live by all others.
-    pub async fn evicts(&self) -> Result<Option<String>, StoreError> {
-        let mut asked = ::redis::cmd("INFO");
+    pub async fn unsafe_eviction_policy(&self) -> Result<Option<String>, StoreError> {
+        let mut command = ::redis::cmd("INFO");
         let info: String =
-            asked.arg("memory").query_async(&mut self.connection.clone()).await.map_err(away)?;
+            command.arg("memory").query_async(&mut self.connection.clone()).await.map_err(store_error)?;
         let policy = info.lines().find_map(|line| line.strip_prefix("maxmemory_policy:"));
         Ok(policy.filter(|policy| policy.starts_with("allkeys-")).map(str::to_owned))
     }
 
     /// How many servers share the keys.
-    pub async fn shards(&self) -> Result<u32, StoreError> {
-        let mut asked = ::redis::cmd("CLUSTER");
+    pub async fn shard_count(&self) -> Result<u32, StoreError> {
+        let mut command = ::redis::cmd("CLUSTER");
         let info: Result<String, RedisError> =
-            asked.arg("INFO").query_async(&mut self.connection.clone()).await;
+            command.arg("INFO").query_async(&mut self.connection.clone()).await;
         let size = match &info {
             Ok(info) => info.lines().find_map(|line| line.strip_prefix("cluster_size:")),
             // So says a server that is in no cluster.
             Err(error) if error.kind() == ErrorKind::Server(ServerErrorKind::ResponseError) => Some("1"),
             Err(_) => None,
         };
-        size.and_then(|size| size.parse().ok()).ok_or_else(|| broken(format!("CLUSTER INFO: {info:?}")))
+        size.and_then(|size| size.parse().ok())
+            .ok_or_else(|| unexpected_response(format!("CLUSTER INFO: {info:?}")))
     }
 
-    fn keys(&self, opening: &OpeningId) -> Keys {
+    fn keys(&self, opening: &OpeningId) -> OpeningKeys {
         let key = |what: &str| format!("{}:{{{opening}}}:{what}", self.prefix);
-        Keys {
+        OpeningKeys {
             status: key("status"),
             tickets: key("tickets"),
             absent: key("absent"),
@@ -269,18 +273,18 @@ impl RedisQueues {
         }
     }
 
-    fn known(&self, partition: Partition, opening: &OpeningId) -> Offset {
+    fn cached_position(&self, partition: Partition, opening: &OpeningId) -> Offset {
         let positions = self.positions.lock();
-        positions.get(&partition).and_then(|known| known.get(opening)).copied().unwrap_or(0)
+        positions.get(&partition).and_then(|cached| cached.get(opening)).copied().unwrap_or(0)
     }
 
-    fn note(&self, partition: Partition, positions: Vec<(OpeningId, Offset)>) {
-        let mut known = self.positions.lock();
-        known.entry(partition).or_default().extend(positions);
+    fn cache_positions(&self, partition: Partition, positions: Vec<(OpeningId, Offset)>) {
+        let mut cached = self.positions.lock();
+        cached.entry(partition).or_default().extend(positions);
     }
 
     /// Nothing that was known of a partition's openings may be so any more.
-    fn forget(&self, partition: Partition) {
+    fn clear_cached_positions(&self, partition: Partition) {
         self.positions.lock().remove(&partition);
     }
 
@@ -290,15 +294,15 @@ impl RedisQueues {
         &self,
         partition: Partition,
         opening: &OpeningId,
-        events: Vec<&Located>,
+        events: Vec<&PositionedEvent>,
     ) -> Result<(OpeningId, Offset), StoreError> {
-        let mut position = self.known(partition, opening);
+        let mut position = self.cached_position(partition, opening);
         loop {
             match self.apply_from(opening, &events, position).await? {
-                Applied::Through(position) => return Ok((opening.clone(), position)),
+                ApplyOutcome::Applied(position) => return Ok((opening.clone(), position)),
                 // Another projector was here: what it applied is applied.
-                Applied::Stored(stored) if stored > position => position = stored,
-                Applied::Stored(_) => return Err(StoreError::Refused),
+                ApplyOutcome::PositionMismatch(stored) if stored > position => position = stored,
+                ApplyOutcome::PositionMismatch(_) => return Err(StoreError::Refused),
             }
         }
     }
@@ -306,21 +310,21 @@ impl RedisQueues {
 
 /// What became of a step.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-enum Applied {
+enum ApplyOutcome {
     /// It is applied; the opening's position now.
-    Through(Offset),
+    Applied(Offset),
     /// It is not: this position is stored.
-    Stored(Offset),
+    PositionMismatch(Offset),
 }
 
-impl Applied {
+impl ApplyOutcome {
     /// A script's answer to a step of `located` that leads to `to`.
-    fn of(answer: &str, located: &Located, to: Offset) -> Result<Self, StoreError> {
-        match answer {
-            "OK" => Ok(Self::Through(to)),
+    fn from_response(response: &str, located: &PositionedEvent, to: Offset) -> Result<Self, StoreError> {
+        match response {
+            "OK" => Ok(Self::Applied(to)),
             other => match other.strip_prefix("POISON ") {
-                Some(reason) => Err(poison(located, reason)),
-                None => other.parse().map(Self::Stored).map_err(|_| broken(other)),
+                Some(reason) => Err(poison_error(located, reason)),
+                None => other.parse().map(Self::PositionMismatch).map_err(|_| unexpected_response(other)),
             },
         }
     }
@@ -333,7 +337,7 @@ impl Store for RedisQueues {
     }
 
     async fn checkpoint(&self, partition: Partition) -> Result<Checkpoint, StoreError> {
-        self.read_checkpoint(partition).await.map_err(away)
+        self.read_checkpoint(partition).await.map_err(store_error)
     }
 
     async fn recover(&self, partition: Partition) -> Result<Checkpoint, StoreError> {
@@ -345,11 +349,11 @@ impl Store for RedisQueues {
     }
 
     async fn position(&self, partition: Partition) -> Result<Offset, StoreError> {
-        self.read_position(partition).await.map_err(away)
+        self.read_position(partition).await.map_err(store_error)
     }
 
     async fn apply(&self, batch: &Batch) -> Result<(), StoreError> {
-        let mut by_opening: HashMap<&OpeningId, Vec<&Located>> = HashMap::new();
+        let mut by_opening: HashMap<&OpeningId, Vec<&PositionedEvent>> = HashMap::new();
         for located in &batch.events {
             by_opening.entry(&located.opening).or_default().push(located);
         }
@@ -357,38 +361,43 @@ impl Store for RedisQueues {
         for (opening, events) in by_opening {
             steps.push(self.apply_opening(batch.partition, opening, events));
         }
-        let applied = stream::iter(steps).buffer_unordered(OPENINGS_AT_ONCE);
+        let applied = stream::iter(steps).buffer_unordered(MAX_CONCURRENT_OPENINGS);
         let positions: Vec<(OpeningId, Offset)> = applied.try_collect().await?;
         self.move_checkpoint(batch, &positions).await?;
-        self.note(batch.partition, positions);
+        self.cache_positions(batch.partition, positions);
         Ok(())
     }
 
     async fn maintain(&self, log: &dyn Log, partition: Partition) {
-        self.keep_archiving(log, partition).await;
+        self.run_archiver(log, partition).await;
     }
 
-    async fn keep_ends(&self, ends: &Ends) -> Result<(), StoreError> {
-        self.note_ends(ends).await.map_err(away)
+    async fn keep_ends(&self, ends: &EndOffsets) -> Result<(), StoreError> {
+        self.save_end_offsets(ends).await.map_err(store_error)
     }
 
-    async fn stop(&self, partition: Partition, stop: &Stop) -> Result<(), StoreError> {
-        self.keep_stop(partition, stop).await
+    async fn stop(&self, partition: Partition, stop: &Halt) -> Result<(), StoreError> {
+        self.save_halt(partition, stop).await
     }
 
-    async fn stopped(&self, partition: Partition) -> Result<Option<Stop>, StoreError> {
-        self.read_stop(partition).await
+    async fn stopped(&self, partition: Partition) -> Result<Option<Halt>, StoreError> {
+        self.read_halt(partition).await
     }
 
-    async fn go_on(&self, partition: Partition, skip: Option<&Skip>, act: &Act) -> Result<(), StoreError> {
-        self.keep_act(partition, skip, act).await
+    async fn go_on(
+        &self,
+        partition: Partition,
+        skip: Option<&Skip>,
+        act: &OperatorAction,
+    ) -> Result<(), StoreError> {
+        self.resume_halted(partition, skip, act).await
     }
 
-    async fn acts(&self, partition: Partition) -> Result<Vec<Act>, StoreError> {
-        self.read_acts(partition).await
+    async fn acts(&self, partition: Partition) -> Result<Vec<OperatorAction>, StoreError> {
+        self.read_operator_actions(partition).await
     }
 }
 
-fn unreadable(error: RedisError) -> ViewError {
+fn view_error(error: RedisError) -> ViewError {
     ViewError { view: "queue view", reason: format!("Redis: {error}") }
 }

@@ -13,18 +13,18 @@ use crate::store::Checkpoint;
 
 /// All that an outbox has.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Contents {
+pub struct OutboxContents {
     /// Since when each receiver is told.
     pub receivers: BTreeMap<String, Timestamp>,
     /// How far the log was read for it.
     pub checkpoints: BTreeMap<Partition, Checkpoint>,
     /// What was not delivered.
-    pub messages: Vec<Undelivered>,
+    pub messages: Vec<UndeliveredMessage>,
 }
 
 /// A message that waits, or a dead letter.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Undelivered {
+pub struct UndeliveredMessage {
     /// Who is told.
     pub receiver: String,
     /// Of which opening.
@@ -35,9 +35,9 @@ pub struct Undelivered {
     pub dead: bool,
 }
 
-impl Contents {
+impl OutboxContents {
     /// Follows the records of a log that moved: `moved` says where to.
-    pub fn follow(
+    pub fn remap_offsets(
         &mut self,
         partition_of: impl Fn(&OpeningId) -> Partition,
         moved: impl Fn(Partition, Offset) -> Offset,
@@ -48,7 +48,7 @@ impl Contents {
                 takeover.offset = moved(*partition, takeover.offset);
             }
         }
-        for Undelivered { opening, message, .. } in &mut self.messages {
+        for UndeliveredMessage { opening, message, .. } in &mut self.messages {
             message.order.offset = moved(partition_of(opening), message.order.offset);
         }
     }

@@ -18,9 +18,9 @@ use usher_events::time::Timestamp;
 use usher_reach::backoff::Backoff;
 use usher_reach::trust;
 
+use super::enrichment::{self, MessageEnricher};
 use super::message::Message;
-use super::naming::{self, Naming};
-use super::outbox::{Failure, Line, Outbox, OutboxError, in_time};
+use super::outbox::{DeliveryFailure, DeliveryQueue, Outbox, OutboxError, with_outbox_timeout};
 use super::receiver::Receiver;
 use crate::booking::SeatNames;
 
@@ -28,15 +28,15 @@ use crate::booking::SeatNames;
 const LOG_TARGET: &str = "usher_projector::webhooks::courier";
 
 /// How often to look whether there is something to send.
-const LOOK_EVERY: Duration = Duration::from_millis(200);
+const POLL_INTERVAL: Duration = Duration::from_millis(200);
 /// The most messages of one line before others have their turn.
-const AT_ONCE: usize = 128;
+const MAX_MESSAGES_PER_LEASE: usize = 128;
 /// The most of an answer that is read, for the sake of its connection.
-const ANSWER_BYTES: usize = 64 * 1024;
+const MAX_RESPONSE_BYTES: usize = 64 * 1024;
 /// A lease is longer than an attempt by this.
-const LEASE_BEYOND: Duration = Duration::from_secs(30);
+const LEASE_MARGIN: Duration = Duration::from_secs(30);
 /// The most of a fault that is kept.
-const FAULT_CHARS: usize = 300;
+const MAX_ERROR_CHARS: usize = 300;
 
 /// How messages are sent.
 #[derive(Debug, Clone, Copy)]
@@ -77,37 +77,37 @@ pub struct Dispatcher {
     outbox: Arc<dyn Outbox>,
     receivers: Arc<Vec<Receiver>>,
     /// Which of them.
-    index: usize,
+    receiver_index: usize,
     policy: RetryPolicy,
     /// Who knows what people call seats.
-    names: Option<Naming>,
+    enricher: Option<MessageEnricher>,
     client: Client<HttpsConnector<HttpConnector>, Full<Bytes>>,
     /// Whether the last attempt failed, so that an outage is told once.
-    is_away: AtomicBool,
+    is_failing: AtomicBool,
     /// Whether the receiver has said that it is gone for good.
     is_gone: AtomicBool,
 }
 
 /// Why an attempt failed, and when to try again at the earliest.
-struct Fault {
-    failure: Failure,
+struct DeliveryError {
+    failure: DeliveryFailure,
     not_before: Duration,
     /// It answered 410: it is gone for good.
     gone: bool,
 }
 
-impl Fault {
-    fn away(fault: impl std::fmt::Display) -> Self {
-        let failure = Failure { fault: fault.to_string(), refused: false };
+impl DeliveryError {
+    fn transient(fault: impl std::fmt::Display) -> Self {
+        let failure = DeliveryFailure { fault: fault.to_string(), refused: false };
         Self { failure, not_before: Duration::ZERO, gone: false }
     }
 
     /// What an answer means that does not say that the message was taken.
-    fn answered(status: StatusCode, not_before: Duration) -> Self {
+    fn from_status(status: StatusCode, not_before: Duration) -> Self {
         use StatusCode as S;
-        let passing = matches!(status, S::REQUEST_TIMEOUT | S::TOO_EARLY | S::TOO_MANY_REQUESTS);
-        let refused = status.is_client_error() && !passing;
-        let failure = Failure { fault: format!("answered {status}"), refused };
+        let is_transient = matches!(status, S::REQUEST_TIMEOUT | S::TOO_EARLY | S::TOO_MANY_REQUESTS);
+        let refused = status.is_client_error() && !is_transient;
+        let failure = DeliveryFailure { fault: format!("answered {status}"), refused };
         Self { failure, not_before, gone: status == S::GONE }
     }
 }
@@ -122,16 +122,16 @@ impl Dispatcher {
         receivers: &Arc<Vec<Receiver>>,
         policy: RetryPolicy,
     ) -> Result<Vec<Self>, rustls::Error> {
-        let tls = HttpsConnectorBuilder::new().with_tls_config(trust::tls()?);
+        let tls = HttpsConnectorBuilder::new().with_tls_config(trust::tls_client_config()?);
         let client = Client::builder(TokioExecutor::new()).build(tls.https_or_http().enable_http1().build());
         let dispatcher = |index| Self {
             outbox: Arc::clone(outbox),
             receivers: Arc::clone(receivers),
-            index,
+            receiver_index: index,
             policy,
-            names: None,
+            enricher: None,
             client: client.clone(),
-            is_away: AtomicBool::new(false),
+            is_failing: AtomicBool::new(false),
             is_gone: AtomicBool::new(false),
         };
         Ok((0..receivers.len()).map(dispatcher).collect())
@@ -139,114 +139,121 @@ impl Dispatcher {
 
     /// The same, with what people call the seats that it tells of.
     #[must_use]
-    pub fn naming(self, names: &Arc<SeatNames>) -> Self {
-        Self { names: Some(Naming::new(names)), ..self }
+    pub fn with_seat_names(self, names: &Arc<SeatNames>) -> Self {
+        Self { enricher: Some(MessageEnricher::new(names)), ..self }
     }
 
     fn receiver(&self) -> &Receiver {
-        &self.receivers[self.index]
+        &self.receivers[self.receiver_index]
     }
 
     fn lease(&self) -> Duration {
-        self.policy.timeout + LEASE_BEYOND
+        self.policy.timeout + LEASE_MARGIN
     }
 
     /// Sends what waits, and what will, until told to stop; an attempt under
     /// way is finished first.
     pub async fn run(self, stop: CancellationToken) {
         let dispatcher = Arc::new(self);
-        let mut lines = JoinSet::new();
-        let mut is_outbox_away = false;
+        let mut deliveries = JoinSet::new();
+        let mut is_outbox_down = false;
         while !stop.is_cancelled() {
             if dispatcher.policy.stop_when_gone && dispatcher.is_gone.load(Ordering::Relaxed) {
                 // What waits stays, for whoever comes in its place.
                 stop.cancelled().await;
                 break;
             }
-            let capacity = dispatcher.policy.lines - lines.len();
+            let capacity = dispatcher.policy.lines - deliveries.len();
             let name = &dispatcher.receiver().name;
-            let taken = in_time(dispatcher.outbox.take(name, capacity, dispatcher.lease())).await;
+            let taken = with_outbox_timeout(dispatcher.outbox.take(name, capacity, dispatcher.lease())).await;
             if let Err(error) = &taken
-                && !is_outbox_away
+                && !is_outbox_down
             {
                 warn!(target: LOG_TARGET, receiver = name, %error, "cannot dispatch webhooks; retrying");
             }
-            is_outbox_away = taken.is_err();
-            for line in taken.unwrap_or_default() {
-                lines.spawn(Arc::clone(&dispatcher).tell(line, stop.clone()));
+            is_outbox_down = taken.is_err();
+            for queue in taken.unwrap_or_default() {
+                deliveries.spawn(Arc::clone(&dispatcher).deliver_queue(queue, stop.clone()));
             }
             tokio::select! {
                 () = stop.cancelled() => {}
-                Some(_) = lines.join_next() => {}
-                () = tokio::time::sleep(LOOK_EVERY) => {}
+                Some(_) = deliveries.join_next() => {}
+                () = tokio::time::sleep(POLL_INTERVAL) => {}
             }
         }
-        lines.join_all().await;
+        deliveries.join_all().await;
     }
 
     /// Tells a line's next messages.
-    async fn tell(self: Arc<Self>, line: Line, stop: CancellationToken) {
-        match self.tell_line(&line, &stop).await {
+    async fn deliver_queue(self: Arc<Self>, queue: DeliveryQueue, stop: CancellationToken) {
+        match self.try_deliver_queue(&queue, &stop).await {
             Ok(()) | Err(OutboxError::Lost) => {}
             // What was sent and not kept is sent again when the lease is over.
             Err(error) => {
                 warn!(
-                    target: LOG_TARGET, receiver = line.receiver, opening = %line.opening, %error,
+                    target: LOG_TARGET, receiver = queue.receiver, opening = %queue.opening, %error,
                     "failed to store a webhook's state"
                 )
             }
         }
     }
 
-    async fn tell_line(&self, line: &Line, stop: &CancellationToken) -> Result<(), OutboxError> {
-        for mut message in in_time(self.outbox.next(line, AT_ONCE)).await? {
+    async fn try_deliver_queue(
+        &self,
+        queue: &DeliveryQueue,
+        stop: &CancellationToken,
+    ) -> Result<(), OutboxError> {
+        for mut message in with_outbox_timeout(self.outbox.next(queue, MAX_MESSAGES_PER_LEASE)).await? {
             if stop.is_cancelled() {
                 break;
             }
-            if let Some(names) = &self.names {
-                let Some(body) = names.body(&line.opening, &message, self.policy.names_within).await else {
-                    tokio::time::sleep(naming::ASK_AGAIN).await;
+            if let Some(names) = &self.enricher {
+                let Some(body) =
+                    names.enriched_body(&queue.opening, &message, self.policy.names_within).await
+                else {
+                    tokio::time::sleep(enrichment::VIEW_RETRY_DELAY).await;
                     break;
                 };
                 message.body = body;
             }
             let sent = tokio::time::timeout(self.policy.timeout, self.send(&message)).await;
             let sent = sent.unwrap_or_else(|_| {
-                Err(Fault::away(format_args!("no response within {:?}", self.policy.timeout)))
+                Err(DeliveryError::transient(format_args!("no response within {:?}", self.policy.timeout)))
             });
             let Err(fault) = sent else {
-                self.is_there();
-                self.count("usher_webhooks_delivered_total");
-                in_time(self.outbox.delivered(line, &message, self.lease())).await?;
+                self.record_success();
+                self.increment_counter("usher_webhooks_delivered_total");
+                with_outbox_timeout(self.outbox.delivered(queue, &message, self.lease())).await?;
                 continue;
             };
-            self.count("usher_webhooks_failed_total");
+            self.increment_counter("usher_webhooks_failed_total");
             if fault.gone {
-                self.leaves(line);
+                self.record_gone(queue);
                 if self.policy.stop_when_gone {
-                    let again_in = self.again_in(&message, &fault);
-                    return in_time(self.outbox.failed(line, &message, &fault.failure, again_in)).await;
+                    let delay = self.retry_delay(&message, &fault);
+                    return with_outbox_timeout(self.outbox.failed(queue, &message, &fault.failure, delay))
+                        .await;
                 }
             }
-            if !self.is_lost(&message, &fault) {
-                self.is_not_there(line, &message, &fault);
-                let again_in = self.again_in(&message, &fault);
-                return in_time(self.outbox.failed(line, &message, &fault.failure, again_in)).await;
+            if !self.should_dead_letter(&message, &fault) {
+                self.record_failure(queue, &message, &fault);
+                let delay = self.retry_delay(&message, &fault);
+                return with_outbox_timeout(self.outbox.failed(queue, &message, &fault.failure, delay)).await;
             }
-            in_time(self.outbox.bury(line, &message, &fault.failure, self.lease())).await?;
-            self.count("usher_webhooks_dead_total");
-            let (receiver, id, fault) = (&line.receiver, &message.id, &fault.failure.fault);
+            with_outbox_timeout(self.outbox.bury(queue, &message, &fault.failure, self.lease())).await?;
+            self.increment_counter("usher_webhooks_dead_total");
+            let (receiver, id, fault) = (&queue.receiver, &message.id, &fault.failure.fault);
             error!(
-                target: LOG_TARGET, receiver, opening = %line.opening, id, fault,
+                target: LOG_TARGET, receiver, opening = %queue.opening, id, fault,
                 "dead-lettered a webhook; an operator can redrive it"
             );
         }
-        in_time(self.outbox.give_back(line)).await
+        with_outbox_timeout(self.outbox.give_back(queue)).await
     }
 
-    async fn send(&self, message: &Message) -> Result<(), Fault> {
+    async fn send(&self, message: &Message) -> Result<(), DeliveryError> {
         let (receiver, now) = (self.receiver(), Timestamp::now());
-        let signature = receiver.sign(message, now).map_err(Fault::away)?;
+        let signature = receiver.sign(message, now).map_err(DeliveryError::transient)?;
         let request = Request::post(receiver.url.clone())
             .header(header::CONTENT_TYPE, "application/cloudevents+json; charset=utf-8")
             .header(header::USER_AGENT, concat!("usher/", env!("CARGO_PKG_VERSION")))
@@ -254,45 +261,49 @@ impl Dispatcher {
             .header("webhook-timestamp", now.0.div_euclid(1_000).to_string())
             .header("webhook-signature", signature)
             .body(Full::new(Bytes::from(message.body.clone())))
-            .map_err(Fault::away)?;
-        let answer = self.client.request(request).await.map_err(|error| Fault::away(causes(&error)))?;
-        let status = answer.status();
-        let after = answer.headers().get(header::RETRY_AFTER).and_then(|after| after.to_str().ok());
-        let not_before = after.and_then(wait).unwrap_or_default().min(self.policy.back_off.1);
+            .map_err(DeliveryError::transient)?;
+        let response = self
+            .client
+            .request(request)
+            .await
+            .map_err(|error| DeliveryError::transient(error_chain(&error)))?;
+        let status = response.status();
+        let after = response.headers().get(header::RETRY_AFTER).and_then(|after| after.to_str().ok());
+        let not_before = after.and_then(parse_retry_after).unwrap_or_default().min(self.policy.back_off.1);
         // Its status has said all; a connection whose answer was read serves again.
-        drop(Limited::new(answer.into_body(), ANSWER_BYTES).collect().await);
-        if status.is_success() { Ok(()) } else { Err(Fault::answered(status, not_before)) }
+        drop(Limited::new(response.into_body(), MAX_RESPONSE_BYTES).collect().await);
+        if status.is_success() { Ok(()) } else { Err(DeliveryError::from_status(status, not_before)) }
     }
 
     /// Whether a message is not sent again.
-    fn is_lost(&self, message: &Message, fault: &Fault) -> bool {
+    fn should_dead_letter(&self, message: &Message, fault: &DeliveryError) -> bool {
         let waited = Timestamp::now().0.saturating_sub(message.since.0);
         let refused = fault.failure.refused && message.refusals + 1 >= self.policy.refusals;
         refused || u128::try_from(waited).is_ok_and(|waited| waited >= self.policy.give_up_after.as_millis())
     }
 
     /// When to send a message again that was sent in vain.
-    fn again_in(&self, message: &Message, fault: &Fault) -> Duration {
-        let (first, most) = self.policy.back_off;
-        let backoff = Backoff::new(first, most).with_jitter(0.75, 1.25);
+    fn retry_delay(&self, message: &Message, fault: &DeliveryError) -> Duration {
+        let (first, max) = self.policy.back_off;
+        let backoff = Backoff::new(first, max).with_jitter(0.75, 1.25);
         backoff.jittered(message.attempts, rand::random()).max(fault.not_before)
     }
 
-    fn count(&self, what: &'static str) {
-        metrics::counter!(what, "receiver" => self.receiver().name.clone()).increment(1);
+    fn increment_counter(&self, metric: &'static str) {
+        metrics::counter!(metric, "receiver" => self.receiver().name.clone()).increment(1);
     }
 
-    fn is_there(&self) {
+    fn record_success(&self) {
         if self.is_gone.swap(false, Ordering::Relaxed) {
             metrics::gauge!("usher_webhooks_gone", "receiver" => self.receiver().name.clone()).set(0.0);
         }
-        if self.is_away.swap(false, Ordering::Relaxed) {
+        if self.is_failing.swap(false, Ordering::Relaxed) {
             info!(target: LOG_TARGET, receiver = self.receiver().name, "the webhook receiver has recovered");
         }
     }
 
     /// The receiver says that it is gone for good.
-    fn leaves(&self, line: &Line) {
+    fn record_gone(&self, queue: &DeliveryQueue) {
         metrics::gauge!("usher_webhooks_gone", "receiver" => self.receiver().name.clone()).set(1.0);
         if !self.is_gone.swap(true, Ordering::Relaxed) {
             let what_to_do = match self.policy.stop_when_gone {
@@ -300,17 +311,17 @@ impl Dispatcher {
                 false => "rejected webhooks are dead-lettered: remove the receiver, or change its url",
             };
             error!(
-                target: LOG_TARGET, receiver = line.receiver, what_to_do,
+                target: LOG_TARGET, receiver = queue.receiver, what_to_do,
                 "the webhook receiver responded with 410 Gone"
             );
         }
     }
 
-    fn is_not_there(&self, line: &Line, message: &Message, fault: &Fault) {
-        if !self.is_away.swap(true, Ordering::Relaxed) {
-            let (receiver, id, fault) = (&line.receiver, &message.id, &fault.failure.fault);
+    fn record_failure(&self, queue: &DeliveryQueue, message: &Message, fault: &DeliveryError) {
+        if !self.is_failing.swap(true, Ordering::Relaxed) {
+            let (receiver, id, fault) = (&queue.receiver, &message.id, &fault.failure.fault);
             warn!(
-                target: LOG_TARGET, receiver, opening = %line.opening, id, fault,
+                target: LOG_TARGET, receiver, opening = %queue.opening, id, fault,
                 "webhook delivery failed; retrying"
             );
         }
@@ -318,14 +329,14 @@ impl Dispatcher {
 }
 
 /// What `Retry-After` says: seconds, or a date.
-fn wait(after: &str) -> Option<Duration> {
+fn parse_retry_after(after: &str) -> Option<Duration> {
     let after = after.trim();
     let until = |at: SystemTime| at.duration_since(SystemTime::now()).unwrap_or_default();
     after.parse().map(Duration::from_secs).ok().or_else(|| httpdate::parse_http_date(after).ok().map(until))
 }
 
 /// An error with what caused it, in a line.
-fn causes(error: &dyn std::error::Error) -> String {
+fn error_chain(error: &dyn std::error::Error) -> String {
     let mut text = error.to_string();
     let mut cause = error.source();
     while let Some(error) = cause {
@@ -333,5 +344,5 @@ fn causes(error: &dyn std::error::Error) -> String {
         text.push_str(&error.to_string());
         cause = error.source();
     }
-    text.chars().take(FAULT_CHARS).collect()
+    text.chars().take(MAX_ERROR_CHARS).collect()
 }

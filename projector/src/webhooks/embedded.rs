@@ -1,6 +1,6 @@
 //! The outbox in one file, for one process: redb underneath.
 
-mod moving;
+mod backup;
 
 use std::collections::{BTreeMap, HashMap};
 use std::path::Path;
@@ -19,22 +19,22 @@ use usher_events::time::Timestamp;
 use usher_log::Partition;
 use uuid::Uuid;
 
-use super::PROJECTION;
-use super::message::{Addressed, Message, Order, addressed};
-use super::outbox::{Failure, Line, LineState, Outbox, OutboxError};
+use super::PROJECTION_NAME;
+use super::message::{AddressedMessage, Message, MessageOrder, address_messages};
+use super::outbox::{DeliveryFailure, DeliveryQueue, DeliveryQueueStatus, Outbox, OutboxError};
 use super::receiver::Receiver;
+use crate::halt_state::HaltState;
 use crate::repair::Repair;
-use crate::stops::Stops;
-use crate::store::{Act, Batch, Checkpoint, Located, Skip, Stop, Store, StoreError};
+use crate::store::{Batch, Checkpoint, Halt, OperatorAction, PositionedEvent, Skip, Store, StoreError};
 
 /// partition -> its checkpoint, as JSON.
-const PLACES: TableDefinition<'_, u32, &[u8]> = TableDefinition::new("places");
+const CHECKPOINTS: TableDefinition<'_, u32, &[u8]> = TableDefinition::new("places");
 /// receiver -> since when it is known, in milliseconds since the epoch.
 const RECEIVERS: TableDefinition<'_, &str, i64> = TableDefinition::new("receivers");
 /// (receiver, opening, offset, part) -> the message, as JSON.
 const MESSAGES: TableDefinition<'_, (&str, &str, u64, u32), &[u8]> = TableDefinition::new("messages");
 /// How often a checkpoint is kept that tells nobody anything.
-const KEPT_EVERY: Duration = Duration::from_secs(1);
+const IDLE_CHECKPOINT_INTERVAL: Duration = Duration::from_secs(1);
 /// How much of the file may be kept in memory.
 const CACHE_BYTES: usize = 4 * 1024 * 1024;
 
@@ -48,7 +48,7 @@ struct StoredMessage {
 /// What is known of a line beside its messages; a restart forgets it, and
 /// sends what waits at once.
 #[derive(Debug)]
-struct Leased {
+struct QueueLease {
     due_at: Instant,
     lease: Option<Uuid>,
     leased_until: Instant,
@@ -56,7 +56,7 @@ struct Leased {
     dead: u64,
 }
 
-impl Leased {
+impl QueueLease {
     /// Whether a courier may have it now. One whose lease is over could not
     /// keep what became of a message.
     fn is_due(&self, now: Instant) -> bool {
@@ -65,13 +65,13 @@ impl Leased {
     }
 
     /// The next one in line does not wait any more, and the lease goes on.
-    fn pass_one(&mut self, lease: Duration) {
+    fn advance(&mut self, lease: Duration) {
         self.waiting = self.waiting.saturating_sub(1);
         self.leased_until = Instant::now() + lease;
     }
 }
 
-impl Default for Leased {
+impl Default for QueueLease {
     fn default() -> Self {
         let now = Instant::now();
         Self { due_at: now, lease: None, leased_until: now, waiting: 0, dead: 0 }
@@ -80,17 +80,17 @@ impl Default for Leased {
 
 /// How far a partition was read, and when that was kept on the disk.
 #[derive(Debug, Clone, Copy)]
-struct Read {
+struct CachedCheckpoint {
     to: Checkpoint,
-    kept_at: Instant,
+    persisted_at: Instant,
 }
 
 #[derive(Debug, Default)]
-struct State {
-    read: HashMap<Partition, Read>,
-    lines: BTreeMap<(String, OpeningId), Leased>,
-    known: HashMap<String, Timestamp>,
-    stops: HashMap<Partition, Stops>,
+struct OutboxState {
+    checkpoints: HashMap<Partition, CachedCheckpoint>,
+    queues: BTreeMap<(String, OpeningId), QueueLease>,
+    registered_since: HashMap<String, Timestamp>,
+    halts: HashMap<Partition, HaltState>,
 }
 
 /// The outbox in one file. Cheap to clone.
@@ -98,14 +98,14 @@ struct State {
 pub struct EmbeddedOutbox {
     database: Arc<Database>,
     receivers: Arc<Vec<Receiver>>,
-    state: Arc<Mutex<State>>,
+    state: Arc<Mutex<OutboxState>>,
 }
 
-fn away(error: impl Into<redb::Error>) -> OutboxError {
+fn outbox_error(error: impl Into<redb::Error>) -> OutboxError {
     OutboxError::Unavailable(error.into().to_string())
 }
 
-fn stored(error: OutboxError) -> StoreError {
+fn store_error(error: OutboxError) -> StoreError {
     match error {
         OutboxError::Lost => StoreError::Refused,
         OutboxError::Unavailable(reason) => StoreError::Unavailable(reason),
@@ -121,19 +121,23 @@ fn from_json<T: DeserializeOwned>(bytes: &[u8]) -> Result<T, OutboxError> {
 }
 
 /// What a line's messages have before their order.
-fn key<'a>(receiver: &'a str, opening: &'a OpeningId, order: Order) -> (&'a str, &'a str, u64, u32) {
+fn message_key<'a>(
+    receiver: &'a str,
+    opening: &'a OpeningId,
+    order: MessageOrder,
+) -> (&'a str, &'a str, u64, u32) {
     (receiver, opening.as_str(), order.offset, order.part)
 }
 
 /// Copies of the log read the outbox while its process goes on.
-fn shared() -> Builder {
+fn database_builder() -> Builder {
     let mut builder = Database::builder();
     builder.set_cache_size(CACHE_BYTES).set_concurrency_mode(ConcurrencyMode::SingleWriter);
     builder
 }
 
-const FIRST: Order = Order { offset: 0, part: 0 };
-const LAST: Order = Order { offset: u64::MAX, part: u32::MAX };
+const MIN_ORDER: MessageOrder = MessageOrder { offset: 0, part: 0 };
+const MAX_ORDER: MessageOrder = MessageOrder { offset: u64::MAX, part: u32::MAX };
 
 impl EmbeddedOutbox {
     /// Opens the outbox in `file`, or makes it, for what these receivers are
@@ -142,28 +146,28 @@ impl EmbeddedOutbox {
     /// # Errors
     /// The file cannot be opened, or is damaged.
     pub fn open(file: &Path, receivers: Arc<Vec<Receiver>>) -> Result<Self, OutboxError> {
-        let database = shared().create(file).map_err(away)?;
-        let mut state = State::default();
-        let transaction = database.begin_write().map_err(away)?;
+        let database = database_builder().create(file).map_err(outbox_error)?;
+        let mut state = OutboxState::default();
+        let transaction = database.begin_write().map_err(outbox_error)?;
         {
-            transaction.open_table(PLACES).map_err(away)?;
-            transaction.open_table(RECEIVERS).map_err(away)?;
-            let messages = transaction.open_table(MESSAGES).map_err(away)?;
-            for entry in messages.iter().map_err(away)? {
-                let (key, kept) = entry.map_err(away)?;
+            transaction.open_table(CHECKPOINTS).map_err(outbox_error)?;
+            transaction.open_table(RECEIVERS).map_err(outbox_error)?;
+            let messages = transaction.open_table(MESSAGES).map_err(outbox_error)?;
+            for entry in messages.iter().map_err(outbox_error)? {
+                let (key, stored_message) = entry.map_err(outbox_error)?;
                 let (receiver, opening, _, _) = key.value();
                 let opening =
                     OpeningId::new(opening).map_err(|error| OutboxError::Unavailable(error.to_string()))?;
-                let line = state.lines.entry((receiver.to_owned(), opening)).or_default();
-                let dead = from_json::<StoredMessage>(kept.value())?.dead;
-                *(if dead { &mut line.dead } else { &mut line.waiting }) += 1;
+                let queue = state.queues.entry((receiver.to_owned(), opening)).or_default();
+                let dead = from_json::<StoredMessage>(stored_message.value())?.dead;
+                *(if dead { &mut queue.dead } else { &mut queue.waiting }) += 1;
             }
         }
-        transaction.commit().map_err(away)?;
+        transaction.commit().map_err(outbox_error)?;
         Ok(Self { database: Arc::new(database), receivers, state: Arc::new(Mutex::new(state)) })
     }
 
-    fn state(&self) -> MutexGuard<'_, State> {
+    fn state(&self) -> MutexGuard<'_, OutboxState> {
         self.state.lock()
     }
 
@@ -172,81 +176,84 @@ impl EmbeddedOutbox {
         &self,
         work: impl FnOnce(&Self) -> Result<T, OutboxError> + Send + 'static,
     ) -> Result<T, OutboxError> {
-        let own = self.clone();
-        let done = tokio::task::spawn_blocking(move || work(&own)).await;
+        let outbox = self.clone();
+        let done = tokio::task::spawn_blocking(move || work(&outbox)).await;
         done.unwrap_or_else(|error| Err(OutboxError::Unavailable(error.to_string())))
     }
 
-    fn place_of(&self, partition: Partition) -> Result<Checkpoint, OutboxError> {
-        if let Some(read) = self.state().read.get(&partition) {
+    fn read_checkpoint(&self, partition: Partition) -> Result<Checkpoint, OutboxError> {
+        if let Some(read) = self.state().checkpoints.get(&partition) {
             return Ok(read.to);
         }
-        let transaction = self.database.begin_read().map_err(away)?;
-        let checkpoints = transaction.open_table(PLACES).map_err(away)?;
-        let checkpoint = checkpoints.get(partition).map_err(away)?;
+        let transaction = self.database.begin_read().map_err(outbox_error)?;
+        let checkpoints = transaction.open_table(CHECKPOINTS).map_err(outbox_error)?;
+        let checkpoint = checkpoints.get(partition).map_err(outbox_error)?;
         checkpoint.map_or(Ok(Checkpoint::default()), |checkpoint| from_json(checkpoint.value()))
     }
 
     /// Moves a checkpoint, with what its step tells.
-    fn step(
+    fn commit_batch(
         &self,
         partition: Partition,
         follows: Checkpoint,
         to: Checkpoint,
-        told: Vec<Addressed>,
+        new_messages: Vec<AddressedMessage>,
     ) -> Result<(), OutboxError> {
-        if self.place_of(partition)?.position != follows.position {
+        if self.read_checkpoint(partition)?.position != follows.position {
             return Err(OutboxError::Lost);
         }
-        if told.is_empty()
-            && let Some(read) = self.state().read.get_mut(&partition)
-            && read.kept_at.elapsed() < KEPT_EVERY
+        if new_messages.is_empty()
+            && let Some(read) = self.state().checkpoints.get_mut(&partition)
+            && read.persisted_at.elapsed() < IDLE_CHECKPOINT_INTERVAL
         {
             // Lost with the process, it is read again: nobody is told of it.
             read.to = to;
             return Ok(());
         }
-        let transaction = self.database.begin_write().map_err(away)?;
+        let transaction = self.database.begin_write().map_err(outbox_error)?;
         {
-            let mut checkpoints = transaction.open_table(PLACES).map_err(away)?;
-            checkpoints.insert(partition, to_json(&to)?.as_slice()).map_err(away)?;
-            let mut messages = transaction.open_table(MESSAGES).map_err(away)?;
-            for Addressed { receiver, opening, message } in &told {
-                let kept = to_json(&StoredMessage { message: message.clone(), dead: false })?;
-                messages.insert(key(receiver, opening, message.order), kept.as_slice()).map_err(away)?;
+            let mut checkpoints = transaction.open_table(CHECKPOINTS).map_err(outbox_error)?;
+            checkpoints.insert(partition, to_json(&to)?.as_slice()).map_err(outbox_error)?;
+            let mut messages = transaction.open_table(MESSAGES).map_err(outbox_error)?;
+            for AddressedMessage { receiver, opening, message } in &new_messages {
+                let stored_message = to_json(&StoredMessage { message: message.clone(), dead: false })?;
+                messages
+                    .insert(message_key(receiver, opening, message.order), stored_message.as_slice())
+                    .map_err(outbox_error)?;
             }
         }
-        transaction.commit().map_err(away)?;
+        transaction.commit().map_err(outbox_error)?;
         let mut state = self.state();
-        state.read.insert(partition, Read { to, kept_at: Instant::now() });
-        for Addressed { receiver, opening, .. } in told {
-            state.lines.entry((receiver, opening)).or_default().waiting += 1;
+        state.checkpoints.insert(partition, CachedCheckpoint { to, persisted_at: Instant::now() });
+        for AddressedMessage { receiver, opening, .. } in new_messages {
+            state.queues.entry((receiver, opening)).or_default().waiting += 1;
         }
         Ok(())
     }
 
     /// Changes the messages of a line that is leased, durably, and then what
     /// is known of it.
-    async fn with_line(
+    async fn update_leased_queue(
         &self,
-        line: &Line,
+        queue: &DeliveryQueue,
         change: impl FnOnce(&WriteTransaction) -> Result<(), OutboxError> + Send + 'static,
-        then: impl FnOnce(&mut Leased) + Send + 'static,
+        then: impl FnOnce(&mut QueueLease) + Send + 'static,
     ) -> Result<(), OutboxError> {
-        let line = line.clone();
-        self.blocking(move |own| {
-            let key = (line.receiver.clone(), line.opening.clone());
-            let leased =
-                |state: &State| state.lines.get(&key).and_then(|known| known.lease) == Some(line.lease);
+        let queue = queue.clone();
+        self.blocking(move |outbox| {
+            let key = (queue.receiver.clone(), queue.opening.clone());
+            let leased = |state: &OutboxState| {
+                state.queues.get(&key).and_then(|entry| entry.lease) == Some(queue.lease)
+            };
             // Checked inside the transaction, because a rewind ends leases.
-            let transaction = own.database.begin_write().map_err(away)?;
-            if !leased(&own.state()) {
+            let transaction = outbox.database.begin_write().map_err(outbox_error)?;
+            if !leased(&outbox.state()) {
                 return Err(OutboxError::Lost);
             }
             change(&transaction)?;
-            transaction.commit().map_err(away)?;
-            if let Some(known) = own.state().lines.get_mut(&key) {
-                then(known);
+            transaction.commit().map_err(outbox_error)?;
+            if let Some(entry) = outbox.state().queues.get_mut(&key) {
+                then(entry);
             }
             Ok(())
         })
@@ -259,51 +266,54 @@ impl EmbeddedOutbox {
         receiver: &str,
         opening: &OpeningId,
         dead: bool,
-        most: usize,
+        limit: usize,
     ) -> Result<Vec<Message>, OutboxError> {
-        let transaction = self.database.begin_read().map_err(away)?;
-        let table = transaction.open_table(MESSAGES).map_err(away)?;
-        let range =
-            table.range(key(receiver, opening, FIRST)..=key(receiver, opening, LAST)).map_err(away)?;
+        let transaction = self.database.begin_read().map_err(outbox_error)?;
+        let table = transaction.open_table(MESSAGES).map_err(outbox_error)?;
+        let range = table
+            .range(message_key(receiver, opening, MIN_ORDER)..=message_key(receiver, opening, MAX_ORDER))
+            .map_err(outbox_error)?;
         let mut found = Vec::new();
         for entry in range {
-            let kept: StoredMessage = from_json(entry.map_err(away)?.1.value())?;
-            if kept.dead == dead {
-                found.push(kept.message);
+            let stored_message: StoredMessage = from_json(entry.map_err(outbox_error)?.1.value())?;
+            if stored_message.dead == dead {
+                found.push(stored_message.message);
             }
-            if found.len() == most {
+            if found.len() == limit {
                 break;
             }
         }
         Ok(found)
     }
 
-    fn line_state(&self, receiver: &str, opening: &OpeningId) -> Result<LineState, OutboxError> {
+    fn queue_status(&self, receiver: &str, opening: &OpeningId) -> Result<DeliveryQueueStatus, OutboxError> {
         let key = (receiver.to_owned(), opening.clone());
-        let counts = self.state().lines.get(&key).map(|leased| (leased.waiting, leased.dead));
+        let counts = self.state().queues.get(&key).map(|leased| (leased.waiting, leased.dead));
         let (waiting, dead_count) = counts.unwrap_or_default();
         let next = self.messages(receiver, opening, false, 1)?.pop();
-        let dead = self.messages(receiver, opening, true, LineState::DEAD_LISTED)?;
-        Ok(LineState { receiver: receiver.to_owned(), waiting, next, dead, dead_count })
+        let dead = self.messages(receiver, opening, true, DeliveryQueueStatus::MAX_LISTED_DEAD_LETTERS)?;
+        Ok(DeliveryQueueStatus { receiver: receiver.to_owned(), waiting, next, dead, dead_count })
     }
 }
 
 /// Keeps a failure with its message.
-fn note(
-    line: &Line,
+fn record_failure(
+    queue: &DeliveryQueue,
     message: &Message,
-    failure: &Failure,
+    failure: &DeliveryFailure,
     dead: bool,
 ) -> impl FnOnce(&WriteTransaction) -> Result<(), OutboxError> + Send + use<> {
-    let (line, mut message) = (line.clone(), message.clone());
+    let (queue, mut message) = (queue.clone(), message.clone());
     message.attempts += 1;
     message.refusals += u32::from(failure.refused);
     message.fault = Some(failure.fault.clone());
     move |transaction| {
-        let mut table = transaction.open_table(MESSAGES).map_err(away)?;
+        let mut table = transaction.open_table(MESSAGES).map_err(outbox_error)?;
         let order = message.order;
-        let kept = to_json(&StoredMessage { message, dead })?;
-        table.insert(key(&line.receiver, &line.opening, order), kept.as_slice()).map_err(away)?;
+        let stored_message = to_json(&StoredMessage { message, dead })?;
+        table
+            .insert(message_key(&queue.receiver, &queue.opening, order), stored_message.as_slice())
+            .map_err(outbox_error)?;
         Ok(())
     }
 }
@@ -311,11 +321,11 @@ fn note(
 #[async_trait]
 impl Store for EmbeddedOutbox {
     fn projection(&self) -> &'static str {
-        PROJECTION
+        PROJECTION_NAME
     }
 
     async fn checkpoint(&self, partition: Partition) -> Result<Checkpoint, StoreError> {
-        self.blocking(move |own| own.place_of(partition)).await.map_err(stored)
+        self.blocking(move |outbox| outbox.read_checkpoint(partition)).await.map_err(store_error)
     }
 
     fn repair(&self) -> Repair<'_> {
@@ -323,35 +333,44 @@ impl Store for EmbeddedOutbox {
     }
 
     async fn apply(&self, batch: &Batch) -> Result<(), StoreError> {
-        let told = {
+        let new_messages = {
             let state = self.state();
-            let is_known = |receiver: &str, located: &Located| {
-                state.known.get(receiver).is_some_and(|since| located.event.at() >= *since)
+            let is_registered = |receiver: &str, located: &PositionedEvent| {
+                state.registered_since.get(receiver).is_some_and(|since| located.event.at() >= *since)
             };
-            addressed(&self.receivers, &batch.events, is_known)
+            address_messages(&self.receivers, &batch.events, is_registered)
         };
         let (partition, follows, to) = (batch.partition, batch.follows, batch.to);
-        self.blocking(move |own| own.step(partition, follows, to, told)).await.map_err(stored)
+        self.blocking(move |outbox| outbox.commit_batch(partition, follows, to, new_messages))
+            .await
+            .map_err(store_error)
     }
 
-    async fn stop(&self, partition: Partition, stop: &Stop) -> Result<(), StoreError> {
-        self.state().stops.entry(partition).or_default().stop = Some(stop.clone());
+    async fn stop(&self, partition: Partition, stop: &Halt) -> Result<(), StoreError> {
+        self.state().halts.entry(partition).or_default().stop = Some(stop.clone());
         Ok(())
     }
 
-    async fn stopped(&self, partition: Partition) -> Result<Option<Stop>, StoreError> {
-        Ok(self.state().stops.get(&partition).and_then(|stops| stops.stop.clone()))
+    async fn stopped(&self, partition: Partition) -> Result<Option<Halt>, StoreError> {
+        Ok(self.state().halts.get(&partition).and_then(|stops| stops.stop.clone()))
     }
 
-    async fn go_on(&self, partition: Partition, skip: Option<&Skip>, act: &Act) -> Result<(), StoreError> {
+    async fn go_on(
+        &self,
+        partition: Partition,
+        skip: Option<&Skip>,
+        act: &OperatorAction,
+    ) -> Result<(), StoreError> {
         let mut checkpoint = self.checkpoint(partition).await?;
-        self.state().stops.entry(partition).or_default().go_on(&mut checkpoint, skip, act)?;
+        self.state().halts.entry(partition).or_default().resume(&mut checkpoint, skip, act)?;
         let Some(Skip { follows, to }) = skip.copied() else { return Ok(()) };
-        self.blocking(move |own| own.step(partition, follows, to, Vec::new())).await.map_err(stored)
+        self.blocking(move |outbox| outbox.commit_batch(partition, follows, to, Vec::new()))
+            .await
+            .map_err(store_error)
     }
 
-    async fn acts(&self, partition: Partition) -> Result<Vec<Act>, StoreError> {
-        Ok(self.state().stops.get(&partition).map(Stops::acts).unwrap_or_default())
+    async fn acts(&self, partition: Partition) -> Result<Vec<OperatorAction>, StoreError> {
+        Ok(self.state().halts.get(&partition).map(HaltState::acts).unwrap_or_default())
     }
 }
 
@@ -359,117 +378,130 @@ impl Store for EmbeddedOutbox {
 impl Outbox for EmbeddedOutbox {
     async fn know(&self, receivers: &[String]) -> Result<(), OutboxError> {
         let receivers = receivers.to_vec();
-        self.blocking(move |own| {
-            let transaction = own.database.begin_write().map_err(away)?;
+        self.blocking(move |outbox| {
+            let transaction = outbox.database.begin_write().map_err(outbox_error)?;
             let mut known = HashMap::new();
             {
-                let mut table = transaction.open_table(RECEIVERS).map_err(away)?;
+                let mut table = transaction.open_table(RECEIVERS).map_err(outbox_error)?;
                 for receiver in receivers {
-                    let since = table.get(receiver.as_str()).map_err(away)?.map(|since| since.value());
+                    let since =
+                        table.get(receiver.as_str()).map_err(outbox_error)?.map(|since| since.value());
                     let since = since.unwrap_or(Timestamp::now().0);
-                    table.insert(receiver.as_str(), since).map_err(away)?;
+                    table.insert(receiver.as_str(), since).map_err(outbox_error)?;
                     known.insert(receiver, Timestamp(since));
                 }
             }
-            transaction.commit().map_err(away)?;
-            own.state().known = known;
+            transaction.commit().map_err(outbox_error)?;
+            outbox.state().registered_since = known;
             Ok(())
         })
         .await
     }
 
-    async fn take(&self, receiver: &str, most: usize, lease: Duration) -> Result<Vec<Line>, OutboxError> {
+    async fn take(
+        &self,
+        receiver: &str,
+        limit: usize,
+        lease: Duration,
+    ) -> Result<Vec<DeliveryQueue>, OutboxError> {
         let (now, mut state) = (Instant::now(), self.state());
-        let lines = state.lines.iter_mut();
-        let lines = lines.filter(|((owner, _), leased)| owner == receiver && leased.is_due(now));
-        let mut lines: Vec<_> = lines.collect();
-        lines.sort_by_key(|(_, leased)| leased.due_at);
-        let taken = lines.into_iter().take(most).map(|((_, opening), leased)| {
+        let queues = state.queues.iter_mut();
+        let queues = queues.filter(|((owner, _), leased)| owner == receiver && leased.is_due(now));
+        let mut queues: Vec<_> = queues.collect();
+        queues.sort_by_key(|(_, leased)| leased.due_at);
+        let taken = queues.into_iter().take(limit).map(|((_, opening), leased)| {
             let token = Uuid::new_v4();
             leased.lease = Some(token);
             leased.leased_until = now + lease;
-            Line { receiver: receiver.to_owned(), opening: opening.clone(), lease: token }
+            DeliveryQueue { receiver: receiver.to_owned(), opening: opening.clone(), lease: token }
         });
         Ok(taken.collect())
     }
 
-    async fn next(&self, line: &Line, most: usize) -> Result<Vec<Message>, OutboxError> {
-        let line = line.clone();
-        self.blocking(move |own| own.messages(&line.receiver, &line.opening, false, most)).await
+    async fn next(&self, queue: &DeliveryQueue, limit: usize) -> Result<Vec<Message>, OutboxError> {
+        let queue = queue.clone();
+        self.blocking(move |outbox| outbox.messages(&queue.receiver, &queue.opening, false, limit)).await
     }
 
-    async fn delivered(&self, line: &Line, message: &Message, lease: Duration) -> Result<(), OutboxError> {
-        let (named, order) = (line.clone(), message.order);
+    async fn delivered(
+        &self,
+        queue: &DeliveryQueue,
+        message: &Message,
+        lease: Duration,
+    ) -> Result<(), OutboxError> {
+        let (named, order) = (queue.clone(), message.order);
         let forget = move |transaction: &WriteTransaction| {
-            let mut table = transaction.open_table(MESSAGES).map_err(away)?;
-            table.remove(key(&named.receiver, &named.opening, order)).map_err(away)?;
+            let mut table = transaction.open_table(MESSAGES).map_err(outbox_error)?;
+            table.remove(message_key(&named.receiver, &named.opening, order)).map_err(outbox_error)?;
             Ok(())
         };
-        self.with_line(line, forget, move |leased| leased.pass_one(lease)).await
+        self.update_leased_queue(queue, forget, move |leased| leased.advance(lease)).await
     }
 
     async fn failed(
         &self,
-        line: &Line,
+        queue: &DeliveryQueue,
         message: &Message,
-        failure: &Failure,
-        again_in: Duration,
+        failure: &DeliveryFailure,
+        retry_delay: Duration,
     ) -> Result<(), OutboxError> {
-        let give_back = move |leased: &mut Leased| {
+        let give_back = move |leased: &mut QueueLease| {
             leased.lease = None;
-            leased.due_at = Instant::now() + again_in;
+            leased.due_at = Instant::now() + retry_delay;
         };
-        self.with_line(line, note(line, message, failure, false), give_back).await
+        self.update_leased_queue(queue, record_failure(queue, message, failure, false), give_back).await
     }
 
     async fn bury(
         &self,
-        line: &Line,
+        queue: &DeliveryQueue,
         message: &Message,
-        failure: &Failure,
+        failure: &DeliveryFailure,
         lease: Duration,
     ) -> Result<(), OutboxError> {
-        let bury_one = move |leased: &mut Leased| {
-            leased.pass_one(lease);
+        let bury_one = move |leased: &mut QueueLease| {
+            leased.advance(lease);
             leased.dead += 1;
         };
-        self.with_line(line, note(line, message, failure, true), bury_one).await
+        self.update_leased_queue(queue, record_failure(queue, message, failure, true), bury_one).await
     }
 
-    async fn give_back(&self, line: &Line) -> Result<(), OutboxError> {
+    async fn give_back(&self, queue: &DeliveryQueue) -> Result<(), OutboxError> {
         let mut state = self.state();
-        let leased = state.lines.get_mut(&(line.receiver.clone(), line.opening.clone()));
-        let leased = leased.filter(|leased| leased.lease == Some(line.lease)).ok_or(OutboxError::Lost)?;
+        let leased = state.queues.get_mut(&(queue.receiver.clone(), queue.opening.clone()));
+        let leased = leased.filter(|leased| leased.lease == Some(queue.lease)).ok_or(OutboxError::Lost)?;
         leased.lease = None;
         leased.due_at = Instant::now();
         Ok(())
     }
 
-    async fn lines(&self, opening: &OpeningId) -> Result<Vec<LineState>, OutboxError> {
+    async fn lines(&self, opening: &OpeningId) -> Result<Vec<DeliveryQueueStatus>, OutboxError> {
         let opening = opening.clone();
-        self.blocking(move |own| {
-            own.receivers.iter().map(|receiver| own.line_state(&receiver.name, &opening)).collect()
+        self.blocking(move |outbox| {
+            outbox.receivers.iter().map(|receiver| outbox.queue_status(&receiver.name, &opening)).collect()
         })
         .await
     }
 
     async fn redrive(&self, receiver: &str, opening: &OpeningId) -> Result<u64, OutboxError> {
         let (receiver, opening) = (receiver.to_owned(), opening.clone());
-        self.blocking(move |own| {
-            let dead = own.messages(&receiver, &opening, true, usize::MAX)?;
-            let transaction = own.database.begin_write().map_err(away)?;
+        self.blocking(move |outbox| {
+            let dead = outbox.messages(&receiver, &opening, true, usize::MAX)?;
+            let transaction = outbox.database.begin_write().map_err(outbox_error)?;
             {
-                let mut table = transaction.open_table(MESSAGES).map_err(away)?;
+                let mut table = transaction.open_table(MESSAGES).map_err(outbox_error)?;
                 for message in &dead {
                     let again =
                         Message { since: Timestamp::now(), attempts: 0, refusals: 0, ..message.clone() };
-                    let kept = to_json(&StoredMessage { message: again, dead: false })?;
-                    table.insert(key(&receiver, &opening, message.order), kept.as_slice()).map_err(away)?;
+                    let stored_message = to_json(&StoredMessage { message: again, dead: false })?;
+                    table
+                        .insert(message_key(&receiver, &opening, message.order), stored_message.as_slice())
+                        .map_err(outbox_error)?;
                 }
             }
-            transaction.commit().map_err(away)?;
-            let mut state = own.state();
-            let leased = state.lines.entry((receiver, opening)).or_default();
+            transaction.commit().map_err(outbox_error)?;
+            let mut state = outbox.state();
+            let leased = state.queues.entry((receiver, opening)).or_default();
             leased.waiting += dead.len() as u64;
             leased.dead = leased.dead.saturating_sub(dead.len() as u64);
             leased.due_at = leased.due_at.min(Instant::now());

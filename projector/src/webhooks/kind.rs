@@ -4,7 +4,7 @@ use serde::{Deserialize, Serialize};
 
 /// What a webhook tells of; its name is the CloudEvent's `type`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
-pub enum Kind {
+pub enum WebhookKind {
     /// A visitor holds seats, or holds others instead.
     #[serde(rename = "seats.held")]
     SeatsHeld,
@@ -43,7 +43,7 @@ pub enum Kind {
     VisitorAdmitted,
 }
 
-impl Kind {
+impl WebhookKind {
     /// The CloudEvent's `type`.
     pub fn name(self) -> &'static str {
         match self {

@@ -10,14 +10,14 @@ use usher_events::plan::Showing;
 use usher_events::time::Timestamp;
 use usher_log::record::Offset;
 
-use super::kind::Kind;
-use super::naming;
+use super::enrichment;
+use super::kind::WebhookKind;
 use super::receiver::Receiver;
-use crate::store::Located;
+use crate::store::PositionedEvent;
 
 /// Where a message stands among those of its opening.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
-pub struct Order {
+pub struct MessageOrder {
     /// The event's offset in the opening's partition.
     pub offset: Offset,
     /// Which of the event's messages, from 0.
@@ -28,12 +28,12 @@ pub struct Order {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Message {
     /// Where it stands.
-    pub order: Order,
+    pub order: MessageOrder,
     /// The CloudEvent's `id`, and the webhook's: the same for all receivers,
     /// and each time that it is sent.
     pub id: String,
     /// What it tells of.
-    pub kind: Kind,
+    pub kind: WebhookKind,
     /// What is sent.
     pub body: String,
     /// Since when it waits: when it happened, or when it was redriven.
@@ -48,7 +48,7 @@ pub struct Message {
 
 /// A message with whom it is for.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) struct Addressed {
+pub(crate) struct AddressedMessage {
     pub(crate) receiver: String,
     pub(crate) opening: OpeningId,
     pub(crate) message: Message,
@@ -56,32 +56,38 @@ pub(crate) struct Addressed {
 
 /// What `receivers` are to be told of `events`, in order; `is_known` says
 /// whether a receiver was there when an event happened.
-pub(crate) fn addressed(
+pub(crate) fn address_messages(
     receivers: &[Receiver],
-    events: &[Located],
-    is_known: impl Fn(&str, &Located) -> bool,
-) -> Vec<Addressed> {
+    events: &[PositionedEvent],
+    was_registered: impl Fn(&str, &PositionedEvent) -> bool,
+) -> Vec<AddressedMessage> {
     let mut all = Vec::new();
     for located in events {
-        for (part, (kind, subject, data)) in (0..).zip(told(&located.event)) {
+        for (part, (kind, subject, data)) in (0..).zip(webhook_payloads(&located.event)) {
             let interested = receivers.iter().filter(|receiver| {
-                receiver.wants(&located.opening, kind) && is_known(&receiver.name, located)
+                receiver.is_subscribed(&located.opening, kind) && was_registered(&receiver.name, located)
             });
             let mut message = None;
             for receiver in interested {
-                let made = || cloud_event(located, part, kind, &subject, &data);
-                let message = message.get_or_insert_with(made).clone();
+                let build = || cloud_event(located, part, kind, &subject, &data);
+                let message = message.get_or_insert_with(build).clone();
                 let (receiver, opening) = (receiver.name.clone(), located.opening.clone());
-                all.push(Addressed { receiver, opening, message });
+                all.push(AddressedMessage { receiver, opening, message });
             }
         }
     }
     all
 }
 
-fn cloud_event(located: &Located, part: u32, kind: Kind, subject: &str, data: &Value) -> Message {
+fn cloud_event(
+    located: &PositionedEvent,
+    part: u32,
+    kind: WebhookKind,
+    subject: &str,
+    data: &Value,
+) -> Message {
     let (opening, offset, at) = (&located.opening, located.offset, located.event.at());
-    let id = format!("{opening}-{offset}-{part}-{}", token(subject, at));
+    let id = format!("{opening}-{offset}-{part}-{}", id_suffix(subject, at));
     let mut data = data.clone();
     data["opening"] = json!(opening);
     let body = json!({
@@ -96,21 +102,21 @@ fn cloud_event(located: &Located, part: u32, kind: Kind, subject: &str, data: &V
         "sequence": format!("{offset:020}.{part:04}"),
         "data": data,
     });
-    let (order, body) = (Order { offset, part }, body.to_string());
+    let (order, body) = (MessageOrder { offset, part }, body.to_string());
     Message { order, id, kind, body, since: at, attempts: 0, refusals: 0, fault: None }
 }
 
 /// Tells a message from the one at the same place of another log: whoever begins
 /// anew has the same places and openings again. Holds and bookings are named by
 /// random ids.
-fn token(subject: &str, at: Timestamp) -> String {
+fn id_suffix(subject: &str, at: Timestamp) -> String {
     let digest = Sha256::new_with_prefix(subject).chain_update(at.0.to_be_bytes()).finalize();
     digest[..4].iter().map(|byte| format!("{byte:02x}")).collect()
 }
 
 /// Kind, subject and data of everything that an event says of holds, bookings, showings and
 /// the waitlist.
-fn told(event: &Event) -> Vec<(Kind, String, Value)> {
+fn webhook_payloads(event: &Event) -> Vec<(WebhookKind, String, Value)> {
     if let Event::ShowingChanged(ShowingChanged { showing, .. })
     | Event::HallChanged(HallChanged { showing, .. }) = event
     {
@@ -135,48 +141,50 @@ fn told(event: &Event) -> Vec<(Kind, String, Value)> {
             "ends_at": ends_at.map(Timestamp::to_rfc3339), "venue": venue, "region": region, "prices": prices,
             "external_id": external_id,
         });
-        return vec![(Kind::ShowingChanged, format!("showings/{showing}"), data)];
+        return vec![(WebhookKind::ShowingChanged, format!("showings/{showing}"), data)];
     }
     if let Event::VisitorsAdmitted(event) = event {
         let listed = event.admitted.iter().filter(|_| event.waitlist);
-        let told = |&Admitted { ticket, number }| {
+        let to_payload = |&Admitted { ticket, number }| {
             let data = json!({"ticket": ticket, "number": number, "enter_by": event.enter_by.to_rfc3339()});
-            (Kind::VisitorAdmitted, format!("tickets/{ticket}"), data)
+            (WebhookKind::VisitorAdmitted, format!("tickets/{ticket}"), data)
         };
-        return listed.map(told).collect();
+        return listed.map(to_payload).collect();
     }
     let entries = ledger::entries(event, None);
     let vacated = entries.first().map_or(&[][..], |first| first.seats);
-    entries.iter().filter_map(|entry| of_entry(entry, vacated)).collect()
+    entries.iter().filter_map(|entry| entry_payload(entry, vacated)).collect()
 }
 
 /// `vacated` are the seats that a swap or a move gave up.
-fn of_entry(entry: &Entry<'_>, vacated: &[SeatId]) -> Option<(Kind, String, Value)> {
+fn entry_payload(entry: &Entry<'_>, vacated: &[SeatId]) -> Option<(WebhookKind, String, Value)> {
     let Entry { seats, remaining, reference, refund, .. } = entry;
     let (kind, mut data) = match entry.cause {
-        Cause::Held => (Kind::SeatsHeld, json!({"seats": seats})),
-        Cause::Swapped => (Kind::SeatsHeld, json!({"seats": seats, "freed": vacated})),
-        Cause::Extended => (Kind::HoldExtended, json!({})),
+        Cause::Held => (WebhookKind::SeatsHeld, json!({"seats": seats})),
+        Cause::Swapped => (WebhookKind::SeatsHeld, json!({"seats": seats, "freed": vacated})),
+        Cause::Extended => (WebhookKind::HoldExtended, json!({})),
         Cause::PaymentStarted | Cause::PaymentEnded => {
-            entry.deadline.map(|_| (Kind::HoldExtended, json!({})))?
+            entry.deadline.map(|_| (WebhookKind::HoldExtended, json!({})))?
         }
-        Cause::Released => (Kind::HoldReleased, json!({"seats": seats})),
-        Cause::Expired => (Kind::HoldExpired, json!({"seats": seats})),
+        Cause::Released => (WebhookKind::HoldReleased, json!({"seats": seats})),
+        Cause::Expired => (WebhookKind::HoldExpired, json!({"seats": seats})),
         Cause::Booked { late } => {
-            (Kind::BookingConfirmed, json!({"seats": seats, "reference": reference, "late": late}))
+            (WebhookKind::BookingConfirmed, json!({"seats": seats, "reference": reference, "late": late}))
         }
         Cause::Cancelled => {
-            (Kind::BookingCancelled, json!({"freed": seats, "remaining": remaining, "refund": refund}))
+            (WebhookKind::BookingCancelled, json!({"freed": seats, "remaining": remaining, "refund": refund}))
         }
-        Cause::MovedTo => (Kind::BookingMoved, json!({"seats": remaining, "left": vacated, "taken": seats})),
+        Cause::MovedTo => {
+            (WebhookKind::BookingMoved, json!({"seats": remaining, "left": vacated, "taken": seats}))
+        }
         Cause::Unbooked(reason) if seats.is_empty() => {
-            (Kind::RefundDue, json!({"reason": reason, "refund": refund}))
+            (WebhookKind::RefundDue, json!({"reason": reason, "refund": refund}))
         }
         Cause::Unbooked(reason) => {
-            (Kind::RefundDue, json!({"reason": reason, "refund": refund, "seats": seats}))
+            (WebhookKind::RefundDue, json!({"reason": reason, "refund": refund, "seats": seats}))
         }
-        Cause::Refunded => (Kind::RefundPaid, json!({"refund": refund})),
-        Cause::CodeReplaced => (Kind::CodeReplaced, json!({"reference": reference})),
+        Cause::Refunded => (WebhookKind::RefundPaid, json!({"refund": refund})),
+        Cause::CodeReplaced => (WebhookKind::CodeReplaced, json!({"reference": reference})),
         Cause::Blocked(_)
         | Cause::Unblocked
         | Cause::SwappedOut
@@ -191,7 +199,7 @@ fn of_entry(entry: &Entry<'_>, vacated: &[SeatId]) -> Option<(Kind, String, Valu
         ("ticket", json!(entry.ticket)),
         ("payment_reference", json!(entry.payment)),
         ("expires_at", json!(entry.deadline.map(Timestamp::to_rfc3339))),
-        (naming::FARES, json!(Some(entry.fares).filter(|fares| !fares.is_empty()))),
+        (enrichment::FARES_FIELD, json!(Some(entry.fares).filter(|fares| !fares.is_empty()))),
     ];
     common.into_iter().filter(|(_, value)| !value.is_null()).for_each(|(field, value)| data[field] = value);
     let subject = match entry.booking {

@@ -9,26 +9,29 @@
 mod contents;
 mod dispatcher;
 mod embedded;
+mod enrichment;
 mod kind;
 mod message;
-mod naming;
 mod orphans;
 mod outbox;
 #[cfg(feature = "servers")]
 mod postgres;
 mod receiver;
 
+pub use crate::deprecated::webhooks::*;
 #[allow(deprecated)]
 pub use crate::deprecated::{Courier, Manner};
-pub use contents::{Contents, Undelivered};
+pub use contents::{OutboxContents, UndeliveredMessage};
 pub use dispatcher::{Dispatcher, RetryPolicy};
 pub use embedded::EmbeddedOutbox;
-pub use kind::Kind;
-pub use message::{Message, Order};
-pub use outbox::{Failure, Line, LineState, Outbox, OutboxError, in_time};
+pub use kind::WebhookKind;
+pub use message::{Message, MessageOrder};
+pub use outbox::{
+    DeliveryFailure, DeliveryQueue, DeliveryQueueStatus, Outbox, OutboxError, with_outbox_timeout,
+};
 #[cfg(feature = "servers")]
 pub use postgres::PostgresOutbox;
-pub use receiver::{Receiver, ReceiverConfig, ReceiverFault, mint};
+pub use receiver::{Receiver, ReceiverConfig, ReceiverConfigError, generate_secret};
 
 /// The projection's name.
-const PROJECTION: &str = "webhooks";
+const PROJECTION_NAME: &str = "webhooks";

@@ -9,21 +9,26 @@ use std::collections::{HashMap, HashSet};
 
 use usher_log::record::Offset;
 
-use super::contents::{Contents, Undelivered};
-use super::message::Order;
+use super::contents::{OutboxContents, UndeliveredMessage};
+use super::message::MessageOrder;
 use crate::store::Checkpoint;
 
 /// Orphans have parts from here on. No event has that many messages.
-const FIRST_PART: u32 = 1 << 30;
+const FIRST_ORPHAN_PART: u32 = 1 << 30;
 
-fn appended(mut messages: Vec<Undelivered>, mut orphans: Vec<Undelivered>) -> Vec<Undelivered> {
+fn append_orphans(
+    mut messages: Vec<UndeliveredMessage>,
+    mut orphans: Vec<UndeliveredMessage>,
+) -> Vec<UndeliveredMessage> {
     messages.sort_by_key(|undelivered| undelivered.message.order);
     orphans.sort_by_key(|undelivered| undelivered.message.order);
-    let line = |undelivered: &Undelivered| (undelivered.receiver.clone(), undelivered.opening.clone());
-    let mut last: HashMap<_, _> = messages.iter().map(|kept| (line(kept), kept.message.order)).collect();
+    let queue_key =
+        |undelivered: &UndeliveredMessage| (undelivered.receiver.clone(), undelivered.opening.clone());
+    let mut last: HashMap<_, _> =
+        messages.iter().map(|retained| (queue_key(retained), retained.message.order)).collect();
     for mut orphan in orphans {
-        let last = last.entry(line(&orphan)).or_insert(Order { offset: 0, part: 0 });
-        last.part = FIRST_PART.max(last.part + 1);
+        let last = last.entry(queue_key(&orphan)).or_insert(MessageOrder { offset: 0, part: 0 });
+        last.part = FIRST_ORPHAN_PART.max(last.part + 1);
         orphan.message.order = *last;
         orphan.dead = true;
         orphan.message.fault = Some("held back: newer than the restored backup".to_owned());
@@ -33,31 +38,36 @@ fn appended(mut messages: Vec<Undelivered>, mut orphans: Vec<Undelivered>) -> Ve
 }
 
 /// A partition's messages after its checkpoint went back to `position`.
-pub(super) fn rewound(messages: Vec<Undelivered>, position: Offset) -> Vec<Undelivered> {
-    let (kept, orphans) = messages.into_iter().partition(|kept| kept.message.order.offset < position);
-    appended(kept, orphans)
+pub(super) fn messages_after_rewind(
+    messages: Vec<UndeliveredMessage>,
+    position: Offset,
+) -> Vec<UndeliveredMessage> {
+    let (retained, orphans) =
+        messages.into_iter().partition(|retained| retained.message.order.offset < position);
+    append_orphans(retained, orphans)
 }
 
 /// An outbox after `backup` was restored over `existing`.
 ///
 /// A message that a newer backup lacks has been delivered. One that an older
 /// backup lacks came later, and is kept.
-pub(super) fn restored(existing: Contents, backup: &Contents) -> Contents {
+pub(super) fn contents_after_restore(existing: OutboxContents, backup: &OutboxContents) -> OutboxContents {
     let age =
         |checkpoint: &Checkpoint| (checkpoint.takeover.map(|takeover| takeover.at), checkpoint.position);
     let backup_is_older = existing.checkpoints.iter().any(|(partition, checkpoint)| {
         age(checkpoint) > backup.checkpoints.get(partition).map(age).unwrap_or_default()
     });
     let in_backup: HashSet<_> =
-        backup.messages.iter().map(|kept| (&kept.receiver, &kept.message.id)).collect();
-    let Contents { mut receivers, messages: mut orphans, .. } = existing;
-    orphans.retain(|Undelivered { receiver, message, .. }| {
-        !in_backup.contains(&(receiver, &message.id)) && (backup_is_older || message.order.part >= FIRST_PART)
+        backup.messages.iter().map(|retained| (&retained.receiver, &retained.message.id)).collect();
+    let OutboxContents { mut receivers, messages: mut orphans, .. } = existing;
+    orphans.retain(|UndeliveredMessage { receiver, message, .. }| {
+        !in_backup.contains(&(receiver, &message.id))
+            && (backup_is_older || message.order.part >= FIRST_ORPHAN_PART)
     });
     receivers.extend(backup.receivers.clone());
-    Contents {
+    OutboxContents {
         receivers,
         checkpoints: backup.checkpoints.clone(),
-        messages: appended(backup.messages.clone(), orphans),
+        messages: append_orphans(backup.messages.clone(), orphans),
     }
 }

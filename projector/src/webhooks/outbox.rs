@@ -12,7 +12,7 @@ use crate::store::Store;
 /// What one receiver is to be told of one opening, in order; leased to one
 /// courier at a time.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Line {
+pub struct DeliveryQueue {
     /// Who.
     pub receiver: String,
     /// Of which opening.
@@ -23,7 +23,7 @@ pub struct Line {
 
 /// An attempt that failed.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Failure {
+pub struct DeliveryFailure {
     /// Why.
     pub fault: String,
     /// Whether the receiver answered that it does not want the message.
@@ -32,7 +32,7 @@ pub struct Failure {
 
 /// How a line is, for operators.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct LineState {
+pub struct DeliveryQueueStatus {
     /// Who is told.
     pub receiver: String,
     /// How many messages wait.
@@ -46,9 +46,9 @@ pub struct LineState {
     pub dead_count: u64,
 }
 
-impl LineState {
+impl DeliveryQueueStatus {
     /// How many dead letters are listed.
-    pub const DEAD_LISTED: usize = 100;
+    pub const MAX_LISTED_DEAD_LETTERS: usize = 100;
 }
 
 /// Why an outbox did not do it.
@@ -64,12 +64,14 @@ pub enum OutboxError {
 
 /// How long an outbox may take for one answer: longer than Postgres gives a
 /// statement, so that only one that is gone without a word is given up.
-const ANSWER_WITHIN: Duration = Duration::from_secs(35);
+const OUTBOX_TIMEOUT: Duration = Duration::from_secs(35);
 
 /// Waits for an outbox, but not for ever.
-pub async fn in_time<T>(asked: impl Future<Output = Result<T, OutboxError>>) -> Result<T, OutboxError> {
-    let silent = |_| Err(OutboxError::Unavailable(format!("no response within {ANSWER_WITHIN:?}")));
-    tokio::time::timeout(ANSWER_WITHIN, asked).await.unwrap_or_else(silent)
+pub async fn with_outbox_timeout<T>(
+    operation: impl Future<Output = Result<T, OutboxError>>,
+) -> Result<T, OutboxError> {
+    let timed_out = |_| Err(OutboxError::Unavailable(format!("no response within {OUTBOX_TIMEOUT:?}")));
+    tokio::time::timeout(OUTBOX_TIMEOUT, operation).await.unwrap_or_else(timed_out)
 }
 
 /// What waits to be told. As a [`Store`], the projection that fills it.
@@ -83,40 +85,50 @@ pub trait Outbox: Store {
 
     /// Leases at most `most` lines of a receiver for so long, in which
     /// messages wait that may be sent now; those that wait longest first.
-    async fn take(&self, receiver: &str, most: usize, lease: Duration) -> Result<Vec<Line>, OutboxError>;
+    async fn take(
+        &self,
+        receiver: &str,
+        limit: usize,
+        lease: Duration,
+    ) -> Result<Vec<DeliveryQueue>, OutboxError>;
 
     /// The first messages of a line, at most `most`, in order.
-    async fn next(&self, line: &Line, most: usize) -> Result<Vec<Message>, OutboxError>;
+    async fn next(&self, queue: &DeliveryQueue, limit: usize) -> Result<Vec<Message>, OutboxError>;
 
     /// Forgets a message that the receiver has taken, and goes on with the
     /// lease for so long.
-    async fn delivered(&self, line: &Line, message: &Message, lease: Duration) -> Result<(), OutboxError>;
+    async fn delivered(
+        &self,
+        queue: &DeliveryQueue,
+        message: &Message,
+        lease: Duration,
+    ) -> Result<(), OutboxError>;
 
     /// Keeps that an attempt failed, and gives the line back: its messages
     /// may be sent again in so long.
     async fn failed(
         &self,
-        line: &Line,
+        queue: &DeliveryQueue,
         message: &Message,
-        failure: &Failure,
-        again_in: Duration,
+        failure: &DeliveryFailure,
+        retry_delay: Duration,
     ) -> Result<(), OutboxError>;
 
     /// Makes a dead letter of a message, after a last failure, and goes on
     /// with the lease for so long.
     async fn bury(
         &self,
-        line: &Line,
+        queue: &DeliveryQueue,
         message: &Message,
-        failure: &Failure,
+        failure: &DeliveryFailure,
         lease: Duration,
     ) -> Result<(), OutboxError>;
 
     /// Gives a line back: its messages may be sent at once.
-    async fn give_back(&self, line: &Line) -> Result<(), OutboxError>;
+    async fn give_back(&self, queue: &DeliveryQueue) -> Result<(), OutboxError>;
 
     /// How the lines of an opening are, in the receivers' order.
-    async fn lines(&self, opening: &OpeningId) -> Result<Vec<LineState>, OutboxError>;
+    async fn lines(&self, opening: &OpeningId) -> Result<Vec<DeliveryQueueStatus>, OutboxError>;
 
     /// Sends the dead letters of a line again, in their order and before what
     /// waits; how many.

@@ -1,6 +1,6 @@
 //! The outbox in Postgres, for any number of couriers.
 
-mod moving;
+mod backup;
 
 use std::collections::HashMap;
 use std::sync::Arc;
@@ -18,14 +18,14 @@ use usher_events::time::Timestamp;
 use usher_reach::database::Database;
 use uuid::Uuid;
 
-use super::PROJECTION;
-use super::message::{Message, Order, addressed};
-use super::outbox::{Failure, Line, LineState, Outbox, OutboxError};
+use super::PROJECTION_NAME;
+use super::message::{Message, MessageOrder, address_messages};
+use super::outbox::{DeliveryFailure, DeliveryQueue, DeliveryQueueStatus, Outbox, OutboxError};
 use super::receiver::Receiver;
-use crate::checkpoints::{Checkpoints, signed, unsigned};
+use crate::checkpoints::{Checkpoints, from_bigint, to_bigint};
 use crate::repair::Repair;
-use crate::store::{Batch, Located};
-use crate::tables::{Fault, QUEUE_TRAFFIC, Tables};
+use crate::store::{Batch, PositionedEvent};
+use crate::tables::{FREQUENT_QUEUE_EVENTS, TableWriteError, Tables};
 
 /// The outbox in Postgres. Cheap to clone.
 #[derive(Debug, Clone)]
@@ -33,10 +33,10 @@ pub struct PostgresOutbox {
     checkpoints: Checkpoints,
     receivers: Arc<Vec<Receiver>>,
     /// Since when each receiver is known.
-    known: Arc<RwLock<HashMap<String, Timestamp>>>,
+    registered_since: Arc<RwLock<HashMap<String, Timestamp>>>,
 }
 
-fn away(error: sqlx::Error) -> OutboxError {
+fn outbox_error(error: sqlx::Error) -> OutboxError {
     OutboxError::Unavailable(format!("Postgres: {error}"))
 }
 
@@ -45,20 +45,23 @@ fn seconds(duration: Duration) -> f64 {
 }
 
 /// A value as its JSON name, and back.
-fn name(value: &impl Serialize) -> Result<String, serde_json::Error> {
+fn to_json_name(value: &impl Serialize) -> Result<String, serde_json::Error> {
     Ok(serde_json::to_value(value)?.as_str().unwrap_or_default().to_owned())
 }
 
-fn named<T: DeserializeOwned>(name: String) -> Result<T, sqlx::Error> {
+fn from_json_name<T: DeserializeOwned>(name: String) -> Result<T, sqlx::Error> {
     serde_json::from_value(Value::String(name)).map_err(|error| sqlx::Error::Decode(error.into()))
 }
 
-fn message(row: &PgRow) -> Result<Message, sqlx::Error> {
+fn message_from_row(row: &PgRow) -> Result<Message, sqlx::Error> {
     let number = |value: i32| u32::try_from(value).unwrap_or_default();
     Ok(Message {
-        order: Order { offset: unsigned(row.try_get("at_offset")?), part: number(row.try_get("part")?) },
+        order: MessageOrder {
+            offset: from_bigint(row.try_get("at_offset")?),
+            part: number(row.try_get("part")?),
+        },
         id: row.try_get("id")?,
-        kind: named(row.try_get("kind")?)?,
+        kind: from_json_name(row.try_get("kind")?)?,
         body: row.try_get("body")?,
         since: Timestamp(row.try_get("since")?),
         attempts: number(row.try_get("attempts")?),
@@ -72,29 +75,29 @@ impl PostgresOutbox {
     /// these receivers are to be told.
     pub fn new(pool: impl Into<Database>, receivers: Arc<Vec<Receiver>>) -> Self {
         Self {
-            checkpoints: Checkpoints { pool: pool.into(), projection: PROJECTION },
+            checkpoints: Checkpoints { pool: pool.into(), projection: PROJECTION_NAME },
             receivers,
-            known: Arc::default(),
+            registered_since: Arc::default(),
         }
     }
 
     /// Locks a line for whoever has its lease.
-    async fn begin(&self, line: &Line) -> Result<Transaction<'static, Postgres>, OutboxError> {
-        let mut transaction = self.checkpoints.pool.begin().await.map_err(away)?;
+    async fn lock_queue(&self, queue: &DeliveryQueue) -> Result<Transaction<'static, Postgres>, OutboxError> {
+        let mut transaction = self.checkpoints.pool.begin().await.map_err(outbox_error)?;
         let lock = sqlx::query(
             "SELECT FROM usher_webhooks.lines WHERE receiver = $1 AND opening = $2 AND lease = $3 FOR UPDATE",
         );
-        let lock = lock.bind(&line.receiver).bind(line.opening.as_str()).bind(line.lease);
-        let locked = lock.fetch_optional(&mut *transaction).await.map_err(away)?;
+        let lock = lock.bind(&queue.receiver).bind(queue.opening.as_str()).bind(queue.lease);
+        let locked = lock.fetch_optional(&mut *transaction).await.map_err(outbox_error)?;
         locked.map(|_| transaction).ok_or(OutboxError::Lost)
     }
 
     /// Keeps a failure with its message.
-    async fn note(
+    async fn record_failure(
         transaction: &mut PgConnection,
-        line: &Line,
+        queue: &DeliveryQueue,
         message: &Message,
-        failure: &Failure,
+        failure: &DeliveryFailure,
         dead: bool,
     ) -> Result<(), OutboxError> {
         let update = sqlx::query(
@@ -104,43 +107,43 @@ impl PostgresOutbox {
              WHERE receiver = $1 AND opening = $2 AND at_offset = $3 AND part = $4",
         );
         let update = update
-            .bind(&line.receiver)
-            .bind(line.opening.as_str())
-            .bind(signed(message.order.offset))
+            .bind(&queue.receiver)
+            .bind(queue.opening.as_str())
+            .bind(to_bigint(message.order.offset))
             .bind(message.order.part.cast_signed())
             .bind(i32::from(failure.refused))
             .bind(&failure.fault)
             .bind(dead);
-        update.execute(transaction).await.map(drop).map_err(away)
+        update.execute(transaction).await.map(drop).map_err(outbox_error)
     }
 
-    async fn extend(
+    async fn extend_lease(
         mut transaction: Transaction<'static, Postgres>,
-        line: &Line,
+        queue: &DeliveryQueue,
         lease: Duration,
     ) -> Result<(), OutboxError> {
         let update = sqlx::query(
             "UPDATE usher_webhooks.lines SET leased_until = now() + make_interval(secs => $3)
              WHERE receiver = $1 AND opening = $2",
         );
-        let update = update.bind(&line.receiver).bind(line.opening.as_str()).bind(seconds(lease));
-        update.execute(&mut *transaction).await.map_err(away)?;
-        transaction.commit().await.map_err(away)
+        let update = update.bind(&queue.receiver).bind(queue.opening.as_str()).bind(seconds(lease));
+        update.execute(&mut *transaction).await.map_err(outbox_error)?;
+        transaction.commit().await.map_err(outbox_error)
     }
 
     async fn end_lease(
         mut transaction: Transaction<'static, Postgres>,
-        line: &Line,
-        again_in: Duration,
+        queue: &DeliveryQueue,
+        retry_delay: Duration,
     ) -> Result<(), OutboxError> {
         let update = sqlx::query(
             "UPDATE usher_webhooks.lines
              SET lease = NULL, leased_until = NULL, due_at = now() + make_interval(secs => $3)
              WHERE receiver = $1 AND opening = $2",
         );
-        let update = update.bind(&line.receiver).bind(line.opening.as_str()).bind(seconds(again_in));
-        update.execute(&mut *transaction).await.map_err(away)?;
-        transaction.commit().await.map_err(away)
+        let update = update.bind(&queue.receiver).bind(queue.opening.as_str()).bind(seconds(retry_delay));
+        update.execute(&mut *transaction).await.map_err(outbox_error)?;
+        transaction.commit().await.map_err(outbox_error)
     }
 
     async fn messages(
@@ -148,48 +151,52 @@ impl PostgresOutbox {
         receiver: &str,
         opening: &OpeningId,
         dead: bool,
-        most: usize,
+        limit: usize,
     ) -> Result<Vec<Message>, OutboxError> {
         let query = sqlx::query(
             "SELECT * FROM usher_webhooks.messages
              WHERE receiver = $1 AND opening = $2 AND (died_at IS NOT NULL) = $3
              ORDER BY at_offset, part LIMIT $4",
         );
-        let query = query.bind(receiver).bind(opening.as_str()).bind(dead).bind(most as i64);
-        let rows = query.fetch_all(&self.checkpoints.pool).await.map_err(away)?;
-        rows.iter().map(message).collect::<Result<_, _>>().map_err(away)
+        let query = query.bind(receiver).bind(opening.as_str()).bind(dead).bind(limit as i64);
+        let rows = query.fetch_all(&self.checkpoints.pool).await.map_err(outbox_error)?;
+        rows.iter().map(message_from_row).collect::<Result<_, _>>().map_err(outbox_error)
     }
 }
 
 #[async_trait]
 impl Tables for PostgresOutbox {
-    const IGNORED_EVENTS: &'static [&'static str] = QUEUE_TRAFFIC;
+    const IGNORED_EVENTS: &'static [&'static str] = FREQUENT_QUEUE_EVENTS;
 
     fn checkpoints(&self) -> &Checkpoints {
         &self.checkpoints
     }
 
-    fn repaired_by(&self) -> Repair<'_> {
+    fn repair_strategy(&self) -> Repair<'_> {
         Repair::Rewind(self)
     }
 
-    async fn write(&self, connection: &mut PgConnection, batch: &Batch) -> Result<(), Fault> {
-        let known = self.known.read().clone();
-        let is_known = |receiver: &str, located: &Located| {
-            known.get(receiver).is_some_and(|since| located.event.at() >= *since)
+    async fn write_in_transaction(
+        &self,
+        connection: &mut PgConnection,
+        batch: &Batch,
+    ) -> Result<(), TableWriteError> {
+        let registered = self.registered_since.read().clone();
+        let was_registered = |receiver: &str, located: &PositionedEvent| {
+            registered.get(receiver).is_some_and(|since| located.event.at() >= *since)
         };
         let (mut receivers, mut openings, mut offsets) = (Vec::new(), Vec::new(), Vec::new());
         let (mut parts, mut ids, mut kinds) = (Vec::new(), Vec::new(), Vec::new());
         let (mut bodies, mut times) = (Vec::new(), Vec::new());
-        for told in addressed(&self.receivers, &batch.events, is_known) {
-            receivers.push(told.receiver);
-            openings.push(told.opening.as_str().to_owned());
-            offsets.push(signed(told.message.order.offset));
-            parts.push(told.message.order.part.cast_signed());
-            ids.push(told.message.id);
-            kinds.push(name(&told.message.kind)?);
-            bodies.push(told.message.body);
-            times.push(told.message.since.0);
+        for addressed_message in address_messages(&self.receivers, &batch.events, was_registered) {
+            receivers.push(addressed_message.receiver);
+            openings.push(addressed_message.opening.as_str().to_owned());
+            offsets.push(to_bigint(addressed_message.message.order.offset));
+            parts.push(addressed_message.message.order.part.cast_signed());
+            ids.push(addressed_message.message.id);
+            kinds.push(to_json_name(&addressed_message.message.kind)?);
+            bodies.push(addressed_message.message.body);
+            times.push(addressed_message.message.since.0);
         }
         if ids.is_empty() {
             return Ok(());
@@ -219,7 +226,7 @@ impl Tables for PostgresOutbox {
              WHERE lines.receiver = told.receiver AND lines.opening = told.opening",
         );
         written.bind(&receivers).bind(&openings).bind(&offsets).execute(&mut *connection).await?;
-        Ok(moving::save_checkpoint(connection, batch.partition).await?)
+        Ok(backup::save_checkpoint(connection, batch.partition).await?)
     }
 }
 
@@ -231,16 +238,21 @@ impl Outbox for PostgresOutbox {
              ON CONFLICT DO NOTHING",
         );
         let insert = insert.bind(receivers).bind(Timestamp::now().0);
-        insert.execute(&self.checkpoints.pool).await.map_err(away)?;
+        insert.execute(&self.checkpoints.pool).await.map_err(outbox_error)?;
         let rows = sqlx::query("SELECT name, since FROM usher_webhooks.receivers");
-        let rows = rows.fetch_all(&self.checkpoints.pool).await.map_err(away)?;
+        let rows = rows.fetch_all(&self.checkpoints.pool).await.map_err(outbox_error)?;
         let since = |row: &PgRow| Ok((row.try_get("name")?, Timestamp(row.try_get("since")?)));
-        let known: Result<_, sqlx::Error> = rows.iter().map(since).collect();
-        *self.known.write() = known.map_err(away)?;
+        let registered: Result<_, sqlx::Error> = rows.iter().map(since).collect();
+        *self.registered_since.write() = registered.map_err(outbox_error)?;
         Ok(())
     }
 
-    async fn take(&self, receiver: &str, most: usize, lease: Duration) -> Result<Vec<Line>, OutboxError> {
+    async fn take(
+        &self,
+        receiver: &str,
+        limit: usize,
+        lease: Duration,
+    ) -> Result<Vec<DeliveryQueue>, OutboxError> {
         let token = Uuid::new_v4();
         let update = sqlx::query(
             "UPDATE usher_webhooks.lines SET lease = $3, leased_until = now() + make_interval(secs => $4)
@@ -253,107 +265,114 @@ impl Outbox for PostgresOutbox {
                  ORDER BY due_at LIMIT $2 FOR UPDATE SKIP LOCKED)
              RETURNING opening",
         );
-        let update = update.bind(receiver).bind(most as i64).bind(token).bind(seconds(lease));
-        let rows = update.fetch_all(&self.checkpoints.pool).await.map_err(away)?;
-        let line = |row: &PgRow| -> Result<Line, sqlx::Error> {
-            let opening = named(row.try_get("opening")?)?;
-            Ok(Line { receiver: receiver.to_owned(), opening, lease: token })
+        let update = update.bind(receiver).bind(limit as i64).bind(token).bind(seconds(lease));
+        let rows = update.fetch_all(&self.checkpoints.pool).await.map_err(outbox_error)?;
+        let queue = |row: &PgRow| -> Result<DeliveryQueue, sqlx::Error> {
+            let opening = from_json_name(row.try_get("opening")?)?;
+            Ok(DeliveryQueue { receiver: receiver.to_owned(), opening, lease: token })
         };
-        rows.iter().map(line).collect::<Result<_, _>>().map_err(away)
+        rows.iter().map(queue).collect::<Result<_, _>>().map_err(outbox_error)
     }
 
-    async fn next(&self, line: &Line, most: usize) -> Result<Vec<Message>, OutboxError> {
-        self.messages(&line.receiver, &line.opening, false, most).await
+    async fn next(&self, queue: &DeliveryQueue, limit: usize) -> Result<Vec<Message>, OutboxError> {
+        self.messages(&queue.receiver, &queue.opening, false, limit).await
     }
 
-    async fn delivered(&self, line: &Line, message: &Message, lease: Duration) -> Result<(), OutboxError> {
-        let mut transaction = self.begin(line).await?;
+    async fn delivered(
+        &self,
+        queue: &DeliveryQueue,
+        message: &Message,
+        lease: Duration,
+    ) -> Result<(), OutboxError> {
+        let mut transaction = self.lock_queue(queue).await?;
         let delete = sqlx::query(
             "DELETE FROM usher_webhooks.messages
              WHERE receiver = $1 AND opening = $2 AND at_offset = $3 AND part = $4",
         );
         let delete = delete
-            .bind(&line.receiver)
-            .bind(line.opening.as_str())
-            .bind(signed(message.order.offset))
+            .bind(&queue.receiver)
+            .bind(queue.opening.as_str())
+            .bind(to_bigint(message.order.offset))
             .bind(message.order.part.cast_signed());
-        delete.execute(&mut *transaction).await.map_err(away)?;
-        Self::extend(transaction, line, lease).await
+        delete.execute(&mut *transaction).await.map_err(outbox_error)?;
+        Self::extend_lease(transaction, queue, lease).await
     }
 
     async fn failed(
         &self,
-        line: &Line,
+        queue: &DeliveryQueue,
         message: &Message,
-        failure: &Failure,
-        again_in: Duration,
+        failure: &DeliveryFailure,
+        retry_delay: Duration,
     ) -> Result<(), OutboxError> {
-        let mut transaction = self.begin(line).await?;
-        Self::note(&mut transaction, line, message, failure, false).await?;
-        Self::end_lease(transaction, line, again_in).await
+        let mut transaction = self.lock_queue(queue).await?;
+        Self::record_failure(&mut transaction, queue, message, failure, false).await?;
+        Self::end_lease(transaction, queue, retry_delay).await
     }
 
     async fn bury(
         &self,
-        line: &Line,
+        queue: &DeliveryQueue,
         message: &Message,
-        failure: &Failure,
+        failure: &DeliveryFailure,
         lease: Duration,
     ) -> Result<(), OutboxError> {
-        let mut transaction = self.begin(line).await?;
-        Self::note(&mut transaction, line, message, failure, true).await?;
-        Self::extend(transaction, line, lease).await
+        let mut transaction = self.lock_queue(queue).await?;
+        Self::record_failure(&mut transaction, queue, message, failure, true).await?;
+        Self::extend_lease(transaction, queue, lease).await
     }
 
-    async fn give_back(&self, line: &Line) -> Result<(), OutboxError> {
-        let transaction = self.begin(line).await?;
-        Self::end_lease(transaction, line, Duration::ZERO).await
+    async fn give_back(&self, queue: &DeliveryQueue) -> Result<(), OutboxError> {
+        let transaction = self.lock_queue(queue).await?;
+        Self::end_lease(transaction, queue, Duration::ZERO).await
     }
 
-    async fn lines(&self, opening: &OpeningId) -> Result<Vec<LineState>, OutboxError> {
+    async fn lines(&self, opening: &OpeningId) -> Result<Vec<DeliveryQueueStatus>, OutboxError> {
         let query = sqlx::query(
             "SELECT receiver, count(*) FILTER (WHERE died_at IS NULL) AS waiting,
                     count(*) FILTER (WHERE died_at IS NOT NULL) AS dead
              FROM usher_webhooks.messages WHERE opening = $1 GROUP BY receiver",
         );
-        let rows = query.bind(opening.as_str()).fetch_all(&self.checkpoints.pool).await.map_err(away)?;
+        let rows =
+            query.bind(opening.as_str()).fetch_all(&self.checkpoints.pool).await.map_err(outbox_error)?;
         let counts = |row: &PgRow| -> Result<(String, (u64, u64)), sqlx::Error> {
             Ok((
                 row.try_get("receiver")?,
-                (unsigned(row.try_get("waiting")?), unsigned(row.try_get("dead")?)),
+                (from_bigint(row.try_get("waiting")?), from_bigint(row.try_get("dead")?)),
             ))
         };
         let counts: Result<HashMap<_, _>, _> = rows.iter().map(counts).collect();
-        let counts = counts.map_err(away)?;
+        let counts = counts.map_err(outbox_error)?;
         let mut names: Vec<String> = self.receivers.iter().map(|receiver| receiver.name.clone()).collect();
         // Roles that send nothing need not be given the receivers, with their secrets.
         if names.is_empty() {
-            let known = sqlx::query_scalar("SELECT name FROM usher_webhooks.receivers ORDER BY name");
-            names = known.fetch_all(&self.checkpoints.pool).await.map_err(away)?;
+            let registered = sqlx::query_scalar("SELECT name FROM usher_webhooks.receivers ORDER BY name");
+            names = registered.fetch_all(&self.checkpoints.pool).await.map_err(outbox_error)?;
         }
         let mut lines = Vec::with_capacity(names.len());
         for name in &names {
             let (waiting, dead_count) = counts.get(name).copied().unwrap_or_default();
             let next = self.messages(name, opening, false, 1).await?.pop();
-            let dead = self.messages(name, opening, true, LineState::DEAD_LISTED).await?;
-            lines.push(LineState { receiver: name.clone(), waiting, next, dead, dead_count });
+            let dead =
+                self.messages(name, opening, true, DeliveryQueueStatus::MAX_LISTED_DEAD_LETTERS).await?;
+            lines.push(DeliveryQueueStatus { receiver: name.clone(), waiting, next, dead, dead_count });
         }
         Ok(lines)
     }
 
     async fn redrive(&self, receiver: &str, opening: &OpeningId) -> Result<u64, OutboxError> {
-        let mut transaction = self.checkpoints.pool.begin().await.map_err(away)?;
+        let mut transaction = self.checkpoints.pool.begin().await.map_err(outbox_error)?;
         let revive = sqlx::query(
             "UPDATE usher_webhooks.messages SET died_at = NULL, since = $3, attempts = 0, refusals = 0
              WHERE receiver = $1 AND opening = $2 AND died_at IS NOT NULL",
         );
         let revive = revive.bind(receiver).bind(opening.as_str()).bind(Timestamp::now().0);
-        let revived = revive.execute(&mut *transaction).await.map_err(away)?.rows_affected();
+        let revived = revive.execute(&mut *transaction).await.map_err(outbox_error)?.rows_affected();
         let due = sqlx::query(
             "UPDATE usher_webhooks.lines SET due_at = now() WHERE receiver = $1 AND opening = $2 AND due_at > now()",
         );
-        due.bind(receiver).bind(opening.as_str()).execute(&mut *transaction).await.map_err(away)?;
-        transaction.commit().await.map_err(away)?;
+        due.bind(receiver).bind(opening.as_str()).execute(&mut *transaction).await.map_err(outbox_error)?;
+        transaction.commit().await.map_err(outbox_error)?;
         Ok(revived)
     }
 }

@@ -12,12 +12,12 @@ use standardwebhooks::Webhook;
 use usher_events::ids::OpeningId;
 use usher_events::time::Timestamp;
 
-use super::kind::Kind;
+use super::kind::WebhookKind;
 use super::message::Message;
 
 /// The most secrets that a receiver has: one, and while it is replaced the
 /// one before.
-const MOST_SECRETS: usize = 4;
+const MAX_SECRETS: usize = 4;
 /// How long a secret is, in bytes, says the Standard Webhooks specification.
 const SECRET_BYTES: std::ops::RangeInclusive<usize> = 24..=64;
 /// What precedes a secret.
@@ -39,12 +39,12 @@ pub struct ReceiverConfig {
     pub prefixes: Vec<String>,
     /// Only of these; empty: of everything.
     #[serde(default)]
-    pub types: Vec<Kind>,
+    pub types: Vec<WebhookKind>,
 }
 
 /// Why a receiver cannot be used as it is configured.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
-pub enum ReceiverFault {
+pub enum ReceiverConfigError {
     /// A name is needed to know what waits for whom.
     #[error("a receiver's name must be 1 to 64 characters of A-Z, a-z, 0-9, `.`, `_` and `-`, not `{0}`")]
     Name(String),
@@ -66,7 +66,7 @@ pub struct Receiver {
     pub(crate) name: String,
     pub(crate) url: Uri,
     prefixes: Vec<String>,
-    kinds: Vec<Kind>,
+    kinds: Vec<WebhookKind>,
     signers: RwLock<Vec<Webhook>>,
 }
 
@@ -77,14 +77,14 @@ impl fmt::Debug for Receiver {
 }
 
 /// Whether bytes to `url` are encrypted, or stay on this machine.
-fn is_private(url: &Uri) -> bool {
-    let here = matches!(url.host(), Some("127.0.0.1" | "[::1]" | "localhost"));
+fn is_secure_url(url: &Uri) -> bool {
+    let is_loopback = matches!(url.host(), Some("127.0.0.1" | "[::1]" | "localhost"));
     url.host().is_some_and(|host| !host.is_empty())
-        && matches!((url.scheme_str(), here), (Some("https"), _) | (Some("http"), true))
+        && matches!((url.scheme_str(), is_loopback), (Some("https"), _) | (Some("http"), true))
 }
 
 /// A new secret.
-pub fn mint() -> SecretString {
+pub fn generate_secret() -> SecretString {
     let bytes: [u8; 32] = rand::random();
     SecretString::from(format!("{SECRET_PREFIX}{}", STANDARD.encode(bytes)))
 }
@@ -96,36 +96,38 @@ fn signer(secret: &SecretString) -> Option<Webhook> {
 
 impl Receiver {
     /// The receivers as they are configured.
-    pub fn all(configs: Vec<ReceiverConfig>) -> Result<Vec<Self>, ReceiverFault> {
+    pub fn from_configs(configs: Vec<ReceiverConfig>) -> Result<Vec<Self>, ReceiverConfigError> {
         let mut all: Vec<Self> = Vec::with_capacity(configs.len());
         for config in configs {
             let receiver = Self::new(config)?;
             if all.iter().any(|other| other.name == receiver.name) {
-                return Err(ReceiverFault::Twice(receiver.name));
+                return Err(ReceiverConfigError::Twice(receiver.name));
             }
             all.push(receiver);
         }
         Ok(all)
     }
 
-    fn new(config: ReceiverConfig) -> Result<Self, ReceiverFault> {
+    fn new(config: ReceiverConfig) -> Result<Self, ReceiverConfigError> {
         let ReceiverConfig { name, url, secrets, prefixes, types } = config;
         let plain = |b: u8| b.is_ascii_alphanumeric() || matches!(b, b'.' | b'_' | b'-');
         if !(1..=64).contains(&name.len()) || !name.bytes().all(plain) {
-            return Err(ReceiverFault::Name(name));
+            return Err(ReceiverConfigError::Name(name));
         }
-        let Some(url) = url.parse().ok().filter(is_private) else { return Err(ReceiverFault::Url(name)) };
+        let Some(url) = url.parse().ok().filter(is_secure_url) else {
+            return Err(ReceiverConfigError::Url(name));
+        };
         let signers: Option<Vec<_>> = secrets.iter().map(signer).collect();
         match signers {
-            Some(signers) if (1..=MOST_SECRETS).contains(&signers.len()) => {
+            Some(signers) if (1..=MAX_SECRETS).contains(&signers.len()) => {
                 Ok(Self { name, url, prefixes, kinds: types, signers: RwLock::new(signers) })
             }
-            _ => Err(ReceiverFault::Secrets(name)),
+            _ => Err(ReceiverConfigError::Secrets(name)),
         }
     }
 
     /// From now on it is told with the secrets of `other`.
-    pub fn sign_as(&self, other: Self) {
+    pub fn replace_secrets(&self, other: Self) {
         let signers = other.signers.into_inner();
         *self.signers.write() = signers;
     }
@@ -136,7 +138,7 @@ impl Receiver {
     }
 
     /// Whether it is to be told of this.
-    pub(crate) fn wants(&self, opening: &OpeningId, kind: Kind) -> bool {
+    pub(crate) fn is_subscribed(&self, opening: &OpeningId, kind: WebhookKind) -> bool {
         let within = |prefix: &String| opening.as_str().starts_with(prefix.as_str());
         (self.prefixes.is_empty() || self.prefixes.iter().any(within))
             && (self.kinds.is_empty() || self.kinds.contains(&kind))
@@ -159,7 +161,7 @@ impl Receiver {
 
 #[cfg(test)]
 mod tests {
-    use super::super::message::Order;
+    use super::super::message::MessageOrder;
     use super::*;
 
     const SECRET: &str = "whsec_MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw";
@@ -175,11 +177,11 @@ mod tests {
     }
 
     /// A message as the test vector of the Standard Webhooks libraries has it.
-    fn vector() -> Message {
+    fn test_vector_message() -> Message {
         Message {
-            order: Order { offset: 0, part: 0 },
+            order: MessageOrder { offset: 0, part: 0 },
             id: "msg_p5jXN8AQM9LWM0D4loKWxJek".into(),
-            kind: Kind::SeatsHeld,
+            kind: WebhookKind::SeatsHeld,
             body: r#"{"test": 2432232314}"#.into(),
             since: Timestamp(0),
             attempts: 0,
@@ -191,7 +193,7 @@ mod tests {
     #[test]
     fn a_signature_is_the_one_of_the_specification() {
         let receiver = Receiver::new(config()).unwrap();
-        let signature = receiver.sign(&vector(), Timestamp(1_614_265_330_999)).unwrap();
+        let signature = receiver.sign(&test_vector_message(), Timestamp(1_614_265_330_999)).unwrap();
         assert_eq!(signature, "v1,g0hM9SsE+OTPJTGt/tmIKtSyZlE3uFJELVlNIOLJ1OE=");
     }
 
@@ -200,7 +202,7 @@ mod tests {
         let other = format!("whsec_{}", "A".repeat(32));
         let receiver =
             Receiver::new(ReceiverConfig { secrets: vec![other.into(), SECRET.into()], ..config() }).unwrap();
-        let signatures = receiver.sign(&vector(), Timestamp(1_614_265_330_000)).unwrap();
+        let signatures = receiver.sign(&test_vector_message(), Timestamp(1_614_265_330_000)).unwrap();
         let (new, old) = signatures.split_once(' ').unwrap();
         assert_eq!(old, "v1,g0hM9SsE+OTPJTGt/tmIKtSyZlE3uFJELVlNIOLJ1OE=");
         assert!(new.starts_with("v1,") && new != old);
@@ -215,7 +217,7 @@ mod tests {
         for url in
             ["http://shop.example/", "http://127.0.0.1.shop.example/", "ftp://localhost/", "/hooks", ""]
         {
-            assert_eq!(with(url).unwrap_err(), ReceiverFault::Url("shop".into()), "{url}");
+            assert_eq!(with(url).unwrap_err(), ReceiverConfigError::Url("shop".into()), "{url}");
         }
     }
 
@@ -225,33 +227,33 @@ mod tests {
             let secrets = secrets.iter().map(|secret| SecretString::from(*secret)).collect();
             Receiver::new(ReceiverConfig { secrets, ..config() }).map(drop)
         };
-        let wrong = Err(ReceiverFault::Secrets("shop".into()));
+        let wrong = Err(ReceiverConfigError::Secrets("shop".into()));
         for secrets in
             [&[][..], &["MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw"], &["whsec_c2hvcnQ="], &["whsec_?"], &[SECRET; 5]]
         {
             assert_eq!(with(secrets), wrong, "{secrets:?}");
         }
-        assert_eq!(with(&[mint().expose_secret()]), Ok(()));
-        let unnamed = Receiver::all(vec![ReceiverConfig { name: "a shop".into(), ..config() }]);
-        assert_eq!(unnamed.unwrap_err(), ReceiverFault::Name("a shop".into()));
-        let twice = Receiver::all(vec![config(), config()]);
-        assert_eq!(twice.unwrap_err(), ReceiverFault::Twice("shop".into()));
+        assert_eq!(with(&[generate_secret().expose_secret()]), Ok(()));
+        let unnamed = Receiver::from_configs(vec![ReceiverConfig { name: "a shop".into(), ..config() }]);
+        assert_eq!(unnamed.unwrap_err(), ReceiverConfigError::Name("a shop".into()));
+        let twice = Receiver::from_configs(vec![config(), config()]);
+        assert_eq!(twice.unwrap_err(), ReceiverConfigError::Twice("shop".into()));
     }
 
     #[test]
     fn a_receiver_is_told_of_its_openings_and_of_what_it_wants() {
         let receiver = Receiver::new(ReceiverConfig {
             prefixes: vec!["film-".into()],
-            types: vec![Kind::RefundDue],
+            types: vec![WebhookKind::RefundDue],
             ..config()
         });
         let receiver = receiver.unwrap();
         let opening = |id: &str| OpeningId::new(id).unwrap();
-        assert!(receiver.wants(&opening("film-a"), Kind::RefundDue));
-        assert!(!receiver.wants(&opening("film-a"), Kind::SeatsHeld));
-        assert!(!receiver.wants(&opening("concert"), Kind::RefundDue));
+        assert!(receiver.is_subscribed(&opening("film-a"), WebhookKind::RefundDue));
+        assert!(!receiver.is_subscribed(&opening("film-a"), WebhookKind::SeatsHeld));
+        assert!(!receiver.is_subscribed(&opening("concert"), WebhookKind::RefundDue));
         let all = Receiver::new(config()).unwrap();
-        assert!(all.wants(&opening("concert"), Kind::SeatsHeld));
+        assert!(all.is_subscribed(&opening("concert"), WebhookKind::SeatsHeld));
     }
 
     #[test]

@@ -4,7 +4,7 @@ pub(crate) mod every_event;
 pub(crate) mod ignored;
 pub(crate) mod queue_events;
 pub(crate) mod recomputed;
-pub(crate) mod same_answers;
 pub(crate) mod seat_counts;
 pub(crate) mod seat_events;
 pub(crate) mod staff;
+pub(crate) mod store_equivalence;

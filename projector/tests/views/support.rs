@@ -1,8 +1,8 @@
 //! Fixtures: logs, histories, servers and fault injection.
 
-pub(crate) mod answers;
+pub(crate) mod fixtures;
+pub(crate) mod harness;
 pub(crate) mod history;
-pub(crate) mod play;
+pub(crate) mod queries;
+pub(crate) mod random_history;
 pub(crate) mod servers;
-pub(crate) mod stage;
-pub(crate) mod told;

@@ -13,10 +13,10 @@ use utoipa::ToSchema;
 use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 
-use crate::answer::json;
+use crate::response::private_json;
 use crate::state::QueryState;
-use crate::views::after::{After, Views};
-use crate::views::cache::Wanted;
+use crate::views::after::{AfterParam, RequiredViews};
+use crate::views::cache::Freshness;
 
 pub(crate) fn routes() -> OpenApiRouter<QueryState> {
     OpenApiRouter::new().routes(routes!(policy))
@@ -24,7 +24,7 @@ pub(crate) fn routes() -> OpenApiRouter<QueryState> {
 
 /// A policy, with the rules that are as by default. `Policy` describes them.
 #[derive(Serialize)]
-struct RulesDocument {
+struct FullPolicy {
     capacity: u32,
     admissions_per_minute: Option<u32>,
     enter_within_s: u32,
@@ -60,12 +60,12 @@ struct RulesDocument {
 #[derive(Serialize, ToSchema)]
 struct PolicyDocument {
     #[schema(value_type = Policy)]
-    policy: RulesDocument,
+    policy: FullPolicy,
     #[schema(value_type = String, example = "3.1042")]
     as_of: AsOf,
 }
 
-impl From<&Policy> for RulesDocument {
+impl From<&Policy> for FullPolicy {
     fn from(policy: &Policy) -> Self {
         // Every field by name: a new rule is shown, or this does not compile.
         let Policy {
@@ -147,13 +147,19 @@ impl From<&Policy> for RulesDocument {
 async fn policy(
     State(state): State<QueryState>,
     Path(opening): Path<OpeningId>,
-    Query(after): Query<After>,
+    Query(after): Query<AfterParam>,
     headers: HeaderMap,
 ) -> Result<Response, Problem> {
-    state.keys.caller(&headers)?.reading_operator(Some(&opening))?;
-    let (partition, at_least) = after.wait(&state, &opening, Views::Queue).await?;
-    let line = state.line(&opening, partition, Wanted::at(at_least)).await?;
-    let status =
-        line.value.status.as_ref().ok_or_else(|| state.missing("opening", partition, line.position))?;
-    json(&PolicyDocument { policy: (&status.policy).into(), as_of: AsOf::one(partition, line.position) })
+    state.keys.caller(&headers)?.authorize_staff_read(Some(&opening))?;
+    let (partition, at_least) = after.wait(&state, &opening, RequiredViews::Queue).await?;
+    let queue_status = state.queue_status(&opening, partition, Freshness::at_least(at_least)).await?;
+    let status = queue_status
+        .value
+        .status
+        .as_ref()
+        .ok_or_else(|| state.not_found_as_of("opening", partition, queue_status.position))?;
+    private_json(&PolicyDocument {
+        policy: (&status.policy).into(),
+        as_of: AsOf::one(partition, queue_status.position),
+    })
 }

@@ -13,32 +13,38 @@
 //! `usher rehearse` compares it with what became of it.
 
 /// Fewer visitors tell nothing.
-pub(crate) const FEW: u32 = 10;
+pub(crate) const MIN_SAMPLE_VISITORS: u32 = 10;
 
 /// For how many more visitors the free seats are enough; none while nothing is known.
 #[allow(clippy::cast_precision_loss, reason = "seats of one opening")]
-pub(crate) fn enough_for(free: u64, taken: u64, came: u32) -> Option<f64> {
-    (came >= FEW && taken > 0).then(|| free as f64 * f64::from(came) / taken as f64)
+pub(crate) fn visitors_until_sold_out(free: u64, taken: u64, entered: u32) -> Option<f64> {
+    (entered >= MIN_SAMPLE_VISITORS && taken > 0).then(|| free as f64 * f64::from(entered) / taken as f64)
 }
 
 /// From 0 to 1, in tenths; none while nothing is known.
 #[allow(clippy::cast_precision_loss, reason = "seats of one opening")]
-pub(crate) fn of_a_seat(ahead: u32, free: u64, taken: u64, came: u32, most: u32) -> Option<f64> {
+pub(crate) fn seat_probability(
+    ahead: u32,
+    free: u64,
+    taken: u64,
+    entered: u32,
+    max_seats: u32,
+) -> Option<f64> {
     // An opening without seats is only a waiting room.
-    if came < FEW || free + taken == 0 {
+    if entered < MIN_SAMPLE_VISITORS || free + taken == 0 {
         return None;
     }
-    let (n, came, most) = (f64::from(ahead), f64::from(came), f64::from(most));
-    let each = (taken as f64 / came).min(most);
-    let spread = (each * (most - each) * (n + n * n / came)).sqrt();
+    let (n, entered, max_seats) = (f64::from(ahead), f64::from(entered), f64::from(max_seats));
+    let seats_per_visitor = (taken as f64 / entered).min(max_seats);
+    let spread = (seats_per_visitor * (max_seats - seats_per_visitor) * (n + n * n / entered)).sqrt();
     // Half a seat is neither free nor taken.
-    let left = free as f64 - n * each - 0.5;
-    let chance = if spread > 0.0 { normal(left / spread) } else { f64::from(left > 0.0) };
+    let left = free as f64 - n * seats_per_visitor - 0.5;
+    let chance = if spread > 0.0 { normal_cdf(left / spread) } else { f64::from(left > 0.0) };
     Some((chance * 10.0).round() / 10.0)
 }
 
 /// How much of a normal distribution lies below `z`, to a hundredth.
-fn normal(z: f64) -> f64 {
+fn normal_cdf(z: f64) -> f64 {
     1.0 / (1.0 + (-1.702 * z).exp())
 }
 
@@ -48,12 +54,15 @@ mod tests {
 
     #[test]
     fn who_is_near_has_a_seat_and_who_is_far_has_none() {
-        assert_eq!(of_a_seat(5, 500, 40, 20, 4), Some(1.0));
-        assert_eq!(of_a_seat(900, 500, 400, 200, 4), Some(0.0));
-        assert_eq!(of_a_seat(250, 500, 400, 200, 4), Some(0.5));
-        assert_eq!(of_a_seat(5, 500, 4, 2, 4), None, "two visitors tell nothing");
-        assert_eq!(of_a_seat(5, 0, 0, 20, 4), None, "no seats are sold");
-        assert_eq!((of_a_seat(3, 3, 20, 20, 1), of_a_seat(2, 3, 20, 20, 1)), (Some(0.0), Some(1.0)));
+        assert_eq!(seat_probability(5, 500, 40, 20, 4), Some(1.0));
+        assert_eq!(seat_probability(900, 500, 400, 200, 4), Some(0.0));
+        assert_eq!(seat_probability(250, 500, 400, 200, 4), Some(0.5));
+        assert_eq!(seat_probability(5, 500, 4, 2, 4), None, "two visitors tell nothing");
+        assert_eq!(seat_probability(5, 0, 0, 20, 4), None, "no seats are sold");
+        assert_eq!(
+            (seat_probability(3, 3, 20, 20, 1), seat_probability(2, 3, 20, 20, 1)),
+            (Some(0.0), Some(1.0))
+        );
     }
 
     #[test]
@@ -66,20 +75,22 @@ mod tests {
         let mut found = vec![(0_u32, 0_u32); 11];
         for _ in 0..4_000 {
             // Each buys four seats or none.
-            let (buys, came, tenths) = (1 + roll(9), 20 + roll(200), 1 + roll(39));
+            let (buys, entered, tenths) = (1 + roll(9), 20 + roll(200), 1 + roll(39));
             let mut take = || if roll(10) < buys { 4_u64 } else { 0 };
-            let taken: u64 = (0..came).map(|_| take()).sum();
-            let ahead = 20 + came;
+            let taken: u64 = (0..entered).map(|_| take()).sum();
+            let ahead = 20 + entered;
             let free = u64::from(ahead) * u64::from(tenths) / 10;
-            let chance = of_a_seat(ahead, free, taken, came, 4).unwrap();
+            let chance = seat_probability(ahead, free, taken, entered, 4).unwrap();
             let later: u64 = (0..ahead).map(|_| take()).sum();
-            let told = &mut found[(chance * 10.0) as usize];
-            told.0 += 1;
-            told.1 += u32::from(later < free);
+            let predicted = &mut found[(chance * 10.0) as usize];
+            predicted.0 += 1;
+            predicted.1 += u32::from(later < free);
         }
-        for (tenths, (told, found)) in (0_u32..).zip(found).filter(|(_, (told, _))| *told > 100) {
-            let share = f64::from(found) / f64::from(told);
-            assert!((share - f64::from(tenths) / 10.0).abs() < 0.2, "{tenths} in 10: {share} of {told}");
+        for (tenths, (predicted, found)) in
+            (0_u32..).zip(found).filter(|(_, (predicted, _))| *predicted > 100)
+        {
+            let share = f64::from(found) / f64::from(predicted);
+            assert!((share - f64::from(tenths) / 10.0).abs() < 0.2, "{tenths} in 10: {share} of {predicted}");
         }
     }
 }

@@ -24,19 +24,19 @@ use utoipa::ToSchema;
 use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 
-use crate::answer::{Ready, json};
 use crate::openapi::Binary;
-use crate::state::{Document, QueryState, away};
-use crate::views::after::{After, Views};
-use crate::views::cache::Wanted;
+use crate::response::{PreparedResponse, private_json};
+use crate::state::{DocumentKey, QueryState, view_unavailable};
+use crate::views::after::{AfterParam, RequiredViews};
+use crate::views::cache::Freshness;
 
-pub(crate) use cohorts::Cohorts;
-use cohorts::{Cohort, Inclusion, Roots};
+pub(crate) use cohorts::CohortCache;
+use cohorts::{Cohort, DrawRoots, InclusionProof};
 
 /// The most takeovers of a place that a proof follows back.
-const MOST_MOVES: usize = 1_000;
+const MAX_TRANSFERS_FOLLOWED: usize = 1_000;
 /// Tickets of the cohort that are sent at once.
-const CHUNK: usize = 2_048;
+const TICKETS_PER_CHUNK: usize = 2_048;
 
 pub(crate) fn routes() -> OpenApiRouter<QueryState> {
     OpenApiRouter::new().routes(routes!(draw)).routes(routes!(cohort)).routes(routes!(proof))
@@ -90,8 +90,8 @@ struct BeaconDocument<'a> {
 }
 
 impl<'a> BeaconDocument<'a> {
-    fn of(named: &'a Beacon, value: Option<&'a BeaconValue>) -> Self {
-        let Beacon { source, round, round_at } = named;
+    fn new(beacon_spec: &'a Beacon, value: Option<&'a BeaconValue>) -> Self {
+        let Beacon { source, round, round_at } = beacon_spec;
         Self {
             source,
             round: *round,
@@ -103,22 +103,25 @@ impl<'a> BeaconDocument<'a> {
 }
 
 /// None while the lobby is open.
-fn roots(view: &DrawView) -> Option<Roots> {
+fn roots(view: &DrawView) -> Option<DrawRoots> {
     view.cohort_root.map(|root| (root, view.order_root))
 }
 
-fn render(view: &DrawView, as_of: AsOf) -> Result<Ready, Problem> {
+fn render(view: &DrawView, as_of: AsOf) -> Result<PreparedResponse, Problem> {
     let document = DrawDocument {
         seed_commitment: &view.seed_commitment,
         draw_key_id: &view.draw_key_id,
         seed: view.seed.as_ref(),
-        beacon: view.beacon.as_ref().map(|named| BeaconDocument::of(named, view.beacon_value.as_ref())),
+        beacon: view
+            .beacon
+            .as_ref()
+            .map(|beacon_spec| BeaconDocument::new(beacon_spec, view.beacon_value.as_ref())),
         cohort_root: view.cohort_root.as_ref(),
         order_root: view.order_root.as_ref(),
         count: view.count,
         as_of,
     };
-    Ready::weakly(&document, view)
+    PreparedResponse::with_weak_etag(&document, view)
 }
 
 /// Get the draw's published data.
@@ -137,18 +140,22 @@ fn render(view: &DrawView, as_of: AsOf) -> Result<Ready, Problem> {
 async fn draw(
     State(state): State<QueryState>,
     Path(opening): Path<OpeningId>,
-    Query(after): Query<After>,
+    Query(after): Query<AfterParam>,
     headers: HeaderMap,
 ) -> Result<Response, Problem> {
-    let (partition, at_least) = after.wait(&state, &opening, Views::Queue).await?;
+    let (partition, at_least) = after.wait(&state, &opening, RequiredViews::Queue).await?;
     let read = |_| async {
-        let line = state.line(&opening, partition, Wanted::newest(at_least)).await?;
-        let as_of = AsOf::one(partition, line.position);
-        let ready = line.value.status.as_ref().map(|status| render(&status.draw, as_of));
-        Ok::<_, Problem>((ready.unwrap_or_else(|| Ok(Ready::missing()))?, line.position))
+        let queue_status = state.queue_status(&opening, partition, Freshness::latest(at_least)).await?;
+        let as_of = AsOf::one(partition, queue_status.position);
+        let ready = queue_status.value.status.as_ref().map(|status| render(&status.draw, as_of));
+        Ok::<_, Problem>((ready.unwrap_or_else(|| Ok(PreparedResponse::missing()))?, queue_status.position))
     };
-    let kept = state.documents.get(&opening, Document::Draw, Wanted::at(at_least), read).await?;
-    kept.value.answer(&headers).ok_or_else(|| state.missing("opening", partition, kept.position))
+    let cached =
+        state.documents.get(&opening, DocumentKey::Draw, Freshness::at_least(at_least), read).await?;
+    cached
+        .value
+        .to_response(&headers)
+        .ok_or_else(|| state.not_found_as_of("opening", partition, cached.position))
 }
 
 /// Get all tickets of the cohort in ascending order, 32 raw bytes each.
@@ -170,22 +177,22 @@ async fn draw(
 async fn cohort(
     State(state): State<QueryState>,
     Path(opening): Path<OpeningId>,
-    Query(after): Query<After>,
+    Query(after): Query<AfterParam>,
     headers: HeaderMap,
 ) -> Result<Response, Problem> {
-    let (partition, at_least) = after.wait(&state, &opening, Views::Queue).await?;
-    let line = state.line(&opening, partition, Wanted::at(at_least)).await?;
-    let roots = line.value.status.as_ref().and_then(|status| roots(&status.draw));
+    let (partition, at_least) = after.wait(&state, &opening, RequiredViews::Queue).await?;
+    let queue_status = state.queue_status(&opening, partition, Freshness::at_least(at_least)).await?;
+    let roots = queue_status.value.status.as_ref().and_then(|status| roots(&status.draw));
     let Some(roots @ (root, _)) = roots else {
-        return Err(state.missing("cohort", partition, line.position));
+        return Err(state.not_found_as_of("cohort", partition, queue_status.position));
     };
-    let tag = etag::of(&root.0);
+    let tag = etag::strong(&root.0);
     let mut response = if etag::matches(&headers, &tag) {
         let mut response = Response::new(Body::empty());
         *response.status_mut() = StatusCode::NOT_MODIFIED;
         response
     } else {
-        raw(state.cohort(&opening, roots).await?.tickets())
+        stream_tickets(state.cohort(&opening, roots).await?.tickets())
     };
     let forever = HeaderValue::from_static("public, max-age=86400, immutable");
     response.headers_mut().insert(header::CACHE_CONTROL, forever);
@@ -194,10 +201,10 @@ async fn cohort(
 }
 
 /// Tickets as they are, some at a time: a million of them are 32 MB.
-fn raw(tickets: Arc<[Ticket]>) -> Response {
+fn stream_tickets(tickets: Arc<[Ticket]>) -> Response {
     let bytes = tickets.len() * 32;
-    let chunks = (0..tickets.len()).step_by(CHUNK).map(move |first| {
-        let chunk = &tickets[first..tickets.len().min(first + CHUNK)];
+    let chunks = (0..tickets.len()).step_by(TICKETS_PER_CHUNK).map(move |first| {
+        let chunk = &tickets[first..tickets.len().min(first + TICKETS_PER_CHUNK)];
         Ok::<_, std::convert::Infallible>(Bytes::from_iter(chunk.iter().flat_map(|ticket| ticket.0)))
     });
     let mut response = Response::new(Body::from_stream(futures::stream::iter(chunks)));
@@ -239,8 +246,8 @@ struct ProofDocument {
     as_of: AsOf,
 }
 
-impl From<Inclusion> for InclusionDocument {
-    fn from(Inclusion { index, path }: Inclusion) -> Self {
+impl From<InclusionProof> for InclusionDocument {
+    fn from(InclusionProof { index, path }: InclusionProof) -> Self {
         Self { index, path }
     }
 }
@@ -260,34 +267,35 @@ impl From<Inclusion> for InclusionDocument {
 async fn proof(
     State(state): State<QueryState>,
     Path((opening, ticket)): Path<(OpeningId, Ticket)>,
-    Query(after): Query<After>,
+    Query(after): Query<AfterParam>,
 ) -> Result<Response, Problem> {
-    let (partition, at_least) = after.wait(&state, &opening, Views::Queue).await?;
-    let line = state.line(&opening, partition, Wanted::at(at_least)).await?;
-    let not_there = || state.missing("ticket in the cohort", partition, line.position);
-    let roots = line.value.status.as_ref().and_then(|status| roots(&status.draw));
-    let cohort = state.cohort(&opening, roots.ok_or_else(not_there)?).await?;
-    let asked = state.in_cohort(&opening, partition, ticket, &cohort).await?.ok_or_else(not_there)?;
-    let (in_cohort, order) = cohort.prove(&asked).ok_or_else(not_there)?;
-    json(&ProofDocument {
-        ticket: asked,
+    let (partition, at_least) = after.wait(&state, &opening, RequiredViews::Queue).await?;
+    let queue_status = state.queue_status(&opening, partition, Freshness::at_least(at_least)).await?;
+    let not_found = || state.not_found_as_of("ticket in the cohort", partition, queue_status.position);
+    let roots = queue_status.value.status.as_ref().and_then(|status| roots(&status.draw));
+    let cohort = state.cohort(&opening, roots.ok_or_else(not_found)?).await?;
+    let cohort_ticket =
+        state.find_cohort_ticket(&opening, partition, ticket, &cohort).await?.ok_or_else(not_found)?;
+    let (in_cohort, order) = cohort.prove(&cohort_ticket).ok_or_else(not_found)?;
+    private_json(&ProofDocument {
+        ticket: cohort_ticket,
         count: cohort.len(),
         cohort: in_cohort.into(),
         order: order.map(InclusionDocument::from),
-        as_of: AsOf::one(partition, line.position),
+        as_of: AsOf::one(partition, queue_status.position),
     })
 }
 
 impl QueryState {
     /// The one copy of a cohort that all downloads and proofs share.
-    async fn cohort(&self, opening: &OpeningId, roots: Roots) -> Result<Arc<Cohort>, Problem> {
+    async fn cohort(&self, opening: &OpeningId, roots: DrawRoots) -> Result<Arc<Cohort>, Problem> {
         let read = || {
             let (queues, opening) = (Arc::clone(&self.queues), opening.clone());
             async move {
-                let cohort = queues.cohort(&opening).await.map_err(away)?;
+                let cohort = queues.cohort(&opening).await.map_err(view_unavailable)?;
                 // The view may have the draw by now, but the response is as of `roots`.
                 let order = match roots {
-                    (_, Some(_)) => Some(queues.order(&opening).await.map_err(away)?),
+                    (_, Some(_)) => Some(queues.order(&opening).await.map_err(view_unavailable)?),
                     (_, None) => None,
                 };
                 Ok((cohort, order))
@@ -298,7 +306,7 @@ impl QueryState {
 
     /// The ticket of the cohort whose place `ticket` has: itself, or one
     /// whose place it took over.
-    async fn in_cohort(
+    async fn find_cohort_ticket(
         &self,
         opening: &OpeningId,
         partition: Partition,
@@ -306,11 +314,11 @@ impl QueryState {
         cohort: &Cohort,
     ) -> Result<Option<Ticket>, Problem> {
         let mut at = ticket;
-        for _ in 0..MOST_MOVES {
-            if cohort.has(&at) {
+        for _ in 0..MAX_TRANSFERS_FOLLOWED {
+            if cohort.contains(&at) {
                 return Ok(Some(at));
             }
-            let view = self.queues.ticket(opening, partition, &at).await.map_err(away)?;
+            let view = self.queues.ticket(opening, partition, &at).await.map_err(view_unavailable)?;
             match view.value.and_then(|view| view.moved_from) {
                 Some(from) => at = from,
                 None => return Ok(None),

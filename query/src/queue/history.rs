@@ -14,18 +14,18 @@ use usher_http::body::{Path, Query};
 use usher_http::problem::Problem;
 use usher_log::Partition;
 use usher_log::record::Offset;
-use usher_projector::history::{Happened, Seats};
+use usher_projector::history::{HistoryEntry, Seats};
 use utoipa::ToSchema;
 use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 
-use crate::answer::json;
-use crate::state::{QueryState, away};
-use crate::views::after::{After, Views};
-use crate::views::cache::Wanted;
+use crate::response::private_json;
+use crate::state::{QueryState, view_unavailable};
+use crate::views::after::{AfterParam, RequiredViews};
+use crate::views::cache::Freshness;
 
 /// Of so many tickets whose places went from one to the next all is told.
-const PLACES: usize = 8;
+const MAX_LINKED_TICKETS: usize = 8;
 
 pub(crate) fn routes() -> OpenApiRouter<QueryState> {
     OpenApiRouter::new().routes(routes!(history))
@@ -48,7 +48,8 @@ impl From<Seats> for ShowingSeats {
 
 /// An event in a visitor's history.
 #[derive(Serialize, ToSchema)]
-struct HappenedDocument {
+#[schema(as = HappenedDocument)]
+struct HistoryEntryDocument {
     #[serde(with = "rfc3339")]
     #[schema(value_type = String, format = DateTime, example = "2026-03-01T11:04:20Z")]
     at: Timestamp,
@@ -103,7 +104,7 @@ struct HistoryDocument<'a> {
     #[schema(example = 1310)]
     serving_number: u32,
     /// The latest 200 events, in order.
-    events: Vec<HappenedDocument>,
+    events: Vec<HistoryEntryDocument>,
     #[schema(value_type = String, example = "3.1042")]
     as_of: AsOf,
 }
@@ -130,47 +131,50 @@ struct HistoryDocument<'a> {
 async fn history(
     State(state): State<QueryState>,
     Path((opening, ticket)): Path<(OpeningId, Ticket)>,
-    Query(after): Query<After>,
+    Query(after): Query<AfterParam>,
     headers: HeaderMap,
 ) -> Result<Response, Problem> {
-    state.keys.caller(&headers)?.reader_of(&opening, &ticket)?;
-    let (partition, at_least) = after.wait(&state, &opening, Views::Queue).await?;
-    let found = state.queues.ticket(&opening, partition, &ticket).await.map_err(away)?;
-    let Some(view) = found.value else { return Err(state.missing("ticket", partition, found.position)) };
-    let line = state.line(&opening, partition, Wanted::at(at_least)).await?;
-    let status = line.value.status.as_ref();
+    state.keys.caller(&headers)?.authorize_ticket_read(&opening, &ticket)?;
+    let (partition, at_least) = after.wait(&state, &opening, RequiredViews::Queue).await?;
+    let found = state.queues.ticket(&opening, partition, &ticket).await.map_err(view_unavailable)?;
+    let Some(view) = found.value else {
+        return Err(state.not_found_as_of("ticket", partition, found.position));
+    };
+    let queue_status = state.queue_status(&opening, partition, Freshness::at_least(at_least)).await?;
+    let status = queue_status.value.status.as_ref();
     let drawn = status.and_then(|status| status.draw.seed.and(status.draw.count));
 
-    let (mut told, mut position) = (BTreeMap::new(), Offset::MAX);
+    let (mut entries, mut position) = (BTreeMap::new(), Offset::MAX);
     // Whose place it took over is the same person.
-    let (mut of, mut earlier) = (ticket, view.moved_from);
-    for _ in 0..PLACES {
-        let found =
-            state.once_at(partition, at_least, || state.histories.of(&opening, partition, &of)).await?;
+    let (mut current, mut earlier) = (ticket, view.moved_from);
+    for _ in 0..MAX_LINKED_TICKETS {
+        let found = state
+            .poll_until_position(partition, at_least, || state.histories.of(&opening, partition, &current))
+            .await?;
         position = position.min(found.position);
-        for happened in found.value {
-            told.entry(happened.offset).or_insert(happened);
+        for entry in found.value {
+            entries.entry(entry.offset).or_insert(entry);
         }
         let Some(from) = earlier else { break };
-        let view = state.queues.ticket(&opening, partition, &from).await.map_err(away)?;
-        (of, earlier) = (from, view.value.and_then(|view| view.moved_from));
+        let view = state.queues.ticket(&opening, partition, &from).await.map_err(view_unavailable)?;
+        (current, earlier) = (from, view.value.and_then(|view| view.moved_from));
     }
     let drawn_number = view.number.filter(|number| drawn.is_some_and(|drawn| *number <= drawn));
-    json(&HistoryDocument {
+    private_json(&HistoryDocument {
         ticket: &ticket,
         number: view.number,
         drawn,
         serving_number: status.map_or(0, |status| status.serving_number),
-        events: told.into_values().map(|happened| document(happened, partition, drawn_number)).collect(),
+        events: entries.into_values().map(|entry| entry_document(entry, partition, drawn_number)).collect(),
         as_of: AsOf::one(partition, position),
     })
 }
 
-fn document(happened: Happened, partition: Partition, drawn: Option<u32>) -> HappenedDocument {
-    let Happened { offset, at, what, details } = happened;
+fn entry_document(entry: HistoryEntry, partition: Partition, drawn: Option<u32>) -> HistoryEntryDocument {
+    let HistoryEntry { offset, at, what, details } = entry;
     // The draw gives all numbers at once, and lists none.
     let number = if what == "DrawHeld" { drawn } else { details.number };
-    HappenedDocument {
+    HistoryEntryDocument {
         at,
         event: what,
         record: AsOf::one(partition, offset),

@@ -14,12 +14,12 @@ use utoipa::ToSchema;
 use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 
-use crate::answer::json;
-use crate::queue::pace::Eta;
-use crate::state::{QueryState, away};
-use crate::status::Status;
-use crate::views::after::{After, Views};
-use crate::views::cache::Wanted;
+use crate::queue::admission_rate::Eta;
+use crate::response::private_json;
+use crate::state::{QueryState, view_unavailable};
+use crate::status::CachedStatus;
+use crate::views::after::{AfterParam, RequiredViews};
+use crate::views::cache::Freshness;
 
 pub(crate) fn routes() -> OpenApiRouter<QueryState> {
     OpenApiRouter::new().routes(routes!(ticket))
@@ -71,14 +71,14 @@ struct TicketDocument<'a> {
 }
 
 /// The longest that a waiting visitor goes without their exact position.
-const SELDOM_MS: u32 = 300_000;
+const MAX_POLL_INTERVAL_MS: u32 = 300_000;
 
 /// When the owner of a ticket asks again: a million in line ask 3,600 times a
 /// second.
-fn asks_again_ms(view: &TicketView) -> u32 {
+fn poll_interval_ms(view: &TicketView) -> u32 {
     match view.state {
         TicketState::Waiting => {
-            view.ahead.unwrap_or(0).saturating_mul(20).saturating_add(2_000).min(SELDOM_MS)
+            view.ahead.unwrap_or(0).saturating_mul(20).saturating_add(2_000).min(MAX_POLL_INTERVAL_MS)
         }
         TicketState::Admitted => 2_000,
         TicketState::Lobby | TicketState::Away | TicketState::Inside => 10_000,
@@ -104,27 +104,30 @@ fn asks_again_ms(view: &TicketView) -> u32 {
 async fn ticket(
     State(state): State<QueryState>,
     Path((opening, ticket)): Path<(OpeningId, Ticket)>,
-    Query(after): Query<After>,
+    Query(after): Query<AfterParam>,
 ) -> Result<Response, Problem> {
-    let (partition, _) = after.wait(&state, &opening, Views::Queue).await?;
-    let found = state.queues.ticket(&opening, partition, &ticket).await.map_err(away)?;
-    let Some(view) = found.value else { return Err(state.missing("ticket", partition, found.position)) };
+    let (partition, _) = after.wait(&state, &opening, RequiredViews::Queue).await?;
+    let found = state.queues.ticket(&opening, partition, &ticket).await.map_err(view_unavailable)?;
+    let Some(view) = found.value else {
+        return Err(state.not_found_as_of("ticket", partition, found.position));
+    };
     let (eta, chance) = match view.ahead {
         Some(ahead) if view.state == TicketState::Waiting => {
-            let line = state.line(&opening, partition, Wanted::at(0)).await?;
+            let queue_status = state.queue_status(&opening, partition, Freshness::at_least(0)).await?;
             // A position waits for nothing that is known of seats.
-            let kept = state.statuses.known(&opening, &());
-            let status = kept.as_ref().and_then(|kept| kept.value.as_ref());
-            let pace = line.value.pace.as_ref().filter(|_| status.is_none_or(Status::calls));
-            let enough_for = status.and_then(Status::enough_for);
-            let eta = pace.map(|pace| pace.eta(ahead, enough_for, Timestamp::now()));
-            (eta, status.and_then(|status| status.chance(ahead)))
+            let cached = state.statuses.peek(&opening, &());
+            let status = cached.as_ref().and_then(|cached| cached.value.as_ref());
+            let rate =
+                queue_status.value.pace.as_ref().filter(|_| status.is_none_or(CachedStatus::is_admitting));
+            let visitors_until_sold_out = status.and_then(CachedStatus::visitors_until_sold_out);
+            let eta = rate.map(|rate| rate.eta(ahead, visitors_until_sold_out, Timestamp::now()));
+            (eta, status.and_then(|status| status.seat_probability(ahead)))
         }
         _ => (None, None),
     };
     let deadline =
-        |in_state| view.deadline.filter(|_| view.state == in_state).map(|at| at.falls(found.takeover));
-    json(&TicketDocument {
+        |in_state| view.deadline.filter(|_| view.state == in_state).map(|at| at.effective_at(found.takeover));
+    private_json(&TicketDocument {
         ticket: &ticket,
         state: view.state,
         number: view.number,
@@ -135,7 +138,7 @@ async fn ticket(
         enter_by: deadline(TicketState::Admitted),
         leave_by: deadline(TicketState::Inside),
         moved_to: view.moved_to,
-        poll_after_ms: asks_again_ms(&view),
+        poll_after_ms: poll_interval_ms(&view),
         as_of: AsOf::one(partition, found.position),
     })
 }

@@ -19,10 +19,10 @@ use utoipa::ToSchema;
 use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 
-use crate::answer::json;
-use crate::staff::lists::bookings::CameInDocument;
-use crate::state::{QueryState, away};
-use crate::views::after::{After, Views};
+use crate::response::private_json;
+use crate::staff::lists::bookings::CheckInDocument;
+use crate::state::{QueryState, view_unavailable};
+use crate::views::after::{AfterParam, RequiredViews};
 
 pub(crate) fn routes() -> OpenApiRouter<QueryState> {
     OpenApiRouter::new().routes(routes!(hold)).routes(routes!(booking))
@@ -74,19 +74,23 @@ struct HoldDocument {
 async fn hold(
     State(state): State<QueryState>,
     Path((opening, hold)): Path<(OpeningId, HoldId)>,
-    Query(after): Query<After>,
+    Query(after): Query<AfterParam>,
     headers: HeaderMap,
 ) -> Result<Response, Problem> {
     let caller = state.keys.caller(&headers)?;
-    let (partition, _) = after.wait(&state, &opening, Views::Booking).await?;
-    let found = state.bookings.hold(&opening, partition, hold).await.map_err(away)?;
-    let readable = found.value.filter(|view| caller.may_read(&opening, &view.ticket));
-    let Some(view) = readable else { return Err(state.missing("hold", partition, found.position)) };
+    let (partition, _) = after.wait(&state, &opening, RequiredViews::Booking).await?;
+    let found = state.bookings.hold(&opening, partition, hold).await.map_err(view_unavailable)?;
+    let readable = found.value.filter(|view| caller.can_read(&opening, &view.ticket));
+    let Some(view) = readable else { return Err(state.not_found_as_of("hold", partition, found.position)) };
     let places = match &view.former_plan {
-        Some(plan) => Some(state.names.hall(&opening, plan).await.map_err(away)?.places(&view.seats)),
-        None => state.names.places(&opening, &view.showing, &view.seats).await.map_err(away)?.value,
+        Some(plan) => {
+            Some(state.names.hall(&opening, plan).await.map_err(view_unavailable)?.labels(&view.seats))
+        }
+        None => {
+            state.names.labels(&opening, &view.showing, &view.seats).await.map_err(view_unavailable)?.value
+        }
     };
-    json(&HoldDocument {
+    private_json(&HoldDocument {
         hold,
         expires_at: view.deadline(found.takeover),
         pay_by: view.pay_by(found.takeover),
@@ -127,42 +131,42 @@ struct BookingDocument {
     /// The booking's check-ins, if any.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     #[schema(required = false)]
-    check_ins: Vec<CameInDocument>,
+    check_ins: Vec<CheckInDocument>,
     #[schema(value_type = String, example = "3.1042")]
     as_of: AsOf,
 }
 
 /// A booking's id, or what people call it.
 #[derive(Debug)]
-enum Called {
+enum BookingKey {
     Id(BookingId),
     Reference(BookingReference),
 }
 
-struct CalledVisitor;
+struct BookingKeyVisitor;
 
-impl Visitor<'_> for CalledVisitor {
-    type Value = Called;
+impl Visitor<'_> for BookingKeyVisitor {
+    type Value = BookingKey;
 
     fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str("a UUID, or a reference like K7M-4QXA")
     }
 
-    fn visit_str<E: Error>(self, text: &str) -> Result<Called, E> {
+    fn visit_str<E: Error>(self, text: &str) -> Result<BookingKey, E> {
         if let Ok(id) = text.parse() {
-            return Ok(Called::Id(BookingId(id)));
+            return Ok(BookingKey::Id(BookingId(id)));
         }
-        text.parse().map(Called::Reference).map_err(|wrong| match wrong {
+        text.parse().map(BookingKey::Reference).map_err(|error| match error {
             InvalidReference::Letters => E::custom("expected a UUID, or a reference like K7M-4QXA"),
-            InvalidReference::Check => E::custom(wrong),
+            InvalidReference::Check => E::custom(error),
         })
     }
 }
 
 // A fault that the visitor tells names the parameter.
-impl<'de> Deserialize<'de> for Called {
+impl<'de> Deserialize<'de> for BookingKey {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
-        deserializer.deserialize_str(CalledVisitor)
+        deserializer.deserialize_str(BookingKeyVisitor)
     }
 }
 
@@ -184,23 +188,28 @@ impl<'de> Deserialize<'de> for Called {
 )]
 async fn booking(
     State(state): State<QueryState>,
-    Path((opening, called)): Path<(OpeningId, Called)>,
-    Query(after): Query<After>,
+    Path((opening, key)): Path<(OpeningId, BookingKey)>,
+    Query(after): Query<AfterParam>,
     headers: HeaderMap,
 ) -> Result<Response, Problem> {
     let caller = state.keys.caller(&headers)?;
-    let (partition, _) = after.wait(&state, &opening, Views::Booking).await?;
-    let found = match &called {
-        Called::Id(booking) => state.bookings.booking(&opening, partition, *booking).await,
-        Called::Reference(reference) => state.bookings.booking_called(&opening, partition, reference).await,
+    let (partition, _) = after.wait(&state, &opening, RequiredViews::Booking).await?;
+    let found = match &key {
+        BookingKey::Id(booking) => state.bookings.booking(&opening, partition, *booking).await,
+        BookingKey::Reference(reference) => {
+            state.bookings.booking_called(&opening, partition, reference).await
+        }
     };
-    let found = found.map_err(away)?;
-    let readable = found
-        .value
-        .filter(|view| caller.reading_guests(&opening).is_ok() || caller.may_read(&opening, &view.ticket));
-    let Some(view) = readable else { return Err(state.missing("booking", partition, found.position)) };
-    let places = state.names.places(&opening, &view.showing, &view.seats).await.map_err(away)?.value;
-    json(&BookingDocument {
+    let found = found.map_err(view_unavailable)?;
+    let readable = found.value.filter(|view| {
+        caller.authorize_guest_list_read(&opening).is_ok() || caller.can_read(&opening, &view.ticket)
+    });
+    let Some(view) = readable else {
+        return Err(state.not_found_as_of("booking", partition, found.position));
+    };
+    let places =
+        state.names.labels(&opening, &view.showing, &view.seats).await.map_err(view_unavailable)?.value;
+    private_json(&BookingDocument {
         booking: view.booking,
         state: view.state,
         hold: view.hold,

@@ -11,14 +11,14 @@ const MAX_SHOWINGS: usize = 100;
 /// Showing ids, separated by commas. By default, all showings.
 #[derive(Debug, Default, Deserialize)]
 #[serde(try_from = "String")]
-pub(crate) struct Only(Option<BTreeSet<ShowingId>>);
+pub(crate) struct ShowingFilter(Option<BTreeSet<ShowingId>>);
 
-impl Only {
+impl ShowingFilter {
     pub(crate) fn is_all(&self) -> bool {
         self.0.is_none()
     }
 
-    pub(crate) fn has(&self, showing: &ShowingId) -> bool {
+    pub(crate) fn includes(&self, showing: &ShowingId) -> bool {
         self.0.as_ref().is_none_or(|ids| ids.contains(showing))
     }
 }
@@ -32,7 +32,7 @@ pub(crate) enum OnlyError {
     Id(#[from] InvalidId),
 }
 
-impl TryFrom<String> for Only {
+impl TryFrom<String> for ShowingFilter {
     type Error = OnlyError;
 
     fn try_from(ids: String) -> Result<Self, OnlyError> {
@@ -47,8 +47,8 @@ impl TryFrom<String> for Only {
 /// The query parameters of routes with figures by showing.
 #[derive(Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub(crate) struct ByShowing {
+pub(crate) struct ShowingFilterQuery {
     #[serde(default)]
-    pub(crate) only: Only,
+    pub(crate) only: ShowingFilter,
     pub(crate) after: Option<AsOf>,
 }

@@ -18,18 +18,18 @@ use usher_projector::progress::Progress;
 use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 
-use crate::answer::json;
-use crate::state::{QueryState, away};
-use crate::views::after::{After, Views};
+use crate::response::private_json;
+use crate::state::{QueryState, view_unavailable};
+use crate::views::after::{AfterParam, RequiredViews};
 
 pub(crate) fn routes() -> OpenApiRouter<QueryState> {
-    OpenApiRouter::new().routes(routes!(console)).routes(routes!(acts)).routes(routes!(views))
+    OpenApiRouter::new().routes(routes!(console_key)).routes(routes!(staff_actions)).routes(routes!(view_lag))
 }
 
 /// Query parameters where there are none.
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-struct Nothing {}
+struct NoParams {}
 
 /// The calling API key.
 #[derive(Serialize, utoipa::ToSchema)]
@@ -47,27 +47,28 @@ struct ConsoleDocument {
 
 /// Get the calling API key's name and permissions.
 #[utoipa::path(
-    get, path = "/v1/console", tag = "console",
+    get, path = "/v1/console", operation_id = "console", tag = "console",
     security(("operator" = [])),
     responses(
         (status = 200, description = "The key is a valid staff key", body = ConsoleDocument),
         (status = 403, description = "Problem `forbidden`")
     )
 )]
-async fn console(
+async fn console_key(
     State(state): State<QueryState>,
-    Query(Nothing {}): Query<Nothing>,
+    Query(NoParams {}): Query<NoParams>,
     headers: HeaderMap,
 ) -> Result<Response, Problem> {
     let caller = state.keys.caller(&headers)?;
     let key = caller.staff()?.config();
     let (name, prefixes) = (key.name.clone(), key.prefixes.clone());
-    json(&ConsoleDocument { name, role: key.kind, may: key.rights().collect(), prefixes })
+    private_json(&ConsoleDocument { name, role: key.kind, may: key.rights().collect(), prefixes })
 }
 
 /// A staff action.
 #[derive(Serialize, utoipa::ToSchema)]
-struct ActDocument {
+#[schema(as = ActDocument)]
+struct StaffActionDocument {
     /// Time of the action.
     #[serde(with = "rfc3339")]
     #[schema(value_type = String, format = DateTime, example = "2026-03-01T11:02:00Z")]
@@ -85,38 +86,39 @@ struct ActDocument {
 
 /// Staff actions, newest first.
 #[derive(Serialize, utoipa::ToSchema)]
-struct ActsDocument {
-    acts: Vec<ActDocument>,
+#[schema(as = ActsDocument)]
+struct StaffActionsDocument {
+    acts: Vec<StaffActionDocument>,
     #[schema(value_type = String, example = "3.1042")]
     as_of: AsOf,
 }
 
 /// List the latest 200 staff actions, with actor and time.
 #[utoipa::path(
-    get, path = "/v1/openings/{opening}/acts", tag = "console",
+    get, path = "/v1/openings/{opening}/acts", operation_id = "acts", tag = "console",
     security(("operator" = [])),
     params(("opening" = String, Path), ("after" = Option<String>, Query)),
     responses(
-        (status = 200, description = "Newest first; empty if the opening does not exist", body = ActsDocument),
+        (status = 200, description = "Newest first; empty if the opening does not exist", body = StaffActionsDocument),
         (status = 403, description = "Problem `forbidden`")
     )
 )]
-async fn acts(
+async fn staff_actions(
     State(state): State<QueryState>,
     Path(opening): Path<OpeningId>,
-    Query(after): Query<After>,
+    Query(after): Query<AfterParam>,
     headers: HeaderMap,
 ) -> Result<Response, Problem> {
-    state.keys.caller(&headers)?.reading_operator(Some(&opening))?;
-    let (partition, _) = after.wait(&state, &opening, Views::Booking).await?;
-    let found = state.bookings.operated(&opening, partition).await.map_err(away)?;
-    let acts = found.value.into_iter().map(|act| ActDocument {
-        at: act.at,
-        who: act.by,
-        what: act.what,
-        detail: act.detail,
+    state.keys.caller(&headers)?.authorize_staff_read(Some(&opening))?;
+    let (partition, _) = after.wait(&state, &opening, RequiredViews::Booking).await?;
+    let found = state.bookings.operated(&opening, partition).await.map_err(view_unavailable)?;
+    let acts = found.value.into_iter().map(|action| StaffActionDocument {
+        at: action.at,
+        who: action.by,
+        what: action.what,
+        detail: action.detail,
     });
-    json(&ActsDocument { acts: acts.collect(), as_of: AsOf::one(partition, found.position) })
+    private_json(&StaffActionsDocument { acts: acts.collect(), as_of: AsOf::one(partition, found.position) })
 }
 
 /// A view's position and lag.
@@ -154,7 +156,7 @@ struct ViewsDocument {
 
 /// Get the lag of each of an opening's views behind the log.
 #[utoipa::path(
-    get, path = "/v1/openings/{opening}/views", tag = "console",
+    get, path = "/v1/openings/{opening}/views", operation_id = "views", tag = "console",
     security(("operator" = [])),
     params(("opening" = String, Path)),
     responses(
@@ -162,26 +164,30 @@ struct ViewsDocument {
         (status = 403, description = "Problem `forbidden`")
     )
 )]
-async fn views(
+async fn view_lag(
     State(state): State<QueryState>,
     Path(opening): Path<OpeningId>,
-    Query(Nothing {}): Query<Nothing>,
+    Query(NoParams {}): Query<NoParams>,
     headers: HeaderMap,
 ) -> Result<Response, Problem> {
-    state.keys.caller(&headers)?.reading_operator(Some(&opening))?;
+    state.keys.caller(&headers)?.authorize_staff_read(Some(&opening))?;
     let partition = state.partition_of(&opening);
-    let progress = state.progress.progress(partition).await.map_err(away)?;
-    let deferred = state.progress.deferred(partition).await.map_err(away)?;
-    let last = progress.iter().map(|known| known.position).min().unwrap_or(0);
-    let view = |known: Progress| {
+    let progress = state.progress.progress(partition).await.map_err(view_unavailable)?;
+    let deferred = state.progress.deferred(partition).await.map_err(view_unavailable)?;
+    let min_position = progress.iter().map(|entry| entry.position).min().unwrap_or(0);
+    let view = |entry: Progress| {
         let document = ViewDocument {
-            position: known.position,
-            behind: known.end.map(|end| end.offset.saturating_sub(known.position)),
-            seen_at: known.end.map(|end| end.at),
-            deferred: deferred.contains(&known.projection),
+            position: entry.position,
+            behind: entry.end.map(|end| end.offset.saturating_sub(entry.position)),
+            seen_at: entry.end.map(|end| end.at),
+            deferred: deferred.contains(&entry.projection),
         };
-        (known.projection, document)
+        (entry.projection, document)
     };
     let views = progress.into_iter().map(view).collect();
-    json(&ViewsDocument { views, server_time: Timestamp::now(), as_of: AsOf::one(partition, last) })
+    private_json(&ViewsDocument {
+        views,
+        server_time: Timestamp::now(),
+        as_of: AsOf::one(partition, min_position),
+    })
 }

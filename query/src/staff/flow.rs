@@ -16,16 +16,16 @@ use utoipa::ToSchema;
 use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 
-use crate::answer::json;
-use crate::queue::pace::{Eta, Pace};
-use crate::state::{QueryState, away};
-use crate::status::Status;
-use crate::views::after::{After, Views};
-use crate::views::cache::Wanted;
+use crate::queue::admission_rate::{AdmissionRate, Eta};
+use crate::response::private_json;
+use crate::state::{QueryState, view_unavailable};
+use crate::status::CachedStatus;
+use crate::views::after::{AfterParam, RequiredViews};
+use crate::views::cache::Freshness;
 
 /// Whose turn is expected in about so long is watched: soon enough to be
 /// compared, and late enough to be a guess.
-const WATCHED_IN_S: f64 = 60.0;
+const SAMPLE_WAIT_S: f64 = 60.0;
 
 pub(crate) fn routes() -> OpenApiRouter<QueryState> {
     OpenApiRouter::new().routes(routes!(flow))
@@ -47,7 +47,8 @@ struct BucketDocument {
 ///
 /// Record when the serving number reaches their number to measure the accuracy of estimates.
 #[derive(Serialize, ToSchema)]
-struct WatchedDocument {
+#[schema(as = WatchedDocument)]
+struct SampleVisitorDocument {
     #[schema(example = 1860)]
     number: u32,
     /// Number of present visitors ahead.
@@ -78,7 +79,7 @@ struct FlowDocument {
     buckets: Vec<BucketDocument>,
     /// Null if no waiting visitor has an estimate.
     #[schema(required = true)]
-    watched: Option<WatchedDocument>,
+    watched: Option<SampleVisitorDocument>,
     #[schema(value_type = String, example = "3.1042")]
     as_of: AsOf,
 }
@@ -100,21 +101,21 @@ struct FlowDocument {
 async fn flow(
     State(state): State<QueryState>,
     Path(opening): Path<OpeningId>,
-    Query(after): Query<After>,
+    Query(after): Query<AfterParam>,
     headers: HeaderMap,
 ) -> Result<Response, Problem> {
-    state.keys.caller(&headers)?.reading_operator(Some(&opening))?;
-    let (partition, at_least) = after.wait(&state, &opening, Views::Queue).await?;
-    let line = state.line(&opening, partition, Wanted::at(at_least)).await?;
-    let Some(status) = &line.value.status else {
-        return Err(state.missing("opening", partition, line.position));
+    state.keys.caller(&headers)?.authorize_staff_read(Some(&opening))?;
+    let (partition, at_least) = after.wait(&state, &opening, RequiredViews::Queue).await?;
+    let queue_status = state.queue_status(&opening, partition, Freshness::at_least(at_least)).await?;
+    let Some(status) = &queue_status.value.status else {
+        return Err(state.not_found_as_of("opening", partition, queue_status.position));
     };
-    let watched = match &line.value.pace {
-        Some(pace) => state.watched(&opening, partition, status, pace).await?,
+    let watched = match &queue_status.value.pace {
+        Some(rate) => state.sample_visitor(&opening, partition, status, rate).await?,
         None => None,
     };
     let totals = status.totals;
-    json(&FlowDocument {
+    private_json(&FlowDocument {
         joined: totals.joined,
         admitted: totals.admitted,
         entered: totals.entered,
@@ -122,7 +123,7 @@ async fn flow(
         bucket_s: u32::try_from(BUCKET_MS / 1_000).unwrap_or_default(),
         buckets: buckets(status, Timestamp::now()),
         watched,
-        as_of: AsOf::one(partition, line.position),
+        as_of: AsOf::one(partition, queue_status.position),
     })
 }
 
@@ -139,20 +140,23 @@ fn buckets(status: &OpeningStatus, now: Timestamp) -> Vec<BucketDocument> {
 
 impl QueryState {
     /// Somebody who waits, with what they are told now.
-    async fn watched(
+    async fn sample_visitor(
         &self,
         opening: &OpeningId,
         partition: Partition,
         status: &OpeningStatus,
-        pace: &Pace,
-    ) -> Result<Option<WatchedDocument>, Problem> {
+        rate: &AdmissionRate,
+    ) -> Result<Option<SampleVisitorDocument>, Problem> {
         let Some(last) = status.count(TicketState::Waiting).checked_sub(1) else { return Ok(None) };
         #[allow(clippy::cast_possible_truncation, clippy::cast_sign_loss, reason = "saturates")]
-        let ahead = ((pace.speed().expected * WATCHED_IN_S) as u32).min(last);
-        let number = self.queues.nth_waiting(opening, partition, ahead).await.map_err(away)?;
-        let kept = self.statuses.known(opening, &());
-        let enough_for = kept.as_ref().and_then(|kept| kept.value.as_ref()).and_then(Status::enough_for);
-        let eta = pace.eta(ahead, enough_for, Timestamp::now());
-        Ok(number.map(|number| WatchedDocument { number, ahead, eta }))
+        let ahead = ((rate.rate_bounds().expected * SAMPLE_WAIT_S) as u32).min(last);
+        let number = self.queues.nth_waiting(opening, partition, ahead).await.map_err(view_unavailable)?;
+        let cached = self.statuses.peek(opening, &());
+        let visitors_until_sold_out = cached
+            .as_ref()
+            .and_then(|cached| cached.value.as_ref())
+            .and_then(CachedStatus::visitors_until_sold_out);
+        let eta = rate.eta(ahead, visitors_until_sold_out, Timestamp::now());
+        Ok(number.map(|number| SampleVisitorDocument { number, ahead, eta }))
     }
 }

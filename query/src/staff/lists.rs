@@ -5,7 +5,7 @@ pub(crate) mod bookings;
 pub(crate) mod holds;
 mod refunds;
 mod routes;
-mod seated;
+mod seat_details;
 mod visitors;
 #[cfg(feature = "xlsx")]
 mod workbook;
@@ -27,29 +27,29 @@ use usher_projector::store::{self, ViewError};
 use utoipa::IntoParams;
 
 pub(crate) use self::routes::routes;
-use crate::answer::json;
-use crate::staff::spreadsheet::{self, Decimal};
-use crate::state::{QueryState, away};
-use crate::views::after::{After, Views};
+use crate::response::private_json;
+use crate::staff::spreadsheet::{self, DecimalSeparator};
+use crate::state::{QueryState, view_unavailable};
+use crate::views::after::{AfterParam, RequiredViews};
 
 /// The most rows on a page.
-const LARGEST_PAGE: usize = 1_000;
+const MAX_PAGE_SIZE: usize = 1_000;
 /// So many rows of a file are read at once: views in memory look through all for each reading.
-const FILE_PAGE: usize = 5_000;
+const EXPORT_PAGE_SIZE: usize = 5_000;
 
 /// A page as it was read.
-pub(crate) type Found<Row> = Result<store::AsOf<Page<Row>>, ViewError>;
+pub(crate) type PageResult<Row> = Result<store::AsOf<Page<Row>>, ViewError>;
 /// What a column of a file is called, and what it says of a row.
-type Column<Row> = (&'static str, fn(&Row, Decimal) -> String);
+type Column<Row> = (&'static str, fn(&Row, DecimalSeparator) -> String);
 
 /// A list, by its filters.
-pub(crate) trait List: DeserializeOwned + Send + Sync + 'static {
+pub(crate) trait StaffList: DeserializeOwned + Send + Sync + 'static {
     /// What rows are ordered by.
     type Id: DeserializeOwned + Copy + Send + Sync + 'static;
     type Row: Send + 'static;
     /// What its file is called.
     const NAME: &'static str;
-    const VIEWS: Views = Views::Booking;
+    const VIEWS: RequiredViews = RequiredViews::Booking;
     const COLUMNS: &'static [Column<Self::Row>];
 
     fn read(
@@ -57,7 +57,7 @@ pub(crate) trait List: DeserializeOwned + Send + Sync + 'static {
         state: &QueryState,
         opening: &OpeningId,
         paging: Paging<Self::Id>,
-    ) -> impl Future<Output = Found<Self::Row>> + Send;
+    ) -> impl Future<Output = PageResult<Self::Row>> + Send;
 
     fn id(row: &Self::Row) -> Self::Id;
 }
@@ -83,7 +83,7 @@ struct ListParams {
     format: Option<Format>,
     /// Decimal separator for amounts in CSV: `point` or `comma`
     #[param(value_type = Option<String>)]
-    decimal: Option<Decimal>,
+    decimal: Option<DecimalSeparator>,
     /// An `as_of` token: wait until the view reaches it
     #[param(value_type = Option<String>)]
     after: Option<AsOf>,
@@ -92,10 +92,10 @@ struct ListParams {
 const LIST_PARAMS: [&str; 5] = ["limit", "cursor", "format", "decimal", "after"];
 
 /// What is asked of a list.
-struct Asked<L: List>(L, ListParams);
+struct ListRequest<L: StaffList>(L, ListParams);
 
 // Read apart: flattened, serde would neither refuse an unknown parameter nor name a wrong one.
-impl<L: List> FromRequestParts<QueryState> for Asked<L> {
+impl<L: StaffList> FromRequestParts<QueryState> for ListRequest<L> {
     type Rejection = Problem;
 
     async fn from_request_parts(parts: &mut Parts, state: &QueryState) -> Result<Self, Problem> {
@@ -108,19 +108,19 @@ impl<L: List> FromRequestParts<QueryState> for Asked<L> {
     }
 }
 
-impl<L: List> Asked<L> {
-    async fn answer<Document: Serialize>(
+impl<L: StaffList> ListRequest<L> {
+    async fn respond<Document: Serialize>(
         self,
         state: QueryState,
         opening: OpeningId,
         document: impl FnOnce(Page<L::Row>, Option<L::Id>, AsOf) -> Document,
     ) -> Result<Response, Problem> {
         let Self(list, ListParams { limit, cursor, format, decimal, after }) = self;
-        let limit = limit.unwrap_or(LARGEST_PAGE);
-        if !(1..=LARGEST_PAGE).contains(&limit) {
+        let limit = limit.unwrap_or(MAX_PAGE_SIZE);
+        if !(1..=MAX_PAGE_SIZE).contains(&limit) {
             return Err(Problem::invalid(
                 "limit",
-                format!("a page has from 1 to {LARGEST_PAGE} {}", L::NAME),
+                format!("a page has from 1 to {MAX_PAGE_SIZE} {}", L::NAME),
             ));
         }
         let behind = cursor.map(|cursor| serde_json::from_value(cursor.into())).transpose();
@@ -128,12 +128,13 @@ impl<L: List> Asked<L> {
             Problem::malformed(format!("query parameters: {error}")).with("field", "cursor")
         })?;
         let is_file = matches!(format, Some(Format::Csv | Format::Xlsx));
-        let paging = Paging { behind, limit: if is_file { FILE_PAGE } else { limit } };
-        let (partition, at_least) = After::new(after).wait(&state, &opening, L::VIEWS).await?;
-        let found = state.once_at(partition, at_least, || list.read(&state, &opening, paging)).await?;
+        let paging = Paging { behind, limit: if is_file { EXPORT_PAGE_SIZE } else { limit } };
+        let (partition, at_least) = AfterParam::new(after).wait(&state, &opening, L::VIEWS).await?;
+        let found =
+            state.poll_until_position(partition, at_least, || list.read(&state, &opening, paging)).await?;
         if format == Some(Format::Xlsx) {
             #[cfg(feature = "xlsx")]
-            return workbook::file(list, state, opening, found.value).await;
+            return workbook::xlsx_response(list, state, opening, found.value).await;
             #[cfg(not(feature = "xlsx"))]
             return Err(Problem::invalid(
                 "format",
@@ -141,48 +142,54 @@ impl<L: List> Asked<L> {
             ));
         }
         if is_file {
-            return Ok(file(list, state, opening, &found.value, decimal.unwrap_or(Decimal::Point)));
+            return Ok(csv_response(
+                list,
+                state,
+                opening,
+                &found.value,
+                decimal.unwrap_or(DecimalSeparator::Point),
+            ));
         }
-        let next = next::<L>(&found.value, limit);
-        json(&document(found.value, next, AsOf::one(partition, found.position)))
+        let next = next_cursor::<L>(&found.value, limit);
+        private_json(&document(found.value, next, AsOf::one(partition, found.position)))
     }
 }
 
 /// The first row of a list, if it has one.
-pub(crate) async fn first<L: List>(
+pub(crate) async fn first_row<L: StaffList>(
     list: L,
     state: &QueryState,
     opening: &OpeningId,
 ) -> Result<Option<L::Row>, Problem> {
-    Ok(list.read(state, opening, Paging::first(1)).await.map_err(away)?.value.rows.pop())
+    Ok(list.read(state, opening, Paging::first(1)).await.map_err(view_unavailable)?.value.rows.pop())
 }
 
-fn next<L: List>(page: &Page<L::Row>, limit: usize) -> Option<L::Id> {
+fn next_cursor<L: StaffList>(page: &Page<L::Row>, limit: usize) -> Option<L::Id> {
     page.rows.last().filter(|_| page.rows.len() == limit).map(L::id)
 }
 
 /// All rows, page by page as they are read. A fault on the way breaks the answer off, so that
 /// nobody takes a part for the whole.
-fn file<L: List>(
+fn csv_response<L: StaffList>(
     list: L,
     state: QueryState,
     opening: OpeningId,
     first: &Page<L::Row>,
-    decimal: Decimal,
+    decimal: DecimalSeparator,
 ) -> Response {
-    let written = move |page: &Page<L::Row>| -> Vec<u8> {
-        let line = |row| spreadsheet::row(L::COLUMNS.iter().map(|(_, cell)| cell(row, decimal)));
+    let encode_page = move |page: &Page<L::Row>| -> Vec<u8> {
+        let line = |row| spreadsheet::encode_row(L::COLUMNS.iter().map(|(_, cell)| cell(row, decimal)));
         page.rows.iter().flat_map(line).collect()
     };
-    let head = spreadsheet::row(L::COLUMNS.iter().map(|(name, _)| name));
-    let begin = [spreadsheet::MARK.to_vec(), head, written(first)].concat();
-    let from = (list, state, opening, next::<L>(first, FILE_PAGE));
+    let head = spreadsheet::encode_row(L::COLUMNS.iter().map(|(name, _)| name));
+    let begin = [spreadsheet::UTF16_BOM.to_vec(), head, encode_page(first)].concat();
+    let from = (list, state, opening, next_cursor::<L>(first, EXPORT_PAGE_SIZE));
     let rest = stream::try_unfold(from, move |(list, state, opening, behind)| async move {
         if behind.is_none() {
             return Ok::<_, ViewError>(None);
         }
-        let page = list.read(&state, &opening, Paging { behind, limit: FILE_PAGE }).await?.value;
-        Ok(Some((written(&page), (list, state, opening, next::<L>(&page, FILE_PAGE)))))
+        let page = list.read(&state, &opening, Paging { behind, limit: EXPORT_PAGE_SIZE }).await?.value;
+        Ok(Some((encode_page(&page), (list, state, opening, next_cursor::<L>(&page, EXPORT_PAGE_SIZE)))))
     });
     let disposition = format!("attachment; filename=\"{}.csv\"", L::NAME);
     let headers = [

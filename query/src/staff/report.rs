@@ -11,18 +11,18 @@ use usher_events::time::{Timestamp, rfc3339};
 use usher_http::as_of::AsOf;
 use usher_http::body::{Path, Query};
 use usher_http::problem::Problem;
-use usher_projector::booking::{RefundState, RefundsAsked};
+use usher_projector::booking::{RefundFilter, RefundState};
 use usher_projector::history::OpeningFunnel;
 use usher_projector::page::Paging;
 use utoipa::ToSchema;
 use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 
-use crate::answer::json;
-use crate::seats::only::ByShowing;
+use crate::response::private_json;
+use crate::seats::only::ShowingFilterQuery;
 use crate::staff::sales::{SalesTotal, ShowingSales};
-use crate::state::{QueryState, away};
-use crate::views::after::{After, Views};
+use crate::state::{QueryState, view_unavailable};
+use crate::views::after::{AfterParam, RequiredViews};
 
 pub(crate) fn routes() -> OpenApiRouter<QueryState> {
     OpenApiRouter::new().routes(routes!(report))
@@ -114,14 +114,17 @@ struct OpeningReport<'a> {
 async fn report(
     State(state): State<QueryState>,
     Path(opening): Path<OpeningId>,
-    Query(ByShowing { only, after }): Query<ByShowing>,
+    Query(ShowingFilterQuery { only, after }): Query<ShowingFilterQuery>,
     headers: HeaderMap,
 ) -> Result<Response, Problem> {
-    state.keys.caller(&headers)?.reading_operator(Some(&opening))?;
-    let (partition, at_least) = After::new(after).wait(&state, &opening, Views::Both).await?;
+    state.keys.caller(&headers)?.authorize_staff_read(Some(&opening))?;
+    let (partition, at_least) = AfterParam::new(after).wait(&state, &opening, RequiredViews::Both).await?;
     let sales = state.sales(&opening, partition, at_least).await?;
-    let course = state.once_at(partition, at_least, || state.histories.course(&opening, partition)).await?;
-    let OpeningFunnel { funnel: [joined, admitted, entered, held, booked], refusals, minutes } = course.value;
+    let funnel_report = state
+        .poll_until_position(partition, at_least, || state.histories.course(&opening, partition))
+        .await?;
+    let OpeningFunnel { funnel: [joined, admitted, entered, held, booked], refusals, minutes } =
+        funnel_report.value;
 
     let mut refusals: Vec<_> =
         refusals.into_iter().map(|(reason, count)| RefusalCount { reason, count }).collect();
@@ -132,22 +135,26 @@ async fn report(
         let sold = (before + booked).saturating_sub(cancelled);
         sell_through.push(SoldMinute { showing, minute, booked, cancelled, sold });
     }
-    json(&OpeningReport {
+    private_json(&OpeningReport {
         total: &sales.value.total,
-        showings: &sales.value.of(&only).showings,
+        showings: &sales.value.filtered(&only).showings,
         funnel: Funnel { joined, admitted, entered, held, booked },
         refusals,
         sell_through,
         refunds: RefundCounts {
-            due: refunds(&state, &opening, RefundState::Due).await?,
-            paid: refunds(&state, &opening, RefundState::Paid).await?,
+            due: count_refunds(&state, &opening, RefundState::Due).await?,
+            paid: count_refunds(&state, &opening, RefundState::Paid).await?,
         },
-        as_of: AsOf::one(partition, sales.position.min(course.position)),
+        as_of: AsOf::one(partition, sales.position.min(funnel_report.position)),
     })
 }
 
-async fn refunds(state: &QueryState, opening: &OpeningId, wanted: RefundState) -> Result<u64, Problem> {
-    let asked = RefundsAsked { state: Some(wanted), ..RefundsAsked::default() };
-    let found = state.bookings.refunds(opening, state.partition_of(opening), &asked, Paging::first(1)).await;
-    Ok(found.map_err(away)?.value.total.unwrap_or(0))
+async fn count_refunds(
+    state: &QueryState,
+    opening: &OpeningId,
+    refund_state: RefundState,
+) -> Result<u64, Problem> {
+    let filter = RefundFilter { state: Some(refund_state), ..RefundFilter::default() };
+    let found = state.bookings.refunds(opening, state.partition_of(opening), &filter, Paging::first(1)).await;
+    Ok(found.map_err(view_unavailable)?.value.total.unwrap_or(0))
 }

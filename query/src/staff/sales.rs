@@ -19,18 +19,18 @@ use usher_http::body::{Path, Query};
 use usher_http::problem::Problem;
 use usher_log::Partition;
 use usher_log::record::Offset;
-use usher_projector::booking::Guests;
+use usher_projector::booking::GuestCounts;
 use utoipa::ToSchema;
 use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 
-use self::figures::{CategoryFigures, DoorFigures, Figures, by_category};
-use crate::answer::json;
-use crate::seats::only::{ByShowing, Only};
-use crate::state::{QueryState, away};
-use crate::status::halls::read_bookings;
-use crate::views::after::{After, Views};
-use crate::views::cache::{Cached, Wanted};
+use self::figures::{CategoryFigures, DoorFigures, Figures, count_by_category};
+use crate::response::private_json;
+use crate::seats::only::{ShowingFilter, ShowingFilterQuery};
+use crate::state::{QueryState, view_unavailable};
+use crate::status::halls::count_booking_view_read;
+use crate::views::after::{AfterParam, RequiredViews};
+use crate::views::cache::{Cached, Freshness};
 
 pub(crate) fn routes() -> OpenApiRouter<QueryState> {
     OpenApiRouter::new().routes(routes!(sales))
@@ -70,8 +70,8 @@ pub(crate) struct Sales {
 
 impl Sales {
     /// The same total, with some of the showings.
-    pub(crate) fn of(&self, only: &Only) -> Self {
-        let showings = self.showings.iter().filter(|sales| only.has(&sales.showing)).cloned().collect();
+    pub(crate) fn filtered(&self, only: &ShowingFilter) -> Self {
+        let showings = self.showings.iter().filter(|sales| only.includes(&sales.showing)).cloned().collect();
         Self { total: self.total.clone(), showings, as_of: self.as_of.clone() }
     }
 }
@@ -97,12 +97,12 @@ impl Sales {
 async fn sales(
     State(state): State<QueryState>,
     Path(opening): Path<OpeningId>,
-    Query(ByShowing { only, after }): Query<ByShowing>,
+    Query(ShowingFilterQuery { only, after }): Query<ShowingFilterQuery>,
     headers: HeaderMap,
 ) -> Result<Response, Problem> {
-    state.keys.caller(&headers)?.reading_operator(Some(&opening))?;
-    let (partition, at_least) = After::new(after).wait(&state, &opening, Views::Both).await?;
-    json(&state.sales(&opening, partition, at_least).await?.value.of(&only))
+    state.keys.caller(&headers)?.authorize_staff_read(Some(&opening))?;
+    let (partition, at_least) = AfterParam::new(after).wait(&state, &opening, RequiredViews::Both).await?;
+    private_json(&state.sales(&opening, partition, at_least).await?.value.filtered(&only))
 }
 
 impl QueryState {
@@ -113,16 +113,16 @@ impl QueryState {
         partition: Partition,
         at_least: Offset,
     ) -> Result<Arc<Cached<Sales>>, Problem> {
-        let line = self.line(opening, partition, Wanted::at(at_least)).await?;
-        if line.value.status.is_none() {
-            return Err(self.missing("opening", partition, line.position));
+        let queue_status = self.queue_status(opening, partition, Freshness::at_least(at_least)).await?;
+        if queue_status.value.status.is_none() {
+            return Err(self.not_found_as_of("opening", partition, queue_status.position));
         }
         // The first count of thousands of showings takes seconds. It goes on if the caller gives up, or
         // each retry would start from nothing.
         let (state, opening) = (self.clone(), opening.clone());
         let counting = tokio::spawn(async move {
-            let read = |kept| state.read_sales(&opening, partition, kept);
-            state.sales.get(&opening, (), Wanted::at(at_least), read).await
+            let read = |previous| state.read_sales(&opening, partition, previous);
+            state.sales.get(&opening, (), Freshness::at_least(at_least), read).await
         });
         counting.await.map_err(Problem::internal)?
     }
@@ -131,58 +131,72 @@ impl QueryState {
         &self,
         opening: &OpeningId,
         partition: Partition,
-        kept: Option<Arc<Cached<Sales>>>,
+        previous: Option<Arc<Cached<Sales>>>,
     ) -> Result<(Sales, Offset), Problem> {
         // What is read after this is true of its position at least.
-        let listed = self.bookings.showings(opening, partition).await.map_err(away)?;
-        let guests = self.bookings.guests(opening, partition).await.map_err(away)?.value;
-        let notes = self.notes(opening, partition, Wanted::newest(listed.position)).await?;
+        let listed = self.bookings.showings(opening, partition).await.map_err(view_unavailable)?;
+        let guests = self.bookings.guests(opening, partition).await.map_err(view_unavailable)?.value;
+        let hall_changes =
+            self.hall_change_log(opening, partition, Freshness::latest(listed.position)).await?;
         let mut unchanged = HashMap::new();
-        if let Some(kept) = kept.as_ref().filter(|_| notes.position >= listed.position) {
+        if let Some(previous) = previous.as_ref().filter(|_| hall_changes.position >= listed.position) {
             let same =
-                kept.value.showings.iter().filter(|old| notes.value.seats_as_at(&old.showing, kept.position));
+                previous.value.showings.iter().filter(|old| {
+                    hall_changes.value.are_seats_unchanged_since(&old.showing, previous.position)
+                });
             unchanged.extend(same.map(|old| (&old.showing, &old.categories)));
         }
-        let (mut showings, nobody) = (Vec::new(), Guests::default());
-        for shown in listed.value {
-            let guests = guests.get(&shown.showing).unwrap_or(&nobody);
-            let categories = match unchanged.get(&shown.showing) {
+        let (mut showings, no_guests) = (Vec::new(), GuestCounts::default());
+        for showing_info in listed.value {
+            let guests = guests.get(&showing_info.showing).unwrap_or(&no_guests);
+            let categories = match unchanged.get(&showing_info.showing) {
                 Some(categories) => categories.to_vec(),
-                None => self.count(opening, partition, &shown, guests).await?,
+                None => self.count_by_category(opening, partition, &showing_info, guests).await?,
             };
-            let figures = categories.iter().fold(Figures::default(), |sum, one| sum.and(&one.figures));
-            let total = SalesTotal { figures, door: DoorFigures::default().and(guests) };
+            let figures = categories.iter().fold(Figures::default(), |sum, one| sum.plus(&one.figures));
+            let total = SalesTotal { figures, door: DoorFigures::default().plus(guests) };
             showings.push(ShowingSales {
-                showing: shown.showing,
-                cancelled: shown.cancelled,
+                showing: showing_info.showing,
+                cancelled: showing_info.cancelled,
                 total,
                 categories,
             });
         }
         let total = SalesTotal {
-            figures: showings.iter().fold(Figures::default(), |sum, one| sum.and(&one.total.figures)),
-            door: guests.values().fold(DoorFigures::default(), DoorFigures::and),
+            figures: showings.iter().fold(Figures::default(), |sum, one| sum.plus(&one.total.figures)),
+            door: guests.values().fold(DoorFigures::default(), DoorFigures::plus),
         };
         Ok((Sales { total, showings, as_of: AsOf::one(partition, listed.position) }, listed.position))
     }
 
-    async fn count(
+    async fn count_by_category(
         &self,
         opening: &OpeningId,
         partition: Partition,
-        shown: &Showing,
-        guests: &Guests,
+        showing_info: &Showing,
+        guests: &GuestCounts,
     ) -> Result<Vec<CategoryFigures>, Problem> {
-        read_bookings("sales");
-        let found = self.bookings.changes(opening, partition, &shown.showing, 0).await.map_err(away)?;
-        let changes = found.value.ok_or_else(|| self.missing("showing", partition, found.position))?;
-        let hall = self.names.hall(opening, &changes.plan).await.map_err(away)?;
+        count_booking_view_read("sales");
+        let found = self
+            .bookings
+            .changes(opening, partition, &showing_info.showing, 0)
+            .await
+            .map_err(view_unavailable)?;
+        let changes =
+            found.value.ok_or_else(|| self.not_found_as_of("showing", partition, found.position))?;
+        let hall = self.names.hall(opening, &changes.plan).await.map_err(view_unavailable)?;
         // Views in memory never wait: visitors' questions come between the halls of a season.
         tokio::task::yield_now().await;
         let fares = match changes.seats.iter().any(|seat| seat.state == SeatState::Booked) {
-            true => self.bookings.booked_fares(opening, partition, &shown.showing).await.map_err(away)?.value,
+            true => {
+                self.bookings
+                    .booked_fares(opening, partition, &showing_info.showing)
+                    .await
+                    .map_err(view_unavailable)?
+                    .value
+            }
             false => Fares::default(),
         };
-        Ok(by_category(shown, &hall, &changes.seats, &fares, &guests.of_house))
+        Ok(count_by_category(showing_info, &hall, &changes.seats, &fares, &guests.of_house))
     }
 }

@@ -11,18 +11,18 @@ use usher_events::time::{Timestamp, rfc3339};
 use usher_http::as_of::AsOf;
 use usher_http::body::{Path, Query};
 use usher_http::problem::Problem;
-use usher_projector::booking::SeatStep;
+use usher_projector::booking::SeatHistoryEntry;
 use utoipa::ToSchema;
 use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 
-use crate::answer::json;
-use crate::staff::lists::bookings::{Bookings, ListedBooking};
-use crate::staff::lists::first;
-use crate::staff::lists::holds::{Holds, ListedHold};
-use crate::state::{QueryState, away};
-use crate::views::after::{After, Views};
-use crate::views::cache::Wanted;
+use crate::response::private_json;
+use crate::staff::lists::bookings::{BookingList, ListedBooking};
+use crate::staff::lists::first_row;
+use crate::staff::lists::holds::{HoldList, ListedHold};
+use crate::state::{QueryState, view_unavailable};
+use crate::views::after::{AfterParam, RequiredViews};
+use crate::views::cache::Freshness;
 
 pub(crate) fn routes() -> OpenApiRouter<QueryState> {
     OpenApiRouter::new().routes(routes!(seat))
@@ -30,7 +30,8 @@ pub(crate) fn routes() -> OpenApiRouter<QueryState> {
 
 /// An event in a seat's history.
 #[derive(Serialize, ToSchema)]
-struct SeatStepDocument {
+#[schema(as = SeatStepDocument)]
+struct SeatEventDocument {
     #[serde(with = "rfc3339")]
     #[schema(value_type = String, format = DateTime, example = "2026-03-01T11:04:20Z")]
     at: Timestamp,
@@ -52,8 +53,8 @@ struct SeatStepDocument {
     reason: Option<String>,
 }
 
-impl From<SeatStep> for SeatStepDocument {
-    fn from(SeatStep { at, what, state, ticket, booking, by, reason }: SeatStep) -> Self {
+impl From<SeatHistoryEntry> for SeatEventDocument {
+    fn from(SeatHistoryEntry { at, what, state, ticket, booking, by, reason }: SeatHistoryEntry) -> Self {
         Self { at, event: what, state, ticket, booking, by, reason }
     }
 }
@@ -82,7 +83,7 @@ struct StaffSeatDocument {
     #[schema(required = true)]
     booking: Option<ListedBooking>,
     /// The latest 100 events, in order.
-    history: Vec<SeatStepDocument>,
+    history: Vec<SeatEventDocument>,
     #[schema(value_type = String, example = "3.1042")]
     as_of: AsOf,
 }
@@ -104,45 +105,56 @@ struct StaffSeatDocument {
 async fn seat(
     State(state): State<QueryState>,
     Path((opening, showing, seat)): Path<(OpeningId, ShowingId, SeatId)>,
-    Query(after): Query<After>,
+    Query(after): Query<AfterParam>,
     headers: HeaderMap,
 ) -> Result<Response, Problem> {
-    state.keys.caller(&headers)?.reading_operator(Some(&opening))?;
-    let (partition, at_least) = after.wait(&state, &opening, Views::Booking).await?;
-    let kept = state.seats(&opening, partition, &showing, Wanted::newest(at_least)).await?;
-    let not_there = |what| state.missing(what, partition, kept.position);
-    let map = &kept.value.as_ref().ok_or_else(|| not_there("showing"))?.map;
-    let hall = state.names.hall(&opening, &map.plan).await.map_err(away)?;
-    let is = map.seats.iter().find(|view| view.seat == seat).map(|view| view.state);
-    let (is, place) = is.zip(hall.place(&seat)).ok_or_else(|| not_there("seat"))?;
+    state.keys.caller(&headers)?.authorize_staff_read(Some(&opening))?;
+    let (partition, at_least) = after.wait(&state, &opening, RequiredViews::Booking).await?;
+    let cached = state.seats(&opening, partition, &showing, Freshness::latest(at_least)).await?;
+    let not_found = |what| state.not_found_as_of(what, partition, cached.position);
+    let map = &cached.value.as_ref().ok_or_else(|| not_found("showing"))?.map;
+    let hall = state.names.hall(&opening, &map.plan).await.map_err(view_unavailable)?;
+    let seat_state = map.seats.iter().find(|view| view.seat == seat).map(|view| view.state);
+    let (seat_state, place) = seat_state.zip(hall.label(&seat)).ok_or_else(|| not_found("seat"))?;
 
-    let showings = state.bookings.showings(&opening, partition).await.map_err(away)?.value;
-    let shown = showings.iter().find(|shown| shown.showing == showing).ok_or_else(|| not_there("showing"))?;
-    let (is_released, place) = (shown.released.contains(&seat), hall.offered(shown, place));
-    let steps = state.bookings.seat_steps(&opening, partition, &showing, &seat).await.map_err(away)?.value;
-    let (hold, booking) = match is {
-        SeatState::Held => (first(Holds::with(&showing, &seat), &state, &opening).await?, None),
-        SeatState::Booked => (None, first(Bookings::with(&showing, &seat), &state, &opening).await?),
+    let showings = state.bookings.showings(&opening, partition).await.map_err(view_unavailable)?.value;
+    let showing_info = showings
+        .iter()
+        .find(|showing_info| showing_info.showing == showing)
+        .ok_or_else(|| not_found("showing"))?;
+    let (is_released, place) =
+        (showing_info.released.contains(&seat), hall.with_current_price(showing_info, place));
+    let entries = state
+        .bookings
+        .seat_steps(&opening, partition, &showing, &seat)
+        .await
+        .map_err(view_unavailable)?
+        .value;
+    let (hold, booking) = match seat_state {
+        SeatState::Held => (first_row(HoldList::for_seat(&showing, &seat), &state, &opening).await?, None),
+        SeatState::Booked => {
+            (None, first_row(BookingList::for_seat(&showing, &seat), &state, &opening).await?)
+        }
         SeatState::Free | SeatState::Blocked => (None, None),
     };
     let details = &hall.details;
-    let (reason, sold_from) = match (is, steps.last()) {
+    let (reason, sold_from) = match (seat_state, entries.last()) {
         (SeatState::Blocked, Some(last)) => (last.reason.clone(), None),
         (SeatState::Blocked, None) => {
             (details.blocked.get(&seat).cloned(), details.opens_at.get(&seat).map(|from| from.0))
         }
         _ => (None, None),
     };
-    json(&StaffSeatDocument {
+    private_json(&StaffSeatDocument {
         showing,
         place,
-        state: is,
+        state: seat_state,
         kind: details.kinds.get(&seat).copied().filter(|_| !is_released),
         reason,
         sold_from,
         hold,
         booking,
-        history: steps.into_iter().map(Into::into).collect(),
-        as_of: AsOf::one(partition, kept.position),
+        history: entries.into_iter().map(Into::into).collect(),
+        as_of: AsOf::one(partition, cached.position),
     })
 }

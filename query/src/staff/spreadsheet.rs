@@ -8,10 +8,10 @@ use usher_events::plan::Money;
 use usher_events::time::Timestamp;
 
 /// What such a file begins with.
-pub(crate) const MARK: [u8; 2] = [0xff, 0xfe];
+pub(crate) const UTF16_BOM: [u8; 2] = [0xff, 0xfe];
 
 /// One row. Users' text stays text: what would be computed gets an apostrophe in front.
-pub(crate) fn row(cells: impl IntoIterator<Item = impl AsRef<str>>) -> Vec<u8> {
+pub(crate) fn encode_row(cells: impl IntoIterator<Item = impl AsRef<str>>) -> Vec<u8> {
     let cell = |text: &str| {
         let is_formula = text.starts_with(['=', '+', '-', '@', '\t', '\r']);
         let text = if is_formula { format!("'{text}") } else { text.to_owned() };
@@ -25,18 +25,18 @@ pub(crate) fn row(cells: impl IntoIterator<Item = impl AsRef<str>>) -> Vec<u8> {
 /// What stands before the cents. A German Excel takes `19.50` for text, and `1.10` for a date.
 #[derive(Debug, Clone, Copy, Deserialize)]
 #[serde(rename_all = "lowercase")]
-pub(crate) enum Decimal {
+pub(crate) enum DecimalSeparator {
     Point,
     Comma,
 }
 
 /// An amount as a number to compute with: euros, not cents.
-pub(crate) fn amount(money: &Money, decimal: Decimal) -> String {
+pub(crate) fn format_amount(money: &Money, decimal: DecimalSeparator) -> String {
     let text = money.to_string();
     let number = text.split(' ').next().unwrap_or_default();
     match decimal {
-        Decimal::Point => number.to_owned(),
-        Decimal::Comma => number.replace('.', ","),
+        DecimalSeparator::Point => number.to_owned(),
+        DecimalSeparator::Comma => number.replace('.', ","),
     }
 }
 
@@ -49,7 +49,7 @@ pub(crate) fn cell(value: &impl Serialize) -> String {
     }
 }
 
-pub(crate) fn time(at: Option<Timestamp>) -> String {
+pub(crate) fn time_cell(at: Option<Timestamp>) -> String {
     cell(&at.map(Timestamp::to_rfc3339))
 }
 
@@ -59,7 +59,7 @@ mod tests {
 
     #[test]
     fn users_text_is_no_formula_and_stays_in_its_cell() {
-        let bytes = row(["=1+1", "좌석 \"A\"", "G7\nG8", "x"]);
+        let bytes = encode_row(["=1+1", "좌석 \"A\"", "G7\nG8", "x"]);
         let units: Vec<u16> = bytes.chunks(2).map(|pair| u16::from_le_bytes([pair[0], pair[1]])).collect();
         let text = String::from_utf16(&units).unwrap();
         assert_eq!(text, "'=1+1\t\"좌석 \"\"A\"\"\"\t\"G7\nG8\"\tx\r\n");

@@ -14,41 +14,49 @@ use usher_http::problem::Problem;
 use usher_log::Partition;
 use usher_log::record::Offset;
 
-use crate::answer::{Ready, once};
 use crate::openings::ShowingsDocument;
-use crate::seats::only::Only;
+use crate::response::{PreparedResponse, get_or_try_init};
+use crate::seats::only::ShowingFilter;
 use crate::state::QueryState;
-use crate::status::halls::Showings;
+use crate::status::halls::ShowingList;
 use crate::views::breaker;
-use crate::views::cache::{Cached, LIFETIME, Wanted};
+use crate::views::cache::{CACHE_TTL, Cached, Freshness};
 
 /// The response, and what the next one can reuse.
 #[derive(Debug)]
 pub(crate) struct Availability {
-    showings: Arc<Showings>,
+    showings: Arc<ShowingList>,
     /// In the order of the showings.
-    left: Vec<u64>,
+    seats_left: Vec<u64>,
     as_of: AsOf,
-    whole: OnceLock<Ready>,
+    unfiltered: OnceLock<PreparedResponse>,
     /// The counts that took a seat map to find.
-    counted: BTreeMap<ShowingId, Counted>,
+    counts_without_house_seats: BTreeMap<ShowingId, SeatsLeft>,
 }
 
 #[derive(Debug, Clone, Copy)]
-struct Counted {
+struct SeatsLeft {
     left: u64,
     position: Offset,
 }
 
 impl Availability {
-    pub(crate) fn answer(&self, only: &Only, headers: &HeaderMap) -> Result<Option<Response>, Problem> {
+    pub(crate) fn to_response(
+        &self,
+        only: &ShowingFilter,
+        headers: &HeaderMap,
+    ) -> Result<Option<Response>, Problem> {
         let ready = || {
             let left =
-                self.showings.all.iter().map(|showing| &showing.showing).zip(self.left.iter().copied());
-            let left = left.filter(|(showing, _)| only.has(showing)).collect();
-            ShowingsDocument::ready(&self.showings, only, Some(&left), self.as_of.clone())
+                self.showings.all.iter().map(|showing| &showing.showing).zip(self.seats_left.iter().copied());
+            let left = left.filter(|(showing, _)| only.includes(showing)).collect();
+            ShowingsDocument::prepare(&self.showings, only, Some(&left), self.as_of.clone())
         };
-        Ok(if only.is_all() { once(&self.whole, ready)?.answer(headers) } else { ready()?.answer(headers) })
+        Ok(if only.is_all() {
+            get_or_try_init(&self.unfiltered, ready)?.to_response(headers)
+        } else {
+            ready()?.to_response(headers)
+        })
     }
 }
 
@@ -64,7 +72,7 @@ impl QueryState {
             let previous = previous.as_ref().map(|previous| &previous.value);
             self.read_availability(opening, partition, at_least, previous).await
         };
-        self.availability.get(opening, (), Wanted { at_least, settle: LIFETIME }, read).await
+        self.availability.get(opening, (), Freshness { at_least, max_staleness: CACHE_TTL }, read).await
     }
 
     async fn read_availability(
@@ -74,27 +82,40 @@ impl QueryState {
         at_least: Offset,
         previous: Option<&Availability>,
     ) -> Result<(Availability, Offset), Problem> {
-        let cached = self.status(opening, partition, Wanted::at(at_least)).await?;
+        let cached = self.status(opening, partition, Freshness::at_least(at_least)).await?;
         let position = cached.position;
-        let status = cached.value.as_ref().ok_or_else(|| self.missing("opening", partition, position))?;
-        let halls = status.current_halls().ok_or_else(breaker::unavailable)?;
-        let notes = self.notes(opening, partition, Wanted::at(position)).await?;
+        let status =
+            cached.value.as_ref().ok_or_else(|| self.not_found_as_of("opening", partition, position))?;
+        let halls = status.current_halls().ok_or_else(breaker::booking_view_unavailable)?;
+        let hall_changes = self.hall_change_log(opening, partition, Freshness::at_least(position)).await?;
         let showings = Arc::clone(&halls.showings.value);
         let (mut left, mut counted) = (Vec::new(), BTreeMap::new());
         for showing in &showings.all {
             let id = &showing.showing;
             let free = if showing.cancelled { 0 } else { halls.free_in(id) };
-            let known = previous.and_then(|previous| previous.counted.get(id)).copied();
-            let count = match known.filter(|known| notes.value.seats_as_at(id, known.position)) {
+            let previous_count =
+                previous.and_then(|previous| previous.counts_without_house_seats.get(id)).copied();
+            let count = match previous_count.filter(|previous_count| {
+                hall_changes.value.are_seats_unchanged_since(id, previous_count.position)
+            }) {
                 _ if free == 0 => None,
-                Some(known) => Some(known),
+                Some(previous_count) => Some(previous_count),
                 None => self.count_without_house_seats(opening, partition, showing, position).await?,
             };
             left.push(count.map_or(free, |count| count.left));
             counted.extend(count.map(|count| (id.clone(), count)));
         }
         let as_of = AsOf::one(partition, position);
-        Ok((Availability { showings, left, as_of, whole: OnceLock::new(), counted }, position))
+        Ok((
+            Availability {
+                showings,
+                seats_left: left,
+                as_of,
+                unfiltered: OnceLock::new(),
+                counts_without_house_seats: counted,
+            },
+            position,
+        ))
     }
 
     /// The booking view counts unreleased house seats as free. None if the showing has none.
@@ -104,17 +125,18 @@ impl QueryState {
         partition: Partition,
         showing: &Showing,
         position: Offset,
-    ) -> Result<Option<Counted>, Problem> {
-        let reserved = self.breaker.guard(self.reserved(opening, partition, &showing.plan)).await?;
+    ) -> Result<Option<SeatsLeft>, Problem> {
+        let reserved = self.breaker.guard(self.reserved_seats(opening, partition, &showing.plan)).await?;
         let is_house =
             |seat: &SeatId| reserved.get(seat) == Some(&SeatKind::House) && !showing.released.contains(seat);
         if !reserved.keys().any(is_house) {
             return Ok(None);
         }
-        let shown = self.seats(opening, partition, &showing.showing, Wanted::at(position)).await?;
-        let seats = shown.value.iter().flat_map(|shown| &shown.map.seats);
+        let seat_map =
+            self.seats(opening, partition, &showing.showing, Freshness::at_least(position)).await?;
+        let seats = seat_map.value.iter().flat_map(|seat_map| &seat_map.map.seats);
         let left = seats.filter(|seat| seat.state == SeatState::Free && !is_house(&seat.seat)).count() as u64;
         // The map may be newer than `showing.released`.
-        Ok(Some(Counted { left, position: shown.position.min(position) }))
+        Ok(Some(SeatsLeft { left, position: seat_map.position.min(position) }))
     }
 }

@@ -9,23 +9,24 @@ use usher_events::states::SeatState;
 use usher_projector::booking::SeatCounts;
 
 /// Seats by state, in the order of [`SeatState::ALL`].
-type ByState = [u64; 4];
+type CountsByState = [u64; 4];
 
 #[derive(Debug, Clone)]
-pub(crate) struct Counts {
+pub(crate) struct OpeningSeatCounts {
     index: Arc<HashMap<ShowingId, usize>>,
-    showings: Vec<ByState>,
-    total: ByState,
+    showings: Vec<CountsByState>,
+    total: CountsByState,
 }
 
-impl Counts {
+impl OpeningSeatCounts {
     pub(crate) fn new(all: &BTreeMap<ShowingId, SeatCounts>) -> Self {
         let index = Arc::new(all.keys().cloned().zip(0..).collect());
-        Self { index, showings: vec![ByState::default(); all.len()], total: ByState::default() }.with(all)
+        Self { index, showings: vec![CountsByState::default(); all.len()], total: CountsByState::default() }
+            .updated_with(all)
     }
 
     /// The same with newer counts of some showings.
-    pub(crate) fn with(mut self, changed: &BTreeMap<ShowingId, SeatCounts>) -> Self {
+    pub(crate) fn updated_with(mut self, changed: &BTreeMap<ShowingId, SeatCounts>) -> Self {
         for (showing, counts) in changed {
             let Some(at) = self.index.get(showing) else { continue };
             for state in SeatState::ALL {

@@ -22,17 +22,17 @@ use usher_projector::queue::HallChanges;
 use usher_projector::store::AsOf;
 use utoipa::ToSchema;
 
-use crate::state::{QueryState, away};
-use crate::status::counts::Counts;
-use crate::views::cache::{Cached, Wanted};
+use crate::state::{QueryState, view_unavailable};
+use crate::status::counts::OpeningSeatCounts;
+use crate::views::cache::{Cached, Freshness};
 
 /// The booking view is asked so often whatever is noted: notes may be missing
 /// while their projection stands still.
-pub(crate) const SURE_EVERY: Duration = Duration::from_secs(10);
+pub(crate) const FORCED_REFRESH_INTERVAL: Duration = Duration::from_secs(10);
 
 /// Counts a question to the booking view that others share the answer of.
-pub(crate) fn read_bookings(of: &'static str) {
-    metrics::counter!("usher_booking_view_reads_total", "of" => of).increment(1);
+pub(crate) fn count_booking_view_read(query_kind: &'static str) {
+    metrics::counter!("usher_booking_view_reads_total", "of" => query_kind).increment(1);
 }
 
 /// A showing.
@@ -88,16 +88,18 @@ pub(crate) struct ShowingDocument {
 
 /// An opening's showings as they are sent.
 #[derive(Debug)]
-pub(crate) struct Showings {
+pub(crate) struct ShowingList {
     pub(crate) all: Vec<Showing>,
     pub(crate) list: Box<RawValue>,
     /// The same wherever the list is the same.
     pub(crate) version: String,
 }
 
-impl Showings {
+impl ShowingList {
     /// Some showings as they are sent.
-    pub(crate) fn list_of<'a>(showings: impl Iterator<Item = &'a Showing>) -> Result<Box<RawValue>, Problem> {
+    pub(crate) fn serialise<'a>(
+        showings: impl Iterator<Item = &'a Showing>,
+    ) -> Result<Box<RawValue>, Problem> {
         let document = |showing: &Showing| ShowingDocument {
             showing: showing.showing.to_string(),
             title: showing.title.clone(),
@@ -118,7 +120,7 @@ impl Showings {
     }
 
     fn new(showings: Vec<Showing>) -> Result<Self, Problem> {
-        let list = Self::list_of(showings.iter())?;
+        let list = Self::serialise(showings.iter())?;
         let mut version = Hash(Sha256::digest(list.get()).into()).to_string();
         version.truncate(16);
         Ok(Self { all: showings, list, version })
@@ -131,45 +133,49 @@ impl Showings {
 
 /// Something of the booking view, with the position that it is true of.
 #[derive(Debug, Clone)]
-pub(crate) struct Known<T> {
+pub(crate) struct Versioned<T> {
     pub(crate) value: T,
     pub(crate) position: Offset,
-    asked_at: Instant,
+    read_at: Instant,
 }
 
-impl<T: Clone> Known<T> {
+impl<T: Clone> Versioned<T> {
     fn is_recent(&self) -> bool {
-        self.asked_at.elapsed() < SURE_EVERY
+        self.read_at.elapsed() < FORCED_REFRESH_INTERVAL
     }
 
     /// The same as of `position`, if nothing changed up to there.
-    fn still(&self, is_as_at: impl FnOnce(Offset) -> bool, position: Offset) -> Option<Self> {
-        let is_so = self.is_recent() && is_as_at(self.position);
-        is_so.then(|| Self { position: self.position.max(position), ..self.clone() })
+    fn if_unchanged(
+        &self,
+        is_unchanged_since: impl FnOnce(Offset) -> bool,
+        position: Offset,
+    ) -> Option<Self> {
+        let is_valid = self.is_recent() && is_unchanged_since(self.position);
+        is_valid.then(|| Self { position: self.position.max(position), ..self.clone() })
     }
 
     /// What was found, unless more was known: the booking view may be behind.
     /// So the position never goes back.
-    fn or_newer(
+    fn newest_of(
         found: AsOf<T>,
-        is_as_at: impl FnOnce(Offset) -> bool,
+        is_unchanged_since: impl FnOnce(Offset) -> bool,
         position: Offset,
-        known: Option<&Self>,
+        previous: Option<&Self>,
     ) -> Self {
-        let found = Self { value: found.value, position: found.position, asked_at: Instant::now() };
-        let found = found.still(is_as_at, position).unwrap_or(found);
-        known.filter(|known| known.position > found.position).cloned().unwrap_or(found)
+        let found = Self { value: found.value, position: found.position, read_at: Instant::now() };
+        let found = found.if_unchanged(is_unchanged_since, position).unwrap_or(found);
+        previous.filter(|previous| previous.position > found.position).cloned().unwrap_or(found)
     }
 }
 
 /// What is known of an opening's halls.
 #[derive(Debug, Clone)]
-pub(crate) struct Halls {
-    pub(crate) counts: Known<Arc<Counts>>,
-    pub(crate) showings: Known<Arc<Showings>>,
+pub(crate) struct HallSummary {
+    pub(crate) counts: Versioned<Arc<OpeningSeatCounts>>,
+    pub(crate) showings: Versioned<Arc<ShowingList>>,
 }
 
-impl Halls {
+impl HallSummary {
     /// The position that both the counts and the showings have reached.
     pub(crate) fn position(&self) -> Offset {
         self.counts.position.min(self.showings.position)
@@ -194,26 +200,26 @@ impl Halls {
 
 /// What was noted of changes in an opening's halls.
 #[derive(Debug, Default)]
-pub(crate) struct Notes {
+pub(crate) struct HallChangeLog {
     /// Whether changes are noted now.
-    are_taken: bool,
+    is_tracked: bool,
     /// Up to here anything may have changed.
-    from: Offset,
+    list_changed_at: Offset,
     /// Shared with later notes. Whoever still has these may find a change early, which only causes a read.
-    seats: Arc<RwLock<SeatChanges>>,
+    seats: Arc<RwLock<SeatChangePositions>>,
     /// After the newest change of any seat.
-    newest: Offset,
+    seats_changed_at: Offset,
 }
 
 /// The position after the newest change of each showing's seats.
 #[derive(Debug, Default)]
-struct SeatChanges {
+struct SeatChangePositions {
     by_showing: HashMap<ShowingId, Offset>,
     in_order: BTreeSet<(Offset, ShowingId)>,
 }
 
-impl SeatChanges {
-    fn note(&mut self, showing: ShowingId, at: Offset) {
+impl SeatChangePositions {
+    fn record(&mut self, showing: ShowingId, at: Offset) {
         if let Some(before) = self.by_showing.insert(showing.clone(), at) {
             self.in_order.remove(&(before, showing.clone()));
         }
@@ -221,31 +227,36 @@ impl SeatChanges {
     }
 }
 
-impl Notes {
+impl HallChangeLog {
     /// With what is noted since.
-    fn and(&self, since: HallChanges) -> Self {
+    fn merged_with(&self, since: HallChanges) -> Self {
         let newest = since.seats.values().copied().max().unwrap_or(0);
         let mut changes = self.seats.write();
-        since.seats.into_iter().for_each(|(showing, at)| changes.note(showing, at));
+        since.seats.into_iter().for_each(|(showing, at)| changes.record(showing, at));
         let seats = Arc::clone(&self.seats);
         // A view that is made anew says an earlier position than it did before.
-        let from = self.from.max(since.listed.unwrap_or(0));
-        Self { are_taken: since.listed.is_some(), from, seats, newest: self.newest.max(newest) }
+        let from = self.list_changed_at.max(since.listed.unwrap_or(0));
+        Self {
+            is_tracked: since.listed.is_some(),
+            list_changed_at: from,
+            seats,
+            seats_changed_at: self.seats_changed_at.max(newest),
+        }
     }
 
     /// Whether the list of showings is as it was at `position`.
-    fn lists_as_at(&self, position: Offset) -> bool {
-        self.are_taken && self.from <= position
+    fn is_list_unchanged_since(&self, position: Offset) -> bool {
+        self.is_tracked && self.list_changed_at <= position
     }
 
     /// Whether all seats are as they were at `position`.
-    fn counts_as_at(&self, position: Offset) -> bool {
-        self.lists_as_at(position) && self.newest <= position
+    fn are_counts_unchanged_since(&self, position: Offset) -> bool {
+        self.is_list_unchanged_since(position) && self.seats_changed_at <= position
     }
 
     /// Whether the seats of `showing` are as they were at `position`.
-    pub(crate) fn seats_as_at(&self, showing: &ShowingId, position: Offset) -> bool {
-        self.lists_as_at(position)
+    pub(crate) fn are_seats_unchanged_since(&self, showing: &ShowingId, position: Offset) -> bool {
+        self.is_list_unchanged_since(position)
             && self.seats.read().by_showing.get(showing).is_none_or(|at| *at <= position)
     }
 
@@ -259,79 +270,90 @@ impl Notes {
 
 impl QueryState {
     /// What is noted of an opening's halls, true of `wanted`.
-    pub(crate) async fn notes(
+    pub(crate) async fn hall_change_log(
         &self,
         opening: &OpeningId,
         partition: Partition,
-        wanted: Wanted,
-    ) -> Result<Arc<Cached<Notes>>, Problem> {
-        let read = |kept: Option<Arc<Cached<Notes>>>| async move {
-            let since = kept.as_ref().map_or(0, |kept| kept.position);
-            let found = self.queues.hall_changes(opening, partition, since).await.map_err(away)?;
-            let notes = match kept {
-                Some(kept) => kept.value.and(found.value),
-                None => Notes::default().and(found.value),
+        freshness: Freshness,
+    ) -> Result<Arc<Cached<HallChangeLog>>, Problem> {
+        let read = |cached: Option<Arc<Cached<HallChangeLog>>>| async move {
+            let since = cached.as_ref().map_or(0, |cached| cached.position);
+            let found =
+                self.queues.hall_changes(opening, partition, since).await.map_err(view_unavailable)?;
+            let change_log = match cached {
+                Some(cached) => cached.value.merged_with(found.value),
+                None => HallChangeLog::default().merged_with(found.value),
             };
             // What the log says does not become untrue where a view begins anew.
-            Ok((notes, found.position.max(since)))
+            Ok((change_log, found.position.max(since)))
         };
-        self.notes.get(opening, (), wanted, read).await
+        self.hall_changes.get(opening, (), freshness, read).await
     }
 
     /// What a status says of the halls, true of `at_least` where nothing changed
     /// since it was `known`.
-    pub(crate) async fn halls(
+    pub(crate) async fn hall_summary(
         &self,
         opening: &OpeningId,
         partition: Partition,
         at_least: Offset,
-        known: Option<&Halls>,
-    ) -> Result<Halls, Problem> {
-        let kept = self.notes(opening, partition, Wanted::newest(at_least)).await?;
-        let (notes, position) = (&kept.value, kept.position);
+        previous: Option<&HallSummary>,
+    ) -> Result<HallSummary, Problem> {
+        let cached = self.hall_change_log(opening, partition, Freshness::latest(at_least)).await?;
+        let (change_log, position) = (&cached.value, cached.position);
 
-        let counts = self.counts(opening, partition, &kept, known.map(|known| &known.counts)).await?;
+        let counts =
+            self.seat_counts(opening, partition, &cached, previous.map(|previous| &previous.counts)).await?;
 
-        let known_showings = known.map(|known| &known.showings);
-        let lists_as_at = |at| notes.lists_as_at(at);
-        let showings = match known_showings.and_then(|known| known.still(lists_as_at, position)) {
-            Some(showings) => showings,
-            None => {
-                read_bookings("showings");
-                let found = self.bookings.showings(opening, partition).await.map_err(away)?;
-                let AsOf { position: at, takeover, value } = found;
-                let found = AsOf { position: at, takeover, value: Arc::new(Showings::new(value)?) };
-                Known::or_newer(found, lists_as_at, position, known_showings)
-            }
-        };
-        Ok(Halls { counts, showings })
+        let previous_showings = previous.map(|previous| &previous.showings);
+        let is_list_unchanged = |at| change_log.is_list_unchanged_since(at);
+        let showings =
+            match previous_showings.and_then(|previous| previous.if_unchanged(is_list_unchanged, position)) {
+                Some(showings) => showings,
+                None => {
+                    count_booking_view_read("showings");
+                    let found = self.bookings.showings(opening, partition).await.map_err(view_unavailable)?;
+                    let AsOf { position: at, takeover, value } = found;
+                    let found = AsOf { position: at, takeover, value: Arc::new(ShowingList::new(value)?) };
+                    Versioned::newest_of(found, is_list_unchanged, position, previous_showings)
+                }
+            };
+        Ok(HallSummary { counts, showings })
     }
 
     /// The seat counts. While the list of showings stays the same, only those that changed are read.
-    async fn counts(
+    async fn seat_counts(
         &self,
         opening: &OpeningId,
         partition: Partition,
-        notes: &Cached<Notes>,
-        known: Option<&Known<Arc<Counts>>>,
-    ) -> Result<Known<Arc<Counts>>, Problem> {
-        let (position, notes) = (notes.position, &notes.value);
-        let counts_as_at = |at| notes.counts_as_at(at);
-        if let Some(counts) = known.and_then(|known| known.still(counts_as_at, position)) {
+        change_log: &Cached<HallChangeLog>,
+        previous: Option<&Versioned<Arc<OpeningSeatCounts>>>,
+    ) -> Result<Versioned<Arc<OpeningSeatCounts>>, Problem> {
+        let (position, change_log) = (change_log.position, &change_log.value);
+        let are_counts_unchanged = |at| change_log.are_counts_unchanged_since(at);
+        if let Some(counts) =
+            previous.and_then(|previous| previous.if_unchanged(are_counts_unchanged, position))
+        {
             return Ok(counts);
         }
-        read_bookings("counts");
-        let Some(base) = known.filter(|base| base.is_recent() && notes.lists_as_at(base.position)) else {
-            let found = self.bookings.counts(opening, partition).await.map_err(away)?;
-            let found = found.map(|all| Arc::new(Counts::new(&all)));
-            return Ok(Known::or_newer(found, counts_as_at, position, known));
+        count_booking_view_read("counts");
+        let Some(base) =
+            previous.filter(|base| base.is_recent() && change_log.is_list_unchanged_since(base.position))
+        else {
+            let found = self.bookings.counts(opening, partition).await.map_err(view_unavailable)?;
+            let found = found.map(|all| Arc::new(OpeningSeatCounts::new(&all)));
+            return Ok(Versioned::newest_of(found, are_counts_unchanged, position, previous));
         };
-        let changed = notes.changed_since(base.position);
-        let found = self.bookings.counts_of(opening, partition, &changed).await.map_err(away)?;
-        let mut found = found.map(|changed| Arc::new(Counts::clone(&base.value).with(&changed)));
+        let changed = change_log.changed_since(base.position);
+        let found = self.bookings.counts_of(opening, partition, &changed).await.map_err(view_unavailable)?;
+        let mut found =
+            found.map(|changed| Arc::new(OpeningSeatCounts::clone(&base.value).updated_with(&changed)));
         // The other showings are known only as far as the notes go.
         found.position = found.position.min(position);
-        Ok(Known { asked_at: base.asked_at, ..Known::or_newer(found, counts_as_at, position, known) })
+        Ok(Versioned {
+            read_at: base.read_at,
+            ..Versioned::newest_of(found, are_counts_unchanged, position, previous)
+        })
     }
 }
 
@@ -345,43 +367,53 @@ mod tests {
     }
 
     /// Whether the seats of `evening`, all seats, and the list are as at `position`.
-    fn as_at(notes: &Notes, position: Offset) -> [bool; 3] {
+    fn unchanged_since(change_log: &HallChangeLog, position: Offset) -> [bool; 3] {
         let evening = ShowingId::new("evening").unwrap();
-        [notes.seats_as_at(&evening, position), notes.counts_as_at(position), notes.lists_as_at(position)]
+        [
+            change_log.are_seats_unchanged_since(&evening, position),
+            change_log.are_counts_unchanged_since(position),
+            change_log.is_list_unchanged_since(position),
+        ]
     }
 
     #[test]
     fn what_was_read_before_a_change_is_old_and_the_rest_is_not() {
-        let notes = Notes::default().and(changes(Some(3), &[("evening", 5)]));
-        assert_eq!(as_at(&notes, 2), [false, false, false]);
-        assert_eq!(as_at(&notes, 4), [false, false, true]);
-        assert_eq!(as_at(&notes, 5), [true, true, true]);
-        let later = notes.and(changes(Some(3), &[("matinee", 9)]));
-        assert_eq!(as_at(&later, 8), [true, false, true]);
-        assert_eq!(as_at(&later.and(changes(Some(3), &[])), 8), [true, false, true]);
-        assert_eq!(as_at(&later.and(changes(Some(12), &[])), 11), [false, false, false]);
+        let change_log = HallChangeLog::default().merged_with(changes(Some(3), &[("evening", 5)]));
+        assert_eq!(unchanged_since(&change_log, 2), [false, false, false]);
+        assert_eq!(unchanged_since(&change_log, 4), [false, false, true]);
+        assert_eq!(unchanged_since(&change_log, 5), [true, true, true]);
+        let later = change_log.merged_with(changes(Some(3), &[("matinee", 9)]));
+        assert_eq!(unchanged_since(&later, 8), [true, false, true]);
+        assert_eq!(unchanged_since(&later.merged_with(changes(Some(3), &[])), 8), [true, false, true]);
+        assert_eq!(unchanged_since(&later.merged_with(changes(Some(12), &[])), 11), [false, false, false]);
     }
 
     #[test]
     fn where_nobody_notes_anything_may_have_changed() {
-        assert_eq!(as_at(&Notes::default().and(changes(None, &[])), Offset::MAX), [false, false, false]);
-        let noted = Notes::default().and(changes(Some(7), &[]));
+        assert_eq!(
+            unchanged_since(&HallChangeLog::default().merged_with(changes(None, &[])), Offset::MAX),
+            [false, false, false]
+        );
+        let tracked = HallChangeLog::default().merged_with(changes(Some(7), &[]));
         // A view that is made anew: for a while it notes nothing, then it began earlier.
-        let lost = noted.and(changes(None, &[]));
-        assert_eq!(as_at(&lost, Offset::MAX), [false, false, false]);
-        let again = lost.and(changes(Some(2), &[]));
-        assert_eq!((as_at(&again, 6), as_at(&again, 7)), ([false, false, false], [true, true, true]));
+        let lost = tracked.merged_with(changes(None, &[]));
+        assert_eq!(unchanged_since(&lost, Offset::MAX), [false, false, false]);
+        let again = lost.merged_with(changes(Some(2), &[]));
+        assert_eq!(
+            (unchanged_since(&again, 6), unchanged_since(&again, 7)),
+            ([false, false, false], [true, true, true])
+        );
     }
 
     #[test]
     fn a_view_that_is_behind_does_not_take_back_what_is_known() {
         let found = |position| AsOf { position, takeover: None, value: position };
-        let known = Known::or_newer(found(4), |at| at >= 4, 9, None);
-        assert_eq!((known.value, known.position), (4, 9), "nothing changed from 4 to 9");
+        let previous = Versioned::newest_of(found(4), |at| at >= 4, 9, None);
+        assert_eq!((previous.value, previous.position), (4, 9), "nothing changed from 4 to 9");
         let changed_at_10 = |at| at >= 10;
-        let still = Known::or_newer(found(6), changed_at_10, 12, Some(&known));
+        let still = Versioned::newest_of(found(6), changed_at_10, 12, Some(&previous));
         assert_eq!((still.value, still.position), (4, 9));
-        let caught_up = Known::or_newer(found(10), changed_at_10, 12, Some(&still));
+        let caught_up = Versioned::newest_of(found(10), changed_at_10, 12, Some(&still));
         assert_eq!((caught_up.value, caught_up.position), (10, 12));
     }
 }

@@ -8,17 +8,17 @@ use usher_log::Partition;
 use usher_log::record::Offset;
 
 use crate::state::QueryState;
-use crate::status::halls::Halls;
-use crate::status::sold_out::OnlyReserved;
-use crate::views::after::Views;
+use crate::status::halls::HallSummary;
+use crate::status::sold_out::OnlyReservedCache;
+use crate::views::after::RequiredViews;
 
 /// Seat counts and showings.
 #[derive(Debug, Clone, Default)]
 pub(super) struct Inventory {
     /// None if this instance has never been able to read them.
-    pub(super) halls: Option<Halls>,
+    pub(super) halls: Option<HallSummary>,
     pub(super) sold_out: bool,
-    only_reserved: OnlyReserved,
+    only_reserved: OnlyReservedCache,
     /// The queue's position at the last failed read. The booking view lags after
     /// an outage, so it counts as stale until it gets there.
     stale_until: Option<Offset>,
@@ -47,8 +47,8 @@ impl QueryState {
         previous: Inventory,
     ) -> Inventory {
         let read = async {
-            self.filled(partition, Views::Booking).await?;
-            let halls = self.halls(opening, partition, queue, previous.halls.as_ref()).await?;
+            self.require_filled(partition, RequiredViews::Booking).await?;
+            let halls = self.hall_summary(opening, partition, queue, previous.halls.as_ref()).await?;
             Ok((self.is_sold_out(opening, partition, policy, &halls, &previous.only_reserved).await?, halls))
         };
         match self.breaker.guard(read).await {
@@ -72,17 +72,19 @@ impl QueryState {
         position: Offset,
     ) -> Result<(), Problem> {
         // Seats from another log are wrong, not stale.
-        self.rebuilds.check(partition, Views::Booking.projections())?;
-        self.filled(partition, Views::Queue).await?;
+        self.rebuilds.check(partition, RequiredViews::Booking.projections())?;
+        self.require_filled(partition, RequiredViews::Queue).await?;
         if position == 0 {
             return Ok(());
         }
         let both = async {
-            self.filled(partition, Views::Booking).await?;
-            self.wait_for(partition, position, Views::Both).await
+            self.require_filled(partition, RequiredViews::Booking).await?;
+            self.wait_for(partition, position, RequiredViews::Both).await
         };
         match self.breaker.guard(both).await {
-            Err(_) if self.breaker.is_open() => self.wait_for(partition, position, Views::Queue).await,
+            Err(_) if self.breaker.is_open() => {
+                self.wait_for(partition, position, RequiredViews::Queue).await
+            }
             result => result,
         }
     }

@@ -7,15 +7,15 @@
 pub(super) const POLL_JITTER: f64 = 0.25;
 
 /// Allowance for a stale status (5 s in a CDN and 1 s here), a hidden tab's late timer (1 s), and the requests.
-const DELAYS_MS: u32 = 10_000;
+const DELAY_ALLOWANCE_MS: u32 = 10_000;
 /// Messages and schedule changes arrive within this time under any policy.
-const MAX_GAP_MS: u32 = 60_000;
+const MAX_POLL_GAP_MS: u32 = 60_000;
 
 /// The longest gap between two polls, including jitter.
 pub(super) fn poll_within_ms(enter_within_s: u32) -> u32 {
     let half_ms = enter_within_s.saturating_mul(500);
     // Frequent polls keep a CDN's copy fresh, so a short deadline needs less than the full allowance.
-    half_ms.saturating_sub(DELAYS_MS).max(half_ms / 3).min(MAX_GAP_MS)
+    half_ms.saturating_sub(DELAY_ALLOWANCE_MS).max(half_ms / 3).min(MAX_POLL_GAP_MS)
 }
 
 /// The interval before jitter: two seconds, plus one for every 10,000 waiting visitors.

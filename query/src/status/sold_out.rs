@@ -14,20 +14,20 @@ use usher_http::problem::Problem;
 use usher_log::Partition;
 use usher_log::record::Offset;
 
-use crate::state::{QueryState, away};
-use crate::status::halls::{Halls, read_bookings};
-use crate::views::cache::{Cached, Wanted};
+use crate::state::{QueryState, view_unavailable};
+use crate::status::halls::{HallSummary, count_booking_view_read};
+use crate::views::cache::{Cached, Freshness};
 
 /// The seats of a plan that are not for everybody. A plan never changes.
-pub(crate) type Reserved = Arc<BTreeMap<SeatId, SeatKind>>;
+pub(crate) type ReservedSeats = Arc<BTreeMap<SeatId, SeatKind>>;
 
-fn reserved_in(plan: &Plan) -> Reserved {
+fn reserved_seats_of(plan: &Plan) -> ReservedSeats {
     let kinds = plan.details.kinds.iter().filter(|(_, kind)| **kind != SeatKind::RestrictedView);
     Arc::new(kinds.map(|(seat, kind)| (seat.clone(), *kind)).collect())
 }
 
 /// Whether a seat of this kind is kept from whoever comes.
-fn is_kept(kind: SeatKind, policy: &Policy, showing: &Showing, now: Timestamp) -> bool {
+fn is_reserved(kind: SeatKind, policy: &Policy, showing: &Showing, now: Timestamp) -> bool {
     let until = policy.wheelchair_until(showing.starts_at);
     match kind {
         SeatKind::House => true,
@@ -40,17 +40,17 @@ fn is_kept(kind: SeatKind, policy: &Policy, showing: &Showing, now: Timestamp) -
 /// Showings whose free seats are all reserved. Finding that out takes a seat map, and a
 /// sold-out chain has thousands of them, so each status passes this on to the next.
 #[derive(Debug, Clone, Default)]
-pub(crate) struct OnlyReserved(Arc<Mutex<HashMap<ShowingId, (Offset, Premises)>>>);
+pub(crate) struct OnlyReservedCache(Arc<Mutex<HashMap<ShowingId, (Offset, ReservationInputs)>>>);
 
 /// What that finding depends on, besides the seat map.
 #[derive(Debug, PartialEq, Eq)]
-struct Premises {
+struct ReservationInputs {
     free: u64,
-    kept: [bool; 2],
+    reserved_kinds: [bool; 2],
 }
 
-impl OnlyReserved {
-    fn lock(&self) -> MutexGuard<'_, HashMap<ShowingId, (Offset, Premises)>> {
+impl OnlyReservedCache {
+    fn lock(&self) -> MutexGuard<'_, HashMap<ShowingId, (Offset, ReservationInputs)>> {
         self.0.lock()
     }
 }
@@ -63,60 +63,68 @@ impl QueryState {
         opening: &OpeningId,
         partition: Partition,
         policy: &Policy,
-        halls: &Halls,
-        only_reserved: &OnlyReserved,
+        halls: &HallSummary,
+        only_reserved: &OnlyReservedCache,
     ) -> Result<bool, Problem> {
         let (showings, now) = (&halls.showings.value.all, Timestamp::now());
-        let is_sold = |showing: &&Showing| !showing.cancelled && now < policy.sold_until(showing.starts_at);
+        let is_on_sale =
+            |showing: &&Showing| !showing.cancelled && now < policy.sold_until(showing.starts_at);
         let position = halls.position();
-        let notes = self.notes(opening, partition, Wanted::at(0)).await?;
-        for showing in showings.iter().filter(is_sold) {
+        let change_log = self.hall_change_log(opening, partition, Freshness::at_least(0)).await?;
+        for showing in showings.iter().filter(is_on_sale) {
             let free = halls.free_in(&showing.showing);
             if free == 0 {
                 continue;
             }
             let kinds = [SeatKind::Wheelchair, SeatKind::Companion];
-            let premises = Premises { free, kept: kinds.map(|kind| is_kept(kind, policy, showing, now)) };
-            let still_holds = |(at, then): &(Offset, Premises)| {
-                *then == premises && notes.value.seats_as_at(&showing.showing, *at)
+            let inputs = ReservationInputs {
+                free,
+                reserved_kinds: kinds.map(|kind| is_reserved(kind, policy, showing, now)),
+            };
+            let still_holds = |(at, previous_inputs): &(Offset, ReservationInputs)| {
+                *previous_inputs == inputs
+                    && change_log.value.are_seats_unchanged_since(&showing.showing, *at)
             };
             if only_reserved.lock().get(&showing.showing).is_some_and(still_holds) {
                 continue;
             }
-            let reserved = self.reserved(opening, partition, &showing.plan).await?;
-            let kept = |seat: &SeatId| {
+            let reserved = self.reserved_seats(opening, partition, &showing.plan).await?;
+            let is_seat_reserved = |seat: &SeatId| {
                 !showing.released.contains(seat)
-                    && reserved.get(seat).is_some_and(|kind| is_kept(*kind, policy, showing, now))
+                    && reserved.get(seat).is_some_and(|kind| is_reserved(*kind, policy, showing, now))
             };
             // Most often there are more free seats than any that are kept.
-            if free > reserved.keys().filter(|seat| kept(seat)).count() as u64 {
+            if free > reserved.keys().filter(|seat| is_seat_reserved(seat)).count() as u64 {
                 return Ok(false);
             }
-            let shown = self.seats(opening, partition, &showing.showing, Wanted::at(0)).await?;
-            let seats = shown.value.iter().flat_map(|shown| &shown.map.seats);
-            if seats.filter(|seat| seat.state == SeatState::Free).any(|seat| !kept(&seat.seat)) {
+            let seat_map = self.seats(opening, partition, &showing.showing, Freshness::at_least(0)).await?;
+            let seats = seat_map.value.iter().flat_map(|seat_map| &seat_map.map.seats);
+            if seats.filter(|seat| seat.state == SeatState::Free).any(|seat| !is_seat_reserved(&seat.seat)) {
                 return Ok(false);
             }
-            only_reserved.lock().insert(showing.showing.clone(), (shown.position.min(position), premises));
+            only_reserved.lock().insert(showing.showing.clone(), (seat_map.position.min(position), inputs));
         }
         Ok(!showings.is_empty())
     }
 
     /// Those of a plan, read once.
-    pub(crate) async fn reserved(
+    pub(crate) async fn reserved_seats(
         &self,
         opening: &OpeningId,
         partition: Partition,
         plan: &PlanName,
-    ) -> Result<Reserved, Problem> {
-        let read = |kept: Option<Arc<Cached<Reserved>>>| async move {
-            if let Some(kept) = kept {
-                return Ok((Arc::clone(&kept.value), kept.position));
+    ) -> Result<ReservedSeats, Problem> {
+        let read = |cached: Option<Arc<Cached<ReservedSeats>>>| async move {
+            if let Some(cached) = cached {
+                return Ok((Arc::clone(&cached.value), cached.position));
             }
-            read_bookings("plan");
-            let found = self.bookings.plan(opening, partition, plan).await.map_err(away)?;
-            Ok::<_, Problem>((found.value.as_ref().map(reserved_in).unwrap_or_default(), found.position))
+            count_booking_view_read("plan");
+            let found = self.bookings.plan(opening, partition, plan).await.map_err(view_unavailable)?;
+            Ok::<_, Problem>((
+                found.value.as_ref().map(reserved_seats_of).unwrap_or_default(),
+                found.position,
+            ))
         };
-        Ok(Arc::clone(&self.reserved.get(opening, plan.clone(), Wanted::at(0), read).await?.value))
+        Ok(Arc::clone(&self.reserved.get(opening, plan.clone(), Freshness::at_least(0), read).await?.value))
     }
 }

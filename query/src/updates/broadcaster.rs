@@ -13,38 +13,38 @@ use usher_http::problem::Problem;
 use usher_log::Partition;
 
 use super::hub::Topic;
-use super::stream::{First, Said, SeatsAt, Stream};
-use crate::seats::{Shown, changes_since, no_changes};
-use crate::state::{Parts, QueryState, missing};
-use crate::views::after::Views;
-use crate::views::cache::Wanted;
+use super::stream::{EventStream, InitialState, SeatBaseline, StatusUpdate};
+use crate::seats::{CachedSeatMap, changes_since, no_changes};
+use crate::state::{QueryServices, QueryState, not_found_as_of};
+use crate::views::after::RequiredViews;
+use crate::views::cache::Freshness;
 
 /// A status is told so often at most.
-const STATUS_EVERY: Duration = Duration::from_secs(1);
+const MIN_STATUS_INTERVAL: Duration = Duration::from_secs(1);
 /// The views are looked at so often at most, and changes of seats told.
-const SETTLE: Duration = Duration::from_millis(100);
+const MIN_READ_INTERVAL: Duration = Duration::from_millis(100);
 /// How often to look when no notice comes.
-const LOOK_EVERY: Duration = Duration::from_secs(1);
+const POLL_INTERVAL: Duration = Duration::from_secs(1);
 
 /// Something to look at, and from when on.
-struct Due {
-    is: bool,
-    from: Instant,
+struct ThrottledCheck {
+    is_pending: bool,
+    not_before: Instant,
 }
 
-impl Due {
+impl ThrottledCheck {
     fn after(wait: Duration) -> Self {
-        Self { is: false, from: Instant::now() + wait }
+        Self { is_pending: false, not_before: Instant::now() + wait }
     }
 
     /// When to look; later than `at` is early enough where nothing is due.
-    fn by(&self, at: Instant) -> Instant {
-        if self.is { self.from } else { at }
+    fn wake_time(&self, at: Instant) -> Instant {
+        if self.is_pending { self.not_before } else { at }
     }
 
     /// Whether to look now.
-    fn now(&self) -> bool {
-        self.is && Instant::now() >= self.from
+    fn is_due(&self) -> bool {
+        self.is_pending && Instant::now() >= self.not_before
     }
 }
 
@@ -58,74 +58,77 @@ pub(super) struct Broadcaster {
 
 impl QueryState {
     /// What is told of `topic` first, if there are such an opening and showing.
-    pub(super) async fn first(
+    pub(super) async fn initial_state(
         &self,
         opening: &OpeningId,
         partition: Partition,
         topic: &Topic,
-    ) -> Result<First, Problem> {
-        let kept = self.status(opening, partition, Wanted::newest(0)).await?;
-        let not_there = || missing("opening", partition, kept.position);
-        let status = kept.value.as_ref().ok_or_else(not_there)?;
-        let document = status.ready(topic.compact)?.body.clone().ok_or_else(not_there)?;
-        let said = Said { position: kept.position, content: status.content, document };
+    ) -> Result<InitialState, Problem> {
+        let cached = self.status(opening, partition, Freshness::latest(0)).await?;
+        let not_found = || not_found_as_of("opening", partition, cached.position);
+        let status = cached.value.as_ref().ok_or_else(not_found)?;
+        let document = status.prepared(topic.compact)?.body.clone().ok_or_else(not_found)?;
+        let update = StatusUpdate { position: cached.position, content_hash: status.content_hash, document };
         let seats = match &topic.showing {
-            Some(showing) => Some(self.seats_at(opening, partition, showing).await?),
+            Some(showing) => Some(self.seat_baseline(opening, partition, showing).await?),
             None => None,
         };
-        Ok(First { status: said, seats })
+        Ok(InitialState { status: update, seats })
     }
 
-    async fn seats_at(
+    async fn seat_baseline(
         &self,
         opening: &OpeningId,
         partition: Partition,
         showing: &ShowingId,
-    ) -> Result<SeatsAt, Problem> {
-        let kept = self.seats(opening, partition, showing, Wanted::newest(0)).await?;
-        let not_there = || missing("showing", partition, kept.position);
-        let Shown { map, .. } = kept.value.as_ref().ok_or_else(not_there)?;
-        let document = no_changes(showing, map.version, AsOf::one(partition, kept.position))?.body;
-        let document = document.ok_or_else(not_there)?;
-        Ok(SeatsAt { version: map.version, position: kept.position, document })
+    ) -> Result<SeatBaseline, Problem> {
+        let cached = self.seats(opening, partition, showing, Freshness::latest(0)).await?;
+        let not_found = || not_found_as_of("showing", partition, cached.position);
+        let CachedSeatMap { map, .. } = cached.value.as_ref().ok_or_else(not_found)?;
+        let document = no_changes(showing, map.version, AsOf::one(partition, cached.position))?.body;
+        let document = document.ok_or_else(not_found)?;
+        Ok(SeatBaseline { version: map.version, position: cached.position, document })
     }
 }
 
 impl Broadcaster {
     /// Tells what changes until nobody listens any more.
-    pub(super) async fn run(self, parts: Weak<Parts>) {
-        let begun =
-            parts.upgrade().map(|parts| (parts.updates.stop.clone(), parts.rebuilds.epoch(self.partition)));
-        let Some((stop, mut epoch)) = begun else { return };
-        let (mut status, mut seats) = (Due::after(STATUS_EVERY), Due::after(SETTLE));
-        let mut look_at = Instant::now() + LOOK_EVERY;
+    pub(super) async fn run(self, services: Weak<QueryServices>) {
+        let initial = services
+            .upgrade()
+            .map(|services| (services.updates.stop.clone(), services.rebuilds.epoch(self.partition)));
+        let Some((stop, mut epoch)) = initial else { return };
+        let (mut status, mut seats) =
+            (ThrottledCheck::after(MIN_STATUS_INTERVAL), ThrottledCheck::after(MIN_READ_INTERVAL));
+        let mut poll_at = Instant::now() + POLL_INTERVAL;
         loop {
-            let wake_at = status.by(look_at).min(seats.by(look_at)).min(look_at);
-            let noticed = tokio::select! {
+            let wake_at = status.wake_time(poll_at).min(seats.wake_time(poll_at)).min(poll_at);
+            let notified = tokio::select! {
                 () = self.changed.notified() => true,
                 () = tokio::time::sleep_until(wake_at) => false,
                 () = stop.cancelled() => false,
             };
-            let Some(state) = parts.upgrade().map(QueryState) else { return };
+            let Some(state) = services.upgrade().map(QueryState) else { return };
             if stop.is_cancelled() {
-                return state.updates.end(&self.opening);
+                return state.updates.close_streams(&self.opening);
             }
-            if noticed || Instant::now() >= look_at {
-                (status.is, seats.is) = (true, true);
-                look_at = Instant::now() + LOOK_EVERY;
+            if notified || Instant::now() >= poll_at {
+                (status.is_pending, seats.is_pending) = (true, true);
+                poll_at = Instant::now() + POLL_INTERVAL;
             }
             if !self.follow_rebuild(&state, &mut epoch).await {
-                (status.is, seats.is) = (false, false);
+                (status.is_pending, seats.is_pending) = (false, false);
             }
-            if seats.now() {
-                self.tell_seats(&state).await;
-                seats = Due::after(SETTLE);
+            if seats.is_due() {
+                self.publish_seats(&state).await;
+                seats = ThrottledCheck::after(MIN_READ_INTERVAL);
             }
-            if status.now() {
-                let told = self.tell_status(&state).await;
-                status = Due::after(if told { STATUS_EVERY } else { SETTLE });
+            if status.is_due() {
+                let published = self.publish_status(&state).await;
+                status =
+                    ThrottledCheck::after(if published { MIN_STATUS_INTERVAL } else { MIN_READ_INTERVAL });
             }
-            if !state.updates.tidy(&self.opening) {
+            if !state.updates.heartbeat_and_prune(&self.opening) {
                 return;
             }
         }
@@ -133,14 +136,14 @@ impl Broadcaster {
 
     /// Resets the streams after a rebuild. Returns whether the views may be read.
     async fn follow_rebuild(&self, state: &QueryState, epoch: &mut u64) -> bool {
-        if state.rebuilds.check(self.partition, Views::Both.projections()).is_err() {
+        if state.rebuilds.check(self.partition, RequiredViews::Both.projections()).is_err() {
             return false;
         }
         let current = state.rebuilds.epoch(self.partition);
-        if current != *epoch && state.filled(self.partition, Views::Both).await.is_ok() {
+        if current != *epoch && state.require_filled(self.partition, RequiredViews::Both).await.is_ok() {
             *epoch = current;
             for (topic, stream) in state.updates.streams(&self.opening) {
-                self.begin_again(state, &topic, &stream).await;
+                self.reset_stream(state, &topic, &stream).await;
             }
         }
         true
@@ -148,27 +151,31 @@ impl Broadcaster {
 
     /// Tells the status where it says something else; whether it did. A view
     /// that cannot be read is looked at again soon.
-    async fn tell_status(&self, state: &QueryState) -> bool {
-        let kept = state.status(&self.opening, self.partition, Wanted::newest(0)).await;
-        let Ok(kept) = kept else { return false };
-        let Some(status) = &kept.value else { return false };
-        let mut told = false;
+    async fn publish_status(&self, state: &QueryState) -> bool {
+        let cached = state.status(&self.opening, self.partition, Freshness::latest(0)).await;
+        let Ok(cached) = cached else { return false };
+        let Some(status) = &cached.value else { return false };
+        let mut published = false;
         for (topic, stream) in state.updates.streams(&self.opening) {
-            if kept.position < stream.at().position {
-                told |= self.begin_again(state, &topic, &stream).await;
-            } else if !stream.says(status.content)
-                && let Ok(Some(document)) = status.ready(topic.compact).map(|ready| ready.body.clone())
+            if cached.position < stream.latest_id().position {
+                published |= self.reset_stream(state, &topic, &stream).await;
+            } else if !stream.has_status(status.content_hash)
+                && let Ok(Some(document)) = status.prepared(topic.compact).map(|ready| ready.body.clone())
             {
-                stream.tell_status(Said { position: kept.position, content: status.content, document });
-                told = true;
+                stream.publish_status(StatusUpdate {
+                    position: cached.position,
+                    content_hash: status.content_hash,
+                    document,
+                });
+                published = true;
             }
         }
-        told
+        published
     }
 
     /// Tells what changed in the seats of the showings that are watched. Only
     /// those are read of which a change is noted.
-    async fn tell_seats(&self, state: &QueryState) {
+    async fn publish_seats(&self, state: &QueryState) {
         let streams = state.updates.streams(&self.opening);
         let watched =
             streams.iter().filter_map(|(topic, stream)| Some((topic, topic.showing.as_ref()?, stream)));
@@ -176,39 +183,44 @@ impl Broadcaster {
         if watched.is_empty() {
             return;
         }
-        let notes = state.notes(&self.opening, self.partition, Wanted::newest(0)).await.ok();
+        let change_log =
+            state.hall_change_log(&self.opening, self.partition, Freshness::latest(0)).await.ok();
         for (topic, showing, stream) in watched {
-            let is_as_at = |at| notes.as_ref().is_some_and(|notes| notes.value.seats_as_at(showing, at));
-            if stream.knows_seats(is_as_at) {
+            let is_unchanged_since = |at| {
+                change_log
+                    .as_ref()
+                    .is_some_and(|change_log| change_log.value.are_seats_unchanged_since(showing, at))
+            };
+            if stream.are_seats_current(is_unchanged_since) {
                 continue;
             }
             // What cannot be read now is looked at again soon, and so are the others.
-            if self.tell_seats_of(state, topic, showing, stream).await.is_err() {
+            if self.publish_showing_seats(state, topic, showing, stream).await.is_err() {
                 return;
             }
         }
     }
 
-    async fn tell_seats_of(
+    async fn publish_showing_seats(
         &self,
         state: &QueryState,
         topic: &Topic,
         showing: &ShowingId,
-        stream: &Stream,
+        stream: &EventStream,
     ) -> Result<(), Problem> {
-        let Some(version) = stream.at().version else { return Ok(()) };
-        let kept = state.seats(&self.opening, self.partition, showing, Wanted::newest(0)).await?;
-        let Some(Shown { map, .. }) = &kept.value else { return Ok(()) };
-        let as_of = || AsOf::one(self.partition, kept.position);
+        let Some(version) = stream.latest_id().version else { return Ok(()) };
+        let cached = state.seats(&self.opening, self.partition, showing, Freshness::latest(0)).await?;
+        let Some(CachedSeatMap { map, .. }) = &cached.value else { return Ok(()) };
+        let as_of = || AsOf::one(self.partition, cached.position);
         match map.version.cmp(&version) {
-            Ordering::Less => drop(self.begin_again(state, topic, stream).await),
-            Ordering::Equal => stream.looked_at_seats(kept.position),
+            Ordering::Less => drop(self.reset_stream(state, topic, stream).await),
+            Ordering::Equal => stream.mark_seats_checked(cached.position),
             Ordering::Greater => {
                 let changes = changes_since(showing, map, version, as_of())?.body;
                 let document = no_changes(showing, map.version, as_of())?.body;
                 if let (Some(changes), Some(document)) = (changes, document) {
-                    let seats_at = SeatsAt { version: map.version, position: kept.position, document };
-                    stream.tell_seats(&changes, seats_at);
+                    let baseline = SeatBaseline { version: map.version, position: cached.position, document };
+                    stream.publish_seats(&changes, baseline);
                 }
             }
         }
@@ -216,8 +228,8 @@ impl Broadcaster {
     }
 
     /// The views went back: they are rebuilt.
-    async fn begin_again(&self, state: &QueryState, topic: &Topic, stream: &Stream) -> bool {
-        let first = state.first(&self.opening, self.partition, topic).await;
-        first.map(|first| stream.begin_again(first)).is_ok()
+    async fn reset_stream(&self, state: &QueryState, topic: &Topic, stream: &EventStream) -> bool {
+        let first = state.initial_state(&self.opening, self.partition, topic).await;
+        first.map(|first| stream.restart(first)).is_ok()
     }
 }

@@ -10,12 +10,12 @@ use usher_log::record::Offset;
 /// watches a showing, the version of its seats. Both follow from the log, so
 /// that any instance understands what another one sent.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) struct Id {
+pub(super) struct EventId {
     pub(super) position: Offset,
     pub(super) version: Option<u64>,
 }
 
-impl fmt::Display for Id {
+impl fmt::Display for EventId {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self.version {
             Some(version) => write!(f, "{}-{version}", self.position),
@@ -26,13 +26,13 @@ impl fmt::Display for Id {
 
 /// A text that is no id of ours.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) struct NoId;
+pub(super) struct InvalidEventId;
 
-impl FromStr for Id {
-    type Err = NoId;
+impl FromStr for EventId {
+    type Err = InvalidEventId;
 
-    fn from_str(text: &str) -> Result<Self, NoId> {
-        let number = |text: &str| text.parse().map_err(|_| NoId);
+    fn from_str(text: &str) -> Result<Self, InvalidEventId> {
+        let number = |text: &str| text.parse().map_err(|_| InvalidEventId);
         match text.split_once('-') {
             Some((position, version)) => {
                 Ok(Self { position: number(position)?, version: Some(number(version)?) })
@@ -43,7 +43,7 @@ impl FromStr for Id {
 }
 
 /// An event. `data` is JSON, which has no line breaks of its own.
-pub(super) fn event(id: Id, name: &str, data: &[u8]) -> Bytes {
+pub(super) fn encode_event(id: EventId, name: &str, data: &[u8]) -> Bytes {
     let mut frame = format!("id: {id}\nevent: {name}\ndata: ").into_bytes();
     frame.extend_from_slice(data);
     frame.extend_from_slice(b"\n\n");
@@ -56,11 +56,11 @@ mod tests {
 
     #[test]
     fn an_id_reads_as_it_was_written_and_others_are_none() {
-        for id in [Id { position: 1_042, version: None }, Id { position: 7, version: Some(0) }] {
+        for id in [EventId { position: 1_042, version: None }, EventId { position: 7, version: Some(0) }] {
             assert_eq!(id.to_string().parse(), Ok(id));
         }
         for text in ["", "-", "1-", "-1", "1-2-3", "x", "1 "] {
-            assert_eq!(text.parse::<Id>(), Err(NoId), "{text}");
+            assert_eq!(text.parse::<EventId>(), Err(InvalidEventId), "{text}");
         }
     }
 }

@@ -10,34 +10,34 @@ use tokio::sync::broadcast;
 use tokio::time::Instant;
 use usher_log::record::Offset;
 
-use super::event::{Id, event};
-use crate::status::halls::SURE_EVERY;
+use super::event::{EventId, encode_event};
+use crate::status::halls::FORCED_REFRESH_INTERVAL;
 
 /// The most events that a reader may be behind before it is dropped.
-const MOST_BEHIND: usize = 64;
+const MAX_SUBSCRIBER_LAG: usize = 64;
 /// The most events that are kept, and the most bytes of them.
-const MOST_KEPT: usize = 256;
-const MOST_KEPT_BYTES: usize = 1 << 20;
+const MAX_RETAINED_EVENTS: usize = 256;
+const MAX_RETAINED_BYTES: usize = 1 << 20;
 
 /// Who listens hears something so often at least. That is when a hidden page
 /// sends the heartbeat that is due: at the front of the line after 10 s, and
 /// after 30 s of silence it is away.
-const BEAT_EVERY: Duration = Duration::from_secs(15);
+const KEEPALIVE_INTERVAL: Duration = Duration::from_secs(15);
 /// A stream that nobody listens to is kept so long for those who come back.
-const LINGER: Duration = Duration::from_secs(30);
+const IDLE_STREAM_TTL: Duration = Duration::from_secs(30);
 
 /// A status to be told.
 #[derive(Debug)]
-pub(super) struct Said {
+pub(super) struct StatusUpdate {
     pub(super) position: Offset,
     /// A hash of what it says.
-    pub(super) content: u64,
+    pub(super) content_hash: u64,
     pub(super) document: Bytes,
 }
 
 /// Where a showing's seats are.
 #[derive(Debug)]
-pub(super) struct SeatsAt {
+pub(super) struct SeatBaseline {
     pub(super) version: u64,
     /// How far the view was that told it.
     pub(super) position: Offset,
@@ -48,216 +48,231 @@ pub(super) struct SeatsAt {
 /// What a stream begins with: a status and, where it tells of seats, where they
 /// are.
 #[derive(Debug)]
-pub(super) struct First {
-    pub(super) status: Said,
-    pub(super) seats: Option<SeatsAt>,
+pub(super) struct InitialState {
+    pub(super) status: StatusUpdate,
+    pub(super) seats: Option<SeatBaseline>,
 }
 
 /// What a client had seen when it came.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum Seen {
+pub(super) enum LastEvent {
     /// Nothing: it is new.
-    Nothing,
+    Absent,
     /// Everything up to this id.
-    UpTo(Id),
+    Id(EventId),
     /// Something that is not understood here.
-    Unknown,
+    Invalid,
 }
 
 /// Where a client begins: what it is sent first, and what follows.
 #[derive(Debug)]
-pub(super) struct Beginning {
-    pub(super) first: Vec<Bytes>,
+pub(super) struct Subscription {
+    pub(super) initial_labels: Vec<Bytes>,
     pub(super) events: broadcast::Receiver<Bytes>,
 }
 
 /// One stream of events.
 #[derive(Debug)]
-pub(super) struct Stream {
-    recent: Mutex<Recent>,
+pub(super) struct EventStream {
+    recent: Mutex<ReplayBuffer>,
     events: broadcast::Sender<Bytes>,
 }
 
 /// An event that was sent.
 #[derive(Debug)]
-struct Past {
-    id: Id,
+struct RetainedEvent {
+    id: EventId,
     /// For changes of seats: the version that they follow.
     since: Option<u64>,
     frame: Bytes,
 }
 
 #[derive(Debug)]
-struct Recent {
-    at: Id,
-    past: VecDeque<Past>,
+struct ReplayBuffer {
+    latest_id: EventId,
+    events: VecDeque<RetainedEvent>,
     bytes: usize,
     /// For who is new to the seats: which version they are at.
-    seats_at: Option<Bytes>,
+    baseline_frame: Option<Bytes>,
     /// What the newest status says, by its hash.
-    said: u64,
+    status_hash: u64,
     /// Up to which position the seats are known, and when they were looked at.
-    known: (Offset, Instant),
-    told_at: Instant,
-    heard_at: Instant,
+    seats_checked: (Offset, Instant),
+    sent_at: Instant,
+    subscribed_at: Instant,
 }
 
-impl Stream {
-    pub(super) fn new(first: First) -> Self {
-        Self { recent: Mutex::new(Recent::new(first)), events: broadcast::Sender::new(MOST_BEHIND) }
+impl EventStream {
+    pub(super) fn new(first: InitialState) -> Self {
+        Self {
+            recent: Mutex::new(ReplayBuffer::new(first)),
+            events: broadcast::Sender::new(MAX_SUBSCRIBER_LAG),
+        }
     }
 
     /// How far it is.
-    pub(super) fn at(&self) -> Id {
-        self.recent.lock().at
+    pub(super) fn latest_id(&self) -> EventId {
+        self.recent.lock().latest_id
     }
 
     /// Whether the newest status says this already.
-    pub(super) fn says(&self, content: u64) -> bool {
-        self.recent.lock().said == content
+    pub(super) fn has_status(&self, content: u64) -> bool {
+        self.recent.lock().status_hash == content
     }
 
     /// Whether the seats need not be looked at: they are as they were at the
     /// position up to which they are known.
-    pub(super) fn knows_seats(&self, is_as_at: impl FnOnce(Offset) -> bool) -> bool {
-        let (position, looked_at) = self.recent.lock().known;
-        looked_at.elapsed() < SURE_EVERY && is_as_at(position)
+    pub(super) fn are_seats_current(&self, is_unchanged_since: impl FnOnce(Offset) -> bool) -> bool {
+        let (position, checked_at) = self.recent.lock().seats_checked;
+        checked_at.elapsed() < FORCED_REFRESH_INTERVAL && is_unchanged_since(position)
     }
 
     /// The seats are at the same version still.
-    pub(super) fn looked_at_seats(&self, position: Offset) {
-        self.recent.lock().known = (position, Instant::now());
+    pub(super) fn mark_seats_checked(&self, position: Offset) {
+        self.recent.lock().seats_checked = (position, Instant::now());
     }
 
     /// Shows that the connection is well where nothing else was told for long.
     /// An event, as it also wakes a hidden page, whose own timers browsers hold up.
-    pub(super) fn beat_if_quiet(&self) {
+    pub(super) fn send_keepalive_if_idle(&self) {
         let mut recent = self.recent.lock();
-        if recent.told_at.elapsed() >= BEAT_EVERY {
-            recent.told_at = Instant::now();
+        if recent.sent_at.elapsed() >= KEEPALIVE_INTERVAL {
+            recent.sent_at = Instant::now();
             drop(self.events.send(Bytes::from_static(b"event: beat\ndata: {}\n\n")));
         }
     }
 
     /// Whether somebody listens, or did lately.
-    pub(super) fn is_wanted(&self) -> bool {
+    pub(super) fn has_recent_subscribers(&self) -> bool {
         let mut recent = self.recent.lock();
         if self.events.receiver_count() > 0 {
-            recent.heard_at = Instant::now();
+            recent.subscribed_at = Instant::now();
         }
-        recent.heard_at.elapsed() < LINGER
+        recent.subscribed_at.elapsed() < IDLE_STREAM_TTL
     }
 
     /// Listens from what was `seen` on: nothing is missed and nothing comes
     /// twice between what is sent first and what follows.
-    pub(super) fn listen(&self, seen: Seen) -> Beginning {
+    pub(super) fn subscribe(&self, last_event: LastEvent) -> Subscription {
         let recent = self.recent.lock();
-        let first = match seen {
-            Seen::Nothing => recent.whole(),
-            Seen::UpTo(id) => recent.after(id).unwrap_or_else(|| recent.reset()),
-            Seen::Unknown => recent.reset(),
+        let first = match last_event {
+            LastEvent::Absent => recent.initial_frames(),
+            LastEvent::Id(id) => recent.frames_after(id).unwrap_or_else(|| recent.reset_frames()),
+            LastEvent::Invalid => recent.reset_frames(),
         };
-        Beginning { first, events: self.events.subscribe() }
+        Subscription { initial_labels: first, events: self.events.subscribe() }
     }
 
     /// Tells a status.
-    pub(super) fn tell_status(&self, status: Said) {
+    pub(super) fn publish_status(&self, status: StatusUpdate) {
         let mut recent = self.recent.lock();
-        recent.at.position = status.position;
-        recent.said = status.content;
-        let id = recent.at;
+        recent.latest_id.position = status.position;
+        recent.status_hash = status.content_hash;
+        let id = recent.latest_id;
         // Who comes later needs the newest one only.
-        recent.forget(|past| past.since.is_none());
-        self.tell(&mut recent, Past { id, since: None, frame: event(id, "status", &status.document) });
+        recent.remove_where(|retained| retained.since.is_none());
+        self.publish(
+            &mut recent,
+            RetainedEvent { id, since: None, frame: encode_event(id, "status", &status.document) },
+        );
     }
 
     /// Tells changes of seats that lead from the version before to `seats_at`.
-    pub(super) fn tell_seats(&self, changes: &[u8], seats_at: SeatsAt) {
+    pub(super) fn publish_seats(&self, changes: &[u8], baseline: SeatBaseline) {
         let mut recent = self.recent.lock();
-        let since = recent.at.version.replace(seats_at.version);
-        let id = recent.at;
-        recent.known = (seats_at.position, Instant::now());
-        recent.seats_at = Some(event(id, "seats", &seats_at.document));
-        self.tell(&mut recent, Past { id, since, frame: event(id, "seats", changes) });
+        let since = recent.latest_id.version.replace(baseline.version);
+        let id = recent.latest_id;
+        recent.seats_checked = (baseline.position, Instant::now());
+        recent.baseline_frame = Some(encode_event(id, "seats", &baseline.document));
+        self.publish(&mut recent, RetainedEvent { id, since, frame: encode_event(id, "seats", changes) });
     }
 
     /// Begins anew: the views went back, and what was told may not be so.
-    pub(super) fn begin_again(&self, first: First) {
+    pub(super) fn restart(&self, first: InitialState) {
         let mut recent = self.recent.lock();
-        *recent = Recent { heard_at: recent.heard_at, ..Recent::new(first) };
-        recent.reset().into_iter().for_each(|frame| drop(self.events.send(frame)));
+        *recent = ReplayBuffer { subscribed_at: recent.subscribed_at, ..ReplayBuffer::new(first) };
+        recent.reset_frames().into_iter().for_each(|frame| drop(self.events.send(frame)));
     }
 
     /// Nobody listening is fine.
-    fn tell(&self, recent: &mut Recent, past: Past) {
-        recent.told_at = Instant::now();
-        drop(self.events.send(past.frame.clone()));
-        recent.keep(past);
+    fn publish(&self, recent: &mut ReplayBuffer, retained: RetainedEvent) {
+        recent.sent_at = Instant::now();
+        drop(self.events.send(retained.frame.clone()));
+        recent.push(retained);
     }
 }
 
-impl Recent {
-    fn new(First { status, seats }: First) -> Self {
-        let at = Id { position: status.position, version: seats.as_ref().map(|seats| seats.version) };
+impl ReplayBuffer {
+    fn new(InitialState { status, seats }: InitialState) -> Self {
+        let at = EventId { position: status.position, version: seats.as_ref().map(|seats| seats.version) };
         let now = Instant::now();
         let mut recent = Self {
-            at,
-            past: VecDeque::new(),
+            latest_id: at,
+            events: VecDeque::new(),
             bytes: 0,
-            seats_at: seats.as_ref().map(|seats| event(at, "seats", &seats.document)),
-            said: status.content,
-            known: (seats.map_or(0, |seats| seats.position), now),
-            told_at: now,
-            heard_at: now,
+            baseline_frame: seats.as_ref().map(|seats| encode_event(at, "seats", &seats.document)),
+            status_hash: status.content_hash,
+            seats_checked: (seats.map_or(0, |seats| seats.position), now),
+            sent_at: now,
+            subscribed_at: now,
         };
-        recent.keep(Past { id: at, since: None, frame: event(at, "status", &status.document) });
+        recent.push(RetainedEvent {
+            id: at,
+            since: None,
+            frame: encode_event(at, "status", &status.document),
+        });
         recent
     }
 
-    fn keep(&mut self, past: Past) {
-        self.bytes += past.frame.len();
-        self.past.push_back(past);
-        while self.past.len() > MOST_KEPT || (self.bytes > MOST_KEPT_BYTES && self.past.len() > 1) {
+    fn push(&mut self, retained: RetainedEvent) {
+        self.bytes += retained.frame.len();
+        self.events.push_back(retained);
+        while self.events.len() > MAX_RETAINED_EVENTS
+            || (self.bytes > MAX_RETAINED_BYTES && self.events.len() > 1)
+        {
             // The status stays, as everyone begins with it.
-            let Some(oldest) = self.past.iter().position(|past| past.since.is_some()) else { return };
-            self.bytes -= self.past.remove(oldest).map_or(0, |past| past.frame.len());
+            let Some(oldest) = self.events.iter().position(|retained| retained.since.is_some()) else {
+                return;
+            };
+            self.bytes -= self.events.remove(oldest).map_or(0, |retained| retained.frame.len());
         }
     }
 
-    fn forget(&mut self, which: impl Fn(&Past) -> bool) {
-        self.past.retain(|past| !which(past));
-        self.bytes = self.past.iter().map(|past| past.frame.len()).sum();
+    fn remove_where(&mut self, predicate: impl Fn(&RetainedEvent) -> bool) {
+        self.events.retain(|retained| !predicate(retained));
+        self.bytes = self.events.iter().map(|retained| retained.frame.len()).sum();
     }
 
     /// For who knows nothing: the newest status, and where the seats are.
-    fn whole(&self) -> Vec<Bytes> {
-        let status = self.past.iter().filter(|past| past.since.is_none()).map(|past| &past.frame);
-        status.chain(&self.seats_at).cloned().collect()
+    fn initial_frames(&self) -> Vec<Bytes> {
+        let status =
+            self.events.iter().filter(|retained| retained.since.is_none()).map(|retained| &retained.frame);
+        status.chain(&self.baseline_frame).cloned().collect()
     }
 
     /// For who knows something else: to ask again for all, and the same.
-    fn reset(&self) -> Vec<Bytes> {
-        let reset = event(self.at, "reset", b"{}");
-        std::iter::once(reset).chain(self.whole()).collect()
+    fn reset_frames(&self) -> Vec<Bytes> {
+        let reset = encode_event(self.latest_id, "reset", b"{}");
+        std::iter::once(reset).chain(self.initial_frames()).collect()
     }
 
     /// What follows `id`, if all of it is kept.
-    fn after(&self, id: Id) -> Option<Vec<Bytes>> {
-        if id.position > self.at.position {
+    fn frames_after(&self, id: EventId) -> Option<Vec<Bytes>> {
+        if id.position > self.latest_id.position {
             return None;
         }
-        if let Some(now) = self.at.version {
+        if let Some(now) = self.latest_id.version {
             let version = id.version.filter(|version| *version <= now)?;
-            let oldest = self.past.iter().find_map(|past| past.since);
+            let oldest = self.events.iter().find_map(|retained| retained.since);
             if version < now && oldest.is_none_or(|since| since > version) {
                 return None;
             }
         }
-        let is_new = |past: &&Past| match past.since {
-            None => past.id.position > id.position,
-            Some(_) => past.id.version > id.version,
+        let is_new = |retained: &&RetainedEvent| match retained.since {
+            None => retained.id.position > id.position,
+            Some(_) => retained.id.version > id.version,
         };
-        Some(self.past.iter().filter(is_new).map(|past| past.frame.clone()).collect())
+        Some(self.events.iter().filter(is_new).map(|retained| retained.frame.clone()).collect())
     }
 }
 
@@ -265,11 +280,11 @@ impl Recent {
 mod tests {
     use super::*;
 
-    fn id(position: u64, version: u64) -> Id {
-        Id { position, version: Some(version) }
+    fn id(position: u64, version: u64) -> EventId {
+        EventId { position, version: Some(version) }
     }
 
-    fn names(frames: &[Bytes]) -> Vec<String> {
+    fn frame_labels(frames: &[Bytes]) -> Vec<String> {
         let line = |frame: &Bytes| {
             let text = String::from_utf8(frame.to_vec()).unwrap();
             let mut lines = text.lines().map(|line| line.split_once(": ").unwrap().1);
@@ -278,37 +293,37 @@ mod tests {
         frames.iter().map(line).collect()
     }
 
-    fn first(stream: &Stream, seen: Seen) -> Vec<String> {
-        names(&stream.listen(seen).first)
+    fn initial_labels(stream: &EventStream, last_event: LastEvent) -> Vec<String> {
+        frame_labels(&stream.subscribe(last_event).initial_labels)
     }
 
     const EMPTY: Bytes = Bytes::from_static(b"{}");
 
-    fn status(position: Offset) -> Said {
-        Said { position, content: position, document: EMPTY }
+    fn status(position: Offset) -> StatusUpdate {
+        StatusUpdate { position, content_hash: position, document: EMPTY }
     }
 
-    fn seats(version: u64) -> SeatsAt {
-        SeatsAt { version, position: 0, document: EMPTY }
+    fn seats(version: u64) -> SeatBaseline {
+        SeatBaseline { version, position: 0, document: EMPTY }
     }
 
-    fn stream() -> Stream {
-        let stream = Stream::new(First { status: status(10), seats: Some(seats(3)) });
-        stream.tell_seats(&EMPTY, seats(5));
-        stream.tell_status(status(12));
-        stream.tell_seats(&EMPTY, seats(6));
+    fn stream() -> EventStream {
+        let stream = EventStream::new(InitialState { status: status(10), seats: Some(seats(3)) });
+        stream.publish_seats(&EMPTY, seats(5));
+        stream.publish_status(status(12));
+        stream.publish_seats(&EMPTY, seats(6));
         stream
     }
 
     #[test]
     fn who_is_new_gets_the_newest_status_and_where_the_seats_are() {
-        assert_eq!(first(&stream(), Seen::Nothing), ["status 12-5", "seats 12-6"]);
+        assert_eq!(initial_labels(&stream(), LastEvent::Absent), ["status 12-5", "seats 12-6"]);
     }
 
     #[test]
     fn who_comes_back_gets_what_they_missed_and_nothing_twice() {
         let stream = stream();
-        for (seen, missed) in [
+        for (last_event, missed) in [
             (id(10, 3), vec!["seats 10-5", "status 12-5", "seats 12-6"]),
             // Between two versions: what led across holds, as seats are told as they are.
             (id(10, 4), vec!["seats 10-5", "status 12-5", "seats 12-6"]),
@@ -316,7 +331,7 @@ mod tests {
             (id(12, 5), vec!["seats 12-6"]),
             (id(12, 6), vec![]),
         ] {
-            assert_eq!(first(&stream, Seen::UpTo(seen)), missed, "{seen}");
+            assert_eq!(initial_labels(&stream, LastEvent::Id(last_event)), missed, "{last_event}");
         }
     }
 
@@ -324,46 +339,46 @@ mod tests {
     fn who_missed_more_than_is_kept_or_knows_something_else_is_reset() {
         let stream = stream();
         let reset = ["reset 12-6", "status 12-5", "seats 12-6"];
-        for seen in [id(10, 2), id(13, 6), id(12, 7), Id { position: 12, version: None }] {
-            assert_eq!(first(&stream, Seen::UpTo(seen)), reset, "{seen}");
+        for last_event in [id(10, 2), id(13, 6), id(12, 7), EventId { position: 12, version: None }] {
+            assert_eq!(initial_labels(&stream, LastEvent::Id(last_event)), reset, "{last_event}");
         }
-        assert_eq!(first(&stream, Seen::Unknown), reset);
-        for version in 7..7 + MOST_KEPT as u64 {
-            stream.tell_seats(&EMPTY, seats(version));
+        assert_eq!(initial_labels(&stream, LastEvent::Invalid), reset);
+        for version in 7..7 + MAX_RETAINED_EVENTS as u64 {
+            stream.publish_seats(&EMPTY, seats(version));
         }
-        assert_eq!(first(&stream, Seen::UpTo(id(12, 6)))[0], "reset 12-262");
-        assert_eq!(first(&stream, Seen::UpTo(id(12, 7))).len(), MOST_KEPT - 1);
+        assert_eq!(initial_labels(&stream, LastEvent::Id(id(12, 6)))[0], "reset 12-262");
+        assert_eq!(initial_labels(&stream, LastEvent::Id(id(12, 7))).len(), MAX_RETAINED_EVENTS - 1);
     }
 
     #[test]
     fn what_is_kept_is_bounded_in_bytes() {
         let stream = stream();
-        let large = vec![b' '; MOST_KEPT_BYTES / 4];
+        let large = vec![b' '; MAX_RETAINED_BYTES / 4];
         for version in 7..20 {
-            stream.tell_seats(&large, seats(version));
+            stream.publish_seats(&large, seats(version));
         }
-        assert!(stream.recent.lock().bytes <= MOST_KEPT_BYTES);
-        assert_eq!(first(&stream, Seen::Nothing), ["status 12-5", "seats 12-19"]);
-        assert_eq!(first(&stream, Seen::UpTo(id(12, 17))), ["seats 12-18", "seats 12-19"]);
+        assert!(stream.recent.lock().bytes <= MAX_RETAINED_BYTES);
+        assert_eq!(initial_labels(&stream, LastEvent::Absent), ["status 12-5", "seats 12-19"]);
+        assert_eq!(initial_labels(&stream, LastEvent::Id(id(12, 17))), ["seats 12-18", "seats 12-19"]);
     }
 
     #[test]
     fn a_stream_of_the_status_alone_only_needs_the_newest() {
-        let at = |position| Id { position, version: None };
-        let stream = Stream::new(First { status: status(10), seats: None });
-        stream.tell_status(status(12));
-        assert_eq!(first(&stream, Seen::UpTo(at(3))), ["status 12"]);
-        assert_eq!(first(&stream, Seen::UpTo(id(12, 7))), [""; 0]);
-        assert_eq!(first(&stream, Seen::UpTo(at(13))), ["reset 12", "status 12"]);
+        let at = |position| EventId { position, version: None };
+        let stream = EventStream::new(InitialState { status: status(10), seats: None });
+        stream.publish_status(status(12));
+        assert_eq!(initial_labels(&stream, LastEvent::Id(at(3))), ["status 12"]);
+        assert_eq!(initial_labels(&stream, LastEvent::Id(id(12, 7))), [""; 0]);
+        assert_eq!(initial_labels(&stream, LastEvent::Id(at(13))), ["reset 12", "status 12"]);
     }
 
     #[test]
     fn views_that_went_back_reset_who_listens() {
         let stream = stream();
-        let mut listening = stream.listen(Seen::UpTo(id(12, 6)));
-        stream.begin_again(First { status: status(4), seats: Some(seats(1)) });
-        let told: Vec<Bytes> = std::iter::from_fn(|| listening.events.try_recv().ok()).collect();
-        assert_eq!(names(&told), ["reset 4-1", "status 4-1", "seats 4-1"]);
-        assert_eq!(first(&stream, Seen::UpTo(id(12, 6)))[0], "reset 4-1");
+        let mut listening = stream.subscribe(LastEvent::Id(id(12, 6)));
+        stream.restart(InitialState { status: status(4), seats: Some(seats(1)) });
+        let frames: Vec<Bytes> = std::iter::from_fn(|| listening.events.try_recv().ok()).collect();
+        assert_eq!(frame_labels(&frames), ["reset 4-1", "status 4-1", "seats 4-1"]);
+        assert_eq!(initial_labels(&stream, LastEvent::Id(id(12, 6)))[0], "reset 4-1");
     }
 }

@@ -11,29 +11,29 @@ use usher_http::as_of::AsOf;
 use usher_http::problem::Problem;
 use usher_log::Partition;
 use usher_log::record::Offset;
-use usher_projector::store::{self, Changed, ViewError};
+use usher_projector::store::{self, ViewChange, ViewError};
 
-use crate::state::{QueryState, away};
+use crate::state::{QueryState, view_unavailable};
 
 /// How often to look when no notice comes.
-pub(crate) const LOOK_EVERY: Duration = Duration::from_millis(100);
+pub(crate) const POLL_INTERVAL: Duration = Duration::from_millis(100);
 
 /// The query parameters of most routes.
 #[derive(Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub(crate) struct After {
+pub(crate) struct AfterParam {
     after: Option<AsOf>,
 }
 
 /// Which views an answer is read from.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Views {
+pub(crate) enum RequiredViews {
     Queue,
     Booking,
     Both,
 }
 
-impl Views {
+impl RequiredViews {
     /// The names of their projections.
     pub(crate) fn projections(self) -> &'static [&'static str] {
         match self {
@@ -44,7 +44,7 @@ impl Views {
     }
 }
 
-impl After {
+impl AfterParam {
     /// What an answer must be true of.
     pub(crate) fn new(after: Option<AsOf>) -> Self {
         Self { after }
@@ -66,10 +66,10 @@ impl After {
         &self,
         state: &QueryState,
         opening: &OpeningId,
-        views: Views,
+        views: RequiredViews,
     ) -> Result<(Partition, Offset), Problem> {
         let partition = state.partition_of(opening);
-        state.filled(partition, views).await?;
+        state.require_filled(partition, views).await?;
         let position = self.position(partition);
         if position > 0 {
             // Boxed, because most requests do not wait.
@@ -80,7 +80,7 @@ impl After {
 }
 
 /// The view is behind what the caller saw.
-pub(crate) fn too_late(partition: Partition, position: Offset) -> Problem {
+pub(crate) fn view_behind(partition: Partition, position: Offset) -> Problem {
     Problem::unavailable("view-behind", "the view has not reached that position yet")
         .with("after", AsOf::one(partition, position))
 }
@@ -91,35 +91,37 @@ impl QueryState {
         &self,
         partition: Partition,
         position: Offset,
-        views: Views,
+        views: RequiredViews,
     ) -> Result<(), Problem> {
         if position == 0 {
             return Ok(());
         }
         // Listening first: a change between looking and listening is not missed.
         let mut changes = self.announcer.listen();
-        if self.has(partition, position, views, Instant::now()).await? {
+        if self.has_reached(partition, position, views, Instant::now()).await? {
             return Ok(());
         }
         let _permit =
-            Arc::clone(&self.waiters).try_acquire_owned().map_err(|_| too_late(partition, position))?;
+            Arc::clone(&self.waiters).try_acquire_owned().map_err(|_| view_behind(partition, position))?;
         let deadline = Instant::now() + self.config.after_timeout;
         loop {
-            let look_at = deadline.min(Instant::now() + LOOK_EVERY);
-            let noticed = tokio::time::timeout_at(look_at, noticed(&mut changes, partition)).await.is_ok();
+            let poll_at = deadline.min(Instant::now() + POLL_INTERVAL);
+            let notified = tokio::time::timeout_at(poll_at, wait_for_notification(&mut changes, partition))
+                .await
+                .is_ok();
             // Without a notice, what another looked up in the meantime will do.
-            let since = if noticed { Instant::now() } else { look_at - LOOK_EVERY };
-            if self.has(partition, position, views, since).await? {
+            let since = if notified { Instant::now() } else { poll_at - POLL_INTERVAL };
+            if self.has_reached(partition, position, views, since).await? {
                 return Ok(());
             }
             if Instant::now() >= deadline {
-                return Err(too_late(partition, position));
+                return Err(view_behind(partition, position));
             }
         }
     }
 
     /// What `read` finds as soon as that is true of `at_least`: for views that send no notices.
-    pub(crate) async fn once_at<T, F>(
+    pub(crate) async fn poll_until_position<T, F>(
         &self,
         partition: Partition,
         at_least: Offset,
@@ -132,40 +134,40 @@ impl QueryState {
         let deadline = started_at + self.config.after_timeout;
         loop {
             self.rebuilds.check(partition, &["booking", "history"])?;
-            let found = read().await.map_err(away)?;
+            let found = read().await.map_err(view_unavailable)?;
             if found.position >= at_least {
                 return Ok(found);
             }
             if Instant::now() >= deadline {
-                return Err(too_late(partition, at_least));
+                return Err(view_behind(partition, at_least));
             }
             // Backs off: a deferred view is behind for minutes, and each attempt is a whole query.
-            let pause = LOOK_EVERY.max(started_at.elapsed() / 2);
+            let pause = POLL_INTERVAL.max(started_at.elapsed() / 2);
             tokio::time::sleep_until(deadline.min(Instant::now() + pause)).await;
         }
     }
 
     /// Whether the views are so far, by what was looked up after `since`.
-    async fn has(
+    async fn has_reached(
         &self,
         partition: Partition,
         position: Offset,
-        views: Views,
+        views: RequiredViews,
         since: Instant,
     ) -> Result<bool, Problem> {
-        if views != Views::Booking {
+        if views != RequiredViews::Booking {
             let read =
                 || async { self.queues.reached(partition).await.map(|checkpoint| checkpoint.position) };
-            let reached = self.queue_positions.reached(partition, position, since, read).await;
-            if reached.map_err(away)? < position {
+            let reached = self.queue_positions.get_position(partition, position, since, read).await;
+            if reached.map_err(view_unavailable)? < position {
                 return Ok(false);
             }
         }
-        if views != Views::Queue {
+        if views != RequiredViews::Queue {
             let read =
                 || async { self.bookings.reached(partition).await.map(|checkpoint| checkpoint.position) };
-            let reached = self.booking_positions.reached(partition, position, since, read).await;
-            return Ok(reached.map_err(away)? >= position);
+            let reached = self.booking_positions.get_position(partition, position, since, read).await;
+            return Ok(reached.map_err(view_unavailable)? >= position);
         }
         Ok(true)
     }
@@ -173,6 +175,6 @@ impl QueryState {
 
 /// Returns when something of `partition` changed, or may have: after notices
 /// were missed, looking again is right.
-async fn noticed(changes: &mut Receiver<Arc<Changed>>, partition: Partition) {
+async fn wait_for_notification(changes: &mut Receiver<Arc<ViewChange>>, partition: Partition) {
     while changes.recv().await.is_ok_and(|changed| changed.partition != partition) {}
 }

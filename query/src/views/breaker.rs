@@ -12,7 +12,7 @@ use tokio::sync::watch;
 use tokio::time::{sleep, timeout};
 use usher_http::problem::Problem;
 
-use crate::state::Parts;
+use crate::state::QueryServices;
 
 const PROBE_INTERVAL: Duration = Duration::from_millis(500);
 /// A probe that takes longer opens the breaker.
@@ -22,11 +22,11 @@ const RECONNECT_TIMEOUT: Duration = Duration::from_secs(4);
 
 /// Open while the booking view's store does not respond.
 #[derive(Debug, Default)]
-pub(crate) struct Breaker {
+pub(crate) struct CircuitBreaker {
     is_open: watch::Sender<bool>,
 }
 
-impl Breaker {
+impl CircuitBreaker {
     pub(crate) fn is_open(&self) -> bool {
         *self.is_open.borrow()
     }
@@ -37,23 +37,23 @@ impl Breaker {
         read: impl Future<Output = Result<T, Problem>>,
     ) -> Result<T, Problem> {
         if self.is_open() {
-            return Err(unavailable());
+            return Err(booking_view_unavailable());
         }
         tokio::select! {
             // Most reads are cache hits, which need not subscribe.
             biased;
             result = read => result,
-            () = self.reaches(true) => Err(unavailable()),
+            () = self.wait_for_state(true) => Err(booking_view_unavailable()),
         }
     }
 
     /// Completes when the breaker is closed.
     pub(crate) async fn recovered(&self) {
-        self.reaches(false).await;
+        self.wait_for_state(false).await;
     }
 
-    async fn reaches(&self, wanted: bool) {
-        drop(self.is_open.subscribe().wait_for(|is_open| *is_open == wanted).await);
+    async fn wait_for_state(&self, open: bool) {
+        drop(self.is_open.subscribe().wait_for(|is_open| *is_open == open).await);
     }
 
     fn set(&self, open: bool) {
@@ -61,23 +61,23 @@ impl Breaker {
     }
 }
 
-pub(crate) fn unavailable() -> Problem {
+pub(crate) fn booking_view_unavailable() -> Problem {
     Problem::unavailable("view-unavailable", "the booking view cannot be read now")
 }
 
 /// Probes the booking view for as long as there are queries to answer.
-pub(crate) async fn probe(parts: Weak<Parts>) {
-    while let Some(parts) = parts.upgrade() {
-        probe_once(&parts).await;
-        drop(parts);
+pub(crate) async fn run_probes(services: Weak<QueryServices>) {
+    while let Some(services) = services.upgrade() {
+        probe_once(&services).await;
+        drop(services);
         sleep(PROBE_INTERVAL).await;
     }
 }
 
-async fn probe_once(parts: &Parts) {
-    let mut probe = pin!(parts.bookings.reached(0));
+async fn probe_once(services: &QueryServices) {
+    let mut probe = pin!(services.bookings.reached(0));
     let outcome = timeout(PROBE_TIMEOUT, &mut probe).await;
-    parts.breaker.set(!matches!(outcome, Ok(Ok(_))));
+    services.breaker.set(!matches!(outcome, Ok(Ok(_))));
     if outcome.is_err() {
         drop(timeout(RECONNECT_TIMEOUT, probe).await);
     }

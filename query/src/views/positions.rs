@@ -9,30 +9,30 @@ use usher_log::record::Offset;
 
 /// How far one view of one partition was, and when that was looked up.
 #[derive(Debug, Clone, Copy)]
-struct Known {
+struct CachedPosition {
     position: Offset,
     read_at: Instant,
 }
 
 /// How far one view is, by partition.
 #[derive(Debug)]
-pub(crate) struct Positions(Vec<Mutex<Option<Known>>>);
+pub(crate) struct PositionCache(Vec<Mutex<Option<CachedPosition>>>);
 
-impl Positions {
+impl PositionCache {
     pub(crate) fn new(partitions: u32) -> Self {
         Self((0..partitions).map(|_| Mutex::new(None)).collect())
     }
 
     /// Drops the cached position of a view that went back.
-    pub(crate) async fn forget(&self, partition: Partition) {
-        if let Some(known) = self.0.get(partition as usize) {
-            *known.lock().await = None;
+    pub(crate) async fn invalidate(&self, partition: Partition) {
+        if let Some(cached) = self.0.get(partition as usize) {
+            *cached.lock().await = None;
         }
     }
 
     /// How far `partition` is: what is known, if it is `at_least` so far or
     /// was looked up after `since`; else as `read` tells.
-    pub(crate) async fn reached<E, F>(
+    pub(crate) async fn get_position<E, F>(
         &self,
         partition: Partition,
         at_least: Offset,
@@ -42,16 +42,16 @@ impl Positions {
     where
         F: Future<Output = Result<Offset, E>>,
     {
-        let Some(known) = self.0.get(partition as usize) else { return read().await };
-        let mut known = known.lock().await;
-        if let Some(Known { position, read_at }) = *known
+        let Some(cached) = self.0.get(partition as usize) else { return read().await };
+        let mut cached = cached.lock().await;
+        if let Some(CachedPosition { position, read_at }) = *cached
             && (position >= at_least || read_at >= since)
         {
             return Ok(position);
         }
         let read_at = Instant::now();
         let position = read().await?;
-        *known = Some(Known { position, read_at });
+        *cached = Some(CachedPosition { position, read_at });
         Ok(position)
     }
 }
@@ -62,26 +62,31 @@ mod tests {
 
     use super::*;
 
-    async fn reached(positions: &Positions, reads: &AtomicU64, at_least: Offset, since: Instant) -> Offset {
+    async fn get_position(
+        positions: &PositionCache,
+        reads: &AtomicU64,
+        at_least: Offset,
+        since: Instant,
+    ) -> Offset {
         let read = || async {
             tokio::task::yield_now().await;
             Ok::<_, ()>(reads.fetch_add(1, Ordering::Relaxed) + 1)
         };
-        positions.reached(0, at_least, since, read).await.unwrap()
+        positions.get_position(0, at_least, since, read).await.unwrap()
     }
 
     #[tokio::test]
     async fn who_came_before_a_look_shares_it() {
-        let (positions, reads, since) = (Positions::new(1), AtomicU64::new(0), Instant::now());
-        let all = (0..100).map(|_| reached(&positions, &reads, 9, since));
+        let (positions, reads, since) = (PositionCache::new(1), AtomicU64::new(0), Instant::now());
+        let all = (0..100).map(|_| get_position(&positions, &reads, 9, since));
         assert!(futures::future::join_all(all).await.into_iter().all(|position| position == 1));
     }
 
     #[tokio::test]
     async fn what_is_far_enough_is_not_looked_up_again_and_what_is_not_is() {
-        let (positions, reads) = (Positions::new(1), AtomicU64::new(0));
-        assert_eq!(reached(&positions, &reads, 1, Instant::now()).await, 1);
-        assert_eq!(reached(&positions, &reads, 1, Instant::now()).await, 1);
-        assert_eq!(reached(&positions, &reads, 2, Instant::now()).await, 2);
+        let (positions, reads) = (PositionCache::new(1), AtomicU64::new(0));
+        assert_eq!(get_position(&positions, &reads, 1, Instant::now()).await, 1);
+        assert_eq!(get_position(&positions, &reads, 1, Instant::now()).await, 1);
+        assert_eq!(get_position(&positions, &reads, 2, Instant::now()).await, 2);
     }
 }

@@ -13,18 +13,18 @@ use usher_log::Partition;
 use usher_projector::repair::{Generation, POLL_INTERVAL, Repair};
 use usher_projector::store::Store;
 
-use crate::state::{Parts, QueryState};
-use crate::views::after::Views;
+use crate::state::{QueryServices, QueryState};
+use crate::views::after::RequiredViews;
 
 /// Which views are being rebuilt.
 #[derive(Debug)]
-pub(crate) struct Rebuilds {
+pub(crate) struct RebuildTracker {
     running: RwLock<BTreeSet<(&'static str, Partition)>>,
     /// By partition: how often its caches were dropped.
     epochs: Vec<AtomicU64>,
 }
 
-impl Rebuilds {
+impl RebuildTracker {
     pub(crate) fn new(partitions: u32) -> Self {
         Self { running: RwLock::default(), epochs: (0..partitions).map(|_| AtomicU64::new(0)).collect() }
     }
@@ -53,7 +53,7 @@ impl Rebuilds {
         let names: Vec<_> =
             running.iter().map(|(view, partition)| format!("{view} of partition {partition}")).collect();
         if !names.is_empty() {
-            readiness.set_in_part(
+            readiness.set_degraded(
                 "views",
                 format!("built from another log and being rebuilt: {}", names.join(", ")),
             );
@@ -66,43 +66,43 @@ impl Rebuilds {
 impl QueryState {
     /// Follows the rebuilds of a view that another process maintains, and reports them in `readiness`.
     pub fn watch_rebuilds(&self, store: impl Store, readiness: Readiness) {
-        tokio::spawn(watch(Arc::downgrade(&self.0), store, readiness));
+        tokio::spawn(poll_generations(Arc::downgrade(&self.0), store, readiness));
     }
 
     async fn drop_caches(&self, partition: Partition) {
         let is_stale = |opening: &OpeningId| self.partition_of(opening) == partition;
-        self.queue_positions.forget(partition).await;
-        self.booking_positions.forget(partition).await;
-        self.names.forget().await;
+        self.queue_positions.invalidate(partition).await;
+        self.booking_positions.invalidate(partition).await;
+        self.names.clear_cache().await;
         // Sources first, so that no cache is refilled from a stale one.
-        self.reserved.forget(is_stale);
-        self.lines.forget(is_stale);
-        self.notes.forget(is_stale);
-        self.seats.forget(is_stale);
-        self.statuses.forget(is_stale);
-        self.showings.forget(is_stale);
-        self.sales.forget(is_stale);
-        self.availability.forget(is_stale);
-        self.documents.forget(is_stale);
+        self.reserved.remove_openings(is_stale);
+        self.queue_statuses.remove_openings(is_stale);
+        self.hall_changes.remove_openings(is_stale);
+        self.seats.remove_openings(is_stale);
+        self.statuses.remove_openings(is_stale);
+        self.showings.remove_openings(is_stale);
+        self.sales.remove_openings(is_stale);
+        self.availability.remove_openings(is_stale);
+        self.documents.remove_openings(is_stale);
         if let Some(epoch) = self.rebuilds.epochs.get(partition as usize) {
             epoch.fetch_add(1, Ordering::Release);
         }
     }
 }
 
-async fn watch(parts: Weak<Parts>, store: impl Store, readiness: Readiness) {
+async fn poll_generations(services: Weak<QueryServices>, store: impl Store, readiness: Readiness) {
     let Repair::Rebuild(view) = store.repair() else { return };
-    let (name, mut known) = (store.projection(), Vec::new());
-    while let Some(state) = parts.upgrade().map(QueryState) {
+    let (name, mut previous) = (store.projection(), Vec::new());
+    while let Some(state) = services.upgrade().map(QueryState) {
         match view.generations(state.config.partitions).await {
             Ok(generations) => {
-                for (partition, (before, now)) in (0..).zip(known.iter().zip(&generations)) {
-                    if before != now && Views::Both.projections().contains(&name) {
+                for (partition, (before, now)) in (0..).zip(previous.iter().zip(&generations)) {
+                    if before != now && RequiredViews::Both.projections().contains(&name) {
                         state.drop_caches(partition).await;
                     }
                 }
-                known = generations;
-                state.rebuilds.update(name, &known, &readiness);
+                previous = generations;
+                state.rebuilds.update(name, &previous, &readiness);
             }
             // The outage is reported by the store's own readiness check.
             Err(error) => tracing::debug!(view = name, %error, "cannot check for rebuilds"),

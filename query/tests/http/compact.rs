@@ -6,24 +6,24 @@ use usher_events::event::*;
 use usher_events::ids::ShowingId;
 use usher_events::plan::Showing;
 
-use crate::calls::{Call, OPERATOR, get};
-use crate::happenings::*;
-use crate::listener::Listener;
-use crate::world::{PREMIERE, World};
+use crate::fixtures::*;
+use crate::listener::SseClient;
+use crate::requests::{OPERATOR_KEY, TestRequest, get};
+use crate::test_app::{PREMIERE_PATH, TestApp};
 
-fn watching(showing: &str) -> Call {
-    get(format!("{PREMIERE}/updates?compact=true&showing={showing}"))
+fn showing_updates_request(showing: &str) -> TestRequest {
+    get(format!("{PREMIERE_PATH}/updates?compact=true&showing={showing}"))
 }
 
-fn late_show() -> Event {
-    let [mut showing, ..] = <[Showing; 2]>::try_from(scheduled().showings).unwrap();
+fn late_showing_added() -> Event {
+    let [mut showing, ..] = <[Showing; 2]>::try_from(opening_scheduled().showings).unwrap();
     showing.showing = ShowingId::new("late").unwrap();
     ShowingAdded { at: at(95), showing }.into()
 }
 
 /// What the listener is told first.
-async fn begun(world: &World, call: &Call) -> (Listener, Value) {
-    let mut listener = world.listen(call).await;
+async fn subscribe(world: &TestApp, call: &TestRequest) -> (SseClient, Value) {
+    let mut listener = world.subscribe(call).await;
     let status = listener.expect("status").await.data;
     if call.path.contains("showing=") {
         listener.expect("seats").await;
@@ -33,10 +33,10 @@ async fn begun(world: &World, call: &Call) -> (Listener, Value) {
 
 #[tokio::test]
 async fn a_compact_status_names_the_list_of_showings_and_is_the_same_in_all_else() {
-    let world = World::after(holds(ANN)).await;
-    let mut whole = world.send(&get(PREMIERE)).await.expect(200);
-    let mut compact = world.send(&get(format!("{PREMIERE}?compact=true"))).await.expect(200);
-    let listed = world.send(&get(format!("{PREMIERE}/showings"))).await.expect(200);
+    let world = TestApp::with_events(events_until_hold(ANN)).await;
+    let mut whole = world.send(&get(PREMIERE_PATH)).await.expect(200);
+    let mut compact = world.send(&get(format!("{PREMIERE_PATH}?compact=true"))).await.expect(200);
+    let listed = world.send(&get(format!("{PREMIERE_PATH}/showings"))).await.expect(200);
     assert_eq!(whole["showings_version"], json!(null), "who asks as ever gets what there ever was");
     let fields = |status: &mut Value, name: &str| status.as_object_mut().unwrap().remove(name).unwrap();
     assert_eq!(fields(&mut whole, "showings"), listed["showings"]);
@@ -47,43 +47,44 @@ async fn a_compact_status_names_the_list_of_showings_and_is_the_same_in_all_else
 
 #[tokio::test]
 async fn a_new_showing_makes_another_list_and_a_join_does_not() {
-    let world = World::after(holds(ANN)).await;
+    let world = TestApp::with_events(events_until_hold(ANN)).await;
     let version = async |as_of: &str| {
-        let status = world.get_after(&format!("{PREMIERE}?compact=true"), as_of).await;
-        let listed = world.get_after(&format!("{PREMIERE}/showings"), as_of).await;
+        let status = world.get_after(&format!("{PREMIERE_PATH}?compact=true"), as_of).await;
+        let listed = world.get_after(&format!("{PREMIERE_PATH}/showings"), as_of).await;
         assert_eq!(status["showings_version"], listed["showings_version"]);
         (listed["showings"].as_array().unwrap().len(), status["showings_version"].clone())
     };
-    let first = version(&world.happen("premiere", [joined(BEN, Some(2))]).await).await;
-    assert_eq!(first, version(&world.happen("premiere", [joined(CAT, Some(3))]).await).await);
-    let (count, other) = version(&world.happen("premiere", [late_show()]).await).await;
+    let first = version(&world.apply_events("premiere", [joined(BEN, Some(2))]).await).await;
+    assert_eq!(first, version(&world.apply_events("premiere", [joined(CAT, Some(3))]).await).await);
+    let (count, other) = version(&world.apply_events("premiere", [late_showing_added()]).await).await;
     assert_eq!(count, 3);
     assert_ne!(other, first.1);
 }
 
 #[tokio::test]
 async fn the_showings_of_an_unknown_opening_are_404() {
-    World::new().send(&get(format!("{PREMIERE}/showings"))).await.problem(404, "not-found");
+    TestApp::new().send(&get(format!("{PREMIERE_PATH}/showings"))).await.problem(404, "not-found");
 }
 
 #[tokio::test(start_paused = true)]
 async fn everyone_hears_the_status_in_the_form_that_they_asked_for() {
-    let world = World::after(holds(ANN)).await;
-    let (mut old, first) = begun(&world, &get(format!("{PREMIERE}/updates?showing=evening"))).await;
-    let (mut new, compact) = begun(&world, &watching("evening")).await;
+    let world = TestApp::with_events(events_until_hold(ANN)).await;
+    let (mut old, first) = subscribe(&world, &get(format!("{PREMIERE_PATH}/updates?showing=evening"))).await;
+    let (mut new, compact) = subscribe(&world, &showing_updates_request("evening")).await;
     assert_eq!((first["showings"].as_array().unwrap().len(), &first["showings_version"]), (2, &json!(null)));
     assert_eq!((&compact["showings"], compact["showings_version"].is_string()), (&json!([]), true));
-    world.happen("premiere", [late_show()]).await;
+    world.apply_events("premiere", [late_showing_added()]).await;
     assert_eq!(old.expect("status").await.data["showings"].as_array().unwrap().len(), 3);
     assert_ne!(new.expect("status").await.data["showings_version"], compact["showings_version"]);
 }
 
 /// How often the booking view was asked, by what for.
-fn reads(told: &str) -> Vec<(String, u64)> {
-    let lines = told.lines().filter_map(|line| line.strip_prefix("usher_booking_view_reads_total{of=\""));
+fn booking_view_reads(metrics_text: &str) -> Vec<(String, u64)> {
+    let lines =
+        metrics_text.lines().filter_map(|line| line.strip_prefix("usher_booking_view_reads_total{of=\""));
     let read = |line: &str| {
-        let (of, count) = line.split_once("\"} ").unwrap();
-        (of.to_owned(), count.parse().unwrap())
+        let (kind, count) = line.split_once("\"} ").unwrap();
+        (kind.to_owned(), count.parse().unwrap())
     };
     let mut reads: Vec<_> = lines.map(read).collect();
     reads.sort();
@@ -94,57 +95,62 @@ fn reads(told: &str) -> Vec<(String, u64)> {
 async fn a_join_reads_nothing_of_the_seats_and_a_hold_those_of_its_showing_alone() {
     let recorder = PrometheusBuilder::new().build_recorder();
     let (metrics, _local) = (recorder.handle(), metrics::set_default_local_recorder(&recorder));
-    let world = World::after(holds(ANN)).await;
-    let (mut evening, _) = begun(&world, &watching("evening")).await;
-    let (mut matinee, _) = begun(&world, &watching("matinee")).await;
-    let before = reads(&metrics.render());
+    let world = TestApp::with_events(events_until_hold(ANN)).await;
+    let (mut evening, _) = subscribe(&world, &showing_updates_request("evening")).await;
+    let (mut matinee, _) = subscribe(&world, &showing_updates_request("matinee")).await;
+    let before = booking_view_reads(&metrics.render());
     assert_eq!(before.len(), 4, "{before:?}");
 
     for (ticket, number) in [(BEN, 2), (CAT, 3)] {
-        world.happen("premiere", [joined(ticket, Some(number))]).await;
+        world.apply_events("premiere", [joined(ticket, Some(number))]).await;
         for listener in [&mut evening, &mut matinee] {
             assert_eq!(listener.expect("status").await.data["waiting"], number - 1);
         }
     }
-    assert_eq!(reads(&metrics.render()), before);
+    assert_eq!(booking_view_reads(&metrics.render()), before);
 
-    world.happen("premiere", [released(ANN, hold_id(1), &["A1", "A2"])]).await;
+    world.apply_events("premiere", [hold_released(ANN, hold_id(1), &["A1", "A2"])]).await;
     assert_eq!(evening.expect("seats").await.data["version"], 2);
     for listener in [&mut evening, &mut matinee] {
         assert_eq!(listener.expect("status").await.data["seats"]["held"], 0);
     }
-    let after = reads(&metrics.render());
-    let more = |of: &str| {
+    let after = booking_view_reads(&metrics.render());
+    let increase = |kind: &str| {
         let count =
-            |reads: &[(String, u64)]| reads.iter().find(|(name, _)| name == of).map_or(0, |(_, n)| *n);
+            |reads: &[(String, u64)]| reads.iter().find(|(name, _)| name == kind).map_or(0, |(_, n)| *n);
         count(&after) - count(&before)
     };
-    assert_eq!([more("changes"), more("counts"), more("seats"), more("showings")], [1, 1, 0, 0]);
+    assert_eq!(
+        [increase("changes"), increase("counts"), increase("seats"), increase("showings")],
+        [1, 1, 0, 0]
+    );
 }
 
 #[tokio::test]
 async fn a_status_lists_up_to_500_showings_and_is_compact_with_more() {
-    let mut premiere = scheduled();
+    let mut premiere = opening_scheduled();
     let first = premiere.showings[0].clone();
     let numbered = |nth| Showing { showing: ShowingId::new(&format!("s-{nth}")).unwrap(), ..first.clone() };
     premiere.showings = (0..500).map(numbered).collect();
-    let world = World::after([premiere.into()]).await;
+    let world = TestApp::with_events([premiere.into()]).await;
     let count = |document: &Value| document["showings"].as_array().unwrap().len();
-    assert_eq!(count(&world.send(&get(PREMIERE)).await.expect(200)), 500);
+    assert_eq!(count(&world.send(&get(PREMIERE_PATH)).await.expect(200)), 500);
 
-    let as_of = world.happen("premiere", [late_show()]).await;
-    let status = world.get_after(PREMIERE, &as_of).await;
-    let listed = world.get_after(&format!("{PREMIERE}/showings"), &as_of).await;
+    let as_of = world.apply_events("premiere", [late_showing_added()]).await;
+    let status = world.get_after(PREMIERE_PATH, &as_of).await;
+    let listed = world.get_after(&format!("{PREMIERE_PATH}/showings"), &as_of).await;
     assert_eq!((count(&status), count(&listed)), (0, 501));
     assert_eq!(status["showings_version"], listed["showings_version"]);
-    let (_, pushed) = begun(&world, &get(format!("{PREMIERE}/updates"))).await;
+    let (_, pushed) = subscribe(&world, &get(format!("{PREMIERE_PATH}/updates"))).await;
     assert_eq!(count(&pushed), 0);
 }
 
 #[tokio::test]
 async fn only_narrows_the_showings_and_leaves_the_total() {
-    let world = World::after(holds(ANN)).await;
-    let read = async |path: &str| world.send(&get(format!("{PREMIERE}/{path}")).by(OPERATOR)).await;
+    let world = TestApp::with_events(events_until_hold(ANN)).await;
+    let read = async |path: &str| {
+        world.send(&get(format!("{PREMIERE_PATH}/{path}")).with_bearer(OPERATOR_KEY)).await
+    };
     for route in ["showings?", "showings?seats_left=true&", "sales?", "report?"] {
         let all = read(route.trim_end_matches(['?', '&'])).await.expect(200);
         let some = read(&format!("{route}only=matinee,unknown")).await.expect(200);
@@ -158,26 +164,28 @@ async fn only_narrows_the_showings_and_leaves_the_total() {
 
 #[tokio::test]
 async fn the_seats_of_a_status_add_up_the_showings_that_changed_and_those_that_did_not() {
-    let world = World::after(holds(ANN)).await;
-    let before = world.send(&get(PREMIERE)).await.expect(200)["seats"].clone();
-    let as_of = world.happen("premiere", [released(ANN, hold_id(1), &["A1", "A2"])]).await;
+    let world = TestApp::with_events(events_until_hold(ANN)).await;
+    let before = world.send(&get(PREMIERE_PATH)).await.expect(200)["seats"].clone();
+    let as_of = world.apply_events("premiere", [hold_released(ANN, hold_id(1), &["A1", "A2"])]).await;
     let free = before["free"].as_u64().unwrap() + 2;
     assert_eq!(
-        world.get_after(PREMIERE, &as_of).await["seats"],
+        world.get_after(PREMIERE_PATH, &as_of).await["seats"],
         json!({"free": free, "held": 0, "booked": 0})
     );
 }
 
 #[tokio::test]
 async fn the_seats_of_a_cancelled_showing_are_not_free_until_its_sale_resumes() {
-    let world = World::after(holds(ANN)).await;
-    let before = world.send(&get(PREMIERE)).await.expect(200)["seats"]["free"].as_u64().unwrap();
+    let world = TestApp::with_events(events_until_hold(ANN)).await;
+    let before = world.send(&get(PREMIERE_PATH)).await.expect(200)["seats"]["free"].as_u64().unwrap();
     for cancelled in [true, false] {
-        let showing = Showing { cancelled, ..scheduled().showings[1].clone() };
-        let as_of = world.happen("premiere", [ShowingChanged { at: at(96), showing }.into()]).await;
-        let free = world.get_after(PREMIERE, &as_of).await["seats"]["free"].clone();
-        let sales =
-            world.send(&get(format!("{PREMIERE}/sales?after={as_of}")).by(OPERATOR)).await.expect(200);
+        let showing = Showing { cancelled, ..opening_scheduled().showings[1].clone() };
+        let as_of = world.apply_events("premiere", [ShowingChanged { at: at(96), showing }.into()]).await;
+        let free = world.get_after(PREMIERE_PATH, &as_of).await["seats"]["free"].clone();
+        let sales = world
+            .send(&get(format!("{PREMIERE_PATH}/sales?after={as_of}")).with_bearer(OPERATOR_KEY))
+            .await
+            .expect(200);
         assert_eq!(free, sales["total"]["free"]);
         assert_eq!(free == before, !cancelled);
     }

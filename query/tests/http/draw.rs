@@ -7,23 +7,23 @@ use sha2::{Digest, Sha256};
 use usher_events::event::*;
 use usher_events::ids::{Hash, Ticket};
 
-use crate::calls::{get, visitor};
-use crate::happenings::*;
-use crate::world::{PREMIERE, World, partition};
+use crate::fixtures::*;
+use crate::requests::{get, visitor};
+use crate::test_app::{PREMIERE_PATH, TestApp, partition};
 
 fn sha256(parts: &[&[u8]]) -> [u8; 32] {
     parts.iter().fold(Sha256::new(), |hash, part| hash.chain_update(part)).finalize().into()
 }
 
-fn bytes(hex: &Value) -> [u8; 32] {
+fn parse_hash(hex: &Value) -> [u8; 32] {
     hex.as_str().unwrap().parse::<Hash>().unwrap().0
 }
 
 /// RFC 9162, section 2.1.3.2: the root that a proof leads to.
-fn root_of(ticket: &[u8; 32], inclusion: &Value, count: u64) -> [u8; 32] {
+fn root_from_proof(ticket: &[u8; 32], inclusion: &Value, count: u64) -> [u8; 32] {
     let (mut at, mut last) = (inclusion["index"].as_u64().unwrap(), count - 1);
     let mut root = sha256(&[&[0], ticket]);
-    for sibling in inclusion["path"].as_array().unwrap().iter().map(bytes) {
+    for sibling in inclusion["path"].as_array().unwrap().iter().map(parse_hash) {
         assert_ne!(last, 0, "the path is too long");
         if at % 2 == 1 || at == last {
             root = sha256(&[&[1], &sibling, &root]);
@@ -39,113 +39,115 @@ fn root_of(ticket: &[u8; 32], inclusion: &Value, count: u64) -> [u8; 32] {
     root
 }
 
-fn cohort(count: usize) -> Vec<Ticket> {
+fn sample_cohort(count: usize) -> Vec<Ticket> {
     let mut tickets: Vec<Ticket> =
         ('A'..='Z').chain('a'..='z').map(|letter| visitor(letter).1).take(count).collect();
     tickets.sort_unstable();
     tickets
 }
 
-async fn in_lobby(tickets: &[Ticket]) -> World {
-    let world = World::after([scheduled().into()]).await;
-    world.happen("premiere", tickets.iter().map(|ticket| joined(*ticket, None))).await;
+async fn world_with_lobby(tickets: &[Ticket]) -> TestApp {
+    let world = TestApp::with_events([opening_scheduled().into()]).await;
+    world.apply_events("premiere", tickets.iter().map(|ticket| joined(*ticket, None))).await;
     world
 }
 
 #[tokio::test]
 async fn what_does_not_exist_yet_is_null() {
-    let world = in_lobby(&cohort(3)).await;
-    let draw = world.send(&get(format!("{PREMIERE}/draw"))).await.expect(200);
+    let world = world_with_lobby(&sample_cohort(3)).await;
+    let draw = world.send(&get(format!("{PREMIERE_PATH}/draw"))).await.expect(200);
     let commitment = Hash(sha256(&[&SEED.0]));
     let expected = json!({
         "seed_commitment": commitment, "draw_key_id": "key-1", "seed": null, "beacon": null,
         "cohort_root": null, "order_root": null, "count": null, "as_of": format!("{}.4", partition("premiere")),
     });
     assert_eq!(draw, expected);
-    world.send(&get(format!("{PREMIERE}/draw/cohort"))).await.problem(404, "not-found");
-    let proof = get(format!("{PREMIERE}/tickets/{}/proof", cohort(3)[0]));
+    world.send(&get(format!("{PREMIERE_PATH}/draw/cohort"))).await.problem(404, "not-found");
+    let proof = get(format!("{PREMIERE_PATH}/tickets/{}/proof", sample_cohort(3)[0]));
     world.send(&proof).await.problem(404, "not-found");
 }
 
 #[tokio::test]
 async fn a_draw_is_checked_from_what_is_published_alone() {
-    let tickets = cohort(37);
-    let world = in_lobby(&tickets).await;
-    let as_of = world.happen("premiere", [lobby_closed(&tickets), drawn(&tickets).1]).await;
-    let draw = world.get_after(&format!("{PREMIERE}/draw"), &as_of).await;
-    assert_eq!(sha256(&[&bytes(&draw["seed"])]), bytes(&draw["seed_commitment"]));
+    let tickets = sample_cohort(37);
+    let world = world_with_lobby(&tickets).await;
+    let as_of = world.apply_events("premiere", [lobby_closed(&tickets), drawn(&tickets).1]).await;
+    let draw = world.get_after(&format!("{PREMIERE_PATH}/draw"), &as_of).await;
+    assert_eq!(sha256(&[&parse_hash(&draw["seed"])]), parse_hash(&draw["seed_commitment"]));
 
-    let published = world.send(&get(format!("{PREMIERE}/draw/cohort"))).await;
+    let published = world.send(&get(format!("{PREMIERE_PATH}/draw/cohort"))).await;
     assert_eq!(published.header("content-type"), "application/octet-stream");
     assert_eq!(published.header("content-length"), (37 * 32).to_string());
     let raw: Vec<[u8; 32]> = published.bytes.as_chunks::<32>().0.to_vec();
     assert!(raw.is_sorted() && raw.iter().eq(tickets.iter().map(|ticket| &ticket.0)));
     let mut order = raw.clone();
-    order.sort_by_key(|ticket| sha256(&[&bytes(&draw["seed"]), &bytes(&draw["cohort_root"]), ticket]));
+    order.sort_by_key(|ticket| {
+        sha256(&[&parse_hash(&draw["seed"]), &parse_hash(&draw["cohort_root"]), ticket])
+    });
 
     for ticket in &tickets {
-        let proof = world.send(&get(format!("{PREMIERE}/tickets/{ticket}/proof"))).await.expect(200);
+        let proof = world.send(&get(format!("{PREMIERE_PATH}/tickets/{ticket}/proof"))).await.expect(200);
         assert_eq!((&proof["ticket"], &proof["count"]), (&json!(ticket), &json!(37)));
-        assert_eq!(root_of(&ticket.0, &proof["cohort"], 37), bytes(&draw["cohort_root"]));
-        assert_eq!(root_of(&ticket.0, &proof["order"], 37), bytes(&draw["order_root"]));
+        assert_eq!(root_from_proof(&ticket.0, &proof["cohort"], 37), parse_hash(&draw["cohort_root"]));
+        assert_eq!(root_from_proof(&ticket.0, &proof["order"], 37), parse_hash(&draw["order_root"]));
         let number = proof["order"]["index"].as_u64().unwrap() as usize + 1;
         assert_eq!(order[number - 1], ticket.0, "the number is the place in the drawn order");
-        let stands = world.send(&get(format!("{PREMIERE}/tickets/{ticket}"))).await.expect(200);
-        assert_eq!(stands["number"], number);
+        let ticket_view = world.send(&get(format!("{PREMIERE_PATH}/tickets/{ticket}"))).await.expect(200);
+        assert_eq!(ticket_view["number"], number);
     }
-    world.send(&get(format!("{PREMIERE}/tickets/{ANN}/proof"))).await.problem(404, "not-found");
+    world.send(&get(format!("{PREMIERE_PATH}/tickets/{ANN}/proof"))).await.problem(404, "not-found");
 }
 
 #[tokio::test]
 async fn downloads_and_proofs_share_one_read_of_the_cohort() {
-    let tickets = cohort(5);
-    let world = in_lobby(&tickets).await;
-    world.happen("premiere", [lobby_closed(&tickets), drawn(&tickets).1]).await;
-    let download = get(format!("{PREMIERE}/draw/cohort"));
+    let tickets = sample_cohort(5);
+    let world = world_with_lobby(&tickets).await;
+    world.apply_events("premiere", [lobby_closed(&tickets), drawn(&tickets).1]).await;
+    let download = get(format!("{PREMIERE_PATH}/draw/cohort"));
     for published in futures::future::join_all((0..20).map(|_| world.send(&download))).await {
         assert_eq!(published.bytes.len(), 5 * 32);
     }
-    world.send(&get(format!("{PREMIERE}/tickets/{}/proof", tickets[0]))).await.expect(200);
+    world.send(&get(format!("{PREMIERE_PATH}/tickets/{}/proof", tickets[0]))).await.expect(200);
     assert_eq!(world.cohort_reads.load(Ordering::Relaxed), 1);
 }
 
 #[tokio::test]
 async fn between_the_closing_and_the_draw_there_is_one_proof() {
-    let tickets = cohort(5);
-    let world = in_lobby(&tickets).await;
-    let closed = world.happen("premiere", [lobby_closed(&tickets)]).await;
-    let path = format!("{PREMIERE}/tickets/{}/proof", tickets[2]);
-    let draw = world.get_after(&format!("{PREMIERE}/draw"), &closed).await;
+    let tickets = sample_cohort(5);
+    let world = world_with_lobby(&tickets).await;
+    let closed = world.apply_events("premiere", [lobby_closed(&tickets)]).await;
+    let path = format!("{PREMIERE_PATH}/tickets/{}/proof", tickets[2]);
+    let draw = world.get_after(&format!("{PREMIERE_PATH}/draw"), &closed).await;
     let proof = world.get_after(&path, &closed).await;
-    assert_eq!(root_of(&tickets[2].0, &proof["cohort"], 5), bytes(&draw["cohort_root"]));
+    assert_eq!(root_from_proof(&tickets[2].0, &proof["cohort"], 5), parse_hash(&draw["cohort_root"]));
     assert_eq!(proof["order"], json!(null));
-    let held = world.happen("premiere", [drawn(&tickets).1]).await;
+    let held = world.apply_events("premiere", [drawn(&tickets).1]).await;
     assert!(world.get_after(&path, &held).await["order"]["index"].is_u64());
 }
 
 #[tokio::test]
 async fn where_nobody_came_before_it_opened_the_draw_is_empty_and_proves_nobody() {
-    let world = World::after([scheduled().into()]).await;
-    let proof = format!("{PREMIERE}/tickets/{ANN}/proof");
-    let nothing = Hash(sha256(&[]));
-    for (event, order_root) in [(lobby_closed(&[]), json!(null)), (drawn(&[]).1, json!(nothing))] {
-        let as_of = world.happen("premiere", [event]).await;
-        let draw = world.get_after(&format!("{PREMIERE}/draw"), &as_of).await;
-        assert_eq!((&draw["cohort_root"], &draw["order_root"]), (&json!(nothing), &order_root));
+    let world = TestApp::with_events([opening_scheduled().into()]).await;
+    let proof = format!("{PREMIERE_PATH}/tickets/{ANN}/proof");
+    let empty_root = Hash(sha256(&[]));
+    for (event, order_root) in [(lobby_closed(&[]), json!(null)), (drawn(&[]).1, json!(empty_root))] {
+        let as_of = world.apply_events("premiere", [event]).await;
+        let draw = world.get_after(&format!("{PREMIERE_PATH}/draw"), &as_of).await;
+        assert_eq!((&draw["cohort_root"], &draw["order_root"]), (&json!(empty_root), &order_root));
         assert_eq!(draw["count"], 0);
-        let published = world.send(&get(format!("{PREMIERE}/draw/cohort"))).await;
+        let published = world.send(&get(format!("{PREMIERE_PATH}/draw/cohort"))).await;
         assert_eq!((published.status, published.bytes.len()), (200, 0));
         world.send(&get(&proof)).await.problem(404, "not-found");
     }
     // Who comes later is in line, and was not drawn.
-    let as_of = world.happen("premiere", [joined(ANN, Some(1))]).await;
+    let as_of = world.apply_events("premiere", [joined(ANN, Some(1))]).await;
     world.send(&get(format!("{proof}?after={as_of}"))).await.problem(404, "not-found");
 }
 
 #[tokio::test]
 async fn a_place_that_moved_is_proven_by_the_ticket_that_was_drawn() {
-    let tickets = cohort(4);
-    let world = in_lobby(&tickets).await;
+    let tickets = sample_cohort(4);
+    let world = world_with_lobby(&tickets).await;
     let moved = |from, to| -> Event {
         TicketMoved {
             at: at(70),
@@ -164,21 +166,22 @@ async fn a_place_that_moved_is_proven_by_the_ticket_that_was_drawn() {
         drawn(&tickets).1,
         joined(CAT, Some(5)),
     ];
-    let as_of = world.happen("premiere", events).await;
-    let proof = world.get_after(&format!("{PREMIERE}/tickets/{BEN}/proof"), &as_of).await;
+    let as_of = world.apply_events("premiere", events).await;
+    let proof = world.get_after(&format!("{PREMIERE_PATH}/tickets/{BEN}/proof"), &as_of).await;
     assert_eq!(proof["ticket"], json!(tickets[1]));
-    let number = world.send(&get(format!("{PREMIERE}/tickets/{BEN}"))).await.expect(200)["number"].as_u64();
+    let number =
+        world.send(&get(format!("{PREMIERE_PATH}/tickets/{BEN}"))).await.expect(200)["number"].as_u64();
     assert_eq!(number, proof["order"]["index"].as_u64().map(|index| index + 1));
     // Who came after the draw was never in the cohort.
-    world.send(&get(format!("{PREMIERE}/tickets/{CAT}/proof"))).await.problem(404, "not-found");
+    world.send(&get(format!("{PREMIERE_PATH}/tickets/{CAT}/proof"))).await.problem(404, "not-found");
 }
 
 #[tokio::test]
 async fn a_named_beacon_is_shown_with_what_it_came_out_as() {
     let beacon = Beacon { source: "drand-quicknet".to_owned(), round: 7, round_at: at(70) };
-    let event = OpeningScheduled { beacon: Some(beacon), ..scheduled() };
-    let world = World::after([event.into(), joined(ANN, None), lobby_closed(&[ANN])]).await;
-    let path = format!("{PREMIERE}/draw");
+    let event = OpeningScheduled { beacon: Some(beacon), ..opening_scheduled() };
+    let world = TestApp::with_events([event.into(), joined(ANN, None), lobby_closed(&[ANN])]).await;
+    let path = format!("{PREMIERE_PATH}/draw");
     let shown = world.send(&get(&path)).await.expect(200)["beacon"].clone();
     let mut expected = json!({
         "source": "drand-quicknet", "round": 7, "round_at": at(70).to_rfc3339(),
@@ -192,7 +195,7 @@ async fn a_named_beacon_is_shown_with_what_it_came_out_as() {
         randomness: Hash([8; 32]),
         signature: "abcd".to_owned(),
     };
-    let as_of = world.happen("premiere", [DrawHeld { beacon: Some(value), ..held }.into()]).await;
+    let as_of = world.apply_events("premiere", [DrawHeld { beacon: Some(value), ..held }.into()]).await;
     expected["signature"] = json!("abcd");
     expected["randomness"] = json!(Hash([8; 32]));
     assert_eq!(world.get_after(&path, &as_of).await["beacon"], expected);

@@ -15,27 +15,27 @@ pub(crate) struct ReceivedEvent {
 }
 
 /// A connection that is read as its owner likes.
-pub(crate) struct Listener {
+pub(crate) struct SseClient {
     body: Body,
     /// How long to wait before coming back.
     pub(crate) retry_ms: Option<u64>,
     /// Signs of life that came.
-    pub(crate) beats: usize,
+    pub(crate) keepalives: usize,
 }
 
-impl Listener {
+impl SseClient {
     pub(crate) fn new(body: Body) -> Self {
-        Self { body, retry_ms: None, beats: 0 }
+        Self { body, retry_ms: None, keepalives: 0 }
     }
 
     /// What is told next; none: the connection ended.
     pub(crate) async fn next(&mut self) -> Option<ReceivedEvent> {
         // Longer than a silent stream is: with a paused clock it costs nothing.
-        let told = tokio::time::timeout(Duration::from_secs(100), self.told()).await;
-        told.expect("nothing is told")
+        let event = tokio::time::timeout(Duration::from_secs(100), self.read_event()).await;
+        event.expect("nothing is told")
     }
 
-    async fn told(&mut self) -> Option<ReceivedEvent> {
+    async fn read_event(&mut self) -> Option<ReceivedEvent> {
         loop {
             let frame = self.body.frame().await?.unwrap().into_data().unwrap();
             let text = std::str::from_utf8(&frame).unwrap();
@@ -47,7 +47,7 @@ impl Listener {
             if let Some(wait_ms) = field("retry") {
                 self.retry_ms = wait_ms.parse().ok();
             } else if field("event").as_deref() == Some("beat") {
-                self.beats += 1;
+                self.keepalives += 1;
             } else {
                 let data = serde_json::from_str(&field("data").unwrap()).unwrap();
                 return Some(ReceivedEvent { name: field("event").unwrap(), id: field("id").unwrap(), data });
@@ -60,9 +60,9 @@ impl Listener {
     pub(crate) fn expect(&mut self, name: &str) -> impl Future<Output = ReceivedEvent> {
         let from = std::panic::Location::caller();
         async move {
-            let told = self.next().await.unwrap_or_else(|| panic!("{from}: the connection ended"));
-            assert_eq!(told.name, name, "{from}: {told:?}");
-            told
+            let event = self.next().await.unwrap_or_else(|| panic!("{from}: the connection ended"));
+            assert_eq!(event.name, name, "{from}: {event:?}");
+            event
         }
     }
 }

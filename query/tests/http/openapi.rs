@@ -3,11 +3,11 @@
 
 use std::collections::BTreeSet;
 
-use crate::world::World;
+use crate::test_app::TestApp;
 
 #[tokio::test]
 async fn every_query_of_the_interface_has_its_route() {
-    let world = World::new();
+    let world = TestApp::new();
     let routes = world.spec.operations();
     assert!(routes.iter().all(|(_, method, _)| *method == "get"), "queries change nothing");
     let routes: BTreeSet<&str> = routes.iter().map(|(path, _, _)| *path).collect();
@@ -43,26 +43,29 @@ async fn every_query_of_the_interface_has_its_route() {
 
 #[tokio::test]
 async fn every_route_shows_what_it_answers_and_what_problems_look_like() {
-    let world = World::new();
-    for (path, _, said) in world.spec.operations() {
-        for (status, response) in said["responses"].as_object().unwrap() {
+    let world = TestApp::new();
+    for (path, _, operation) in world.spec.operations() {
+        for (status, response) in operation["responses"].as_object().unwrap() {
             let what = format!("{path} {status}: {response}");
             if status == "200" {
                 let content = response["content"].as_object().unwrap();
-                let shows = |schema| world.spec.schema(schema)["type"].is_string();
-                assert!(content.values().all(|content| shows(&content["schema"])), "{what}");
+                let has_type = |schema| world.spec.schema(schema)["type"].is_string();
+                assert!(content.values().all(|content| has_type(&content["schema"])), "{what}");
             } else if status.starts_with(['4', '5']) {
                 let schema = &response["content"]["application/problem+json"]["schema"];
                 assert_eq!(schema["$ref"], "#/components/schemas/Problem", "{what}");
             }
         }
-        assert!(said["responses"]["400"].is_object() && said["responses"]["503"].is_object(), "{path}");
+        assert!(
+            operation["responses"]["400"].is_object() && operation["responses"]["503"].is_object(),
+            "{path}"
+        );
     }
 }
 
 #[tokio::test]
 async fn every_answer_has_an_example() {
-    let world = World::new();
+    let world = TestApp::new();
     let schemas = world.spec.document()["components"]["schemas"].as_object().unwrap();
     // What is made of others has its own fields in one of its parts.
     let parts = schemas.iter().flat_map(|(name, schema)| {
@@ -75,11 +78,13 @@ async fn every_answer_has_an_example() {
             continue;
         }
         let required = schema["required"].as_array().cloned().unwrap_or_default();
-        for (field, said) in schema["properties"].as_object().unwrap() {
-            let of_others = said.to_string().contains("$ref");
-            let told = said.get("example").is_some() || said["format"] == "uuid" || said["type"] == "boolean";
+        for (field, property) in schema["properties"].as_object().unwrap() {
+            let is_reference = property.to_string().contains("$ref");
+            let has_example = property.get("example").is_some()
+                || property["format"] == "uuid"
+                || property["type"] == "boolean";
             let optional = !required.contains(&field.as_str().into());
-            assert!(told || of_others || optional, "{name}.{field}: {said}");
+            assert!(has_example || is_reference || optional, "{name}.{field}: {property}");
         }
     }
 }

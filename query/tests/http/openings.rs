@@ -5,17 +5,17 @@ use usher_events::event::*;
 use usher_events::policy::Policy;
 use usher_events::time::Timestamp;
 
-use crate::calls::get;
-use crate::happenings::*;
-use crate::world::{PREMIERE, World, partition};
+use crate::fixtures::*;
+use crate::requests::get;
+use crate::test_app::{PREMIERE_PATH, TestApp, partition};
 
 #[tokio::test]
 async fn a_status_tells_the_state_the_line_the_seats_and_what_it_is_true_of() {
-    let world = World::new();
-    let as_of = world.happen("premiere", holds(ANN)).await;
+    let world = TestApp::new();
+    let as_of = world.apply_events("premiere", events_until_hold(ANN)).await;
     let message = MessageChanged { at: at(91), message: Some("Ten minutes".to_owned()) };
-    world.happen("premiere", [joined(BEN, Some(2)), message.into()]).await;
-    let status = world.get_after(PREMIERE, &as_of).await;
+    world.apply_events("premiere", [joined(BEN, Some(2)), message.into()]).await;
+    let status = world.get_after(PREMIERE_PATH, &as_of).await;
     for (name, value) in [
         ("opening", json!("premiere")),
         ("state", json!("open")),
@@ -45,29 +45,29 @@ async fn a_status_tells_the_state_the_line_the_seats_and_what_it_is_true_of() {
     assert_eq!(status["rate"]["limit_per_minute"], 60);
     assert_eq!(status["showings"][0]["showing"], "evening");
     assert_eq!(status["showings"][1]["plan"], "hall-1");
-    let told = Timestamp::parse_rfc3339(status["server_time"].as_str().unwrap()).unwrap();
-    assert!(Timestamp::now().ms_since(told) < 60_000);
+    let server_time = Timestamp::parse_rfc3339(status["server_time"].as_str().unwrap()).unwrap();
+    assert!(Timestamp::now().ms_since(server_time) < 60_000);
 }
 
 #[tokio::test]
 async fn an_opening_is_sold_out_when_only_places_are_free_that_not_everybody_may_have() {
-    let showings = scheduled().showings.into_iter().take(1).collect();
+    let showings = opening_scheduled().showings.into_iter().take(1).collect();
     let policy = Policy { wheelchair_until_s: Some(60), ..Policy::default() };
     let names = ["A2", "A3", "A4", "B1", "B2", "B3"];
-    let inside = [joined(ANN, Some(1)), admitted(ANN, 1, at(70)), entered(ANN)];
-    let mut events = in_line(inside.into_iter().chain([held(ANN, hold_id(1), &names)]));
-    events[0] = OpeningScheduled { showings, policy, ..scheduled() }.into();
-    let world = World::new();
-    let as_of = world.happen("premiere", events).await;
-    let status = world.get_after(PREMIERE, &as_of).await;
+    let inside = [joined(ANN, Some(1)), visitor_admitted(ANN, 1, at(70)), entered(ANN)];
+    let mut events = open_queue_with(inside.into_iter().chain([held(ANN, hold_id(1), &names)]));
+    events[0] = OpeningScheduled { showings, policy, ..opening_scheduled() }.into();
+    let world = TestApp::new();
+    let as_of = world.apply_events("premiere", events).await;
+    let status = world.get_after(PREMIERE_PATH, &as_of).await;
     assert_eq!((&status["seats"]["free"], &status["sold_out"]), (&json!(1), &json!(true)));
-    let as_of = world.happen("premiere", [released(ANN, hold_id(1), &names)]).await;
-    assert_eq!(world.get_after(PREMIERE, &as_of).await["sold_out"], false);
+    let as_of = world.apply_events("premiere", [hold_released(ANN, hold_id(1), &names)]).await;
+    assert_eq!(world.get_after(PREMIERE_PATH, &as_of).await["sold_out"], false);
 }
 
 #[tokio::test]
 async fn an_unknown_opening_is_404_as_of_what_is_known() {
-    let world = World::after(holds(ANN)).await;
+    let world = TestApp::with_events(events_until_hold(ANN)).await;
     let problem = world.send(&get("/v1/openings/encore")).await.problem(404, "not-found");
     assert!(
         problem["as_of"].as_str().unwrap().starts_with(&format!("{}.", partition("encore"))),
@@ -77,19 +77,19 @@ async fn an_unknown_opening_is_404_as_of_what_is_known() {
 
 #[tokio::test]
 async fn an_opening_that_was_asked_for_before_it_was_there_is_found_afterwards() {
-    let world = World::new();
-    world.send(&get(PREMIERE)).await.problem(404, "not-found");
-    let as_of = world.happen("premiere", [scheduled().into()]).await;
-    assert_eq!(world.get_after(PREMIERE, &as_of).await["state"], "scheduled");
+    let world = TestApp::new();
+    world.send(&get(PREMIERE_PATH)).await.problem(404, "not-found");
+    let as_of = world.apply_events("premiere", [opening_scheduled().into()]).await;
+    assert_eq!(world.get_after(PREMIERE_PATH, &as_of).await["state"], "scheduled");
 }
 
 #[tokio::test]
 async fn a_status_is_true_of_the_view_that_is_behind_where_that_says_something_else() {
-    let inside = || in_line([joined(ANN, Some(1)), admitted(ANN, 1, at(70)), entered(ANN)]);
+    let inside = || open_queue_with([joined(ANN, Some(1)), visitor_admitted(ANN, 1, at(70)), entered(ANN)]);
     let as_of = async |event: Event| {
-        let world = World::after(inside()).await;
-        world.happen_in_queue("premiere", &[event]).await;
-        world.send(&get(PREMIERE)).await.expect(200)["as_of"].clone()
+        let world = TestApp::with_events(inside()).await;
+        world.apply_to_queue_view("premiere", &[event]).await;
+        world.send(&get(PREMIERE_PATH)).await.expect(200)["as_of"].clone()
     };
     let at = |position| json!(format!("{}.{position}", partition("premiere")));
     // Nobody needs the view of seats to know that a join changes none.
@@ -99,43 +99,43 @@ async fn a_status_is_true_of_the_view_that_is_behind_where_that_says_something_e
 
 #[tokio::test]
 async fn the_deeper_the_line_the_later_one_asks_again() {
-    let world = World::new();
+    let world = TestApp::new();
     let many = (1..=3_000u32).map(|number| {
         let mut ticket = [9; 32];
         ticket[..4].copy_from_slice(&number.to_be_bytes());
         joined(usher_events::ids::Ticket(ticket), Some(number))
     });
-    let as_of = world.happen("premiere", in_line(many)).await;
-    let status = world.get_after(PREMIERE, &as_of).await;
+    let as_of = world.apply_events("premiere", open_queue_with(many)).await;
+    let status = world.get_after(PREMIERE_PATH, &as_of).await;
     assert_eq!((status["waiting"].as_u64(), status["poll_after_ms"].as_u64()), (Some(3_000), Some(2_300)));
     assert_eq!(status["poll_jitter"], 0.25);
 }
 
 #[tokio::test]
 async fn an_estimate_is_of_the_rules_until_admissions_are_measured_and_none_while_nobody_is_admitted() {
-    let world = World::new();
-    let as_of = world.happen("premiere", in_line([joined(ANN, Some(1))])).await;
-    let estimate = world.get_after(PREMIERE, &as_of).await["estimate"].clone();
+    let world = TestApp::new();
+    let as_of = world.apply_events("premiere", open_queue_with([joined(ANN, Some(1))])).await;
+    let estimate = world.get_after(PREMIERE_PATH, &as_of).await["estimate"].clone();
     assert_eq!((&estimate["basis"], &estimate["per_minute"]), (&json!("policy"), &json!(60.0)));
 
     let now = Timestamp::now();
     let minute_ago = |n: i64| Timestamp(now.0 - 60_000 + n * 10_000);
-    world.happen("premiere", [OpeningResumed { at: minute_ago(0) }.into()]).await;
-    let as_of = world.happen("premiere", (0..5).map(|n| admitted(ANN, 1, minute_ago(n)))).await;
-    let estimate = world.get_after(PREMIERE, &as_of).await["estimate"].clone();
+    world.apply_events("premiere", [OpeningResumed { at: minute_ago(0) }.into()]).await;
+    let as_of = world.apply_events("premiere", (0..5).map(|n| visitor_admitted(ANN, 1, minute_ago(n)))).await;
+    let estimate = world.get_after(PREMIERE_PATH, &as_of).await["estimate"].clone();
     assert_eq!(estimate["basis"], "measured");
     assert_eq!(estimate["admitted"].as_u64(), Some(4), "the first bucket only starts the measurement");
 
-    let as_of = world.happen("premiere", [OpeningPaused { at: at(99) }.into()]).await;
-    assert_eq!(world.get_after(PREMIERE, &as_of).await["estimate"], json!(null));
+    let as_of = world.apply_events("premiere", [OpeningPaused { at: at(99) }.into()]).await;
+    assert_eq!(world.get_after(PREMIERE_PATH, &as_of).await["estimate"], json!(null));
 }
 
 #[tokio::test]
 async fn all_openings_are_listed_each_with_its_status() {
-    let world = World::new();
+    let world = TestApp::new();
     assert_eq!(world.send(&get("/v1/openings")).await.expect(200)["openings"], json!([]));
-    let premiere = world.happen("premiere", holds(ANN)).await;
-    let encore = world.happen("encore", [scheduled().into()]).await;
+    let premiere = world.apply_events("premiere", events_until_hold(ANN)).await;
+    let encore = world.apply_events("encore", [opening_scheduled().into()]).await;
     assert_ne!(partition("premiere"), partition("encore"), "the test needs two partitions");
     let listed = world.get_after("/v1/openings", &format!("{premiere}_{encore}")).await;
     assert_eq!(listed["openings"][0]["opening"], "encore");

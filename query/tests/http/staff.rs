@@ -8,24 +8,24 @@ use usher_events::ids::{CheckInId, PaymentReference, PlanName, RefundId, Ticket}
 use usher_events::plan::{Money, SeatKind, Showing};
 use uuid::Uuid;
 
-use crate::calls::{DOOR, OPERATOR, OTHER_OPERATOR, get};
-use crate::happenings::*;
-use crate::world::{PREMIERE, World};
+use crate::fixtures::*;
+use crate::requests::{DOOR_KEY, OPERATOR_KEY, PLAYS_OPERATOR_KEY, get};
+use crate::test_app::{PREMIERE_PATH, TestApp};
 
-async fn ask(world: &World, path: &str) -> Value {
-    world.send(&get(format!("{PREMIERE}/{path}")).by(OPERATOR)).await.expect(200)
+async fn get_as_operator(world: &TestApp, path: &str) -> Value {
+    world.send(&get(format!("{PREMIERE_PATH}/{path}")).with_bearer(OPERATOR_KEY)).await.expect(200)
 }
 
 /// The lines of a file.
-async fn file(world: &World, path: &str) -> Vec<String> {
-    let bytes = world.send(&get(format!("{PREMIERE}/{path}")).by(OPERATOR)).await.bytes;
+async fn csv_lines(world: &TestApp, path: &str) -> Vec<String> {
+    let bytes = world.send(&get(format!("{PREMIERE_PATH}/{path}")).with_bearer(OPERATOR_KEY)).await.bytes;
     let units: Vec<u16> = bytes.chunks(2).map(|pair| u16::from_le_bytes([pair[0], pair[1]])).collect();
     let text = String::from_utf16(&units).unwrap();
     text.strip_prefix('\u{feff}').unwrap().lines().map(ToOwned::to_owned).collect()
 }
 
 /// The named fields of each row.
-fn fields(rows: &Value, names: &[&str]) -> Value {
+fn select_fields(rows: &Value, names: &[&str]) -> Value {
     let of = |row: &Value| names.iter().map(|name| row[name].clone()).collect::<Value>();
     rows.as_array().unwrap().iter().map(of).collect()
 }
@@ -34,11 +34,11 @@ fn payment(text: &str) -> PaymentReference {
     PaymentReference::new(text).unwrap()
 }
 
-fn won(amount: u64) -> Value {
+fn krw(amount: u64) -> Value {
     json!({"amount": amount, "currency": "KRW"})
 }
 
-fn paid_in_vain(reason: RefundReason) -> Event {
+fn refund_due(reason: RefundReason) -> Event {
     let (booking, hold, payment_reference) = (booking_id(2), hold_id(1), payment("=1+1"));
     RefundDue {
         at: at(101),
@@ -55,14 +55,16 @@ fn paid_in_vain(reason: RefundReason) -> Event {
 
 /// Ann paid twice for A1 and A2, gave A1 back, was moved to A3, and came in at two doors. The house
 /// booked B1 for somebody who stayed away, and holds B2. Ben only waited.
-async fn opening_over() -> World {
-    let world = World::after(holds(ANN)).await;
+async fn world_after_sale() -> TestApp {
+    let world = TestApp::with_events(events_until_hold(ANN)).await;
     let by_reason = [("not-inside".to_owned(), 1), ("seats-taken".to_owned(), 7)].into();
     let refused = RefusalsCounted { at: at(102), since: at(60), by_reason, by_seat: Vec::new() }.into();
-    let bought = [booked(ANN, hold_id(1), &["A1", "A2"]), paid_in_vain(RefundReason::AlreadyBooked)];
-    world.happen("premiere", bought.into_iter().chain([joined(BEN, Some(2)), refused])).await;
+    let bought = [booking_confirmed(ANN, hold_id(1), &["A1", "A2"]), refund_due(RefundReason::AlreadyBooked)];
+    world.apply_events("premiere", bought.into_iter().chain([joined(BEN, Some(2)), refused])).await;
     let (at, booking, ticket, paid) = (at(130), booking_id(1), ANN, || payment("pay-1"));
-    let Event::BookingConfirmed(guest) = booked(Ticket::HOUSE, hold_id(2), &["B1"]) else { unreachable!() };
+    let Event::BookingConfirmed(guest) = booking_confirmed(Ticket::HOUSE, hold_id(2), &["B1"]) else {
+        unreachable!()
+    };
     let came = |n, door: &str| {
         let (check_in, door) = (CheckInId(Uuid::from_u128(n)), door.to_owned());
         CheckedIn {
@@ -77,7 +79,7 @@ async fn opening_over() -> World {
         }
         .into()
     };
-    let acts = [
+    let staff_actions = [
         held(Ticket::HOUSE, hold_id(2), &["B1"]),
         BookingConfirmed {
             booking: booking_id(3),
@@ -119,116 +121,131 @@ async fn opening_over() -> World {
         came(1, "north"),
         came(2, "south"),
     ];
-    world.happen_by("desk", "premiere", &acts).await;
+    world.apply_operator_events("desk", "premiere", &staff_actions).await;
     world
 }
 
 #[tokio::test]
 async fn a_booking_is_found_by_whatever_the_caller_knows_of_it() {
-    let world = opening_over().await;
+    let world = world_after_sale().await;
     let by_ticket = format!("ticket={ANN}");
-    for known in ["seat=A3", "reference=4k9mqa4", "payment_reference=pay-1", "checked_in=twice", &by_ticket] {
-        let found = ask(&world, &format!("bookings?{known}")).await;
+    for filter in ["seat=A3", "reference=4k9mqa4", "payment_reference=pay-1", "checked_in=twice", &by_ticket]
+    {
+        let found = get_as_operator(&world, &format!("bookings?{filter}")).await;
         assert_eq!(
-            fields(&found["bookings"], &["seats", "amount"]),
-            json!([[["A3"], won(19_000)]]),
-            "{known}"
+            select_fields(&found["bookings"], &["seats", "amount"]),
+            json!([[["A3"], krw(19_000)]]),
+            "{filter}"
         );
-        assert_eq!(fields(&found["bookings"][0]["check_ins"], &["door"]), json!([["north"], ["south"]]));
+        assert_eq!(
+            select_fields(&found["bookings"][0]["check_ins"], &["door"]),
+            json!([["north"], ["south"]])
+        );
     }
-    assert_eq!(ask(&world, "bookings?seat=A2").await["total"], 0);
+    assert_eq!(get_as_operator(&world, "bookings?seat=A2").await["total"], 0);
     assert_eq!(
-        fields(&ask(&world, "bookings?checked_in=no").await["bookings"], &["seats"]),
+        select_fields(&get_as_operator(&world, "bookings?checked_in=no").await["bookings"], &["seats"]),
         json!([[["B1"]]])
     );
-    let acts = ask(&world, "acts").await.to_string();
-    assert!(acts.contains("A2 (broken) → A3") && !acts.contains("CheckedIn"), "{acts}");
+    let staff_actions = get_as_operator(&world, "acts").await.to_string();
+    assert!(
+        staff_actions.contains("A2 (broken) → A3") && !staff_actions.contains("CheckedIn"),
+        "{staff_actions}"
+    );
 }
 
 #[tokio::test]
 async fn refunds_say_how_much_must_go_back_and_why_by_pages_and_in_a_file() {
-    let (world, told) = (opening_over().await, ["state", "reason", "seats", "amount"]);
-    let first = ask(&world, "refunds?limit=1").await;
+    let (world, columns) = (world_after_sale().await, ["state", "reason", "seats", "amount"]);
+    let first = get_as_operator(&world, "refunds?limit=1").await;
     assert_eq!(first["total"], 2);
-    assert_eq!(fields(&first["refunds"], &told), json!([["paid", "cancelled", ["A1"], won(19_000)]]));
-    let rest = ask(&world, &format!("refunds?cursor={}", first["next"].as_str().unwrap())).await;
     assert_eq!(
-        fields(&rest["refunds"], &told),
-        json!([["due", "already-booked", ["A1", "A2"], won(38_000)]])
+        select_fields(&first["refunds"], &columns),
+        json!([["paid", "cancelled", ["A1"], krw(19_000)]])
     );
-    let lines = file(&world, "refunds?state=due&format=csv").await;
+    let rest = get_as_operator(&world, &format!("refunds?cursor={}", first["next"].as_str().unwrap())).await;
+    assert_eq!(
+        select_fields(&rest["refunds"], &columns),
+        json!([["due", "already-booked", ["A1", "A2"], krw(38_000)]])
+    );
+    let lines = csv_lines(&world, "refunds?state=due&format=csv").await;
     assert!(lines.len() == 2 && lines[1].starts_with("'=1+1\t38000\tKRW\tdue\t"), "{lines:?}");
 }
 
 #[tokio::test]
 async fn a_file_has_everybody_once_however_many_pages_that_takes() {
     let join = |n: u32| joined(Ticket(std::array::from_fn(|at| n.to_le_bytes()[at % 4])), Some(n));
-    let world = World::after(in_line((1..=5_003).map(join))).await;
-    let lines = file(&world, "visitors?format=csv").await;
+    let world = TestApp::with_events(open_queue_with((1..=5_003).map(join))).await;
+    let lines = csv_lines(&world, "visitors?format=csv").await;
     assert_eq!(lines[0], "number\tstate\treached\tticket");
     assert_eq!((lines.len(), lines.iter().collect::<BTreeSet<_>>().len()), (5_004, 5_004));
 }
 
 #[tokio::test]
 async fn a_seat_tells_whose_it_is_or_why_it_is_blocked_and_who_did_that() {
-    let world = opening_over().await;
-    let seat = async |seat: &str| ask(&world, &format!("showings/evening/seats/{seat}")).await;
+    let world = world_after_sale().await;
+    let seat = async |seat: &str| get_as_operator(&world, &format!("showings/evening/seats/{seat}")).await;
     let broken = seat("A2").await;
     assert_eq!([&broken["reason"], &seat("B4").await["reason"]], ["broken", "pillar"]);
     assert_eq!(
-        fields(&broken["history"], &["state", "ticket", "by"]),
+        select_fields(&broken["history"], &["state", "ticket", "by"]),
         json!([["held", ANN, null], ["booked", ANN, null], ["blocked", ANN, "desk"]])
     );
-    assert_eq!(seat("A3").await["booking"]["reference"], REFERENCE);
+    assert_eq!(seat("A3").await["booking"]["reference"], BOOKING_REFERENCE);
     assert_eq!(seat("B2").await["hold"]["hold"], json!(hold_id(3)));
-    for nowhere in [format!("{PREMIERE}/showings/evening/seats/Z9"), "/v1/openings/never/report".to_owned()] {
-        world.send(&get(nowhere).by(OPERATOR)).await.problem(404, "not-found");
+    for nowhere in
+        [format!("{PREMIERE_PATH}/showings/evening/seats/Z9"), "/v1/openings/never/report".to_owned()]
+    {
+        world.send(&get(nowhere).with_bearer(OPERATOR_KEY)).await.problem(404, "not-found");
     }
 }
 
 #[tokio::test]
 async fn the_report_counts_what_visitors_bought_apart_from_what_the_house_booked() {
-    let world = opening_over().await;
-    let report = ask(&world, "report").await;
+    let world = world_after_sale().await;
+    let report = get_as_operator(&world, "report").await;
     let total = json!({
         "free": 10, "kept": 0, "held": 1, "booked": 2, "blocked": 3,
-        "sold": 1, "revenue": [won(19_000)], "house_booked": 1, "house_value": [won(19_000)],
+        "sold": 1, "revenue": [krw(19_000)], "house_booked": 1, "house_value": [krw(19_000)],
         "bookings": 2, "checked_in": 1, "guests_in": 1, "twice": 1, "no_shows": 1,
     });
     assert_eq!(report["total"], total);
-    assert_eq!(fields(&report["showings"], &["free", "no_shows"]), json!([[3, 1], [7, null]]));
+    assert_eq!(select_fields(&report["showings"], &["free", "no_shows"]), json!([[3, 1], [7, null]]));
     assert_eq!(report["funnel"], json!({"joined": 2, "admitted": 1, "entered": 1, "held": 1, "booked": 1}));
-    assert_eq!(fields(&report["refusals"], &["count"]), json!([[7], [1]]));
+    assert_eq!(select_fields(&report["refusals"], &["count"]), json!([[7], [1]]));
     assert_eq!(
-        fields(&report["sell_through"], &["booked", "cancelled", "sold"]),
+        select_fields(&report["sell_through"], &["booked", "cancelled", "sold"]),
         json!([[3, 0, 3], [0, 1, 2]])
     );
     assert_eq!(report["refunds"], json!({"due": 1, "paid": 1}));
-    let waited = ask(&world, "visitors?reached=joined").await;
-    assert_eq!(fields(&waited["visitors"], &["ticket", "number", "state"]), json!([[BEN, 2, "waiting"]]));
+    let waited = get_as_operator(&world, "visitors?reached=joined").await;
+    assert_eq!(
+        select_fields(&waited["visitors"], &["ticket", "number", "state"]),
+        json!([[BEN, 2, "waiting"]])
+    );
 
-    let seen = world.happen("premiere", [released(Ticket::HOUSE, hold_id(3), &["B2"])]).await;
-    let sales = ask(&world, &format!("sales?after={seen}")).await;
-    assert_eq!(fields(&sales["showings"], &["free", "held"]), json!([[4, 0], [7, 0]]));
+    let as_of = world.apply_events("premiere", [hold_released(Ticket::HOUSE, hold_id(3), &["B2"])]).await;
+    let sales = get_as_operator(&world, &format!("sales?after={as_of}")).await;
+    assert_eq!(select_fields(&sales["showings"], &["free", "held"]), json!([[4, 0], [7, 0]]));
 }
 
 #[tokio::test]
 async fn a_door_reads_who_is_expected_and_nothing_else() {
-    let world = opening_over().await;
+    let world = world_after_sale().await;
     for path in ["bookings", "refunds", "holds", "visitors", "sales", "report", "showings/evening/seats/A1"] {
-        let call = get(format!("{PREMIERE}/{path}"));
+        let call = get(format!("{PREMIERE_PATH}/{path}"));
         world.send(&call).await.problem(401, "unauthorized");
-        world.send(&call.clone().by(OTHER_OPERATOR)).await.problem(403, "forbidden");
-        world.send(&call.by(DOOR)).await.expect(if path == "bookings" { 200 } else { 403 });
+        world.send(&call.clone().with_bearer(PLAYS_OPERATOR_KEY)).await.problem(403, "forbidden");
+        world.send(&call.with_bearer(DOOR_KEY)).await.expect(if path == "bookings" { 200 } else { 403 });
     }
 }
 
 #[tokio::test]
 async fn nothing_that_was_read_of_a_hall_is_told_of_the_next_and_old_holds_keep_their_prices() {
-    let world = World::after(holds(ANN)).await;
+    let world = TestApp::with_events(events_until_hold(ANN)).await;
     let (map, first_hold) = ("showings/evening/seats?compact=true", format!("holds/{}", hold_id(1)));
     for path in [map, "sales", "showings", &first_hold] {
-        ask(&world, path).await;
+        get_as_operator(&world, path).await;
     }
     // One row, all of it the house's, for euros.
     let (mut plan, name) = (hall(), PlanName::new("studio").unwrap());
@@ -236,34 +253,42 @@ async fn nothing_that_was_read_of_a_hall_is_told_of_the_next_and_old_holds_keep_
     plan.details.blocked.clear();
     plan.details.kinds = plan.seating.seats().map(|seat| (seat.seat_guid.clone(), SeatKind::House)).collect();
     plan.details.category_prices.insert("Prime".into(), Money { amount: 1_950, currency: "EUR".into() });
-    let [evening, matinee] = scheduled().showings.try_into().unwrap();
+    let [evening, matinee] = opening_scheduled().showings.try_into().unwrap();
     let evening = Showing { plan: name.clone(), starts_at: at(u32::MAX), ..evening };
     let changes = [
-        released(ANN, hold_id(1), &["A1", "A2"]),
+        hold_released(ANN, hold_id(1), &["A1", "A2"]),
         ShowingChanged { at: at(96), showing: Showing { cancelled: true, ..matinee } }.into(),
         PlanAdded { at: at(96), name, plan }.into(),
         HallChanged { at: at(97), showing: evening.clone(), fresh: true }.into(),
         held(Ticket::HOUSE, hold_id(2), &["A1"]),
-        paid_in_vain(RefundReason::HoldReleased),
+        refund_due(RefundReason::HoldReleased),
     ];
-    let seen = world.happen("premiere", changes).await;
-    assert_eq!(ask(&world, &format!("{map}&after={seen}")).await["states"], "hfff");
-    assert_eq!(ask(&world, "showings/evening/seats?since=2").await["seats"].as_array().unwrap().len(), 4);
-    assert_eq!(ask(&world, &first_hold).await["places"][0]["price"], won(19_000));
-    assert_eq!(ask(&world, &format!("holds/{}", hold_id(2))).await["places"][0]["price"]["amount"], 1_950);
-    assert_eq!(ask(&world, "refunds").await["refunds"][0]["amount"], won(38_000));
-    assert!(file(&world, "holds?state=live&format=csv&decimal=comma").await[1].contains("\t19,50\tEUR\t"));
-    assert_eq!(world.get_after(PREMIERE, &seen).await["sold_out"], true);
+    let as_of = world.apply_events("premiere", changes).await;
+    assert_eq!(get_as_operator(&world, &format!("{map}&after={as_of}")).await["states"], "hfff");
+    assert_eq!(
+        get_as_operator(&world, "showings/evening/seats?since=2").await["seats"].as_array().unwrap().len(),
+        4
+    );
+    assert_eq!(get_as_operator(&world, &first_hold).await["places"][0]["price"], krw(19_000));
+    assert_eq!(
+        get_as_operator(&world, &format!("holds/{}", hold_id(2))).await["places"][0]["price"]["amount"],
+        1_950
+    );
+    assert_eq!(get_as_operator(&world, "refunds").await["refunds"][0]["amount"], krw(38_000));
+    assert!(
+        csv_lines(&world, "holds?state=live&format=csv&decimal=comma").await[1].contains("\t19,50\tEUR\t")
+    );
+    assert_eq!(world.get_after(PREMIERE_PATH, &as_of).await["sold_out"], true);
 
     let showing = Showing { released: seats(&["A2"]).into_iter().collect(), ..evening };
-    let seen = world
-        .happen("premiere", [HouseSeatsReleased { at: at(110), showing, unblocked: Vec::new() }.into()])
+    let as_of = world
+        .apply_events("premiere", [HouseSeatsReleased { at: at(110), showing, unblocked: Vec::new() }.into()])
         .await;
-    let status = world.get_after(PREMIERE, &seen).await;
+    let status = world.get_after(PREMIERE_PATH, &as_of).await;
     assert_eq!((&status["sold_out"], &status["showings"][0]["released"]), (&json!(false), &json!(["A2"])));
-    let sales = ask(&world, &format!("sales?after={seen}")).await;
+    let sales = get_as_operator(&world, &format!("sales?after={as_of}")).await;
     assert_eq!(
-        fields(&sales["showings"], &["free", "kept", "held", "blocked"]),
+        select_fields(&sales["showings"], &["free", "kept", "held", "blocked"]),
         json!([[1, 2, 1, 0], [0, 0, 0, 8]])
     );
 }

@@ -5,18 +5,18 @@ use usher_events::event::*;
 use usher_events::ids::{Hash, Ticket};
 use usher_events::time::Timestamp;
 
-use crate::calls::get;
-use crate::happenings::*;
-use crate::world::{PREMIERE, World, partition};
+use crate::fixtures::*;
+use crate::requests::get;
+use crate::test_app::{PREMIERE_PATH, TestApp, partition};
 
-fn path(ticket: Ticket) -> String {
-    format!("{PREMIERE}/tickets/{ticket}")
+fn ticket_path(ticket: Ticket) -> String {
+    format!("{PREMIERE_PATH}/tickets/{ticket}")
 }
 
 #[tokio::test]
 async fn who_is_in_the_lobby_has_no_number_and_no_position() {
-    let world = World::after([scheduled().into(), joined(ANN, None)]).await;
-    let ticket = world.send(&get(path(ANN))).await.expect(200);
+    let world = TestApp::with_events([opening_scheduled().into(), joined(ANN, None)]).await;
+    let ticket = world.send(&get(ticket_path(ANN))).await.expect(200);
     for (name, value) in [
         ("ticket", json!(ANN)),
         ("state", json!("lobby")),
@@ -33,10 +33,10 @@ async fn who_is_in_the_lobby_has_no_number_and_no_position() {
 #[tokio::test]
 async fn who_waits_has_the_exact_position_and_an_estimate() {
     let away = VisitorsWentAway { at: at(70), tickets: vec![ANN] };
-    let line = [joined(ANN, Some(1)), joined(BEN, Some(2)), joined(CAT, Some(3)), away.into()];
-    let world = World::after(in_line(line)).await;
+    let events = [joined(ANN, Some(1)), joined(BEN, Some(2)), joined(CAT, Some(3)), away.into()];
+    let world = TestApp::with_events(open_queue_with(events)).await;
     let before = Timestamp::now();
-    let ticket = world.send(&get(path(CAT))).await.expect(200);
+    let ticket = world.send(&get(ticket_path(CAT))).await.expect(200);
     assert_eq!((&ticket["number"], &ticket["position"], &ticket["ahead"]), (&json!(3), &json!(2), &json!(1)));
     assert_eq!(ticket["poll_after_ms"], 2_020);
     let expected = Timestamp::parse_rfc3339(ticket["eta"]["expected"].as_str().unwrap()).unwrap();
@@ -44,7 +44,7 @@ async fn who_waits_has_the_exact_position_and_an_estimate() {
     let late = Timestamp::parse_rfc3339(ticket["eta"]["late"].as_str().unwrap()).unwrap();
     assert!(late > expected, "four visits of ten minutes at once are slower");
     // Away, the place is kept but nobody is waited for.
-    let ticket = world.send(&get(path(ANN))).await.expect(200);
+    let ticket = world.send(&get(ticket_path(ANN))).await.expect(200);
     assert_eq!(
         (&ticket["state"], &ticket["position"], &ticket["eta"]),
         (&json!("away"), &json!(1), &json!(null))
@@ -58,9 +58,11 @@ async fn the_exact_position_is_asked_for_seldom_far_back_in_the_line() {
         ticket[..4].copy_from_slice(&number.to_be_bytes());
         Ticket(ticket)
     };
-    let world = World::after(in_line((1..=1_001).map(|number| joined(ticket(number), Some(number))))).await;
+    let world =
+        TestApp::with_events(open_queue_with((1..=1_001).map(|number| joined(ticket(number), Some(number)))))
+            .await;
     for (number, wait_ms) in [(1, 2_000), (101, 4_000), (1_001, 22_000)] {
-        assert_eq!(world.send(&get(path(ticket(number)))).await.expect(200)["poll_after_ms"], wait_ms);
+        assert_eq!(world.send(&get(ticket_path(ticket(number)))).await.expect(200)["poll_after_ms"], wait_ms);
     }
 }
 
@@ -68,56 +70,60 @@ async fn the_exact_position_is_asked_for_seldom_far_back_in_the_line() {
 async fn who_was_taken_over_is_told_by_whom() {
     let (state, subject) = (TicketState::Waiting, Hash([7; 32]));
     let moved = TicketMoved { at: at(70), from: ANN, to: BEN, number: Some(1), state, subject };
-    let world = World::after(in_line([joined(ANN, Some(1)), moved.into()])).await;
-    let ticket = world.send(&get(path(ANN))).await.expect(200);
+    let world = TestApp::with_events(open_queue_with([joined(ANN, Some(1)), moved.into()])).await;
+    let ticket = world.send(&get(ticket_path(ANN))).await.expect(200);
     assert_eq!((&ticket["state"], &ticket["moved_to"]), (&json!("left"), &json!(BEN)));
-    assert!(world.send(&get(path(BEN))).await.expect(200).get("moved_to").is_none());
+    assert!(world.send(&get(ticket_path(BEN))).await.expect(200).get("moved_to").is_none());
 }
 
 #[tokio::test]
 async fn a_paused_opening_estimates_nothing() {
-    let world = World::after(in_line([joined(ANN, Some(1)), OpeningPaused { at: at(70) }.into()])).await;
-    assert_eq!(world.send(&get(path(ANN))).await.expect(200)["eta"], json!(null));
+    let world =
+        TestApp::with_events(open_queue_with([joined(ANN, Some(1)), OpeningPaused { at: at(70) }.into()]))
+            .await;
+    assert_eq!(world.send(&get(ticket_path(ANN))).await.expect(200)["eta"], json!(null));
 }
 
 #[tokio::test]
 async fn who_is_admitted_or_inside_is_told_until_when_and_others_are_not() {
-    let world = World::after(in_line([joined(ANN, Some(1)), admitted(ANN, 1, at(70))])).await;
-    let ticket = world.send(&get(path(ANN))).await.expect(200);
+    let world =
+        TestApp::with_events(open_queue_with([joined(ANN, Some(1)), visitor_admitted(ANN, 1, at(70))])).await;
+    let ticket = world.send(&get(ticket_path(ANN))).await.expect(200);
     assert_eq!((&ticket["state"], &ticket["enter_by"]), (&json!("admitted"), &json!(at(90).to_rfc3339())));
     assert!(ticket.get("leave_by").is_none());
-    world.happen("premiere", [entered(ANN)]).await;
-    let ticket = world.send(&get(path(ANN))).await.expect(200);
+    world.apply_events("premiere", [entered(ANN)]).await;
+    let ticket = world.send(&get(ticket_path(ANN))).await.expect(200);
     assert_eq!((&ticket["state"], &ticket["leave_by"]), (&json!("inside"), &json!(at(140).to_rfc3339())));
     assert!(ticket.get("enter_by").is_none());
     let left = VisitorLeft { at: at(99), ticket: ANN, state: TicketState::Left, released: Vec::new() };
-    world.happen("premiere", [left.into()]).await;
-    let ticket = world.send(&get(path(ANN))).await.expect(200);
+    world.apply_events("premiere", [left.into()]).await;
+    let ticket = world.send(&get(ticket_path(ANN))).await.expect(200);
     assert!(ticket.get("enter_by").is_none() && ticket.get("leave_by").is_none(), "{ticket}");
 }
 
 #[tokio::test]
 async fn a_takeover_moves_earlier_deadlines() {
-    let world = World::after(in_line([joined(ANN, Some(1)), admitted(ANN, 1, at(70))])).await;
-    world.taken_over("premiere", at(85));
-    world.happen("premiere", [joined(BEN, Some(2))]).await;
-    let ticket = world.send(&get(path(ANN))).await.expect(200);
+    let world =
+        TestApp::with_events(open_queue_with([joined(ANN, Some(1)), visitor_admitted(ANN, 1, at(70))])).await;
+    world.record_takeover("premiere", at(85));
+    world.apply_events("premiere", [joined(BEN, Some(2))]).await;
+    let ticket = world.send(&get(ticket_path(ANN))).await.expect(200);
     assert_eq!(ticket["enter_by"], at(115).to_rfc3339(), "thirty seconds after the takeover");
 }
 
 #[tokio::test]
 async fn a_ticket_never_names_holds_or_bookings() {
-    let world = World::after(holds(ANN)).await;
-    let answer = world.send(&get(path(ANN))).await;
-    let text = String::from_utf8(answer.bytes.to_vec()).unwrap();
+    let world = TestApp::with_events(events_until_hold(ANN)).await;
+    let response = world.send(&get(ticket_path(ANN))).await;
+    let text = String::from_utf8(response.bytes.to_vec()).unwrap();
     assert!(!text.contains("hold") && !text.contains("A1"), "{text}");
-    assert_eq!(answer.header("cache-control"), "no-store");
+    assert_eq!(response.header("cache-control"), "no-store");
 }
 
 #[tokio::test]
 async fn an_unknown_ticket_is_404_as_of_what_is_known() {
-    let world = World::after(holds(ANN)).await;
-    let problem = world.send(&get(path(BEN))).await.problem(404, "not-found");
+    let world = TestApp::with_events(events_until_hold(ANN)).await;
+    let problem = world.send(&get(ticket_path(BEN))).await.problem(404, "not-found");
     assert_eq!(problem["as_of"], format!("{}.8", partition("premiere")));
     world.send(&get(format!("/v1/openings/encore/tickets/{ANN}"))).await.problem(404, "not-found");
 }

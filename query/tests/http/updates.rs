@@ -8,44 +8,44 @@ use tokio::time::Instant;
 use usher_events::event::*;
 use usher_query::QueryConfig;
 
-use crate::calls::{Call, get};
-use crate::happenings::*;
-use crate::world::{PREMIERE, World, config, partition};
+use crate::fixtures::*;
+use crate::requests::{TestRequest, get};
+use crate::test_app::{PREMIERE_PATH, TestApp, config, partition};
 
-fn updates() -> Call {
-    get(format!("{PREMIERE}/updates"))
+fn status_updates_request() -> TestRequest {
+    get(format!("{PREMIERE_PATH}/updates"))
 }
 
-fn of_evening() -> Call {
-    get(format!("{PREMIERE}/updates?showing=evening"))
+fn evening_updates_request() -> TestRequest {
+    get(format!("{PREMIERE_PATH}/updates?showing=evening"))
 }
 
-fn seat_changes(told: &Value) -> Vec<(&str, &str)> {
-    let seats = told["seats"].as_array().unwrap();
+fn seat_changes(data: &Value) -> Vec<(&str, &str)> {
+    let seats = data["seats"].as_array().unwrap();
     seats.iter().map(|seat| (seat["seat"].as_str().unwrap(), seat["state"].as_str().unwrap())).collect()
 }
 
 /// Ann gives her seats back, and takes them again, so many times.
-async fn back_and_forth(world: &World, times: u128) {
+async fn release_and_rehold(world: &TestApp, times: u128) {
     for n in 0..times {
-        world.happen("premiere", [released(ANN, hold_id(n + 1), &["A1", "A2"])]).await;
-        world.happen("premiere", [held(ANN, hold_id(n + 2), &["A1", "A2"])]).await;
+        world.apply_events("premiere", [hold_released(ANN, hold_id(n + 1), &["A1", "A2"])]).await;
+        world.apply_events("premiere", [held(ANN, hold_id(n + 2), &["A1", "A2"])]).await;
     }
 }
 
 /// Lets `seconds` pass.
-async fn pass(seconds: u64) {
+async fn advance_seconds(seconds: u64) {
     tokio::time::sleep(Duration::from_secs(seconds)).await;
 }
 
 #[tokio::test(start_paused = true)]
 async fn who_comes_gets_the_status_at_once_and_again_when_it_changes() {
-    let world = World::after(holds(ANN)).await;
-    let mut listener = world.listen(&updates()).await;
+    let world = TestApp::with_events(events_until_hold(ANN)).await;
+    let mut listener = world.subscribe(&status_updates_request()).await;
     let first = listener.expect("status").await;
     assert!((1_000..5_000).contains(&listener.retry_ms.unwrap()));
     assert_eq!((&first.data["inside"], &*first.id), (&json!(1), "8"));
-    world.happen("premiere", [joined(BEN, Some(2))]).await;
+    world.apply_events("premiere", [joined(BEN, Some(2))]).await;
     let next = listener.expect("status").await;
     assert_eq!((&next.data["waiting"], &*next.id), (&json!(1), "9"));
     assert_eq!(next.data["as_of"], format!("{}.9", partition("premiere")));
@@ -53,53 +53,59 @@ async fn who_comes_gets_the_status_at_once_and_again_when_it_changes() {
 
 #[tokio::test(start_paused = true)]
 async fn everyone_is_told_the_same_bytes_as_the_status_query_tells() {
-    let world = World::after(holds(ANN)).await;
-    let (mut one, mut other) = (world.listen(&updates()).await, world.listen(&updates()).await);
+    let world = TestApp::with_events(events_until_hold(ANN)).await;
+    let (mut one, mut other) =
+        (world.subscribe(&status_updates_request()).await, world.subscribe(&status_updates_request()).await);
     let first = one.expect("status").await;
     assert_eq!(first, other.expect("status").await);
-    let mut asked = world.send(&get(PREMIERE)).await.expect(200);
-    asked["server_time"] = first.data["server_time"].clone();
-    assert_eq!(first.data, asked);
+    let mut polled = world.send(&get(PREMIERE_PATH)).await.expect(200);
+    polled["server_time"] = first.data["server_time"].clone();
+    assert_eq!(first.data, polled);
 }
 
 #[tokio::test(start_paused = true)]
 async fn a_status_is_told_once_a_second_however_much_happens() {
-    let world = World::after(holds(ANN)).await;
-    let mut listener = world.listen(&updates()).await;
+    let world = TestApp::with_events(events_until_hold(ANN)).await;
+    let mut listener = world.subscribe(&status_updates_request()).await;
     listener.expect("status").await;
-    let begun = Instant::now();
-    let mut told = Vec::new();
+    let started = Instant::now();
+    let mut received = Vec::new();
     for number in 2..402u32 {
         let mut ticket = ANN;
         ticket.0[..4].copy_from_slice(&number.to_be_bytes());
-        world.happen("premiere", [joined(ticket, Some(number))]).await;
+        world.apply_events("premiere", [joined(ticket, Some(number))]).await;
         tokio::time::sleep(Duration::from_millis(10)).await;
         if number % 100 == 0 {
-            told.push((listener.expect("status").await, begun.elapsed()));
+            received.push((listener.expect("status").await, started.elapsed()));
         }
     }
-    told.push((listener.expect("status").await, begun.elapsed()));
-    assert_eq!(told.last().unwrap().0.data["waiting"], 400, "the last change is not lost");
-    assert!(told.len() as u64 <= begun.elapsed().as_secs() + 1, "{} in {:?}", told.len(), begun.elapsed());
+    received.push((listener.expect("status").await, started.elapsed()));
+    assert_eq!(received.last().unwrap().0.data["waiting"], 400, "the last change is not lost");
+    assert!(
+        received.len() as u64 <= started.elapsed().as_secs() + 1,
+        "{} in {:?}",
+        received.len(),
+        started.elapsed()
+    );
 }
 
 #[tokio::test(start_paused = true)]
 async fn what_changes_nothing_is_not_told_and_the_connection_is_shown_to_be_well() {
-    let world = World::after(holds(ANN)).await;
-    let mut listener = world.listen(&updates()).await;
+    let world = TestApp::with_events(events_until_hold(ANN)).await;
+    let mut listener = world.subscribe(&status_updates_request()).await;
     listener.expect("status").await;
-    let begun = Instant::now();
-    world.happen("encore", [scheduled().into()]).await;
-    pass(40).await;
-    world.happen("premiere", [joined(BEN, Some(2))]).await;
+    let started = Instant::now();
+    world.apply_events("encore", [opening_scheduled().into()]).await;
+    advance_seconds(40).await;
+    world.apply_events("premiere", [joined(BEN, Some(2))]).await;
     listener.expect("status").await;
-    assert_eq!(listener.beats as u64, begun.elapsed().as_secs() / 15);
+    assert_eq!(listener.keepalives as u64, started.elapsed().as_secs() / 15);
 }
 
 #[tokio::test(start_paused = true)]
 async fn with_a_showing_the_changes_of_its_seats_are_told_from_the_version_on_that_it_begins_with() {
-    let world = World::after(holds(ANN)).await;
-    let mut listener = world.listen(&of_evening()).await;
+    let world = TestApp::with_events(events_until_hold(ANN)).await;
+    let mut listener = world.subscribe(&evening_updates_request()).await;
     listener.expect("status").await;
     let begin = listener.expect("seats").await;
     assert_eq!(
@@ -107,8 +113,8 @@ async fn with_a_showing_the_changes_of_its_seats_are_told_from_the_version_on_th
         (&json!(1), &json!(1), &json!([]))
     );
     assert_eq!(begin.id, "8-1");
-    world.happen("premiere", [released(ANN, hold_id(1), &["A1", "A2"])]).await;
-    world.happen("premiere", [held(ANN, hold_id(2), &["B1"])]).await;
+    world.apply_events("premiere", [hold_released(ANN, hold_id(1), &["A1", "A2"])]).await;
+    world.apply_events("premiere", [held(ANN, hold_id(2), &["B1"])]).await;
     let changes = listener.expect("seats").await;
     assert_eq!(
         (&changes.data["since"], &changes.data["version"], &*changes.id),
@@ -122,67 +128,67 @@ async fn with_a_showing_the_changes_of_its_seats_are_told_from_the_version_on_th
 
 #[tokio::test(start_paused = true)]
 async fn who_comes_back_is_told_what_they_missed_and_no_more() {
-    let world = World::after(holds(ANN)).await;
-    let mut listener = world.listen(&of_evening()).await;
+    let world = TestApp::with_events(events_until_hold(ANN)).await;
+    let mut listener = world.subscribe(&evening_updates_request()).await;
     listener.expect("status").await;
-    let seen = listener.expect("seats").await.id;
+    let last_id = listener.expect("seats").await.id;
     drop(listener);
-    let mut other = world.listen(&of_evening()).await;
-    back_and_forth(&world, 1).await;
-    pass(2).await;
-    world.happen("premiere", [booked(ANN, hold_id(2), &["A1", "A2"])]).await;
-    pass(2).await;
-    let mut back = world.listen(&of_evening().header("last-event-id", &seen)).await;
-    let (first, second) = (back.expect("seats").await, back.expect("seats").await);
+    let mut other = world.subscribe(&evening_updates_request()).await;
+    release_and_rehold(&world, 1).await;
+    advance_seconds(2).await;
+    world.apply_events("premiere", [booking_confirmed(ANN, hold_id(2), &["A1", "A2"])]).await;
+    advance_seconds(2).await;
+    let mut resumed = world.subscribe(&evening_updates_request().header("last-event-id", &last_id)).await;
+    let (first, second) = (resumed.expect("seats").await, resumed.expect("seats").await);
     assert_eq!((&first.data["since"], &first.data["version"]), (&json!(1), &json!(3)));
     assert_eq!((&second.data["since"], &second.data["version"]), (&json!(3), &json!(4)));
     assert_eq!(seat_changes(&second.data), [("A1", "booked"), ("A2", "booked")]);
-    let status = back.expect("status").await;
+    let status = resumed.expect("status").await;
     assert_eq!(status.data["seats"]["booked"], 2);
     // The same as who had stayed, and all there is.
     let stayed: Vec<_> =
         [other.next().await, other.next().await, other.next().await, other.next().await].into();
     assert_eq!(stayed[2].as_ref().unwrap(), &first);
-    let mut again = world.listen(&of_evening().header("last-event-id", &status.id)).await;
-    world.happen("premiere", [joined(BEN, Some(2))]).await;
+    let mut again = world.subscribe(&evening_updates_request().header("last-event-id", &status.id)).await;
+    world.apply_events("premiere", [joined(BEN, Some(2))]).await;
     assert_eq!(again.expect("status").await.data["waiting"], 1);
 }
 
 #[tokio::test(start_paused = true)]
 async fn who_missed_more_than_is_kept_is_told_to_ask_again() {
-    let world = World::after(holds(ANN)).await;
-    let mut listener = world.listen(&of_evening()).await;
+    let world = TestApp::with_events(events_until_hold(ANN)).await;
+    let mut listener = world.subscribe(&evening_updates_request()).await;
     listener.expect("status").await;
-    let seen = listener.expect("seats").await.id;
+    let last_id = listener.expect("seats").await.id;
     for n in 0..150 {
-        back_and_forth_at(&world, n).await;
+        release_and_rehold_slowly(&world, n).await;
     }
-    let mut back = world.listen(&of_evening().header("last-event-id", &seen)).await;
-    back.expect("reset").await;
-    back.expect("status").await;
-    let begin = back.expect("seats").await;
+    let mut resumed = world.subscribe(&evening_updates_request().header("last-event-id", &last_id)).await;
+    resumed.expect("reset").await;
+    resumed.expect("status").await;
+    let begin = resumed.expect("seats").await;
     assert_eq!((&begin.data["version"], &begin.data["since"]), (&json!(301), &json!(301)));
 }
 
 /// Two changes that are told apart.
-async fn back_and_forth_at(world: &World, n: u128) {
-    world.happen("premiere", [released(ANN, hold_id(n + 1), &["A1", "A2"])]).await;
-    pass(1).await;
-    world.happen("premiere", [held(ANN, hold_id(n + 2), &["A1", "A2"])]).await;
-    pass(1).await;
+async fn release_and_rehold_slowly(world: &TestApp, n: u128) {
+    world.apply_events("premiere", [hold_released(ANN, hold_id(n + 1), &["A1", "A2"])]).await;
+    advance_seconds(1).await;
+    world.apply_events("premiere", [held(ANN, hold_id(n + 2), &["A1", "A2"])]).await;
+    advance_seconds(1).await;
 }
 
 #[tokio::test(start_paused = true)]
 async fn an_id_that_says_nothing_here_is_a_reset() {
-    let world = World::after(holds(ANN)).await;
+    let world = TestApp::with_events(events_until_hold(ANN)).await;
     for (call, id) in [
-        (updates(), "yesterday"),
-        (updates(), "9"),
-        (of_evening(), "8"),
-        (of_evening(), "8-2"),
-        (of_evening(), "18446744073709551616-1"),
+        (status_updates_request(), "yesterday"),
+        (status_updates_request(), "9"),
+        (evening_updates_request(), "8"),
+        (evening_updates_request(), "8-2"),
+        (evening_updates_request(), "18446744073709551616-1"),
     ] {
-        let mut listener = world.listen(&call.header("last-event-id", id)).await;
+        let mut listener = world.subscribe(&call.header("last-event-id", id)).await;
         listener.expect("reset").await;
         listener.expect("status").await;
     }
@@ -190,28 +196,34 @@ async fn an_id_that_says_nothing_here_is_a_reset() {
 
 #[tokio::test(start_paused = true)]
 async fn another_instance_goes_on_where_the_first_one_was() {
-    let (one, other) = (World::after(holds(ANN)).await, World::after(holds(ANN)).await);
-    let mut listener = one.listen(&of_evening()).await;
+    let (one, other) = (
+        TestApp::with_events(events_until_hold(ANN)).await,
+        TestApp::with_events(events_until_hold(ANN)).await,
+    );
+    let mut listener = one.subscribe(&evening_updates_request()).await;
     listener.expect("status").await;
-    let seen = listener.expect("seats").await.id;
-    let mut moved = other.listen(&of_evening().header("last-event-id", &seen)).await;
-    other.happen("premiere", [released(ANN, hold_id(1), &["A1", "A2"])]).await;
+    let last_id = listener.expect("seats").await.id;
+    let mut moved = other.subscribe(&evening_updates_request().header("last-event-id", &last_id)).await;
+    other.apply_events("premiere", [hold_released(ANN, hold_id(1), &["A1", "A2"])]).await;
     assert_eq!(moved.expect("seats").await.data["since"], 1);
 }
 
 #[tokio::test(start_paused = true)]
 async fn a_slow_reader_is_dropped_and_the_others_are_told_everything() {
-    let world = World::after(holds(ANN)).await;
-    let (mut slow, mut quick) = (world.listen(&of_evening()).await, world.listen(&of_evening()).await);
+    let world = TestApp::with_events(events_until_hold(ANN)).await;
+    let (mut slow, mut quick) = (
+        world.subscribe(&evening_updates_request()).await,
+        world.subscribe(&evening_updates_request()).await,
+    );
     quick.expect("status").await;
     let mut version = quick.expect("seats").await.data["version"].as_u64().unwrap();
     for n in 0..60 {
-        back_and_forth_at(&world, n).await;
+        release_and_rehold_slowly(&world, n).await;
         while version < 1 + 2 * (n as u64 + 1) {
-            let told = quick.next().await.unwrap();
-            if told.name == "seats" {
-                assert_eq!(told.data["since"], version);
-                version = told.data["version"].as_u64().unwrap();
+            let received = quick.next().await.unwrap();
+            if received.name == "seats" {
+                assert_eq!(received.data["since"], version);
+                version = received.data["version"].as_u64().unwrap();
             }
         }
     }
@@ -222,34 +234,35 @@ async fn a_slow_reader_is_dropped_and_the_others_are_told_everything() {
 
 #[tokio::test(start_paused = true)]
 async fn one_more_than_may_listen_is_503_until_another_leaves() {
-    let world = World::with(QueryConfig { updates_connections: 2, ..config() });
-    world.happen("premiere", holds(ANN)).await;
-    let (one, _other) = (world.listen(&updates()).await, world.listen(&of_evening()).await);
-    let refused = world.send(&updates()).await;
+    let world = TestApp::with_config(QueryConfig { updates_connections: 2, ..config() });
+    world.apply_events("premiere", events_until_hold(ANN)).await;
+    let (one, _other) =
+        (world.subscribe(&status_updates_request()).await, world.subscribe(&evening_updates_request()).await);
+    let refused = world.send(&status_updates_request()).await;
     assert!(refused.header("retry-after").parse::<u64>().unwrap() >= 10);
     refused.problem(503, "too-many-listeners");
     drop(one);
-    world.listen(&updates()).await.expect("status").await;
+    world.subscribe(&status_updates_request()).await.expect("status").await;
 }
 
 #[tokio::test(start_paused = true)]
 async fn what_is_not_there_is_404_and_takes_no_place() {
-    let world = World::with(QueryConfig { updates_connections: 1, ..config() });
-    world.happen("premiere", holds(ANN)).await;
+    let world = TestApp::with_config(QueryConfig { updates_connections: 1, ..config() });
+    world.apply_events("premiere", events_until_hold(ANN)).await;
     for path in ["/v1/openings/encore/updates", "/v1/openings/premiere/updates?showing=midnight"] {
         world.send(&get(path)).await.problem(404, "not-found");
     }
-    world.listen(&updates()).await.expect("status").await;
+    world.subscribe(&status_updates_request()).await.expect("status").await;
 }
 
 #[tokio::test(start_paused = true)]
 async fn hundreds_are_told_by_one_look_at_the_view() {
-    let world = World::after(holds(ANN)).await;
+    let world = TestApp::with_events(events_until_hold(ANN)).await;
     let mut listeners = Vec::new();
     for _ in 0..500 {
-        listeners.push(world.listen(&of_evening()).await);
+        listeners.push(world.subscribe(&evening_updates_request()).await);
     }
-    world.happen("premiere", [released(ANN, hold_id(1), &["A1", "A2"])]).await;
+    world.apply_events("premiere", [hold_released(ANN, hold_id(1), &["A1", "A2"])]).await;
     for listener in &mut listeners {
         listener.expect("status").await;
         listener.expect("seats").await;
@@ -259,10 +272,13 @@ async fn hundreds_are_told_by_one_look_at_the_view() {
 
 #[tokio::test(start_paused = true)]
 async fn when_the_instance_ends_so_do_all_connections_and_each_is_told_another_time_to_come_back() {
-    let world = World::after(holds(ANN)).await;
+    let world = TestApp::with_events(events_until_hold(ANN)).await;
     let mut listeners = Vec::new();
     for _ in 0..10 {
-        listeners.extend([world.listen(&updates()).await, world.listen(&of_evening()).await]);
+        listeners.extend([
+            world.subscribe(&status_updates_request()).await,
+            world.subscribe(&evening_updates_request()).await,
+        ]);
     }
     for listener in &mut listeners {
         listener.expect("status").await;
@@ -279,10 +295,10 @@ async fn when_the_instance_ends_so_do_all_connections_and_each_is_told_another_t
 
 #[tokio::test(start_paused = true)]
 async fn a_stream_that_nobody_listens_to_ends_and_begins_anew_for_who_comes_later() {
-    let world = World::after(holds(ANN)).await;
-    world.listen(&of_evening()).await.expect("status").await;
-    pass(60).await;
-    world.happen("premiere", [joined(BEN, Some(2)), OpeningPaused { at: at(99) }.into()]).await;
-    let mut listener = world.listen(&of_evening().header("last-event-id", "8-1")).await;
+    let world = TestApp::with_events(events_until_hold(ANN)).await;
+    world.subscribe(&evening_updates_request()).await.expect("status").await;
+    advance_seconds(60).await;
+    world.apply_events("premiere", [joined(BEN, Some(2)), OpeningPaused { at: at(99) }.into()]).await;
+    let mut listener = world.subscribe(&evening_updates_request().header("last-event-id", "8-1")).await;
     assert_eq!(listener.expect("status").await.data["state"], "paused");
 }

@@ -35,9 +35,9 @@ pub(super) fn group_name(config: &Config) -> String {
         env!("CARGO_PKG_VERSION"),
         &formats::NEWEST.to_string(),
         &config.kafka.topic,
-        location(config.redis.url.expose_secret()),
+        url_without_credentials(config.redis.url.expose_secret()),
         &config.redis.prefix,
-        location(config.postgres.url.expose_secret()),
+        url_without_credentials(config.postgres.url.expose_secret()),
         if config.webhooks.receivers.is_empty() { "" } else { "webhooks" },
     ];
     let digest = Sha256::digest(work.join("\n"));
@@ -50,13 +50,13 @@ fn group_prefix(owners_group: &str) -> String {
 }
 
 /// The host, port and database in `url`, without anything that may hold a password.
-fn location(url: &str) -> &str {
+fn url_without_credentials(url: &str) -> &str {
     let url = url.split_once('?').map_or(url, |(before, _)| before);
     url.rsplit_once('@').or_else(|| url.split_once("://")).map_or(url, |(_, after)| after)
 }
 
 /// Keeps this instance's projections in line with its assignment.
-pub(super) struct Sharing<'a> {
+pub(super) struct PartitionSharing<'a> {
     kafka: &'a KafkaConfig,
     projections: &'a Projections,
     log: Arc<dyn Log>,
@@ -67,7 +67,7 @@ pub(super) struct Sharing<'a> {
     warned_of_denial: bool,
 }
 
-impl<'a> Sharing<'a> {
+impl<'a> PartitionSharing<'a> {
     pub(super) fn new(
         kafka: &'a KafkaConfig,
         projections: &'a Projections,
@@ -90,10 +90,10 @@ impl<'a> Sharing<'a> {
         loop {
             self.assign_all();
             while self.is_stalled() {
-                tokio::time::sleep(health::LOOK_EVERY).await;
+                tokio::time::sleep(health::CHECK_INTERVAL).await;
             }
             match WorkGroup::join(self.kafka, group) {
-                Ok(member) => self.follow(member, group).await,
+                Ok(member) => self.follow_assignments(member, group).await,
                 Err(error) => {
                     warn!(group, %error, "cannot join the projectors' group; projecting all partitions");
                     tokio::time::sleep(REJOIN_AFTER).await;
@@ -103,7 +103,7 @@ impl<'a> Sharing<'a> {
     }
 
     /// Applies assignments until there is a reason to leave the group.
-    async fn follow(&mut self, mut member: WorkGroup, group: &str) {
+    async fn follow_assignments(&mut self, mut member: WorkGroup, group: &str) {
         let mut unassigned_since = Some(Instant::now());
         while unassigned_since.is_none_or(|since| since.elapsed() < REJOIN_AFTER) {
             // The store may be unreachable from this instance only.
@@ -114,7 +114,7 @@ impl<'a> Sharing<'a> {
                 );
                 return;
             }
-            let Ok(assignment) = tokio::time::timeout(health::LOOK_EVERY, member.changed()).await else {
+            let Ok(assignment) = tokio::time::timeout(health::CHECK_INTERVAL, member.changed()).await else {
                 continue;
             };
             if let Assignment::Partitions(partitions) = assignment {
@@ -137,7 +137,7 @@ impl<'a> Sharing<'a> {
     }
 
     fn is_stalled(&self) -> bool {
-        !self.projections.standing_still().is_empty()
+        !self.projections.stalled().is_empty()
     }
 
     fn assign_all(&mut self) {
@@ -157,7 +157,12 @@ impl<'a> Sharing<'a> {
             self.recording_ends = None;
         } else if self.recording_ends.is_none() {
             let (log, stop) = (Arc::clone(&self.log), CancellationToken::new());
-            tokio::spawn(progress::keep_ends(log, self.kafka.partitions, self.stores.clone(), stop.clone()));
+            tokio::spawn(progress::record_end_offsets(
+                log,
+                self.kafka.partitions,
+                self.stores.clone(),
+                stop.clone(),
+            ));
             self.recording_ends = Some(stop.drop_guard());
         }
         self.partitions = Some(partitions);
@@ -175,7 +180,7 @@ mod tests {
             "postgres://a:b@db:5432/usher",
             "postgres://db:5432/usher?password=c",
         ] {
-            assert_eq!(location(url), "db:5432/usher");
+            assert_eq!(url_without_credentials(url), "db:5432/usher");
         }
     }
 }

@@ -12,26 +12,26 @@ use usher_reach::database::Database;
 use usher_runtime::RoleError;
 
 /// How often the servers are asked.
-const ASK_EVERY: Duration = Duration::from_secs(10);
+const CHECK_INTERVAL: Duration = Duration::from_secs(10);
 
-const POOLER: &str = "Postgres is behind a pooler in transaction mode, where one client could execute \
+const TRANSACTION_POOLER_MESSAGE: &str = "Postgres is behind a pooler in transaction mode, where one client could execute \
      another's statements: use session pooling (PgBouncer: `pool_mode = session`, and a restart), or \
      connect to Postgres directly";
 
 /// Says, from now on, when Redis runs in a mode that harms views. The process
 /// stays ready: what can be served still is.
 pub(crate) fn watch_redis(queues: RedisQueues, readiness: Readiness, stop: CancellationToken) {
-    let asked = queues.clone();
+    let policy_queues = queues.clone();
     let policy = move || {
-        let queues = asked.clone();
-        async move { queues.evicts().await.map(|policy| policy.as_deref().map(eviction)) }
+        let queues = policy_queues.clone();
+        async move { queues.unsafe_eviction_policy().await.map(|policy| policy.as_deref().map(eviction_message)) }
     };
-    watch("redis-memory", Readiness::set_in_part, readiness.clone(), stop.clone(), policy);
+    watch("redis-memory", Readiness::set_degraded, readiness.clone(), stop.clone(), policy);
     let shards = move || {
         let queues = queues.clone();
-        async move { queues.shards().await.map(|shards| (shards > 1).then(|| sharded(shards))) }
+        async move { queues.shard_count().await.map(|shards| (shards > 1).then(|| sharding_message(shards))) }
     };
-    watch("redis-shards", Readiness::set_in_part, readiness, stop, shards);
+    watch("redis-shards", Readiness::set_degraded, readiness, stop, shards);
 }
 
 /// Says, from now on, when a pooler gives each transaction another session. The
@@ -39,30 +39,34 @@ pub(crate) fn watch_redis(queues: RedisQueues, readiness: Readiness, stop: Cance
 pub(crate) fn watch_pooler(database: Database, readiness: Readiness, stop: CancellationToken) {
     let sessions = move || {
         let database = database.clone();
-        async move { shares_sessions(&database).await.map(|shared| shared.then(|| POOLER.to_owned())) }
+        async move {
+            shares_sessions(&database)
+                .await
+                .map(|shared| shared.then(|| TRANSACTION_POOLER_MESSAGE.to_owned()))
+        }
     };
-    let close = |readiness: &Readiness, part, fault| readiness.set(part, Err(fault));
-    watch("postgres-pooler", close, readiness, stop, sessions);
+    let set_unready = |readiness: &Readiness, part, fault| readiness.set(part, Err(fault));
+    watch("postgres-pooler", set_unready, readiness, stop, sessions);
 }
 
 /// Refuses a pooler that gives each transaction another session: a lock that is
 /// taken over it may stay for good.
 pub(crate) async fn refuse_shared_sessions(database: &Database) -> Result<(), RoleError> {
     match shares_sessions(database).await {
-        Ok(true) => Err(RoleError::Other(POOLER.to_owned())),
+        Ok(true) => Err(RoleError::Other(TRANSACTION_POOLER_MESSAGE.to_owned())),
         // What keeps us from asking is told better by what comes next.
         Ok(false) | Err(_) => Ok(()),
     }
 }
 
-fn eviction(policy: &str) -> String {
+fn eviction_message(policy: &str) -> String {
     format!(
         "Redis evicts keys, including queue views, when its memory is full (maxmemory-policy is {policy}): \
          `CONFIG SET maxmemory-policy noeviction`"
     )
 }
 
-fn sharded(shards: u32) -> String {
+fn sharding_message(shards: u32) -> String {
     format!(
         "Redis is a cluster of {shards} shards, which is not supported: set redis.url to a server that has \
          all keys, a primary with or without replicas"
@@ -74,31 +78,31 @@ fn sharded(shards: u32) -> String {
 /// may ask it this.
 fn watch<F, E>(
     part: &'static str,
-    tell: fn(&Readiness, &'static str, String),
+    report: fn(&Readiness, &'static str, String),
     readiness: Readiness,
     stop: CancellationToken,
-    ask: impl Fn() -> F + Send + 'static,
+    check: impl Fn() -> F + Send + 'static,
 ) where
     F: Future<Output = Result<Option<String>, E>> + Send,
     E: Send,
 {
     tokio::spawn(stop.run_until_cancelled_owned(async move {
-        let mut known = None;
+        let mut previous = None;
         loop {
-            if let Ok(fault) = ask().await {
+            if let Ok(fault) = check().await {
                 match &fault {
-                    Some(fault) => tell(&readiness, part, fault.clone()),
+                    Some(fault) => report(&readiness, part, fault.clone()),
                     None => readiness.set(part, Ok(())),
                 }
-                if fault != known {
+                if fault != previous {
                     match &fault {
                         Some(fault) => warn!("{fault}"),
                         None => info!(part, "component is healthy"),
                     }
-                    known = fault;
+                    previous = fault;
                 }
             }
-            tokio::time::sleep(ASK_EVERY).await;
+            tokio::time::sleep(CHECK_INTERVAL).await;
         }
     }));
 }

@@ -15,7 +15,7 @@ use tokio::runtime::Handle;
 use tokio::sync::{Mutex, mpsc};
 use tokio_util::sync::CancellationToken;
 use tracing::{info, warn};
-use usher_backup::extract::{Chunk, Extraction, Header, WriteError};
+use usher_backup::extract::{Chunk, ExtractWriter, Header, WriteError};
 use usher_config::Config;
 use usher_events::ids::OpeningId;
 use usher_http::auth::{Keys, Right};
@@ -31,7 +31,7 @@ use utoipa::openapi::schema::{KnownFormat, ObjectBuilder, Schema, SchemaFormat, 
 use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 
-use super::Nothing;
+use super::NoParams;
 
 /// After each chunk the extraction pauses this many times as long as it worked, so it takes at most
 /// a quarter of a core. A low thread priority would stall the writer whenever they share a lock.
@@ -50,12 +50,12 @@ pub(in crate::roles) struct ExtractLog {
 }
 
 #[derive(Clone)]
-struct Extracts {
+struct ExtractsState {
     keys: Keys,
     log: Option<ExtractLog>,
     partitions: u32,
     pass_over: Vec<(Partition, Offset)>,
-    turn: Arc<Mutex<()>>,
+    extract_lock: Arc<Mutex<()>>,
     stop: CancellationToken,
 }
 
@@ -66,8 +66,8 @@ pub(super) fn routes(
     stop: CancellationToken,
 ) -> OpenApiRouter {
     let pass_over = config.writer.pass_over.iter().map(|at| (at.partition, at.offset)).collect();
-    let (partitions, turn) = (config.log.partitions, Arc::default());
-    let state = Extracts { keys, log, partitions, pass_over, turn, stop };
+    let (partitions, extract_lock) = (config.log.partitions, Arc::default());
+    let state = ExtractsState { keys, log, partitions, pass_over, extract_lock, stop };
     OpenApiRouter::new().routes(routes!(download_extract)).with_state(state)
 }
 
@@ -101,16 +101,16 @@ impl utoipa::ToSchema for ExtractFile {}
     )
 )]
 async fn download_extract(
-    State(state): State<Extracts>,
+    State(state): State<ExtractsState>,
     Path(opening): Path<OpeningId>,
-    _: Query<Nothing>,
+    _: Query<NoParams>,
     headers: HeaderMap,
 ) -> Result<Response, Problem> {
-    let Extracts { keys, log, partitions, pass_over, turn, stop } = state;
-    let by = Arc::clone(keys.caller(&headers)?.with(Right::Manage, Some(&opening))?);
+    let ExtractsState { keys, log, partitions, pass_over, extract_lock, stop } = state;
+    let by = Arc::clone(keys.caller(&headers)?.authorize(Right::Manage, Some(&opening))?);
     let ExtractLog { log, receipts } =
         log.ok_or_else(|| Problem::not_found("only `serve` and `command` make extracts"))?;
-    let turn = turn.try_lock_owned().map_err(|_| {
+    let extract_lock = extract_lock.try_lock_owned().map_err(|_| {
         Problem::new(StatusCode::CONFLICT, "extract-running", "Another extract is being downloaded")
             .detail("try again when it has finished")
     })?;
@@ -119,7 +119,7 @@ async fn download_extract(
     let receipt_keys = receipts.as_deref().map(public_keys).transpose()?.unwrap_or_default();
     let header = Header::new(opening.clone(), partitions, receipt_keys);
     let source = LogSource::new(log, [(header.partition(), 0)]);
-    let extraction = Extraction::new(header, None, pass_over).map_err(Problem::internal)?;
+    let extraction = ExtractWriter::new(header, None, pass_over).map_err(Problem::internal)?;
 
     let (sender, mut receiver) = mpsc::channel(1);
     let runtime = Handle::current();
@@ -136,7 +136,7 @@ async fn download_extract(
                 warn!(%opening, ?problem, "the extract was not completed");
             }
             // A client that has the whole file may ask for the next one at once.
-            drop(turn);
+            drop(extract_lock);
             drop(stop.run_until_cancelled(sender.send_timeout(last, SEND_TIMEOUT)).await);
         })
     });
@@ -162,12 +162,12 @@ async fn download_extract(
 
 /// Sends every chunk but the last, which it returns.
 async fn send_chunks(
-    mut extraction: Extraction,
+    mut extraction: ExtractWriter,
     mut source: LogSource,
     sender: &mpsc::Sender<Result<Chunk, Problem>>,
 ) -> Result<Chunk, Problem> {
     loop {
-        let began = Instant::now();
+        let started = Instant::now();
         let chunk = extraction.next_chunk(&mut source).await.map_err(|error| match error {
             WriteError::UnknownOpening(_) => {
                 Problem::new(StatusCode::NOT_FOUND, "unknown-opening", "Opening not found")
@@ -177,7 +177,7 @@ async fn send_chunks(
         if chunk.trailer.is_some() {
             return Ok(chunk);
         }
-        let pause = (began.elapsed() * PAUSE_FACTOR).min(MAX_PAUSE);
+        let pause = (started.elapsed() * PAUSE_FACTOR).min(MAX_PAUSE);
         let sent = sender.send_timeout(Ok(chunk), SEND_TIMEOUT).await;
         sent.map_err(|_| unavailable("the client stopped reading"))?;
         tokio::time::sleep(pause).await;

@@ -12,23 +12,23 @@ use tracing::{info, warn};
 use usher_events::event::KeyAction;
 use usher_events::ids::OpeningId;
 use usher_http::auth::{self, KeyConfig, KeyKind, Keys, Right};
-use usher_http::body::{Path, Query, SMALL};
+use usher_http::body::{Path, Query, SMALL_LIMIT_BYTES};
 use usher_http::problem::Problem;
-use usher_keys::{Act, Register, Registrar};
+use usher_keys::{KeyAuditEntry, KeyRegister, Registrar};
 use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 
-use super::{Nothing, body_of};
+use super::{NoParams, read_json_body};
 
-const MOST_PREFIXES: usize = 20;
+const MAX_PREFIXES: usize = 20;
 const MAX_ACTIVE: usize = 500;
 /// Revoked keys are never forgotten, so they need a bound too.
 const MAX_CREATED: usize = 10_000;
 
 pub(super) fn routes(registrar: Arc<Registrar>) -> OpenApiRouter {
     OpenApiRouter::new()
-        .routes(routes!(list_keys, make_key))
-        .routes(routes!(withdraw_key))
+        .routes(routes!(list_keys, create_key))
+        .routes(routes!(revoke_key))
         .with_state(registrar)
 }
 
@@ -42,9 +42,9 @@ struct KeyDocument {
     prefixes: Vec<String>,
     /// Null if the key is defined in the settings.
     #[schema(required = true)]
-    made: Option<Act>,
+    made: Option<KeyAuditEntry>,
     #[schema(required = true)]
-    withdrawn: Option<Act>,
+    withdrawn: Option<KeyAuditEntry>,
 }
 
 /// Keys from the settings, followed by keys created through the API.
@@ -53,14 +53,14 @@ struct KeysDocument {
     keys: Vec<KeyDocument>,
 }
 
-fn caller(keys: &Keys, headers: &HeaderMap) -> Result<KeyConfig, Problem> {
+fn authorize_key_manager(keys: &Keys, headers: &HeaderMap) -> Result<KeyConfig, Problem> {
     let caller = keys.caller(headers)?;
-    caller.with(Right::Keys, None)?;
+    caller.authorize(Right::Keys, None)?;
     Ok(caller.staff()?.config().clone())
 }
 
 /// Refuses a key that another instance revoked a moment ago: it must not create a successor.
-fn ensure_valid(register: &Register, key: &KeyConfig) -> Result<(), Problem> {
+fn ensure_valid(register: &KeyRegister, key: &KeyConfig) -> Result<(), Problem> {
     if register.revoked().contains_key(&key.sha256) {
         Err(Problem::unauthorized("this key was revoked"))
     } else {
@@ -68,14 +68,17 @@ fn ensure_valid(register: &Register, key: &KeyConfig) -> Result<(), Problem> {
     }
 }
 
-fn all<'a>(register: &'a Register, keys: &Keys) -> impl Iterator<Item = (KeyConfig, Option<&'a Act>)> {
+fn all_keys<'a>(
+    register: &'a KeyRegister,
+    keys: &Keys,
+) -> impl Iterator<Item = (KeyConfig, Option<&'a KeyAuditEntry>)> {
     let configured = keys.configured().into_iter().map(|key| (key.config().clone(), None));
     configured.chain(register.created().into_iter().map(|(key, act)| (key, Some(act))))
 }
 
-fn listed(register: &Register, keys: &Keys) -> KeysDocument {
+fn keys_document(register: &KeyRegister, keys: &Keys) -> KeysDocument {
     let revoked = register.revoked();
-    let listed = all(register, keys).map(|(key, made)| KeyDocument {
+    let listed = all_keys(register, keys).map(|(key, made)| KeyDocument {
         may: key.rights().collect(),
         made: made.cloned(),
         withdrawn: revoked.get(&key.sha256).copied().cloned(),
@@ -86,10 +89,10 @@ fn listed(register: &Register, keys: &Keys) -> KeysDocument {
     KeysDocument { keys: listed.collect() }
 }
 
-fn create(register: &mut Register, key: KeyConfig, keys: &Keys, by: &KeyConfig) -> Result<(), Problem> {
+fn create(register: &mut KeyRegister, key: KeyConfig, keys: &Keys, by: &KeyConfig) -> Result<(), Problem> {
     ensure_valid(register, by)?;
     // The log knows staff by these names alone.
-    if all(register, keys).any(|(known, _)| known.name == key.name) {
+    if all_keys(register, keys).any(|(known, _)| known.name == key.name) {
         return Err(Problem::new(StatusCode::CONFLICT, "name-taken", "Key name already used"));
     }
     let (created, revoked) = (register.created(), register.revoked());
@@ -108,14 +111,14 @@ fn create(register: &mut Register, key: KeyConfig, keys: &Keys, by: &KeyConfig) 
 }
 
 /// Revokes every key of this name: the settings may have several.
-fn revoke(register: &mut Register, name: &str, keys: &Keys, by: &KeyConfig) -> Result<(), Problem> {
+fn revoke(register: &mut KeyRegister, name: &str, keys: &Keys, by: &KeyConfig) -> Result<(), Problem> {
     ensure_valid(register, by)?;
     if name == by.name {
         let problem = Problem::new(StatusCode::CONFLICT, "own-key", "A key cannot revoke itself");
         return Err(problem.detail("create another operator key, and revoke this one with it"));
     }
     let named: Vec<_> =
-        all(register, keys).filter(|(key, _)| key.name == name).map(|(key, _)| key.sha256).collect();
+        all_keys(register, keys).filter(|(key, _)| key.name == name).map(|(key, _)| key.sha256).collect();
     if named.is_empty() {
         return Err(Problem::not_found("there is no such key"));
     }
@@ -138,11 +141,11 @@ fn revoke(register: &mut Register, name: &str, keys: &Keys, by: &KeyConfig) -> R
 )]
 async fn list_keys(
     State(state): State<Arc<Registrar>>,
-    _: Query<Nothing>,
+    _: Query<NoParams>,
     headers: HeaderMap,
 ) -> Result<Json<KeysDocument>, Problem> {
-    caller(&state.keys, &headers)?;
-    Ok(Json(listed(&state.sync().await?, &state.keys)))
+    authorize_key_manager(&state.keys, &headers)?;
+    Ok(Json(keys_document(&state.sync().await?, &state.keys)))
 }
 
 /// An API key to create.
@@ -161,7 +164,8 @@ struct KeyBody {
 
 /// A new key.
 #[derive(Serialize, utoipa::ToSchema)]
-struct MadeKeyDocument {
+#[schema(as = MadeKeyDocument)]
+struct CreatedKeyDocument {
     name: String,
     /// Shown only once. Only its hash is stored.
     key: String,
@@ -169,26 +173,26 @@ struct MadeKeyDocument {
 
 /// Create an API key. If the response is lost, revoke the key and create another.
 #[utoipa::path(
-    post, path = "/v1/keys", tag = "keys",
+    post, path = "/v1/keys", operation_id = "make_key", tag = "keys",
     security(("operator" = [])),
     request_body = KeyBody,
     responses(
-        (status = 201, description = "Created; other instances accept it after two seconds", body = MadeKeyDocument),
+        (status = 201, description = "Created; other instances accept it after two seconds", body = CreatedKeyDocument),
         (status = 409, description = "Problem `name-taken`, `too-many-keys` or `keys-not-kept`"),
         (status = 503, description = "Problem `keys-unavailable`")
     )
 )]
-async fn make_key(
+async fn create_key(
     State(state): State<Arc<Registrar>>,
-    _: Query<Nothing>,
+    _: Query<NoParams>,
     request: Request,
 ) -> Result<Response, Problem> {
-    let by = caller(&state.keys, request.headers())?;
-    let KeyBody { name, role, prefixes } = body_of::<_, SMALL>(request).await?;
-    if prefixes.len() > MOST_PREFIXES {
-        return Err(Problem::invalid("prefixes", format!("expected at most {MOST_PREFIXES}")));
+    let by = authorize_key_manager(&state.keys, request.headers())?;
+    let KeyBody { name, role, prefixes } = read_json_body::<_, SMALL_LIMIT_BYTES>(request).await?;
+    if prefixes.len() > MAX_PREFIXES {
+        return Err(Problem::invalid("prefixes", format!("expected at most {MAX_PREFIXES}")));
     }
-    let (key, config) = auth::mint_key(&name, role);
+    let (key, config) = auth::generate_key(&name, role);
     let config = KeyConfig { prefixes: prefixes.iter().map(ToString::to_string).collect(), ..config };
     Keys::new(vec![config.clone()]).map_err(|error| Problem::invalid("name", error.to_string()))?;
     state.change(|register| create(register, config, &state.keys, &by)).await?;
@@ -197,13 +201,13 @@ async fn make_key(
         warn!(name, %error, "the new key will be logged later");
     }
     info!(name, role = role.name(), by = by.name, "created an API key");
-    let made = MadeKeyDocument { name, key: key.expose_secret().to_owned() };
+    let made = CreatedKeyDocument { name, key: key.expose_secret().to_owned() };
     Ok((StatusCode::CREATED, [(header::CACHE_CONTROL, "no-store")], Json(made)).into_response())
 }
 
 /// Permanently revoke an API key, including one from the settings. Safe to retry.
 #[utoipa::path(
-    delete, path = "/v1/keys/{name}", tag = "keys",
+    delete, path = "/v1/keys/{name}", operation_id = "withdraw_key", tag = "keys",
     security(("operator" = [])),
     params(("name" = String, Path)),
     responses(
@@ -213,15 +217,15 @@ async fn make_key(
         (status = 503, description = "Problem `keys-unavailable`")
     )
 )]
-async fn withdraw_key(
+async fn revoke_key(
     State(state): State<Arc<Registrar>>,
     Path(name): Path<String>,
-    _: Query<Nothing>,
+    _: Query<NoParams>,
     headers: HeaderMap,
 ) -> Result<Json<KeysDocument>, Problem> {
-    let by = caller(&state.keys, &headers)?;
+    let by = authorize_key_manager(&state.keys, &headers)?;
     let register = state.change(|register| revoke(register, &name, &state.keys, &by)).await?;
     info!(name, by = by.name, "revoked an API key");
     state.flush().await?;
-    Ok(Json(listed(&register, &state.keys)))
+    Ok(Json(keys_document(&register, &state.keys)))
 }

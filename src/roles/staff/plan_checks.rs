@@ -10,24 +10,26 @@ use base64::engine::general_purpose::STANDARD;
 use serde::Deserialize;
 use tokio::sync::Mutex;
 use usher_http::auth::{Keys, Right};
-use usher_http::body::{LARGE, Query};
+use usher_http::body::{LARGE_LIMIT_BYTES, Query};
 use usher_http::problem::Problem;
-use usher_import::files::Understood;
-use usher_import::prices::{Decimal, HallMapping, Hints, Mapping, Unit};
+use usher_import::files::ImportResult;
+use usher_import::prices::{Decimal, HallMapping, PriceHints, TableMapping, Unit};
 use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 
-use super::{Nothing, body_of};
+use super::{NoParams, read_json_body};
 
 #[derive(Clone)]
-struct Checks {
+struct PlanChecksState {
     keys: Keys,
     /// One at a time: a large plan takes memory that a sale may need.
-    turn: Arc<Mutex<()>>,
+    check_lock: Arc<Mutex<()>>,
 }
 
 pub(super) fn routes(keys: Keys) -> OpenApiRouter {
-    OpenApiRouter::new().routes(routes!(check_plan)).with_state(Checks { keys, turn: Arc::default() })
+    OpenApiRouter::new()
+        .routes(routes!(check_plan))
+        .with_state(PlanChecksState { keys, check_lock: Arc::default() })
 }
 
 /// The unmodified files to validate.
@@ -64,18 +66,18 @@ struct PlanCheckBody {
     post, path = "/v1/plan-checks", tag = "console",
     security(("operator" = [])),
     request_body = PlanCheckBody,
-    responses((status = 200, description = "Checked; the files are valid if `faults` is empty", body = Understood))
+    responses((status = 200, description = "Checked; the files are valid if `faults` is empty", body = ImportResult))
 )]
 async fn check_plan(
-    State(checks): State<Checks>,
-    _: Query<Nothing>,
+    State(checks): State<PlanChecksState>,
+    _: Query<NoParams>,
     request: Request,
 ) -> Result<Response, Problem> {
-    checks.keys.caller(request.headers())?.with(Right::Manage, None)?;
-    let turn = checks.turn.lock_owned().await;
-    let body: PlanCheckBody = body_of::<_, LARGE>(request).await?;
-    let hints = Hints { currency: body.currency, decimal: body.decimal };
-    let mapping = Mapping {
+    checks.keys.caller(request.headers())?.authorize(Right::Manage, None)?;
+    let check_guard = checks.check_lock.lock_owned().await;
+    let body: PlanCheckBody = read_json_body::<_, LARGE_LIMIT_BYTES>(request).await?;
+    let hints = PriceHints { currency: body.currency, decimal: body.decimal };
+    let mapping = TableMapping {
         hall: HallMapping {
             hall_name: body.hall_name,
             plan_sheet: body.plan_sheet,
@@ -89,12 +91,12 @@ async fn check_plan(
     };
     let (plan, prices) = (body.plan, body.prices);
     let checking = tokio::task::spawn_blocking(move || {
-        let _turn = turn;
+        let _check_guard = check_guard;
         let bytes =
             |field, text| STANDARD.decode(text).map_err(|_| Problem::invalid(field, "expected base64"));
         let (plan, prices) =
             (bytes("plan", plan)?, prices.map(|prices| bytes("prices", prices)).transpose()?);
-        Ok(Json(Understood::mapped(plan, prices.as_deref(), &hints, &mapping)).into_response())
+        Ok(Json(ImportResult::with_mapping(plan, prices.as_deref(), &hints, &mapping)).into_response())
     });
     checking.await.map_err(Problem::internal)?
 }

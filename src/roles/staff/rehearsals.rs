@@ -24,38 +24,38 @@ use tokio::sync::{Mutex, mpsc};
 use tokio_util::sync::CancellationToken;
 use tracing::{debug, info};
 use usher_http::auth::{Keys, Right};
-use usher_http::body::{LARGE, Query};
+use usher_http::body::{LARGE_LIMIT_BYTES, Query};
 use usher_http::problem::Problem;
-use usher_rehearsal::draft::Draft;
+use usher_rehearsal::draft::DraftOpening;
 use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 
-use super::{Nothing, body_of};
+use super::{NoParams, read_json_body};
 
-const MOST_VISITORS: u32 = 5_000;
-const MOST_SEATS: u32 = 100_000;
-const MOST_SECONDS: u32 = 600;
+const MAX_VISITORS: u32 = 5_000;
+const MAX_SEATS: u32 = 100_000;
+const MAX_SECONDS: u32 = 600;
 /// How long setting up and judging may take, beside the play.
-const AROUND: Duration = Duration::from_secs(240);
+const SETUP_AND_AUDIT_TIMEOUT: Duration = Duration::from_secs(240);
 /// After so long a silence an empty line is sent, or proxies give up.
-const SILENCE: Duration = Duration::from_secs(10);
+const KEEPALIVE_INTERVAL: Duration = Duration::from_secs(10);
 /// Where a sale wants the same core, the rehearsal gets a tenth of it.
 const NICENESS: i32 = 10;
 
 #[derive(Clone)]
-struct Rehearsals {
+struct RehearsalState {
     keys: Keys,
     /// The only place to write in a container.
-    data: PathBuf,
-    turn: Arc<Mutex<()>>,
+    data_dir: PathBuf,
+    run_lock: Arc<Mutex<()>>,
     stop: CancellationToken,
 }
 
 pub(super) fn routes(keys: Keys, data: PathBuf, stop: CancellationToken) -> OpenApiRouter {
-    OpenApiRouter::new().routes(routes!(rehearse)).with_state(Rehearsals {
+    OpenApiRouter::new().routes(routes!(rehearse)).with_state(RehearsalState {
         keys,
-        data,
-        turn: Arc::default(),
+        data_dir: data,
+        run_lock: Arc::default(),
         stop,
     })
 }
@@ -88,47 +88,49 @@ struct RehearsalBody {
     )
 )]
 async fn rehearse(
-    State(state): State<Rehearsals>,
-    _: Query<Nothing>,
+    State(state): State<RehearsalState>,
+    _: Query<NoParams>,
     request: Request,
 ) -> Result<Response, Problem> {
-    let Rehearsals { keys, data, turn, stop } = state;
-    let by = Arc::clone(keys.caller(request.headers())?.with(Right::Manage, None)?);
-    let body: RehearsalBody = body_of::<_, LARGE>(request).await?;
-    let visitors = within("visitors", body.visitors.unwrap_or(200), 1, MOST_VISITORS)?;
-    let seconds = within("seconds", body.seconds.unwrap_or(60), 5, MOST_SECONDS)?;
+    let RehearsalState { keys, data_dir: data, run_lock: turn, stop } = state;
+    let by = Arc::clone(keys.caller(request.headers())?.authorize(Right::Manage, None)?);
+    let body: RehearsalBody = read_json_body::<_, LARGE_LIMIT_BYTES>(request).await?;
+    let visitors = require_in_range("visitors", body.visitors.unwrap_or(200), 1, MAX_VISITORS)?;
+    let seconds = require_in_range("seconds", body.seconds.unwrap_or(60), 5, MAX_SECONDS)?;
     let turn = turn.try_lock_owned().map_err(|_| {
         Problem::new(StatusCode::CONFLICT, "rehearsal-running", "Another rehearsal is running")
     })?;
     let starting = tokio::task::spawn_blocking(move || {
-        let draft = Draft::parse(body.opening.get()).map_err(|why| Problem::invalid("opening", why))?;
-        if draft.seats > MOST_SEATS {
+        let draft =
+            DraftOpening::parse(body.opening.get()).map_err(|why| Problem::invalid("opening", why))?;
+        if draft.seats > MAX_SEATS {
             let why =
-                format!("for more than {MOST_SEATS} seats, run `usher rehearse --draft` on another machine");
+                format!("for more than {MAX_SEATS} seats, run `usher rehearse --draft` on another machine");
             return Err(Problem::invalid("opening", why));
         }
-        Play::start(&data, body.opening.get(), visitors, seconds).map_err(|error| {
+        RehearsalProcess::start(&data, body.opening.get(), visitors, seconds).map_err(|error| {
             Problem::unavailable("rehearsal-unavailable", format!("it cannot be started here: {error}"))
         })
     });
-    let mut play = starting.await.map_err(Problem::internal)??;
+    let mut rehearsal = starting.await.map_err(Problem::internal)??;
     info!(%by, visitors, seconds, "starting a rehearsal");
-    let (tell, mut told) = mpsc::channel(16);
+    let (sender, mut receiver) = mpsc::channel(16);
     tokio::spawn(async move {
         let failed = |why: &str| json!({"failed": why}).to_string();
         let last = tokio::select! {
-            last = play.follow(&tell) => last.unwrap_or_else(|| failed("its process ended without a verdict")),
-            () = tokio::time::sleep(AROUND + Duration::from_secs(seconds.into())) => failed("it took too long"),
+            last = rehearsal.forward_progress(&sender) => last.unwrap_or_else(|| failed("its process ended without a verdict")),
+            () = tokio::time::sleep(SETUP_AND_AUDIT_TIMEOUT + Duration::from_secs(seconds.into())) => failed("it took too long"),
             () = stop.cancelled() => failed("this instance is stopping"),
-            () = tell.closed() => String::new(),
+            () = sender.closed() => String::new(),
         };
         // Who has the verdict may begin the next one.
-        play.end().await;
+        rehearsal.kill_and_wait().await;
         drop(turn);
-        drop(tell.send_timeout(last, SILENCE).await);
+        drop(sender.send_timeout(last, KEEPALIVE_INTERVAL).await);
     });
     let ended = |line: String| Ok::<_, Infallible>(line + "\n");
-    let lines = futures::stream::poll_fn(move |context| told.poll_recv(context).map(|line| line.map(ended)));
+    let lines =
+        futures::stream::poll_fn(move |context| receiver.poll_recv(context).map(|line| line.map(ended)));
     let headers = [
         ("content-type", "application/x-ndjson"),
         ("cache-control", "no-store"),
@@ -137,18 +139,18 @@ async fn rehearse(
     Ok((headers, Body::from_stream(lines)).into_response())
 }
 
-fn within(field: &str, value: u32, least: u32, most: u32) -> Result<u32, Problem> {
-    let fitting = Some(value).filter(|value| (least..=most).contains(value));
-    fitting.ok_or_else(|| Problem::invalid(field, format!("expected {least} to {most}")))
+fn require_in_range(field: &str, value: u32, min: u32, max: u32) -> Result<u32, Problem> {
+    let fitting = Some(value).filter(|value| (min..=max).contains(value));
+    fitting.ok_or_else(|| Problem::invalid(field, format!("expected {min} to {max}")))
 }
 
 /// `usher rehearse` and the usher that it starts, as one group of processes.
-struct Play {
+struct RehearsalProcess {
     child: Child,
     _files: TempDir,
 }
 
-impl Play {
+impl RehearsalProcess {
     fn start(data: &Path, draft: &str, visitors: u32, seconds: u32) -> io::Result<Self> {
         let name = "usher-rehearsal-";
         let files = TempDir::with_prefix(name).or_else(|_| TempDir::with_prefix_in(name, data))?;
@@ -168,26 +170,26 @@ impl Play {
             .stderr(Stdio::null())
             .process_group(0)
             .spawn()?;
-        let play = Self { child, _files: files };
-        if let Some(group) = play.group() {
+        let rehearsal = Self { child, _files: files };
+        if let Some(group) = rehearsal.process_group() {
             // Where memory runs out, the system shall end these and not the sale.
             let marked = std::fs::write(format!("/proc/{}/oom_score_adj", group.as_raw_nonzero()), "1000");
             let lowered = setpriority_pgrp(Some(group), NICENESS);
             debug!(?marked, ?lowered, "lowering the rehearsal's priority");
         }
-        Ok(play)
+        Ok(rehearsal)
     }
 
     /// None once it was waited for, when the number may be another's.
-    fn group(&self) -> Option<Pid> {
+    fn process_group(&self) -> Option<Pid> {
         Pid::from_raw(self.child.id()?.try_into().ok()?)
     }
 
     /// Tells its progress; the line that ends it.
-    async fn follow(&mut self, tell: &mpsc::Sender<String>) -> Option<String> {
+    async fn forward_progress(&mut self, sender: &mpsc::Sender<String>) -> Option<String> {
         let mut lines = BufReader::new(self.child.stdout.take()?).lines();
         loop {
-            let line = match tokio::time::timeout(SILENCE, lines.next_line()).await {
+            let line = match tokio::time::timeout(KEEPALIVE_INTERVAL, lines.next_line()).await {
                 Ok(line) => line.ok()??,
                 Err(_) => String::new(),
             };
@@ -195,23 +197,23 @@ impl Play {
                 return Some(line);
             }
             // A slow reader misses some, and holds nothing up.
-            drop(tell.try_send(line));
+            drop(sender.try_send(line));
         }
     }
 
     fn kill(&self) {
-        if let Some(Err(error)) = self.group().map(|group| kill_process_group(group, Signal::KILL)) {
+        if let Some(Err(error)) = self.process_group().map(|group| kill_process_group(group, Signal::KILL)) {
             debug!(%error, "the rehearsal had already exited");
         }
     }
 
-    async fn end(mut self) {
+    async fn kill_and_wait(mut self) {
         self.kill();
         drop(self.child.wait().await);
     }
 }
 
-impl Drop for Play {
+impl Drop for RehearsalProcess {
     fn drop(&mut self) {
         self.kill();
     }

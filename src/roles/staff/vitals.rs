@@ -18,35 +18,35 @@ use usher_http::body::Query;
 use usher_http::problem::Problem;
 use usher_http::server::Readiness;
 use usher_keys::KeyStore;
-use usher_runtime::listener::Surroundings;
+use usher_runtime::listener::ServerLayers;
 use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 use uuid::Uuid;
 
-use super::{Nothing, Staff};
+use super::{NoParams, StaffRoutes};
 use crate::roles::health::DEFERRED_PART;
 
-const COUNT_EVERY: Duration = Duration::from_secs(2);
+const SAMPLE_INTERVAL: Duration = Duration::from_secs(2);
 /// Half a minute of them.
-const COUNTS: usize = 16;
+const WINDOW_SAMPLES: usize = 16;
 /// How long the database may take to tell the time.
-const TIME_WITHIN: Duration = Duration::from_millis(500);
+const CLOCK_QUERY_TIMEOUT: Duration = Duration::from_millis(500);
 
 /// What was counted since the start.
 #[derive(Debug, Default)]
-struct Count {
+struct RequestSample {
     /// When, since the start.
     at: Duration,
     requests: u64,
     errors: u64,
     /// How many requests took at most so long.
-    within: BTreeMap<Duration, u64>,
+    latency_buckets: BTreeMap<Duration, u64>,
     behind_proxy: Option<(IpAddr, u64)>,
 }
 
-impl Count {
+impl RequestSample {
     /// The requests to the interface: health checks and files say nothing of a sale.
-    fn of(metrics: &str) -> Self {
+    fn from_metrics(metrics: &str) -> Self {
         let mut count = Self::default();
         let buckets = metrics.lines().filter_map(|line| {
             let (labels, requests) =
@@ -56,7 +56,7 @@ impl Count {
         });
         for (labels, seconds, requests) in buckets.filter(|(labels, ..)| labels.contains("route=\"/v1/")) {
             if let Ok(bound) = Duration::try_from_secs_f64(seconds) {
-                *count.within.entry(bound).or_default() += requests;
+                *count.latency_buckets.entry(bound).or_default() += requests;
             } else {
                 count.requests += requests;
                 count.errors += if labels.contains("status=\"5") { requests } else { 0 };
@@ -66,22 +66,23 @@ impl Count {
     }
 
     #[allow(clippy::cast_precision_loss, reason = "millions")]
-    fn since(&self, then: &Self) -> Traffic {
-        let over_s = self.at.saturating_sub(then.at).max(COUNT_EVERY).as_secs_f64();
-        let requests = self.requests.saturating_sub(then.requests);
+    fn traffic_since(&self, earlier: &Self) -> Traffic {
+        let over_s = self.at.saturating_sub(earlier.at).max(SAMPLE_INTERVAL).as_secs_f64();
+        let requests = self.requests.saturating_sub(earlier.requests);
         let has_nearly_all = |(bound, count): &(&Duration, &u64)| {
-            count.saturating_sub(then.within.get(bound).copied().unwrap_or(0)) * 100 >= requests * 99
+            count.saturating_sub(earlier.latency_buckets.get(bound).copied().unwrap_or(0)) * 100
+                >= requests * 99
         };
-        let p99 = self.within.iter().find(has_nearly_all).or(self.within.last_key_value());
-        let before = then.behind_proxy.map_or(0, |(_, refused)| refused);
+        let p99 = self.latency_buckets.iter().find(has_nearly_all).or(self.latency_buckets.last_key_value());
+        let before = earlier.behind_proxy.map_or(0, |(_, refused)| refused);
         let proxy = self.behind_proxy.filter(|(_, refused)| *refused > before);
         Traffic {
             over_s,
             requests_per_s: requests as f64 / over_s,
-            errors_per_s: self.errors.saturating_sub(then.errors) as f64 / over_s,
+            errors_per_s: self.errors.saturating_sub(earlier.errors) as f64 / over_s,
             p99_ms: p99.filter(|_| requests > 0).map(|(bound, _)| bound.as_secs_f64() * 1_000.0),
             proxy: proxy
-                .map(|(address, all)| HidingProxy { address: address.to_string(), refused: all - before }),
+                .map(|(address, all)| SuspectedProxy { address: address.to_string(), refused: all - before }),
         }
     }
 }
@@ -98,12 +99,13 @@ struct Traffic {
     #[schema(required = true)]
     p99_ms: Option<f64>,
     #[schema(required = true)]
-    proxy: Option<HidingProxy>,
+    proxy: Option<SuspectedProxy>,
 }
 
 /// Joins were rate limited because they share the address of a suspected proxy. See `limits.trusted_proxies`.
 #[derive(Debug, Clone, Serialize, utoipa::ToSchema)]
-struct HidingProxy {
+#[schema(as = HidingProxy)]
+struct SuspectedProxy {
     address: String,
     refused: u64,
 }
@@ -126,7 +128,7 @@ struct VitalsDocument {
     unwell: Vec<&'static str>,
 }
 
-struct Vitals {
+struct VitalsState {
     instance: Uuid,
     role: &'static str,
     keys: Keys,
@@ -135,37 +137,42 @@ struct Vitals {
     traffic: Mutex<Traffic>,
 }
 
-pub(super) fn routes(staff: &Staff, around: &Surroundings, stop: &CancellationToken) -> OpenApiRouter {
-    let state = Arc::new(Vitals {
+pub(super) fn routes(staff: &StaffRoutes, layers: &ServerLayers, stop: &CancellationToken) -> OpenApiRouter {
+    let state = Arc::new(VitalsState {
         instance: Uuid::new_v4(),
         role: staff.role,
         keys: staff.registrar.keys.clone(),
-        readiness: around.readiness.clone(),
+        readiness: layers.readiness.clone(),
         store: staff.registrar.store.clone(),
         traffic: Mutex::default(),
     });
-    let (kept, metrics, rates) = (Arc::clone(&state), around.metrics.clone(), staff.join_rates.clone());
+    let (shared_state, metrics, rates) =
+        (Arc::clone(&state), layers.metrics.clone(), staff.join_rates.clone());
     tokio::spawn(stop.clone().run_until_cancelled_owned(async move {
-        let (begun, mut counts) = (Instant::now(), VecDeque::from([Count::default()]));
+        let (begun, mut counts) = (Instant::now(), VecDeque::from([RequestSample::default()]));
         loop {
-            tokio::time::sleep(COUNT_EVERY).await;
+            tokio::time::sleep(SAMPLE_INTERVAL).await;
             let behind_proxy = rates.as_ref().and_then(|rates| rates.refused_behind_proxy());
-            let count = Count { at: begun.elapsed(), behind_proxy, ..Count::of(&metrics.render()) };
+            let count = RequestSample {
+                at: begun.elapsed(),
+                behind_proxy,
+                ..RequestSample::from_metrics(&metrics.render())
+            };
             if let Some(oldest) = counts.back() {
-                *kept.traffic.lock() = count.since(oldest);
+                *shared_state.traffic.lock() = count.traffic_since(oldest);
             }
             counts.push_front(count);
-            counts.truncate(COUNTS - 1);
+            counts.truncate(WINDOW_SAMPLES - 1);
         }
     }));
     OpenApiRouter::new().routes(routes!(vitals, vitals_of_commands)).with_state(state)
 }
 
 /// A slow answer is no wrong clock: only a time outside of question and answer is.
-async fn clock_off_ms(store: &KeyStore) -> Option<i64> {
-    let asked = Timestamp::now().0;
-    let theirs = tokio::time::timeout(TIME_WITHIN, store.clock_ms()).await.ok()??;
-    Some((asked - theirs).max(theirs - Timestamp::now().0).max(0))
+async fn clock_skew_ms(store: &KeyStore) -> Option<i64> {
+    let sent_at_ms = Timestamp::now().0;
+    let database_ms = tokio::time::timeout(CLOCK_QUERY_TIMEOUT, store.clock_ms()).await.ok()??;
+    Some((sent_at_ms - database_ms).max(database_ms - Timestamp::now().0).max(0))
 }
 
 /// Get the responding instance's request rate, errors, latency and health problems.
@@ -175,19 +182,19 @@ async fn clock_off_ms(store: &KeyStore) -> Option<i64> {
     responses((status = 200, description = "Figures for the last 30 seconds", body = VitalsDocument))
 )]
 async fn vitals(
-    State(state): State<Arc<Vitals>>,
-    _: Query<Nothing>,
+    State(state): State<Arc<VitalsState>>,
+    _: Query<NoParams>,
     headers: HeaderMap,
 ) -> Result<Json<VitalsDocument>, Problem> {
-    state.keys.caller(&headers)?.reading_operator(None)?;
-    let clock_off_ms = clock_off_ms(&state.store).await;
+    state.keys.caller(&headers)?.authorize_staff_read(None)?;
+    let clock_off_ms = clock_skew_ms(&state.store).await;
     Ok(Json(VitalsDocument {
         instance: state.instance,
         role: state.role,
         traffic: state.traffic.lock().clone(),
         clock_off_ms,
         server_time: Timestamp::now().to_rfc3339(),
-        unwell: state.readiness.unwell().into_iter().filter(|part| *part != DEFERRED_PART).collect(),
+        unwell: state.readiness.unhealthy_parts().into_iter().filter(|part| *part != DEFERRED_PART).collect(),
     }))
 }
 
@@ -198,8 +205,8 @@ async fn vitals(
     responses((status = 200, description = "Figures for the last 30 seconds", body = VitalsDocument))
 )]
 async fn vitals_of_commands(
-    state: State<Arc<Vitals>>,
-    nothing: Query<Nothing>,
+    state: State<Arc<VitalsState>>,
+    nothing: Query<NoParams>,
     headers: HeaderMap,
 ) -> Result<Json<VitalsDocument>, Problem> {
     vitals(state, nothing, headers).await
@@ -220,14 +227,18 @@ mod tests {
             metrics::with_local_recorder(&recorder, histogram).record_many(seconds, times);
         };
         let behind_proxy = Some((IpAddr::from([10, 0, 0, 1]), 7));
-        let count =
-            |s| Count { at: Duration::from_secs(s), behind_proxy, ..Count::of(&recorder.handle().render()) };
+        let count = |s| RequestSample {
+            at: Duration::from_secs(s),
+            behind_proxy,
+            ..RequestSample::from_metrics(&recorder.handle().render())
+        };
         answer(500, "/v1/openings/{opening}", "503", 9.0);
-        let then = count(10);
+        let earlier = count(10);
         answer(95, "/v1/openings/{opening}", "404", 0.001);
         answer(5, "/v1/openings/{opening}", "503", 0.1);
         answer(50, "/health/ready", "503", 1.0);
-        let (bad, lately) = (then.since(&Count::default()), count(20).since(&then));
+        let (bad, lately) =
+            (earlier.traffic_since(&RequestSample::default()), count(20).traffic_since(&earlier));
         assert_eq!((bad.p99_ms, bad.proxy.unwrap().refused), (Some(5_000.0), 7));
         assert_eq!((lately.requests_per_s, lately.errors_per_s, lately.p99_ms), (10.0, 0.5, Some(250.0)));
         assert!(lately.proxy.is_none());

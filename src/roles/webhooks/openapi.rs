@@ -10,7 +10,7 @@ use std::collections::BTreeMap;
 use usher_events::plan::{Money, SeatLabel};
 use usher_events::prices::Prices;
 use usher_http::openapi::register;
-use usher_projector::webhooks::Kind;
+use usher_projector::webhooks::WebhookKind;
 use utoipa::ToSchema;
 use utoipa::openapi::path::{OperationBuilder, ParameterBuilder, ParameterIn};
 use utoipa::openapi::request_body::RequestBodyBuilder;
@@ -47,7 +47,8 @@ struct WebhookEvent {
 
 /// The hold that a webhook is about.
 #[derive(ToSchema)]
-struct AboutHold {
+#[schema(as = AboutHold)]
+struct HoldFields {
     opening: String,
     /// The visitor's queue ticket.
     ticket: String,
@@ -56,7 +57,8 @@ struct AboutHold {
 
 /// The booking that a webhook is about.
 #[derive(ToSchema)]
-struct AboutBooking {
+#[schema(as = AboutBooking)]
+struct BookingFields {
     opening: String,
     /// The visitor's queue ticket.
     ticket: String,
@@ -65,7 +67,8 @@ struct AboutBooking {
 
 /// The hall of the seats in a webhook.
 #[derive(ToSchema)]
-struct AboutSeats {
+#[schema(as = AboutSeats)]
+struct SeatFields {
     showing: String,
     /// The label, ticket type and price of each seat. Omitted if the views were unavailable.
     places: Option<Vec<SeatLabel>>,
@@ -74,9 +77,9 @@ struct AboutSeats {
 #[derive(ToSchema)]
 struct SeatsHeldData {
     #[serde(flatten)]
-    hold: AboutHold,
+    hold: HoldFields,
     #[serde(flatten)]
-    hall: AboutSeats,
+    hall: SeatFields,
     seats: Vec<String>,
     /// After a swap, the seats that were given up.
     freed: Option<Vec<String>>,
@@ -87,7 +90,7 @@ struct SeatsHeldData {
 #[derive(ToSchema)]
 struct HoldExtendedData {
     #[serde(flatten)]
-    hold: AboutHold,
+    hold: HoldFields,
     /// The new deadline. After a slow payment has ended, it can be earlier than before.
     #[schema(format = DateTime)]
     expires_at: String,
@@ -96,18 +99,18 @@ struct HoldExtendedData {
 #[derive(ToSchema)]
 struct HoldEndedData {
     #[serde(flatten)]
-    hold: AboutHold,
+    hold: HoldFields,
     #[serde(flatten)]
-    hall: AboutSeats,
+    hall: SeatFields,
     seats: Vec<String>,
 }
 
 #[derive(ToSchema)]
 struct BookingConfirmedData {
     #[serde(flatten)]
-    booking: AboutBooking,
+    booking: BookingFields,
     #[serde(flatten)]
-    hall: AboutSeats,
+    hall: SeatFields,
     hold: Uuid,
     seats: Vec<String>,
     /// Human-readable booking reference.
@@ -123,9 +126,9 @@ struct BookingConfirmedData {
 #[derive(ToSchema)]
 struct BookingCancelledData {
     #[serde(flatten)]
-    booking: AboutBooking,
+    booking: BookingFields,
     #[serde(flatten)]
-    hall: AboutSeats,
+    hall: SeatFields,
     /// The cancelled seats.
     freed: Vec<String>,
     /// The seats that are still booked.
@@ -141,9 +144,9 @@ struct BookingCancelledData {
 #[derive(ToSchema)]
 struct BookingMovedData {
     #[serde(flatten)]
-    booking: AboutBooking,
+    booking: BookingFields,
     #[serde(flatten)]
-    hall: AboutSeats,
+    hall: SeatFields,
     /// All current seats.
     seats: Vec<String>,
     /// The seats that were given up.
@@ -156,7 +159,7 @@ struct BookingMovedData {
 #[derive(ToSchema)]
 struct CodeReplacedData {
     #[serde(flatten)]
-    booking: AboutBooking,
+    booking: BookingFields,
     showing: String,
     /// The new booking reference.
     reference: String,
@@ -166,7 +169,7 @@ struct CodeReplacedData {
 #[derive(ToSchema)]
 struct RefundDueData {
     #[serde(flatten)]
-    booking: AboutBooking,
+    booking: BookingFields,
     hold: Uuid,
     payment_reference: String,
     /// The refund's id, as in the `refund-due` problem and the list of refunds.
@@ -186,7 +189,7 @@ struct RefundDueData {
 #[derive(ToSchema)]
 struct RefundPaidData {
     #[serde(flatten)]
-    booking: AboutBooking,
+    booking: BookingFields,
     payment_reference: String,
     /// The refund's id.
     refund: String,
@@ -226,38 +229,40 @@ struct VisitorAdmittedData {
     enter_by: String,
 }
 
-const KINDS: [Kind; 12] = [
-    Kind::SeatsHeld,
-    Kind::HoldExtended,
-    Kind::HoldReleased,
-    Kind::HoldExpired,
-    Kind::BookingConfirmed,
-    Kind::BookingCancelled,
-    Kind::BookingMoved,
-    Kind::CodeReplaced,
-    Kind::RefundDue,
-    Kind::RefundPaid,
-    Kind::ShowingChanged,
-    Kind::VisitorAdmitted,
+const WEBHOOK_KINDS: [WebhookKind; 12] = [
+    WebhookKind::SeatsHeld,
+    WebhookKind::HoldExtended,
+    WebhookKind::HoldReleased,
+    WebhookKind::HoldExpired,
+    WebhookKind::BookingConfirmed,
+    WebhookKind::BookingCancelled,
+    WebhookKind::BookingMoved,
+    WebhookKind::CodeReplaced,
+    WebhookKind::RefundDue,
+    WebhookKind::RefundPaid,
+    WebhookKind::ShowingChanged,
+    WebhookKind::VisitorAdmitted,
 ];
 
 /// The summary of a type, and the schema of its `data`. A new type also belongs in [`KINDS`].
-fn summary_and_data(kind: Kind, components: &mut Components) -> (&'static str, Ref) {
+fn summary_and_data(kind: WebhookKind, components: &mut Components) -> (&'static str, Ref) {
     match kind {
-        Kind::SeatsHeld => ("Seats were held or swapped", register::<SeatsHeldData>(components)),
-        Kind::HoldExtended => ("A hold has a new deadline", register::<HoldExtendedData>(components)),
-        Kind::HoldReleased => ("A hold was released", register::<HoldEndedData>(components)),
-        Kind::HoldExpired => ("A hold expired", register::<HoldEndedData>(components)),
-        Kind::BookingConfirmed => ("A hold was booked", register::<BookingConfirmedData>(components)),
-        Kind::BookingCancelled => {
+        WebhookKind::SeatsHeld => ("Seats were held or swapped", register::<SeatsHeldData>(components)),
+        WebhookKind::HoldExtended => ("A hold has a new deadline", register::<HoldExtendedData>(components)),
+        WebhookKind::HoldReleased => ("A hold was released", register::<HoldEndedData>(components)),
+        WebhookKind::HoldExpired => ("A hold expired", register::<HoldEndedData>(components)),
+        WebhookKind::BookingConfirmed => ("A hold was booked", register::<BookingConfirmedData>(components)),
+        WebhookKind::BookingCancelled => {
             ("Booked seats were cancelled", register::<BookingCancelledData>(components))
         }
-        Kind::BookingMoved => ("A booking has other seats", register::<BookingMovedData>(components)),
-        Kind::CodeReplaced => ("A booking has a new door code", register::<CodeReplacedData>(components)),
-        Kind::RefundDue => ("A payment could not be booked", register::<RefundDueData>(components)),
-        Kind::RefundPaid => ("A refund was marked as paid", register::<RefundPaidData>(components)),
-        Kind::ShowingChanged => ("A showing was changed", register::<ShowingChangedData>(components)),
-        Kind::VisitorAdmitted => {
+        WebhookKind::BookingMoved => ("A booking has other seats", register::<BookingMovedData>(components)),
+        WebhookKind::CodeReplaced => {
+            ("A booking has a new door code", register::<CodeReplacedData>(components))
+        }
+        WebhookKind::RefundDue => ("A payment could not be booked", register::<RefundDueData>(components)),
+        WebhookKind::RefundPaid => ("A refund was marked as paid", register::<RefundPaidData>(components)),
+        WebhookKind::ShowingChanged => ("A showing was changed", register::<ShowingChangedData>(components)),
+        WebhookKind::VisitorAdmitted => {
             ("A visitor on the waitlist was admitted", register::<VisitorAdmittedData>(components))
         }
     }
@@ -267,7 +272,7 @@ fn summary_and_data(kind: Kind, components: &mut Components) -> (&'static str, R
 pub(in crate::roles) fn describe(openapi: &mut OpenApi) {
     let components = openapi.components.get_or_insert_with(Components::new);
     let mut webhooks = Paths::new();
-    for kind in KINDS {
+    for kind in WEBHOOK_KINDS {
         let (summary, data) = summary_and_data(kind, components);
         let content = Content::new(Some(register_event(kind, data, components)));
         let body = RequestBodyBuilder::new().content("application/cloudevents+json", content);
@@ -294,7 +299,7 @@ pub(in crate::roles) fn describe(openapi: &mut OpenApi) {
 }
 
 /// Adds the schema of a whole message, such as `RefundDueEvent` for `refund.due`.
-fn register_event(kind: Kind, data: Ref, components: &mut Components) -> Ref {
+fn register_event(kind: WebhookKind, data: Ref, components: &mut Components) -> Ref {
     let capitalised = |word: &str| word[..1].to_uppercase() + &word[1..];
     let name = kind.name().split(['.', '_']).map(capitalised).collect::<String>() + "Event";
     let own = ObjectBuilder::new().property("data", data).required("data");

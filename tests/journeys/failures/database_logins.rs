@@ -10,7 +10,7 @@ use usher_testing::{stack_env, until};
 #[tokio::test]
 async fn a_login_outlives_the_caller_who_gave_up_and_fills_the_pool() {
     let url = stack_env("USHER_POSTGRES__URL");
-    let direct = database::options(&url, "", "").unwrap();
+    let direct = database::connect_options(&url, "", "").unwrap();
     let postgres = format!("{}:{}", direct.get_host(), direct.get_port());
     let proxy = TcpListener::bind("127.0.0.1:0").await.unwrap();
     let proxied = direct.host("127.0.0.1").port(proxy.local_addr().unwrap().port());

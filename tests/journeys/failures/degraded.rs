@@ -6,20 +6,20 @@ use serde_json::{Value, json};
 use usher_testing::{ApiClient, Process, Stack, Visitor, Wait};
 use uuid::Uuid;
 
-use crate::failures::outages::{complains, says};
+use crate::failures::outages::{wait_for_component_error, wait_for_component_health};
 use crate::support::machine;
-use crate::support::roles::Roles;
+use crate::support::roles::RoleProcesses;
 use crate::support::servers::Deployment;
 
 const TIMEOUT: Duration = Duration::from_secs(120);
 
 /// An updates stream that also watches seats, as the fans' page does.
-struct Updates(reqwest::Response);
+struct UpdatesStream(reqwest::Response);
 
-impl Updates {
-    async fn open(doors: &ApiClient) -> Self {
+impl UpdatesStream {
+    async fn open(client: &ApiClient) -> Self {
         let url =
-            format!("{}/v1/openings/{}/updates?compact=true&showing=evening", doors.query, doors.opening);
+            format!("{}/v1/openings/{}/updates?compact=true&showing=evening", client.query, client.opening);
         Self(
             reqwest::Client::new()
                 .get(url)
@@ -41,97 +41,101 @@ impl Updates {
 }
 
 /// Polls the status until it is as `wanted`. No request may fail on the way.
-async fn status_when(doors: &ApiClient, wanted: impl Fn(&Value) -> bool) -> Value {
+async fn wait_for_status(client: &ApiClient, condition: impl Fn(&Value) -> bool) -> Value {
     let check = async || {
-        let status = doors.query("", "").await;
+        let status = client.query("", "").await;
         assert_eq!(status.status, 200, "{status:?}");
-        if wanted(&status.body) { Ok(status.body) } else { Err(status) }
+        if condition(&status.body) { Ok(status.body) } else { Err(status) }
     };
     Wait::up_to(TIMEOUT).until("the status", check).await
 }
 
-async fn waiting_room_outlasts(place: &Deployment, begin_outage: impl FnOnce(), end_outage: impl FnOnce()) {
-    let mut roles = Roles::start(place, 1).await;
-    let (warm, buyer, next) = (roles.doors("journey"), Visitor::new(), Visitor::new());
+async fn assert_waiting_room_survives_outage(
+    deployment: &Deployment,
+    begin_outage: impl FnOnce(),
+    end_outage: impl FnOnce(),
+) {
+    let mut roles = RoleProcesses::start(deployment, 1).await;
+    let (warm, buyer, next) = (roles.api_client("journey"), Visitor::new(), Visitor::new());
     warm.schedule(40, 1).await;
     buyer.join(&warm).await;
     warm.caught_up(&buyer.enter(&warm).await.as_of()).await;
-    let mut old_stream = Updates::open(&warm).await;
+    let mut old_stream = UpdatesStream::open(&warm).await;
 
     begin_outage();
     let hold = Uuid::new_v4();
     assert_eq!(buyer.hold(&warm, hold, &["S1"]).await.status, 201);
-    let status = status_when(&warm, |status| status["seats_stale"] == true).await;
+    let status = wait_for_status(&warm, |status| status["seats_stale"] == true).await;
     assert_eq!((&status["seats"]["free"], status.get("seats_unknown")), (&json!(40), None));
     assert_eq!(warm.query("/showings", "").await.body["showings"][0]["showing"], "evening");
 
     // These two have never seen the database.
     roles.projector.kill_and_restart();
-    let query = Process::start(&["query"], &place.environment);
+    let query = Process::start(&["query"], &deployment.environment);
     query.ready().await;
     let cold = ApiClient::new(warm.commands.clone(), query.url(), "journey");
     let joined = next.join(&warm).await.as_of();
-    for (doors, query) in [(&warm, &roles.query), (&cold, &query)] {
-        complains(query, "postgres").await;
+    for (client, query) in [(&warm, &roles.query), (&cold, &query)] {
+        wait_for_component_error(query, "postgres").await;
         assert_eq!(query.readiness().await.unwrap()["ready"], true);
-        doors.caught_up(&joined).await;
-        let status = doors.query("", "").await.body;
+        client.caught_up(&joined).await;
+        let status = client.query("", "").await.body;
         assert_eq!(
             json!([status["waiting"], status["seats_stale"], status["sold_out"]]),
             json!([1, true, false])
         );
-        assert_eq!(doors.query(&format!("/tickets/{}", next.ticket), "").await.body["position"], 1);
+        assert_eq!(client.query(&format!("/tickets/{}", next.ticket), "").await.body["position"], 1);
         let listed: Value =
-            reqwest::get(format!("{}/v1/openings", doors.query)).await.unwrap().json().await.unwrap();
+            reqwest::get(format!("{}/v1/openings", client.query)).await.unwrap().json().await.unwrap();
         assert_eq!(listed["openings"][0]["opening"], "journey", "{listed}");
     }
     assert_eq!(cold.query("", "").await.body["seats_unknown"], true);
     assert_eq!(cold.query("/showings", "").await.status, 503, "unknown is not the same as empty");
-    let mut new_stream = Updates::open(&cold).await;
+    let mut new_stream = UpdatesStream::open(&cold).await;
     assert_eq!(buyer.book(&warm, Uuid::new_v4(), hold).await.status, 201);
     for stream in [&mut old_stream, &mut new_stream] {
         stream.expect(r#""serving_number":2"#).await;
     }
 
     end_outage();
-    for doors in [&cold, &warm] {
-        let status = status_when(doors, |status| status.get("seats_stale").is_none()).await;
+    for client in [&cold, &warm] {
+        let status = wait_for_status(client, |status| status.get("seats_stale").is_none()).await;
         assert_eq!(status["seats"], json!({"free": 39, "held": 0, "booked": 1}));
     }
-    says(&query, "postgres", true).await;
+    wait_for_component_health(&query, "postgres", true).await;
     old_stream.expect(r#""seat":"S1""#).await;
     new_stream.0.bytes().await.expect("a stream without seats ends, so that its client reconnects");
-    Updates::open(&cold).await.expect("event: seats").await;
+    UpdatesStream::open(&cold).await.expect("event: seats").await;
 }
 
 #[tokio::test]
 async fn the_waiting_room_works_while_postgres_refuses_connections() {
-    let _permit = machine::beside_others().await;
+    let _permit = machine::light_permit().await;
     let stack = Stack::postgres();
     let postgres = |action| stack.call(&["service", action, "postgres"]);
-    let place = Deployment::on(&stack.addresses()).await;
-    waiting_room_outlasts(&place, || postgres("stop"), || postgres("start")).await;
+    let deployment = Deployment::on_servers(&stack.addresses()).await;
+    assert_waiting_room_survives_outage(&deployment, || postgres("stop"), || postgres("start")).await;
 }
 
 #[tokio::test]
 async fn the_waiting_room_works_while_postgres_hangs() {
-    let _permit = machine::beside_others().await;
-    let mut place = Deployment::new().await;
-    let way = place.detour("USHER_POSTGRES__URL");
+    let _permit = machine::light_permit().await;
+    let mut deployment = Deployment::new().await;
+    let proxy = deployment.route_through_proxy("USHER_POSTGRES__URL");
     let recover = || {
-        way.stall_on(None);
-        way.close_stalled();
+        proxy.stall_on(None);
+        proxy.close_stalled();
     };
     // Every message of the protocol has a zero byte in its length.
-    waiting_room_outlasts(&place, || way.stall_on(Some("\0")), recover).await;
+    assert_waiting_room_survives_outage(&deployment, || proxy.stall_on(Some("\0")), recover).await;
 }
 
 #[tokio::test]
 async fn each_role_warns_of_its_own_disabled_capabilities_and_names_the_setting() {
-    let _permit = machine::beside_others().await;
-    let mut place = Deployment::new().await;
-    place.environment.retain(|(name, _)| name != "USHER_RECEIPT__KEYS");
-    let roles = Roles::start(&place, 1).await;
+    let _permit = machine::light_permit().await;
+    let mut deployment = Deployment::new().await;
+    deployment.environment.retain(|(name, _)| name != "USHER_RECEIPT__KEYS");
+    let roles = RoleProcesses::start(&deployment, 1).await;
     let warned = |setting: &str| {
         [&roles.commands[0], &roles.projector, &roles.query]
             .map(|role| role.log().lines().any(|line| line.contains("WARN") && line.contains(setting)))

@@ -6,53 +6,59 @@ use std::time::Instant;
 use sqlx::PgPool;
 use usher_testing::{ApiClient, Process, TcpProxy, Visitor, Wait, succeeds};
 
-use crate::failures::outages::says;
+use crate::failures::outages::wait_for_component_health;
 use crate::support::machine;
-use crate::support::roles::Roles;
+use crate::support::roles::RoleProcesses;
 use crate::support::servers::Deployment;
 
 /// The views in Postgres.
-const VIEWS: usize = 5;
+const POSTGRES_VIEW_COUNT: usize = 5;
 
 /// Roles whose database falls silent when a view commits a visitor's joining;
 /// where that stands.
-async fn silenced(place: &Deployment, way: &TcpProxy) -> (Roles, (i32, i64)) {
-    let roles = Roles::start(place, 1).await;
-    let doors: ApiClient = roles.doors("journey");
-    doors.schedule(40, 10).await;
-    let joined = Visitor::new().join(&doors).await;
-    doors.caught_up(&joined.as_of()).await;
-    way.stall_on(Some("COMMIT"));
-    let as_of = Visitor::new().join(&doors).await.as_of();
-    Wait::DEFAULT.every_ms(20).until("every view to commit", async || way.stalled() >= VIEWS).await;
+async fn roles_with_stalled_database(
+    deployment: &Deployment,
+    proxy: &TcpProxy,
+) -> (RoleProcesses, (i32, i64)) {
+    let roles = RoleProcesses::start(deployment, 1).await;
+    let client: ApiClient = roles.api_client("journey");
+    client.schedule(40, 10).await;
+    let joined = Visitor::new().join(&client).await;
+    client.caught_up(&joined.as_of()).await;
+    proxy.stall_on(Some("COMMIT"));
+    let as_of = Visitor::new().join(&client).await.as_of();
+    Wait::DEFAULT
+        .every_ms(20)
+        .until("every view to commit", async || proxy.stalled() >= POSTGRES_VIEW_COUNT)
+        .await;
     let (partition, position) = as_of.split_once('.').unwrap();
     (roles, (partition.parse().unwrap(), position.parse().unwrap()))
 }
 
 #[tokio::test]
 async fn a_step_over_a_database_that_fell_silent_is_given_up_and_tried_again() {
-    let _permit = machine::beside_others().await;
-    let mut place = Deployment::new().await;
-    let database = PgPool::connect(place.told("USHER_POSTGRES__URL")).await.unwrap();
-    let way = place.detour("USHER_POSTGRES__URL");
-    let (_roles, (partition, position)) = silenced(&place, &way).await;
-    way.stall_on(None);
-    let begun = Instant::now();
-    let there = "SELECT count(*) FROM places WHERE partition = $1 AND position >= $2";
+    let _permit = machine::light_permit().await;
+    let mut deployment = Deployment::new().await;
+    let database = PgPool::connect(deployment.setting("USHER_POSTGRES__URL")).await.unwrap();
+    let proxy = deployment.route_through_proxy("USHER_POSTGRES__URL");
+    let (_roles, (partition, position)) = roles_with_stalled_database(&deployment, &proxy).await;
+    proxy.stall_on(None);
+    let started = Instant::now();
+    let caught_up_query = "SELECT count(*) FROM places WHERE partition = $1 AND position >= $2";
     let caught_up = async || {
-        let there = sqlx::query_scalar::<_, i64>(there).bind(partition).bind(position);
-        there.fetch_one(&database).await.unwrap() == VIEWS as i64
+        let caught_up_query = sqlx::query_scalar::<_, i64>(caught_up_query).bind(partition).bind(position);
+        caught_up_query.fetch_one(&database).await.unwrap() == POSTGRES_VIEW_COUNT as i64
     };
     Wait::DEFAULT.every_ms(200).until("the views to continue", caught_up).await;
-    println!("the views went on after {:.1?}", begun.elapsed());
+    println!("the views went on after {:.1?}", started.elapsed());
 }
 
 #[tokio::test]
 async fn a_projector_ends_when_it_is_told_to_whatever_its_database_does() {
-    let _permit = machine::beside_others().await;
-    let mut place = Deployment::new().await;
-    let way = place.detour("USHER_POSTGRES__URL");
-    let (mut roles, _) = silenced(&place, &way).await;
+    let _permit = machine::light_permit().await;
+    let mut deployment = Deployment::new().await;
+    let proxy = deployment.route_through_proxy("USHER_POSTGRES__URL");
+    let (mut roles, _) = roles_with_stalled_database(&deployment, &proxy).await;
     roles.projector.signal("TERM");
     // The database never answers, so a projector that waited for it would not end.
     assert_eq!(roles.projector.exited().await, Some(0), "{}", roles.projector.log());
@@ -60,21 +66,21 @@ async fn a_projector_ends_when_it_is_told_to_whatever_its_database_does() {
 
 #[tokio::test]
 async fn views_that_stand_still_are_named_with_how_far_they_are_behind() {
-    let _permit = machine::beside_others().await;
-    let mut place = Deployment::new().await;
-    let way = place.detour("USHER_POSTGRES__URL");
-    let (roles, (partition, _)) = silenced(&place, &way).await;
+    let _permit = machine::light_permit().await;
+    let mut deployment = Deployment::new().await;
+    let proxy = deployment.route_through_proxy("USHER_POSTGRES__URL");
+    let (roles, (partition, _)) = roles_with_stalled_database(&deployment, &proxy).await;
     let reported = async || {
         let ready = roles.projector.readiness().await.unwrap();
-        let said = ready["parts"]["projections"].as_str().unwrap_or_default().to_owned();
-        if said.contains(&format!("history of partition {partition} is ")) {
-            Ok((said, ready))
+        let message = ready["parts"]["projections"].as_str().unwrap_or_default().to_owned();
+        if message.contains(&format!("history of partition {partition} is ")) {
+            Ok((message, ready))
         } else {
             Err(ready)
         }
     };
-    let (said, ready) = Wait::DEFAULT.every_ms(200).until("the stall to be reported", reported).await;
-    assert!(said.contains(" behind the log and has not moved for "), "{said}");
+    let (message, ready) = Wait::DEFAULT.every_ms(200).until("the stall to be reported", reported).await;
+    assert!(message.contains(" behind the log and has not moved for "), "{message}");
     assert_eq!(ready["ready"], true, "the others go on");
     let metrics = reqwest::get(format!("{}/metrics", roles.projector.url())).await.unwrap();
     let metrics = metrics.text().await.unwrap();
@@ -85,23 +91,26 @@ async fn views_that_stand_still_are_named_with_how_far_they_are_behind() {
 
 #[tokio::test]
 async fn a_projector_is_not_ready_over_empty_views_before_they_have_the_log() {
-    let _permit = machine::beside_others().await;
-    let mut place = Deployment::new().await;
-    let way = place.detour("USHER_POSTGRES__URL");
+    let _permit = machine::light_permit().await;
+    let mut deployment = Deployment::new().await;
+    let proxy = deployment.route_through_proxy("USHER_POSTGRES__URL");
     // Each view of each partition keeps a silent connection, and the health check needs another.
-    place.tell(&[("USHER_POSTGRES__MAX_CONNECTIONS", "24".to_owned())]);
-    succeeds(&["migrate"], &place.environment).await;
-    let command = Process::start(&["command"], &place.environment);
+    deployment.configure(&[("USHER_POSTGRES__MAX_CONNECTIONS", "24".to_owned())]);
+    succeeds(&["migrate"], &deployment.environment).await;
+    let command = Process::start(&["command"], &deployment.environment);
     command.ready().await;
-    way.stall_on(Some("COMMIT"));
-    let projector = Process::start(&["projector"], &place.environment);
-    Wait::DEFAULT.every_ms(20).until("every view to commit", async || way.stalled() >= VIEWS).await;
-    says(&projector, "postgres", true).await;
-    says(&projector, "kafka", true).await;
+    proxy.stall_on(Some("COMMIT"));
+    let projector = Process::start(&["projector"], &deployment.environment);
+    Wait::DEFAULT
+        .every_ms(20)
+        .until("every view to commit", async || proxy.stalled() >= POSTGRES_VIEW_COUNT)
+        .await;
+    wait_for_component_health(&projector, "postgres", true).await;
+    wait_for_component_health(&projector, "kafka", true).await;
     let ready = projector.readiness().await.unwrap();
     assert_eq!(ready["ready"], false, "{ready}");
     assert!(ready["parts"]["projections"].as_str().unwrap().starts_with("reading the log: "), "{ready}");
-    way.stall_on(None);
-    way.close_stalled();
+    proxy.stall_on(None);
+    proxy.close_stalled();
     projector.ready().await;
 }

@@ -7,17 +7,17 @@ use usher_events::ids::OpeningId;
 use usher_log::partition::partition_of;
 use usher_testing::{Stack, Visitor};
 
-use crate::support::crowd::Load;
+use crate::support::crowd::VisitorLoad;
 use crate::support::machine;
-use crate::support::roles::{PARTITIONS, Roles};
+use crate::support::roles::{PARTITIONS, RoleProcesses};
 use crate::support::servers::Deployment;
 
 /// Which broker leads the opening's partition.
-fn leader(place: &Deployment, opening: &str) -> i32 {
+fn partition_leader(deployment: &Deployment, opening: &str) -> i32 {
     let partition = partition_of(&OpeningId::new(opening).unwrap(), PARTITIONS);
     let client: BaseConsumer =
-        rdkafka::ClientConfig::new().set("bootstrap.servers", &place.brokers).create().unwrap();
-    let metadata = client.fetch_metadata(Some(&place.topic), Duration::from_secs(10)).unwrap();
+        rdkafka::ClientConfig::new().set("bootstrap.servers", &deployment.brokers).create().unwrap();
+    let metadata = client.fetch_metadata(Some(&deployment.topic), Duration::from_secs(10)).unwrap();
     let partitions = metadata.topics()[0].partitions();
     partitions
         .iter()
@@ -29,26 +29,26 @@ fn leader(place: &Deployment, opening: &str) -> i32 {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 #[ignore = "a trial: needs three brokers"]
 async fn writes_go_on_when_the_leader_of_three_brokers_is_killed() {
-    let _permit = machine::alone().await;
+    let _permit = machine::exclusive_permit().await;
     let stack = Stack::three_brokers();
-    let place = Deployment::on(&stack.addresses()).await;
-    let roles = Roles::start(&place, 2).await;
-    let doors = roles.doors("journey");
-    doors.schedule(3_000, 200).await;
-    let load = Load::start(&doors, 16, 3_000);
-    load.go_on(200, Duration::from_secs(60)).await;
-    let leader = leader(&place, "journey");
+    let deployment = Deployment::on_servers(&stack.addresses()).await;
+    let roles = RoleProcesses::start(&deployment, 2).await;
+    let client = roles.api_client("journey");
+    client.schedule(3_000, 200).await;
+    let load = VisitorLoad::start(&client, 16, 3_000);
+    load.wait_for_progress(200, Duration::from_secs(60)).await;
+    let leader = partition_leader(&deployment, "journey");
     let killed = Instant::now();
     stack.call(&["kill-broker", &leader.to_string()]);
-    let alone = roles.doors("journey");
-    let joined = Visitor::new().join(&alone).await;
+    let fresh_client = roles.api_client("journey");
+    let joined = Visitor::new().join(&fresh_client).await;
     // Only who had to ask again may hear that it was done already.
-    let asked_again = alone.stats().unanswered > 0 || !alone.stats().unavailable.is_empty();
-    assert!(joined.status == 201 || joined.status == 200 && asked_again, "{joined:?}");
+    let was_retried = fresh_client.stats().unanswered > 0 || !fresh_client.stats().unavailable.is_empty();
+    assert!(joined.status == 201 || joined.status == 200 && was_retried, "{joined:?}");
     let gap = killed.elapsed();
-    load.go_on(200, Duration::from_secs(60)).await;
+    load.wait_for_progress(200, Duration::from_secs(60)).await;
     let acknowledged = load.stop().await;
-    roles.check(&doors, &acknowledged).await;
+    roles.assert_nothing_lost(&client, &acknowledged).await;
     println!(
         "leader {leader} of three was killed: {} acknowledged, none lost; gap {gap:.1?}",
         acknowledged.len()

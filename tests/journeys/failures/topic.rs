@@ -11,21 +11,21 @@ use usher_events::ids::OpeningId;
 use usher_log::partition::partition_of;
 use usher_testing::{ApiClient, ApiResponse, Process, Visitor, succeeds};
 
-use crate::failures::outages::{complains, says};
+use crate::failures::outages::{wait_for_component_error, wait_for_component_health};
 use crate::support::machine;
-use crate::support::roles::{PARTITIONS, Roles};
+use crate::support::roles::{PARTITIONS, RoleProcesses};
 use crate::support::servers::Deployment;
 
 /// Who administers the brokers.
-pub(crate) struct Admin<'a> {
+pub(crate) struct TopicAdmin<'a> {
     client: AdminClient<DefaultClientContext>,
     topic: &'a str,
 }
 
-impl<'a> Admin<'a> {
-    pub(crate) fn of(place: &'a Deployment) -> Self {
-        let client = ClientConfig::new().set("bootstrap.servers", &place.brokers).create().unwrap();
-        Self { client, topic: &place.topic }
+impl<'a> TopicAdmin<'a> {
+    pub(crate) fn new(deployment: &'a Deployment) -> Self {
+        let client = ClientConfig::new().set("bootstrap.servers", &deployment.brokers).create().unwrap();
+        Self { client, topic: &deployment.topic }
     }
 
     /// What is set for the topic.
@@ -40,10 +40,10 @@ impl<'a> Admin<'a> {
     /// Sets `changes` beside what is set already.
     pub(crate) async fn set(&self, changes: &[(&str, &str)]) {
         let settings = self.settings().await;
-        let known = settings.iter().map(|(name, value)| (name.as_str(), value.as_str()));
+        let existing = settings.iter().map(|(name, value)| (name.as_str(), value.as_str()));
         let change = AlterConfig::new(ResourceSpecifier::Topic(self.topic));
         let change =
-            known.chain(changes.iter().copied()).fold(change, |all, (name, value)| all.set(name, value));
+            existing.chain(changes.iter().copied()).fold(change, |all, (name, value)| all.set(name, value));
         let altered = self.client.alter_configs([&change], &AdminOptions::new()).await.unwrap();
         assert!(altered.iter().all(Result::is_ok), "{altered:?}");
     }
@@ -53,7 +53,7 @@ impl<'a> Admin<'a> {
     }
 
     /// Deletes the first `count` records of a partition.
-    async fn delete(&self, partition: u32, count: i64) {
+    async fn delete_first_records(&self, partition: u32, count: i64) {
         let mut upto = TopicPartitionList::new();
         let partition = i32::try_from(partition).unwrap();
         upto.add_partition_offset(self.topic, partition, Offset::Offset(count)).unwrap();
@@ -62,68 +62,68 @@ impl<'a> Admin<'a> {
 }
 
 /// A join that is not repeated.
-async fn join_once(doors: &ApiClient) -> ApiResponse {
+async fn join_once(client: &ApiClient) -> ApiResponse {
     let path = format!("/tickets/{}", Visitor::new().ticket);
-    let answer = doors.once(&doors.commands[0], Method::PUT, &path, "", Some(json!({}))).await;
-    answer.expect("the join is answered")
+    let response = client.once(&client.commands[0], Method::PUT, &path, "", Some(json!({}))).await;
+    response.expect("the join is answered")
 }
 
 #[tokio::test]
 async fn while_brokers_may_delete_the_log_no_command_is_taken_and_mending_it_is_enough() {
-    let _permit = machine::beside_others().await;
-    let mut place = Deployment::new().await;
+    let _permit = machine::light_permit().await;
+    let mut deployment = Deployment::new().await;
     // A command that waited for an owner instead of being refused would outlast the client's timeout.
-    place.tell(&[("USHER_WRITER__PATIENCE_MS", "60000".to_owned())]);
-    let (roles, admin) = (Roles::start(&place, 1).await, Admin::of(&place));
-    let doors = roles.doors("journey");
-    doors.schedule(40, 10).await;
-    assert_eq!(join_once(&doors).await.status, 201);
+    deployment.configure(&[("USHER_WRITER__PATIENCE_MS", "60000".to_owned())]);
+    let (roles, admin) = (RoleProcesses::start(&deployment, 1).await, TopicAdmin::new(&deployment));
+    let client = roles.api_client("journey");
+    client.schedule(40, 10).await;
+    assert_eq!(join_once(&client).await.status, 201);
 
     admin.set(&[("retention.ms", "604800000"), ("segment.ms", "3600000")]).await;
     for role in [&roles.commands[0], &roles.projector] {
-        let said = complains(role, "topic").await;
-        assert!(said.contains("retention.ms is 604800000, expected -1"), "{said}");
-        assert!(said.contains("`usher migrate --repair`"), "{said}");
+        let message = wait_for_component_error(role, "topic").await;
+        assert!(message.contains("retention.ms is 604800000, expected -1"), "{message}");
+        assert!(message.contains("`usher migrate --repair`"), "{message}");
         assert!(
-            role.log().lines().any(|line| line.contains("ERROR") && line.contains(&said)),
+            role.log().lines().any(|line| line.contains("ERROR") && line.contains(&message)),
             "{}",
             role.log()
         );
     }
-    let refused = join_once(&doors).await;
+    let refused = join_once(&client).await;
     assert_eq!((refused.status, &refused.body["type"]), (503, &"urn:usher:problem:log-endangered".into()));
     assert!(refused.retry_after.is_some(), "{refused:?}");
 
-    let mut migrate = Process::start(&["migrate"], &place.environment);
+    let mut migrate = Process::start(&["migrate"], &deployment.environment);
     assert_eq!(migrate.exited().await, Some(1), "it changes nothing unasked: {}", migrate.log());
-    succeeds(&["migrate", "--repair"], &place.environment).await;
+    succeeds(&["migrate", "--repair"], &deployment.environment).await;
     for role in [&roles.commands[0], &roles.projector] {
         role.ready().await;
-        says(role, "topic", true).await;
+        wait_for_component_health(role, "topic", true).await;
     }
-    assert_eq!(Visitor::new().join(&doors).await.status, 201);
+    assert_eq!(Visitor::new().join(&client).await.status, 201);
     let settings = admin.settings().await;
     assert_eq!((&*settings["retention.ms"], &*settings["segment.ms"]), ("-1", "3600000"), "others' stay");
 }
 
 #[tokio::test]
 async fn a_log_whose_beginning_was_deleted_is_told_from_a_new_one() {
-    let _permit = machine::beside_others().await;
-    let place = Deployment::new().await;
-    let (roles, admin) = (Roles::start(&place, 1).await, Admin::of(&place));
-    let doors = roles.doors("journey");
-    doors.schedule(40, 10).await;
+    let _permit = machine::light_permit().await;
+    let deployment = Deployment::new().await;
+    let (roles, admin) = (RoleProcesses::start(&deployment, 1).await, TopicAdmin::new(&deployment));
+    let client = roles.api_client("journey");
+    client.schedule(40, 10).await;
     let partition = partition_of(&OpeningId::new("journey").unwrap(), PARTITIONS);
-    admin.delete(partition, 2).await;
-    let gone = format!("the first 2 records of partition {partition} are gone");
+    admin.delete_first_records(partition, 2).await;
+    let expected_error = format!("the first 2 records of partition {partition} are gone");
     for role in [&roles.commands[0], &roles.projector] {
-        let said = complains(role, "topic").await;
-        assert!(said.contains(&gone), "{said}: {}", role.log());
+        let message = wait_for_component_error(role, "topic").await;
+        assert!(message.contains(&expected_error), "{message}: {}", role.log());
     }
-    assert_eq!(join_once(&doors).await.status, 503);
+    assert_eq!(join_once(&client).await.status, 503);
     for role in ["command", "projector"] {
-        let mut late = Process::start(&[role], &place.environment);
+        let mut late = Process::start(&[role], &deployment.environment);
         assert_eq!(late.exited().await, Some(1), "{}", late.log());
-        assert!(late.log().contains(&gone), "{}", late.log());
+        assert!(late.log().contains(&expected_error), "{}", late.log());
     }
 }

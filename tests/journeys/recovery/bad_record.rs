@@ -8,15 +8,18 @@ use usher_log::{Log, ReportSink};
 use usher_testing::{ApiClient, Visitor, until};
 use uuid::Uuid;
 
-use super::OPERATIONS;
-use super::site::{Site, blocks};
+use super::OPERATIONS_DOC;
+use super::site::{OperatorShell, shell_blocks};
 use crate::support::machine;
 use crate::support::servers::Deployment;
 
 /// Appends a hold of a seat that does not exist, and returns its offset.
-async fn append_bad_hold(place: &Deployment, visitor: &Visitor) -> u64 {
-    let config =
-        KafkaConfig { topic: place.topic.clone(), partitions: 1, ..KafkaConfig::new(&place.brokers) };
+async fn append_bad_hold(deployment: &Deployment, visitor: &Visitor) -> u64 {
+    let config = KafkaConfig {
+        topic: deployment.topic.clone(),
+        partitions: 1,
+        ..KafkaConfig::new(&deployment.brokers)
+    };
     let kafka = KafkaLog::new(config).unwrap();
     let offset = kafka.end(0).await.unwrap();
     let mut record = kafka.read(0, offset - 1).next().await.unwrap().remove(0).record;
@@ -36,20 +39,20 @@ async fn append_bad_hold(place: &Deployment, visitor: &Visitor) -> u64 {
 
 #[tokio::test]
 async fn the_sale_goes_on_once_a_bad_record_is_passed_over_and_skipped() {
-    let _permit = machine::beside_others().await;
-    let (place, visitor) = (Deployment::new().await, Visitor::new());
-    let mut site = Site::over(&place);
+    let _permit = machine::light_permit().await;
+    let (deployment, visitor) = (Deployment::new().await, Visitor::new());
+    let mut site = OperatorShell::for_deployment(&deployment);
     site.run("export USHER_LOG__PARTITIONS=1; usher migrate");
     let roles = site.roles().await;
     roles.doors("gala").schedule(4, 4).await;
     visitor.join(&roles.doors("gala")).await;
     visitor.enter(&roles.doors("gala")).await;
     roles.stop().await;
-    let offset = append_bad_hold(&place, &visitor).await;
+    let offset = append_bad_hold(&deployment, &visitor).await;
 
     let variables = format!("PROJECTION=booking PARTITION=0 OFFSET={offset} USER=ann");
-    let [pass_over] = blocks(OPERATIONS, "A record is inconsistent with earlier records");
-    let [inspect, resume, skip] = blocks(OPERATIONS, "A projection has stopped");
+    let [pass_over] = shell_blocks(OPERATIONS_DOC, "A record is inconsistent with earlier records");
+    let [inspect, resume, skip] = shell_blocks(OPERATIONS_DOC, "A projection has stopped");
     site.run(&format!("{variables}\n{pass_over}"));
     let [command, _projector, query] =
         ["command", "projector", "query"].map(|role| site.spawn(&format!("usher {role}")));
@@ -60,7 +63,7 @@ async fn the_sale_goes_on_once_a_bad_record_is_passed_over_and_skipped() {
     }
     command.ready().await;
     query.ready().await;
-    let (doors, hold) = (ApiClient::new(vec![command.url()], query.url(), "gala"), Uuid::new_v4());
-    let path = format!("/holds/{hold}?after={}", visitor.hold(&doors, hold, &["S1"]).await.as_of());
-    until("the view", async || doors.query(&path, &visitor.secret).await.status == 200).await;
+    let (client, hold) = (ApiClient::new(vec![command.url()], query.url(), "gala"), Uuid::new_v4());
+    let path = format!("/holds/{hold}?after={}", visitor.hold(&client, hold, &["S1"]).await.as_of());
+    until("the view", async || client.query(&path, &visitor.secret).await.status == 200).await;
 }

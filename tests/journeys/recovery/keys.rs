@@ -5,18 +5,18 @@ use serde_json::{Value, json};
 use usher_testing::{OPERATOR_KEY, Process, Visitor, free_port, until};
 use uuid::Uuid;
 
-use super::site::{Running, Site, blocks};
-use crate::releases::released::{CLAIM_OF_ANN, play, with_claims};
+use super::site::{OperatorShell, RunningUsher, shell_blocks};
+use crate::releases::released::{CLAIM_OF_ANN, record_scenario, with_claims};
 use crate::support::machine;
 use crate::support::servers::Deployment;
 
-async fn status(instance: &Process, key: &str) -> u16 {
+async fn vitals_status(instance: &Process, key: &str) -> u16 {
     let request = reqwest::Client::new().get(format!("{}/v1/vitals", instance.url()));
     request.bearer_auth(key).send().await.unwrap().status().as_u16()
 }
 
 /// Revokes the operator key of the settings, and returns its successor.
-async fn replace_operator(instance: &Process) -> String {
+async fn replace_operator_key(instance: &Process) -> String {
     let (client, keys) = (reqwest::Client::new(), format!("{}/v1/keys", instance.url()));
     let create =
         client.post(&keys).bearer_auth(OPERATOR_KEY).json(&json!({"name": "chief", "role": "operator"}));
@@ -31,11 +31,11 @@ async fn replace_operator(instance: &Process) -> String {
 
 #[tokio::test]
 async fn a_revocation_survives_an_unreachable_and_a_new_database() {
-    let _permit = machine::loading().await;
-    let mut site = Site::over(&Deployment::new().await);
+    let _permit = machine::heavy_permit().await;
+    let mut site = OperatorShell::for_deployment(&Deployment::new().await);
     site.run("usher migrate");
     let roles = site.roles().await;
-    let chief = replace_operator(roles.command()).await;
+    let chief = replace_operator_key(roles.command()).await;
     roles.stop().await;
     assert!(site.run("usher audit keys").contains("chief revoked the key `operator`"));
 
@@ -44,7 +44,7 @@ async fn a_revocation_survives_an_unreachable_and_a_new_database() {
         let mut instance = site.spawn(&format!("{unreachable} usher {role}"));
         instance.ready().await;
         assert_eq!(
-            [status(&instance, OPERATOR_KEY).await, status(&instance, &chief).await],
+            [vitals_status(&instance, OPERATOR_KEY).await, vitals_status(&instance, &chief).await],
             expected,
             "{role}"
         );
@@ -57,7 +57,7 @@ async fn a_revocation_survives_an_unreachable_and_a_new_database() {
         let instance = site.spawn(&format!("usher {role}"));
         instance.ready().await;
         assert_eq!(
-            [status(&instance, OPERATOR_KEY).await, status(&instance, &chief).await],
+            [vitals_status(&instance, OPERATOR_KEY).await, vitals_status(&instance, &chief).await],
             [401, 200],
             "{role}"
         );
@@ -66,17 +66,20 @@ async fn a_revocation_survives_an_unreachable_and_a_new_database() {
 
 #[tokio::test]
 async fn a_revocation_survives_a_lost_or_outdated_key_file() {
-    let _permit = machine::beside_others().await;
-    let mut site = Site::with_operator();
+    let _permit = machine::light_permit().await;
+    let mut site = OperatorShell::with_operator();
     let usher = site.serve().await;
     site.run("cp data/keys.json outdated.json");
-    let chief = replace_operator(usher.command()).await;
+    let chief = replace_operator_key(usher.command()).await;
     drop(usher);
     for loss in ["rm data/keys.json", "cp outdated.json data/keys.json"] {
         site.run(loss);
         let usher = site.serve().await;
         assert_eq!(
-            [status(usher.command(), OPERATOR_KEY).await, status(usher.command(), &chief).await],
+            [
+                vitals_status(usher.command(), OPERATOR_KEY).await,
+                vitals_status(usher.command(), &chief).await
+            ],
             [401, 200]
         );
     }
@@ -84,18 +87,18 @@ async fn a_revocation_survives_a_lost_or_outdated_key_file() {
 
 #[tokio::test]
 async fn a_lost_subject_key_refuses_claims_until_it_is_restored() {
-    let _permit = machine::beside_others().await;
-    let mut site = Site::with_operator();
+    let _permit = machine::light_permit().await;
+    let mut site = OperatorShell::with_operator();
     site.set(with_claims(&site.path("")));
     let usher = site.serve().await;
-    play(|opening| usher.doors(opening)).await;
+    record_scenario(|opening| usher.doors(opening)).await;
     usher.stop().await;
     site.run("usher log copy --from data --to backup/usher.usher; rm -r data/subjects");
     assert!(site.run("usher log copy --from data --to late.usher").contains("no subject key"));
-    let join = async |usher: &Running| {
-        let (doors, path) = (usher.doors("claims"), format!("/tickets/{}", Visitor::new().ticket));
-        doors
-            .once(&doors.commands[0], Method::PUT, &path, "", Some(json!({"claim": CLAIM_OF_ANN})))
+    let join = async |usher: &RunningUsher| {
+        let (client, path) = (usher.doors("claims"), format!("/tickets/{}", Visitor::new().ticket));
+        client
+            .once(&client.commands[0], Method::PUT, &path, "", Some(json!({"claim": CLAIM_OF_ANN})))
             .await
             .unwrap()
     };
@@ -105,7 +108,7 @@ async fn a_lost_subject_key_refuses_claims_until_it_is_restored() {
 
     // A routine backup after the loss must not make the backup lose the key too.
     site.run("usher log copy --from data --to backup/usher.usher");
-    let [repair] = blocks(super::BACKUP, "Restoring lost keys");
+    let [repair] = shell_blocks(super::BACKUP_DOC, "Restoring lost keys");
     site.run(&repair);
     assert_eq!(join(&site.serve().await).await.status, 201);
     site.run("grep -q TicketMoved data/log.usher");
@@ -120,8 +123,8 @@ async fn a_lost_subject_key_refuses_claims_until_it_is_restored() {
 
 #[tokio::test]
 async fn a_lost_draw_key_is_reported_by_every_copy_and_survives_in_incremental_backups() {
-    let _permit = machine::beside_others().await;
-    let mut site = Site::with_operator();
+    let _permit = machine::light_permit().await;
+    let mut site = OperatorShell::with_operator();
     let mut usher = site.spawn("usher serve --sample");
     usher.ready().await;
     usher.stop().await;
@@ -141,8 +144,8 @@ async fn a_lost_draw_key_is_reported_by_every_copy_and_survives_in_incremental_b
 
 #[tokio::test]
 async fn a_receipt_key_verifies_through_changes_of_settings_until_it_is_removed() {
-    let _permit = machine::beside_others().await;
-    let mut site = Site::with_operator();
+    let _permit = machine::light_permit().await;
+    let mut site = OperatorShell::with_operator();
     // The generated key, then two configured ones that share an id.
     for letter in ["a", "b"] {
         let usher = site.serve().await;
@@ -160,16 +163,16 @@ async fn a_receipt_key_verifies_through_changes_of_settings_until_it_is_removed(
     std::fs::write(site.path("receipt"), sales[1]["used"]["receipt"].as_str().unwrap()).unwrap();
     site.run("usher audit receipt receipt");
 
-    let [remove] = blocks("docs/keys.md", "Signing keys");
+    let [remove] = shell_blocks("docs/keys.md", "Signing keys");
     site.run(&format!("LEAKED_ID=first\n{remove}"));
     let is_recognised = async |sale: &Value| {
-        let doors = usher.doors(sale["used"]["opening"].as_str().unwrap());
+        let client = usher.doors(sale["used"]["opening"].as_str().unwrap());
         let (path, code) = (format!("/check-ins/{}", Uuid::new_v4()), json!({"code": sale["used"]["code"]}));
-        doors.command(Method::PUT, &path, OPERATOR_KEY, Some(code)).await.body["type"]
+        client.command(Method::PUT, &path, OPERATOR_KEY, Some(code)).await.body["type"]
             == "urn:usher:problem:already-in"
     };
     until("the removed key to be refused", async || !is_recognised(&sales[1]).await).await;
     assert!(is_recognised(&sales[0]).await && is_recognised(&sales[2]).await);
     usher.stop().await;
-    site.refuses("usher signing-keys remove first", "is in use");
+    site.assert_refuses("usher signing-keys remove first", "is in use");
 }

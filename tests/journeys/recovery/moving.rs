@@ -7,10 +7,10 @@ use serde_json::json;
 use usher_testing::{ApiClient, OPERATOR_KEY, Process, Visitor, succeeds};
 use uuid::Uuid;
 
-use crate::releases::released::{goes_on, play, with_claims};
+use crate::releases::released::{assert_scenario_continues, record_scenario, with_claims};
 use crate::support::machine;
 use crate::support::servers::Deployment;
-use crate::support::shop::Shop;
+use crate::support::shop::WebhookReceiver;
 
 type Environment = Vec<(String, String)>;
 
@@ -22,10 +22,10 @@ async fn copy(environment: &Environment, from: &str, to: &str, more: &[&str]) ->
     (copying.log(), code == Some(0))
 }
 
-async fn copied(environment: &Environment, from: &str, to: &str) -> String {
-    let (said, is_content) = copy(environment, from, to, &[]).await;
-    assert!(is_content, "{said}");
-    said
+async fn copy_successfully(environment: &Environment, from: &str, to: &str) -> String {
+    let (output, succeeded) = copy(environment, from, to, &[]).await;
+    assert!(succeeded, "{output}");
+    output
 }
 
 fn setting(name: &str, value: impl ToString) -> (String, String) {
@@ -34,46 +34,51 @@ fn setting(name: &str, value: impl ToString) -> (String, String) {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn an_evening_that_begins_on_one_machine_goes_on_on_several() {
-    let _permit = machine::beside_others().await;
-    let (shop, dir) = (Shop::open().await, tempfile::tempdir().unwrap());
+    let _permit = machine::light_permit().await;
+    let (shop, dir) = (WebhookReceiver::start().await, tempfile::tempdir().unwrap());
     shop.refuse();
     let data = dir.path().join("data").display().to_string();
-    let mut place = Deployment::new().await;
-    place.environment.extend([shop.setting(), with_claims(dir.path()), setting("USHER_DATA__DIR", &data)]);
-    succeeds(&["migrate"], &place.environment).await;
+    let mut deployment = Deployment::new().await;
+    deployment.environment.extend([
+        shop.setting(),
+        with_claims(dir.path()),
+        setting("USHER_DATA__DIR", &data),
+    ]);
+    succeeds(&["migrate"], &deployment.environment).await;
 
-    let mut one = Process::start(&["serve"], &place.environment);
+    let mut one = Process::start(&["serve"], &deployment.environment);
     one.ready().await;
-    let there = |opening: &str| ApiClient::new(vec![one.url()], one.url(), opening);
-    let told = play(there).await;
-    copied(&place.environment, &data, "kafka").await;
+    let old_client = |opening: &str| ApiClient::new(vec![one.url()], one.url(), opening);
+    let recorded = record_scenario(old_client).await;
+    copy_successfully(&deployment.environment, &data, "kafka").await;
     // Meanwhile somebody chooses a seat, and pays when the house has moved.
-    let (visitor, hold, second) = (Visitor::new(), Uuid::new_v4(), there("second"));
+    let (visitor, hold, second) = (Visitor::new(), Uuid::new_v4(), old_client("second"));
     second.schedule(10, 5).await;
     visitor.join(&second).await;
     visitor.enter(&second).await;
     let held = visitor.hold(&second, hold, &["S3"]).await;
     assert_eq!(held.status, 201, "{held:?}");
     one.stop().await;
-    copied(&place.environment, &data, "kafka").await;
+    copy_successfully(&deployment.environment, &data, "kafka").await;
 
     shop.accept();
-    let roles = ["command", "projector", "query"].map(|role| Process::start(&[role], &place.environment));
+    let roles =
+        ["command", "projector", "query"].map(|role| Process::start(&[role], &deployment.environment));
     for role in &roles {
         role.ready().await;
     }
-    let here = |opening: &str| ApiClient::new(vec![roles[0].url()], roles[2].url(), opening);
-    here("second").caught_up(&held.as_of()).await;
-    let booked = visitor.book(&here("second"), Uuid::new_v4(), hold).await;
+    let new_client = |opening: &str| ApiClient::new(vec![roles[0].url()], roles[2].url(), opening);
+    new_client("second").caught_up(&held.as_of()).await;
+    let booked = visitor.book(&new_client("second"), Uuid::new_v4(), hold).await;
     assert_eq!(booked.status, 201, "{booked:?}");
     assert_eq!(booked.body["seats"], json!(["S3"]), "{booked:?}");
-    goes_on(&told, here, &shop).await;
+    assert_scenario_continues(&recorded, new_client, &shop).await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_backup_brings_back_an_evening_whose_disk_is_lost() {
-    let _permit = machine::beside_others().await;
-    let (shop, dir) = (Shop::open().await, tempfile::tempdir().unwrap());
+    let _permit = machine::light_permit().await;
+    let (shop, dir) = (WebhookReceiver::start().await, tempfile::tempdir().unwrap());
     shop.refuse();
     let [data, backup, again] =
         ["data", "backup.usher", "again"].map(|name| dir.path().join(name).display().to_string());
@@ -89,24 +94,24 @@ async fn a_backup_brings_back_an_evening_whose_disk_is_lost() {
     let mut usher = Process::start(&["serve"], &environment(&data));
     usher.ready().await;
     let at = |usher: &Process, opening: &str| ApiClient::new(vec![usher.url()], usher.url(), opening);
-    copied(&environment(&data), &data, &backup).await;
-    let told = play(|opening| at(&usher, opening)).await;
+    copy_successfully(&environment(&data), &data, &backup).await;
+    let recorded = record_scenario(|opening| at(&usher, opening)).await;
     // The same command again copies the rest.
-    let said = copied(&environment(&data), &data, &backup).await;
-    assert!(said.contains("records copied and verified"), "{said}");
+    let output = copy_successfully(&environment(&data), &data, &backup).await;
+    assert!(output.contains("records copied and verified"), "{output}");
     usher.kill();
     fs::remove_dir_all(&data).unwrap();
 
-    copied(&environment(&again), &backup, &again).await;
+    copy_successfully(&environment(&again), &backup, &again).await;
     shop.accept();
     let usher = Process::start(&["serve"], &environment(&again));
     usher.ready().await;
-    goes_on(&told, |opening| at(&usher, opening), &shop).await;
+    assert_scenario_continues(&recorded, |opening| at(&usher, opening), &shop).await;
 }
 
 #[tokio::test]
 async fn what_cannot_be_copied_is_left_as_it_is_and_said() {
-    let _permit = machine::beside_others().await;
+    let _permit = machine::light_permit().await;
     let dir = tempfile::tempdir().unwrap();
     let [data, other] = ["data", "other"].map(|name| dir.path().join(name).display().to_string());
     let environment = |data: &str| -> Environment {
@@ -119,7 +124,7 @@ async fn what_cannot_be_copied_is_left_as_it_is_and_said() {
     let picture = dir.path().join("picture.usher");
     fs::write(&picture, b"\x89PNG\r\n\x1a\n").unwrap();
     let picture = picture.display().to_string();
-    for (from, to, more, said) in [
+    for (from, to, more, output) in [
         (&*data, &*other, &[][..], "another process has"),
         ("nowhere", "copy.usher", &[], "nowhere/log.usher: No such file"),
         (&*picture, "copy.usher", &[], "not an usher log"),
@@ -127,8 +132,8 @@ async fn what_cannot_be_copied_is_left_as_it_is_and_said() {
         (&*data, "kafka", &[], "kafka.brokers"),
         (&*data, "rest", &["--since", &*other], "--since writes a part of a log"),
     ] {
-        let (log, is_content) = copy(&environment(&data), from, to, more).await;
-        assert!(!is_content && log.contains(said), "{from} to {to}: {log}");
+        let (log, succeeded) = copy(&environment(&data), from, to, more).await;
+        assert!(!succeeded && log.contains(output), "{from} to {to}: {log}");
         assert_eq!(log.lines().count(), 1, "{log}");
     }
     drop(usher);

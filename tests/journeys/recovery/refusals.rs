@@ -2,13 +2,13 @@
 
 use std::fs;
 
-use super::site::Site;
+use super::site::OperatorShell;
 use crate::support::machine;
 
 /// Leaves `1.usher` (full), `2.usher` to `4.usher` (incremental), and `data`. Each backup has an
 /// opening in another partition, except for the last, which has nothing new.
-async fn backed_up() -> Site {
-    let mut site = Site::with_operator();
+async fn site_with_backups() -> OperatorShell {
+    let mut site = OperatorShell::with_operator();
     let usher = site.serve().await;
     for (day, opening) in (1..).zip([Some("one"), Some("two"), Some("three"), None]) {
         if let Some(opening) = opening {
@@ -21,55 +21,58 @@ async fn backed_up() -> Site {
     site
 }
 
-fn copy(from: &str, to: &str) -> String {
+fn copy_command(from: &str, to: &str) -> String {
     format!("usher log copy --from {from} --to {to}")
 }
 
 #[tokio::test]
 async fn missing_reordered_and_foreign_backups_are_refused() {
-    let _permit = machine::beside_others().await;
-    let (mut site, other) = (backed_up().await, backed_up().await);
+    let _permit = machine::light_permit().await;
+    let (mut site, other) = (site_with_backups().await, site_with_backups().await);
     let foreign = |file| other.path(file).display().to_string();
-    site.refuses(&copy("0.usher", "new"), "No such file");
-    site.refuses(&copy("2.usher", "new"), "are missing");
-    site.run(&copy("1.usher", "new"));
+    site.assert_refuses(&copy_command("0.usher", "new"), "No such file");
+    site.assert_refuses(&copy_command("2.usher", "new"), "are missing");
+    site.run(&copy_command("1.usher", "new"));
     for later in ["3.usher", "4.usher"] {
-        site.refuses(&copy(later, "new"), "are missing");
+        site.assert_refuses(&copy_command(later, "new"), "are missing");
     }
     for file in ["1.usher", "2.usher"] {
-        site.refuses(&copy(&foreign(file), "new"), "different logs");
-        site.refuses(&copy("data", &format!("5.usher --since {}", foreign(file))), "different logs");
+        site.assert_refuses(&copy_command(&foreign(file), "new"), "different logs");
+        site.assert_refuses(
+            &copy_command("data", &format!("5.usher --since {}", foreign(file))),
+            "different logs",
+        );
     }
-    site.refuses(&copy(&foreign("data"), "1.usher"), "different logs");
-    site.refuses(&copy(&foreign("1.usher"), "data --state-only"), "has the same log");
-    site.refuses(&copy("data", "2.usher"), "is an incremental backup");
-    site.run(&copy("2.usher", "new"));
-    site.refuses(&copy("1.usher", "new"), "oldest first");
+    site.assert_refuses(&copy_command(&foreign("data"), "1.usher"), "different logs");
+    site.assert_refuses(&copy_command(&foreign("1.usher"), "data --state-only"), "has the same log");
+    site.assert_refuses(&copy_command("data", "2.usher"), "is an incremental backup");
+    site.run(&copy_command("2.usher", "new"));
+    site.assert_refuses(&copy_command("1.usher", "new"), "oldest first");
     for file in ["2.usher", "3.usher"] {
-        site.run(&copy(file, "new"));
+        site.run(&copy_command(file, "new"));
     }
-    assert!(site.run(&copy("4.usher", "new")).contains("verified openings: 3"));
+    assert!(site.run(&copy_command("4.usher", "new")).contains("verified openings: 3"));
 
     site.run("rm -r data");
     site.serve().await.stop().await;
-    site.refuses(&copy("1.usher", "data"), "already been started");
+    site.assert_refuses(&copy_command("1.usher", "data"), "already been started");
 }
 
 #[tokio::test]
 async fn a_backup_that_is_truncated_or_damaged_anywhere_is_refused() {
-    let _permit = machine::beside_others().await;
-    let mut site = backed_up().await;
+    let _permit = machine::light_permit().await;
+    let mut site = site_with_backups().await;
     site.run("rm -r data");
     for file in ["1.usher", "2.usher"] {
         let whole = fs::read(site.path(file)).unwrap();
         let frames = (0..whole.len()).filter(|at| whole[*at..].starts_with(b"ushr"));
         for at in frames.flat_map(|at| [at, at + 45]).chain([whole.len() - 1]) {
             fs::write(site.path("bad.usher"), &whole[..at]).unwrap();
-            site.refuses(&copy("bad.usher", "data"), "truncated");
+            site.assert_refuses(&copy_command("bad.usher", "data"), "truncated");
             fs::write(site.path("bad.usher"), &whole).unwrap();
             site.corrupt("bad.usher", at);
-            site.refuses(&copy("bad.usher", "data"), "damaged");
+            site.assert_refuses(&copy_command("bad.usher", "data"), "damaged");
         }
-        site.run(&copy(file, "data"));
+        site.run(&copy_command(file, "data"));
     }
 }

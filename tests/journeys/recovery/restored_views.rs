@@ -7,7 +7,7 @@ use usher_testing::{ApiClient, OPERATOR_KEY, Process, Visitor, Wait, succeeds};
 use uuid::Uuid;
 
 use crate::support::machine;
-use crate::support::roles::{PARTITIONS, Roles};
+use crate::support::roles::{PARTITIONS, RoleProcesses};
 use crate::support::servers::Deployment;
 
 const WAIT: Wait = Wait::up_to(std::time::Duration::from_mins(1));
@@ -33,37 +33,37 @@ async fn assert_sold(doors: &ApiClient, after: &str, expected: &[&str]) {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_running_query_answers_503_during_the_rebuild_and_forgets_lost_bookings() {
-    let _permit = machine::beside_others().await;
-    let (mut place, dir) = (Deployment::new().await, tempfile::tempdir().unwrap());
+    let _permit = machine::light_permit().await;
+    let (mut deployment, dir) = (Deployment::new().await, tempfile::tempdir().unwrap());
     let backup = dir.path().join("backup.usher").display().to_string();
-    let mut roles = Roles::start(&place, 1).await;
-    let doors = roles.doors("gala");
+    let mut roles = RoleProcesses::start(&deployment, 1).await;
+    let doors = roles.api_client("gala");
     doors.schedule(10, 5).await;
     sell(&doors, "S1").await;
-    succeeds(&["log", "copy", "--from", "kafka", "--to", &backup], &place.environment).await;
+    succeeds(&["log", "copy", "--from", "kafka", "--to", &backup], &deployment.environment).await;
     assert_sold(&doors, &sell(&doors, "S2").await, &["S1", "S2"]).await;
     roles.commands[0].kill();
     roles.projector.stop().await;
 
-    place.tell(&[("USHER_KAFKA__TOPIC", format!("{}-restored", place.topic))]);
-    succeeds(&["migrate"], &place.environment).await;
-    succeeds(&["log", "copy", "--from", &backup, "--to", "kafka"], &place.environment).await;
-    let command = Process::start(&["command"], &place.environment);
+    deployment.configure(&[("USHER_KAFKA__TOPIC", format!("{}-restored", deployment.topic))]);
+    succeeds(&["migrate"], &deployment.environment).await;
+    succeeds(&["log", "copy", "--from", &backup, "--to", "kafka"], &deployment.environment).await;
+    let command = Process::start(&["command"], &deployment.environment);
     command.ready().await;
     let doors = ApiClient::new(vec![command.url()], roles.query.url(), "gala");
     sell(&doors, "S3").await;
     let last = sell(&doors, "S4").await;
 
     // Locked rows keep the rebuild from finishing until it has been observed.
-    let pool = sqlx::PgPool::connect(place.told("USHER_POSTGRES__URL")).await.unwrap();
+    let pool = sqlx::PgPool::connect(deployment.setting("USHER_POSTGRES__URL")).await.unwrap();
     let mut lock = pool.begin().await.unwrap();
     sqlx::query("SELECT FROM bookings FOR SHARE").execute(&mut *lock).await.unwrap();
-    let projector = Process::start(&["projector"], &place.environment);
+    let projector = Process::start(&["projector"], &deployment.environment);
     let view = format!("booking of partition {}", partition_of(&OpeningId::new("gala").unwrap(), PARTITIONS));
     for process in [&projector, &roles.query] {
         WAIT.until("the reason in /health/ready", async || {
-            let said = process.readiness().await.unwrap_or_default().to_string();
-            said.contains("another log") && said.contains(&view)
+            let readiness = process.readiness().await.unwrap_or_default().to_string();
+            readiness.contains("another log") && readiness.contains(&view)
         })
         .await;
     }

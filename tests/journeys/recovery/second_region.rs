@@ -6,50 +6,52 @@ use usher_events::event::Event;
 use usher_events::time::Timestamp;
 use usher_testing::{Process, Stack, Visitor, succeeds};
 
-use crate::support::crowd::Load;
-use crate::support::roles::{PARTITIONS, Roles};
+use crate::support::crowd::VisitorLoad;
+use crate::support::roles::{PARTITIONS, RoleProcesses};
 use crate::support::servers::Deployment;
 use crate::support::{log, machine};
 
 /// `docs/disaster-recovery.md` promises that no more than the last seconds are lost.
-const LOST_AT_MOST: Duration = Duration::from_secs(5);
+const MAX_DATA_LOSS: Duration = Duration::from_secs(5);
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 #[ignore = "a trial with two stacks of servers"]
 async fn a_second_region_goes_on_with_all_but_the_last_seconds_of_the_first() {
-    let _permit = machine::alone().await;
+    let _permit = machine::exclusive_permit().await;
     let regions = [Stack::up(1), Stack::up(1)];
-    let [first, mut second] =
-        [Deployment::on(&regions[0].addresses()).await, Deployment::on(&regions[1].addresses()).await];
-    second.tell(&[("USHER_KAFKA__TOPIC", first.topic.clone())]);
+    let [first, mut second] = [
+        Deployment::on_servers(&regions[0].addresses()).await,
+        Deployment::on_servers(&regions[1].addresses()).await,
+    ];
+    second.configure(&[("USHER_KAFKA__TOPIC", first.topic.clone())]);
     second.topic.clone_from(&first.topic);
     let dir = tempfile::tempdir().unwrap();
     let copy = dir.path().join("log.usher").display().to_string();
     // As infra/modules/log-copy has it: the log alone.
-    let log_of = |place: &Deployment| -> Vec<_> {
+    let log_of = |deployment: &Deployment| -> Vec<_> {
         let beside = |name: &str| name.starts_with("USHER_POSTGRES") || name.starts_with("USHER_REDIS");
-        place.environment.iter().filter(|(name, _)| !beside(name)).cloned().collect()
+        deployment.environment.iter().filter(|(name, _)| !beside(name)).cloned().collect()
     };
 
-    let mut roles = Roles::start(&first, 2).await;
-    let doors = roles.doors("premiere-2026");
+    let mut roles = RoleProcesses::start(&first, 2).await;
+    let doors = roles.api_client("premiere-2026");
     doors.schedule(20_000, 200).await;
     let mut follow =
         Process::start(&["log", "copy", "--from", "kafka", "--to", &copy, "--follow"], &log_of(&first));
-    let load = Load::start(&doors, 8, 20_000);
-    load.go_on(3_000, Duration::from_secs(120)).await;
+    let load = VisitorLoad::start(&doors, 8, 20_000);
+    load.wait_for_progress(3_000, Duration::from_secs(120)).await;
 
     regions[0].call(&["kill-broker", "1"]);
     let (lost_at, begun) = (Timestamp::now(), Instant::now());
     for process in roles.commands.iter_mut().chain([&mut roles.projector, &mut roles.query]) {
         process.kill();
     }
-    let acknowledged = load.cut_off().await;
+    let acknowledged = load.abort().await;
     follow.kill();
 
     succeeds(&["log", "copy", "--from", &copy, "--to", "kafka"], &log_of(&second)).await;
-    let roles = Roles::start(&second, 2).await;
-    let doors = roles.doors("premiere-2026");
+    let roles = RoleProcesses::start(&second, 2).await;
+    let doors = roles.api_client("premiere-2026");
     assert_eq!(Visitor::new().join(&doors).await.status, 201);
     let again_after = begun.elapsed();
 
@@ -57,15 +59,15 @@ async fn a_second_region_goes_on_with_all_but_the_last_seconds_of_the_first() {
     let events = log::valid_events(&records);
     let copied = events.iter().map(Event::at).filter(|at| *at <= lost_at);
     let behind = Duration::from_millis((lost_at.0 - copied.max().unwrap().0).unsigned_abs());
-    let lost = log::lost(&events, &acknowledged).len();
+    let lost = log::lost_commands(&events, &acknowledged).len();
     println!(
         "of {} acknowledged {lost} are lost, the copy was {behind:.1?} behind; joins go on after {again_after:.1?}",
         acknowledged.len()
     );
-    assert!(behind < LOST_AT_MOST);
+    assert!(behind < MAX_DATA_LOSS);
 
-    let load = Load::start(&doors, 8, 20_000);
-    load.go_on(500, Duration::from_secs(60)).await;
+    let load = VisitorLoad::start(&doors, 8, 20_000);
+    load.wait_for_progress(500, Duration::from_secs(60)).await;
     let acknowledged = load.stop().await;
-    roles.check(&doors, &acknowledged).await;
+    roles.assert_nothing_lost(&doors, &acknowledged).await;
 }

@@ -7,11 +7,11 @@ use std::process::Command;
 
 use usher_testing::{ApiClient, OPERATOR_KEY, Process, binary};
 
-use crate::setup::smoke::{Smoke, Target};
+use crate::setup::smoke::{SmokeTarget, SmokeTest};
 use crate::support::servers::Deployment;
 
 /// The shell blocks under a heading, which must have exactly `N`.
-pub(super) fn blocks<const N: usize>(page: &str, heading: &str) -> [String; N] {
+pub(super) fn shell_blocks<const N: usize>(page: &str, heading: &str) -> [String; N] {
     let page = fs::read_to_string(Path::new(env!("CARGO_MANIFEST_DIR")).join(page)).unwrap();
     let (_, rest) = page.split_once(&format!("# {heading}\n")).expect(heading);
     let section = rest.split("\n##").next().unwrap();
@@ -21,12 +21,12 @@ pub(super) fn blocks<const N: usize>(page: &str, heading: &str) -> [String; N] {
 }
 
 /// `serve`, or the three roles.
-pub(super) struct Running {
+pub(super) struct RunningUsher {
     processes: Vec<Process>,
     log: String,
 }
 
-impl Running {
+impl RunningUsher {
     pub(super) fn command(&self) -> &Process {
         &self.processes[0]
     }
@@ -40,18 +40,18 @@ impl Running {
     }
 }
 
-pub(super) struct Site {
+pub(super) struct OperatorShell {
     dir: tempfile::TempDir,
     settings: BTreeMap<String, String>,
     operator_key: String,
-    smoke: Smoke,
+    smoke: SmokeTest,
     sales: usize,
 }
 
-impl Site {
+impl OperatorShell {
     /// Default settings, plus a shop.
     pub(super) fn new() -> Self {
-        let (dir, smoke) = (tempfile::tempdir().unwrap(), Smoke::new());
+        let (dir, smoke) = (tempfile::tempdir().unwrap(), SmokeTest::new());
         Self {
             dir,
             settings: smoke.settings().into(),
@@ -68,9 +68,9 @@ impl Site {
     }
 
     /// The settings that the roles require.
-    pub(super) fn over(place: &Deployment) -> Self {
+    pub(super) fn for_deployment(deployment: &Deployment) -> Self {
         let mut site = Self::new();
-        site.settings.extend(place.environment.iter().cloned());
+        site.settings.extend(deployment.environment.iter().cloned());
         site.run(r#"unset USHER_LOG__PARTITIONS; export USHER_RECEIPT__KEYS="[$(usher key receipt)]""#);
         site
     }
@@ -79,10 +79,10 @@ impl Site {
         self.settings.insert(name, value);
     }
 
-    pub(super) fn use_servers(&mut self, place: &Deployment) {
+    pub(super) fn use_servers(&mut self, deployment: &Deployment) {
         let is_server =
             |name: &str| ["KAFKA", "REDIS", "POSTGRES"].iter().any(|server| name.contains(server));
-        self.settings.extend(place.environment.iter().filter(|(name, _)| is_server(name)).cloned());
+        self.settings.extend(deployment.environment.iter().filter(|(name, _)| is_server(name)).cloned());
     }
 
     pub(super) fn replace_database(&mut self) {
@@ -131,7 +131,7 @@ impl Site {
     }
 
     /// The command must fail, name the cause, and leave every file as it was.
-    pub(super) fn refuses(&mut self, command: &str, cause: &str) {
+    pub(super) fn assert_refuses(&mut self, command: &str, cause: &str) {
         let files = "find . -print -type f -exec cksum {} + | sort";
         let before = self.run(files);
         let printed = self.shell(command).expect_err(command);
@@ -144,40 +144,40 @@ impl Site {
         Process::start_other("bash", &["-c", &script], &self.environment())
     }
 
-    pub(super) async fn serve(&mut self) -> Running {
+    pub(super) async fn serve(&mut self) -> RunningUsher {
         let usher = self.spawn("usher serve");
         usher.ready().await;
         // Only the first generated key counts: a restore must not lead to another.
         if let Some(key) = usher.log().split_whitespace().find(|word| word.starts_with("usher_op_")) {
             assert_eq!(std::mem::replace(&mut self.operator_key, key.to_owned()), OPERATOR_KEY);
         }
-        Running { processes: vec![usher], log: self.path("data").display().to_string() }
+        RunningUsher { processes: vec![usher], log: self.path("data").display().to_string() }
     }
 
-    pub(super) async fn roles(&self) -> Running {
+    pub(super) async fn roles(&self) -> RunningUsher {
         let processes =
             Vec::from(["command", "projector", "query"].map(|role| self.spawn(&format!("usher {role}"))));
         for role in &processes {
             role.ready().await;
         }
-        Running { processes, log: "kafka".to_owned() }
+        RunningUsher { processes, log: "kafka".to_owned() }
     }
 
     /// Checks the QR codes, receipts and keys of all earlier sales, then runs the smoke test.
-    pub(super) async fn sell(&mut self, running: &Running) {
+    pub(super) async fn sell(&mut self, running: &RunningUsher) {
         let option = |name, sale| format!("--{name}={}", self.path(&format!("sale-{sale}.json")).display());
         let options: Vec<_> =
             (0..self.sales).map(|sale| option("verify", sale)).chain([option("save", self.sales)]).collect();
         let mut environment = self.environment();
         environment.push(("USHER_AUTH__OPERATOR_KEY".to_owned(), self.operator_key.clone()));
         let doors = running.doors("");
-        let target = Target {
+        let target = SmokeTarget {
             queries: &doors.query,
             commands: &doors.commands[0],
             log: &running.log,
             environment: &environment,
         };
-        self.smoke.passes(target, &options.iter().map(String::as_str).collect::<Vec<_>>()).await;
+        self.smoke.assert_passes(target, &options.iter().map(String::as_str).collect::<Vec<_>>()).await;
         self.sales += 1;
     }
 }

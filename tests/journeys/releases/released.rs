@@ -24,7 +24,7 @@ use uuid::Uuid;
 
 use crate::support::roles::PARTITIONS;
 use crate::support::servers::Deployment;
-use crate::support::shop::Shop;
+use crate::support::shop::WebhookReceiver;
 use crate::support::{machine, raw_topic};
 
 /// The shop's public key, and a claim of hers until the year 2100.
@@ -33,11 +33,11 @@ pub(crate) const CLAIM_OF_ANN: &str = "eyJhbGciOiJFZERTQSIsInR5cCI6IkpXVCIsImtpZ
 /// Restored in this order, they hold the same log as the data directory.
 pub(crate) const BACKUPS: [&str; 2] = ["full.usher", "incremental.usher"];
 /// How long drawing a lobby and sending what waited may take.
-const WITHIN: Duration = Duration::from_secs(60);
+const TIMEOUT: Duration = Duration::from_secs(60);
 
 /// What the old build answered, and what waited for it.
 #[derive(Serialize, Deserialize)]
-pub(crate) struct Told {
+pub(crate) struct RecordedState {
     /// By path behind the openings' ids.
     answers: Vec<(String, Value)>,
     /// Whose claim has a place.
@@ -46,26 +46,26 @@ pub(crate) struct Told {
     /// Webhooks that nobody had taken: type and subject.
     waiting: Vec<(String, String)>,
     /// None for releases of log format 1.
-    staff: Option<staff::Issued>,
+    staff: Option<staff::RecordedStaff>,
     /// None for releases before format 3.
-    format_3: Option<format_3::Issued>,
+    format_3: Option<format_3::RecordedFormat3>,
 }
 
-pub(crate) fn released() -> PathBuf {
+pub(crate) fn released_dir() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/released")
 }
 
 /// The commit and the binary that is to write what it stores, if one is.
-fn writes() -> Option<(PathBuf, String)> {
-    let told = std::env::var("USHER_RELEASED").ok()?;
-    let (commit, binary) = told.split_once('=').expect("USHER_RELEASED is COMMIT=path/to/usher");
-    fs::create_dir_all(released().join(commit)).unwrap();
-    Some((released().join(commit), binary.to_owned()))
+fn release_to_record() -> Option<(PathBuf, String)> {
+    let recorded = std::env::var("USHER_RELEASED").ok()?;
+    let (commit, binary) = recorded.split_once('=').expect("USHER_RELEASED is COMMIT=path/to/usher");
+    fs::create_dir_all(released_dir().join(commit)).unwrap();
+    Some((released_dir().join(commit), binary.to_owned()))
 }
 
 /// The folders of all released commits.
-fn folders() -> Vec<PathBuf> {
-    let folders: Vec<_> = fs::read_dir(released()).unwrap().map(|entry| entry.unwrap().path()).collect();
+fn release_folders() -> Vec<PathBuf> {
+    let folders: Vec<_> = fs::read_dir(released_dir()).unwrap().map(|entry| entry.unwrap().path()).collect();
     assert!(!folders.is_empty());
     folders
 }
@@ -87,7 +87,7 @@ pub(crate) fn with_claims(dir: &Path) -> (String, String) {
 }
 
 /// An opening whose lobby is open until the year 2100.
-async fn schedule_far(doors: &ApiClient, join: &str) {
+async fn schedule_far_future(doors: &ApiClient, join: &str) {
     let seats = json!([{"seat_guid": "S0", "category": "All"}]);
     let body = json!({
         "title": "For years", "opens_at": "2100-01-01T20:00:00Z", "closes_at": "2100-01-02T20:00:00Z",
@@ -100,7 +100,7 @@ async fn schedule_far(doors: &ApiClient, join: &str) {
 }
 
 /// Somebody books and pays, somebody waits with a claim, and five are in a lobby.
-pub(crate) async fn play(at: impl Fn(&str) -> ApiClient) -> Told {
+pub(crate) async fn record_scenario(at: impl Fn(&str) -> ApiClient) -> RecordedState {
     let (evening, claims, lobby) = (at("evening"), at("claims"), at("lobby"));
     evening.schedule(40, 10).await;
     let (visitor, hold, booking) = (Visitor::new(), Uuid::new_v4(), Uuid::new_v4());
@@ -109,12 +109,12 @@ pub(crate) async fn play(at: impl Fn(&str) -> ApiClient) -> Told {
     visitor.hold(&evening, hold, &["S7", "S8"]).await;
     let booked = visitor.book(&evening, booking, hold).await;
     assert_eq!(booked.status, 201, "{booked:?}");
-    schedule_far(&claims, "claim").await;
+    schedule_far_future(&claims, "claim").await;
     let ann = Visitor::new();
     let claim = json!({ "claim": CLAIM_OF_ANN });
     let joined = claims.command(Method::PUT, &format!("/tickets/{}", ann.ticket), "", Some(claim)).await;
     assert_eq!(joined.status, 201, "{joined:?}");
-    schedule_far(&lobby, "anyone").await;
+    schedule_far_future(&lobby, "anyone").await;
     let five: Vec<Visitor> = (0..5).map(|_| Visitor::new()).collect();
     for visitor in &five {
         visitor.join(&lobby).await;
@@ -135,7 +135,7 @@ pub(crate) async fn play(at: impl Fn(&str) -> ApiClient) -> Told {
         assert_eq!(answer.status, 200, "{path}: {answer:?}");
         answers.push((path, answer.body));
     }
-    Told {
+    RecordedState {
         answers,
         staff: None,
         format_3: None,
@@ -149,13 +149,13 @@ pub(crate) async fn play(at: impl Fn(&str) -> ApiClient) -> Told {
 }
 
 /// Whether all that was told then is told now; more may be.
-fn still_says(then: &Value, now: &Value) -> bool {
+fn is_json_subset(then: &Value, now: &Value) -> bool {
     match (then, now) {
-        (Value::Object(then), Value::Object(now)) => then
-            .iter()
-            .all(|(name, then)| name == "as_of" || now.get(name).is_some_and(|now| still_says(then, now))),
+        (Value::Object(then), Value::Object(now)) => then.iter().all(|(name, then)| {
+            name == "as_of" || now.get(name).is_some_and(|now| is_json_subset(then, now))
+        }),
         (Value::Array(then), Value::Array(now)) => {
-            then.len() == now.len() && then.iter().zip(now).all(|(then, now)| still_says(then, now))
+            then.len() == now.len() && then.iter().zip(now).all(|(then, now)| is_json_subset(then, now))
         }
         _ => then == now,
     }
@@ -163,45 +163,53 @@ fn still_says(then: &Value, now: &Value) -> bool {
 
 /// All is as it was, and goes on: the place of a claim's person moves with them,
 /// the lobby is drawn with the key that was kept, and the shop is told.
-pub(crate) async fn goes_on(told: &Told, at: impl Fn(&str) -> ApiClient, shop: &Shop) {
-    for (path, then) in &told.answers {
+pub(crate) async fn assert_scenario_continues(
+    recorded: &RecordedState,
+    at: impl Fn(&str) -> ApiClient,
+    shop: &WebhookReceiver,
+) {
+    for (path, then) in &recorded.answers {
         let (opening, rest) = path.split_once('/').unwrap();
         let now = at(opening).query(&format!("/{rest}"), OPERATOR_KEY).await;
-        assert!(now.status == 200 && still_says(then, &now.body), "{path}: {then:#}\nis now {:#}", now.body);
+        assert!(
+            now.status == 200 && is_json_subset(then, &now.body),
+            "{path}: {then:#}\nis now {:#}",
+            now.body
+        );
     }
     let (again, claim) = (Visitor::new(), json!({ "claim": CLAIM_OF_ANN }));
     let path = format!("/tickets/{}", again.ticket);
     let moved = at("claims").command(Method::PUT, &path, "", Some(claim)).await;
     assert_eq!(moved.status, 201, "{moved:?}");
     at("claims").caught_up(&moved.as_of()).await;
-    let left = at("claims").query(&format!("/tickets/{}", told.ann), "").await;
+    let left = at("claims").query(&format!("/tickets/{}", recorded.ann), "").await;
     assert_eq!(left.body["moved_to"], json!(again.ticket), "{left:?}");
     let soon = (jiff::Timestamp::now() + jiff::SignedDuration::from_secs(1)).to_string();
     let sooner = at("lobby").patch("", OPERATOR_KEY, json!({ "opens_at": soon })).await;
     assert_eq!(sooner.status, 200, "{sooner:?}");
     let drawn = async || {
         let mut numbers = Vec::new();
-        for ticket in &told.lobby {
+        for ticket in &recorded.lobby {
             numbers
                 .extend(at("lobby").query(&format!("/tickets/{ticket}"), "").await.body["number"].as_u64());
         }
         numbers.sort_unstable();
         if numbers == [1, 2, 3, 4, 5] { Ok(()) } else { Err(numbers) }
     };
-    Wait::up_to(WITHIN).until("the draw", drawn).await;
-    shop.took_all("evening", &told.waiting, WITHIN).await;
+    Wait::up_to(TIMEOUT).until("the draw", drawn).await;
+    shop.assert_receives("evening", &recorded.waiting, TIMEOUT).await;
 }
 
-fn write_told(folder: &Path, name: &str, told: &Told) {
-    fs::write(folder.join(name), format!("{}\n", serde_json::to_string_pretty(told).unwrap())).unwrap();
+fn write_recorded(folder: &Path, name: &str, recorded: &RecordedState) {
+    fs::write(folder.join(name), format!("{}\n", serde_json::to_string_pretty(recorded).unwrap())).unwrap();
 }
 
-fn read_told(folder: &Path, name: &str) -> Told {
+fn read_recorded(folder: &Path, name: &str) -> RecordedState {
     serde_json::from_str(&fs::read_to_string(folder.join(name)).unwrap()).unwrap()
 }
 
 /// The settings of the `serve` that wrote the fixtures. `scratch` takes the files that they name.
-fn serve_settings(data: &Path, scratch: &Path, shop: &Shop) -> Vec<(String, String)> {
+fn serve_settings(data: &Path, scratch: &Path, shop: &WebhookReceiver) -> Vec<(String, String)> {
     let settings = [
         ("USHER_DATA__DIR", data.display().to_string()),
         ("USHER_LOG__PARTITIONS", PARTITIONS.to_string()),
@@ -214,7 +222,7 @@ fn serve_settings(data: &Path, scratch: &Path, shop: &Shop) -> Vec<(String, Stri
 
 /// Has a released binary write a data directory and its backups into `folder`.
 async fn write_serve(folder: &Path, binary: &str) {
-    let (shop, dir) = (Shop::open().await, tempfile::tempdir().unwrap());
+    let (shop, dir) = (WebhookReceiver::start().await, tempfile::tempdir().unwrap());
     let data = dir.path().join("data");
     let [full, incremental] = BACKUPS.map(|name| dir.path().join(name).display().to_string());
     let back_up =
@@ -223,9 +231,9 @@ async fn write_serve(folder: &Path, binary: &str) {
     let mut usher = Process::start_other(binary, &["serve"], &serve_settings(&data, dir.path(), &shop));
     usher.ready().await;
     let at = |opening: &str| ApiClient::new(vec![usher.url()], usher.url(), opening);
-    let staff = Some(staff::play(&at(staff::OPENING), || back_up(&["--to", &full])).await);
-    let format_3 = Some(format_3::play(&at(format_3::OPENING)).await);
-    write_told(folder, "serve.json", &Told { staff, format_3, ..play(at).await });
+    let staff = Some(staff::record_scenario(&at(staff::OPENING), || back_up(&["--to", &full])).await);
+    let format_3 = Some(format_3::record_scenario(&at(format_3::OPENING)).await);
+    write_recorded(folder, "serve.json", &RecordedState { staff, format_3, ..record_scenario(at).await });
     usher.stop().await;
     let extract = folder.join(format_3::EXTRACT).display().to_string();
     let log = data.to_str().unwrap();
@@ -253,31 +261,31 @@ pub(crate) fn unpack_serve(folder: &Path, into: &Path) -> PathBuf {
 
 /// Starts `serve` on `data`, and checks it against `serve.json` of the release in `folder`.
 pub(crate) async fn check_serve(folder: &Path, data: &Path) {
-    let (shop, scratch) = (Shop::open().await, tempfile::tempdir().unwrap());
+    let (shop, scratch) = (WebhookReceiver::start().await, tempfile::tempdir().unwrap());
     let settings = serve_settings(data, scratch.path(), &shop);
     let usher = Process::start(&["serve"], &settings);
     usher.ready().await;
-    let told = read_told(folder, "serve.json");
+    let recorded = read_recorded(folder, "serve.json");
     let at = |opening: &str| ApiClient::new(vec![usher.url()], usher.url(), opening);
-    goes_on(&told, at, &shop).await;
-    if let Some(issued) = &told.format_3 {
+    assert_scenario_continues(&recorded, at, &shop).await;
+    if let Some(issued) = &recorded.format_3 {
         issued.check(&at(format_3::OPENING)).await;
     }
-    if let Some(issued) = &told.staff {
+    if let Some(issued) = &recorded.staff {
         issued.check(&at(staff::OPENING), data.to_str().unwrap(), &settings).await;
     }
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn the_folder_of_a_released_serve_opens_whole_and_goes_on() {
-    let _permit = machine::beside_others().await;
-    if let Some((folder, binary)) = writes() {
+    let _permit = machine::light_permit().await;
+    if let Some((folder, binary)) = release_to_record() {
         write_serve(&folder, &binary).await;
     }
-    for folder in folders() {
+    for folder in release_folders() {
         let dir = tempfile::tempdir().unwrap();
         check_serve(&folder, &unpack_serve(&folder, dir.path())).await;
-        if let Some(issued) = read_told(&folder, "serve.json").format_3 {
+        if let Some(issued) = read_recorded(&folder, "serve.json").format_3 {
             issued.check_extract(&folder.join(format_3::EXTRACT)).await;
         }
     }
@@ -285,59 +293,74 @@ async fn the_folder_of_a_released_serve_opens_whole_and_goes_on() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn the_topic_and_the_database_of_released_roles_open_whole_and_go_on() {
-    let _permit = machine::beside_others().await;
+    let _permit = machine::light_permit().await;
     let dir = tempfile::tempdir().unwrap();
-    let place = async || {
-        let (mut place, shop) = (Deployment::new().await.with_receipt_key(), Shop::open().await);
-        place.environment.extend([shop.setting(), with_claims(dir.path()), staff::retired_key_setting()]);
-        (place, shop)
+    let deployment = async || {
+        let (mut deployment, shop) =
+            (Deployment::new().await.with_receipt_key(), WebhookReceiver::start().await);
+        deployment.environment.extend([
+            shop.setting(),
+            with_claims(dir.path()),
+            staff::retired_key_setting(),
+        ]);
+        (deployment, shop)
     };
-    let start = async |binary: &str, place: &Deployment| {
-        let mut migrate = Process::start_other(binary, &["migrate"], &place.environment);
+    let start = async |binary: &str, deployment: &Deployment| {
+        let mut migrate = Process::start_other(binary, &["migrate"], &deployment.environment);
         assert_eq!(migrate.exited().await, Some(0), "{}", migrate.log());
         let roles = ["command", "projector", "query"]
-            .map(|role| Process::start_other(binary, &[role], &place.environment));
+            .map(|role| Process::start_other(binary, &[role], &deployment.environment));
         for role in &roles {
             role.ready().await;
         }
         roles
     };
-    if let Some((folder, binary)) = writes() {
-        let (place, shop) = place().await;
+    if let Some((folder, binary)) = release_to_record() {
+        let (deployment, shop) = deployment().await;
         shop.refuse();
-        let mut roles = start(&binary, &place).await;
+        let mut roles = start(&binary, &deployment).await;
         let at = |opening: &str| ApiClient::new(vec![roles[0].url()], roles[2].url(), opening);
-        let staff = Some(staff::play(&at(staff::OPENING), || ()).await);
-        let format_3 = Some(format_3::play(&at(format_3::OPENING)).await);
-        let told = Told { staff, format_3, ..play(at).await };
+        let staff = Some(staff::record_scenario(&at(staff::OPENING), || ()).await);
+        let format_3 = Some(format_3::record_scenario(&at(format_3::OPENING)).await);
+        let recorded = RecordedState { staff, format_3, ..record_scenario(at).await };
         for role in &mut roles {
             role.stop().await;
         }
-        write_told(&folder, "roles.json", &told);
-        raw_topic::save(&place, &folder.join("topic.jsonl"));
+        write_recorded(&folder, "roles.json", &recorded);
+        raw_topic::save(&deployment, &folder.join("topic.jsonl"));
         let sql = folder.join("database.sql").display().to_string();
-        run("pg_dump", &["--no-owner", "--inserts", "--file", &sql, place.told("USHER_POSTGRES__URL")]);
+        run(
+            "pg_dump",
+            &["--no-owner", "--inserts", "--file", &sql, deployment.setting("USHER_POSTGRES__URL")],
+        );
     }
-    for folder in folders() {
-        let (place, shop) = place().await;
-        raw_topic::restore(&place, &folder.join("topic.jsonl")).await;
+    for folder in release_folders() {
+        let (deployment, shop) = deployment().await;
+        raw_topic::restore(&deployment, &folder.join("topic.jsonl")).await;
         let sql = folder.join("database.sql").display().to_string();
         run(
             "psql",
-            &["--quiet", "--set", "ON_ERROR_STOP=1", "--file", &sql, place.told("USHER_POSTGRES__URL")],
+            &[
+                "--quiet",
+                "--set",
+                "ON_ERROR_STOP=1",
+                "--file",
+                &sql,
+                deployment.setting("USHER_POSTGRES__URL"),
+            ],
         );
-        let roles = start(binary(), &place).await;
-        let told = read_told(&folder, "roles.json");
+        let roles = start(binary(), &deployment).await;
+        let recorded = read_recorded(&folder, "roles.json");
         let at = |opening: &str| ApiClient::new(vec![roles[0].url()], roles[2].url(), opening);
         // Views in Redis are made anew.
-        at("evening").caught_up(told.answers[0].1["as_of"].as_str().unwrap()).await;
-        at("claims").caught_up(told.answers[3].1["as_of"].as_str().unwrap()).await;
-        goes_on(&told, at, &shop).await;
-        if let Some(issued) = &told.format_3 {
+        at("evening").caught_up(recorded.answers[0].1["as_of"].as_str().unwrap()).await;
+        at("claims").caught_up(recorded.answers[3].1["as_of"].as_str().unwrap()).await;
+        assert_scenario_continues(&recorded, at, &shop).await;
+        if let Some(issued) = &recorded.format_3 {
             issued.check(&at(format_3::OPENING)).await;
         }
-        if let Some(issued) = &told.staff {
-            issued.check(&at(staff::OPENING), "kafka", &place.environment).await;
+        if let Some(issued) = &recorded.staff {
+            issued.check(&at(staff::OPENING), "kafka", &deployment.environment).await;
         }
     }
 }

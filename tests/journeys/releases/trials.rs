@@ -3,9 +3,9 @@
 
 use std::time::Duration;
 
-use crate::support::crowd::Load;
+use crate::support::crowd::VisitorLoad;
 use crate::support::machine;
-use crate::support::roles::Roles;
+use crate::support::roles::RoleProcesses;
 use crate::support::servers::Deployment;
 
 /// So often every process is replaced.
@@ -14,20 +14,20 @@ const ROUNDS: usize = 10;
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 #[ignore = "a trial of some minutes"]
 async fn nothing_acknowledged_is_lost_while_every_process_is_replaced_again_and_again() {
-    let _permit = machine::alone().await;
-    let place = Deployment::new().await;
-    let mut roles = Roles::start(&place, 2).await;
-    let doors = roles.doors("journey");
+    let _permit = machine::exclusive_permit().await;
+    let deployment = Deployment::new().await;
+    let mut roles = RoleProcesses::start(&deployment, 2).await;
+    let doors = roles.api_client("journey");
     doors.schedule(20_000, 200).await;
-    let load = Load::start(&doors, 8, 20_000);
+    let load = VisitorLoad::start(&doors, 8, 20_000);
     for _ in 0..ROUNDS {
         for process in roles.commands.iter_mut().chain([&mut roles.projector, &mut roles.query]) {
-            load.go_on(100, Duration::from_secs(60)).await;
+            load.wait_for_progress(100, Duration::from_secs(60)).await;
             process.stop_and_restart().await;
             process.ready().await;
         }
     }
     let acknowledged = load.stop().await;
-    roles.check(&doors, &acknowledged).await;
+    roles.assert_nothing_lost(&doors, &acknowledged).await;
     println!("all were replaced {ROUNDS} times: {} acknowledged, none lost", acknowledged.len());
 }

@@ -9,67 +9,67 @@ use serde_json::json;
 use usher_testing::{ApiClient, OPERATOR_KEY, Process, Visitor, Wait, binary, succeeds, until};
 use uuid::Uuid;
 
-use crate::failures::outages::complains;
-use crate::support::crowd::Load;
+use crate::failures::outages::wait_for_component_error;
+use crate::support::crowd::VisitorLoad;
 use crate::support::machine;
-use crate::support::roles::Roles;
+use crate::support::roles::RoleProcesses;
 use crate::support::sale::{Sale, fill_lobbies, opening_per_partition, owners};
 use crate::support::servers::Deployment;
 
 /// Within this something is acknowledged again and again.
-const GOES_ON_WITHIN: Duration = Duration::from_secs(60);
+const PROGRESS_TIMEOUT: Duration = Duration::from_secs(60);
 
 /// Begins to pay for a hold, which a9d1706 does not know; the answer's status and problem.
-async fn pay(doors: &ApiClient) -> (u16, String) {
+async fn try_start_payment(doors: &ApiClient) -> (u16, String) {
     let (visitor, hold) = (Visitor::new(), Uuid::new_v4());
     visitor.join(doors).await;
     visitor.enter(doors).await;
     let held = visitor.hold(doors, hold, &["S2999"]).await;
     assert_eq!(held.status, 201, "{held:?}");
     let path = format!("/holds/{hold}/payments/{}", Uuid::new_v4());
-    let answer =
+    let response =
         doors.once(&doors.commands[0], Method::PUT, &path, OPERATOR_KEY, Some(json!({}))).await.unwrap();
     let released = doors.command(Method::DELETE, &format!("/holds/{hold}"), &visitor.secret, None).await;
     assert_eq!(released.status, 200, "{released:?}");
-    (answer.status, answer.body["type"].as_str().unwrap_or_default().to_owned())
+    (response.status, response.body["type"].as_str().unwrap_or_default().to_owned())
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 #[ignore = "a trial with the binary of a9d1706"]
 async fn commands_of_a9d1706_are_replaced_and_come_back_one_by_one_while_people_buy() {
     let old = std::env::var("USHER_OLDER").expect("USHER_OLDER is what `.ci/released a9d1706` built");
-    let _permit = machine::alone().await;
-    let place = Deployment::new().await;
+    let _permit = machine::exclusive_permit().await;
+    let deployment = Deployment::new().await;
     // As docs/formats.md says: the tables and the views first, while all else is old.
-    let mut roles = Roles::start(&place, 0).await;
-    let start = |role: &str| Process::start_other(&old, &[role], &place.environment);
+    let mut roles = RoleProcesses::start(&deployment, 0).await;
+    let start = |role: &str| Process::start_other(&old, &[role], &deployment.environment);
     roles.commands = vec![start("command"), start("command")];
     let mut older_query = start("query");
     for process in roles.commands.iter().chain([&older_query]) {
         process.ready().await;
     }
-    let mut doors = roles.doors("journey");
+    let mut doors = roles.api_client("journey");
     doors.schedule(3_000, 200).await;
-    let load = Load::start(&doors, 8, 2_999);
-    load.go_on(100, GOES_ON_WITHIN).await;
+    let load = VisitorLoad::start(&doors, 8, 2_999);
+    load.wait_for_progress(100, PROGRESS_TIMEOUT).await;
 
     for turn in ["the upgrade", "the same again after going back"] {
         roles.commands[0].replace_with(binary()).await;
         roles.commands[0].ready().await;
-        let said = complains(&roles.commands[0], "versions").await;
-        assert!(said.contains("an older usher runs at 127.0.0.1"), "{said}");
-        load.go_on(100, GOES_ON_WITHIN).await;
+        let complaint = wait_for_component_error(&roles.commands[0], "versions").await;
+        assert!(complaint.contains("an older usher runs at 127.0.0.1"), "{complaint}");
+        load.wait_for_progress(100, PROGRESS_TIMEOUT).await;
         roles.commands[1].replace_with(binary()).await;
         for command in &roles.commands {
             command.ready().await;
         }
-        load.go_on(100, GOES_ON_WITHIN).await;
+        load.wait_for_progress(100, PROGRESS_TIMEOUT).await;
         println!("{turn}: {:?}", doors.stats());
         if turn == "the upgrade" {
             for command in &mut roles.commands {
                 command.replace_with(&old).await;
                 command.ready().await;
-                load.go_on(100, GOES_ON_WITHIN).await;
+                load.wait_for_progress(100, PROGRESS_TIMEOUT).await;
             }
         }
     }
@@ -80,7 +80,7 @@ async fn commands_of_a9d1706_are_replaced_and_come_back_one_by_one_while_people_
     older_query.stop().await;
     let acknowledged = load.stop().await;
     doors.query = roles.query.url();
-    roles.check(&doors, &acknowledged).await;
+    roles.assert_nothing_lost(&doors, &acknowledged).await;
     println!("{} acknowledged, none lost: {:?}", acknowledged.len(), doors.stats());
 }
 
@@ -88,23 +88,26 @@ async fn commands_of_a9d1706_are_replaced_and_come_back_one_by_one_while_people_
 #[ignore = "a trial with the binary of a9d1706"]
 async fn what_a9d1706_cannot_read_is_refused_by_name_until_it_is_gone() {
     let old = std::env::var("USHER_OLDER").expect("USHER_OLDER is what `.ci/released a9d1706` built");
-    let _permit = machine::alone().await;
-    let place = Deployment::new().await;
-    let roles = Roles::start(&place, 1).await;
-    let mut older = Process::start_other(&old, &["command"], &place.environment);
+    let _permit = machine::exclusive_permit().await;
+    let deployment = Deployment::new().await;
+    let roles = RoleProcesses::start(&deployment, 1).await;
+    let mut older = Process::start_other(&old, &["command"], &deployment.environment);
     older.ready().await;
-    complains(&roles.commands[0], "versions").await;
-    let doors = roles.doors("journey");
+    wait_for_component_error(&roles.commands[0], "versions").await;
+    let doors = roles.api_client("journey");
     doors.schedule(3_000, 200).await;
     // Who owns the partition may be the older one, which has no such route.
-    let (status, problem) = pay(&doors).await;
+    let (status, problem) = try_start_payment(&doors).await;
     assert!(
         matches!((status, &*problem), (503, "urn:usher:problem:older-instances") | (404, _)),
         "{status} {problem}"
     );
     older.stop().await;
-    Wait::DEFAULT.every_ms(200).until("the newer instance", async || pay(&doors).await.0 != 503).await;
-    assert_eq!(pay(&doors).await.0, 201);
+    Wait::DEFAULT
+        .every_ms(200)
+        .until("the newer instance", async || try_start_payment(&doors).await.0 != 503)
+        .await;
+    assert_eq!(try_start_payment(&doors).await.0, 201);
 }
 
 /// The steps of "Upgrades" in docs/operations.md, starting with every role on the release.
@@ -112,16 +115,16 @@ async fn what_a9d1706_cannot_read_is_refused_by_name_until_it_is_gone() {
 #[ignore = "a trial with the binary of 128acf0"]
 async fn a_deployment_of_128acf0_is_upgraded_one_instance_at_a_time_while_people_buy() {
     let old = std::env::var("USHER_PREVIOUS").expect("USHER_PREVIOUS is what `.ci/released 128acf0` built");
-    let _permit = machine::alone().await;
-    let place = Deployment::new().await;
-    let mut roles = Roles::start_other(&old, &place, 2).await;
-    let mut second_projector = Process::start_other(&old, &["projector"], &place.environment);
+    let _permit = machine::exclusive_permit().await;
+    let deployment = Deployment::new().await;
+    let mut roles = RoleProcesses::start_binary(&old, &deployment, 2).await;
+    let mut second_projector = Process::start_other(&old, &["projector"], &deployment.environment);
     second_projector.ready().await;
-    let doors = roles.doors("journey");
+    let doors = roles.api_client("journey");
     doors.schedule(3_000, 200).await;
-    let load = Load::start(&doors, 8, 2_999);
+    let load = VisitorLoad::start(&doors, 8, 2_999);
     let sale_goes_on = async || {
-        load.go_on(100, GOES_ON_WITHIN).await;
+        load.wait_for_progress(100, PROGRESS_TIMEOUT).await;
         doors.caught_up(&Visitor::new().join(&doors).await.as_of()).await;
     };
     let replace = async |process: &mut Process, program: &str| {
@@ -131,7 +134,7 @@ async fn a_deployment_of_128acf0_is_upgraded_one_instance_at_a_time_while_people
     };
     sale_goes_on().await;
 
-    succeeds(&["migrate"], &place.environment).await;
+    succeeds(&["migrate"], &deployment.environment).await;
     sale_goes_on().await;
     replace(&mut roles.projector, binary()).await;
     replace(&mut second_projector, binary()).await;
@@ -144,8 +147,8 @@ async fn a_deployment_of_128acf0_is_upgraded_one_instance_at_a_time_while_people
     replace(&mut roles.query, binary()).await;
 
     let acknowledged = load.stop().await;
-    roles.check(&doors, &acknowledged).await;
-    succeeds(&["audit", "check", "--log", "kafka"], &place.environment).await;
+    roles.assert_nothing_lost(&doors, &acknowledged).await;
+    succeeds(&["audit", "check", "--log", "kafka"], &deployment.environment).await;
     println!("{} acknowledged, none lost: {:?}", acknowledged.len(), doors.stats());
 }
 
@@ -154,15 +157,15 @@ async fn a_deployment_of_128acf0_is_upgraded_one_instance_at_a_time_while_people
 #[ignore = "a trial with the binary of 3b93b69"]
 async fn a_deployment_of_3b93b69_is_upgraded_and_rolled_back_while_both_versions_own_partitions() {
     let old = std::env::var("USHER_LATEST").expect("USHER_LATEST is what `.ci/released 3b93b69` built");
-    let _permit = machine::alone().await;
-    let place = Deployment::new().await.with_receipt_key();
-    let mut roles = Roles::start_other(&old, &place, 2).await;
+    let _permit = machine::exclusive_permit().await;
+    let deployment = Deployment::new().await.with_receipt_key();
+    let mut roles = RoleProcesses::start_binary(&old, &deployment, 2).await;
     // Release 0.3.0 grants quiet intervals in a lobby of 500 or more.
-    let lobbies = fill_lobbies(&roles, &place, 510).await;
-    let sale = Sale::start(&roles, &place).await;
-    sale.sell(2).await;
+    let lobbies = fill_lobbies(&roles, &deployment, 510).await;
+    let sale = Sale::start(&roles, &deployment).await;
+    sale.wait_for_bookings(2).await;
 
-    succeeds(&["migrate"], &place.environment).await;
+    succeeds(&["migrate"], &deployment.environment).await;
     roles.projector.replace_with(binary()).await;
     roles.projector.ready().await;
     let (old_version, new_version) = ("0.3.0", env!("CARGO_PKG_VERSION"));
@@ -177,14 +180,14 @@ async fn a_deployment_of_3b93b69_is_upgraded_and_rolled_back_while_both_versions
             let expected: BTreeSet<_> =
                 roles.commands.iter().map(Process::url).zip(versions.map(str::to_owned)).collect();
             until("both instances to own partitions", async || {
-                let owners = owners(&roles, &place).await.into_iter();
+                let owners = owners(&roles, &deployment).await.into_iter();
                 owners.map(|takeover| (takeover.address, takeover.version)).collect::<BTreeSet<_>>()
                     == expected
             })
             .await;
             // One purchase is under way, and the next two reach both instances with every command.
-            sale.sell(3).await;
-            for ((doors, visitor), owner) in lobbies.iter().zip(owners(&roles, &place).await) {
+            sale.wait_for_bookings(3).await;
+            for ((doors, visitor), owner) in lobbies.iter().zip(owners(&roles, &deployment).await) {
                 for instance in &roles.commands {
                     let doors = ApiClient { commands: vec![instance.url()], ..doors.clone() };
                     let path = format!("/tickets/{}/presence?quiet=true", visitor.ticket);
@@ -199,13 +202,13 @@ async fn a_deployment_of_3b93b69_is_upgraded_and_rolled_back_while_both_versions
     roles.query.replace_with(binary()).await;
     roles.query.ready().await;
 
-    let outcome = sale.end(&roles, &place).await;
-    for doors in opening_per_partition(&roles, &place, "sale") {
+    let outcome = sale.end(&roles, &deployment).await;
+    for doors in opening_per_partition(&roles, &deployment, "sale") {
         let last = Visitor::new().join(&doors).await.as_of();
         doors.caught_up(&last).await;
         let views =
             ["audit", "check", "--log", "kafka", "--opening", &doors.opening, "--views", &doors.query];
-        succeeds(&views, &place.environment).await;
+        succeeds(&views, &deployment.environment).await;
     }
     assert!(!outcome.retries.keys().any(|cause| cause.contains("older-instances")), "{:?}", outcome.retries);
 }

@@ -11,10 +11,10 @@ use usher_testing::{ApiClient, OPERATOR_KEY, Process, Visitor, until};
 use crate::support::machine;
 
 /// How long anybody waits for anything.
-const PATIENCE: Duration = Duration::from_secs(120);
+const TIMEOUT: Duration = Duration::from_secs(120);
 
 /// `serve` with an opening, started with limits of open files.
-async fn limited(dir: &tempfile::TempDir, limits: &str) -> (Process, ApiClient) {
+async fn serve_with_file_limits(dir: &tempfile::TempDir, limits: &str) -> (Process, ApiClient) {
     let settings = [
         ("USHER_DATA__DIR", dir.path().display().to_string()),
         ("USHER_LOG__PARTITIONS", "4".to_owned()),
@@ -32,7 +32,7 @@ async fn limited(dir: &tempfile::TempDir, limits: &str) -> (Process, ApiClient) 
 
 /// Opens a page that listens, and reads until `wanted` or the end of what is
 /// sent.
-async fn listen(usher: &Process, wanted: &str) -> (TcpStream, String) {
+async fn open_event_stream(usher: &Process, wanted: &str) -> (TcpStream, String) {
     let opened = async {
         let address = usher.url().replace("http://", "");
         let mut page = TcpStream::connect(address).await.unwrap();
@@ -47,53 +47,53 @@ async fn listen(usher: &Process, wanted: &str) -> (TcpStream, String) {
         }
         (page, String::from_utf8(text).unwrap())
     };
-    tokio::time::timeout(PATIENCE, opened).await.expect("every page is answered")
+    tokio::time::timeout(TIMEOUT, opened).await.expect("every page is answered")
 }
 
 /// Whether a health check is answered.
-async fn live(usher: &Process) -> bool {
-    let answer = reqwest::get(format!("{}/health/live", usher.url())).await;
-    answer.is_ok_and(|answer| answer.status() == 200)
+async fn is_live(usher: &Process) -> bool {
+    let response = reqwest::get(format!("{}/health/live", usher.url())).await;
+    response.is_ok_and(|response| response.status() == 200)
 }
 
 /// Asks for the health and joins, each over a connection of its own.
-async fn others_are_served(usher: &Process, doors: &ApiClient) {
-    assert!(live(usher).await);
-    let anew = ApiClient::new(doors.commands.clone(), doors.query.clone(), &doors.opening);
+async fn assert_new_connections_work(usher: &Process, doors: &ApiClient) {
+    assert!(is_live(usher).await);
+    let fresh_client = ApiClient::new(doors.commands.clone(), doors.query.clone(), &doors.opening);
     let ticket = format!("/tickets/{}", Visitor::new().ticket);
-    let joined = anew.once(&usher.url(), Method::PUT, &ticket, "", Some(json!({}))).await;
+    let joined = fresh_client.once(&usher.url(), Method::PUT, &ticket, "", Some(json!({}))).await;
     assert_eq!(joined.unwrap().status, 201);
 }
 
 /// Waits until `usher` has logged so.
-async fn logged(usher: &Process, line: &str) {
+async fn wait_for_log_line(usher: &Process, line: &str) {
     until(line, async || usher.log().contains(line)).await;
 }
 
 #[tokio::test]
 async fn more_pages_listen_than_the_soft_limit_of_open_files_had_room_for() {
-    let _permit = machine::beside_others().await;
+    let _permit = machine::light_permit().await;
     let dir = tempfile::tempdir().unwrap();
-    let (mut usher, doors) = limited(&dir, "ulimit -Sn 128").await;
+    let (mut usher, doors) = serve_with_file_limits(&dir, "ulimit -Sn 128").await;
     let mut pages = Vec::new();
     for _ in 0..500 {
-        let (page, text) = listen(&usher, "event: status").await;
+        let (page, text) = open_event_stream(&usher, "event: status").await;
         assert!(text.starts_with("HTTP/1.1 200 OK"), "{text}");
         pages.push(page);
     }
-    others_are_served(&usher, &doors).await;
+    assert_new_connections_work(&usher, &doors).await;
     assert!(!usher.log().contains("WARN"), "{}", usher.log());
     usher.stop().await;
 }
 
 #[tokio::test]
 async fn whom_the_limit_of_open_files_leaves_no_room_is_refused_at_once_and_others_are_served() {
-    let _permit = machine::beside_others().await;
+    let _permit = machine::light_permit().await;
     let dir = tempfile::tempdir().unwrap();
-    let (mut usher, doors) = limited(&dir, "ulimit -n 300").await;
+    let (mut usher, doors) = serve_with_file_limits(&dir, "ulimit -n 300").await;
     let (mut pages, mut refused) = (Vec::new(), 0);
     for _ in 0..250 {
-        let (page, text) = listen(&usher, "event: status").await;
+        let (page, text) = open_event_stream(&usher, "event: status").await;
         if text.starts_with("HTTP/1.1 200 OK") {
             pages.push(page);
             continue;
@@ -114,16 +114,16 @@ async fn whom_the_limit_of_open_files_leaves_no_room_is_refused_at_once_and_othe
     let ended = tokio::time::timeout(Duration::from_secs(20), last.read_to_end(&mut Vec::new())).await;
     ended.expect("it is refused at once").unwrap();
     // Those before it had a moment to say something short.
-    until("the liveness check", async || live(&usher).await).await;
-    others_are_served(&usher, &doors).await;
-    let said: Value = usher.readiness().await.unwrap();
-    assert!(said["parts"]["connections"].as_str().unwrap().contains("open file limit"), "{said}");
+    until("the liveness check", async || is_live(&usher).await).await;
+    assert_new_connections_work(&usher, &doors).await;
+    let readiness: Value = usher.readiness().await.unwrap();
+    assert!(readiness["parts"]["connections"].as_str().unwrap().contains("open file limit"), "{readiness}");
 
     drop((pages, silent));
-    logged(&usher, "accepting connections again").await;
+    wait_for_log_line(&usher, "accepting connections again").await;
     assert_eq!(usher.log().matches("connection limit reached").count(), 1, "{}", usher.log());
     assert_eq!(usher.readiness().await.unwrap()["parts"]["connections"], Value::Null);
-    let (_page, text) = listen(&usher, "event: status").await;
+    let (_page, text) = open_event_stream(&usher, "event: status").await;
     assert!(text.starts_with("HTTP/1.1 200 OK"), "{text}");
     usher.stop().await;
 }

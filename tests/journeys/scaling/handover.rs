@@ -10,7 +10,7 @@ use reqwest::Method;
 use usher_testing::{OPERATOR_KEY, Process, Stack, Visitor, until};
 
 use crate::support::machine;
-use crate::support::roles::Roles;
+use crate::support::roles::RoleProcesses;
 use crate::support::sale::{Sale, fill_lobbies, owners};
 use crate::support::servers::Deployment;
 
@@ -19,39 +19,42 @@ const LONGEST_WAIT: Duration = Duration::from_secs(2);
 const REBALANCE: Duration = Duration::from_secs(5);
 
 /// Starts a `command` that reads about 2 kB of each partition per `fetch_ms`, which stands in for a long log.
-fn start_slow_reader(place: &Deployment, fetch_ms: u32) -> Process {
+fn start_slow_reader(deployment: &Deployment, fetch_ms: u32) -> Process {
     let options = format!(
         r#"{{"fetch.message.max.bytes" = 2000, "fetch.min.bytes" = 1000000, "fetch.wait.max.ms" = {fetch_ms}}}"#
     );
-    let mut place = place.clone();
-    place.tell(&[("USHER_KAFKA__OPTIONS", options)]);
-    Process::start(&["command"], &place.environment)
+    let mut deployment = deployment.clone();
+    deployment.configure(&[("USHER_KAFKA__OPTIONS", options)]);
+    Process::start(&["command"], &deployment.environment)
 }
 
-async fn owning_instances(roles: &Roles, place: &Deployment) -> BTreeSet<String> {
-    owners(roles, place).await.into_iter().map(|takeover| takeover.address).collect()
+async fn owning_instances(roles: &RoleProcesses, deployment: &Deployment) -> BTreeSet<String> {
+    owners(roles, deployment).await.into_iter().map(|takeover| takeover.address).collect()
 }
 
 /// Waits until the partitions belong to `roles.commands`, and each of them has some.
-async fn until_balanced(roles: &Roles, place: &Deployment) {
+async fn until_balanced(roles: &RoleProcesses, deployment: &Deployment) {
     let instances: BTreeSet<String> = roles.commands.iter().map(Process::url).collect();
-    until("every instance to own a partition", async || owning_instances(roles, place).await == instances)
-        .await;
+    until("every instance to own a partition", async || {
+        owning_instances(roles, deployment).await == instances
+    })
+    .await;
 }
 
-fn group_size(place: &Deployment) -> usize {
-    let client: BaseConsumer = ClientConfig::new().set("bootstrap.servers", &place.brokers).create().unwrap();
-    let group = Some(place.told("USHER_KAFKA__GROUP"));
+fn group_size(deployment: &Deployment) -> usize {
+    let client: BaseConsumer =
+        ClientConfig::new().set("bootstrap.servers", &deployment.brokers).create().unwrap();
+    let group = Some(deployment.setting("USHER_KAFKA__GROUP"));
     client.fetch_group_list(group, Duration::from_secs(60)).unwrap().groups()[0].members().len()
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_replaying_instance_takes_no_partition_and_delays_neither_sales_nor_new_formats() {
-    let _permit = machine::beside_others().await;
-    let place = Deployment::new().await;
-    let roles = Roles::start(&place, 1).await;
-    let lobbies = fill_lobbies(&roles, &place, 100).await;
-    let replaying = start_slow_reader(&place, 4_000);
+    let _permit = machine::light_permit().await;
+    let deployment = Deployment::new().await;
+    let roles = RoleProcesses::start(&deployment, 1).await;
+    let lobbies = fill_lobbies(&roles, &deployment, 100).await;
+    let replaying = start_slow_reader(&deployment, 4_000);
     until("the instance to listen", async || replaying.readiness().await.is_some()).await;
 
     let begun = Instant::now();
@@ -68,19 +71,19 @@ async fn a_replaying_instance_takes_no_partition_and_delays_neither_sales_nor_ne
             }
         }
     }
-    assert_eq!(group_size(&place), 1);
-    assert_eq!(owning_instances(&roles, &place).await, [roles.commands[0].url()].into());
+    assert_eq!(group_size(&deployment), 1);
+    assert_eq!(owning_instances(&roles, &deployment).await, [roles.commands[0].url()].into());
     assert_eq!(replaying.readiness().await.unwrap()["ready"], false, "its replay must outlast the test");
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn an_instance_that_the_group_refuses_is_not_ready_and_names_the_setting() {
-    let _permit = machine::beside_others().await;
+    let _permit = machine::light_permit().await;
     let stock_broker = Stack::with_kafka("group.min.session.timeout.ms=6000\n", "");
-    let mut place = Deployment::on(&stock_broker.addresses()).await;
-    let _roles = Roles::start(&place, 1).await;
-    place.tell(&[("USHER_KAFKA__SESSION_TIMEOUT_MS", "1500".to_owned())]);
-    let refused = Process::start(&["command"], &place.environment);
+    let mut deployment = Deployment::on_servers(&stock_broker.addresses()).await;
+    let _roles = RoleProcesses::start(&deployment, 1).await;
+    deployment.configure(&[("USHER_KAFKA__SESSION_TIMEOUT_MS", "1500".to_owned())]);
+    let refused = Process::start(&["command"], &deployment.environment);
 
     until("the refusal", async || {
         refused.readiness().await.is_some_and(|readiness| {
@@ -94,28 +97,28 @@ async fn an_instance_that_the_group_refuses_is_not_ready_and_names_the_setting()
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn an_instance_is_ready_even_if_no_partition_is_left_for_it() {
-    let _permit = machine::beside_others().await;
-    let mut place = Deployment::new().await;
-    place.tell(&[("USHER_LOG__PARTITIONS", "1".to_owned())]);
-    let roles = Roles::start(&place, 2).await;
-    assert_eq!((group_size(&place), owning_instances(&roles, &place).await.len()), (2, 1));
+    let _permit = machine::light_permit().await;
+    let mut deployment = Deployment::new().await;
+    deployment.configure(&[("USHER_LOG__PARTITIONS", "1".to_owned())]);
+    let roles = RoleProcesses::start(&deployment, 2).await;
+    assert_eq!((group_size(&deployment), owning_instances(&roles, &deployment).await.len()), (2, 1));
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 #[ignore = "a trial: six instances and slow replays"]
 async fn scaling_from_two_to_six_to_two_instances_delays_no_command_and_costs_nobody_a_turn() {
-    let _permit = machine::alone().await;
-    let mut place = Deployment::new().await.with_receipt_key();
-    place.tell(&[("USHER_LOG__PARTITIONS", "12".to_owned())]);
-    let mut roles = Roles::start(&place, 2).await;
-    until_balanced(&roles, &place).await;
-    fill_lobbies(&roles, &place, 200).await;
-    let sale = Sale::start(&roles, &place).await;
-    sale.sell(2).await;
+    let _permit = machine::exclusive_permit().await;
+    let mut deployment = Deployment::new().await.with_receipt_key();
+    deployment.configure(&[("USHER_LOG__PARTITIONS", "12".to_owned())]);
+    let mut roles = RoleProcesses::start(&deployment, 2).await;
+    until_balanced(&roles, &deployment).await;
+    fill_lobbies(&roles, &deployment, 200).await;
+    let sale = Sale::start(&roles, &deployment).await;
+    sale.wait_for_bookings(2).await;
 
     // The load balancer uses each new instance as soon as it reports that it is ready.
     let begun = Instant::now();
-    let mut starting: Vec<Process> = (0..4).map(|_| start_slow_reader(&place, 150)).collect();
+    let mut starting: Vec<Process> = (0..4).map(|_| start_slow_reader(&deployment, 150)).collect();
     until("the new instances to be ready", async || {
         for instance in std::mem::take(&mut starting) {
             if instance.readiness().await.is_some_and(|readiness| readiness["ready"] == true) {
@@ -130,16 +133,16 @@ async fn scaling_from_two_to_six_to_two_instances_delays_no_command_and_costs_no
     })
     .await;
     println!("the new instances were ready after {:.1?}", begun.elapsed());
-    until_balanced(&roles, &place).await;
-    sale.sell(3).await;
+    until_balanced(&roles, &deployment).await;
+    sale.wait_for_bookings(3).await;
 
     // Four stop at once, including the first two, so that every partition has changed its owner.
     let mut stopping: Vec<Process> = roles.commands.drain(..4).collect();
     sale.route_to(&roles.commands);
     join_all(stopping.iter_mut().map(Process::stop)).await;
-    until_balanced(&roles, &place).await;
-    sale.sell(2).await;
+    until_balanced(&roles, &deployment).await;
+    sale.wait_for_bookings(2).await;
 
-    let (longest, command) = sale.end(&roles, &place).await.slowest;
+    let (longest, command) = sale.end(&roles, &deployment).await.slowest;
     assert!(longest <= LONGEST_WAIT, "{longest:.2?} for {command}");
 }

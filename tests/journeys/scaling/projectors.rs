@@ -7,7 +7,7 @@ use usher_log::partition::partition_of;
 use usher_testing::{ApiClient, OPERATOR_KEY, Process, Visitor, until};
 
 use crate::support::machine;
-use crate::support::roles::{PARTITIONS, Roles};
+use crate::support::roles::{PARTITIONS, RoleProcesses};
 use crate::support::servers::Deployment;
 
 /// The sum of a metric's series; none if it has none.
@@ -18,7 +18,7 @@ async fn metric(process: &Process, name: &str) -> Option<u32> {
 }
 
 /// Waits until the projectors have these numbers of partitions, in ascending order.
-pub(crate) async fn divided(projectors: &[&Process], expected: &[u32]) {
+pub(crate) async fn wait_for_partition_counts(projectors: &[&Process], expected: &[u32]) {
     until(&format!("the partitions are divided as {expected:?}"), async || {
         let mut counts = Vec::new();
         for projector in projectors {
@@ -31,12 +31,12 @@ pub(crate) async fn divided(projectors: &[&Process], expected: &[u32]) {
 }
 
 /// Schedules one opening in each partition.
-async fn openings(roles: &Roles) -> Vec<ApiClient> {
+async fn openings(roles: &RoleProcesses) -> Vec<ApiClient> {
     let mut openings = Vec::new();
     for partition in 0..PARTITIONS {
         let mut names = (0..1_000).map(|n| format!("opening-{n}"));
         let name = names.find(|name| partition_of(&OpeningId::new(name).unwrap(), PARTITIONS) == partition);
-        let doors = roles.doors(&name.unwrap());
+        let doors = roles.api_client(&name.unwrap());
         doors.schedule_in(1_000, 4, 1).await;
         openings.push(doors);
     }
@@ -44,7 +44,7 @@ async fn openings(roles: &Roles) -> Vec<ApiClient> {
 }
 
 /// A new join reaches every view of each opening, and `/views` says so.
-async fn joins_are_projected(openings: &[ApiClient]) {
+async fn assert_joins_are_projected(openings: &[ApiClient]) {
     for doors in openings {
         let as_of = Visitor::new().join(doors).await.as_of();
         until(&format!("all views have {as_of}"), async || {
@@ -58,70 +58,72 @@ async fn joins_are_projected(openings: &[ApiClient]) {
 
 #[tokio::test]
 async fn projectors_divide_the_partitions_and_take_over_from_one_that_hangs_or_dies() {
-    let _permit = machine::beside_others().await;
-    let place = Deployment::new().await;
-    let mut roles = Roles::start(&place, 1).await;
-    let mut other = Process::start(&["projector"], &place.environment);
-    divided(&[&roles.projector, &other], &[2, 2]).await;
+    let _permit = machine::light_permit().await;
+    let deployment = Deployment::new().await;
+    let mut roles = RoleProcesses::start(&deployment, 1).await;
+    let mut other = Process::start(&["projector"], &deployment.environment);
+    wait_for_partition_counts(&[&roles.projector, &other], &[2, 2]).await;
     let openings = openings(&roles).await;
-    joins_are_projected(&openings).await;
+    assert_joins_are_projected(&openings).await;
     let conflicts = async || {
         let name = "usher_projection_refused_total";
         (metric(&roles.projector, name).await, metric(&other, name).await)
     };
     let before = conflicts().await;
-    joins_are_projected(&openings).await;
+    assert_joins_are_projected(&openings).await;
     assert_eq!(conflicts().await, before, "each record is applied by one instance");
 
     other.signal("STOP");
-    joins_are_projected(&openings).await;
+    assert_joins_are_projected(&openings).await;
     assert_eq!(roles.projector.readiness().await.unwrap()["ready"], true);
     other.signal("CONT");
-    divided(&[&roles.projector, &other], &[2, 2]).await;
-    joins_are_projected(&openings).await;
+    wait_for_partition_counts(&[&roles.projector, &other], &[2, 2]).await;
+    assert_joins_are_projected(&openings).await;
     for projector in [&roles.projector, &other] {
         until("no lag is reported", async || metric(projector, "usher_projection_lag").await == Some(0))
             .await;
     }
 
     roles.projector.kill();
-    joins_are_projected(&openings).await;
+    assert_joins_are_projected(&openings).await;
     other.stop().await;
 }
 
 #[tokio::test]
 async fn a_spare_projector_is_ready_and_one_with_other_stores_shares_nothing() {
-    let _permit = machine::beside_others().await;
-    let mut place = Deployment::new().await;
-    place.tell(&[("USHER_LOG__PARTITIONS", "1".to_owned())]);
-    let roles = Roles::start(&place, 1).await;
-    let mut rebuild = place.clone();
-    rebuild.tell(&[("USHER_REDIS__PREFIX", format!("{}-new", place.told("USHER_REDIS__PREFIX")))]);
-    let start = |place: &Deployment| Process::start(&["projector"], &place.environment);
-    let (spare, rebuilding) = (start(&place), [start(&rebuild), start(&rebuild)]);
-    divided(&[&roles.projector, &spare, &rebuilding[0], &rebuilding[1]], &[0, 0, 1, 1]).await;
+    let _permit = machine::light_permit().await;
+    let mut deployment = Deployment::new().await;
+    deployment.configure(&[("USHER_LOG__PARTITIONS", "1".to_owned())]);
+    let roles = RoleProcesses::start(&deployment, 1).await;
+    let mut rebuild = deployment.clone();
+    rebuild
+        .configure(&[("USHER_REDIS__PREFIX", format!("{}-new", deployment.setting("USHER_REDIS__PREFIX")))]);
+    let start = |deployment: &Deployment| Process::start(&["projector"], &deployment.environment);
+    let (spare, rebuilding) = (start(&deployment), [start(&rebuild), start(&rebuild)]);
+    wait_for_partition_counts(&[&roles.projector, &spare, &rebuilding[0], &rebuilding[1]], &[0, 0, 1, 1])
+        .await;
     for pair in [[&roles.projector, &spare], rebuilding.each_ref()] {
-        divided(&pair, &[0, 1]).await;
+        wait_for_partition_counts(&pair, &[0, 1]).await;
         tokio::join!(pair[0].ready(), pair[1].ready());
     }
 }
 
 #[tokio::test]
 async fn a_projector_that_cannot_write_to_its_store_gives_up_its_partitions() {
-    let _permit = machine::beside_others().await;
-    let mut place = Deployment::new().await;
-    let way = place.detour("USHER_POSTGRES__URL");
-    let roles = Roles::start(&place, 1).await;
-    let url = format!("{}?application_name=unlucky", place.told("USHER_POSTGRES__URL"));
-    place.tell(&[("USHER_POSTGRES__URL", url)]);
-    way.stall_on(Some("unlucky"));
-    let cut_off = Process::start(&["projector"], &place.environment);
+    let _permit = machine::light_permit().await;
+    let mut deployment = Deployment::new().await;
+    let proxy = deployment.route_through_proxy("USHER_POSTGRES__URL");
+    let roles = RoleProcesses::start(&deployment, 1).await;
+    let url = format!("{}?application_name=unlucky", deployment.setting("USHER_POSTGRES__URL"));
+    deployment.configure(&[("USHER_POSTGRES__URL", url)]);
+    proxy.stall_on(Some("unlucky"));
+    let cut_off = Process::start(&["projector"], &deployment.environment);
     until("it leaves the group", async || cut_off.log().contains("a projection is stalled")).await;
-    joins_are_projected(&openings(&roles).await).await;
+    assert_joins_are_projected(&openings(&roles).await).await;
 
-    way.stall_on(None);
-    way.close_stalled();
-    divided(&[&roles.projector, &cut_off], &[2, 2]).await;
+    proxy.stall_on(None);
+    proxy.close_stalled();
+    wait_for_partition_counts(&[&roles.projector, &cut_off], &[2, 2]).await;
 }
 
 /// The inodes of the process's sockets to `broker`.
@@ -138,15 +140,16 @@ fn connections(process: &Process, broker: &str) -> BTreeSet<String> {
 
 #[tokio::test]
 async fn a_projector_needs_under_fifty_threads_and_ten_connections() {
-    let _permit = machine::beside_others().await;
-    let mut place = Deployment::new().await;
+    let _permit = machine::light_permit().await;
+    let mut deployment = Deployment::new().await;
     // The runtime has a worker per core, however large the machine.
-    place.tell(&[("USHER_LOG__PARTITIONS", "16".to_owned()), ("TOKIO_WORKER_THREADS", "4".to_owned())]);
-    let roles = Roles::start(&place, 1).await;
-    joins_are_projected(&openings(&roles).await).await;
+    deployment
+        .configure(&[("USHER_LOG__PARTITIONS", "16".to_owned()), ("TOKIO_WORKER_THREADS", "4".to_owned())]);
+    let roles = RoleProcesses::start(&deployment, 1).await;
+    assert_joins_are_projected(&openings(&roles).await).await;
     until("it is within its budget", async || {
         let threads = std::fs::read_dir(format!("/proc/{}/task", roles.projector.id())).unwrap().count();
-        threads < 50 && (1..10).contains(&connections(&roles.projector, &place.brokers).len())
+        threads < 50 && (1..10).contains(&connections(&roles.projector, &deployment.brokers).len())
     })
     .await;
 }

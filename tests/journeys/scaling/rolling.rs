@@ -8,14 +8,14 @@ use std::time::Duration;
 use futures::future::join_all;
 use usher_testing::{ApiClient, Process, Visitor, until};
 
-use crate::support::crowd::Load;
+use crate::support::crowd::VisitorLoad;
 use crate::support::machine;
 use crate::support::proxy::Proxy;
-use crate::support::roles::Roles;
+use crate::support::roles::RoleProcesses;
 use crate::support::servers::Deployment;
 
 /// Within this something is acknowledged again and again.
-const GOES_ON_WITHIN: Duration = Duration::from_secs(60);
+const PROGRESS_TIMEOUT: Duration = Duration::from_secs(60);
 
 /// `GET` to the second ones, everything else to the first.
 fn caddyfile(commands: &[&Process], queries: &[&Process]) -> String {
@@ -36,7 +36,7 @@ fn caddyfile(commands: &[&Process], queries: &[&Process]) -> String {
 }
 
 /// How many requests of the interface a process has answered.
-async fn answered(process: &Process) -> u64 {
+async fn api_request_count(process: &Process) -> u64 {
     let metrics = reqwest::get(format!("{}/metrics", process.url())).await.unwrap().text().await.unwrap();
     let counts = metrics.lines().filter(|line| {
         line.starts_with("usher_http_request_seconds_count{") && line.contains("route=\"/v1/")
@@ -45,14 +45,15 @@ async fn answered(process: &Process) -> u64 {
 }
 
 /// Replaces a process, and waits until the load balancer sends somebody there.
-async fn replace(process: &mut Process, is_asked: bool) {
+async fn replace(process: &mut Process, serves_requests: bool) {
     process.stop_and_restart().await;
     process.ready().await;
-    until("a request from the proxy", async || !is_asked || answered(process).await > 0).await;
+    until("a request from the proxy", async || !serves_requests || api_request_count(process).await > 0)
+        .await;
 }
 
 /// Somebody who waits, and asks for their place again and again.
-async fn look_on(doors: ApiClient, stop: Arc<AtomicBool>) {
+async fn poll_ticket(doors: ApiClient, stop: Arc<AtomicBool>) {
     let visitor = Visitor::new();
     let joined = visitor.join(&doors).await;
     let path = format!("/tickets/{}", visitor.ticket);
@@ -67,12 +68,14 @@ async fn look_on(doors: ApiClient, stop: Arc<AtomicBool>) {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 #[ignore = "a trial: six restarts under load"]
 async fn a_rolling_restart_of_all_roles_fails_no_request_and_loses_nobodys_place() {
-    let _permit = machine::alone().await;
-    let mut place = Deployment::new().await;
-    place.environment.push(("USHER_HTTP__SHUTDOWN_DELAY_S".to_owned(), "3".to_owned()));
-    let mut roles = Roles::start(&place, 2).await;
-    let (mut projector, mut query) =
-        (Process::start(&["projector"], &place.environment), Process::start(&["query"], &place.environment));
+    let _permit = machine::exclusive_permit().await;
+    let mut deployment = Deployment::new().await;
+    deployment.environment.push(("USHER_HTTP__SHUTDOWN_DELAY_S".to_owned(), "3".to_owned()));
+    let mut roles = RoleProcesses::start(&deployment, 2).await;
+    let (mut projector, mut query) = (
+        Process::start(&["projector"], &deployment.environment),
+        Process::start(&["query"], &deployment.environment),
+    );
     projector.ready().await;
     query.ready().await;
     let commands: Vec<&Process> = roles.commands.iter().collect();
@@ -80,25 +83,25 @@ async fn a_rolling_restart_of_all_roles_fails_no_request_and_loses_nobodys_place
     let doors = ApiClient::new(vec![proxy.url()], proxy.url(), "journey");
     doors.schedule(3_000, 200).await;
 
-    let (load, stop) = (Load::start(&doors, 8, 3_000), Arc::new(AtomicBool::new(false)));
-    let on_lookers: Vec<_> =
-        (0..8).map(|_| tokio::spawn(look_on(doors.clone(), Arc::clone(&stop)))).collect();
-    load.go_on(100, GOES_ON_WITHIN).await;
+    let (load, stop) = (VisitorLoad::start(&doors, 8, 3_000), Arc::new(AtomicBool::new(false)));
+    let pollers: Vec<_> =
+        (0..8).map(|_| tokio::spawn(poll_ticket(doors.clone(), Arc::clone(&stop)))).collect();
+    load.wait_for_progress(100, PROGRESS_TIMEOUT).await;
     for process in [&mut roles.projector, &mut projector] {
         replace(process, false).await;
-        load.go_on(50, GOES_ON_WITHIN).await;
+        load.wait_for_progress(50, PROGRESS_TIMEOUT).await;
     }
     for process in roles.commands.iter_mut().chain([&mut roles.query, &mut query]) {
         replace(process, true).await;
-        load.go_on(50, GOES_ON_WITHIN).await;
+        load.wait_for_progress(50, PROGRESS_TIMEOUT).await;
     }
     stop.store(true, Ordering::Relaxed);
-    for looked in join_all(on_lookers).await {
-        looked.unwrap();
+    for result in join_all(pollers).await {
+        result.unwrap();
     }
     let acknowledged = load.stop().await;
     let seen = doors.stats();
-    roles.check(&doors, &acknowledged).await;
+    roles.assert_nothing_lost(&doors, &acknowledged).await;
     let failed: Vec<_> = seen.by_status.keys().filter(|status| **status >= 500 && **status != 503).collect();
     assert!(failed.is_empty() && seen.unanswered == 0, "{seen:?}");
     // Not even the load balancer found nobody to ask.

@@ -10,13 +10,13 @@ use crate::support::roles::PARTITIONS;
 use crate::support::servers::Deployment;
 
 /// What an instance logs when it reads the first record of a partition: see [`start`].
-const REPLAYED: &str = "skipped a record listed in `writer.pass_over`";
+const REPLAY_LOG_LINE: &str = "skipped a record listed in `writer.pass_over`";
 
 /// Runs a subcommand on an empty disk. Skipping the first takeovers changes nothing, but shows who reads them.
 fn start(deployment: &Deployment, subcommand: &str) -> (Process, TempDir) {
     let (mut deployment, disk) = (deployment.clone(), TempDir::new().unwrap());
     let first: Vec<String> = (0..PARTITIONS).map(|partition| format!("{partition}@0")).collect();
-    deployment.tell(&[
+    deployment.configure(&[
         ("USHER_DATA__DIR", disk.path().display().to_string()),
         ("USHER_WRITER__PASS_OVER", json!(first).to_string()),
     ]);
@@ -47,7 +47,7 @@ async fn sale_with_snapshots(deployment: &Deployment) -> [Visitor; 2] {
     visitors
 }
 
-async fn assert_knows(command: &Process, visitors: &[Visitor]) {
+async fn assert_has_joined_visitors(command: &Process, visitors: &[Visitor]) {
     command.ready().await;
     for visitor in visitors {
         assert_eq!(visitor.join(&client(command)).await.status, 200);
@@ -57,23 +57,23 @@ async fn assert_knows(command: &Process, visitors: &[Visitor]) {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn an_instance_with_an_empty_disk_reads_only_the_records_after_the_shared_snapshots() {
-    let _permit = machine::beside_others().await;
+    let _permit = machine::light_permit().await;
     let deployment = Deployment::new().await;
     let visitors = sale_with_snapshots(&deployment).await;
     assert!(!succeeds(&deployment, "snapshot").await.contains("replaying the log"));
 
     let (command, _disk) = start(&deployment, "command");
-    assert_knows(&command, &visitors).await;
+    assert_has_joined_visitors(&command, &visitors).await;
     assert_eq!(command.log().matches("downloaded a snapshot").count(), PARTITIONS as usize);
-    assert!(!command.log().contains(REPLAYED));
+    assert!(!command.log().contains(REPLAY_LOG_LINE));
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn while_postgres_hangs_an_instance_stays_responsive_and_then_replays_the_log() {
-    let _permit = machine::beside_others().await;
+    let _permit = machine::light_permit().await;
     let mut deployment = Deployment::new().await;
     let visitors = sale_with_snapshots(&deployment).await;
-    let postgres = deployment.detour("USHER_POSTGRES__URL");
+    let postgres = deployment.route_through_proxy("USHER_POSTGRES__URL");
     postgres.stall_on(Some("usher_snapshots.chunks"));
 
     let [(mut stopped, _disk), (command, _other_disk)] = ["command"; 2].map(|role| start(&deployment, role));
@@ -92,23 +92,23 @@ async fn while_postgres_hangs_an_instance_stays_responsive_and_then_replays_the_
     stopped.stop().await;
     assert!(!stopped.log().contains("timed out"), "it did not wait for the download");
 
-    assert_knows(&command, &visitors).await;
-    for expected in ["ignoring a shared snapshot", "Postgres timed out", REPLAYED] {
+    assert_has_joined_visitors(&command, &visitors).await;
+    for expected in ["ignoring a shared snapshot", "Postgres timed out", REPLAY_LOG_LINE] {
         assert!(command.log().contains(expected), "{expected}");
     }
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn without_postgres_an_instance_replays_the_log_and_building_snapshots_fails() {
-    let _permit = machine::beside_others().await;
+    let _permit = machine::light_permit().await;
     let mut deployment = Deployment::new().await;
     let visitors = sale_with_snapshots(&deployment).await;
-    let postgres = deployment.detour("USHER_POSTGRES__URL");
+    let postgres = deployment.route_through_proxy("USHER_POSTGRES__URL");
     postgres.stall_on(Some("user"));
 
     let [(mut builder, _disk), (command, _other_disk)] =
         ["snapshot", "command"].map(|it| start(&deployment, it));
-    assert_knows(&command, &visitors).await;
+    assert_has_joined_visitors(&command, &visitors).await;
     assert!(command.log().contains("ignoring the shared snapshots"));
     assert_eq!(builder.exited().await, Some(1));
     assert!(builder.log().contains("check `postgres.url`"));

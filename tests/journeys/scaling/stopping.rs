@@ -8,10 +8,10 @@ use usher_testing::{ApiClient, OPERATOR_KEY, Process, Visitor, Wait};
 use crate::support::machine;
 
 /// Two of these within it are one.
-const ONE_REQUEST: Duration = Duration::from_secs(1);
+const DUPLICATE_SIGNAL_WINDOW: Duration = Duration::from_secs(1);
 
 /// A `serve` that load balancers have so many seconds to notice the end of.
-async fn served_on(dir: &tempfile::TempDir, delay_s: &str) -> Process {
+async fn serve_with_shutdown_delay(dir: &tempfile::TempDir, delay_s: &str) -> Process {
     let settings = [
         ("USHER_DATA__DIR", dir.path().display().to_string()),
         ("USHER_LOG__PARTITIONS", "1".to_owned()),
@@ -24,7 +24,7 @@ async fn served_on(dir: &tempfile::TempDir, delay_s: &str) -> Process {
 }
 
 /// Waits until it says that it stops.
-async fn is_leaving(usher: &Process) {
+async fn wait_until_stopping(usher: &Process) {
     let stopping =
         async || usher.readiness().await.expect("it still answers")["parts"]["serving"] == "stopping";
     Wait::DEFAULT.every_ms(10).until("the shutdown to begin", stopping).await;
@@ -32,20 +32,20 @@ async fn is_leaving(usher: &Process) {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn who_still_comes_after_a_sigterm_is_served_and_two_at_once_are_one() {
-    let _permit = machine::beside_others().await;
+    let _permit = machine::light_permit().await;
     let dir = tempfile::tempdir().unwrap();
-    let mut usher = served_on(&dir, "600").await;
+    let mut usher = serve_with_shutdown_delay(&dir, "600").await;
     let doors = ApiClient::new(vec![usher.url()], usher.url(), "late");
     doors.schedule(40, 10).await;
     // As `timeout` and whoever signals a process group do.
     usher.signal("TERM");
     usher.signal("TERM");
-    is_leaving(&usher).await;
-    let answer = reqwest::get(format!("{}/v1/openings/late", usher.url())).await.unwrap();
-    assert_eq!(answer.status(), StatusCode::OK);
-    assert_eq!(answer.headers()["connection"], "close", "the next request goes elsewhere");
+    wait_until_stopping(&usher).await;
+    let response = reqwest::get(format!("{}/v1/openings/late", usher.url())).await.unwrap();
+    assert_eq!(response.status(), StatusCode::OK);
+    assert_eq!(response.headers()["connection"], "close", "the next request goes elsewhere");
     assert_eq!(Visitor::new().join(&doors).await.status, 201);
-    tokio::time::sleep(ONE_REQUEST).await;
+    tokio::time::sleep(DUPLICATE_SIGNAL_WINDOW).await;
     assert!(usher.is_running(), "{}", usher.log());
     // Somebody is impatient.
     usher.signal("TERM");
@@ -54,10 +54,10 @@ async fn who_still_comes_after_a_sigterm_is_served_and_two_at_once_are_one() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn the_end_comes_by_itself_and_at_once_after_ctrl_c() {
-    let _permit = machine::beside_others().await;
+    let _permit = machine::light_permit().await;
     for (signal, delay_s) in [("TERM", "1"), ("INT", "600")] {
         let dir = tempfile::tempdir().unwrap();
-        let mut usher = served_on(&dir, delay_s).await;
+        let mut usher = serve_with_shutdown_delay(&dir, delay_s).await;
         usher.signal(signal);
         assert_eq!(usher.exited().await, Some(0), "{}", usher.log());
     }
@@ -65,7 +65,7 @@ async fn the_end_comes_by_itself_and_at_once_after_ctrl_c() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_process_whose_log_lines_go_nowhere_serves_and_ends_all_the_same() {
-    let _permit = machine::beside_others().await;
+    let _permit = machine::light_permit().await;
     let dir = tempfile::tempdir().unwrap();
     let settings =
         [("USHER_DATA__DIR", dir.path().to_str().unwrap()), ("USHER_AUTH__OPERATOR_KEY", OPERATOR_KEY)];

@@ -13,18 +13,18 @@ use uuid::Uuid;
 use crate::support::machine;
 
 /// How long a new key may take to be taken.
-const WITHIN: Duration = Duration::from_secs(120);
+const ROTATION_TIMEOUT: Duration = Duration::from_secs(120);
 const NEW_OPERATOR_KEY: &str = "a-new-key-a-new-key-a-new-key-a-new-key";
 
 /// Puts it there as a whole, as those do who renew secrets.
-fn put(directory: &Path, name: &str, content: &str) {
+fn write_secret(directory: &Path, name: &str, content: &str) {
     let new = directory.join("new");
     std::fs::write(&new, content).unwrap();
     std::fs::rename(new, directory.join(name)).unwrap();
 }
 
 /// A ring of passes' keys with these ids.
-fn ring(ids: &[&str]) -> String {
+fn pass_key_ring(ids: &[&str]) -> String {
     let secret = |id: &str| BASE64_URL_SAFE_NO_PAD.encode(id.repeat(32));
     json!(ids.iter().map(|id| json!({"id": id, "secret": secret(id)})).collect::<Vec<_>>()).to_string()
 }
@@ -37,10 +37,10 @@ fn signer(pass: &str) -> Value {
 
 #[tokio::test]
 async fn a_key_is_replaced_while_usher_runs_and_the_old_one_is_good_as_long_as_it_is_in_the_ring() {
-    let _permit = machine::beside_others().await;
+    let _permit = machine::light_permit().await;
     let secrets = tempfile::tempdir().unwrap();
-    put(secrets.path(), "operator", OPERATOR_KEY);
-    put(secrets.path(), "passes", &ring(&["a"]));
+    write_secret(secrets.path(), "operator", OPERATOR_KEY);
+    write_secret(secrets.path(), "passes", &pass_key_ring(&["a"]));
     let file = |name: &str| format!("{{file = \"{}\"}}", secrets.path().join(name).display());
     let settings = [
         ("USHER_DATA__DIR", secrets.path().join("data").display().to_string()),
@@ -57,21 +57,21 @@ async fn a_key_is_replaced_while_usher_runs_and_the_old_one_is_good_as_long_as_i
     let early = visitor.enter(&doors).await.body["pass"].as_str().unwrap().to_owned();
     assert_eq!(signer(&early), "a");
 
-    put(secrets.path(), "passes", &ring(&["b", "a"]));
+    write_secret(secrets.path(), "passes", &pass_key_ring(&["b", "a"]));
     let begun = Instant::now();
     while signer(visitor.enter(&doors).await.body["pass"].as_str().unwrap()) != "b" {
-        assert!(begun.elapsed() < WITHIN, "{}", usher.log());
+        assert!(begun.elapsed() < ROTATION_TIMEOUT, "{}", usher.log());
     }
     let seat = json!({"showing": "evening", "seats": ["S1"]});
     let held = doors.command(Method::PUT, &format!("/holds/{}", Uuid::new_v4()), &early, Some(seat)).await;
     assert_eq!(held.status, 201, "{held:?}");
 
-    put(secrets.path(), "operator", NEW_OPERATOR_KEY);
+    write_secret(secrets.path(), "operator", NEW_OPERATOR_KEY);
     let policy = json!({"max_seats": 3});
     let accepted = async || {
-        let answer = doors.patch("/policy", NEW_OPERATOR_KEY, policy.clone()).await;
-        if answer.status == 200 { Ok(()) } else { Err(answer) }
+        let response = doors.patch("/policy", NEW_OPERATOR_KEY, policy.clone()).await;
+        if response.status == 200 { Ok(()) } else { Err(response) }
     };
-    Wait::up_to(WITHIN).until("the new key to be accepted", accepted).await;
+    Wait::up_to(ROTATION_TIMEOUT).until("the new key to be accepted", accepted).await;
     assert_eq!(doors.patch("/policy", OPERATOR_KEY, policy.clone()).await.status, 401);
 }

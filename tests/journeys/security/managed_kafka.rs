@@ -12,9 +12,9 @@ use usher_log::kafka::MIN_MESSAGE_BYTES;
 use usher_opening::MAX_MEMBERS;
 use usher_testing::{ApiClient, ApiResponse, OPERATOR_KEY, Process, Stack, Visitor, free_port, until};
 
-use crate::failures::outages::{complains, says};
-use crate::scaling::projectors::divided;
-use crate::support::roles::{PARTITIONS, Roles};
+use crate::failures::outages::{wait_for_component_error, wait_for_component_health};
+use crate::scaling::projectors::wait_for_partition_counts;
+use crate::support::roles::{PARTITIONS, RoleProcesses};
 use crate::support::servers::Deployment;
 use crate::support::{log, machine};
 
@@ -60,20 +60,20 @@ async fn deny_by_default() -> (Stack, Deployment) {
          org.apache.kafka.common.security.plain.PlainLoginModule required user_usher=\"a-password\";\n"
     );
     let stack = Stack::with_kafka(&settings, "");
-    let mut place = Deployment::on(&stack.addresses()).await;
-    place.environment.retain(|(name, _)| !name.starts_with("USHER_KAFKA__"));
-    place.tell(&[
+    let mut deployment = Deployment::on_servers(&stack.addresses()).await;
+    deployment.environment.retain(|(name, _)| !name.starts_with("USHER_KAFKA__"));
+    deployment.configure(&[
         ("USHER_KAFKA__BROKERS", format!("127.0.0.1:{port}")),
         ("USHER_KAFKA__MECHANISM", "PLAIN".to_owned()),
         ("USHER_KAFKA__USERNAME", "usher".to_owned()),
         ("USHER_KAFKA__PASSWORD", "a-password".to_owned()),
     ]);
-    (stack, place)
+    (stack, deployment)
 }
 
 /// Runs a subcommand to its end; returns its output.
-async fn run(place: &Deployment, words: &[&str], code: i32) -> String {
-    let mut process = Process::start(words, &place.environment);
+async fn run(deployment: &Deployment, words: &[&str], code: i32) -> String {
+    let mut process = Process::start(words, &deployment.environment);
     assert_eq!(process.exited().await, Some(code), "{}", process.log());
     process.log()
 }
@@ -82,7 +82,7 @@ fn assert_nothing_denied(output: &str) {
     assert!(!output.to_lowercase().contains("authori"), "{output}");
 }
 
-async fn a_join_is_projected(doors: &ApiClient) {
+async fn assert_join_is_projected(doors: &ApiClient) {
     doors.caught_up(&Visitor::new().join(doors).await.as_of()).await;
 }
 
@@ -92,40 +92,40 @@ fn configure_topic(stack: &Stack, topic: &str, setting: &str) {
 
 #[tokio::test]
 async fn the_documented_acls_suffice_and_older_ones_keep_working() {
-    let _permit = machine::beside_others().await;
-    let (stack, place) = deny_by_default().await;
-    let refused = run(&place, &["migrate"], 1).await;
+    let _permit = machine::light_permit().await;
+    let (stack, deployment) = deny_by_default().await;
+    let refused = run(&deployment, &["migrate"], 1).await;
     assert!(refused.contains("not authorised for the topic `usher-log`"), "{refused}");
 
     let is_old = |acl: &Acl| acl.resource == "topic" || acl.name == "usher-owners";
     let (old, new): (Vec<_>, Vec<_>) = Acl::documented().into_iter().partition(is_old);
     old.iter().for_each(|acl| acl.grant(&stack));
-    let mut roles = Roles::start(&place, 1).await;
-    roles.doors("gala").schedule_in(1_000, 4, 1).await;
-    a_join_is_projected(&roles.doors("gala")).await;
+    let mut roles = RoleProcesses::start(&deployment, 1).await;
+    roles.api_client("gala").schedule_in(1_000, 4, 1).await;
+    assert_join_is_projected(&roles.api_client("gala")).await;
     let remedy = "allow Read on groups with the prefix `usher-owners-projectors-`";
     until("the remedy is logged", async || roles.projector.log().contains(remedy)).await;
     roles.commands[0].stop().await;
 
     new.iter().for_each(|acl| acl.grant(&stack));
-    let fresh = Roles::start(&place, 1).await;
-    divided(&[&roles.projector, &fresh.projector], &[2, 2]).await;
-    a_join_is_projected(&fresh.doors("gala")).await;
+    let fresh = RoleProcesses::start(&deployment, 1).await;
+    wait_for_partition_counts(&[&roles.projector, &fresh.projector], &[2, 2]).await;
+    assert_join_is_projected(&fresh.api_client("gala")).await;
     assert_nothing_denied(&(fresh.commands[0].log() + &fresh.projector.log()));
     drop((roles, fresh));
 
     let dir = tempfile::tempdir().unwrap();
     let backup = dir.path().join("backup").display().to_string();
-    assert_nothing_denied(&run(&place, &["log", "copy", "--from", "kafka", "--to", &backup], 0).await);
+    assert_nothing_denied(&run(&deployment, &["log", "copy", "--from", "kafka", "--to", &backup], 0).await);
     stack.call(&["kafka", "TopicCommand", "--delete", "--topic", "usher-log"]);
-    assert_nothing_denied(&run(&place, &["log", "copy", "--from", &backup, "--to", "kafka"], 0).await);
-    assert_nothing_denied(&run(&place, &["audit", "check"], 0).await);
+    assert_nothing_denied(&run(&deployment, &["log", "copy", "--from", &backup, "--to", "kafka"], 0).await);
+    assert_nothing_denied(&run(&deployment, &["audit", "check"], 0).await);
     configure_topic(&stack, "usher-log", "retention.ms=604800000");
-    assert_nothing_denied(&run(&place, &["migrate", "--repair"], 0).await);
+    assert_nothing_denied(&run(&deployment, &["migrate", "--repair"], 0).await);
 }
 
 /// A broker that refuses a `max.message.bytes` above 8 MiB. Builds its policy in `dir`.
-fn limited_to_8_mib(dir: &Path) -> Stack {
+fn broker_limited_to_8_mib(dir: &Path) -> Stack {
     let root = Path::new(env!("CARGO_MANIFEST_DIR"));
     let installed = std::fs::read_dir(root.join("compose/.stack")).unwrap();
     let folders = installed.map(|entry| entry.unwrap().path()).filter(|path| path.is_dir());
@@ -155,12 +155,12 @@ async fn add_plan(doors: &ApiClient, name: &str, rows: usize) -> ApiResponse {
 
 #[tokio::test]
 async fn a_plan_over_the_topics_limit_gets_413_and_changes_nothing() {
-    let _permit = machine::beside_others().await;
+    let _permit = machine::light_permit().await;
     let dir = tempfile::tempdir().unwrap();
-    let stack = limited_to_8_mib(dir.path());
-    let place = Deployment::on(&stack.addresses()).await;
-    let roles = Roles::start(&place, 1).await;
-    let doors = roles.doors("gala");
+    let stack = broker_limited_to_8_mib(dir.path());
+    let deployment = Deployment::on_servers(&stack.addresses()).await;
+    let roles = RoleProcesses::start(&deployment, 1).await;
+    let doors = roles.api_client("gala");
     doors.schedule_in(1_000, 4, 1).await;
     let takeovers = async || {
         let events = log::valid_events(&log::read_all(&roles.log, PARTITIONS).await);
@@ -175,13 +175,15 @@ async fn a_plan_over_the_topics_limit_gets_413_and_changes_nothing() {
     assert_eq!(add_plan(&doors, "arena", 1).await.status, 201, "the name is still free");
 
     // The limit is followed while the roles run, down and up again.
-    configure_topic(&stack, &place.topic, "max.message.bytes=1000000");
-    assert!(complains(&roles.commands[0], "topic").await.contains("expected at least 4194304"));
+    configure_topic(&stack, &deployment.topic, "max.message.bytes=1000000");
+    assert!(
+        wait_for_component_error(&roles.commands[0], "topic").await.contains("expected at least 4194304")
+    );
     assert_eq!(add_plan(&doors, "stadium", 70).await.status, 413);
-    run(&place, &["migrate", "--repair"], 0).await;
-    says(&roles.commands[0], "topic", true).await;
+    run(&deployment, &["migrate", "--repair"], 0).await;
+    wait_for_component_health(&roles.commands[0], "topic", true).await;
     assert_eq!(add_plan(&doors, "stadium", 70).await.status, 201);
-    a_join_is_projected(&doors).await;
+    assert_join_is_projected(&doors).await;
     assert_eq!(takeovers().await, before, "no tenure has ended");
 }
 

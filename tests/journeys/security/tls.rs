@@ -9,24 +9,24 @@ use sha2::{Digest, Sha256};
 use sqlx::{AssertSqlSafe, Executor, Row};
 use usher_testing::{ApiClient, Process, Stack, Visitor, Wait, free_port};
 
-use crate::support::authority::{Authority, CLIENT, Provider, give};
+use crate::support::authority::{CLIENT_CREDENTIALS, CertificateAuthority, IdentityProvider, chown_if_root};
 use crate::support::machine;
-use crate::support::roles::{Roles, whole_journey};
-use crate::support::servers::{Deployment, Shared};
+use crate::support::roles::{RoleProcesses, assert_full_purchase_flow};
+use crate::support::servers::{Deployment, SharedFixture};
 
 /// How long a fault may take to be told.
-const TOLD_WITHIN: Duration = Duration::from_secs(120);
+const DIAGNOSIS_TIMEOUT: Duration = Duration::from_secs(120);
 /// Signs that addresses, shells and SQL read otherwise.
 const PASSWORD: &str = r#"p@ss:/?#[ ]%25&='"\é"#;
 
 /// One broker for all tests that log in.
-pub(crate) static BROKERS: Shared<Brokers> = Shared::new();
+pub(crate) static BROKERS: SharedFixture<Brokers> = SharedFixture::new();
 
 /// The listeners of one broker.
 pub(crate) struct Brokers {
     pub(crate) stack: Stack,
-    authority: Authority,
-    provider: Provider,
+    authority: CertificateAuthority,
+    provider: IdentityProvider,
     ports: [u16; 5],
     /// A SCRAM listener without TLS, whose clients must log in again every three seconds.
     pub(crate) rotation_port: u16,
@@ -36,7 +36,7 @@ type Settings = Vec<(&'static str, String)>;
 
 impl Brokers {
     pub(crate) fn up() -> Self {
-        let (authority, provider) = (Authority::new(), Provider::open());
+        let (authority, provider) = (CertificateAuthority::new(), IdentityProvider::start());
         authority.sign("broker", &["127.0.0.1"]);
         authority.sign("usher", &[]);
         let ports = [(); 5].map(|()| free_port());
@@ -80,7 +80,7 @@ impl Brokers {
     }
 
     /// What usher is told to come by each way.
-    fn ways(&self) -> Vec<Settings> {
+    fn login_settings(&self) -> Vec<Settings> {
         let [tls, mutual, password, scram, token] = self.ports.map(|port| {
             vec![
                 ("USHER_KAFKA__BROKERS", format!("127.0.0.1:{port}")),
@@ -102,8 +102,8 @@ impl Brokers {
         let client = vec![
             ("USHER_KAFKA__MECHANISM", "OAUTHBEARER".to_owned()),
             ("USHER_KAFKA__TOKEN_ENDPOINT", format!("{}/token", self.provider.address)),
-            ("USHER_KAFKA__CLIENT_ID", CLIENT.0.to_owned()),
-            ("USHER_KAFKA__CLIENT_SECRET", CLIENT.1.to_owned()),
+            ("USHER_KAFKA__CLIENT_ID", CLIENT_CREDENTIALS.0.to_owned()),
+            ("USHER_KAFKA__CLIENT_SECRET", CLIENT_CREDENTIALS.1.to_owned()),
         ];
         vec![
             tls,
@@ -117,18 +117,18 @@ impl Brokers {
 }
 
 /// A place whose roles are told `settings` too.
-async fn told(stack: &Stack, settings: &Settings) -> Deployment {
-    let mut place = Deployment::on(&stack.addresses()).await;
-    place.tell(settings);
-    place
+async fn deployment_with(stack: &Stack, settings: &Settings) -> Deployment {
+    let mut deployment = Deployment::on_servers(&stack.addresses()).await;
+    deployment.configure(settings);
+    deployment
 }
 
 /// Starts a command instance that logs in with `settings`, and has it acknowledge a join.
-async fn joined_by(brokers: &Brokers, settings: &Settings) -> (Process, ApiClient) {
-    let place = told(&brokers.stack, settings).await;
-    let mut migrate = Process::start(&["migrate"], &place.environment);
+async fn start_and_join(brokers: &Brokers, settings: &Settings) -> (Process, ApiClient) {
+    let deployment = deployment_with(&brokers.stack, settings).await;
+    let mut migrate = Process::start(&["migrate"], &deployment.environment);
     assert_eq!(migrate.exited().await, Some(0), "{settings:?}: {}", migrate.log());
-    let command = Process::start(&["command"], &place.environment);
+    let command = Process::start(&["command"], &deployment.environment);
     command.ready().await;
     let doors = ApiClient::new(vec![command.url()], command.url(), "journey");
     doors.schedule(4, 4).await;
@@ -139,14 +139,14 @@ async fn joined_by(brokers: &Brokers, settings: &Settings) -> (Process, ApiClien
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn every_way_to_log_in_with_brokers_leads_to_an_acknowledged_join() {
     let shared = BROKERS.handle();
-    let _permit = machine::beside_others().await;
+    let _permit = machine::light_permit().await;
     let brokers = shared.get_or_init(Brokers::up);
-    let [others @ .., token]: [Settings; 6] = brokers.ways().try_into().unwrap();
-    let (mut by_token, doors) = joined_by(brokers, &token).await;
+    let [others @ .., token]: [Settings; 6] = brokers.login_settings().try_into().unwrap();
+    let (mut by_token, doors) = start_and_join(brokers, &token).await;
     // The other logins are tested while the first token expires.
     let expired = Instant::now() + Duration::from_secs(25);
     for settings in &others {
-        joined_by(brokers, settings).await.0.stop().await;
+        start_and_join(brokers, settings).await.0.stop().await;
     }
     tokio::time::sleep_until(expired.into()).await;
     assert_eq!(Visitor::new().join(&doors).await.status, 201);
@@ -157,9 +157,9 @@ async fn every_way_to_log_in_with_brokers_leads_to_an_acknowledged_join() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn brokers_that_want_something_else_are_told_of_in_plain_words() {
     let shared = BROKERS.handle();
-    let _permit = machine::beside_others().await;
+    let _permit = machine::light_permit().await;
     let brokers = shared.get_or_init(Brokers::up);
-    let [tls, mutual, password, scram, _, token] = brokers.ways().try_into().unwrap();
+    let [tls, mutual, password, scram, _, token] = brokers.login_settings().try_into().unwrap();
     let with = |settings: &Settings, changes: &[(&'static str, &str)]| {
         let changes = changes.iter().map(|(name, value)| (*name, (*value).to_owned()));
         settings.iter().cloned().chain(changes).collect::<Settings>()
@@ -182,21 +182,21 @@ async fn brokers_that_want_something_else_are_told_of_in_plain_words() {
         (with(&scram, &[("USHER_KAFKA__MECHANISM", "PLAIN")]), "(`kafka.mechanism`), only SCRAM-SHA-"),
         (with(&token, &[("USHER_KAFKA__CLIENT_SECRET", "wrong")]), "invalid_client: no such client"),
     ] {
-        let place = told(&brokers.stack, &settings).await;
-        let command = Process::start(&["command"], &place.environment);
+        let deployment = deployment_with(&brokers.stack, &settings).await;
+        let command = Process::start(&["command"], &deployment.environment);
         let begun = Instant::now();
         let reported = async || {
             let why = command.readiness().await.map(|said| said["parts"]["kafka"].to_string());
             why.clone().filter(|why| why.replace('\\', "").contains(said)).ok_or(why)
         };
-        let why = Wait::up_to(TOLD_WITHIN).every_ms(100).until(said, reported).await;
+        let why = Wait::up_to(DIAGNOSIS_TIMEOUT).every_ms(100).until(said, reported).await;
         println!("{:.1?}: {why}", begun.elapsed());
         assert!(!command.log().contains("wrong\""), "a password is never told: {}", command.log());
     }
 }
 
 /// A Redis that speaks TLS with those who have a certificate and a password.
-fn secured_redis(authority: &Authority, port: u16) -> Process {
+fn secured_redis(authority: &CertificateAuthority, port: u16) -> Process {
     let password = Sha256::digest(PASSWORD).iter().map(|byte| format!("{byte:02x}")).collect::<String>();
     let mut command = Command::new("redis-server");
     command
@@ -210,7 +210,7 @@ fn secured_redis(authority: &Authority, port: u16) -> Process {
 
 /// Has Postgres speak TLS, and only so with the role `usher_secured`, who needs
 /// a certificate and a password.
-async fn secure_postgres(url: &str, authority: &Authority) {
+async fn secure_postgres(url: &str, authority: &CertificateAuthority) {
     let server = sqlx::PgPool::connect(url).await.unwrap();
     let data: String = server.fetch_one("SHOW data_directory").await.unwrap().get(0);
     let data = std::path::Path::new(&data);
@@ -220,7 +220,7 @@ async fn secure_postgres(url: &str, authority: &Authority) {
         let to = data.join(to);
         fs::copy(authority.file(from), &to).unwrap();
         fs::set_permissions(&to, std::os::unix::fs::PermissionsExt::from_mode(0o600)).unwrap();
-        give(&to, "postgres");
+        chown_if_root(&to, "postgres");
     }
     let rules = data.join("pg_hba.conf");
     let others = fs::read_to_string(&rules).unwrap();
@@ -241,7 +241,7 @@ async fn secure_postgres(url: &str, authority: &Authority) {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_visit_goes_from_the_lobby_to_the_booking_over_servers_that_all_speak_tls() {
     let shared = BROKERS.handle();
-    let _permit = machine::beside_others().await;
+    let _permit = machine::light_permit().await;
     let brokers = shared.get_or_init(Brokers::up);
     let authority = &brokers.authority;
     for server in ["redis", "postgres"] {
@@ -251,11 +251,11 @@ async fn a_visit_goes_from_the_lobby_to_the_booking_over_servers_that_all_speak_
     secure_postgres(&postgres.addresses()[2], authority).await;
     let port = free_port();
     let _redis = secured_redis(authority, port);
-    let mut place = told(&postgres, &brokers.ways()[4]).await;
-    let (_, database) = place.told("USHER_POSTGRES__URL").split_once('@').unwrap();
+    let mut deployment = deployment_with(&postgres, &brokers.login_settings()[4]).await;
+    let (_, database) = deployment.setting("USHER_POSTGRES__URL").split_once('@').unwrap();
     let (certificate, key) = (authority.file("usher.pem"), authority.file("usher.key"));
     let url = format!("postgres://{database}?sslmode=verify-full&sslcert={certificate}&sslkey={key}");
-    place.tell(&[
+    deployment.configure(&[
         // Whom Redis and Postgres are trusted by.
         ("SSL_CERT_FILE", authority.file("authority.pem")),
         ("USHER_POSTGRES__URL", url),
@@ -267,8 +267,8 @@ async fn a_visit_goes_from_the_lobby_to_the_booking_over_servers_that_all_speak_
         ("USHER_REDIS__CERTIFICATE_FILE", certificate),
         ("USHER_REDIS__KEY_FILE", key),
     ]);
-    let roles = Roles::start(&place, 1).await;
-    whole_journey(&roles.doors("journey")).await;
+    let roles = RoleProcesses::start(&deployment, 1).await;
+    assert_full_purchase_flow(&roles.api_client("journey")).await;
     for process in [&roles.projector, &roles.query] {
         assert!(!process.log().contains("ERROR"), "{}", process.log());
     }

@@ -11,7 +11,7 @@ use uuid::Uuid;
 
 use crate::selling::embedded::environment;
 use crate::support::machine;
-use crate::support::roles::Roles;
+use crate::support::roles::RoleProcesses;
 use crate::support::servers::Deployment;
 
 /// `usher audit`, as anyone runs it: its exit code, and what it said.
@@ -22,12 +22,12 @@ async fn audit(log: &Path, words: &str) -> (i32, String) {
         command.arg("audit").args(words.split_whitespace()).arg("--log").arg(log).output().unwrap()
     };
     let output = tokio::task::spawn_blocking(run).await.unwrap();
-    let said = String::from_utf8([output.stdout, output.stderr].concat()).unwrap();
-    (output.status.code().unwrap(), said)
+    let printed = String::from_utf8([output.stdout, output.stderr].concat()).unwrap();
+    (output.status.code().unwrap(), printed)
 }
 
 /// Two buy a seat each, and a third one is let in and finds none.
-async fn evening(doors: &ApiClient) -> [Visitor; 3] {
+async fn run_small_sale(doors: &ApiClient) -> [Visitor; 3] {
     doors.schedule(2, 10).await;
     let visitors = [(); 3].map(|()| Visitor::new());
     for visitor in &visitors {
@@ -46,38 +46,40 @@ async fn evening(doors: &ApiClient) -> [Visitor; 3] {
 
 #[tokio::test]
 async fn an_evening_is_judged_and_explained_while_usher_goes_on() {
-    let _permit = machine::beside_others().await;
+    let _permit = machine::light_permit().await;
     let dir = tempfile::tempdir().unwrap();
     let mut usher = Process::start(&["serve"], &environment(&dir));
     usher.ready().await;
     let doors = ApiClient::new(vec![usher.url()], usher.url(), "audited");
-    let [_, second, third] = evening(&doors).await;
+    let [_, second, third] = run_small_sale(&doors).await;
 
-    let (code, said) = audit(dir.path(), &format!("check --opening audited --views {}", usher.url())).await;
-    assert_eq!(code, 0, "{said}");
-    assert!(said.starts_with("Every rule held"), "{said}");
+    let (code, printed) =
+        audit(dir.path(), &format!("check --opening audited --views {}", usher.url())).await;
+    assert_eq!(code, 0, "{printed}");
+    assert!(printed.starts_with("Every rule held"), "{printed}");
     assert!(
-        said.contains("held    the screens show what the log says (2 seats, 3 tickets, and the queue)"),
-        "{said}"
+        printed.contains("held    the screens show what the log says (2 seats, 3 tickets, and the queue)"),
+        "{printed}"
     );
-    let (code, said) = audit(dir.path(), &format!("why --opening audited --ticket {}", third.ticket)).await;
-    assert!(code == 0 && said.contains("Entered seat selection"), "{said}");
-    let (code, said) = audit(dir.path(), "why --opening audited --seat S1").await;
-    assert!(code == 0 && said.contains("had 1 holder"), "{said}");
-    let (code, said) = audit(dir.path(), "why --opening another --seat S1").await;
-    assert!(code == 2 && said.contains("has no records of opening `another`"), "{said}");
+    let (code, printed) =
+        audit(dir.path(), &format!("why --opening audited --ticket {}", third.ticket)).await;
+    assert!(code == 0 && printed.contains("Entered seat selection"), "{printed}");
+    let (code, printed) = audit(dir.path(), "why --opening audited --seat S1").await;
+    assert!(code == 0 && printed.contains("had 1 holder"), "{printed}");
+    let (code, printed) = audit(dir.path(), "why --opening another --seat S1").await;
+    assert!(code == 2 && printed.contains("has no records of opening `another`"), "{printed}");
 
     // More happens; up to the same position the page is the same.
     let page = |name: &str| dir.path().join(name);
     let report = |name| format!("report --opening audited --html {}", page(name).display());
-    let (code, said) = audit(dir.path(), &format!("{} --json -", report("first.html"))).await;
-    assert_eq!(code, 0, "{said}");
-    let figures: Value = serde_json::from_str(&said).unwrap();
+    let (code, printed) = audit(dir.path(), &format!("{} --json -", report("first.html"))).await;
+    assert_eq!(code, 0, "{printed}");
+    let figures: Value = serde_json::from_str(&printed).unwrap();
     assert_eq!((&figures["came"], &figures["buyers"], &figures["sold"]), (&json!(3), &json!(2), &json!(2)));
     doors.command(Method::DELETE, &format!("/tickets/{}", third.ticket), &third.secret, None).await;
     let as_of = figures["as_of"].as_str().unwrap();
-    let (code, said) = audit(dir.path(), &format!("{} --as-of {as_of}", report("again.html"))).await;
-    assert_eq!(code, 0, "{said}");
+    let (code, printed) = audit(dir.path(), &format!("{} --as-of {as_of}", report("again.html"))).await;
+    assert_eq!(code, 0, "{printed}");
     let read = |name| std::fs::read_to_string(page(name)).unwrap();
     assert_eq!(read("first.html"), read("again.html"));
     assert!(read("first.html").contains(&format!("--as-of {as_of} --lang en")));
@@ -88,19 +90,19 @@ async fn an_evening_is_judged_and_explained_while_usher_goes_on() {
 /// The receipt of a visitor's place, as their page keeps it.
 async fn receipt(doors: &ApiClient, visitor: &Visitor) -> String {
     let path = format!("/tickets/{}/receipt", visitor.ticket);
-    let answer = doors.command(Method::POST, &path, &visitor.secret, Some(json!({}))).await;
-    assert_eq!(answer.status, 200, "{answer:?}");
-    answer.body["receipt"].as_str().unwrap().to_owned()
+    let response = doors.command(Method::POST, &path, &visitor.secret, Some(json!({}))).await;
+    assert_eq!(response.status, 200, "{response:?}");
+    response.body["receipt"].as_str().unwrap().to_owned()
 }
 
 #[tokio::test]
 async fn receipts_and_checkpoints_show_whether_the_log_is_still_the_same() {
-    let _permit = machine::beside_others().await;
+    let _permit = machine::light_permit().await;
     let dir = tempfile::tempdir().unwrap();
     let mut usher = Process::start(&["serve"], &environment(&dir));
     usher.ready().await;
     let doors = ApiClient::new(vec![usher.url()], usher.url(), "audited");
-    let [first, ..] = evening(&doors).await;
+    let [first, ..] = run_small_sale(&doors).await;
     let published = dir.path().join("published");
     let log = dir.path().display().to_string();
     let folder = published.display().to_string();
@@ -109,36 +111,36 @@ async fn receipts_and_checkpoints_show_whether_the_log_is_still_the_same() {
     until("a checkpoint", async || published.join("checkpoint").exists()).await;
     watching.signal("TERM");
     assert_eq!(watching.exited().await, Some(0), "{}", watching.log());
-    let kept = dir.path().join("receipts.txt");
-    std::fs::write(&kept, format!("{}\n", receipt(&doors, &first).await)).unwrap();
+    let receipts_file = dir.path().join("receipts.txt");
+    std::fs::write(&receipts_file, format!("{}\n", receipt(&doors, &first).await)).unwrap();
     usher.stop().await;
 
-    let (code, said) = audit(dir.path(), &format!("receipt {}", kept.display())).await;
-    assert!(code == 0 && said.starts_with("The log kept its promise"), "{said}");
-    let (code, said) = audit(dir.path(), &format!("check --published {folder}")).await;
-    assert!(code == 0 && said.contains("held    the published heads are signed"), "{said}");
+    let (code, printed) = audit(dir.path(), &format!("receipt {}", receipts_file.display())).await;
+    assert!(code == 0 && printed.starts_with("The log kept its promise"), "{printed}");
+    let (code, printed) = audit(dir.path(), &format!("check --published {folder}")).await;
+    assert!(code == 0 && printed.contains("held    the published heads are signed"), "{printed}");
 
-    let false_log = dir.path().join("false.usher");
-    rewritten(&dir.path().join("log.usher"), &false_log);
+    let tampered_log = dir.path().join("false.usher");
+    write_tampered_log(&dir.path().join("log.usher"), &tampered_log);
     let keys = dir.path().join("keys.json");
     std::fs::write(&keys, "{\"keys\": []}").unwrap();
-    let with_keys = format!("receipt {} --keys {}", kept.display(), keys.display());
-    let (code, said) = audit(&false_log, &with_keys).await;
-    assert!(code == 2 && said.contains("line 1: it was signed with the key"), "{said}");
+    let with_keys = format!("receipt {} --keys {}", receipts_file.display(), keys.display());
+    let (code, printed) = audit(&tampered_log, &with_keys).await;
+    assert!(code == 2 && printed.contains("line 1: it was signed with the key"), "{printed}");
     std::fs::copy(dir.path().join("log.usher"), dir.path().join("honest.usher")).unwrap();
-    std::fs::copy(&false_log, dir.path().join("log.usher")).unwrap();
-    let (code, said) = audit(dir.path(), &format!("receipt {}", kept.display())).await;
-    assert!(code == 1 && said.starts_with("THE LOG WAS CHANGED"), "{said}");
+    std::fs::copy(&tampered_log, dir.path().join("log.usher")).unwrap();
+    let (code, printed) = audit(dir.path(), &format!("receipt {}", receipts_file.display())).await;
+    assert!(code == 1 && printed.starts_with("THE LOG WAS CHANGED"), "{printed}");
 }
 
 #[tokio::test]
 async fn a_projector_leaves_tables_for_analysts_and_staff_and_visitors_read_what_happened() {
-    let _permit = machine::beside_others().await;
-    let mut place = Deployment::new().await;
+    let _permit = machine::light_permit().await;
+    let mut deployment = Deployment::new().await;
     let tables = tempfile::tempdir().unwrap();
-    let mut roles = Roles::start(&place, 1).await;
-    let doors = roles.doors("audited");
-    let [first, _, third] = evening(&doors).await;
+    let mut roles = RoleProcesses::start(&deployment, 1).await;
+    let doors = roles.api_client("audited");
+    let [first, _, third] = run_small_sale(&doors).await;
     let after =
         doors.command(Method::DELETE, &format!("/tickets/{}", third.ticket), &third.secret, None).await;
     let path = |visitor: &Visitor| format!("/tickets/{}/history?after={}", visitor.ticket, after.as_of());
@@ -148,8 +150,8 @@ async fn a_projector_leaves_tables_for_analysts_and_staff_and_visitors_read_what
     assert!(events.ends_with(&["VisitorEntered", "SeatsHeld", "BookingConfirmed"]), "{events:?}");
     assert_eq!(doors.query(&path(&first), &third.secret).await.status, 403);
 
-    place.tell(&[("USHER_EXPORT__DIR", tables.path().display().to_string())]);
-    let mut exporting = Process::start(&["projector"], &place.environment);
+    deployment.configure(&[("USHER_EXPORT__DIR", tables.path().display().to_string())]);
+    let mut exporting = Process::start(&["projector"], &deployment.environment);
     let holds = tables.path().join("audited/holds_v2.parquet");
     until("the export", async || holds.exists() && tables.path().join("exported.json").exists()).await;
     exporting.stop().await;
@@ -157,9 +159,9 @@ async fn a_projector_leaves_tables_for_analysts_and_staff_and_visitors_read_what
 }
 
 /// The log of an evening, in which the second one got the first one's seat.
-fn rewritten(from: &Path, to: &Path) {
+fn write_tampered_log(from: &Path, to: &Path) {
     let mut frames = Frames::open(from).unwrap();
-    let log = EmbeddedLog::open_part(to, 4).unwrap();
+    let log = EmbeddedLog::open_partial(to, 4).unwrap();
     while let Some(Appended { partition, mut records }) = frames.next_append().unwrap() {
         for stored in &mut records {
             let text = String::from_utf8(stored.record.value.to_vec()).unwrap();
@@ -174,7 +176,7 @@ fn rewritten(from: &Path, to: &Path) {
 
 #[tokio::test]
 async fn whoever_watches_is_told_at_once_that_a_rule_was_broken() {
-    let _permit = machine::beside_others().await;
+    let _permit = machine::light_permit().await;
     let dir = tempfile::tempdir().unwrap();
     let mut usher = Process::start(&["serve"], &environment(&dir));
     usher.ready().await;
@@ -182,12 +184,12 @@ async fn whoever_watches_is_told_at_once_that_a_rule_was_broken() {
     let log = dir.path().join("log.usher");
     let mut honest =
         Process::start(&["audit", "watch", "--log", &log.display().to_string()], &environment(&dir));
-    evening(&doors).await;
+    run_small_sale(&doors).await;
     honest.ready().await;
     usher.stop().await;
-    let false_log = dir.path().join("false.usher");
-    rewritten(&log, &false_log);
-    let watch = ["audit", "watch", "--log", &false_log.display().to_string()];
+    let tampered_log = dir.path().join("false.usher");
+    write_tampered_log(&log, &tampered_log);
+    let watch = ["audit", "watch", "--log", &tampered_log.display().to_string()];
     let mut watching = Process::start(&watch, &environment(&dir));
     let broken = |metrics: &str, rule: &str| {
         let line = format!("usher_rules_broken_total{{rule=\"{rule}\"}} ");
@@ -195,18 +197,18 @@ async fn whoever_watches_is_told_at_once_that_a_rule_was_broken() {
     };
     let metrics = |url: String| async move { reqwest::get(format!("{url}/metrics")).await?.text().await };
     until("both violations", async || {
-        let said = metrics(watching.url()).await.unwrap_or_default();
-        let counted = broken(&said, "seats") == Some(1) && broken(&said, "unchanged") == Some(1);
-        counted.then_some(()).ok_or(said)
+        let printed = metrics(watching.url()).await.unwrap_or_default();
+        let counted = broken(&printed, "seats") == Some(1) && broken(&printed, "unchanged") == Some(1);
+        counted.then_some(()).ok_or(printed)
     })
     .await;
     assert!(watching.log().contains("A RULE WAS BROKEN"), "{}", watching.log());
-    let said = metrics(honest.url()).await.unwrap();
-    assert_eq!(broken(&said, "seats"), Some(0), "an honest log breaks none: {said}");
+    let printed = metrics(honest.url()).await.unwrap();
+    assert_eq!(broken(&printed, "seats"), Some(0), "an honest log breaks none: {printed}");
     for (watching, code) in [(&mut watching, 1), (&mut honest, 0)] {
         watching.signal("TERM");
         assert_eq!(watching.exited().await, Some(code), "{}", watching.log());
     }
-    let (code, said) = audit(&false_log, "check").await;
-    assert!(code == 1 && said.starts_with("A RULE WAS BROKEN"), "{said}");
+    let (code, printed) = audit(&tampered_log, "check").await;
+    assert!(code == 1 && printed.starts_with("A RULE WAS BROKEN"), "{printed}");
 }

@@ -26,13 +26,13 @@ fn environment(dir: &tempfile::TempDir) -> Vec<(String, String)> {
 async fn verify(arguments: Vec<String>) -> (bool, String) {
     let run = move || Command::new(binary()).arg("verify-draw").args(arguments).output().unwrap();
     let output = tokio::task::spawn_blocking(run).await.unwrap();
-    let said = [output.stdout, output.stderr].concat();
-    (output.status.success(), String::from_utf8(said).unwrap())
+    let printed = [output.stdout, output.stderr].concat();
+    (output.status.success(), String::from_utf8(printed).unwrap())
 }
 
 #[tokio::test]
 async fn a_draw_recomputes_from_what_is_published_and_a_changed_one_does_not() {
-    let _permit = machine::beside_others().await;
+    let _permit = machine::light_permit().await;
     let dir = tempfile::tempdir().unwrap();
     let mut usher = Process::start(&["serve"], &environment(&dir));
     usher.ready().await;
@@ -46,8 +46,8 @@ async fn a_draw_recomputes_from_what_is_published_and_a_changed_one_does_not() {
     let path = format!("/tickets/{}", gone.ticket);
     assert_eq!(doors.command(Method::DELETE, &path, &gone.secret, None).await.status, 200);
     let opening = format!("{}/v1/openings/drawn", usher.url());
-    let (content, said) = verify(vec![opening.clone()]).await;
-    assert!(!content, "nothing is drawn yet: {said}");
+    let (succeeded, printed) = verify(vec![opening.clone()]).await;
+    assert!(!succeeded, "nothing is drawn yet: {printed}");
     doors.open_now().await;
 
     // Whoever is first in line may enter as soon as it is drawn.
@@ -73,18 +73,18 @@ async fn a_draw_recomputes_from_what_is_published_and_a_changed_one_does_not() {
 
     let mut arguments = vec![opening];
     arguments.extend(order.iter().take(5).flat_map(|ticket| ["--ticket".to_owned(), ticket.to_string()]));
-    let (content, said) = verify(arguments.clone()).await;
-    assert!(content && said.matches("ok    the proofs of ticket").count() == 5, "{said}");
-    let (content, said) =
+    let (succeeded, printed) = verify(arguments.clone()).await;
+    assert!(succeeded && printed.matches("ok    the proofs of ticket").count() == 5, "{printed}");
+    let (succeeded, printed) =
         verify(vec![arguments[0].clone(), "--ticket".to_owned(), late.ticket.to_string()]).await;
-    assert!(!content, "who came late was not drawn: {said}");
+    assert!(!succeeded, "who came late was not drawn: {printed}");
 
     let changed = dir.path().join("draw.json");
     let mut forged = draw.clone();
     forged["seed"] = Value::from("00".repeat(32));
     std::fs::write(&changed, forged.to_string()).unwrap();
-    let (content, said) =
+    let (succeeded, printed) =
         verify(vec![arguments[0].clone(), "--draw".to_owned(), changed.display().to_string()]).await;
-    assert!(!content && said.contains("FAIL  the seed opens the commitment"), "{said}");
+    assert!(!succeeded && printed.contains("FAIL  the seed opens the commitment"), "{printed}");
     usher.stop().await;
 }

@@ -13,7 +13,7 @@ use usher_log::partition::partition_of;
 use usher_testing::{ApiClient, OPERATOR_KEY, Process, Visitor};
 use uuid::Uuid;
 
-use crate::support::crowd::Load;
+use crate::support::crowd::VisitorLoad;
 use crate::support::{log, machine};
 
 /// One process with its log in `dir`.
@@ -28,12 +28,12 @@ pub(crate) fn environment(dir: &tempfile::TempDir) -> Vec<(String, String)> {
 
 #[tokio::test]
 async fn from_the_lobby_to_the_booking_in_one_process() {
-    let _permit = machine::beside_others().await;
+    let _permit = machine::light_permit().await;
     let dir = tempfile::tempdir().unwrap();
     let mut usher = Process::start(&["serve", "--sample"], &environment(&dir));
     usher.ready().await;
     let doors = ApiClient::new(vec![usher.url()], usher.url(), "journey");
-    crate::support::roles::whole_journey(&doors).await;
+    crate::support::roles::assert_full_purchase_flow(&doors).await;
     let sample = ApiClient { opening: "concert".to_owned(), ..doors.clone() };
     assert_eq!(sample.query("", "").await.body["seats"]["free"], 974);
     usher.stop().await;
@@ -42,38 +42,38 @@ async fn from_the_lobby_to_the_booking_in_one_process() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn nothing_acknowledged_is_lost_when_the_process_is_killed_ten_times() {
-    let _permit = machine::loading().await;
+    let _permit = machine::heavy_permit().await;
     let dir = tempfile::tempdir().unwrap();
     let mut usher = Process::start(&["serve"], &environment(&dir));
     usher.ready().await;
     let doors = ApiClient::new(vec![usher.url()], usher.url(), "journey");
     doors.schedule(2_000, 200).await;
-    let load = Load::start(&doors, 16, 2_000);
+    let load = VisitorLoad::start(&doors, 16, 2_000);
     for _ in 0..10 {
-        load.go_on(150, Duration::from_secs(60)).await;
+        load.wait_for_progress(150, Duration::from_secs(60)).await;
         usher.kill_and_restart();
     }
     usher.ready().await;
-    load.go_on(150, Duration::from_secs(60)).await;
+    load.wait_for_progress(150, Duration::from_secs(60)).await;
     let acknowledged = load.stop().await;
     let visitor = Visitor::new();
     let as_of = visitor.join(&doors).await.as_of();
     let status = doors.query(&format!("?after={as_of}"), "").await;
     let booked = acknowledged
         .iter()
-        .filter(|what| matches!(what, crate::support::crowd::Acknowledged::Booked { .. }))
+        .filter(|what| matches!(what, crate::support::crowd::AcknowledgedCommand::Booked { .. }))
         .count();
     assert!(status.body["seats"]["booked"].as_u64().unwrap() >= booked as u64, "{status:?}");
     usher.stop().await;
 
     let reopened = EmbeddedLog::open(&dir.path().join("log.usher"), 4).unwrap();
     let events = log::valid_events(&log::read_all(&reopened, 4).await);
-    log::check(&events, &acknowledged);
+    log::assert_nothing_lost(&events, &acknowledged);
     println!("killed 10 times: {} acknowledged, none lost", acknowledged.len());
 }
 
 /// What others than the owner may do with anything in `path`, and with itself.
-fn open_to_others(path: &Path) -> Vec<String> {
+fn paths_accessible_to_others(path: &Path) -> Vec<String> {
     let metadata = std::fs::metadata(path).unwrap();
     let mode = metadata.permissions().mode() & 0o777;
     let mut open = Vec::new();
@@ -82,14 +82,14 @@ fn open_to_others(path: &Path) -> Vec<String> {
     }
     if metadata.is_dir() {
         let entries = std::fs::read_dir(path).unwrap();
-        open.extend(entries.flat_map(|entry| open_to_others(&entry.unwrap().path())));
+        open.extend(entries.flat_map(|entry| paths_accessible_to_others(&entry.unwrap().path())));
     }
     open
 }
 
 #[tokio::test]
 async fn what_one_process_writes_no_other_account_can_read_whoever_made_its_directory() {
-    let _permit = machine::beside_others().await;
+    let _permit = machine::light_permit().await;
     let dir = tempfile::tempdir().unwrap();
     let data = dir.path().join("data");
     let receivers = format!(
@@ -105,7 +105,7 @@ async fn what_one_process_writes_no_other_account_can_read_whoever_made_its_dire
         for made in ["log.usher", "webhooks.redb", "draw.key", "pass.key", "operator.sha256"] {
             assert!(data.join(made).exists(), "{made}");
         }
-        assert_eq!(open_to_others(&data), [""; 0], "{}", usher.log());
+        assert_eq!(paths_accessible_to_others(&data), [""; 0], "{}", usher.log());
         usher.stop().await;
         // As an older usher left it under the usual umask.
         for (path, mode) in [("", 0o755), ("log.usher", 0o644), ("webhooks.redb", 0o644)] {
@@ -116,14 +116,14 @@ async fn what_one_process_writes_no_other_account_can_read_whoever_made_its_dire
 
 #[tokio::test]
 async fn a_directory_serves_one_process_and_the_second_says_so() {
-    let _permit = machine::beside_others().await;
+    let _permit = machine::light_permit().await;
     let dir = tempfile::tempdir().unwrap();
     let first = Process::start(&["serve"], &environment(&dir));
     first.ready().await;
     let mut second = Process::start(&["serve"], &environment(&dir));
     assert_eq!(second.exited().await, Some(1));
-    let said = second.log();
-    assert!(said.contains("another process has") && said.lines().count() == 1, "{said}");
+    let output = second.log();
+    assert!(output.contains("another process has") && output.lines().count() == 1, "{output}");
     let doors = ApiClient::new(vec![first.url()], first.url(), "journey");
     let hold = format!("/holds/{}", Uuid::new_v4());
     let unknown = doors.once(&first.url(), Method::PUT, &hold, &Visitor::new().secret, None).await.unwrap();
@@ -131,7 +131,7 @@ async fn a_directory_serves_one_process_and_the_second_says_so() {
 }
 
 /// An opening that is drawn in a year.
-fn far_off() -> Value {
+fn far_future_opening() -> Value {
     let in_days = |days: i64| {
         let at = jiff::Timestamp::now() + jiff::SignedDuration::from_hours(24 * days);
         at.to_string()
@@ -141,13 +141,13 @@ fn far_off() -> Value {
 
 /// A directory with an opening that was scheduled before draw keys were
 /// configured, and the environment with some.
-async fn configured_later() -> (tempfile::TempDir, Vec<(String, String)>) {
+async fn with_draw_keys_added_later() -> (tempfile::TempDir, Vec<(String, String)>) {
     let dir = tempfile::tempdir().unwrap();
     let mut environment = environment(&dir);
     let mut usher = Process::start(&["serve"], &environment);
     usher.ready().await;
     let doors = ApiClient::new(vec![usher.url()], usher.url(), "journey");
-    assert_eq!(doors.command(Method::PUT, "", OPERATOR_KEY, Some(far_off())).await.status, 201);
+    assert_eq!(doors.command(Method::PUT, "", OPERATOR_KEY, Some(far_future_opening())).await.status, 201);
     usher.stop().await;
     let keys = format!("[{{id = \"a\", secret = \"{}\"}}]", "k".repeat(40));
     environment.push(("USHER_DRAW__KEYS".to_owned(), keys));
@@ -156,8 +156,8 @@ async fn configured_later() -> (tempfile::TempDir, Vec<(String, String)>) {
 
 #[tokio::test]
 async fn draw_keys_that_are_configured_after_a_first_run_leave_its_openings_theirs() {
-    let _permit = machine::beside_others().await;
-    let (_dir, environment) = configured_later().await;
+    let _permit = machine::light_permit().await;
+    let (_dir, environment) = with_draw_keys_added_later().await;
     let usher = Process::start(&["serve"], &environment);
     usher.ready().await;
     assert!(usher.readiness().await.unwrap()["parts"]["writer"].is_null());
@@ -167,8 +167,8 @@ async fn draw_keys_that_are_configured_after_a_first_run_leave_its_openings_thei
 
 #[tokio::test]
 async fn a_partition_that_cannot_be_owned_is_named_and_closes_no_others() {
-    let _permit = machine::beside_others().await;
-    let (dir, environment) = configured_later().await;
+    let _permit = machine::light_permit().await;
+    let (dir, environment) = with_draw_keys_added_later().await;
     std::fs::remove_file(dir.path().join("draw.key")).unwrap();
     let usher = Process::start(&["serve"], &environment);
     usher.ready().await;
@@ -178,7 +178,7 @@ async fn a_partition_that_cannot_be_owned_is_named_and_closes_no_others() {
     assert!(named.contains(&expected), "{named}");
     let other = (0..).map(|n| format!("other-{n}")).find(|name| partition(name) != partition("journey"));
     let doors = ApiClient::new(vec![usher.url()], usher.url(), &other.unwrap());
-    assert_eq!(doors.command(Method::PUT, "", OPERATOR_KEY, Some(far_off())).await.status, 201);
+    assert_eq!(doors.command(Method::PUT, "", OPERATOR_KEY, Some(far_future_opening())).await.status, 201);
     assert_eq!(Visitor::new().join(&doors).await.status, 201);
     let stuck = ApiClient { opening: "journey".to_owned(), ..doors };
     assert_eq!(stuck.query("", "").await.body["state"], "scheduled", "its views are there");
@@ -186,21 +186,21 @@ async fn a_partition_that_cannot_be_owned_is_named_and_closes_no_others() {
 
 #[tokio::test]
 async fn a_process_whose_disk_is_full_says_so_once_and_ends_and_another_goes_on() {
-    let _permit = machine::beside_others().await;
+    let _permit = machine::light_permit().await;
     let dir = tempfile::tempdir().unwrap();
     // No file may grow beyond this, in KiB: the log's fails as on a full disk.
     let limited = ["bash", "-c", "trap '' XFSZ; ulimit -f 4096; exec \"$0\" \"$@\""];
     let mut usher = Process::start_via(&limited, &["serve"], &environment(&dir));
     usher.ready().await;
-    let mut body = far_off();
+    let mut body = far_future_opening();
     body["title"] = "x".repeat(2_000).into();
     let seats: Vec<Value> = (0..5_000).map(|i| json!({"seat_guid": format!("S{i}")})).collect();
     body["plans"] = json!({"hall": {"name": "Hall", "zones": [{"rows": [{"seats": seats}]}]}});
-    let mut kept = Vec::new();
+    let mut acknowledged_openings = Vec::new();
     for n in 0..200 {
         let doors = ApiClient::new(vec![usher.url()], usher.url(), &format!("journey-{n}"));
         match doors.once(&usher.url(), Method::PUT, "", OPERATOR_KEY, Some(body.clone())).await {
-            Some(answer) if answer.status == 201 => kept.push(doors.opening),
+            Some(response) if response.status == 201 => acknowledged_openings.push(doors.opening),
             _ => break,
         }
     }
@@ -211,7 +211,7 @@ async fn a_process_whose_disk_is_full_says_so_once_and_ends_and_another_goes_on(
 
     let again = Process::start(&["serve"], &environment(&dir));
     again.ready().await;
-    for opening in kept {
+    for opening in acknowledged_openings {
         let doors = ApiClient::new(vec![again.url()], again.url(), &opening);
         assert_eq!(doors.query("", "").await.status, 200, "{opening} was acknowledged");
     }
@@ -221,7 +221,7 @@ async fn a_process_whose_disk_is_full_says_so_once_and_ends_and_another_goes_on(
 /// another window; the shop says only that the hold is paid.
 #[tokio::test]
 async fn who_books_a_swapped_hold_without_naming_its_seats_is_warned_of() {
-    let _permit = machine::beside_others().await;
+    let _permit = machine::light_permit().await;
     let dir = tempfile::tempdir().unwrap();
     let merchant = "merchant-key-merchant-key-merchant-key";
     let mut settings = environment(&dir);

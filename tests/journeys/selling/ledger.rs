@@ -8,13 +8,13 @@ use serde_json::Value;
 use usher_testing::{OPERATOR_KEY, Process, succeeds, until};
 use uuid::Uuid;
 
-use self::figures::Sources;
-use self::history::History;
+use self::figures::FigureSources;
+use self::history::RandomSale;
 use crate::selling::embedded::environment;
 use crate::support::machine;
-use crate::support::roles::Roles;
+use crate::support::roles::RoleProcesses;
 use crate::support::servers::Deployment;
-use crate::support::shop::Shop;
+use crate::support::shop::WebhookReceiver;
 
 const MERCHANT_KEY: &str = "merchant-key-merchant-key-merchant-key";
 const TABLES: [&str; 9] = [
@@ -84,16 +84,16 @@ async fn sql_views(url: &str, opening: &str, as_of: &str) -> Vec<Vec<Value>> {
 }
 
 /// Plays the histories of `seeds` at once, and compares the sources of each.
-async fn all_agree(
+async fn assert_sources_agree(
     command: &Process,
     query: &Process,
-    shop: &Shop,
+    shop: &WebhookReceiver,
     environment: &[(String, String)],
     seeds: &[u64],
 ) {
     let histories = seeds.iter().map(|seed| {
         let opening = format!("seed-{seed}");
-        History::play(
+        RandomSale::run(
             Api { client: reqwest::Client::new(), command: command.url(), query: query.url(), opening },
             *seed,
         )
@@ -116,12 +116,12 @@ async fn all_agree(
         let postgres = environment.iter().find(|(name, _)| name == "USHER_POSTGRES__URL");
         let get = async |path| api.get(&format!("/{path}?after={}", history.as_of)).await;
         let is_last = |(_, data): &(String, Value)| data["title"] == history::LAST_TITLE;
-        let sources = Sources {
+        let sources = FigureSources {
             sales: get("sales").await,
             report: get("report").await,
             bookings: get("bookings").await,
             holds: get("holds").await,
-            refunds: get("refunds").await,
+            compare_refunds: get("refunds").await,
             audit: serde_json::from_slice(&std::fs::read(&report).unwrap()).unwrap(),
             exports: TABLES.map(table).to_vec(),
             sql: match postgres {
@@ -129,7 +129,7 @@ async fn all_agree(
                 None => None,
             },
             webhooks: until("webhooks", async || {
-                Some(shop.data(&api.opening)).filter(|all| all.iter().any(is_last))
+                Some(shop.payloads(&api.opening)).filter(|all| all.iter().any(is_last))
             })
             .await,
         };
@@ -143,41 +143,41 @@ async fn all_agree(
     assert!(missing.is_empty(), "never accepted: {missing:?}");
 }
 
-fn with_shop(mut environment: Vec<(String, String)>, shop: &Shop) -> Vec<(String, String)> {
+fn with_shop(mut environment: Vec<(String, String)>, shop: &WebhookReceiver) -> Vec<(String, String)> {
     environment.extend([shop.setting(), ("USHER_AUTH__MERCHANT_KEY".to_owned(), MERCHANT_KEY.to_owned())]);
     environment
 }
 
-async fn on_serve(seeds: &[u64]) {
-    let (dir, shop) = (tempfile::tempdir().unwrap(), Shop::open().await);
+async fn check_on_serve(seeds: &[u64]) {
+    let (dir, shop) = (tempfile::tempdir().unwrap(), WebhookReceiver::start().await);
     let environment = with_shop(environment(&dir), &shop);
     let usher = Process::start(&["serve"], &environment);
     usher.ready().await;
-    all_agree(&usher, &usher, &shop, &environment, seeds).await;
+    assert_sources_agree(&usher, &usher, &shop, &environment, seeds).await;
 }
 
-async fn over_postgres(seeds: &[u64]) {
-    let (mut deployment, shop) = (Deployment::new().await, Shop::open().await);
+async fn check_on_postgres(seeds: &[u64]) {
+    let (mut deployment, shop) = (Deployment::new().await, WebhookReceiver::start().await);
     deployment.environment = with_shop(deployment.environment, &shop);
-    let roles = Roles::start(&deployment, 1).await;
-    all_agree(&roles.commands[0], &roles.query, &shop, &deployment.environment, seeds).await;
+    let roles = RoleProcesses::start(&deployment, 1).await;
+    assert_sources_agree(&roles.commands[0], &roles.query, &shop, &deployment.environment, seeds).await;
 }
 
 #[tokio::test]
 async fn every_source_of_serve_agrees_on_seats_and_money() {
-    let _permit = machine::beside_others().await;
-    on_serve(&[0, 1, 2, 3]).await;
+    let _permit = machine::light_permit().await;
+    check_on_serve(&[0, 1, 2, 3]).await;
 }
 
 #[tokio::test]
 async fn every_source_over_postgres_agrees_on_seats_and_money() {
-    let _permit = machine::beside_others().await;
-    over_postgres(&[4, 5, 6, 7]).await;
+    let _permit = machine::light_permit().await;
+    check_on_postgres(&[4, 5, 6, 7]).await;
 }
 
 #[tokio::test]
 #[ignore = "a trial: more histories"]
 async fn every_source_agrees_after_many_histories() {
-    let _permit = machine::alone().await;
-    over_postgres(&Vec::from_iter(100..124)).await;
+    let _permit = machine::exclusive_permit().await;
+    check_on_postgres(&Vec::from_iter(100..124)).await;
 }

@@ -9,15 +9,15 @@ use usher_events::event::Event;
 use usher_events::ids::SeatId;
 use usher_testing::{ApiClient, OPERATOR_KEY, Process, Wait, binary};
 
-use crate::setup::readme::{lines_of, run};
-use crate::support::roles::{PARTITIONS, Roles};
+use crate::setup::readme::{run_shell, shell_blocks};
+use crate::support::roles::{PARTITIONS, RoleProcesses};
 use crate::support::servers::Deployment;
 use crate::support::{log, machine};
 
 const MERCHANT_KEY: &str = "merchant-key-merchant-key-merchant-key";
 const OPENING: &str = "rehearsal-of-a-journey";
 /// When waiting gives up. It allows for the largest rehearsal on a busy machine.
-const PATIENCE: Duration = Duration::from_secs(900);
+const TIMEOUT: Duration = Duration::from_secs(900);
 
 fn report(dir: &tempfile::TempDir) -> Value {
     let text = std::fs::read_to_string(dir.path().join("rehearsal.json")).expect("the report is written");
@@ -33,7 +33,7 @@ fn outcome(report: &Value) -> String {
 }
 
 /// Every rule held, and there was something to break.
-fn all_held(report: &Value, visitors: u64) {
+fn assert_all_rules_held(report: &Value, visitors: u64) {
     let verdict = &report["verdict"];
     assert_eq!(verdict["held"], true, "{verdict:#}");
     assert_eq!(verdict["rules"].as_array().unwrap().len(), 8);
@@ -47,19 +47,19 @@ fn all_held(report: &Value, visitors: u64) {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn the_documented_rehearsal_brings_its_own_usher_and_every_rule_holds() {
-    let _permit = machine::loading().await;
+    let _permit = machine::heavy_permit().await;
     let dir = tempfile::tempdir().unwrap();
-    let lines = lines_of("docs/rehearsal.md", "A rehearsal on this machine").remove(0);
+    let lines = shell_blocks("docs/rehearsal.md", "A rehearsal on this machine").remove(0);
     let (written, smaller) =
         ("--visitors 20000", "--visitors 400 --over 4 --rate 6000 --visit 1 --capacity 120");
     assert!(lines.contains(written) && lines.contains("--html rehearsal.html"), "{lines}");
     let lines = lines.replace(written, &format!("{smaller} --json rehearsal.json"));
     let lines = lines.replace("cargo run --release --", binary());
     let lines = format!("cd {}\n{lines}", dir.path().display());
-    let said = tokio::task::block_in_place(|| run(&lines, &[]));
-    assert!(said.contains("Verdict: every rule held"), "{said}");
+    let output = tokio::task::block_in_place(|| run_shell(&lines, &[]));
+    assert!(output.contains("Verdict: every rule held"), "{output}");
     let report = report(&dir);
-    all_held(&report, 400);
+    assert_all_rules_held(&report, 400);
     assert_eq!(report["verdict"]["totals"]["most_in_window"], 120, "the window was full");
     let page = std::fs::read_to_string(dir.path().join("rehearsal.html")).unwrap();
     assert!(page.contains("Every rule held") && page.matches("<svg").count() >= 5);
@@ -70,9 +70,9 @@ async fn the_documented_rehearsal_brings_its_own_usher_and_every_rule_holds() {
 
 /// Plays an opening over the servers, with the owner killed when so many were
 /// inside; its report, and how many were by then.
-async fn played_with_the_owner_killed(
-    place: &Deployment,
-    roles: &mut Roles,
+async fn rehearse_and_kill_owner(
+    deployment: &Deployment,
+    roles: &mut RoleProcesses,
     mix: &str,
     killed_at: u64,
 ) -> (Value, u64) {
@@ -83,11 +83,11 @@ async fn played_with_the_owner_killed(
     let at =
         ["rehearse", "--commands", &commands, "--queries", &query, "--opening", OPENING, "--json", &json];
     let words: Vec<&str> = at.into_iter().chain(mix.split_whitespace()).collect();
-    let mut rehearsal = Process::start(&words, &place.environment);
-    let killed = when_so_many_were_inside(&roles.doors(OPENING), &mut rehearsal, killed_at).await;
+    let mut rehearsal = Process::start(&words, &deployment.environment);
+    let killed = wait_for_entries(&roles.api_client(OPENING), &mut rehearsal, killed_at).await;
     let owner = roles.owner(OPENING).await;
     roles.commands[owner].kill();
-    let ended = rehearsal.exited_within(PATIENCE).await;
+    let ended = rehearsal.exited_within(TIMEOUT).await;
     let written = dir.path().join("rehearsal.json").exists().then(|| outcome(&report(&dir)));
     let written = written.as_deref().unwrap_or("no report was written");
     let meaning = "exit code (1: a rule was broken, 2: the rehearsal failed, 3: no verdict, none: killed)";
@@ -95,27 +95,27 @@ async fn played_with_the_owner_killed(
     (report(&dir), killed)
 }
 
-async fn place_with_a_merchant() -> Deployment {
-    let mut place = Deployment::new().await;
-    place.environment.push(("USHER_AUTH__MERCHANT_KEY".to_owned(), MERCHANT_KEY.to_owned()));
-    place
+async fn deployment_with_merchant() -> Deployment {
+    let mut deployment = Deployment::new().await;
+    deployment.environment.push(("USHER_AUTH__MERCHANT_KEY".to_owned(), MERCHANT_KEY.to_owned()));
+    deployment
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_rehearsal_whose_owner_is_killed_in_the_middle_loses_nobody() {
-    let _permit = machine::loading().await;
-    let place = place_with_a_merchant().await;
-    let mut roles = Roles::start(&place, 2).await;
+    let _permit = machine::heavy_permit().await;
+    let deployment = deployment_with_merchant().await;
+    let mut roles = RoleProcesses::start(&deployment, 2).await;
     let mix = "--visitors 600 --over 6 --rate 2400 --visit 2 --cut 5 --repeat 10";
-    let (report, killed) = played_with_the_owner_killed(&place, &mut roles, mix, 200).await;
-    all_held(&report, 600);
-    assert!(report["verdict"]["source"].as_str().unwrap().contains(&place.topic));
+    let (report, killed) = rehearse_and_kill_owner(&deployment, &mut roles, mix, 200).await;
+    assert_all_rules_held(&report, 600);
+    assert!(report["verdict"]["source"].as_str().unwrap().contains(&deployment.topic));
     let after = report["verdict"]["totals"]["entered"].as_u64().unwrap();
     assert!(after > killed, "others entered after the owner was killed: {after} and {killed}");
 }
 
 /// What each seat is, by the log.
-fn seats_by_the_log(events: &[Event]) -> BTreeMap<String, &'static str> {
+fn seat_states_from_log(events: &[Event]) -> BTreeMap<String, &'static str> {
     let mut seats = BTreeMap::new();
     let mut set = |ids: &[SeatId], state| {
         seats.extend(ids.iter().map(|id| (id.to_string(), state)));
@@ -145,36 +145,36 @@ fn seats_by_the_log(events: &[Event]) -> BTreeMap<String, &'static str> {
 }
 
 /// Waits until nobody is inside any more, and no hold is live.
-async fn everything_ran_out(doors: &ApiClient) -> Value {
+async fn wait_until_idle(doors: &ApiClient) -> Value {
     let released = async || {
         let status = doors.query("", "").await.body;
         if status["inside"] == 0 && status["seats"]["held"] == 0 { Ok(status) } else { Err(status) }
     };
-    Wait::up_to(PATIENCE).every_ms(200).until("all visits and holds to end", released).await
+    Wait::up_to(TIMEOUT).every_ms(200).until("all visits and holds to end", released).await
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 #[ignore = "a trial: needs the whole machine"]
 async fn three_thousand_visitors_share_three_hundred_seats_and_none_is_sold_twice_or_lost() {
-    a_crowd_shares_seats(3_000, 300).await;
+    run_contended_sale(3_000, 300).await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 #[ignore = "takes minutes: `.ci/trials` runs it"]
 async fn ten_thousand_visitors_share_a_thousand_seats_and_none_is_sold_twice_or_lost() {
-    a_crowd_shares_seats(10_000, 1_000).await;
+    run_contended_sale(10_000, 1_000).await;
 }
 
 /// While the owner of their partition is killed in the middle of it.
-async fn a_crowd_shares_seats(visitors: u64, seats: u64) {
-    let _permit = machine::alone().await;
-    let place = place_with_a_merchant().await;
-    let mut roles = Roles::start(&place, 2).await;
+async fn run_contended_sale(visitors: u64, seats: u64) {
+    let _permit = machine::exclusive_permit().await;
+    let deployment = deployment_with_merchant().await;
+    let mut roles = RoleProcesses::start(&deployment, 2).await;
     let mix = format!(
         "--visitors {visitors} --seats {seats} --over 20 --rate 20000 --capacity 800 --visit 2 \
          --pay-late 10 --no-pay 20 --cut 2 --repeat 5"
     );
-    let (report, killed) = played_with_the_owner_killed(&place, &mut roles, &mix, visitors / 10).await;
+    let (report, killed) = rehearse_and_kill_owner(&deployment, &mut roles, &mix, visitors / 10).await;
     let verdict = &report["verdict"];
     let outcome = outcome(&report);
     assert_eq!(verdict["held"], true, "a rule was broken\n{outcome}");
@@ -183,8 +183,8 @@ async fn a_crowd_shares_seats(visitors: u64, seats: u64) {
     let entered = verdict["totals"]["entered"].as_u64().unwrap();
     assert!(entered > killed + visitors / 5, "too few entered after the kill at {killed}\n{outcome}");
 
-    let doors = roles.doors(OPENING);
-    let status = everything_ran_out(&doors).await;
+    let doors = roles.api_client(OPENING);
+    let status = wait_until_idle(&doors).await;
     let events = log::valid_events(&log::read_all(&roles.log, PARTITIONS).await);
     let count = |is: fn(&Event) -> bool| events.iter().filter(|event| is(event)).count();
     let late = count(|event| matches!(event, Event::BookingConfirmed(event) if event.late));
@@ -194,7 +194,7 @@ async fn a_crowd_shares_seats(visitors: u64, seats: u64) {
     );
     println!("{late} booked late, {refunds} refunds due, {expired} times holds ran out: {}", status["seats"]);
     assert!(late + refunds > 0 && expired > 0, "no payment came late, or no hold expired\n{outcome}");
-    let by_the_log = seats_by_the_log(&events);
+    let by_the_log = seat_states_from_log(&events);
     let map = doors.query("/showings/showing-1/seats", "").await.body;
     let shown = map["seats"].as_array().unwrap().iter();
     let seen: BTreeMap<String, &str> = shown
@@ -212,7 +212,7 @@ async fn a_crowd_shares_seats(visitors: u64, seats: u64) {
 
 #[tokio::test]
 async fn without_a_log_to_read_there_is_no_verdict_and_without_a_key_no_rehearsal() {
-    let _permit = machine::beside_others().await;
+    let _permit = machine::light_permit().await;
     let dir = tempfile::tempdir().unwrap();
     let key = ("USHER_AUTH__OPERATOR_KEY".to_owned(), OPERATOR_KEY.to_owned());
     let data = ("USHER_DATA__DIR".to_owned(), dir.path().display().to_string());
@@ -231,13 +231,13 @@ async fn without_a_log_to_read_there_is_no_verdict_and_without_a_key_no_rehearsa
 }
 
 /// Waits until so many visitors have been inside; how many have.
-async fn when_so_many_were_inside(doors: &ApiClient, rehearsal: &mut Process, many: u64) -> u64 {
+async fn wait_for_entries(doors: &ApiClient, rehearsal: &mut Process, min_entered: u64) -> u64 {
     let check = async || {
         let status = doors.query("", "").await.body;
         let count = |what: &str| status[what].as_u64().unwrap_or(0);
         let entered = count("inside") + count("done") + count("left");
-        assert!(entered >= many || rehearsal.is_running(), "it ended too early: {}", rehearsal.log());
-        if entered >= many { Ok(entered) } else { Err(status) }
+        assert!(entered >= min_entered || rehearsal.is_running(), "it ended too early: {}", rehearsal.log());
+        if entered >= min_entered { Ok(entered) } else { Err(status) }
     };
-    Wait::up_to(PATIENCE).until("visitors to enter", check).await
+    Wait::up_to(TIMEOUT).until("visitors to enter", check).await
 }

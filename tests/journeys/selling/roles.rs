@@ -4,15 +4,15 @@ use std::time::{Duration, Instant};
 
 use usher_testing::{ApiClient, Process, Visitor, until};
 
-use crate::setup::operator::answers_operators;
-use crate::support::crowd::Load;
+use crate::setup::operator::assert_operational_endpoints;
+use crate::support::crowd::VisitorLoad;
 use crate::support::machine;
-use crate::support::roles::{Roles, whole_journey};
+use crate::support::roles::{RoleProcesses, assert_full_purchase_flow};
 use crate::support::servers::Deployment;
 
 /// Of the two visitors of each journey both entered, and one booked.
-async fn analysts_see_the_funnel(place: &Deployment) {
-    let pool = sqlx::PgPool::connect(place.told("USHER_POSTGRES__URL")).await.unwrap();
+async fn assert_analytics_funnel(deployment: &Deployment) {
+    let pool = sqlx::PgPool::connect(deployment.setting("USHER_POSTGRES__URL")).await.unwrap();
     let funnel = "SELECT joined, admitted, entered, held, booked FROM analytics.funnel_v1 ORDER BY opening";
     until("the funnel", async || {
         let rows: Vec<(i64, i64, i64, i64, i64)> = sqlx::query_as(funnel).fetch_all(&pool).await.unwrap();
@@ -23,17 +23,17 @@ async fn analysts_see_the_funnel(place: &Deployment) {
 }
 
 /// With another number they would look for an opening in another's partition.
-async fn queries_need_the_logs_number_of_partitions(place: &Deployment) {
-    let mut environment = place.environment.clone();
+async fn assert_query_rejects_wrong_partition_count(deployment: &Deployment) {
+    let mut environment = deployment.environment.clone();
     environment.push(("USHER_LOG__PARTITIONS".to_owned(), "5".to_owned()));
     let mut query = Process::start(&["query"], &environment);
     assert_eq!(query.exited().await, Some(1), "{}", query.log());
-    let said = "built from a log with 4 partitions, but 5 are configured";
-    assert!(query.log().contains(said), "{}", query.log());
+    let expected_error = "built from a log with 4 partitions, but 5 are configured";
+    assert!(query.log().contains(expected_error), "{}", query.log());
 }
 
 /// `GET` goes to `query` behind a proxy, and so does who reads about the interface.
-async fn queries_tell_of_all_routes(roles: &Roles) {
+async fn assert_query_documents_all_routes(roles: &RoleProcesses) {
     let described = async |process: &Process| {
         let document: serde_json::Value =
             reqwest::get(format!("{}/openapi.json", process.url())).await.unwrap().json().await.unwrap();
@@ -50,21 +50,21 @@ async fn queries_tell_of_all_routes(roles: &Roles) {
 
 #[tokio::test]
 async fn from_the_lobby_to_the_booking_over_the_servers() {
-    let _permit = machine::beside_others().await;
-    let place = Deployment::new().await;
-    let mut roles = Roles::start(&place, 2).await;
+    let _permit = machine::light_permit().await;
+    let deployment = Deployment::new().await;
+    let mut roles = RoleProcesses::start(&deployment, 2).await;
     for role in [&roles.commands[0], &roles.projector, &roles.query] {
-        answers_operators(role).await;
+        assert_operational_endpoints(role).await;
     }
-    queries_tell_of_all_routes(&roles).await;
+    assert_query_documents_all_routes(&roles).await;
     // Whichever instance is asked first, the owner decides.
     for (opening, first) in [("journey-a", 0), ("journey-b", 1), ("journey-c", 0), ("journey-d", 1)] {
-        let mut doors = roles.doors(opening);
-        doors.commands.rotate_left(first);
-        whole_journey(&doors).await;
+        let mut client = roles.api_client(opening);
+        client.commands.rotate_left(first);
+        assert_full_purchase_flow(&client).await;
     }
-    analysts_see_the_funnel(&place).await;
-    queries_need_the_logs_number_of_partitions(&place).await;
+    assert_analytics_funnel(&deployment).await;
+    assert_query_rejects_wrong_partition_count(&deployment).await;
     for command in &mut roles.commands {
         command.stop().await;
     }
@@ -75,15 +75,15 @@ async fn from_the_lobby_to_the_booking_over_the_servers() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 #[ignore = "a trial: ten failovers under load"]
 async fn nothing_acknowledged_is_lost_when_the_owner_is_killed_ten_times() {
-    let _permit = machine::alone().await;
-    let place = Deployment::new().await;
-    let mut roles = Roles::start(&place, 2).await;
-    let doors = roles.doors("journey");
-    doors.schedule(3_000, 200).await;
-    let load = Load::start(&doors, 16, 3_000);
+    let _permit = machine::exclusive_permit().await;
+    let deployment = Deployment::new().await;
+    let mut roles = RoleProcesses::start(&deployment, 2).await;
+    let client = roles.api_client("journey");
+    client.schedule(3_000, 200).await;
+    let load = VisitorLoad::start(&client, 16, 3_000);
     let mut gaps = Vec::new();
     for round in 0..10 {
-        load.go_on(100, Duration::from_secs(60)).await;
+        load.wait_for_progress(100, Duration::from_secs(60)).await;
         let owner = roles.owner("journey").await;
         let killed = Instant::now();
         roles.commands[owner].kill();
@@ -92,7 +92,7 @@ async fn nothing_acknowledged_is_lost_when_the_owner_is_killed_ten_times() {
         if !stays_down {
             roles.commands[owner].start_again();
         }
-        let survivor = ApiClient { commands: vec![roles.commands[1 - owner].url()], ..doors.clone() };
+        let survivor = ApiClient { commands: vec![roles.commands[1 - owner].url()], ..client.clone() };
         let joined = Visitor::new().join(&survivor).await;
         assert_eq!(joined.status, 201);
         gaps.push(killed.elapsed());
@@ -102,7 +102,7 @@ async fn nothing_acknowledged_is_lost_when_the_owner_is_killed_ten_times() {
         roles.commands[owner].ready().await;
     }
     let acknowledged = load.stop().await;
-    roles.check(&doors, &acknowledged).await;
+    roles.assert_nothing_lost(&client, &acknowledged).await;
     gaps.sort_unstable();
     println!(
         "the owner was killed 10 times: {} acknowledged, none lost; gaps {gaps:.1?}",
@@ -113,17 +113,17 @@ async fn nothing_acknowledged_is_lost_when_the_owner_is_killed_ten_times() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 #[ignore = "a trial: a long pause under load"]
 async fn a_zombie_acknowledges_nothing_that_is_not_in_the_log() {
-    let _permit = machine::alone().await;
-    let place = Deployment::new().await;
-    let roles = Roles::start(&place, 2).await;
-    let doors = roles.doors("journey");
-    doors.schedule(3_000, 200).await;
-    let load = Load::start(&doors, 16, 3_000);
-    load.go_on(200, Duration::from_secs(60)).await;
+    let _permit = machine::exclusive_permit().await;
+    let deployment = Deployment::new().await;
+    let roles = RoleProcesses::start(&deployment, 2).await;
+    let client = roles.api_client("journey");
+    client.schedule(3_000, 200).await;
+    let load = VisitorLoad::start(&client, 16, 3_000);
+    load.wait_for_progress(200, Duration::from_secs(60)).await;
     let owner = roles.owner("journey").await;
     roles.commands[owner].signal("STOP");
     let stopped = Instant::now();
-    let survivor = ApiClient { commands: vec![roles.commands[1 - owner].url()], ..doors.clone() };
+    let survivor = ApiClient { commands: vec![roles.commands[1 - owner].url()], ..client.clone() };
     let joined = Visitor::new().join(&survivor).await;
     assert_eq!(joined.status, 201);
     // The owner is still paused, so the survivor has taken over.
@@ -131,12 +131,12 @@ async fn a_zombie_acknowledges_nothing_that_is_not_in_the_log() {
     tokio::time::sleep_until((stopped + Duration::from_secs(20)).into()).await;
     roles.commands[owner].signal("CONT");
     // Everybody asks the zombie first now.
-    let mut at_zombie = doors.clone();
+    let mut at_zombie = client.clone();
     at_zombie.commands.rotate_left(owner);
-    let more = Load::start(&at_zombie, 8, 3_000);
-    more.go_on(300, Duration::from_secs(60)).await;
+    let more = VisitorLoad::start(&at_zombie, 8, 3_000);
+    more.wait_for_progress(300, Duration::from_secs(60)).await;
     let mut acknowledged = load.stop().await;
     acknowledged.extend(more.stop().await);
-    roles.check(&doors, &acknowledged).await;
+    roles.assert_nothing_lost(&client, &acknowledged).await;
     println!("stopped for 20 s: {} acknowledged, none lost; gap {gap:.1?}", acknowledged.len());
 }

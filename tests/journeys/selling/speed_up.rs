@@ -10,16 +10,17 @@ use usher_testing::{ApiClient, OPERATOR_KEY, Process, Visitor, Wait, succeeds};
 use crate::support::machine;
 
 const CAPACITY: u32 = 200;
-const FANS: usize = 600;
+const REAL_VISITORS: usize = 600;
 /// Enough that the fans are minutes from their turn.
-const SCRIPTED: usize = 1_500;
+const SCRIPTED_VISITORS: usize = 1_500;
 const CONNECTIONS: usize = 32;
 /// Half of the opening's `enter_within_s`.
-const TURN_WITHIN: Duration = Duration::from_secs(30);
+const ADMISSION_TIMEOUT: Duration = Duration::from_secs(30);
 
 /// Returns the visitors in the order of their numbers.
-async fn join(doors: &ApiClient, count: usize) -> Vec<Visitor> {
-    let join = async |visitor: Visitor| (visitor.join(doors).await.body["number"].as_u64().unwrap(), visitor);
+async fn join_visitors(client: &ApiClient, count: usize) -> Vec<Visitor> {
+    let join =
+        async |visitor: Visitor| (visitor.join(client).await.body["number"].as_u64().unwrap(), visitor);
     let joins = stream::repeat_with(Visitor::new).take(count).map(join);
     let mut joined: Vec<_> = joins.buffer_unordered(CONNECTIONS).collect().await;
     joined.sort_by_key(|(number, _)| *number);
@@ -27,58 +28,59 @@ async fn join(doors: &ApiClient, count: usize) -> Vec<Visitor> {
 }
 
 /// As the pages of release 0.3.0 send it.
-async fn heartbeat(doors: &ApiClient, fan: &Visitor) -> Value {
+async fn heartbeat(client: &ApiClient, fan: &Visitor) -> Value {
     let path = format!("/tickets/{}/presence?quiet=true", fan.ticket);
-    let response = doors.command(Method::POST, &path, &fan.secret, None).await;
+    let response = client.command(Method::POST, &path, &fan.secret, None).await;
     assert_eq!(response.status, 200, "{response:?}");
     response.body
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn after_a_script_is_removed_and_usher_restarts_every_fan_gets_a_turn_at_once_and_in_order() {
-    let _permit = machine::loading().await;
+    let _permit = machine::heavy_permit().await;
     let data = tempfile::tempdir().unwrap();
     let settings =
         [("USHER_DATA__DIR", data.path().to_str().unwrap()), ("USHER_AUTH__OPERATOR_KEY", OPERATOR_KEY)]
             .map(|(name, value)| (name.to_owned(), value.to_owned()));
     let mut usher = Process::start(&["serve"], &settings);
     usher.ready().await;
-    let doors = ApiClient::new(vec![usher.url()], usher.url(), "gala");
-    doors.schedule_in(0, 1, CAPACITY).await;
-    let policy = doors.patch("/policy", OPERATOR_KEY, json!({"max_per_source": 10_000})).await;
+    let client = ApiClient::new(vec![usher.url()], usher.url(), "gala");
+    client.schedule_in(0, 1, CAPACITY).await;
+    let policy = client.patch("/policy", OPERATOR_KEY, json!({"max_per_source": 10_000})).await;
     assert_eq!(policy.status, 200, "{policy:?}");
-    let script = doors.behind_proxy("203.0.113.7");
+    let script = client.behind_proxy("203.0.113.7");
     // Its first visitor's entry shows that the draw is over, so later joins are numbered at once.
     let first = Visitor::new();
     first.join(&script).await;
     first.enter(&script).await;
-    join(&script, SCRIPTED).await;
-    let fans = join(&doors, FANS).await;
-    let heartbeats = stream::iter(&fans).map(|fan| heartbeat(&doors, fan));
-    let told: Vec<Value> = heartbeats.buffered(CONNECTIONS).collect().await;
+    join_visitors(&script, SCRIPTED_VISITORS).await;
+    let fans = join_visitors(&client, REAL_VISITORS).await;
+    let heartbeats = stream::iter(&fans).map(|fan| heartbeat(&client, fan));
+    let responses: Vec<Value> = heartbeats.buffered(CONNECTIONS).collect().await;
 
-    let report = doors.command(Method::POST, "/source-reports", OPERATOR_KEY, Some(json!({}))).await;
+    let report = client.command(Method::POST, "/source-reports", OPERATOR_KEY, Some(json!({}))).await;
     let removal =
         format!("/sources/{}/tickets?reason=script", report.body["sources"][0]["source"].as_str().unwrap());
-    let removed = doors.command(Method::DELETE, &removal, OPERATOR_KEY, None).await;
-    assert_eq!(removed.body["removed"], SCRIPTED + 1, "{removed:?}");
+    let removed = client.command(Method::DELETE, &removal, OPERATOR_KEY, None).await;
+    assert_eq!(removed.body["removed"], SCRIPTED_VISITORS + 1, "{removed:?}");
     usher.kill_and_restart();
     usher.ready().await;
 
     for wave in fans.chunks(CAPACITY as usize) {
-        let admitted = async || heartbeat(&doors, wave.last().unwrap()).await["state"] == "admitted";
-        Wait::up_to(TURN_WITHIN).until("free slots to be offered", admitted).await;
+        let admitted = async || heartbeat(&client, wave.last().unwrap()).await["state"] == "admitted";
+        Wait::up_to(ADMISSION_TIMEOUT).until("free slots to be offered", admitted).await;
         let visit = async |fan: &Visitor| {
             for (method, status) in [(Method::PUT, 201), (Method::DELETE, 200)] {
-                let response =
-                    doors.command(method, &format!("/tickets/{}/entry", fan.ticket), &fan.secret, None).await;
+                let response = client
+                    .command(method, &format!("/tickets/{}/entry", fan.ticket), &fan.secret, None)
+                    .await;
                 assert_eq!(response.status, status, "{response:?}");
             }
         };
         stream::iter(wave).for_each_concurrent(CONNECTIONS, visit).await;
     }
     // A page that is given `quiet` stops polling, and would have slept through its turn.
-    assert_eq!(told.iter().find(|response| response.get("quiet").is_some()), None);
+    assert_eq!(responses.iter().find(|response| response.get("quiet").is_some()), None);
 
     // The audit checks the order, and that each admission filled every free slot.
     usher.stop().await;

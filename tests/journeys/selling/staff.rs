@@ -8,42 +8,43 @@ use uuid::Uuid;
 
 use crate::selling::embedded::environment;
 use crate::support::machine;
-use crate::support::roles::Roles;
+use crate::support::roles::RoleProcesses;
 use crate::support::servers::Deployment;
-use crate::support::shop::Shop;
+use crate::support::shop::WebhookReceiver;
 
-const NONE: &Value = &Value::Null;
+const NO_BODY: &Value = &Value::Null;
 
 /// Sends a `route` like `GET keys`.
-async fn send(to: &Process, key: &str, route: &str, body: &Value) -> reqwest::Response {
+async fn send(instance: &Process, key: &str, route: &str, body: &Value) -> reqwest::Response {
     let (method, path) = route.split_once(' ').unwrap();
-    let request = reqwest::Client::new().request(method.parse().unwrap(), format!("{}/v1/{path}", to.url()));
+    let request =
+        reqwest::Client::new().request(method.parse().unwrap(), format!("{}/v1/{path}", instance.url()));
     let request = request.header("idempotency-key", Uuid::new_v4().to_string());
     let request = if key.is_empty() { request } else { request.bearer_auth(key) };
     if body.is_null() { request } else { request.json(body) }.send().await.unwrap()
 }
 
-async fn expect(status: u16, to: &Process, key: &str, route: &str, body: &Value) -> Value {
-    let answer = send(to, key, route, body).await;
-    let (told, answer) = (answer.status(), answer.text().await.unwrap());
-    assert_eq!(told, status, "{route}: {answer}");
-    serde_json::from_str(&answer).unwrap()
+async fn send_expecting(status: u16, instance: &Process, key: &str, route: &str, body: &Value) -> Value {
+    let response = send(instance, key, route, body).await;
+    let (actual_status, response) = (response.status(), response.text().await.unwrap());
+    assert_eq!(actual_status, status, "{route}: {response}");
+    serde_json::from_str(&response).unwrap()
 }
 
-async fn until(to: &Process, key: &str, route: &str, is_so: impl Fn(&Value) -> bool) -> Value {
+async fn poll_until(instance: &Process, key: &str, route: &str, condition: impl Fn(&Value) -> bool) -> Value {
     let check = async || {
-        let answer = send(to, key, route, NONE).await.json().await.unwrap();
-        if is_so(&answer) { Ok(answer) } else { Err(answer) }
+        let response = send(instance, key, route, NO_BODY).await.json().await.unwrap();
+        if condition(&response) { Ok(response) } else { Err(response) }
     };
     Wait::DEFAULT.until(route, check).await
 }
 
-async fn key_of(role: &str, at: &Process) -> String {
+async fn create_key(role: &str, at: &Process) -> String {
     let wanted = json!({"name": format!("{role}-1"), "role": role});
-    expect(201, at, OPERATOR_KEY, "POST keys", &wanted).await["key"].as_str().unwrap().to_owned()
+    send_expecting(201, at, OPERATOR_KEY, "POST keys", &wanted).await["key"].as_str().unwrap().to_owned()
 }
 
-async fn serve(dir: &tempfile::TempDir) -> Process {
+async fn start_serve(dir: &tempfile::TempDir) -> Process {
     let usher = Process::start(&["serve"], &environment(dir));
     usher.ready().await;
     usher
@@ -65,20 +66,20 @@ fn draft(title: &str) -> Value {
 
 #[tokio::test]
 async fn every_command_is_refused_to_the_roles_whose_work_it_is_not() {
-    let _permit = machine::beside_others().await;
+    let _permit = machine::light_permit().await;
     let dir = tempfile::tempdir().unwrap();
-    let usher = serve(&dir).await;
+    let usher = start_serve(&dir).await;
     let described: Value =
         reqwest::get(format!("{}/openapi.json", usher.url())).await.unwrap().json().await.unwrap();
     let (id, ticket) = (Uuid::new_v4().to_string(), Visitor::new().ticket.to_string());
     let refund = format!("{id}.0");
     let selling = ["/holds/", "/bookings/", "/refunds/", "/seats", "/vitals", "/source-reports"];
-    for (role, work) in [
+    for (role, allowed_paths) in [
         ("reader", &["/vitals", "/source-reports"][..]),
         ("door", &["/check-ins/"]),
         ("box-office", &selling),
     ] {
-        let key = key_of(role, &usher).await;
+        let key = create_key(role, &usher).await;
         for (path, methods) in described["paths"].as_object().unwrap() {
             let filled = path.split('/').skip(2).map(|part| match part {
                 "{ticket}" => ticket.as_str(),
@@ -91,9 +92,9 @@ async fn every_command_is_refused_to_the_roles_whose_work_it_is_not() {
             for (method, operation) in methods.as_object().unwrap() {
                 if method != "get" && operation["security"].to_string().contains("operator") {
                     let route = format!("{} {filled}", method.to_uppercase());
-                    let status = send(&usher, &key, &route, NONE).await.status();
-                    let is_theirs = work.iter().any(|part| path.contains(part));
-                    assert_eq!(status != 403, is_theirs, "{role}: {method} {path} is {status}");
+                    let status = send(&usher, &key, &route, NO_BODY).await.status();
+                    let is_allowed = allowed_paths.iter().any(|part| path.contains(part));
+                    assert_eq!(status != 403, is_allowed, "{role}: {method} {path} is {status}");
                 }
             }
         }
@@ -102,26 +103,27 @@ async fn every_command_is_refused_to_the_roles_whose_work_it_is_not() {
 
 #[tokio::test]
 async fn a_key_acts_under_its_name_until_it_is_withdrawn_and_no_backup_brings_it_back() {
-    let _permit = machine::beside_others().await;
+    let _permit = machine::light_permit().await;
     let (dir, copy) = (tempfile::tempdir().unwrap(), tempfile::tempdir().unwrap());
-    let usher = serve(&dir).await;
+    let usher = start_serve(&dir).await;
     ApiClient::new(vec![usher.url()], usher.url(), "journey").schedule_in(600, 4, 4).await;
-    let (till, chief) = (key_of("box-office", &usher).await, key_of("operator", &usher).await);
+    let (till, chief) = (create_key("box-office", &usher).await, create_key("operator", &usher).await);
     let block = json!({"block": ["S1"], "reason": "a camera"});
-    expect(200, &usher, &till, "PATCH openings/journey/showings/evening/seats", &block).await;
-    until(&usher, &till, "GET openings/journey/acts", |acts| acts["acts"][0]["who"] == "box-office-1").await;
+    send_expecting(200, &usher, &till, "PATCH openings/journey/showings/evening/seats", &block).await;
+    poll_until(&usher, &till, "GET openings/journey/acts", |acts| acts["acts"][0]["who"] == "box-office-1")
+        .await;
 
     for name in ["box-office-1", "operator", "operator"] {
-        expect(200, &usher, &chief, &format!("DELETE keys/{name}"), NONE).await;
+        send_expecting(200, &usher, &chief, &format!("DELETE keys/{name}"), NO_BODY).await;
     }
-    let [from, to] = [&dir, &copy].map(|dir| dir.path().to_str().unwrap());
-    let mut copying = Process::start(&["log", "copy", "--from", from, "--to", to], &environment(&dir));
+    let [from, instance] = [&dir, &copy].map(|dir| dir.path().to_str().unwrap());
+    let mut copying = Process::start(&["log", "copy", "--from", from, "--to", instance], &environment(&dir));
     assert_eq!(copying.exited().await, Some(0));
-    for usher in [usher, serve(&copy).await] {
+    for usher in [usher, start_serve(&copy).await] {
         for key in [&till, OPERATOR_KEY] {
-            expect(401, &usher, key, "GET console", NONE).await;
+            send_expecting(401, &usher, key, "GET console", NO_BODY).await;
         }
-        let listed = &expect(200, &usher, &chief, "GET keys", NONE).await["keys"][1];
+        let listed = &send_expecting(200, &usher, &chief, "GET keys", NO_BODY).await["keys"][1];
         assert_eq!([&listed["made"]["by"], &listed["withdrawn"]["by"]], ["operator", "operator-1"]);
         assert!(listed.get("sha256").is_none() && !usher.log().contains(&till));
     }
@@ -129,61 +131,63 @@ async fn a_key_acts_under_its_name_until_it_is_withdrawn_and_no_backup_brings_it
 
 #[tokio::test]
 async fn behind_a_balancer_keys_webhooks_and_vitals_are_where_their_methods_lead() {
-    let _permit = machine::beside_others().await;
-    let (mut place, shop) = (Deployment::new().await, Shop::open().await);
-    place.tell(&[("USHER_LIMITS__JOINS_PER_ADDRESS_PER_MINUTE", "1".to_owned())]);
-    let Roles { commands, projector, query, .. } = &Roles::start(&place, 1).await;
+    let _permit = machine::light_permit().await;
+    let (mut deployment, shop) = (Deployment::new().await, WebhookReceiver::start().await);
+    deployment.configure(&[("USHER_LIMITS__JOINS_PER_ADDRESS_PER_MINUTE", "1".to_owned())]);
+    let RoleProcesses { commands, projector, query, .. } = &RoleProcesses::start(&deployment, 1).await;
     let command = &commands[0];
     // It alone knows the receiver, with its secret.
-    place.environment.push(shop.setting());
-    let _telling = Process::start(&["projector"], &place.environment);
+    deployment.environment.push(shop.setting());
+    let _webhook_projector = Process::start(&["projector"], &deployment.environment);
 
-    let reader = key_of("reader", command).await;
+    let reader = create_key("reader", command).await;
     for role in [query, projector] {
-        until(role, &reader, "GET openings/a/webhooks", |told| told["receivers"][0]["receiver"] == "shop")
-            .await;
+        poll_until(role, &reader, "GET openings/a/webhooks", |body| {
+            body["receivers"][0]["receiver"] == "shop"
+        })
+        .await;
     }
-    expect(200, command, OPERATOR_KEY, "POST openings/a/webhooks/shop/redrive", NONE).await;
+    send_expecting(200, command, OPERATOR_KEY, "POST openings/a/webhooks/shop/redrive", NO_BODY).await;
 
-    assert!(expect(200, command, &reader, "POST vitals", NONE).await["proxy"].is_null());
+    assert!(send_expecting(200, command, &reader, "POST vitals", NO_BODY).await["proxy"].is_null());
     let join = format!("PUT openings/a/tickets/{}", Visitor::new().ticket);
-    until(command, "", &join, |told| told["status"] == 429).await;
-    let is_known = |told: &Value| told["proxy"]["refused"] == 1 && told["clock_off_ms"].is_number();
-    let vitals = until(command, &reader, "POST vitals", is_known).await;
+    poll_until(command, "", &join, |body| body["status"] == 429).await;
+    let is_known = |body: &Value| body["proxy"]["refused"] == 1 && body["clock_off_ms"].is_number();
+    let vitals = poll_until(command, &reader, "POST vitals", is_known).await;
     assert_eq!([&vitals["role"], &vitals["proxy"]["address"]], ["command", "127.0.0.1"]);
     assert!(vitals["requests_per_s"].as_f64() > Some(0.0) && vitals["clock_off_ms"].as_i64() < Some(2_000));
 
-    expect(200, command, OPERATOR_KEY, "DELETE keys/reader-1", NONE).await;
+    send_expecting(200, command, OPERATOR_KEY, "DELETE keys/reader-1", NO_BODY).await;
     for role in [command, query, projector] {
-        until(role, &reader, "GET vitals", |told| told["status"] == 401).await;
+        poll_until(role, &reader, "GET vitals", |body| body["status"] == 401).await;
     }
 }
 
 #[tokio::test]
 async fn files_from_windows_become_settings_and_a_plan_that_an_opening_takes() {
-    let _permit = machine::beside_others().await;
-    let wide =
+    let _permit = machine::light_permit().await;
+    let to_utf16 =
         |text: &str| format!("\u{feff}{text}").encode_utf16().flat_map(u16::to_le_bytes).collect::<Vec<u8>>();
     let (dir, settings) = (tempfile::tempdir().unwrap(), tempfile::NamedTempFile::new().unwrap());
     let shop = "a-merchant-key-of-at-least-32-characters";
-    std::fs::write(&settings, wide(&format!("[auth]\r\nmerchant_key = \"{shop}\"\r\n"))).unwrap();
+    std::fs::write(&settings, to_utf16(&format!("[auth]\r\nmerchant_key = \"{shop}\"\r\n"))).unwrap();
     let usher = Process::start(&["serve", "--config", settings.path().to_str().unwrap()], &environment(&dir));
     usher.ready().await;
-    let [plan, prices] = [&hall().to_string(), "R석\t27.000"].map(|text| STANDARD.encode(wide(text)));
+    let [plan, prices] = [&hall().to_string(), "R석\t27.000"].map(|text| STANDARD.encode(to_utf16(text)));
     let mut files = json!({"plan": plan, "prices": prices, "currency": "KRW"});
-    expect(403, &usher, shop, "POST plan-checks", &files).await;
-    let fault = &expect(200, &usher, OPERATOR_KEY, "POST plan-checks", &files).await["faults"][0];
+    send_expecting(403, &usher, shop, "POST plan-checks", &files).await;
+    let fault = &send_expecting(200, &usher, OPERATOR_KEY, "POST plan-checks", &files).await["faults"][0];
     assert_eq!((&fault["kind"], &fault["line"]), (&json!("ambiguous"), &json!(1)));
     files["decimal"] = fault["readings"][0]["decimal"].clone();
-    let plan = &expect(200, &usher, OPERATOR_KEY, "POST plan-checks", &files).await["plan"];
+    let plan = &send_expecting(200, &usher, OPERATOR_KEY, "POST plan-checks", &files).await["plan"];
     assert_eq!(plan["details"]["category_prices"]["R석"], json!({"amount": 27_000, "currency": "KRW"}));
     ApiClient::new(vec![usher.url()], usher.url(), "journey").schedule_in(600, 4, 4).await;
-    expect(201, &usher, OPERATOR_KEY, "PUT openings/journey/plans/dropped", plan).await;
+    send_expecting(201, &usher, OPERATOR_KEY, "PUT openings/journey/plans/dropped", plan).await;
 }
 
 #[tokio::test]
 async fn drafts_are_rehearsed_one_at_a_time_and_leave_nothing_behind() {
-    let _permit = machine::beside_others().await;
+    let _permit = machine::light_permit().await;
     let (dir, scratch) = (tempfile::tempdir().unwrap(), tempfile::tempdir().unwrap());
     let mut settings = environment(&dir);
     settings.push(("TMPDIR".to_owned(), scratch.path().display().to_string()));
@@ -191,11 +195,11 @@ async fn drafts_are_rehearsed_one_at_a_time_and_leave_nothing_behind() {
     usher.ready().await;
     let body = |title, seconds| json!({"opening": draft(title), "visitors": 100, "seconds": seconds});
     let mut long = send(&usher, OPERATOR_KEY, "POST rehearsals", &body("Long", 600)).await;
-    expect(409, &usher, OPERATOR_KEY, "POST rehearsals", &body("Another", 5)).await;
-    let mut told = String::new();
+    send_expecting(409, &usher, OPERATOR_KEY, "POST rehearsals", &body("Another", 5)).await;
+    let mut output = String::new();
     let has_sold = |line: Value| line["progress"]["booked"].as_u64() > Some(0);
-    while !told.lines().flat_map(serde_json::from_str).any(has_sold) {
-        told += &String::from_utf8_lossy(&long.chunk().await.unwrap().expect("played visitors book"));
+    while !output.lines().flat_map(serde_json::from_str).any(has_sold) {
+        output += &String::from_utf8_lossy(&long.chunk().await.unwrap().expect("played visitors book"));
     }
     drop(long);
     let start = async || send(&usher, OPERATOR_KEY, "POST rehearsals", &json!({"opening": {}})).await;
@@ -211,24 +215,27 @@ async fn drafts_are_rehearsed_one_at_a_time_and_leave_nothing_behind() {
     assert_eq!(["seats", "capacity"].map(|figure| &end["report"]["rehearsed"][figure]), [30, 7]);
     let end = end_of("").await;
     assert!(end["failed"].as_str().is_some_and(|why| why.contains("title")), "{end}");
-    assert_eq!(expect(200, &usher, OPERATOR_KEY, "GET openings", NONE).await["openings"], json!([]));
+    assert_eq!(
+        send_expecting(200, &usher, OPERATOR_KEY, "GET openings", NO_BODY).await["openings"],
+        json!([])
+    );
     assert_eq!(std::fs::read_dir(&scratch).unwrap().count(), 0);
 }
 
 #[tokio::test]
 async fn nonsense_from_staff_is_a_problem_with_a_name() {
-    let _permit = machine::beside_others().await;
+    let _permit = machine::light_permit().await;
     let dir = tempfile::tempdir().unwrap();
-    let usher = serve(&dir).await;
+    let usher = start_serve(&dir).await;
     let with_body = ["POST keys", "POST plan-checks", "POST rehearsals"];
     for route in ["GET keys", "DELETE keys/a", "GET vitals", "POST vitals"].into_iter().chain(with_body) {
-        expect(401, &usher, "", route, NONE).await;
-        expect(403, &usher, &Visitor::new().secret, route, NONE).await;
-        expect(400, &usher, OPERATOR_KEY, &format!("{route}?what=1"), NONE).await;
+        send_expecting(401, &usher, "", route, NO_BODY).await;
+        send_expecting(403, &usher, &Visitor::new().secret, route, NO_BODY).await;
+        send_expecting(400, &usher, OPERATOR_KEY, &format!("{route}?what=1"), NO_BODY).await;
     }
     for route in with_body {
         for body in [Value::Null, json!("text"), json!({"what": 1})] {
-            expect(422, &usher, OPERATOR_KEY, route, &body).await;
+            send_expecting(422, &usher, OPERATOR_KEY, route, &body).await;
         }
     }
     for (route, body, status, problem) in [
@@ -243,7 +250,7 @@ async fn nonsense_from_staff_is_a_problem_with_a_name() {
         ("POST rehearsals", json!({"opening": draft("A"), "visitors": 5_001}), 422, "invalid"),
         ("POST rehearsals", json!({"opening": draft("A"), "seconds": 0}), 422, "invalid"),
     ] {
-        let told = expect(status, &usher, OPERATOR_KEY, route, &body).await;
-        assert_eq!(told["type"], format!("urn:usher:problem:{problem}"));
+        let response_body = send_expecting(status, &usher, OPERATOR_KEY, route, &body).await;
+        assert_eq!(response_body["type"], format!("urn:usher:problem:{problem}"));
     }
 }

@@ -8,25 +8,25 @@ use serde_json::json;
 use usher_log::embedded::EmbeddedLog;
 use usher_testing::{ApiClient, OPERATOR_KEY, Process, Wait};
 
-use crate::support::crowd::Load;
-use crate::support::roles::Roles;
+use crate::support::crowd::VisitorLoad;
+use crate::support::roles::RoleProcesses;
 use crate::support::servers::Deployment;
-use crate::support::shop::{Shop, expected};
+use crate::support::shop::{WebhookReceiver, expected_webhooks};
 use crate::support::{log, machine};
 
 /// How long the last webhooks may take: a lease of a courier that was killed
 /// is over by then.
-const ALL_WITHIN: Duration = Duration::from_secs(90);
+const DELIVERY_TIMEOUT: Duration = Duration::from_secs(90);
 
-async fn operator(method: reqwest::Method, url: &str, key: &str) -> (u16, serde_json::Value) {
-    let answer = reqwest::Client::new().request(method, url).bearer_auth(key).send().await.unwrap();
-    (answer.status().as_u16(), answer.json().await.unwrap())
+async fn send_with_key(method: reqwest::Method, url: &str, key: &str) -> (u16, serde_json::Value) {
+    let response = reqwest::Client::new().request(method, url).bearer_auth(key).send().await.unwrap();
+    (response.status().as_u16(), response.json().await.unwrap())
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_shop_is_told_everything_in_order_by_a_process_that_is_killed() {
-    let _permit = machine::loading().await;
-    let (dir, shop) = (tempfile::tempdir().unwrap(), Shop::open().await);
+    let _permit = machine::heavy_permit().await;
+    let (dir, shop) = (tempfile::tempdir().unwrap(), WebhookReceiver::start().await);
     let settings = [
         ("USHER_DATA__DIR", dir.path().display().to_string()),
         ("USHER_LOG__PARTITIONS", "4".to_owned()),
@@ -36,85 +36,85 @@ async fn a_shop_is_told_everything_in_order_by_a_process_that_is_killed() {
     environment.push(shop.setting());
     let mut usher = Process::start(&["serve"], &environment);
     usher.ready().await;
-    let doors = ApiClient::new(vec![usher.url()], usher.url(), "journey");
-    doors.schedule(2_000, 200).await;
-    let load = Load::start(&doors, 8, 2_000);
-    for answer in [500, 200, 503] {
-        shop.answer.store(answer, Ordering::Relaxed);
-        load.go_on(100, Duration::from_secs(60)).await;
+    let client = ApiClient::new(vec![usher.url()], usher.url(), "journey");
+    client.schedule(2_000, 200).await;
+    let load = VisitorLoad::start(&client, 8, 2_000);
+    for shop_status in [500, 200, 503] {
+        shop.response_status.store(shop_status, Ordering::Relaxed);
+        load.wait_for_progress(100, Duration::from_secs(60)).await;
         usher.kill_and_restart();
     }
     usher.ready().await;
     load.stop().await;
-    shop.answer.store(200, Ordering::Relaxed);
+    shop.response_status.store(200, Ordering::Relaxed);
     // All that was told is in the log: it is told when it can be read there.
     let url = format!("{}/v1/openings/journey/webhooks", usher.url());
     let delivered = async || {
-        let (status, lines) = operator(reqwest::Method::GET, &url, OPERATOR_KEY).await;
-        assert_eq!((status, &lines["receivers"][0]["dead_count"]), (200, &json!(0)));
-        if lines["receivers"][0]["waiting"] == 0 { Ok(()) } else { Err(lines) }
+        let (status, queues) = send_with_key(reqwest::Method::GET, &url, OPERATOR_KEY).await;
+        assert_eq!((status, &queues["receivers"][0]["dead_count"]), (200, &json!(0)));
+        if queues["receivers"][0]["waiting"] == 0 { Ok(()) } else { Err(queues) }
     };
-    Wait::up_to(ALL_WITHIN).until("an empty outbox", delivered).await;
+    Wait::up_to(DELIVERY_TIMEOUT).until("an empty outbox", delivered).await;
     usher.stop().await;
     let reopened = EmbeddedLog::open(&dir.path().join("log.usher"), 4).unwrap();
     let events = log::valid_events(&log::read_all(&reopened, 4).await);
-    shop.took_all("journey", &expected(&events), Duration::ZERO).await;
-    assert!(shop.took("journey").len() > 50);
+    shop.assert_receives("journey", &expected_webhooks(&events), Duration::ZERO).await;
+    assert!(shop.received("journey").len() > 50);
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_shop_is_told_everything_in_order_by_projectors_that_are_killed() {
-    let _permit = machine::loading().await;
-    let (mut place, shop) = (Deployment::new().await, Shop::open().await);
-    place.environment.push(shop.setting());
-    let mut roles = Roles::start(&place, 1).await;
-    let mut other = Process::start(&["projector"], &place.environment);
+    let _permit = machine::heavy_permit().await;
+    let (mut deployment, shop) = (Deployment::new().await, WebhookReceiver::start().await);
+    deployment.environment.push(shop.setting());
+    let mut roles = RoleProcesses::start(&deployment, 1).await;
+    let mut other = Process::start(&["projector"], &deployment.environment);
     other.ready().await;
-    let doors = roles.doors("journey");
-    doors.schedule(1_000, 100).await;
-    let load = Load::start(&doors, 8, 1_000);
-    for answer in [200, 500] {
-        shop.answer.store(answer, Ordering::Relaxed);
+    let client = roles.api_client("journey");
+    client.schedule(1_000, 100).await;
+    let load = VisitorLoad::start(&client, 8, 1_000);
+    for shop_status in [200, 500] {
+        shop.response_status.store(shop_status, Ordering::Relaxed);
         for projector in [&mut roles.projector, &mut other] {
-            load.go_on(40, Duration::from_secs(60)).await;
+            load.wait_for_progress(40, Duration::from_secs(60)).await;
             projector.kill_and_restart();
         }
     }
     load.stop().await;
-    shop.answer.store(200, Ordering::Relaxed);
+    shop.response_status.store(200, Ordering::Relaxed);
     let events = log::valid_events(&log::read_all(&roles.log, 4).await);
-    shop.took_all("journey", &expected(&events), ALL_WITHIN).await;
+    shop.assert_receives("journey", &expected_webhooks(&events), DELIVERY_TIMEOUT).await;
 }
 
 #[tokio::test]
 async fn an_operator_sees_a_dead_letter_and_has_it_sent_again() {
-    let _permit = machine::beside_others().await;
-    let (mut place, shop) = (Deployment::new().await, Shop::open().await);
-    place.environment.extend([shop.setting(), ("USHER_WEBHOOKS__REFUSALS".to_owned(), "1".to_owned())]);
-    let roles = Roles::start(&place, 1).await;
-    shop.answer.store(400, Ordering::Relaxed);
-    crate::support::roles::whole_journey(&roles.doors("journey")).await;
+    let _permit = machine::light_permit().await;
+    let (mut deployment, shop) = (Deployment::new().await, WebhookReceiver::start().await);
+    deployment.environment.extend([shop.setting(), ("USHER_WEBHOOKS__REFUSALS".to_owned(), "1".to_owned())]);
+    let roles = RoleProcesses::start(&deployment, 1).await;
+    shop.response_status.store(400, Ordering::Relaxed);
+    crate::support::roles::assert_full_purchase_flow(&roles.api_client("journey")).await;
     let url = format!("{}/v1/openings/journey/webhooks", roles.projector.url());
     let dead = async || {
-        let (status, lines) = operator(reqwest::Method::GET, &url, OPERATOR_KEY).await;
-        assert_eq!(status, 200, "{lines}");
-        let receiver = &lines["receivers"][0];
-        if receiver["dead_count"] == 2 { Ok(receiver["dead"].clone()) } else { Err(lines) }
+        let (status, queues) = send_with_key(reqwest::Method::GET, &url, OPERATOR_KEY).await;
+        assert_eq!(status, 200, "{queues}");
+        let receiver = &queues["receivers"][0];
+        if receiver["dead_count"] == 2 { Ok(receiver["dead"].clone()) } else { Err(queues) }
     };
-    let dead = Wait::up_to(ALL_WITHIN).until("two dead letters", dead).await;
+    let dead = Wait::up_to(DELIVERY_TIMEOUT).until("two dead letters", dead).await;
     assert_eq!((&dead[0]["type"], &dead[1]["type"]), (&json!("seats.held"), &json!("booking.confirmed")));
     assert_eq!(dead[0]["fault"], "answered 400 Bad Request");
     assert!(roles.projector.log().contains("dead-lettered a webhook"), "{}", roles.projector.log());
 
-    shop.answer.store(200, Ordering::Relaxed);
+    shop.response_status.store(200, Ordering::Relaxed);
     let post = reqwest::Method::POST;
     let (status, _) =
-        operator(post.clone(), &format!("{url}/shop/redrive"), "somebody-somebody-somebody-some").await;
+        send_with_key(post.clone(), &format!("{url}/shop/redrive"), "somebody-somebody-somebody-some").await;
     assert_eq!(status, 401);
-    let (status, _) = operator(post.clone(), &format!("{url}/nobody/redrive"), OPERATOR_KEY).await;
+    let (status, _) = send_with_key(post.clone(), &format!("{url}/nobody/redrive"), OPERATOR_KEY).await;
     assert_eq!(status, 404);
-    let (status, redriven) = operator(post, &format!("{url}/shop/redrive"), OPERATOR_KEY).await;
+    let (status, redriven) = send_with_key(post, &format!("{url}/shop/redrive"), OPERATOR_KEY).await;
     assert_eq!((status, redriven), (200, json!({"redriven": 2})));
     let events = log::valid_events(&log::read_all(&roles.log, 4).await);
-    shop.took_all("journey", &expected(&events), ALL_WITHIN).await;
+    shop.assert_receives("journey", &expected_webhooks(&events), DELIVERY_TIMEOUT).await;
 }

@@ -7,36 +7,36 @@ use serde_norway::Value;
 use usher_testing::{Process, until};
 
 use crate::setup::readme;
-use crate::setup::smoke::{Smoke, Target};
+use crate::setup::smoke::{SmokeTarget, SmokeTest};
 use crate::support::machine;
 use crate::support::proxy::Proxy;
 use crate::support::servers::Deployment;
 
-fn read(name: &str) -> String {
+fn read_compose_file(name: &str) -> String {
     std::fs::read_to_string(Path::new(env!("CARGO_MANIFEST_DIR")).join("compose").join(name)).unwrap()
 }
 
 /// The services, by their names.
-fn services() -> Value {
-    let mut file: Value = serde_norway::from_str(&read("compose.yaml")).unwrap();
+fn compose_services() -> Value {
+    let mut file: Value = serde_norway::from_str(&read_compose_file("compose.yaml")).unwrap();
     file.apply_merge().unwrap();
     file["services"].clone()
 }
 
 /// The settings of a service. The servers are those of the tests, and a place of
 /// its own in them; all else is as the file says.
-fn environment(service: &Value, place: &Deployment, data: &Path) -> Vec<(String, String)> {
+fn service_environment(service: &Value, deployment: &Deployment, data: &Path) -> Vec<(String, String)> {
     assert_eq!(service["image"], "usher");
     let stated = service["environment"].as_mapping().unwrap().iter();
     let stated = stated.map(|(name, value)| (name.as_str().unwrap(), value.as_str().unwrap()));
     let servers = ["USHER_KAFKA__", "USHER_REDIS__", "USHER_POSTGRES__"];
-    let is_of_servers =
+    let is_server_setting =
         |name: &str| servers.iter().any(|section| name.starts_with(section)) && !name.ends_with("_MS");
     let mut environment: Vec<(String, String)> =
-        place.environment.iter().filter(|(name, _)| is_of_servers(name)).cloned().collect();
+        deployment.environment.iter().filter(|(name, _)| is_server_setting(name)).cloned().collect();
     for (name, value) in stated {
-        if is_of_servers(name) {
-            assert!(environment.iter().any(|(known, _)| known == name), "{name} is of the servers");
+        if is_server_setting(name) {
+            assert!(environment.iter().any(|(existing, _)| existing == name), "{name} is of the servers");
         } else {
             environment.push((name.to_owned(), value.to_owned()));
         }
@@ -51,19 +51,22 @@ fn environment(service: &Value, place: &Deployment, data: &Path) -> Vec<(String,
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn its_roles_sell_the_sample_and_pass_the_smoke_test_behind_its_proxy() {
-    let _permit = machine::beside_others().await;
-    let (services, place, data) = (services(), Deployment::new().await, tempfile::tempdir().unwrap());
-    let smoke = Smoke::new();
-    let settings =
-        |name: &str| [environment(&services[name], &place, data.path()), vec![smoke.receiver()]].concat();
+    let _permit = machine::light_permit().await;
+    let (services, deployment, data) =
+        (compose_services(), Deployment::new().await, tempfile::tempdir().unwrap());
+    let smoke = SmokeTest::new();
+    let settings = |name: &str| {
+        [service_environment(&services[name], &deployment, data.path()), vec![smoke.receiver_setting()]]
+            .concat()
+    };
     let start = |name: &str| {
-        let words: Vec<&str> = services[name]["command"].as_str().unwrap().split(' ').collect();
-        Process::start(&words, &settings(name))
+        let arguments: Vec<&str> = services[name]["command"].as_str().unwrap().split(' ').collect();
+        Process::start(&arguments, &settings(name))
     };
     let mut migrate = start("migrate");
     assert_eq!(migrate.exited().await, Some(0), "{}", migrate.log());
     let roles = ["command", "projector", "query"].map(|name| (name, start(name)));
-    let mut caddyfile = read("Caddyfile");
+    let mut caddyfile = read_compose_file("Caddyfile");
     for (name, role) in &roles {
         role.ready().await;
         caddyfile = caddyfile.replace(&format!("{name}:8080"), role.url().trim_start_matches("http://"));
@@ -76,9 +79,10 @@ async fn its_roles_sell_the_sample_and_pass_the_smoke_test_behind_its_proxy() {
     until("the sample opening", async || status("/v1/openings/concert").await == 200).await;
     assert_eq!([status("/metrics").await, status("/health/ready").await], [404, 404]);
     let (url, saved) = (&proxy.url(), data.path().join("smoke.json"));
-    let target = Target { queries: url, commands: url, log: "kafka", environment: &settings("command") };
+    let target = SmokeTarget { queries: url, commands: url, log: "kafka", environment: &settings("command") };
     // Saving creates and revokes API keys, which every role must learn of.
-    smoke.passes(target, &["--save", saved.to_str().unwrap()]).await;
-    let said = tokio::task::block_in_place(|| readme::journey(&proxy.url(), &proxy.url()));
-    assert!(said.lines().last().unwrap().contains(r#""seats":["G7","G8"]"#), "{said}");
+    smoke.assert_passes(target, &["--save", saved.to_str().unwrap()]).await;
+    let output =
+        tokio::task::block_in_place(|| readme::run_documented_walkthrough(&proxy.url(), &proxy.url()));
+    assert!(output.lines().last().unwrap().contains(r#""seats":["G7","G8"]"#), "{output}");
 }

@@ -7,7 +7,7 @@ use std::time::{Duration, Instant};
 use usher_testing::{Process, Wait, binary, free_port, send_signal};
 
 use crate::setup::readme;
-use crate::setup::smoke::{Smoke, Target};
+use crate::setup::smoke::{SmokeTarget, SmokeTest};
 use crate::support::machine;
 
 const START_TIMEOUT: Duration = Duration::from_secs(300);
@@ -24,7 +24,7 @@ impl Demo {
     }
 
     /// Waits for the summary, and returns the value behind `label`.
-    async fn printed(&mut self, label: &str) -> String {
+    async fn printed_value(&mut self, label: &str) -> String {
         let started = async || {
             let started = self.0.log().contains("Ctrl-C stops");
             assert!(started || self.0.is_running(), "the demo did not start");
@@ -35,8 +35,11 @@ impl Demo {
     }
 
     /// The ids of the roles' and the servers' processes.
-    async fn processes(&mut self) -> Vec<String> {
-        let servers = readme::run(&format!(". {}; $USHER_STACK status", self.printed("settings").await), &[]);
+    async fn process_ids(&mut self) -> Vec<String> {
+        let servers = readme::run_shell(
+            &format!(". {}; $USHER_STACK status", self.printed_value("settings").await),
+            &[],
+        );
         let listed = self.0.log() + &servers;
         listed.lines().filter_map(|line| Some(line.split_once(", process ")?.1.to_owned())).collect()
     }
@@ -48,7 +51,7 @@ impl Demo {
             assert_eq!(command_line, "", "process {id} still runs");
         }
         assert!(TcpStream::connect(("127.0.0.1", port)).is_err(), "the proxy still runs");
-        assert!(!Path::new(&self.printed("settings").await).parent().unwrap().exists());
+        assert!(!Path::new(&self.printed_value("settings").await).parent().unwrap().exists());
     }
 }
 
@@ -58,8 +61,8 @@ impl Drop for Demo {
         if self.0.is_running() {
             self.0.signal("TERM");
         }
-        let begun = Instant::now();
-        while self.0.is_running() && begun.elapsed() < START_TIMEOUT {
+        let started = Instant::now();
+        while self.0.is_running() && started.elapsed() < START_TIMEOUT {
             std::thread::sleep(Duration::from_millis(100));
         }
     }
@@ -67,22 +70,28 @@ impl Drop for Demo {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn it_sells_the_sample_passes_the_smoke_test_and_cleans_up_on_ctrl_c() {
-    let _permit = machine::beside_others().await;
-    let (smoke, port) = (Smoke::new(), free_port());
-    let mut demo = Demo::start(port, &[smoke.receiver()]);
+    let _permit = machine::light_permit().await;
+    let (smoke, port) = (SmokeTest::new(), free_port());
+    let mut demo = Demo::start(port, &[smoke.receiver_setting()]);
     for page in ["waiting room", "console", "API"] {
-        assert_eq!(reqwest::get(demo.printed(page).await).await.unwrap().status(), 200, "{page}");
+        assert_eq!(reqwest::get(demo.printed_value(page).await).await.unwrap().status(), 200, "{page}");
     }
-    let settings = readme::run(&format!(". {}; env | grep ^USHER_", demo.printed("settings").await), &[]);
-    assert!(settings.contains(&format!("OPERATOR_KEY={}\n", demo.printed("operator key").await)));
+    let settings =
+        readme::run_shell(&format!(". {}; env | grep ^USHER_", demo.printed_value("settings").await), &[]);
+    assert!(settings.contains(&format!("OPERATOR_KEY={}\n", demo.printed_value("operator key").await)));
     let settings = settings.lines().filter_map(|line| line.split_once('='));
     let environment: Vec<_> = settings.map(|(name, value)| (name.to_owned(), value.to_owned())).collect();
     let url = &format!("http://127.0.0.1:{port}");
-    smoke.passes(Target { queries: url, commands: url, log: "kafka", environment: &environment }, &[]).await;
-    let output = tokio::task::block_in_place(|| readme::journey(url, url));
+    smoke
+        .assert_passes(
+            SmokeTarget { queries: url, commands: url, log: "kafka", environment: &environment },
+            &[],
+        )
+        .await;
+    let output = tokio::task::block_in_place(|| readme::run_documented_walkthrough(url, url));
     assert!(output.lines().last().unwrap().contains(r#""seats":["G7","G8"]"#), "{output}");
 
-    let processes = demo.processes().await;
+    let processes = demo.process_ids().await;
     demo.0.signal("INT");
     assert_eq!(demo.0.exited().await, Some(0));
     demo.assert_cleaned_up(port, &processes).await;
@@ -90,10 +99,10 @@ async fn it_sells_the_sample_passes_the_smoke_test_and_cleans_up_on_ctrl_c() {
 
 #[tokio::test]
 async fn a_role_that_dies_is_named_and_everything_else_is_stopped() {
-    let _permit = machine::beside_others().await;
+    let _permit = machine::light_permit().await;
     let port = free_port();
     let mut demo = Demo::start(port, &[]);
-    let (processes, projector) = (demo.processes().await, demo.printed("projector").await);
+    let (processes, projector) = (demo.process_ids().await, demo.printed_value("projector").await);
     send_signal(projector.rsplit(' ').next().unwrap(), "KILL");
     assert_eq!(demo.0.exited().await, Some(1));
     assert!(demo.0.log().contains("projector exited with code 137"));

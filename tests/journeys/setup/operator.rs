@@ -10,33 +10,33 @@ use usher_testing::{OPERATOR_KEY, Process, Wait, binary, isolated_command};
 use crate::support::machine;
 
 /// When polling and reading give up.
-const PATIENCE: Duration = Duration::from_secs(120);
+const WAIT_TIMEOUT: Duration = Duration::from_secs(120);
 
 /// What every role answers to operators.
-pub(crate) async fn answers_operators(process: &Process) {
+pub(crate) async fn assert_operational_endpoints(process: &Process) {
     // While instances share out partitions anew, one may be unready again.
     process.ready().await;
     for path in ["/health/live", "/metrics", "/openapi.json", "/docs"] {
-        let answer = reqwest::get(format!("{}{path}", process.url())).await.unwrap();
-        let status = answer.status();
-        let text = answer.text().await.unwrap();
+        let response = reqwest::get(format!("{}{path}", process.url())).await.unwrap();
+        let status = response.status();
+        let text = response.text().await.unwrap();
         assert_eq!(status, 200, "{path} {text}");
         if path == "/metrics" {
-            every_metric_says_what_it_is(&text);
+            assert_every_metric_has_help(&text);
         }
     }
 }
 
-fn every_metric_says_what_it_is(metrics: &str) {
-    let names = |of: &str| -> BTreeSet<String> {
-        let lines = metrics.lines().filter_map(|line| line.strip_prefix(of)?.split(' ').next());
+fn assert_every_metric_has_help(metrics: &str) {
+    let names = |prefix: &str| -> BTreeSet<String> {
+        let lines = metrics.lines().filter_map(|line| line.strip_prefix(prefix)?.split(' ').next());
         lines.map(ToOwned::to_owned).collect()
     };
     assert!(!names("# TYPE ").is_empty(), "{metrics}");
     assert_eq!(names("# HELP "), names("# TYPE "), "each has a text in wiring/runtime/src/metrics.rs");
 }
 
-fn serve(dir: &tempfile::TempDir) -> Process {
+fn start_serve(dir: &tempfile::TempDir) -> Process {
     let settings = [
         ("USHER_DATA__DIR", dir.path().display().to_string()),
         ("USHER_LOG__PARTITIONS", "2".to_owned()),
@@ -49,29 +49,30 @@ fn serve(dir: &tempfile::TempDir) -> Process {
 }
 
 /// A connection that has sent this much of a request.
-fn asking(process: &Process, request: &str) -> TcpStream {
+fn open_request(process: &Process, request: &str) -> TcpStream {
     let mut stream = TcpStream::connect(process.url().trim_start_matches("http://")).unwrap();
     stream.write_all(request.as_bytes()).unwrap();
-    stream.set_read_timeout(Some(PATIENCE)).unwrap();
+    stream.set_read_timeout(Some(WAIT_TIMEOUT)).unwrap();
     stream
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_stop_answers_what_is_under_way_and_takes_nothing_new() {
-    let _permit = machine::beside_others().await;
+    let _permit = machine::light_permit().await;
     let dir = tempfile::tempdir().unwrap();
-    let mut usher = serve(&dir);
+    let mut usher = start_serve(&dir);
     usher.ready().await;
-    answers_operators(&usher).await;
+    assert_operational_endpoints(&usher).await;
     // It waits for what never comes, and is then told so.
-    let waits = "GET /v1/openings/concert?after=0.1000000_1.1000000 HTTP/1.1\r\nhost: usher\r\n\r\n";
-    let mut under_way = asking(&usher, waits);
+    let blocked_request =
+        "GET /v1/openings/concert?after=0.1000000_1.1000000 HTTP/1.1\r\nhost: usher\r\n\r\n";
+    let mut in_flight = open_request(&usher, blocked_request);
     tokio::time::sleep(Duration::from_millis(500)).await;
     usher.signal("TERM");
     Wait::DEFAULT.every_ms(20).until("the listener to close", async || !usher.is_listening()).await;
-    let mut answer = String::new();
-    drop(under_way.read_to_string(&mut answer));
-    assert!(answer.starts_with("HTTP/1.1 503") && answer.contains("view-behind"), "{answer}");
+    let mut response = String::new();
+    drop(in_flight.read_to_string(&mut response));
+    assert!(response.starts_with("HTTP/1.1 503") && response.contains("view-behind"), "{response}");
     assert_eq!(usher.exited().await, Some(0));
     let log = usher.log();
     for line in log.lines() {
@@ -82,19 +83,19 @@ async fn a_stop_answers_what_is_under_way_and_takes_nothing_new() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_stuck_client_does_not_hold_a_stop_up() {
-    let _permit = machine::beside_others().await;
+    let _permit = machine::light_permit().await;
     let dir = tempfile::tempdir().unwrap();
-    let mut usher = serve(&dir);
+    let mut usher = start_serve(&dir);
     usher.ready().await;
-    let _stuck = asking(&usher, "GET /v1/openings HTTP/1.1\r\nhost: us");
-    let _half = asking(&usher, "PUT /v1/openings/a HTTP/1.1\r\nhost: u\r\ncontent-length: 9\r\n\r\n{");
+    let _stuck = open_request(&usher, "GET /v1/openings HTTP/1.1\r\nhost: us");
+    let _half = open_request(&usher, "PUT /v1/openings/a HTTP/1.1\r\nhost: u\r\ncontent-length: 9\r\n\r\n{");
     tokio::time::sleep(Duration::from_millis(200)).await;
     usher.signal("TERM");
     assert_eq!(usher.exited().await, Some(0));
 }
 
 /// Starts a role that cannot start; what it says.
-fn fails(arguments: &[&str], environment: &[(&str, &str)]) -> String {
+fn stderr_of_failed_start(arguments: &[&str], environment: &[(&str, &str)]) -> String {
     let output =
         isolated_command(binary()).args(arguments).envs(environment.iter().copied()).output().unwrap();
     assert_eq!(output.status.code(), Some(1), "{arguments:?} {environment:?}");
@@ -102,7 +103,7 @@ fn fails(arguments: &[&str], environment: &[(&str, &str)]) -> String {
 }
 
 /// The arguments, the environment, and what is said of them.
-type Case<'a> = (&'a [&'a str], &'a [(&'a str, &'a str)], &'a str);
+type StartupFailureCase<'a> = (&'a [&'a str], &'a [(&'a str, &'a str)], &'a str);
 
 #[test]
 fn a_start_that_fails_says_why_in_one_line() {
@@ -118,7 +119,7 @@ fn a_start_that_fails_says_why_in_one_line() {
         ("USHER_PASS__KEYS", &pass),
     ];
     let late = [("USHER_KAFKA__BROKERS", "127.0.0.1:1"), ("USHER_KAFKA__MESSAGE_TIMEOUT_MS", "9000")];
-    let cases: [Case<'_>; 12] = [
+    let cases: [StartupFailureCase<'_>; 12] = [
         (&["serve"], &[("USHER_HTTP__LISTEN", &taken)], "already in use"),
         (&["serve"], &[("USHER_LOG__PARTITION", "3")], "there is no setting `log.partition`"),
         (&["serve"], &[("USHER_LOG__PARTITIONS", "0")], "log.partitions: lower than 1"),
@@ -141,8 +142,8 @@ fn a_start_that_fails_says_why_in_one_line() {
         let data = dir.path().join("data").display().to_string();
         let mut environment = environment.to_vec();
         environment.push(("USHER_DATA__DIR", &data));
-        let said = fails(arguments, &environment);
-        assert!(said.contains(expected), "{arguments:?} {environment:?}: {said}");
-        assert_eq!(said.lines().count(), 1, "{said}");
+        let stderr = stderr_of_failed_start(arguments, &environment);
+        assert!(stderr.contains(expected), "{arguments:?} {environment:?}: {stderr}");
+        assert_eq!(stderr.lines().count(), 1, "{stderr}");
     }
 }

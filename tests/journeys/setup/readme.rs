@@ -7,7 +7,7 @@ use usher_testing::Process;
 use crate::support::machine;
 
 /// The shell lines between the fences of a section of `page`.
-pub(crate) fn lines_of(page: &str, section: &str) -> Vec<String> {
+pub(crate) fn shell_blocks(page: &str, section: &str) -> Vec<String> {
     let file = std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join(page);
     let page = std::fs::read_to_string(file).expect("the page is there");
     let begin = page.find(&format!("\n## {section}\n")).expect("the section is there") + 1;
@@ -18,34 +18,34 @@ pub(crate) fn lines_of(page: &str, section: &str) -> Vec<String> {
 }
 
 /// Runs shell lines; what they printed.
-pub(crate) fn run(lines: &str, environment: &[(&str, &str)]) -> String {
+pub(crate) fn run_shell(lines: &str, environment: &[(&str, &str)]) -> String {
     let child = Command::new("bash")
         .args(["-euo", "pipefail", "-c", lines])
         .envs(environment.iter().copied())
         .stdin(Stdio::null())
         .output()
         .expect("there is a bash");
-    let (said, faults) = (String::from_utf8_lossy(&child.stdout), String::from_utf8_lossy(&child.stderr));
-    assert!(child.status.success(), "{lines}\n--- said: {said}\n--- and: {faults}");
-    said.into_owned()
+    let (stdout, stderr) = (String::from_utf8_lossy(&child.stdout), String::from_utf8_lossy(&child.stderr));
+    assert!(child.status.success(), "{lines}\n--- said: {stdout}\n--- and: {stderr}");
+    stdout.into_owned()
 }
 
 /// The journey to two seats, against other addresses than the page's.
-pub(crate) fn journey(commands: &str, queries: &str) -> String {
-    let lines = lines_of("docs/http.md", "From the lobby to two seats").join("\n");
+pub(crate) fn run_documented_walkthrough(commands: &str, queries: &str) -> String {
+    let lines = shell_blocks("docs/http.md", "From the lobby to two seats").join("\n");
     let written = "COMMANDS=http://127.0.0.1:8080 QUERIES=http://127.0.0.1:8080";
     assert!(lines.contains(written), "{lines}");
-    run(&lines.replace(written, &format!("COMMANDS={commands} QUERIES={queries}")), &[])
+    run_shell(&lines.replace(written, &format!("COMMANDS={commands} QUERIES={queries}")), &[])
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn its_journey_ends_with_seats_g7_and_g8_in_one_process() {
-    let _permit = machine::beside_others().await;
+    let _permit = machine::light_permit().await;
     let dir = tempfile::tempdir().unwrap();
     let settings = [("USHER_DATA__DIR".to_owned(), dir.path().display().to_string())];
     let usher = Process::start(&["serve", "--sample"], &settings);
     usher.ready().await;
-    let said = tokio::task::block_in_place(|| journey(&usher.url(), &usher.url()));
-    assert!(said.lines().last().unwrap().contains(r#""state":"booked""#), "{said}");
-    assert!(said.lines().last().unwrap().contains(r#""seats":["G7","G8"]"#), "{said}");
+    let stdout = tokio::task::block_in_place(|| run_documented_walkthrough(&usher.url(), &usher.url()));
+    assert!(stdout.lines().last().unwrap().contains(r#""state":"booked""#), "{stdout}");
+    assert!(stdout.lines().last().unwrap().contains(r#""seats":["G7","G8"]"#), "{stdout}");
 }

@@ -12,7 +12,7 @@ const WEBHOOK_SECRET: &str = "whsec_c21va2UtdGVzdC13ZWJob29rLXNlY3JldA==";
 
 /// The deployment under test.
 #[derive(Clone, Copy)]
-pub(crate) struct Target<'a> {
+pub(crate) struct SmokeTarget<'a> {
     pub(crate) queries: &'a str,
     pub(crate) commands: &'a str,
     /// As `usher audit --log` takes it.
@@ -22,17 +22,17 @@ pub(crate) struct Target<'a> {
 }
 
 /// The smoke test, with the port on which it receives webhooks.
-pub(crate) struct Smoke {
+pub(crate) struct SmokeTest {
     webhook_port: u16,
 }
 
-impl Smoke {
+impl SmokeTest {
     pub(crate) fn new() -> Self {
         Self { webhook_port: free_port() }
     }
 
     /// The setting that sends webhooks to the smoke test.
-    pub(crate) fn receiver(&self) -> (String, String) {
+    pub(crate) fn receiver_setting(&self) -> (String, String) {
         let url = format!("http://127.0.0.1:{}/", self.webhook_port);
         let receivers = format!(r#"[{{name = "smoke", url = "{url}", secrets = ["{WEBHOOK_SECRET}"]}}]"#);
         ("USHER_WEBHOOKS__RECEIVERS".to_owned(), receivers)
@@ -40,16 +40,16 @@ impl Smoke {
 
     /// The webhook receiver and a merchant key.
     pub(crate) fn settings(&self) -> [(String, String); 2] {
-        [self.receiver(), ("USHER_AUTH__MERCHANT_KEY".to_owned(), MERCHANT_KEY.to_owned())]
+        [self.receiver_setting(), ("USHER_AUTH__MERCHANT_KEY".to_owned(), MERCHANT_KEY.to_owned())]
     }
 
     /// Panics unless the smoke test passes. `options` are `--save FILE` and `--verify FILE`.
-    pub(crate) async fn passes(&self, target: Target<'_>, options: &[&str]) {
+    pub(crate) async fn assert_passes(&self, target: SmokeTarget<'_>, options: &[&str]) {
         let Output { status, stdout, stderr } = self.run(target, options).await;
         assert!(status.success(), "{}", String::from_utf8_lossy(&[stdout, stderr].concat()));
     }
 
-    async fn run(&self, target: Target<'_>, options: &[&str]) -> Output {
+    async fn run(&self, target: SmokeTarget<'_>, options: &[&str]) -> Output {
         let mut command = Command::new(concat!(env!("CARGO_MANIFEST_DIR"), "/tests/smoke.py"));
         command
             .args(["--url", target.queries, "--commands", target.commands, "--log", target.log])
@@ -65,8 +65,8 @@ impl Smoke {
 
 #[tokio::test]
 async fn serve_passes_the_smoke_test_and_only_its_own_data_passes_verification() {
-    let _permit = machine::beside_others().await;
-    let (smoke, file) = (Smoke::new(), tempfile::NamedTempFile::new().unwrap());
+    let _permit = machine::light_permit().await;
+    let (smoke, file) = (SmokeTest::new(), tempfile::NamedTempFile::new().unwrap());
     let saved = file.path().to_str().unwrap();
     let (original, empty) = (tempfile::tempdir().unwrap(), tempfile::tempdir().unwrap());
     for (dir, option, failure) in [
@@ -78,9 +78,9 @@ async fn serve_passes_the_smoke_test_and_only_its_own_data_passes_verification()
         let usher = Process::start(&["serve"], &environment);
         usher.ready().await;
         let (url, log) = (&usher.url(), dir.path().to_str().unwrap());
-        let target = Target { queries: url, commands: url, log, environment: &environment };
+        let target = SmokeTarget { queries: url, commands: url, log, environment: &environment };
         match failure {
-            None => smoke.passes(target, &[option, saved]).await,
+            None => smoke.assert_passes(target, &[option, saved]).await,
             Some(cause) => {
                 let output = smoke.run(target, &[option, saved]).await;
                 let error = String::from_utf8_lossy(&output.stderr);

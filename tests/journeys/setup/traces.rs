@@ -18,44 +18,48 @@ use uuid::Uuid;
 
 use crate::support::log;
 use crate::support::machine;
-use crate::support::roles::{PARTITIONS, Roles};
+use crate::support::roles::{PARTITIONS, RoleProcesses};
 use crate::support::servers::Deployment;
 
 /// Listens to OTLP over HTTP, and keeps each step with whose it is.
 struct Collector {
-    steps: Mutex<Vec<(String, Span)>>,
+    spans: Mutex<Vec<(String, Span)>>,
     endpoint: String,
 }
 
-async fn take(State(collector): State<Arc<Collector>>, body: Bytes) -> impl axum::response::IntoResponse {
+async fn receive_spans(
+    State(collector): State<Arc<Collector>>,
+    body: Bytes,
+) -> impl axum::response::IntoResponse {
     let request = ExportTraceServiceRequest::decode(body).expect("it is OTLP");
-    for of_process in request.resource_spans {
-        let attributes = of_process.resource.unwrap_or_default().attributes;
+    for resource_spans in request.resource_spans {
+        let attributes = resource_spans.resource.unwrap_or_default().attributes;
         let name = attributes.into_iter().find(|attribute| attribute.key == "service.name");
         let Some(Value::StringValue(name)) = name.and_then(|name| name.value?.value) else {
             panic!("a process says what it is");
         };
-        let spans = of_process.scope_spans.into_iter().flat_map(|scope| scope.spans);
-        collector.steps.lock().unwrap().extend(spans.map(|span| (name.clone(), span)));
+        let spans = resource_spans.scope_spans.into_iter().flat_map(|scope| scope.spans);
+        collector.spans.lock().unwrap().extend(spans.map(|span| (name.clone(), span)));
     }
     // An empty answer: all was taken.
     (StatusCode::OK, [(header::CONTENT_TYPE, "application/x-protobuf")])
 }
 
 impl Collector {
-    async fn open() -> Arc<Self> {
+    async fn start() -> Arc<Self> {
         let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
         let endpoint = format!("http://{}", listener.local_addr().unwrap());
-        let collector = Arc::new(Self { steps: Mutex::default(), endpoint });
-        let router = Router::new().route("/v1/traces", post(take)).with_state(Arc::clone(&collector));
+        let collector = Arc::new(Self { spans: Mutex::default(), endpoint });
+        let router =
+            Router::new().route("/v1/traces", post(receive_spans)).with_state(Arc::clone(&collector));
         tokio::spawn(async move { axum::serve(listener, router).await.unwrap() });
         collector
     }
 
     /// The steps of one trace, as soon as there are so many.
-    async fn steps_of(&self, trace: &[u8], count: usize) -> Vec<(String, Span)> {
+    async fn wait_for_spans(&self, trace: &[u8], count: usize) -> Vec<(String, Span)> {
         until("the spans", async || {
-            let steps = self.steps.lock().unwrap().clone();
+            let steps = self.spans.lock().unwrap().clone();
             let found: Vec<_> = steps.into_iter().filter(|(_, span)| span.trace_id == trace).collect();
             if found.len() >= count { Ok(found) } else { Err(found) }
         })
@@ -65,23 +69,23 @@ impl Collector {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn a_join_is_followed_from_its_request_through_the_writer_to_each_view() {
-    let _permit = machine::beside_others().await;
-    let collector = Collector::open().await;
-    let mut place = Deployment::new().await;
-    place.tell(&[
+    let _permit = machine::light_permit().await;
+    let collector = Collector::start().await;
+    let mut deployment = Deployment::new().await;
+    deployment.configure(&[
         ("USHER_TRACE__OTLP_ENDPOINT", collector.endpoint.clone()),
         ("USHER_TRACE__SAMPLE_RATIO", "1".to_owned()),
     ]);
-    let roles = Roles::start(&place, 1).await;
-    let doors = roles.doors("premiere-2026");
-    doors.schedule(40, 10).await;
-    assert_eq!(Visitor::new().join(&doors).await.status, 201);
+    let roles = RoleProcesses::start(&deployment, 1).await;
+    let api = roles.api_client("premiere-2026");
+    api.schedule(40, 10).await;
+    assert_eq!(Visitor::new().join(&api).await.status, 201);
 
     let records = log::read_all(&roles.log, PARTITIONS).await;
     let joined = records.iter().flatten().find(|stored| stored.record.headers.actor.starts_with("visitor:"));
     let command = joined.expect("the join is in the log").record.headers.command_id.0;
     let views = ["queues", "bookings", "history", "analytics", "seat-events", "outcomes"];
-    let steps = collector.steps_of(command.as_bytes(), 2 + views.len()).await;
+    let steps = collector.wait_for_spans(command.as_bytes(), 2 + views.len()).await;
 
     let (_, request) = steps.iter().find(|(_, span)| span.name == "join").expect("the request is among them");
     assert!(request.parent_span_id.is_empty());
@@ -89,10 +93,14 @@ async fn a_join_is_followed_from_its_request_through_the_writer_to_each_view() {
         assert_eq!(span.parent_span_id, request.span_id, "{} is a part of the request", span.name);
         assert!(span.end_time_unix_nano >= span.start_time_unix_nano);
     }
-    let told: BTreeSet<_> = steps.iter().map(|(who, span)| (who.as_str(), span.name.as_str())).collect();
-    assert!(told.contains(&("usher-command", "writer")), "{told:?}");
+    let service_spans: BTreeSet<_> =
+        steps.iter().map(|(service, span)| (service.as_str(), span.name.as_str())).collect();
+    assert!(service_spans.contains(&("usher-command", "writer")), "{service_spans:?}");
     assert_eq!(
-        told.iter().filter(|(who, what)| *who == "usher-projector" && what.starts_with("view ")).count(),
+        service_spans
+            .iter()
+            .filter(|(service, span_name)| *service == "usher-projector" && span_name.starts_with("view "))
+            .count(),
         views.len()
     );
 
@@ -102,17 +110,17 @@ async fn a_join_is_followed_from_its_request_through_the_writer_to_each_view() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn a_command_with_an_api_key_joins_its_callers_trace_and_a_visitors_does_not() {
-    let _permit = machine::beside_others().await;
-    let collector = Collector::open().await;
-    let mut place = Deployment::new().await;
-    place.tell(&[
+    let _permit = machine::light_permit().await;
+    let collector = Collector::start().await;
+    let mut deployment = Deployment::new().await;
+    deployment.configure(&[
         ("USHER_TRACE__OTLP_ENDPOINT", collector.endpoint.clone()),
         ("USHER_TRACE__SAMPLE_RATIO", "0".to_owned()),
     ]);
-    let roles = Roles::start(&place, 1).await;
-    let doors = roles.doors("premiere-2026");
-    doors.schedule(40, 10).await;
-    let opening = format!("{}/v1/openings/premiere-2026", doors.commands[0]);
+    let roles = RoleProcesses::start(&deployment, 1).await;
+    let api = roles.api_client("premiere-2026");
+    api.schedule(40, 10).await;
+    let opening = format!("{}/v1/openings/premiere-2026", api.commands[0]);
     let (client, traceparent) =
         (reqwest::Client::new(), format!("00-{}-{}-01", "ab".repeat(16), "cd".repeat(8)));
 
@@ -125,7 +133,7 @@ async fn a_command_with_an_api_key_joins_its_callers_trace_and_a_visitors_does_n
     close.header("traceparent", &traceparent).send().await.unwrap().error_for_status().unwrap();
 
     // Spans are exported in order, so the join's would have come first.
-    let steps = collector.steps_of(&[0xab; 16], 1).await;
+    let steps = collector.wait_for_spans(&[0xab; 16], 1).await;
     let [(_, span)] = &steps[..] else { panic!("{steps:#?}") };
     assert_eq!(span.name, "close");
     assert_eq!(span.parent_span_id, [0xcd; 8]);
@@ -134,20 +142,20 @@ async fn a_command_with_an_api_key_joins_its_callers_trace_and_a_visitors_does_n
 
 #[tokio::test(flavor = "multi_thread")]
 async fn a_collector_that_is_away_holds_up_nobody() {
-    let _permit = machine::beside_others().await;
-    let mut place = Deployment::new().await;
+    let _permit = machine::light_permit().await;
+    let mut deployment = Deployment::new().await;
     // Bound but not listening, so that no other test gets the port.
     let reserved = tokio::net::TcpSocket::new_v4().unwrap();
     reserved.bind(([127, 0, 0, 1], 0).into()).unwrap();
-    let nobody = reserved.local_addr().unwrap();
-    place.tell(&[
-        ("USHER_TRACE__OTLP_ENDPOINT", format!("http://{nobody}")),
+    let dead_address = reserved.local_addr().unwrap();
+    deployment.configure(&[
+        ("USHER_TRACE__OTLP_ENDPOINT", format!("http://{dead_address}")),
         ("USHER_TRACE__SAMPLE_RATIO", "1".to_owned()),
     ]);
-    let mut roles = Roles::start(&place, 1).await;
-    let doors = roles.doors("premiere-2026");
-    doors.schedule(40, 10).await;
-    assert_eq!(Visitor::new().join(&doors).await.status, 201);
+    let mut roles = RoleProcesses::start(&deployment, 1).await;
+    let api = roles.api_client("premiere-2026");
+    api.schedule(40, 10).await;
+    assert_eq!(Visitor::new().join(&api).await.status, 201);
     until("the failed export", async || roles.commands[0].log().contains("trace export failed")).await;
     roles.commands[0].stop().await;
 }

@@ -20,22 +20,22 @@ use rcgen::{
 use serde_json::json;
 
 /// Signs certificates, and keeps them in a folder.
-pub(crate) struct Authority {
+pub(crate) struct CertificateAuthority {
     dir: tempfile::TempDir,
     issuer: Issuer<'static, KeyPair>,
 }
 
-impl Authority {
+impl CertificateAuthority {
     pub(crate) fn new() -> Self {
-        let mut own = CertificateParams::new(Vec::new()).unwrap();
-        own.is_ca = IsCa::Ca(BasicConstraints::Unconstrained);
-        own.key_usages = vec![KeyUsagePurpose::KeyCertSign, KeyUsagePurpose::CrlSign];
-        own.distinguished_name.push(DnType::CommonName, "A test's authority");
+        let mut ca_params = CertificateParams::new(Vec::new()).unwrap();
+        ca_params.is_ca = IsCa::Ca(BasicConstraints::Unconstrained);
+        ca_params.key_usages = vec![KeyUsagePurpose::KeyCertSign, KeyUsagePurpose::CrlSign];
+        ca_params.distinguished_name.push(DnType::CommonName, "A test's authority");
         let key = KeyPair::generate().unwrap();
-        let certificate = own.self_signed(&key).unwrap();
+        let certificate = ca_params.self_signed(&key).unwrap();
         let dir = tempfile::tempdir().unwrap();
         fs::write(dir.path().join("authority.pem"), certificate.pem()).unwrap();
-        Self { dir, issuer: Issuer::new(own, key) }
+        Self { dir, issuer: Issuer::new(ca_params, key) }
     }
 
     /// One of its files: `authority.pem`, and of what it signed `NAME.pem`,
@@ -51,7 +51,8 @@ impl Authority {
         params.distinguished_name.push(DnType::CommonName, name);
         let key = KeyPair::generate().unwrap();
         let certificate = params.signed_by(&key, &self.issuer).unwrap().pem();
-        let write = |end: &str, text: &str| fs::write(self.file(&format!("{name}{end}")), text).unwrap();
+        let write =
+            |suffix: &str, text: &str| fs::write(self.file(&format!("{name}{suffix}")), text).unwrap();
         write(".pem", &certificate);
         write(".key", &key.serialize_pem());
         write(".both.pem", &format!("{}{certificate}", key.serialize_pem()));
@@ -59,16 +60,16 @@ impl Authority {
 }
 
 /// Gives tokens to one client, by its secret.
-pub(crate) struct Provider {
+pub(crate) struct IdentityProvider {
     pub(crate) address: String,
 }
 
 /// The client that [`Provider`] knows; both have to be encoded on their way.
-pub(crate) const CLIENT: (&str, &str) = ("usher:client", "a secret/with%signs");
+pub(crate) const CLIENT_CREDENTIALS: (&str, &str) = ("usher:client", "a secret/with%signs");
 
-impl Provider {
+impl IdentityProvider {
     /// Serves from its own thread, because it outlives the runtime of the test that opens it.
-    pub(crate) fn open() -> Self {
+    pub(crate) fn start() -> Self {
         let key = KeyPair::generate_for(&PKCS_ECDSA_P256_SHA256).unwrap();
         let point = key.public_key_raw();
         let encode = |part: &[u8]| URL_SAFE_NO_PAD.encode(part);
@@ -79,7 +80,7 @@ impl Provider {
         let signing = Arc::new(EncodingKey::from_ec_der(key.serialized_der()));
         let routes = Router::new()
             .route("/keys", get(move || std::future::ready(axum::Json(keys))))
-            .route("/token", post(move |headers| std::future::ready(token(&headers, &signing))));
+            .route("/token", post(move |headers| std::future::ready(issue_token(&headers, &signing))));
         let listener = std::net::TcpListener::bind("127.0.0.1:0").unwrap();
         listener.set_nonblocking(true).unwrap();
         let address = format!("http://{}", listener.local_addr().unwrap());
@@ -93,11 +94,11 @@ impl Provider {
     }
 }
 
-fn token(headers: &HeaderMap, signing: &EncodingKey) -> Response {
-    let (id, secret) = CLIENT;
+fn issue_token(headers: &HeaderMap, signing: &EncodingKey) -> Response {
+    let (id, secret) = CLIENT_CREDENTIALS;
     let encoded = |text: &str| form_urlencoded::byte_serialize(text.as_bytes()).collect::<String>();
-    let known = format!("Basic {}", STANDARD.encode(format!("{}:{}", encoded(id), encoded(secret))));
-    if headers.get(header::AUTHORIZATION).is_none_or(|shown| shown.as_bytes() != known.as_bytes()) {
+    let expected = format!("Basic {}", STANDARD.encode(format!("{}:{}", encoded(id), encoded(secret))));
+    if headers.get(header::AUTHORIZATION).is_none_or(|received| received.as_bytes() != expected.as_bytes()) {
         let refusal = json!({"error": "invalid_client", "error_description": "no such client"});
         return (StatusCode::UNAUTHORIZED, axum::Json(refusal)).into_response();
     }
@@ -109,9 +110,9 @@ fn token(headers: &HeaderMap, signing: &EncodingKey) -> Response {
 }
 
 /// Lets the server `user` read `file`, where it does not run as we do.
-pub(crate) fn give(file: &Path, user: &str) {
+pub(crate) fn chown_if_root(file: &Path, user: &str) {
     if rustix::process::geteuid().is_root() {
-        let given = std::process::Command::new("chown").arg(format!("{user}:")).arg(file).status();
-        assert!(given.unwrap().success());
+        let status = std::process::Command::new("chown").arg(format!("{user}:")).arg(file).status();
+        assert!(status.unwrap().success());
     }
 }

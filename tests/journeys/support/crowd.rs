@@ -12,36 +12,36 @@ use uuid::Uuid;
 
 /// Something that was acknowledged.
 #[derive(Debug, Clone)]
-pub(crate) enum Acknowledged {
+pub(crate) enum AcknowledgedCommand {
     Joined(Ticket),
     Held { hold: Uuid, seat: String },
     Booked { booking: Uuid, seat: String },
 }
 
 /// Visitors that come and come, until they are told to stop.
-pub(crate) struct Load {
+pub(crate) struct VisitorLoad {
     stop: Arc<AtomicBool>,
-    acknowledged: Arc<Mutex<Vec<Acknowledged>>>,
+    acknowledged: Arc<Mutex<Vec<AcknowledgedCommand>>>,
     pub(crate) count: Arc<AtomicU64>,
     workers: Vec<tokio::task::JoinHandle<()>>,
 }
 
-impl Load {
+impl VisitorLoad {
     /// Starts `workers` that each play one visitor after the other over
     /// `seats` seats.
-    pub(crate) fn start(doors: &ApiClient, workers: usize, seats: usize) -> Self {
+    pub(crate) fn start(api: &ApiClient, workers: usize, seats: usize) -> Self {
         let stop = Arc::new(AtomicBool::new(false));
         let (acknowledged, count) = (Arc::new(Mutex::new(Vec::new())), Arc::new(AtomicU64::new(0)));
         let worker = |_| {
-            let (doors, stop, acknowledged) = (doors.clone(), Arc::clone(&stop), Arc::clone(&acknowledged));
+            let (api, stop, acknowledged) = (api.clone(), Arc::clone(&stop), Arc::clone(&acknowledged));
             let count = Arc::clone(&count);
             tokio::spawn(async move {
-                let note = |what| {
-                    acknowledged.lock().unwrap().push(what);
+                let record = |command| {
+                    acknowledged.lock().unwrap().push(command);
                     count.fetch_add(1, Ordering::Relaxed);
                 };
                 while !stop.load(Ordering::Relaxed) {
-                    play(&doors, seats, &note).await;
+                    run_visitor(&api, seats, &record).await;
                 }
             })
         };
@@ -50,15 +50,15 @@ impl Load {
     }
 
     /// Waits until `more` further things were acknowledged; how long it took.
-    pub(crate) async fn go_on(&self, more: u64, within: Duration) -> Duration {
-        let (begun, from) = (Instant::now(), self.count.load(Ordering::Relaxed));
+    pub(crate) async fn wait_for_progress(&self, more: u64, timeout: Duration) -> Duration {
+        let (started, from) = (Instant::now(), self.count.load(Ordering::Relaxed));
         let done = async || self.count.load(Ordering::Relaxed) >= from + more;
-        Wait::up_to(within).every_ms(20).until("acknowledgements", done).await;
-        begun.elapsed()
+        Wait::up_to(timeout).every_ms(20).until("acknowledgements", done).await;
+        started.elapsed()
     }
 
     /// Nobody answers these visitors any more; all that was acknowledged.
-    pub(crate) async fn cut_off(self) -> Vec<Acknowledged> {
+    pub(crate) async fn abort(self) -> Vec<AcknowledgedCommand> {
         for worker in self.workers {
             worker.abort();
             drop(worker.await);
@@ -67,7 +67,7 @@ impl Load {
     }
 
     /// Ends the visits under way; all that was acknowledged.
-    pub(crate) async fn stop(self) -> Vec<Acknowledged> {
+    pub(crate) async fn stop(self) -> Vec<AcknowledgedCommand> {
         self.stop.store(true, Ordering::Relaxed);
         for worker in self.workers {
             worker.await.expect("a visitor got definite answers");
@@ -77,30 +77,30 @@ impl Load {
 }
 
 /// One visitor, from the queue to the booking.
-async fn play(doors: &ApiClient, seats: usize, note: &impl Fn(Acknowledged)) {
+async fn run_visitor(api: &ApiClient, seats: usize, record: &impl Fn(AcknowledgedCommand)) {
     let visitor = Visitor::new();
-    let joined = visitor.join(doors).await;
+    let joined = visitor.join(api).await;
     assert!(matches!(joined.status, 200 | 201), "{joined:?}");
-    note(Acknowledged::Joined(visitor.ticket));
-    let entered = visitor.enter(doors).await;
+    record(AcknowledgedCommand::Joined(visitor.ticket));
+    let entered = visitor.enter(api).await;
     assert!(matches!(entered.status, 200 | 201), "{entered:?}");
     let (hold, booking) = (Uuid::new_v4(), Uuid::new_v4());
     for _ in 0..3 {
         let seat = format!("S{}", Uuid::new_v4().as_u128() % seats as u128);
-        let held = visitor.hold(doors, hold, &[&seat]).await;
+        let held = visitor.hold(api, hold, &[&seat]).await;
         match held.status {
             200 | 201 => {
-                note(Acknowledged::Held { hold, seat: seat.clone() });
-                let booked = visitor.book(doors, booking, hold).await;
+                record(AcknowledgedCommand::Held { hold, seat: seat.clone() });
+                let booked = visitor.book(api, booking, hold).await;
                 assert!(matches!(booked.status, 200 | 201), "{booked:?}");
-                note(Acknowledged::Booked { booking, seat });
+                record(AcknowledgedCommand::Booked { booking, seat });
                 return;
             }
             409 => {}
             _ => panic!("{held:?}"),
         }
     }
-    let left = doors
+    let left = api
         .command(Method::DELETE, &format!("/tickets/{}/entry", visitor.ticket), &visitor.secret, None)
         .await;
     assert_eq!(left.status, 200, "{left:?}");

@@ -9,7 +9,7 @@ use usher_log::Log;
 use usher_log::record::StoredRecord;
 use usher_log::tenure::{Cursor, Verdict};
 
-use crate::support::crowd::Acknowledged;
+use crate::support::crowd::AcknowledgedCommand;
 
 /// All records of `log`, partition by partition.
 pub(crate) async fn read_all(log: &dyn Log, partitions: u32) -> Vec<Vec<StoredRecord>> {
@@ -32,7 +32,7 @@ pub(crate) fn valid_events(partitions: &[Vec<StoredRecord>]) -> Vec<Event> {
     for records in partitions {
         let mut cursor = Cursor::default();
         for stored in records {
-            if cursor.judge(stored.offset, stored.record.stamp()) != Verdict::Void {
+            if cursor.advance(stored.offset, stored.record.stamp()) != Verdict::Void {
                 events.push(Arc::unwrap_or_clone(stored.record.event().unwrap()));
             }
         }
@@ -41,13 +41,16 @@ pub(crate) fn valid_events(partitions: &[Vec<StoredRecord>]) -> Vec<Event> {
 }
 
 /// Everything acknowledged is in the log, and no seat is sold twice.
-pub(crate) fn check(events: &[Event], acknowledged: &[Acknowledged]) {
-    let lost = lost(events, acknowledged);
+pub(crate) fn assert_nothing_lost(events: &[Event], acknowledged: &[AcknowledgedCommand]) {
+    let lost = lost_commands(events, acknowledged);
     assert!(lost.is_empty(), "{lost:?} are lost");
 }
 
 /// What was acknowledged and is not in the log. No seat is sold twice there.
-pub(crate) fn lost<'a>(events: &[Event], acknowledged: &'a [Acknowledged]) -> Vec<&'a Acknowledged> {
+pub(crate) fn lost_commands<'a>(
+    events: &[Event],
+    acknowledged: &'a [AcknowledgedCommand],
+) -> Vec<&'a AcknowledgedCommand> {
     let (mut joined, mut held, mut booked) = (HashSet::new(), HashMap::new(), HashMap::new());
     let mut sold = HashSet::new();
     for event in events {
@@ -63,12 +66,14 @@ pub(crate) fn lost<'a>(events: &[Event], acknowledged: &'a [Acknowledged]) -> Ve
             _ => {}
         }
     }
-    let is_there = |acknowledged: &&Acknowledged| match acknowledged {
-        Acknowledged::Joined(ticket) => joined.contains(ticket),
-        Acknowledged::Held { hold, seat } => held.get(hold).is_some_and(|seats| seats[0].as_str() == seat),
-        Acknowledged::Booked { booking, seat } => {
+    let is_in_log = |acknowledged: &&AcknowledgedCommand| match acknowledged {
+        AcknowledgedCommand::Joined(ticket) => joined.contains(ticket),
+        AcknowledgedCommand::Held { hold, seat } => {
+            held.get(hold).is_some_and(|seats| seats[0].as_str() == seat)
+        }
+        AcknowledgedCommand::Booked { booking, seat } => {
             booked.get(booking).is_some_and(|seats| seats[0].as_str() == seat)
         }
     };
-    acknowledged.iter().filter(|acknowledged| !is_there(acknowledged)).collect()
+    acknowledged.iter().filter(|acknowledged| !is_in_log(acknowledged)).collect()
 }

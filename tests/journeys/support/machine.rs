@@ -6,73 +6,73 @@ use std::sync::{Mutex, MutexGuard, PoisonError};
 use tokio::sync::Notify;
 
 /// So many journeys that mostly wait have room at once.
-const WAITING: usize = 6;
+const MAX_LIGHT_TESTS: usize = 6;
 /// And so many beside them that load the machine: two at once starve each other on two cores.
-const LOADING: usize = 1;
+const MAX_HEAVY_TESTS: usize = 1;
 
 #[derive(Clone, Copy, PartialEq)]
-enum Need {
-    Waits,
-    Loads,
-    All,
+enum CpuDemand {
+    Light,
+    Heavy,
+    Exclusive,
 }
 
 /// What those need who are in the room.
-static INSIDE: Mutex<Vec<Need>> = Mutex::new(Vec::new());
-static LEFT: Notify = Notify::const_new();
+static RUNNING_TESTS: Mutex<Vec<CpuDemand>> = Mutex::new(Vec::new());
+static PERMIT_RELEASED: Notify = Notify::const_new();
 
-fn inside() -> MutexGuard<'static, Vec<Need>> {
-    INSIDE.lock().unwrap_or_else(PoisonError::into_inner)
+fn running_tests() -> MutexGuard<'static, Vec<CpuDemand>> {
+    RUNNING_TESTS.lock().unwrap_or_else(PoisonError::into_inner)
 }
 
 /// A journey's room, until it ends.
-pub(crate) struct Permit(Need);
+pub(crate) struct Permit(CpuDemand);
 
 impl Drop for Permit {
     fn drop(&mut self) {
-        let mut inside = inside();
-        if let Some(at) = inside.iter().position(|need| *need == self.0) {
-            inside.swap_remove(at);
+        let mut running = running_tests();
+        if let Some(index) = running.iter().position(|demand| *demand == self.0) {
+            running.swap_remove(index);
         }
-        LEFT.notify_waiters();
+        PERMIT_RELEASED.notify_waiters();
     }
 }
 
-fn fits(inside: &[Need], need: Need) -> bool {
-    let count = |other| inside.iter().filter(|need| **need == other).count();
-    match need {
-        Need::All => inside.is_empty(),
-        Need::Waits => count(Need::All) == 0 && count(Need::Waits) < WAITING,
-        Need::Loads => count(Need::All) == 0 && count(Need::Loads) < LOADING,
+fn can_start(running: &[CpuDemand], demand: CpuDemand) -> bool {
+    let count = |other| running.iter().filter(|demand| **demand == other).count();
+    match demand {
+        CpuDemand::Exclusive => running.is_empty(),
+        CpuDemand::Light => count(CpuDemand::Exclusive) == 0 && count(CpuDemand::Light) < MAX_LIGHT_TESTS,
+        CpuDemand::Heavy => count(CpuDemand::Exclusive) == 0 && count(CpuDemand::Heavy) < MAX_HEAVY_TESTS,
     }
 }
 
 /// Nobody waits behind somebody who needs more: who fits goes in.
-async fn take(need: Need) -> Permit {
+async fn acquire(demand: CpuDemand) -> Permit {
     loop {
-        let left = LEFT.notified();
+        let released = PERMIT_RELEASED.notified();
         {
-            let mut inside = inside();
-            if fits(&inside, need) {
-                inside.push(need);
-                return Permit(need);
+            let mut running = running_tests();
+            if can_start(&running, demand) {
+                running.push(demand);
+                return Permit(demand);
             }
         }
-        left.await;
+        released.await;
     }
 }
 
 /// For a journey that mostly waits.
-pub(crate) async fn beside_others() -> Permit {
-    take(Need::Waits).await
+pub(crate) async fn light_permit() -> Permit {
+    acquire(CpuDemand::Light).await
 }
 
 /// For one that keeps the processors busy for much of its time.
-pub(crate) async fn loading() -> Permit {
-    take(Need::Loads).await
+pub(crate) async fn heavy_permit() -> Permit {
+    acquire(CpuDemand::Heavy).await
 }
 
 /// For one that needs all that there is. Only trials may use it: it serialises the run.
-pub(crate) async fn alone() -> Permit {
-    take(Need::All).await
+pub(crate) async fn exclusive_permit() -> Permit {
+    acquire(CpuDemand::Exclusive).await
 }

@@ -15,11 +15,11 @@ use usher_testing::succeeds;
 use crate::support::roles::PARTITIONS;
 use crate::support::servers::Deployment;
 
-const WITHIN: Duration = Duration::from_secs(120);
+const KAFKA_TIMEOUT: Duration = Duration::from_secs(120);
 
 /// A record; one a line.
 #[derive(Serialize, Deserialize)]
-struct Record {
+struct RawRecord {
     partition: i32,
     key: Option<String>,
     value: String,
@@ -27,25 +27,28 @@ struct Record {
     headers: Vec<(String, String)>,
 }
 
-fn config(place: &Deployment) -> ClientConfig {
+fn config(deployment: &Deployment) -> ClientConfig {
     let mut config = ClientConfig::new();
-    config.set("bootstrap.servers", &place.brokers).set("group.id", "none").set("enable.idempotence", "true");
+    config
+        .set("bootstrap.servers", &deployment.brokers)
+        .set("group.id", "none")
+        .set("enable.idempotence", "true");
     config
 }
 
 /// Writes the records of the place's log into `file`.
-pub(crate) fn save(place: &Deployment, file: &Path) {
-    let consumer: BaseConsumer = config(place).create().unwrap();
+pub(crate) fn save(deployment: &Deployment, file: &Path) {
+    let consumer: BaseConsumer = config(deployment).create().unwrap();
     let mut lines = String::new();
     for partition in 0..i32::try_from(PARTITIONS).unwrap() {
-        let (first, end) = consumer.fetch_watermarks(&place.topic, partition, WITHIN).unwrap();
+        let (first, end) = consumer.fetch_watermarks(&deployment.topic, partition, KAFKA_TIMEOUT).unwrap();
         let mut from = TopicPartitionList::new();
-        from.add_partition_offset(&place.topic, partition, Offset::Offset(first)).unwrap();
+        from.add_partition_offset(&deployment.topic, partition, Offset::Offset(first)).unwrap();
         consumer.assign(&from).unwrap();
         for _ in first..end {
-            let message = next(&consumer);
+            let message = next_message(&consumer);
             let headers = message.headers().into_iter().flat_map(|headers| headers.iter());
-            let record = Record {
+            let record = RawRecord {
                 partition,
                 key: message.key().map(|key| String::from_utf8(key.to_vec()).unwrap()),
                 value: String::from_utf8(message.payload().unwrap().to_vec()).unwrap(),
@@ -60,38 +63,38 @@ pub(crate) fn save(place: &Deployment, file: &Path) {
 }
 
 /// The next record. A poll also ends with what is none.
-fn next(consumer: &BaseConsumer) -> BorrowedMessage<'_> {
+fn next_message(consumer: &BaseConsumer) -> BorrowedMessage<'_> {
     let begun = Instant::now();
     loop {
-        if let Some(message) = consumer.poll(WITHIN) {
+        if let Some(message) = consumer.poll(KAFKA_TIMEOUT) {
             return message.expect("the topic can be read");
         }
-        assert!(begun.elapsed() < WITHIN, "the records are there");
+        assert!(begun.elapsed() < KAFKA_TIMEOUT, "the records are there");
     }
 }
 
 /// Makes the place's topics, and appends the records of `file` to its log.
-pub(crate) async fn restore(place: &Deployment, file: &Path) {
-    succeeds(&["migrate"], &without_database(place)).await;
-    let producer: ThreadedProducer<DefaultProducerContext> = config(place).create().unwrap();
+pub(crate) async fn restore(deployment: &Deployment, file: &Path) {
+    succeeds(&["migrate"], &environment_without_postgres(deployment)).await;
+    let producer: ThreadedProducer<DefaultProducerContext> = config(deployment).create().unwrap();
     for line in fs::read_to_string(file).unwrap().lines() {
-        let record: Record = serde_json::from_str(line).unwrap();
+        let record: RawRecord = serde_json::from_str(line).unwrap();
         let mut headers = OwnedHeaders::new();
         for (key, value) in &record.headers {
             headers = headers.insert(Header { key, value: Some(&const_hex::decode(value).unwrap()) });
         }
-        let message = BaseRecord::to(&place.topic).partition(record.partition).payload(&record.value);
+        let message = BaseRecord::to(&deployment.topic).partition(record.partition).payload(&record.value);
         let message = message.headers(headers);
         let message = match &record.key {
             Some(key) => message.key(key),
             None => message,
         };
-        producer.send(message).map_err(|(fault, _)| fault).unwrap();
+        producer.send(message).map_err(|(error, _)| error).unwrap();
     }
-    producer.flush(WITHIN).unwrap();
+    producer.flush(KAFKA_TIMEOUT).unwrap();
 }
 
 /// The database is there already.
-fn without_database(place: &Deployment) -> Vec<(String, String)> {
-    place.environment.iter().filter(|(name, _)| name != "USHER_POSTGRES__URL").cloned().collect()
+fn environment_without_postgres(deployment: &Deployment) -> Vec<(String, String)> {
+    deployment.environment.iter().filter(|(name, _)| name != "USHER_POSTGRES__URL").cloned().collect()
 }

@@ -16,49 +16,53 @@ use usher_log::partition::partition_of;
 use usher_testing::{ApiClient, ApiResponse, LONG_LOBBY_S, Process, Visitor, succeeds, until};
 use uuid::Uuid;
 
-use crate::support::crowd::Acknowledged;
+use crate::support::crowd::AcknowledgedCommand;
 use crate::support::log;
-use crate::support::roles::Roles;
+use crate::support::roles::RoleProcesses;
 use crate::support::servers::Deployment;
 
 /// When waiting for a response or a purchase gives up.
-const PATIENCE: Duration = Duration::from_secs(120);
+const WAIT_TIMEOUT: Duration = Duration::from_secs(120);
 /// The pause between a visitor's steps.
 const THINK_TIME: Duration = Duration::from_millis(250);
 /// Visitors per opening at any time. With a capacity of one, somebody is always waiting.
-const VISITORS: usize = 2;
+const VISITORS_PER_OPENING: usize = 2;
 const SEATS: usize = 1_000;
 
 /// One opening for each partition, in the partitions' order. They are not scheduled yet.
-pub(crate) fn opening_per_partition(roles: &Roles, place: &Deployment, prefix: &str) -> Vec<ApiClient> {
-    let partitions = place.partitions();
+pub(crate) fn opening_per_partition(
+    roles: &RoleProcesses,
+    deployment: &Deployment,
+    prefix: &str,
+) -> Vec<ApiClient> {
+    let partitions = deployment.partitions();
     let in_partition = |partition| {
         let mut names = (0..u32::MAX).map(|n| format!("{prefix}-{n}"));
         names.find(|name| partition_of(&OpeningId::new(name).unwrap(), partitions) == partition).unwrap()
     };
-    (0..partitions).map(|partition| roles.doors(&in_partition(partition))).collect()
+    (0..partitions).map(|partition| roles.api_client(&in_partition(partition))).collect()
 }
 
 /// Fills a lobby in each partition with `size` visitors, one append each. Returns each lobby's last visitor.
 pub(crate) async fn fill_lobbies(
-    roles: &Roles,
-    place: &Deployment,
+    roles: &RoleProcesses,
+    deployment: &Deployment,
     size: usize,
 ) -> Vec<(ApiClient, Visitor)> {
-    let fill = async |doors: ApiClient| {
-        doors.schedule_in(LONG_LOBBY_S, 1, 1).await;
+    let fill = async |api: ApiClient| {
+        api.schedule_in(LONG_LOBBY_S, 1, 1).await;
         let mut visitors: Vec<Visitor> = (0..size).map(|_| Visitor::new()).collect();
         for visitor in &visitors {
-            assert!(matches!(visitor.join(&doors).await.status, 200 | 201));
+            assert!(matches!(visitor.join(&api).await.status, 200 | 201));
         }
-        (doors, visitors.pop().unwrap())
+        (api, visitors.pop().unwrap())
     };
-    join_all(opening_per_partition(roles, place, "lobby").into_iter().map(fill)).await
+    join_all(opening_per_partition(roles, deployment, "lobby").into_iter().map(fill)).await
 }
 
 /// The newest takeover of each partition.
-pub(crate) async fn owners(roles: &Roles, place: &Deployment) -> Vec<WriterClaimed> {
-    let partitions = log::read_all(&roles.log, place.partitions()).await;
+pub(crate) async fn owners(roles: &RoleProcesses, deployment: &Deployment) -> Vec<WriterClaimed> {
+    let partitions = log::read_all(&roles.log, deployment.partitions()).await;
     let newest = |records| {
         let mut events = log::valid_events(std::slice::from_ref(records)).into_iter();
         match events.rfind(|event| matches!(event, Event::WriterClaimed(_))) {
@@ -71,9 +75,9 @@ pub(crate) async fn owners(roles: &Roles, place: &Deployment) -> Vec<WriterClaim
 
 /// What the visitors experienced.
 #[derive(Default)]
-pub(crate) struct Outcome {
+pub(crate) struct SaleOutcome {
     /// By partition.
-    acknowledged: BTreeMap<usize, Vec<Acknowledged>>,
+    acknowledged: BTreeMap<usize, Vec<AcknowledgedCommand>>,
     receipts: Vec<String>,
     /// The longest time from a command's first attempt to its definite response, and the command.
     pub(crate) slowest: (Duration, String),
@@ -82,29 +86,29 @@ pub(crate) struct Outcome {
 }
 
 #[derive(Default)]
-struct Shared {
+struct SaleState {
     /// The URLs of the instances that the load balancer uses.
     instances: Mutex<Vec<String>>,
-    outcome: Mutex<Outcome>,
+    outcome: Mutex<SaleOutcome>,
     is_ending: AtomicBool,
 }
 
 /// A sale that runs until [`Sale::end`].
 pub(crate) struct Sale {
-    shared: Arc<Shared>,
+    shared: Arc<SaleState>,
     /// Each buyer's task, with its number of bookings.
     buyers: Vec<(JoinHandle<()>, Arc<AtomicUsize>)>,
 }
 
 impl Sale {
     /// Schedules the openings and starts selling through `roles.commands`.
-    pub(crate) async fn start(roles: &Roles, place: &Deployment) -> Self {
+    pub(crate) async fn start(roles: &RoleProcesses, deployment: &Deployment) -> Self {
         let mut sale = Self { shared: Arc::default(), buyers: Vec::new() };
         sale.route_to(&roles.commands);
-        for (partition, doors) in opening_per_partition(roles, place, "sale").into_iter().enumerate() {
-            doors.schedule_in(0, SEATS, 1).await;
-            for first_seat in 0..VISITORS {
-                let buyer = Buyer { partition, doors: doors.clone(), shared: Arc::clone(&sale.shared) };
+        for (partition, api) in opening_per_partition(roles, deployment, "sale").into_iter().enumerate() {
+            api.schedule_in(0, SEATS, 1).await;
+            for first_seat in 0..VISITORS_PER_OPENING {
+                let buyer = Buyer { partition, doors: api.clone(), shared: Arc::clone(&sale.shared) };
                 let bookings = Arc::new(AtomicUsize::new(0));
                 sale.buyers.push((tokio::spawn(buyer.run(first_seat, Arc::clone(&bookings))), bookings));
             }
@@ -119,7 +123,7 @@ impl Sale {
 
     /// Waits until every buyer has booked `more` times. Each purchase shifts a buyer's requests by one
     /// instance, so `n` whole purchases send every kind of command to `n` instances.
-    pub(crate) async fn sell(&self, more: usize) {
+    pub(crate) async fn wait_for_bookings(&self, more: usize) {
         let before: Vec<_> =
             self.buyers.iter().map(|(_, bookings)| bookings.load(Ordering::Relaxed)).collect();
         for ((task, bookings), before) in self.buyers.iter().zip(before) {
@@ -134,24 +138,24 @@ impl Sale {
 
     /// Lets the visitors finish. Nothing acknowledged may be lost, nobody may have missed a turn, and the
     /// audit must accept the log and every receipt.
-    pub(crate) async fn end(self, roles: &Roles, place: &Deployment) -> Outcome {
+    pub(crate) async fn end(self, roles: &RoleProcesses, deployment: &Deployment) -> SaleOutcome {
         self.shared.is_ending.store(true, Ordering::Relaxed);
         for (task, _) in self.buyers {
             task.await.expect("every visitor books");
         }
         let outcome = std::mem::take(&mut *self.shared.outcome.lock().unwrap());
         for (partition, records) in
-            log::read_all(&roles.log, place.partitions()).await.into_iter().enumerate()
+            log::read_all(&roles.log, deployment.partitions()).await.into_iter().enumerate()
         {
             let events = log::valid_events(&[records]);
-            log::check(&events, &outcome.acknowledged[&partition]);
+            log::assert_nothing_lost(&events, &outcome.acknowledged[&partition]);
             let missed = events.iter().find(|event| matches!(event, Event::AdmissionsExpired(_)));
             assert!(missed.is_none(), "somebody missed a turn: {missed:?}");
         }
         let receipts = tempfile::NamedTempFile::new().unwrap();
         std::fs::write(&receipts, outcome.receipts.join("\n")).unwrap();
         let audit = ["audit", "check", "--log", "kafka", "--receipts", receipts.path().to_str().unwrap()];
-        succeeds(&audit, &place.environment).await;
+        succeeds(&audit, &deployment.environment).await;
         println!(
             "{} purchases; slowest command {:.2?}; retries {:?}",
             outcome.receipts.len(),
@@ -166,12 +170,12 @@ impl Sale {
 struct Buyer {
     partition: usize,
     doors: ApiClient,
-    shared: Arc<Shared>,
+    shared: Arc<SaleState>,
 }
 
 impl Buyer {
     async fn run(self, first_seat: usize, bookings: Arc<AtomicUsize>) {
-        for (purchase, seat) in (first_seat..SEATS).step_by(VISITORS).enumerate() {
+        for (purchase, seat) in (first_seat..SEATS).step_by(VISITORS_PER_OPENING).enumerate() {
             if self.shared.is_ending.load(Ordering::Relaxed) {
                 return;
             }
@@ -186,30 +190,30 @@ impl Buyer {
         let send = async |step: usize, method: Method, path: &str, body: Value| {
             self.send(first + step, method, path, &visitor, body).await.body
         };
-        let note = |what| {
-            self.shared.outcome.lock().unwrap().acknowledged.entry(self.partition).or_default().push(what)
+        let record = |command| {
+            self.shared.outcome.lock().unwrap().acknowledged.entry(self.partition).or_default().push(command)
         };
         let ticket = format!("/tickets/{}", visitor.ticket);
         send(0, Method::PUT, &ticket, json!({})).await;
-        note(Acknowledged::Joined(visitor.ticket));
+        record(AcknowledgedCommand::Joined(visitor.ticket));
         loop {
             send(1, Method::POST, &format!("{ticket}/presence"), json!({})).await;
-            let heard = send(2, Method::POST, &format!("{ticket}/presence?quiet=true"), json!({})).await;
-            if heard["state"] == "admitted" {
+            let heartbeat = send(2, Method::POST, &format!("{ticket}/presence?quiet=true"), json!({})).await;
+            if heartbeat["state"] == "admitted" {
                 break;
             }
-            assert!(heard["state"] == "waiting" || heard["state"] == "lobby", "{heard}");
+            assert!(heartbeat["state"] == "waiting" || heartbeat["state"] == "lobby", "{heartbeat}");
             tokio::time::sleep(THINK_TIME).await;
         }
         let receipt = send(3, Method::POST, &format!("{ticket}/receipt"), json!({})).await;
         self.shared.outcome.lock().unwrap().receipts.push(receipt["receipt"].as_str().unwrap().to_owned());
         send(4, Method::PUT, &format!("{ticket}/entry"), json!({})).await;
         send(5, Method::PUT, &format!("/holds/{hold}"), json!({"showing": "evening", "seats": [seat]})).await;
-        note(Acknowledged::Held { hold, seat: seat.clone() });
+        record(AcknowledgedCommand::Held { hold, seat: seat.clone() });
         tokio::time::sleep(THINK_TIME).await;
         let payment = json!({"hold": hold, "payment_reference": "none"});
         send(6, Method::PUT, &format!("/bookings/{booking}"), payment).await;
-        note(Acknowledged::Booked { booking, seat });
+        record(AcknowledgedCommand::Booked { booking, seat });
     }
 
     /// Sends a command that must succeed. Like a page, it retries after a 503 or a lost response, and
@@ -222,7 +226,7 @@ impl Buyer {
         visitor: &Visitor,
         body: Value,
     ) -> ApiResponse {
-        let (begun, mut attempts) = (Instant::now(), Vec::new());
+        let (started, mut attempts) = (Instant::now(), Vec::new());
         loop {
             let instances = self.shared.instances.lock().unwrap().clone();
             let base = &instances[(instance + attempts.len()) % instances.len()];
@@ -237,13 +241,14 @@ impl Buyer {
                 Some(response) => {
                     assert!(matches!(response.status, 200 | 201), "{command}: {response:?}");
                     let slowest = &mut self.shared.outcome.lock().unwrap().slowest;
-                    if begun.elapsed() > slowest.0 {
-                        *slowest = (begun.elapsed(), format!("{command}, until {}", jiff::Timestamp::now()));
+                    if started.elapsed() > slowest.0 {
+                        *slowest =
+                            (started.elapsed(), format!("{command}, until {}", jiff::Timestamp::now()));
                     }
                     return response;
                 }
             };
-            assert!(begun.elapsed() < PATIENCE, "{command}: {cause}");
+            assert!(started.elapsed() < WAIT_TIMEOUT, "{command}: {cause}");
             *self.shared.outcome.lock().unwrap().retries.entry(cause.clone()).or_default() += 1;
             attempts.push(cause);
             tokio::time::sleep(retry_after.map_or(THINK_TIME, Duration::from_secs)).await;

@@ -16,11 +16,11 @@ pub(crate) struct Deployment {
 impl Deployment {
     /// Topics, keys and a database that nobody else uses, on the stack's servers.
     pub(crate) async fn new() -> Self {
-        Self::on(&ADDRESS_VARIABLES.map(stack_env)).await
+        Self::on_servers(&ADDRESS_VARIABLES.map(stack_env)).await
     }
 
     /// The same on the servers of a stack of one's own.
-    pub(crate) async fn on([brokers, redis, postgres]: &[String; 3]) -> Self {
+    pub(crate) async fn on_servers([brokers, redis, postgres]: &[String; 3]) -> Self {
         let unique = Uuid::new_v4().simple().to_string();
         let database = create_database(postgres, &format!("journey_{unique}")).await;
         let topic = format!("journey-log-{unique}");
@@ -43,46 +43,49 @@ impl Deployment {
 
     /// Adds a key for signing receipts and door codes.
     pub(crate) fn with_receipt_key(mut self) -> Self {
-        self.tell(&[("USHER_RECEIPT__KEYS", format!(r#"[{{id = "r", secret = "{}A"}}]"#, "r".repeat(42)))]);
+        self.configure(&[(
+            "USHER_RECEIPT__KEYS",
+            format!(r#"[{{id = "r", secret = "{}A"}}]"#, "r".repeat(42)),
+        )]);
         self
     }
 
     pub(crate) fn partitions(&self) -> u32 {
-        self.told("USHER_LOG__PARTITIONS").parse().unwrap()
+        self.setting("USHER_LOG__PARTITIONS").parse().unwrap()
     }
 
     /// Tells the processes this too, or instead.
-    pub(crate) fn tell(&mut self, settings: &[(&str, String)]) {
+    pub(crate) fn configure(&mut self, settings: &[(&str, String)]) {
         for (name, value) in settings {
-            self.environment.retain(|(known, _)| known != name);
+            self.environment.retain(|(key, _)| key != name);
             self.environment.push(((*name).to_owned(), value.clone()));
         }
     }
 
     /// What the processes are told under `name`.
-    pub(crate) fn told(&self, name: &str) -> &str {
-        let told = self.environment.iter().find(|(known, _)| known == name);
-        &told.unwrap_or_else(|| panic!("{name} is not told")).1
+    pub(crate) fn setting(&self, name: &str) -> &str {
+        let entry = self.environment.iter().find(|(key, _)| key == name);
+        &entry.unwrap_or_else(|| panic!("{name} is not told")).1
     }
 
     /// Has the processes take a way that can fall silent to the server whose
     /// address they are told under `name`.
-    pub(crate) fn detour(&mut self, name: &str) -> TcpProxy {
-        let told = self.environment.iter_mut().find(|(known, _)| known == name);
-        let (_, url) = told.unwrap_or_else(|| panic!("{name} is not told"));
+    pub(crate) fn route_through_proxy(&mut self, name: &str) -> TcpProxy {
+        let entry = self.environment.iter_mut().find(|(key, _)| key == name);
+        let (_, url) = entry.unwrap_or_else(|| panic!("{name} is not told"));
         let begin = url.find(['@']).or_else(|| Some(url.find("//")? + 1)).expect("it is an address") + 1;
         let end = url[begin..].find('/').map_or(url.len(), |length| begin + length);
-        let way = TcpProxy::to(&url[begin..end]);
-        url.replace_range(begin..end, &way.address);
-        way
+        let proxy = TcpProxy::to(&url[begin..end]);
+        url.replace_range(begin..end, &proxy.address);
+        proxy
     }
 }
 
 /// An expensive fixture that concurrent tests share. The first test that needs it creates it, and
 /// it is dropped with the last handle.
-pub(crate) struct Shared<T>(Mutex<Weak<OnceLock<T>>>);
+pub(crate) struct SharedFixture<T>(Mutex<Weak<OnceLock<T>>>);
 
-impl<T> Shared<T> {
+impl<T> SharedFixture<T> {
     pub(crate) const fn new() -> Self {
         Self(Mutex::new(Weak::new()))
     }

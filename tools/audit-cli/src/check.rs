@@ -8,28 +8,28 @@ use std::time::{Duration, Instant};
 use clap::Args;
 use serde::Serialize;
 use usher_audit::evidence::Evidence;
+use usher_audit::formatting::{count_with_noun, format_count};
 use usher_audit::history::History;
-use usher_audit::judge::Judge;
-use usher_audit::referee::{DoubleBooking, Duplicate, Rule, Totals};
-use usher_audit::words::{count, some};
+use usher_audit::rule_checker::{AuditTotals, DoubleBooking, DuplicateShowings, Rule};
+use usher_audit::validation::LogValidator;
 use usher_config::Config;
 use usher_events::ids::OpeningId;
 use usher_http::as_of::AsOf;
 use usher_text::terminal;
 
-use super::reading::{self, Read};
-use super::screens::{Compared, Screens};
-use super::{BROKEN, Failure, Source, evidence};
+use super::reading::{self, ReadResult};
+use super::views::{ViewComparison, ViewSnapshot};
+use super::{AuditError, EXIT_VIOLATION, LogOptions, evidence};
 
 /// So much of what broke is told for each rule.
-const EXAMPLES: usize = 5;
+const MAX_EXAMPLES: usize = 5;
 /// How long the log may take to have what is shown.
-const CATCHES_UP_WITHIN: Duration = Duration::from_secs(10);
+const LOG_CATCH_UP_TIMEOUT: Duration = Duration::from_secs(10);
 
 #[derive(Debug, Args)]
 pub struct Options {
     #[command(flatten)]
-    source: Source,
+    source: LogOptions,
     /// Check only this opening.
     #[arg(long, value_name = "ID")]
     opening: Option<OpeningId>,
@@ -46,7 +46,7 @@ pub struct Options {
 
 /// What was found.
 #[derive(Debug, Serialize)]
-struct Findings {
+struct CheckFindings {
     held: bool,
     log: String,
     as_of: String,
@@ -55,128 +55,135 @@ struct Findings {
     void: u64,
     /// Records that belong to the checked openings.
     events: u64,
-    totals: Totals,
-    rules: Vec<Finding>,
+    totals: AuditTotals,
+    rules: Vec<RuleFinding>,
     /// Showings that share an external id. Only a double booking fails the check.
-    duplicates: Vec<Duplicate>,
+    duplicates: Vec<DuplicateShowings>,
     /// What people are shown, if that was asked for.
     #[serde(skip_serializing_if = "Option::is_none")]
-    screens: Option<Compared>,
+    screens: Option<ViewComparison>,
     #[serde(flatten)]
-    compared: evidence::Compared,
+    compared: evidence::EvidenceResults,
     evidence: Evidence,
     /// Admissions that stopped early, as only releases before 0.4.0 may.
     short_admissions: u64,
 }
 
 #[derive(Debug, Serialize)]
-struct Finding {
+struct RuleFinding {
     rule: Rule,
     says: &'static str,
     broken: u64,
     examples: Vec<String>,
 }
 
-fn findings(judge: &Judge) -> Vec<Finding> {
+fn rule_findings(validator: &LogValidator) -> Vec<RuleFinding> {
     let mut examples: BTreeMap<Rule, Vec<String>> = BTreeMap::new();
-    for violation in judge.referee.violations() {
+    for violation in validator.referee.violations() {
         let examples = examples.entry(violation.broken.rule()).or_default();
-        if examples.len() < EXAMPLES {
+        if examples.len() < MAX_EXAMPLES {
             examples.push(violation.to_string());
         }
     }
-    let finding = |rule: Rule| Finding {
+    let finding = |rule: Rule| RuleFinding {
         rule,
-        says: rule.says(),
-        broken: judge.referee.broken_of(rule),
+        says: rule.description(),
+        broken: validator.referee.violations_of_rule(rule),
         examples: examples.remove(&rule).unwrap_or_default(),
     };
     Rule::ALL.into_iter().map(finding).collect()
 }
 
-pub(super) async fn run(config: &Config, options: Options) -> Result<ExitCode, Failure> {
+pub(super) async fn run(config: &Config, options: Options) -> Result<ExitCode, AuditError> {
     let (source, only) = (&options.source, options.opening.as_ref());
     let (read, screens, compared) = if let (Some(url), Some(opening)) = (&options.views, only) {
         let (read, screens) = compared(config, source, url, opening).await?;
-        (read, screens, evidence::Compared::default())
+        (read, screens, evidence::EvidenceResults::default())
     } else {
         let (read, compared) = evidence::read(config, source, only, &options.evidence, |_| {}).await?;
         (read, None, compared)
     };
-    let openings = read.judge.openings().count();
+    let openings = read.validator.openings().count();
     if let Some(opening) =
-        options.opening.as_ref().filter(|_| openings == 0 && read.judge.referee.broken() == 0)
+        options.opening.as_ref().filter(|_| openings == 0 && read.validator.referee.violation_count() == 0)
     {
-        return Err(reading::no_records(&read.place, opening));
+        return Err(reading::no_records(&read.location, opening));
     }
     if let Some(as_of) = source.as_of.as_ref().filter(|_| openings == 0) {
-        return Err(Failure::Asked(format!("{} has no opening before --as-of {as_of}", read.place)));
+        return Err(AuditError::Asked(format!("{} has no opening before --as-of {as_of}", read.location)));
     }
-    let duplicates = read.judge.referee.duplicates();
-    let found = Findings {
-        held: read.judge.referee.broken() == 0
+    let duplicates = read.validator.referee.duplicates();
+    let found = CheckFindings {
+        held: read.validator.referee.violation_count() == 0
             && duplicates.iter().all(|duplicate| duplicate.double_bookings.is_empty())
             && screens.as_ref().is_none_or(|screens| screens.differences.is_empty())
             && compared.differences().next().is_none(),
-        log: read.place.clone(),
+        log: read.location.clone(),
         as_of: as_of(&read),
         openings,
-        records: read.judge.records,
-        void: read.judge.void,
-        events: read.judge.heads().map(|head| head.seq).sum(),
-        totals: read.judge.referee.totals(),
-        rules: findings(&read.judge),
+        records: read.validator.records,
+        void: read.validator.void,
+        events: read.validator.heads().map(|head| head.seq).sum(),
+        totals: read.validator.referee.totals(),
+        rules: rule_findings(&read.validator),
         duplicates,
         screens,
         compared,
-        evidence: read.judge.evidence.clone(),
-        short_admissions: read.judge.referee.short_admissions(),
+        evidence: read.validator.evidence.clone(),
+        short_admissions: read.validator.referee.short_admissions(),
     };
     if !super::write_json(&found, options.json.as_deref())? {
-        terminal::say(&text(&found, read.is_cut));
+        terminal::print(&findings_text(&found, read.is_truncated));
     }
-    Ok(if found.held { ExitCode::SUCCESS } else { BROKEN.into() })
+    Ok(if found.held { ExitCode::SUCCESS } else { EXIT_VIOLATION.into() })
 }
 
 /// Reads the log, and what is shown of it; then what the log got meanwhile.
 async fn compared(
     config: &Config,
-    source: &Source,
+    source: &LogOptions,
     url: &str,
     opening: &OpeningId,
-) -> Result<(Read, Option<Compared>), Failure> {
-    let mut opened = reading::Opened::new(config, source, Some(opening))?;
+) -> Result<(ReadResult, Option<ViewComparison>), AuditError> {
+    let mut opened = reading::LogReader::new(config, source, Some(opening))?;
     let mut history = History::default();
-    while opened.more(None, &mut |seen| reading::note(&mut history, seen)).await? {}
-    let screens = Screens::ask(url, opening.as_str(), &history).await?;
-    let until = Instant::now() + CATCHES_UP_WITHIN;
-    while !opened.has(history.partition, screens.newest(history.partition)) {
-        if !opened.more(None, &mut |seen| reading::note(&mut history, seen)).await? {
+    while opened.validate_next_batch(None, &mut |seen| reading::apply_to_history(&mut history, seen)).await? {
+    }
+    let screens = ViewSnapshot::fetch(url, opening.as_str(), &history).await?;
+    let until = Instant::now() + LOG_CATCH_UP_TIMEOUT;
+    while !opened.has_reached(history.partition, screens.newest_position(history.partition)) {
+        if !opened
+            .validate_next_batch(None, &mut |seen| reading::apply_to_history(&mut history, seen))
+            .await?
+        {
             if Instant::now() > until {
-                return Err(Failure::Asked(format!(
+                return Err(AuditError::Asked(format!(
                     "{url} shows data that is not in this log: check that it is the right log"
                 )));
             }
             tokio::time::sleep(Duration::from_millis(50)).await;
         }
     }
-    Ok((opened.ended()?, Some(screens.compare(&history))))
+    Ok((opened.finish()?, Some(screens.compare(&history))))
 }
 
-fn as_of(read: &Read) -> String {
+fn as_of(read: &ReadResult) -> String {
     let written = read.positions.iter().filter(|(_, position)| *position > 0);
     AsOf::several(written.copied().collect()).to_string()
 }
 
-fn duplicate(Duplicate { external_id, showings, double_bookings }: &Duplicate) -> String {
+fn duplicate_text(
+    DuplicateShowings { external_id, showings, double_bookings }: &DuplicateShowings,
+) -> String {
     let showings: Vec<String> = showings.iter().map(ToString::to_string).collect();
     let shared = format!("showings share the external id `{external_id}`: {}", showings.join(", "));
     if double_bookings.is_empty() {
         return format!("  WARNING {shared}; each of them can sell the same seat\n");
     }
-    let seats = some(double_bookings.len(), "seat was", "seats were");
+    let seats = count_with_noun(double_bookings.len(), "seat was", "seats were");
     let mut text = format!("  BROKEN  {shared}; {seats} booked twice\n");
-    for DoubleBooking { seat, since, showings: [first, second] } in double_bookings.iter().take(EXAMPLES) {
+    for DoubleBooking { seat, since, showings: [first, second] } in double_bookings.iter().take(MAX_EXAMPLES)
+    {
         text +=
             &format!("            seat {seat} was booked in {second} at {since}, while booked in {first}\n");
     }
@@ -184,24 +191,24 @@ fn duplicate(Duplicate { external_id, showings, double_bookings }: &Duplicate) -
 }
 
 /// One check's line, with the first few of its failures.
-fn line(says: &str, failures: u64, examples: &[String]) -> String {
+fn result_line(says: &str, failures: u64, examples: &[String]) -> String {
     let mut text = match failures {
         0 => format!("  held    {says}\n"),
-        times => format!("  BROKEN  {says} ({})\n", some(times, "violation", "violations")),
+        times => format!("  BROKEN  {says} ({})\n", count_with_noun(times, "violation", "violations")),
     };
-    text.extend(examples.iter().take(EXAMPLES).map(|example| format!("            {example}\n")));
+    text.extend(examples.iter().take(MAX_EXAMPLES).map(|example| format!("            {example}\n")));
     text
 }
 
-fn comparison(says: &str, differences: &[String]) -> String {
-    line(says, differences.len() as u64, differences)
+fn comparison_line(says: &str, differences: &[String]) -> String {
+    result_line(says, differences.len() as u64, differences)
 }
 
-fn list(names: &BTreeSet<String>) -> String {
+fn join_names(names: &BTreeSet<String>) -> String {
     Vec::from_iter(names.iter().map(String::as_str)).join(", ")
 }
 
-fn evidence_text(found: &Findings) -> String {
+fn evidence_text(found: &CheckFindings) -> String {
     let mut text = String::new();
     for position in &found.evidence.excluded {
         text += &format!(
@@ -209,38 +216,38 @@ fn evidence_text(found: &Findings) -> String {
         );
     }
     if found.evidence.legacy_records > 0 {
-        let events = some(found.evidence.legacy_records, "event", "events");
+        let events = count_with_noun(found.evidence.legacy_records, "event", "events");
         text +=
             &format!("  note    {events} came from usher 0.2 or older, so only that release's rules apply\n");
     }
     if found.short_admissions > 0 {
-        let admissions = some(found.short_admissions, "admission", "admissions");
+        let admissions = count_with_noun(found.short_admissions, "admission", "admissions");
         text += &format!(
             "  note    {admissions} of usher 0.3 or older left slots free while visitors waited, as was allowed then\n"
         );
     }
     if let Some(published) = &found.compared.published {
-        let checkpoints = some(published.checkpoints, "checkpoint", "checkpoints");
+        let checkpoints = count_with_noun(published.checkpoints, "checkpoint", "checkpoints");
         let mut says = format!("the published heads are signed: {checkpoints}");
         if !published.origins.is_empty() {
-            says += &format!(" of the log `{}`", list(&published.origins));
+            says += &format!(" of the log `{}`", join_names(&published.origins));
         }
         if !published.witnesses.is_empty() {
-            says += &format!(", cosigned by {}", list(&published.witnesses));
+            says += &format!(", cosigned by {}", join_names(&published.witnesses));
         }
-        text += &comparison(&says, &published.differences);
+        text += &comparison_line(&says, &published.differences);
         if !published.unverified.is_empty() {
-            let names = list(&published.unverified);
+            let names = join_names(&published.unverified);
             text += &format!("  note    cosignatures of {names} were not verified: pass --witness-key\n");
         } else if published.witnesses.is_empty() {
             text += "  note    no witness cosigned: only copies that others saved show that nothing was signed anew\n";
         }
     }
     if let Some(checked) = &found.compared.receipts {
-        let says = format!("the log matches the receipts: {} checked", count(checked.receipts));
-        text += &comparison(&says, &checked.differences);
+        let says = format!("the log matches the receipts: {} checked", format_count(checked.receipts));
+        text += &comparison_line(&says, &checked.differences);
         if checked.skipped > 0 {
-            let skipped = some(checked.skipped, "receipt is", "receipts are");
+            let skipped = count_with_noun(checked.skipped, "receipt is", "receipts are");
             text += &format!("  note    {skipped} of another opening or after --as-of\n");
         }
     }
@@ -249,42 +256,46 @@ fn evidence_text(found: &Findings) -> String {
             .to_owned(),
         records => format!(
             "  note    the evidence covers {} of {}; later ones could have been changed or removed\n",
-            count(records),
-            some(found.events, "event", "events")
+            format_count(records),
+            count_with_noun(found.events, "event", "events")
         ),
     }
 }
 
-fn text(found: &Findings, is_cut: bool) -> String {
+fn findings_text(found: &CheckFindings, is_truncated: bool) -> String {
     let mut text = if found.held { "Every rule held\n" } else { "A RULE WAS BROKEN\n" }.to_owned();
-    text.extend(found.rules.iter().map(|finding| line(finding.says, finding.broken, &finding.examples)));
-    text.extend(found.duplicates.iter().map(duplicate));
+    text.extend(
+        found.rules.iter().map(|finding| result_line(finding.says, finding.broken, &finding.examples)),
+    );
+    text.extend(found.duplicates.iter().map(duplicate_text));
     if let Some(screens) = &found.screens {
-        let (seats, tickets) =
-            (some(screens.seats, "seat", "seats"), some(screens.tickets, "ticket", "tickets"));
+        let (seats, tickets) = (
+            count_with_noun(screens.seats, "seat", "seats"),
+            count_with_noun(screens.tickets, "ticket", "tickets"),
+        );
         let says = format!("the screens show what the log says ({seats}, {tickets}, and the queue)");
-        text += &comparison(&says, &screens.differences);
+        text += &comparison_line(&says, &screens.differences);
     }
     text += &evidence_text(found);
-    let Totals { joined, admitted, entered, held, bookings, refunds, .. } = found.totals;
+    let AuditTotals { joined, admitted, entered, held, bookings, refunds, .. } = found.totals;
     text += &format!(
         "  {} ({} void) of {} in {}\n",
-        some(found.records, "record", "records"),
-        count(found.void),
-        some(found.openings, "opening", "openings"),
+        count_with_noun(found.records, "record", "records"),
+        format_count(found.void),
+        count_with_noun(found.openings, "opening", "openings"),
         found.log
     );
     text += &format!(
         "  {} joined, {} admitted, {} entered; {} held, {}, {} without a booking\n",
-        count(joined),
-        count(admitted),
-        count(entered),
-        some(held, "seat", "seats"),
-        some(bookings, "booking", "bookings"),
-        some(refunds, "payment", "payments")
+        format_count(joined),
+        format_count(admitted),
+        format_count(entered),
+        count_with_noun(held, "seat", "seats"),
+        count_with_noun(bookings, "booking", "bookings"),
+        count_with_noun(refunds, "payment", "payments")
     );
     text += &format!("  checked as of {}\n", found.as_of);
-    if is_cut {
+    if is_truncated {
         text += "  the file ends within a record: it was truncated, or is being written\n";
     }
     text

@@ -23,49 +23,49 @@ use hyper::{Method, Request, StatusCode};
 use secrecy::{ExposeSecret, SecretString};
 use signed_note::{Note, NoteError, StandardSigner, StandardVerifier, Verifier, VerifierList};
 use tlog_tiles::{Checkpoint, Hash, HashReader, prove_tree, stored_hashes, tree_hash};
-use usher_audit::published_heads::Head;
+use usher_audit::published_heads::ChainHead;
 use usher_events::ids::OpeningId;
 use usher_reach::fetch::Fetcher;
 
 use crate::witness_key::WitnessKey;
 
 /// All heads that were published, one a line: the leaves of the tree.
-const HEADS: &str = "heads.jsonl";
+const HEADS_FILE: &str = "heads.jsonl";
 /// The newest checkpoint.
-const CHECKPOINT: &str = "checkpoint";
+const CHECKPOINT_FILE: &str = "checkpoint";
 /// What checks its signature, and those of earlier ones: a key a line.
-const KEYS: &str = "keys";
+const KEYS_FILE: &str = "keys";
 
 /// How long a witness may take.
-const ANSWERS_WITHIN: Duration = Duration::from_secs(10);
+const WITNESS_TIMEOUT: Duration = Duration::from_secs(10);
 /// The most of its answer that is read.
-const ANSWER_BYTES: usize = 64 * 1024;
+const MAX_WITNESS_RESPONSE_BYTES: usize = 64 * 1024;
 
 /// Why checkpoints cannot be published or read.
 #[derive(Debug, thiserror::Error)]
-pub(super) enum Fault {
+pub(super) enum CheckpointError {
     #[error("{0}: {1}")]
     File(PathBuf, std::io::Error),
     #[error("{0}, line {1}: not a published head: {2}")]
-    NoHead(PathBuf, usize, serde_json::Error),
+    InvalidHead(PathBuf, usize, serde_json::Error),
     #[error("{0}: {1}")]
     Checkpoint(PathBuf, String),
     #[error("{0} has no checkpoint: pass the directory that `usher audit watch --publish` writes")]
     NoCheckpoint(PathBuf),
     #[error("a checkpoint cannot be signed: {0}")]
-    Unsigned(String),
+    Signing(String),
     #[error("the witness at {0}: {1}")]
     Witness(String, String),
 }
 
 /// The hashes of a tree, which it never changes.
 #[derive(Debug, Default)]
-struct Tree {
+struct MerkleTree {
     leaves: u64,
     hashes: Vec<Hash>,
 }
 
-impl HashReader for Tree {
+impl HashReader for MerkleTree {
     fn read_hashes(&self, indexes: &[u64]) -> Result<Vec<Hash>, tlog_tiles::Error> {
         let hash = |at: &u64| self.hashes.get(usize::try_from(*at).ok()?).copied();
         let missing = || tlog_tiles::Error::InvalidInput("the tree has no such hash".into());
@@ -73,7 +73,7 @@ impl HashReader for Tree {
     }
 }
 
-impl Tree {
+impl MerkleTree {
     fn add(&mut self, leaf: &str) -> Result<(), tlog_tiles::Error> {
         let hashes = stored_hashes(self.leaves, leaf.as_bytes(), self)?;
         self.hashes.extend(hashes);
@@ -84,7 +84,7 @@ impl Tree {
 
 /// A checkpoint that the log's key signed, and that matches the published heads.
 #[derive(Debug)]
-pub(super) struct Signed {
+pub(super) struct VerifiedCheckpoint {
     /// The log's name.
     pub(super) origin: String,
     /// How many heads it covers.
@@ -97,34 +97,43 @@ pub(super) struct Signed {
 
 /// What was published in a folder.
 #[derive(Debug, Default)]
-pub(super) struct Published {
-    pub(super) heads: Vec<Head>,
-    tree: Tree,
+pub(super) struct PublishedTree {
+    pub(super) heads: Vec<ChainHead>,
+    tree: MerkleTree,
     /// How much of the file with heads is whole.
-    length: u64,
+    complete_bytes: u64,
 }
 
-impl Published {
+impl PublishedTree {
     /// All that is in `folder`, whose checkpoint must be of these heads.
-    pub(super) fn read(folder: &Path) -> Result<Self, Fault> {
-        let (file, mut published) = (folder.join(HEADS), Self::default());
+    pub(super) fn read(folder: &Path) -> Result<Self, CheckpointError> {
+        let (file, mut published) = (folder.join(HEADS_FILE), Self::default());
         let text = match fs::read_to_string(&file) {
             Err(error) if error.kind() == ErrorKind::NotFound => return Ok(published),
-            text => text.map_err(|error| Fault::File(file.clone(), error))?,
+            text => text.map_err(|error| CheckpointError::File(file.clone(), error))?,
         };
         // Who was killed while it wrote a line had signed none of it.
         for (at, line) in (1..).zip(text.split_inclusive('\n').filter(|line| line.ends_with('\n'))) {
             let leaf = line.trim_end();
-            let head = serde_json::from_str(leaf).map_err(|error| Fault::NoHead(file.clone(), at, error))?;
+            let head = serde_json::from_str(leaf)
+                .map_err(|error| CheckpointError::InvalidHead(file.clone(), at, error))?;
             published.heads.push(head);
-            published.tree.add(leaf).map_err(|error| Fault::Checkpoint(file.clone(), error.to_string()))?;
-            published.length += line.len() as u64;
+            published
+                .tree
+                .add(leaf)
+                .map_err(|error| CheckpointError::Checkpoint(file.clone(), error.to_string()))?;
+            published.complete_bytes += line.len() as u64;
         }
         Ok(published)
     }
 
-    fn verify(&self, file: &Path, keys: &str, witnesses: &[WitnessKey]) -> Result<Signed, Fault> {
-        let text = fs::read(file).map_err(|error| Fault::File(file.to_owned(), error))?;
+    fn verify(
+        &self,
+        file: &Path,
+        keys: &str,
+        witnesses: &[WitnessKey],
+    ) -> Result<VerifiedCheckpoint, CheckpointError> {
+        let text = fs::read(file).map_err(|error| CheckpointError::File(file.to_owned(), error))?;
         self.verify_note(file, &text, keys, witnesses)
     }
 
@@ -136,72 +145,72 @@ impl Published {
         text: &[u8],
         keys: &str,
         witnesses: &[WitnessKey],
-    ) -> Result<Signed, Fault> {
-        let wrong = |why: &str| Fault::Checkpoint(file.to_owned(), why.to_owned());
-        let note = Note::from_bytes(text).map_err(|_| wrong("not a checkpoint"))?;
+    ) -> Result<VerifiedCheckpoint, CheckpointError> {
+        let invalid = |why: &str| CheckpointError::Checkpoint(file.to_owned(), why.to_owned());
+        let note = Note::from_bytes(text).map_err(|_| invalid("not a checkpoint"))?;
         let mut known: Vec<Box<dyn Verifier>> = Vec::new();
         for key in keys.lines().filter(|line| !line.trim().is_empty()) {
             let verifier = StandardVerifier::new(key.trim());
-            known.push(Box::new(verifier.map_err(|_| wrong("a key published with it is invalid"))?));
+            known.push(Box::new(verifier.map_err(|_| invalid("a key published with it is invalid"))?));
         }
         let signed = note.verify(&VerifierList::new(known));
         let (_, mut others) = signed
-            .map_err(|error| wrong(&format!("none of the keys published with it signed it: {error}")))?;
+            .map_err(|error| invalid(&format!("none of the keys published with it signed it: {error}")))?;
         let mut cosigned = Vec::new();
         for witness in witnesses {
             match note.verify(&VerifierList::new(vec![Box::new(witness.clone())])) {
                 Ok(_) => cosigned.push(witness.name().to_owned()),
                 Err(NoteError::UnverifiedNote) => {}
-                Err(_) => return Err(wrong(&format!("the cosignature of {} is invalid", witness.name()))),
+                Err(_) => return Err(invalid(&format!("the cosignature of {} is invalid", witness.name()))),
             }
             others.retain(|other| (other.name(), other.id()) != (witness.name(), witness.key_id()));
         }
-        let told = Checkpoint::from_bytes(note.text()).map_err(|_| wrong("not a checkpoint"))?;
-        if told.size() > self.tree.leaves {
-            return Err(wrong("it covers more heads than are published"));
+        let checkpoint = Checkpoint::from_bytes(note.text()).map_err(|_| invalid("not a checkpoint"))?;
+        if checkpoint.size() > self.tree.leaves {
+            return Err(invalid("it covers more heads than are published"));
         }
-        let root = tree_hash(told.size(), &self.tree).map_err(|error| wrong(&error.to_string()))?;
-        if root != *told.hash() {
-            return Err(wrong("the published heads are not those that were signed"));
+        let root = tree_hash(checkpoint.size(), &self.tree).map_err(|error| invalid(&error.to_string()))?;
+        if root != *checkpoint.hash() {
+            return Err(invalid("the published heads are not those that were signed"));
         }
-        Ok(Signed {
-            origin: told.origin().to_owned(),
-            size: usize::try_from(told.size()).unwrap_or(usize::MAX),
+        Ok(VerifiedCheckpoint {
+            origin: checkpoint.origin().to_owned(),
+            size: usize::try_from(checkpoint.size()).unwrap_or(usize::MAX),
             witnesses: cosigned,
             unverified: others.iter().map(|other| other.name().to_owned()).collect(),
         })
     }
 
     /// The checkpoint in `folder` and every other one that somebody kept beside it.
-    pub(super) fn checkpoints(folder: &Path) -> Result<Vec<PathBuf>, Fault> {
-        let failed = |error| Fault::File(folder.to_owned(), error);
+    pub(super) fn checkpoint_files(folder: &Path) -> Result<Vec<PathBuf>, CheckpointError> {
+        let failed = |error| CheckpointError::File(folder.to_owned(), error);
         let mut found = Vec::new();
         for entry in fs::read_dir(folder).map_err(failed)? {
             let path = entry.map_err(failed)?.path();
             let name = path.file_name().and_then(|name| name.to_str()).unwrap_or_default();
-            if name.starts_with(CHECKPOINT) {
+            if name.starts_with(CHECKPOINT_FILE) {
                 found.push(path);
             }
         }
         found.sort();
-        if found.is_empty() { Err(Fault::NoCheckpoint(folder.to_owned())) } else { Ok(found) }
+        if found.is_empty() { Err(CheckpointError::NoCheckpoint(folder.to_owned())) } else { Ok(found) }
     }
 
     /// The keys that stand beside the checkpoints.
-    pub(super) fn keys(folder: &Path) -> Result<String, Fault> {
-        let file = folder.join(KEYS);
-        fs::read_to_string(&file).map_err(|error| Fault::File(file, error))
+    pub(super) fn read_keys(folder: &Path) -> Result<String, CheckpointError> {
+        let file = folder.join(KEYS_FILE);
+        fs::read_to_string(&file).map_err(|error| CheckpointError::File(file, error))
     }
 }
 
 /// Publishes checkpoints of the log that is judged.
-pub(super) struct Publisher {
+pub(super) struct CheckpointPublisher {
     folder: PathBuf,
     origin: String,
     signer: StandardSigner,
-    published: Published,
+    published: PublishedTree,
     /// The record of each opening that was published last.
-    newest: BTreeMap<OpeningId, u64>,
+    last_published_seq: BTreeMap<OpeningId, u64>,
     witness: Option<Witness>,
     /// Whether the witness has yet to sign the last checkpoint.
     is_unwitnessed: bool,
@@ -212,134 +221,150 @@ struct Witness {
     url: String,
     fetcher: Fetcher,
     /// How many heads it knows.
-    knows: u64,
+    known_size: u64,
 }
 
-impl Publisher {
+impl CheckpointPublisher {
     /// Goes on in `folder`, where others can read. `name` says whose log it is.
     pub(super) fn new(
         folder: PathBuf,
         name: &str,
         key: &SecretString,
         witness: Option<String>,
-    ) -> Result<Self, Fault> {
-        let unsigned = |why: &str| Fault::Unsigned(why.to_owned());
+    ) -> Result<Self, CheckpointError> {
+        let signing_error = |why: &str| CheckpointError::Signing(why.to_owned());
         let seed = URL_SAFE_NO_PAD.decode(key.expose_secret()).ok();
-        let seed: [u8; 32] = seed.and_then(|seed| seed.try_into().ok()).ok_or_else(|| unsigned("no key"))?;
+        let seed: [u8; 32] =
+            seed.and_then(|seed| seed.try_into().ok()).ok_or_else(|| signing_error("no key"))?;
         let public = VerifyingKey::from(&SigningKey::from_bytes(&seed));
         let verifier = signed_note::new_ed25519_verifier_key(name, &public);
         let id = verifier.split('+').nth(1).unwrap_or_default();
         let secret = STANDARD.encode([&[1], &seed[..]].concat());
         let signer = StandardSigner::new(&format!("PRIVATE+KEY+{name}+{id}+{secret}"));
         let signer = signer.map_err(|_| {
-            unsigned("`pass.issuer` names the log in it, and must have neither spaces nor `+`")
+            signing_error("`pass.issuer` names the log in it, and must have neither spaces nor `+`")
         })?;
-        let failed = |error| Fault::File(folder.clone(), error);
+        let failed = |error| CheckpointError::File(folder.clone(), error);
         fs::create_dir_all(&folder).map_err(failed)?;
-        let published = Published::read(&folder)?;
-        let mut keys = if folder.join(KEYS).exists() { Published::keys(&folder)? } else { String::new() };
-        if folder.join(CHECKPOINT).exists() {
-            published.verify(&folder.join(CHECKPOINT), &keys, &[])?;
+        let published = PublishedTree::read(&folder)?;
+        let mut keys =
+            if folder.join(KEYS_FILE).exists() { PublishedTree::read_keys(&folder)? } else { String::new() };
+        if folder.join(CHECKPOINT_FILE).exists() {
+            published.verify(&folder.join(CHECKPOINT_FILE), &keys, &[])?;
         }
         if !keys.lines().any(|key| key == verifier) {
             keys += &format!("{verifier}\n");
-            fs::write(folder.join(KEYS), keys).map_err(failed)?;
+            fs::write(folder.join(KEYS_FILE), keys).map_err(failed)?;
         }
         let mut newest = BTreeMap::new();
         for head in &published.heads {
             newest.insert(head.opening.clone(), head.seq);
         }
-        let witness = witness.map(|url| Ok(Witness { url, fetcher: Fetcher::new()?, knows: 0 })).transpose();
-        let witness = witness.map_err(|error: rustls::Error| unsigned(&error.to_string()))?;
+        let witness =
+            witness.map(|url| Ok(Witness { url, fetcher: Fetcher::new()?, known_size: 0 })).transpose();
+        let witness = witness.map_err(|error: rustls::Error| signing_error(&error.to_string()))?;
         // The witness may be new, or may have been down at the last checkpoint.
         let is_unwitnessed = witness.is_some() && !newest.is_empty();
-        Ok(Self { folder, origin: name.to_owned(), signer, published, newest, witness, is_unwitnessed })
+        Ok(Self {
+            folder,
+            origin: name.to_owned(),
+            signer,
+            published,
+            last_published_seq: newest,
+            witness,
+            is_unwitnessed,
+        })
     }
 
     /// What was published before.
-    pub(super) fn heads(&self) -> impl Iterator<Item = Head> {
+    pub(super) fn heads(&self) -> impl Iterator<Item = ChainHead> {
         self.published.heads.iter().cloned()
     }
 
     /// Publishes where the chains stand that went on; whether any did.
-    pub(super) async fn publish(&mut self, heads: impl Iterator<Item = Head>) -> Result<bool, Fault> {
-        let went_on = |head: &Head| self.newest.get(&head.opening).is_none_or(|seq| *seq < head.seq);
-        let mut new: Vec<Head> = heads.filter(went_on).collect();
+    pub(super) async fn publish(
+        &mut self,
+        heads: impl Iterator<Item = ChainHead>,
+    ) -> Result<bool, CheckpointError> {
+        let has_advanced =
+            |head: &ChainHead| self.last_published_seq.get(&head.opening).is_none_or(|seq| *seq < head.seq);
+        let mut new: Vec<ChainHead> = heads.filter(has_advanced).collect();
         if new.is_empty() && !self.is_unwitnessed {
             return Ok(false);
         }
         new.sort_by(|a, b| a.opening.cmp(&b.opening));
         self.append(new)?;
         self.is_unwitnessed = self.witness.is_some();
-        let note = self.signed()?;
-        self.put(&note)?;
+        let note = self.sign_checkpoint()?;
+        self.write_checkpoint(&note)?;
         let witnessed = match &mut self.witness {
-            Some(witness) => witness.sign(&self.published.tree, note).await?,
+            Some(witness) => witness.cosign(&self.published.tree, note).await?,
             None => return Ok(true),
         };
-        self.put(&witnessed)?;
+        self.write_checkpoint(&witnessed)?;
         self.is_unwitnessed = false;
         Ok(true)
     }
 
-    fn append(&mut self, heads: Vec<Head>) -> Result<(), Fault> {
-        let path = self.folder.join(HEADS);
-        let failed = |error| Fault::File(path.clone(), error);
+    fn append(&mut self, heads: Vec<ChainHead>) -> Result<(), CheckpointError> {
+        let path = self.folder.join(HEADS_FILE);
+        let failed = |error| CheckpointError::File(path.clone(), error);
         let mut lines = String::new();
         for head in &heads {
-            let leaf = serde_json::to_string(head).map_err(|error| Fault::Unsigned(error.to_string()))?;
+            let leaf =
+                serde_json::to_string(head).map_err(|error| CheckpointError::Signing(error.to_string()))?;
             lines += &leaf;
             lines += "\n";
         }
         let mut file =
             OpenOptions::new().create(true).write(true).truncate(false).open(&path).map_err(failed)?;
         // Half a line may be left of the last time.
-        file.set_len(self.published.length).map_err(failed)?;
+        file.set_len(self.published.complete_bytes).map_err(failed)?;
         std::io::Seek::seek(&mut file, std::io::SeekFrom::End(0)).map_err(failed)?;
         file.write_all(lines.as_bytes()).and_then(|()| file.sync_all()).map_err(failed)?;
         for (head, leaf) in heads.into_iter().zip(lines.lines()) {
-            self.published.tree.add(leaf).map_err(|error| Fault::Unsigned(error.to_string()))?;
-            self.newest.insert(head.opening.clone(), head.seq);
+            self.published.tree.add(leaf).map_err(|error| CheckpointError::Signing(error.to_string()))?;
+            self.last_published_seq.insert(head.opening.clone(), head.seq);
             self.published.heads.push(head);
         }
-        self.published.length += lines.len() as u64;
+        self.published.complete_bytes += lines.len() as u64;
         Ok(())
     }
 
-    fn signed(&self) -> Result<Note, Fault> {
+    fn sign_checkpoint(&self) -> Result<Note, CheckpointError> {
         let tree = &self.published.tree;
-        let unsigned = |error: &dyn std::fmt::Display| Fault::Unsigned(error.to_string());
-        let root = tree_hash(tree.leaves, tree).map_err(|error| unsigned(&error))?;
+        let signing_error = |error: &dyn std::fmt::Display| CheckpointError::Signing(error.to_string());
+        let root = tree_hash(tree.leaves, tree).map_err(|error| signing_error(&error))?;
         let checkpoint =
-            Checkpoint::new(&self.origin, tree.leaves, root, "").map_err(|error| unsigned(&error))?;
-        let mut note = Note::new(&checkpoint.to_bytes(), &[]).map_err(|error| unsigned(&error))?;
-        note.add_sigs(&[&self.signer]).map_err(|error| unsigned(&error))?;
+            Checkpoint::new(&self.origin, tree.leaves, root, "").map_err(|error| signing_error(&error))?;
+        let mut note = Note::new(&checkpoint.to_bytes(), &[]).map_err(|error| signing_error(&error))?;
+        note.add_sigs(&[&self.signer]).map_err(|error| signing_error(&error))?;
         Ok(note)
     }
 
     /// Whoever reads it has the last one or this one.
-    fn put(&self, note: &Note) -> Result<(), Fault> {
-        let (new, path) = (self.folder.join(".checkpoint"), self.folder.join(CHECKPOINT));
+    fn write_checkpoint(&self, note: &Note) -> Result<(), CheckpointError> {
+        let (new, path) = (self.folder.join(".checkpoint"), self.folder.join(CHECKPOINT_FILE));
         let write = || {
             let mut file = File::create(&new)?;
             file.write_all(&note.to_bytes())?;
             file.sync_all()?;
             fs::rename(&new, &path)
         };
-        write().map_err(|error| Fault::File(path.clone(), error))
+        write().map_err(|error| CheckpointError::File(path.clone(), error))
     }
 }
 
 impl Witness {
     /// The note with the witness's signature, which it gives if the tree goes on from
     /// what it knows (c2sp.org/tlog-witness).
-    async fn sign(&mut self, tree: &Tree, note: Note) -> Result<Note, Fault> {
-        let failed = |why: String| Fault::Witness(self.url.clone(), why);
+    async fn cosign(&mut self, tree: &MerkleTree, note: Note) -> Result<Note, CheckpointError> {
+        let failed = |why: String| CheckpointError::Witness(self.url.clone(), why);
         for _ in 0..2 {
-            let mut body = format!("old {}\n", self.knows);
-            if self.knows > 0 {
-                let proof =
-                    prove_tree(tree.leaves, self.knows, tree).map_err(|error| failed(error.to_string()))?;
+            let mut body = format!("old {}\n", self.known_size);
+            if self.known_size > 0 {
+                let proof = prove_tree(tree.leaves, self.known_size, tree)
+                    .map_err(|error| failed(error.to_string()))?;
                 proof.iter().for_each(|hash| body += &format!("{hash}\n"));
             }
             let body = [body.as_bytes(), b"\n", &note.to_bytes()].concat();
@@ -347,22 +372,27 @@ impl Witness {
             let request = Request::builder().method(Method::POST).uri(address);
             let request =
                 request.body(Full::new(Bytes::from(body))).map_err(|error| failed(error.to_string()))?;
-            let answer = self.fetcher.ask(request, ANSWER_BYTES, ANSWERS_WITHIN).await;
-            let (status, said) = answer.map_err(|error| failed(error.to_string()))?;
-            let said = String::from_utf8_lossy(&said).into_owned();
+            let response = self.fetcher.send(request, MAX_WITNESS_RESPONSE_BYTES, WITNESS_TIMEOUT).await;
+            let (status, response_text) = response.map_err(|error| failed(error.to_string()))?;
+            let response_text = String::from_utf8_lossy(&response_text).into_owned();
             match status {
                 StatusCode::OK => {
-                    self.knows = tree.leaves;
-                    let signed = [&note.to_bytes()[..], said.as_bytes()].concat();
+                    self.known_size = tree.leaves;
+                    let signed = [&note.to_bytes()[..], response_text.as_bytes()].concat();
                     return Note::from_bytes(&signed)
                         .map_err(|_| failed("its response is not a signature".to_owned()));
                 }
                 // It says how many heads it knows.
-                StatusCode::CONFLICT => match said.trim().parse() {
-                    Ok(knows) if knows <= tree.leaves && knows != self.knows => self.knows = knows,
-                    _ => return Err(failed(format!("it has witnessed a different log: {}", said.trim()))),
+                StatusCode::CONFLICT => match response_text.trim().parse() {
+                    Ok(size) if size <= tree.leaves && size != self.known_size => self.known_size = size,
+                    _ => {
+                        return Err(failed(format!(
+                            "it has witnessed a different log: {}",
+                            response_text.trim()
+                        )));
+                    }
                 },
-                _ => return Err(failed(format!("answered {status}: {}", said.trim()))),
+                _ => return Err(failed(format!("answered {status}: {}", response_text.trim()))),
             }
         }
         Err(failed("it does not report a consistent tree size".to_owned()))

@@ -7,16 +7,16 @@ use clap::Args;
 use serde::Serialize;
 use signed_note::Verifier;
 use usher_audit::evidence::Evidence;
-use usher_audit::judge::Seen;
-use usher_audit::published_heads::Head;
+use usher_audit::published_heads::ChainHead;
+use usher_audit::validation::RecordClass;
 use usher_config::Config;
 use usher_events::ids::OpeningId;
 
-use super::checkpoints::Published;
-use super::reading::{self, Opened, Read};
-use super::receipts::Receipts;
+use super::checkpoints::PublishedTree;
+use super::reading::{self, LogReader, ReadResult};
+use super::receipts::ReceiptChecker;
 use super::witness_key::WitnessKey;
-use super::{Failure, Source};
+use super::{AuditError, LogOptions};
 
 #[derive(Debug, Default, Args)]
 #[group(id = "evidence")]
@@ -42,14 +42,14 @@ pub(super) struct Options {
 }
 
 impl Options {
-    pub(super) fn of_receipts(receipts: PathBuf, keys: Option<PathBuf>) -> Self {
+    pub(super) fn for_receipts(receipts: PathBuf, keys: Option<PathBuf>) -> Self {
         Self { receipts: Some(receipts), keys, is_focused: true, ..Self::default() }
     }
 }
 
 /// The checkpoints in a directory.
 #[derive(Debug, Default, Serialize)]
-pub(super) struct Checkpoints {
+pub(super) struct CheckedCheckpoints {
     pub(super) heads: usize,
     pub(super) checkpoints: usize,
     /// The log's names in them, which witnesses keep apart.
@@ -65,17 +65,17 @@ pub(super) struct Checkpoints {
     signed: usize,
 }
 
-impl Checkpoints {
-    fn read(folder: &Path, witnesses: &[WitnessKey]) -> Result<(Self, Vec<Head>), Failure> {
-        let files = Published::checkpoints(folder).map_err(Failure::asked)?;
-        let keys = Published::keys(folder).map_err(Failure::asked)?;
+impl CheckedCheckpoints {
+    fn read(folder: &Path, witnesses: &[WitnessKey]) -> Result<(Self, Vec<ChainHead>), AuditError> {
+        let files = PublishedTree::checkpoint_files(folder).map_err(AuditError::bad_request)?;
+        let keys = PublishedTree::read_keys(folder).map_err(AuditError::bad_request)?;
         // `watch` writes heads before the checkpoint that covers them, so they are read after it.
         let notes: Vec<_> = files.iter().map(|file| (file, std::fs::read(file))).collect();
-        let published = Published::read(folder).map_err(Failure::asked)?;
+        let published = PublishedTree::read(folder).map_err(AuditError::bad_request)?;
         let mut found = Self { heads: published.heads.len(), checkpoints: files.len(), ..Self::default() };
         let mut signed = Vec::new();
         for (file, note) in notes {
-            let note = note.map_err(|error| Failure::Asked(format!("{}: {error}", file.display())))?;
+            let note = note.map_err(|error| AuditError::Asked(format!("{}: {error}", file.display())))?;
             match published.verify_note(file, &note, &keys, witnesses) {
                 Ok(checkpoint) => signed.push(checkpoint),
                 Err(why) => found.differences.push(why.to_string()),
@@ -110,14 +110,14 @@ pub(super) struct CheckedReceipts {
 
 /// The result for each kind of evidence that was given.
 #[derive(Debug, Default, Serialize)]
-pub(super) struct Compared {
+pub(super) struct EvidenceResults {
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub(super) published: Option<Checkpoints>,
+    pub(super) published: Option<CheckedCheckpoints>,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(super) receipts: Option<CheckedReceipts>,
 }
 
-impl Compared {
+impl EvidenceResults {
     pub(super) fn differences(&self) -> impl Iterator<Item = &String> {
         let checkpoints = self.published.iter().flat_map(|it| &it.differences);
         checkpoints.chain(self.receipts.iter().flat_map(|it| &it.differences))
@@ -127,25 +127,25 @@ impl Compared {
 /// Reads and checks the log, and compares it with the evidence. Evidence that covers none of it is refused.
 pub(super) async fn read(
     config: &Config,
-    source: &Source,
+    source: &LogOptions,
     only: Option<&OpeningId>,
     options: &Options,
-    mut each: impl FnMut(&Seen<'_>),
-) -> Result<(Read, Compared), Failure> {
+    mut each: impl FnMut(&RecordClass<'_>),
+) -> Result<(ReadResult, EvidenceResults), AuditError> {
     let extracted = reading::extract_at(config, source)?.map(|extract| extract.header.opening);
     let only = only.or(extracted.as_ref());
-    let applies = |head: &Head| {
+    let applies = |head: &ChainHead| {
         only.is_none_or(|only| *only == head.opening)
             && source.as_of.as_ref().is_none_or(|as_of| head.position <= as_of.position(head.partition))
     };
     let covers_nothing = |path: &Path| {
         let of = only.map(|opening| format!(" of opening `{opening}`")).unwrap_or_default();
         let before = source.as_of.as_ref().map(|as_of| format!(" before {as_of}")).unwrap_or_default();
-        Failure::Asked(format!("{} covers no record{of}{before}, so it proves nothing", path.display()))
+        AuditError::Asked(format!("{} covers no record{of}{before}, so it proves nothing", path.display()))
     };
-    let (mut heads, mut signed, mut compared) = (Vec::new(), Vec::new(), Compared::default());
+    let (mut heads, mut signed, mut compared) = (Vec::new(), Vec::new(), EvidenceResults::default());
     if let Some(folder) = &options.published {
-        let (checkpoints, published) = Checkpoints::read(folder, &options.witness_key)?;
+        let (checkpoints, published) = CheckedCheckpoints::read(folder, &options.witness_key)?;
         signed.extend(published[..checkpoints.signed].iter().filter(|head| applies(head)).cloned());
         if signed.is_empty() && checkpoints.differences.is_empty() {
             return Err(covers_nothing(folder));
@@ -153,9 +153,9 @@ pub(super) async fn read(
         heads.extend(published.into_iter().filter(applies));
         compared.published = Some(checkpoints);
     }
-    let mut receipts = Receipts::default();
+    let mut receipts = ReceiptChecker::default();
     if let Some(file) = &options.receipts {
-        receipts = Receipts::load(config, source, file, options.keys.as_deref(), applies).await?;
+        receipts = ReceiptChecker::load(config, source, file, options.keys.as_deref(), applies).await?;
         if receipts.heads().next().is_none() {
             return Err(covers_nothing(file));
         }
@@ -169,23 +169,27 @@ pub(super) async fn read(
     }
     // A single opening needs only its partition.
     let only = only.or_else(|| covered.keys().next().filter(|_| options.is_focused && covered.len() == 1));
-    let mut opened = Opened::new(config, source, only)?;
-    heads.into_iter().for_each(|head| opened.told(head));
+    let mut opened = LogReader::new(config, source, only)?;
+    heads.into_iter().for_each(|head| opened.add_published_head(head));
     let mut read = reading::read(opened, source, |seen| {
-        receipts.see(seen);
+        receipts.apply(seen);
         each(seen);
     })
     .await?;
-    read.judge.end();
-    compared.receipts = options.receipts.as_ref().map(|_| receipts.result(&read.judge.referee));
+    read.validator.finish();
+    compared.receipts = options.receipts.as_ref().map(|_| receipts.finish(&read.validator.referee));
     let published = compared.published.as_ref();
-    read.judge.evidence = Evidence {
+    read.validator.evidence = Evidence {
         checkpoints: published.map_or(0, |it| it.checkpoints),
         witnesses: published.iter().flat_map(|it| it.witnesses.iter().cloned()).collect(),
         receipts: compared.receipts.as_ref().map_or(0, |it| it.receipts),
         // Evidence can reach beyond the end of a truncated log.
-        records: read.judge.heads().filter_map(|head| Some(head.seq.min(*covered.get(&head.opening)?))).sum(),
-        ..read.judge.evidence
+        records: read
+            .validator
+            .heads()
+            .filter_map(|head| Some(head.seq.min(*covered.get(&head.opening)?)))
+            .sum(),
+        ..read.validator.evidence
     };
     Ok((read, compared))
 }
@@ -207,13 +211,13 @@ SnIST2P6JQC3MdlUb5YplxuHpEYX/8kLzMiOrZ/6iWM=
 ";
     const WITNESS: &str = "witness.example+99a1cd07+BBYyxJn4p8Bcte1nj3miybePKpLGSyQWqV5JGDjvcO4U";
 
-    fn read(checkpoint: &str, witnesses: &[&str]) -> Checkpoints {
+    fn read(checkpoint: &str, witnesses: &[&str]) -> CheckedCheckpoints {
         let folder = tempfile::tempdir().unwrap();
         for (name, text) in [("heads.jsonl", HEADS), ("keys", KEYS), ("checkpoint", checkpoint)] {
             std::fs::write(folder.path().join(name), text).unwrap();
         }
         let witnesses: Vec<WitnessKey> = witnesses.iter().map(|key| key.parse().unwrap()).collect();
-        Checkpoints::read(folder.path(), &witnesses).unwrap().0
+        CheckedCheckpoints::read(folder.path(), &witnesses).unwrap().0
     }
 
     #[test]

@@ -7,33 +7,33 @@ use std::process::ExitCode;
 use clap::Args;
 use usher_backup::logs;
 use usher_config::Config;
-use usher_events::event::{KeyAction, KeyChange, KeysChanged, Signs};
+use usher_events::event::{KeyAction, KeyChange, KeyPurpose, KeysChanged};
 use usher_text::terminal;
 
-use super::{Failure, Source, reading};
+use super::{AuditError, LogOptions, reading};
 
 #[derive(Debug, Args)]
 pub struct Options {
     #[command(flatten)]
-    source: Source,
+    source: LogOptions,
     /// Also write the changes as JSON; `-` for standard output instead of text.
     #[arg(long, value_name = "FILE")]
     json: Option<PathBuf>,
 }
 
-pub(super) async fn run(config: &Config, Options { source, json }: Options) -> Result<ExitCode, Failure> {
+pub(super) async fn run(config: &Config, Options { source, json }: Options) -> Result<ExitCode, AuditError> {
     if let Some(extract) = reading::extract_at(config, &source)? {
         if super::write_json(&Vec::<KeyChange>::new(), json.as_deref())? {
             return Ok(ExitCode::SUCCESS);
         }
         let mut text = "an extract has no key changes, only the public receipt keys\n".to_owned();
         text.extend(extract.header.receipt_keys().map(|key| format!("  `{}`: {}\n", key.id, key.x)));
-        return Ok(terminal::say(&text));
+        return Ok(terminal::print(&text));
     }
     let position = source.as_of.as_ref().map_or(u64::MAX, |as_of| as_of.position(KeysChanged::PARTITION));
-    let register = logs::logged_keys(config, &reading::place_of(config, &source), position)
+    let register = logs::logged_keys(config, &reading::log_location(config, &source), position)
         .await
-        .map_err(Failure::log)?;
+        .map_err(AuditError::log)?;
     let mut changes: Vec<_> = register.changes().collect();
     // An earlier release drops the name when it rewrites a revocation. The named one sorts last.
     let mut revoked = BTreeSet::new();
@@ -45,19 +45,21 @@ pub(super) async fn run(config: &Config, Options { source, json }: Options) -> R
     if super::write_json(&changes, json.as_deref())? {
         return Ok(ExitCode::SUCCESS);
     }
-    let text: String = changes.iter().map(line).collect();
-    Ok(terminal::say(if text.is_empty() { "the log records no key changes\n" } else { &text }))
+    let text: String = changes.iter().map(format_change).collect();
+    Ok(terminal::print(if text.is_empty() { "the log records no key changes\n" } else { &text }))
 }
 
-fn line(KeyChange { at, by, action }: &KeyChange) -> String {
+fn format_change(KeyChange { at, by, action }: &KeyChange) -> String {
     let what = match action {
         KeyAction::Created { name, role, .. } => format!("created the {role} key `{name}`"),
         KeyAction::Revoked { name, sha256 } if name.is_empty() => {
             format!("revoked the key with SHA-256 {sha256}")
         }
         KeyAction::Revoked { name, .. } => format!("revoked the key `{name}`"),
-        KeyAction::Published { signs: Signs::Passes, id, .. } => format!("published the pass key `{id}`"),
-        KeyAction::Published { signs: Signs::Receipts, id, .. } => {
+        KeyAction::Published { signs: KeyPurpose::Passes, id, .. } => {
+            format!("published the pass key `{id}`")
+        }
+        KeyAction::Published { signs: KeyPurpose::Receipts, id, .. } => {
             format!("published the receipt key `{id}`")
         }
         KeyAction::Destroyed { opening } => format!("destroyed the subject key of `{opening}`"),

@@ -4,6 +4,7 @@
 
 mod check;
 mod checkpoints;
+mod deprecated;
 mod evidence;
 mod extract;
 mod keys;
@@ -11,9 +12,9 @@ mod reading;
 mod receipt;
 mod receipts;
 mod report;
-mod screens;
 pub mod several;
 pub mod verify_draw;
+mod views;
 mod watch;
 mod what_if;
 mod why;
@@ -22,10 +23,11 @@ mod witness_key;
 use std::path::Path;
 use std::process::ExitCode;
 
+pub use crate::deprecated::root::*;
 use clap::{Args, Subcommand, ValueEnum};
 use serde::Serialize;
+use usher_audit::formatting::{Language, TimeFormatter};
 use usher_audit::history::History;
-use usher_audit::words::{Clock, Language};
 use usher_backup::logs::Location;
 use usher_config::Config;
 use usher_events::ids::OpeningId;
@@ -33,15 +35,15 @@ use usher_http::as_of::AsOf;
 use usher_text::terminal;
 
 /// A rule was broken.
-const BROKEN: u8 = 1;
+const EXIT_VIOLATION: u8 = 1;
 /// It could not be done as it was asked for.
-const FAILED: u8 = 2;
+const EXIT_BAD_REQUEST: u8 = 2;
 /// The log could not be read.
-const NO_LOG: u8 = 3;
+const EXIT_LOG_UNREADABLE: u8 = 3;
 
 /// Audit subcommands.
 #[derive(Debug, Subcommand)]
-pub enum AuditAct {
+pub enum AuditCommand {
     /// Verify the log against every rule.
     ///
     /// Exit codes: 0 if every rule held, 1 if a rule was violated, 2 if the command could not run as requested, 3
@@ -74,7 +76,7 @@ pub enum AuditAct {
 
 /// The log to read.
 #[derive(Debug, Args)]
-pub struct Source {
+pub struct LogOptions {
     /// Log location: the data directory of `serve`, a backup or an extract (`.usher`), `kafka` for the
     /// configured brokers, or `kafka:FILE` to use the settings in FILE. Defaults to `kafka` if brokers are
     /// configured, otherwise to the configured data directory.
@@ -87,22 +89,22 @@ pub struct Source {
 
 /// The opening to read, and the time zone of the output.
 #[derive(Debug, Args)]
-pub struct OfOpening {
+pub struct OpeningOptions {
     #[command(flatten)]
-    source: Source,
+    source: LogOptions,
     /// Opening id.
     #[arg(long, value_name = "ID")]
     opening: OpeningId,
     /// Time zone for displayed times, e.g. `Asia/Seoul`.
-    #[arg(long, value_name = "ZONE", default_value = "UTC", value_parser = Clock::new)]
-    pub time_zone: Clock,
+    #[arg(long, value_name = "ZONE", default_value = "UTC", value_parser = TimeFormatter::new)]
+    pub time_zone: TimeFormatter,
 }
 
-impl OfOpening {
+impl OpeningOptions {
     /// What a log has of an opening before a position, told in UTC.
     pub fn before(log: Location, as_of: AsOf, opening: OpeningId) -> Self {
-        let source = Source { log: Some(log), as_of: Some(as_of) };
-        Self { source, opening, time_zone: Clock::default() }
+        let source = LogOptions { log: Some(log), as_of: Some(as_of) };
+        Self { source, opening, time_zone: TimeFormatter::default() }
     }
 }
 
@@ -123,15 +125,15 @@ impl From<Lang> for Language {
 
 /// Why there is no answer.
 #[derive(Debug)]
-pub enum Failure {
+pub enum AuditError {
     /// What was asked for cannot be.
     Asked(String),
     /// The log cannot be read.
     Log(String),
 }
 
-impl Failure {
-    pub fn asked(error: impl ToString) -> Self {
+impl AuditError {
+    pub fn bad_request(error: impl ToString) -> Self {
         Self::Asked(error.to_string())
     }
 
@@ -141,47 +143,47 @@ impl Failure {
 }
 
 /// Answers; the exit code says how it ended.
-pub async fn run(config: Config, act: AuditAct) -> ExitCode {
-    exit(match act {
-        AuditAct::Check(options) => check::run(&config, options).await,
-        AuditAct::Report(options) => report::run(&config, options).await,
-        AuditAct::Watch(options) => watch::run(&config, options).await,
-        AuditAct::Receipt(options) => receipt::run(&config, options).await,
-        AuditAct::Keys(options) => keys::run(&config, options).await,
-        AuditAct::Extract(options) => extract::run(&config, options).await,
-        AuditAct::Why(options) => why::run(&config, options).await,
-        AuditAct::WhatIf(options) => what_if::run(&config, options).await,
+pub async fn run(config: Config, command: AuditCommand) -> ExitCode {
+    exit_code(match command {
+        AuditCommand::Check(options) => check::run(&config, options).await,
+        AuditCommand::Report(options) => report::run(&config, options).await,
+        AuditCommand::Watch(options) => watch::run(&config, options).await,
+        AuditCommand::Receipt(options) => receipt::run(&config, options).await,
+        AuditCommand::Keys(options) => keys::run(&config, options).await,
+        AuditCommand::Extract(options) => extract::run(&config, options).await,
+        AuditCommand::Why(options) => why::run(&config, options).await,
+        AuditCommand::WhatIf(options) => what_if::run(&config, options).await,
     })
 }
 
 /// The exit code of what was done, or why it was not.
-pub fn exit(done: Result<ExitCode, Failure>) -> ExitCode {
-    let (code, why) = match done {
+pub fn exit_code(result: Result<ExitCode, AuditError>) -> ExitCode {
+    let (code, message) = match result {
         Ok(code) => return code,
-        Err(Failure::Asked(why)) => (FAILED, why),
-        Err(Failure::Log(why)) => (NO_LOG, why),
+        Err(AuditError::Asked(message)) => (EXIT_BAD_REQUEST, message),
+        Err(AuditError::Log(message)) => (EXIT_LOG_UNREADABLE, message),
     };
-    terminal::fail(&why);
+    terminal::fail(&message);
     code.into()
 }
 
 /// What happened in one opening.
-pub async fn history(config: &Config, of: &OfOpening) -> Result<History, Failure> {
-    reading::history(config, of).await.map(|(history, _)| history)
+pub async fn read_history(config: &Config, options: &OpeningOptions) -> Result<History, AuditError> {
+    reading::history(config, options).await.map(|(history, _)| history)
 }
 
 /// Writes what was found to `file` as JSON, if that is wanted; true where it went to
 /// standard output, and no text shall.
-fn write_json(found: &impl Serialize, file: Option<&Path>) -> Result<bool, Failure> {
+fn write_json(value: &impl Serialize, file: Option<&Path>) -> Result<bool, AuditError> {
     let Some(file) = file else { return Ok(false) };
-    let json = serde_json::to_string_pretty(found).map_err(Failure::asked)? + "\n";
+    let json = serde_json::to_string_pretty(value).map_err(AuditError::bad_request)? + "\n";
     if file == Path::new("-") {
-        terminal::say(&json);
+        terminal::print(&json);
         return Ok(true);
     }
-    write(file, &json).map(|()| false)
+    write_file(file, &json).map(|()| false)
 }
 
-fn write(file: &Path, text: &str) -> Result<(), Failure> {
-    std::fs::write(file, text).map_err(|error| Failure::Asked(format!("{}: {error}", file.display())))
+fn write_file(file: &Path, text: &str) -> Result<(), AuditError> {
+    std::fs::write(file, text).map_err(|error| AuditError::Asked(format!("{}: {error}", file.display())))
 }

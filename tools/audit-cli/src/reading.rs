@@ -6,10 +6,10 @@ use std::io::IsTerminal;
 use indicatif::{ProgressBar, ProgressStyle};
 use tracing::warn;
 use usher_audit::history::History;
-use usher_audit::judge::{Judge, Seen};
-use usher_audit::published_heads::Head;
+use usher_audit::published_heads::ChainHead;
+use usher_audit::validation::{LogValidator, RecordClass};
 use usher_backup::extract::{Extract, Header, Trailer};
-use usher_backup::logs::{Location, Origin, Reading};
+use usher_backup::logs::{Location, LogStorage, RecordReader};
 use usher_config::Config;
 use usher_events::ids::OpeningId;
 use usher_http::as_of::AsOf;
@@ -18,27 +18,27 @@ use usher_log::embedded::Appended;
 use usher_log::partition::partition_of;
 use usher_log::record::{Offset, StoredRecord};
 
-use super::{Failure, OfOpening, Source};
+use super::{AuditError, LogOptions, OpeningOptions};
 
 /// After so many records whoever waits is told.
-const TELL_EVERY: u64 = 4_096;
+const PROGRESS_INTERVAL_RECORDS: u64 = 4_096;
 
 /// How much is read before it is checked, and roughly what a record takes besides its event.
 const BATCH_BYTES: usize = 8 * 1024 * 1024;
-const RECORD_BYTES: usize = 256;
+const RECORD_OVERHEAD_BYTES: usize = 256;
 
 /// What was read.
-pub(super) struct Read {
-    pub(super) judge: Judge,
+pub(super) struct ReadResult {
+    pub(super) validator: LogValidator,
     /// Where it was read.
-    pub(super) place: String,
+    pub(super) location: String,
     /// Up to where, for each partition.
     pub(super) positions: Vec<(Partition, Offset)>,
     /// Whether the file ends within a record.
-    pub(super) is_cut: bool,
+    pub(super) is_truncated: bool,
 }
 
-pub(super) fn place_of(config: &Config, source: &Source) -> Location {
+pub(super) fn log_location(config: &Config, source: &LogOptions) -> Location {
     match &source.log {
         Some(place) => place.clone(),
         None if !config.kafka.brokers.is_empty() => Location::Kafka(None),
@@ -47,50 +47,56 @@ pub(super) fn place_of(config: &Config, source: &Source) -> Location {
 }
 
 /// The extract that `--log` names, if it names one.
-pub(super) fn extract_at(config: &Config, source: &Source) -> Result<Option<Extract>, Failure> {
-    Origin::of(config, &place_of(config, source)).and_then(|origin| origin.extract()).map_err(Failure::log)
+pub(super) fn extract_at(config: &Config, source: &LogOptions) -> Result<Option<Extract>, AuditError> {
+    LogStorage::from_location(config, &log_location(config, source))
+        .and_then(|origin| origin.extract())
+        .map_err(AuditError::log)
 }
 
 /// A log that is read, with who judges it.
-pub(super) struct Opened {
-    pub(super) judge: Judge,
-    pub(super) place: String,
+pub(super) struct LogReader {
+    pub(super) validator: LogValidator,
+    pub(super) location: String,
     pub(super) positions: Vec<(Partition, Offset)>,
     /// The log's partition count.
     pub(super) partitions: u32,
-    pub(super) pass_over: Vec<(Partition, Offset)>,
-    only: Option<OpeningId>,
+    pub(super) excluded_records: Vec<(Partition, Offset)>,
+    only_opening: Option<OpeningId>,
     /// Where the log ends, if it is an extract.
-    extracted: Option<Trailer>,
-    reading: Reading,
+    extract_trailer: Option<Trailer>,
+    reading: RecordReader,
     /// The end of the log, or the error, that came after the last batch.
-    interruption: Option<Result<(), Failure>>,
+    interruption: Option<Result<(), AuditError>>,
 }
 
-impl Opened {
+impl LogReader {
     /// The whole log, or the partition of one opening. An extract is read for its own opening.
-    pub(super) fn new(config: &Config, source: &Source, only: Option<&OpeningId>) -> Result<Self, Failure> {
-        Self::within(config, source, only, None)
+    pub(super) fn new(
+        config: &Config,
+        source: &LogOptions,
+        only: Option<&OpeningId>,
+    ) -> Result<Self, AuditError> {
+        Self::for_partition(config, source, only, None)
     }
 
     /// The same, limited to one partition if that is given.
-    pub(super) fn within(
+    pub(super) fn for_partition(
         config: &Config,
-        source: &Source,
+        source: &LogOptions,
         only: Option<&OpeningId>,
         within: Option<Partition>,
-    ) -> Result<Self, Failure> {
-        let place = place_of(config, source);
-        let origin = Origin::of(config, &place).map_err(Failure::log)?;
-        let extract = origin.extract().map_err(Failure::log)?;
+    ) -> Result<Self, AuditError> {
+        let place = log_location(config, source);
+        let origin = LogStorage::from_location(config, &place).map_err(AuditError::log)?;
+        let extract = origin.extract().map_err(AuditError::log)?;
         let extracted = extract.as_ref().map(|extract| (extract.header.clone(), extract.trailer.clone()));
         let mut pass_over: Vec<_> =
             config.writer.pass_over.iter().map(|place| (place.partition, place.offset)).collect();
         let (partitions, only) = match &extracted {
-            None => (origin.partitions(config).map_err(Failure::log)?, only),
+            None => (origin.partitions(config).map_err(AuditError::log)?, only),
             Some((Header { opening, .. }, _)) if only.is_some_and(|only| only != opening) => {
                 let others = "and has no records of other openings";
-                return Err(Failure::Asked(format!(
+                return Err(AuditError::Asked(format!(
                     "{place} is an extract of opening `{opening}`, {others}"
                 )));
             }
@@ -105,23 +111,23 @@ impl Opened {
             }
         };
         let within = only.map(|only| partition_of(only, partitions)).or(within);
-        let is_meant = |partition: &Partition| within.is_none_or(|within| within == *partition);
-        let positions: Vec<_> = (0..partitions).filter(is_meant).map(|partition| (partition, 0)).collect();
+        let is_selected = |partition: &Partition| within.is_none_or(|within| within == *partition);
+        let positions: Vec<_> = (0..partitions).filter(is_selected).map(|partition| (partition, 0)).collect();
         let mut reading = match extract {
-            Some(extract) => Reading::Extract(Box::new(extract.into_source())),
-            None => Reading::of(&origin, positions.clone()).map_err(Failure::log)?,
+            Some(extract) => RecordReader::Extract(Box::new(extract.into_source())),
+            None => RecordReader::new(&origin, positions.clone()).map_err(AuditError::log)?,
         };
-        let mut judge = Judge::new(only.cloned(), pass_over.clone());
+        let mut judge = LogValidator::new(only.cloned(), pass_over.clone());
         judge.has_gaps = reading.source().has_gaps();
         let (only, extracted) = (only.cloned(), extracted.map(|(_, trailer)| trailer));
         Ok(Self {
-            judge,
-            place: place.to_string(),
+            validator: judge,
+            location: place.to_string(),
             positions,
             partitions,
-            pass_over,
-            only,
-            extracted,
+            excluded_records: pass_over,
+            only_opening: only,
+            extract_trailer: extracted,
             reading,
             interruption: None,
         })
@@ -134,19 +140,19 @@ impl Opened {
 
     /// A receipt issued after an extract was made has a later position, if only because of other
     /// openings. The extract still proves it as long as it has every record that the receipt covers.
-    pub(super) fn told(&mut self, mut head: Head) {
-        if let Some(trailer) = self.extracted.as_ref().filter(|trailer| head.seq <= trailer.seq) {
+    pub(super) fn add_published_head(&mut self, mut head: ChainHead) {
+        if let Some(trailer) = self.extract_trailer.as_ref().filter(|trailer| head.seq <= trailer.seq) {
             head.position = head.position.min(trailer.end);
         }
-        self.judge.told(head);
+        self.validator.add_published_head(head);
     }
 
     /// Judges the next records, up to `as_of`; false when there are no more now.
-    pub(super) async fn more(
+    pub(super) async fn validate_next_batch(
         &mut self,
         as_of: Option<&AsOf>,
-        each: &mut impl FnMut(&Seen<'_>),
-    ) -> Result<bool, Failure> {
+        each: &mut impl FnMut(&RecordClass<'_>),
+    ) -> Result<bool, AuditError> {
         if let Some(interruption) = self.interruption.take() {
             return interruption.map(|()| false);
         }
@@ -157,16 +163,17 @@ impl Opened {
             return interruption.map(|()| false);
         }
         for (partition, records) in batches {
-            let is_checked = |opening: &OpeningId| self.only.as_ref().is_none_or(|only| only == opening);
+            let is_checked =
+                |opening: &OpeningId| self.only_opening.as_ref().is_none_or(|only| only == opening);
             let excluded = records.iter().filter(|stored| {
-                self.pass_over.contains(&(partition, stored.offset))
+                self.excluded_records.contains(&(partition, stored.offset))
                     && stored.record.key.as_ref().is_some_and(is_checked)
             });
-            self.judge
+            self.validator
                 .evidence
                 .excluded
                 .extend(excluded.map(|stored| format!("{partition}.{}", stored.offset)));
-            self.judge.see_all(partition, &records, &mut *each).map_err(Failure::log)?;
+            self.validator.validate_batch(partition, &records, &mut *each).map_err(AuditError::log)?;
         }
         Ok(true)
     }
@@ -178,12 +185,15 @@ impl Opened {
             let Appended { partition, mut records } = match self.reading.source().more().await {
                 Ok(Some(appended)) => appended,
                 other => {
-                    self.interruption = Some(other.map(drop).map_err(Failure::log));
+                    self.interruption = Some(other.map(drop).map_err(AuditError::log));
                     break;
                 }
             };
-            size += RECORD_BYTES
-                + records.iter().map(|stored| RECORD_BYTES + stored.record.value.len()).sum::<usize>();
+            size += RECORD_OVERHEAD_BYTES
+                + records
+                    .iter()
+                    .map(|stored| RECORD_OVERHEAD_BYTES + stored.record.value.len())
+                    .sum::<usize>();
             records.retain(|stored| as_of.is_none_or(|as_of| stored.offset < as_of.position(partition)));
             let meant = self.positions.iter_mut().find(|(meant, _)| *meant == partition);
             if let Some(((_, position), last)) = meant.zip(records.last()) {
@@ -195,53 +205,55 @@ impl Opened {
     }
 
     /// Whether everything before `position` was read.
-    pub(super) fn has(&self, partition: Partition, position: Offset) -> bool {
+    pub(super) fn has_reached(&self, partition: Partition, position: Offset) -> bool {
         self.positions.iter().any(|(of, end)| *of == partition && reaches(*end, position))
     }
 
     /// What was read, when no more is wanted.
-    pub(super) fn ended(self) -> Result<Read, Failure> {
-        let Self { judge, place, positions, mut reading, .. } = self;
+    pub(super) fn finish(self) -> Result<ReadResult, AuditError> {
+        let Self { validator: judge, location: place, positions, mut reading, .. } = self;
         let is_cut = match &mut reading {
-            Reading::File(source) => source.is_cut().map_err(Failure::log)?,
-            Reading::Log(_) | Reading::Extract(_) => false,
+            RecordReader::File(source) => source.is_truncated().map_err(AuditError::log)?,
+            RecordReader::Log(_) | RecordReader::Extract(_) => false,
         };
-        Ok(Read { judge, place, positions, is_cut })
+        Ok(ReadResult { validator: judge, location: place, positions, is_truncated: is_cut })
     }
 
     /// Whether the log may be there again after a fault: Kafka, and no file.
-    pub(super) fn may_come_back(&self) -> bool {
-        matches!(self.reading, Reading::Log(_))
+    pub(super) fn is_retryable(&self) -> bool {
+        matches!(self.reading, RecordReader::Log(_))
     }
 
     /// How much was read, of how much.
-    pub(super) fn so_far(&mut self) -> (u64, u64) {
+    pub(super) fn progress(&mut self) -> (u64, u64) {
         self.reading.source().so_far()
     }
 }
 
 /// Reads and checks a log to its end, or to `--as-of`.
 pub(super) async fn read(
-    mut opened: Opened,
-    source: &Source,
-    mut each: impl FnMut(&Seen<'_>),
-) -> Result<Read, Failure> {
-    let (waiting, mut told) = (Waiting::new(), 0);
-    while opened.more(source.as_of.as_ref(), &mut each).await? {
-        if opened.judge.records > told + TELL_EVERY {
-            told = opened.judge.records;
-            waiting.tell(opened.so_far());
+    mut reader: LogReader,
+    source: &LogOptions,
+    mut each: impl FnMut(&RecordClass<'_>),
+) -> Result<ReadResult, AuditError> {
+    let (progress_bar, mut reported) = (ProgressDisplay::new(), 0);
+    while reader.validate_next_batch(source.as_of.as_ref(), &mut each).await? {
+        if reader.validator.records > reported + PROGRESS_INTERVAL_RECORDS {
+            reported = reader.validator.records;
+            progress_bar.update(reader.progress());
         }
     }
-    waiting.end();
+    progress_bar.finish();
     if let Some(as_of) = &source.as_of {
-        let ends = &opened.positions;
+        let ends = &reader.positions;
         let behind = ends.iter().find(|(partition, end)| !reaches(*end, as_of.position(*partition)));
         if let Some((partition, end)) = behind {
-            return Err(Failure::Log(format!("the log ends at {partition}.{end}, before --as-of {as_of}")));
+            return Err(AuditError::Log(format!(
+                "the log ends at {partition}.{end}, before --as-of {as_of}"
+            )));
         }
     }
-    opened.ended()
+    reader.finish()
 }
 
 /// A position may be behind the last record, where Kafka made one of its own.
@@ -250,32 +262,35 @@ fn reaches(end: Offset, position: Offset) -> bool {
 }
 
 /// Notes what a record says.
-pub(super) fn note(history: &mut History, seen: &Seen<'_>) {
-    match seen {
-        Seen::Counted(counted) => history.see(counted),
-        Seen::Takeover => history.taken_over(),
-        Seen::Void | Seen::Nothing => {}
+pub(super) fn apply_to_history(history: &mut History, class: &RecordClass<'_>) {
+    match class {
+        RecordClass::Counted(valid_record) => history.apply(valid_record),
+        RecordClass::Takeover => history.record_takeover(),
+        RecordClass::Void | RecordClass::Nothing => {}
     }
 }
 
 /// What happened in one opening.
-pub(super) async fn history(config: &Config, of: &OfOpening) -> Result<(History, Read), Failure> {
-    let (mut history, opened) = (History::default(), Opened::new(config, &of.source, Some(&of.opening))?);
-    let read = read(opened, &of.source, |seen| note(&mut history, seen)).await?;
+pub(super) async fn history(
+    config: &Config,
+    of: &OpeningOptions,
+) -> Result<(History, ReadResult), AuditError> {
+    let (mut history, reader) = (History::default(), LogReader::new(config, &of.source, Some(&of.opening))?);
+    let read = read(reader, &of.source, |class| apply_to_history(&mut history, class)).await?;
     if history.records == 0 {
-        return Err(no_records(&read.place, &of.opening));
+        return Err(no_records(&read.location, &of.opening));
     }
     Ok((history, read))
 }
 
-pub(super) fn no_records(place: &str, opening: &OpeningId) -> Failure {
-    Failure::Asked(format!("{place} has no records of opening `{opening}`"))
+pub(super) fn no_records(place: &str, opening: &OpeningId) -> AuditError {
+    AuditError::Asked(format!("{place} has no records of opening `{opening}`"))
 }
 
 /// A bar for who waits at a terminal.
-struct Waiting(Option<ProgressBar>);
+struct ProgressDisplay(Option<ProgressBar>);
 
-impl Waiting {
+impl ProgressDisplay {
     fn new() -> Self {
         Self(std::io::stderr().is_terminal().then(|| {
             let style = ProgressStyle::with_template("{elapsed_precise} {wide_bar} {percent} % {eta}");
@@ -283,14 +298,14 @@ impl Waiting {
         }))
     }
 
-    fn tell(&self, (read, all): (u64, u64)) {
+    fn update(&self, (read, all): (u64, u64)) {
         if let Some(bar) = &self.0 {
             bar.set_length(all);
             bar.set_position(read);
         }
     }
 
-    fn end(&self) {
+    fn finish(&self) {
         if let Some(bar) = &self.0 {
             bar.finish_and_clear();
         }

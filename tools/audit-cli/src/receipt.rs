@@ -5,23 +5,23 @@ use std::process::ExitCode;
 
 use clap::Args;
 use secrecy::SecretString;
-use usher_audit::words::{count, some};
+use usher_audit::formatting::{count_with_noun, format_count};
 use usher_backup::inventory::RECEIPT_KEY;
 use usher_backup::logs::Location;
 use usher_backup::{log_copy, logs};
 use usher_config::Config;
-use usher_events::event::Signs;
+use usher_events::event::KeyPurpose;
 use usher_http::key_ring::{self, PublicKey};
 use usher_http::receipt::ReceiptKeys;
 use usher_runtime::key_rings;
 use usher_text::terminal;
 
-use super::{BROKEN, Failure, Source, evidence, reading};
+use super::{AuditError, EXIT_VIOLATION, LogOptions, evidence, reading};
 
 #[derive(Debug, Args)]
 pub struct Options {
     #[command(flatten)]
-    source: Source,
+    source: LogOptions,
     /// File with one receipt per line, as saved by the page or a visitor.
     #[arg(value_name = "FILE")]
     receipts: PathBuf,
@@ -32,55 +32,66 @@ pub struct Options {
 }
 
 /// The keys of receipts: as configured, or the one that `serve` keeps beside its log.
-pub(super) fn own_keys(config: &Config, source: &Source) -> Result<Vec<(String, SecretString)>, Failure> {
-    let made = match reading::place_of(config, source) {
+pub(super) fn local_receipt_keys(
+    config: &Config,
+    source: &LogOptions,
+) -> Result<Vec<(String, SecretString)>, AuditError> {
+    let generated = match reading::log_location(config, source) {
         Location::Directory(dir) => std::fs::read_to_string(dir.join(RECEIPT_KEY)).ok(),
         Location::File(_) | Location::Kafka(_) => None,
     };
-    let made = made.map(|secret| SecretString::from(secret.trim().to_owned()));
-    key_rings::ring_of(&config.receipt.keys, made).map_err(Failure::asked)
+    let generated = generated.map(|secret| SecretString::from(secret.trim().to_owned()));
+    key_rings::signing_key_pairs(&config.receipt.keys, generated).map_err(AuditError::bad_request)
 }
 
 /// The public halves of the receipt keys in the settings, the key register and the data directory.
-pub(super) async fn public_keys(config: &Config, source: &Source) -> Result<Vec<PublicKey>, Failure> {
-    let place = reading::place_of(config, source);
-    let mut register = logs::logged_keys(config, &place, u64::MAX).await.map_err(Failure::log)?;
-    match log_copy::stored_register(config, &place).await {
+pub(super) async fn public_keys(config: &Config, source: &LogOptions) -> Result<Vec<PublicKey>, AuditError> {
+    let location = reading::log_location(config, source);
+    let mut register = logs::logged_keys(config, &location, u64::MAX).await.map_err(AuditError::log)?;
+    match log_copy::stored_register(config, &location).await {
         Ok(stored) => register.add(stored.changes()),
         // An auditor may have access to the log only.
         Err(error) => tracing::warn!(%error, "using only the keys in the settings and the log"),
     }
-    for (id, secret) in own_keys(config, source)? {
-        let PublicKey { x, .. } = key_ring::public_key_of(&secret).map_err(Failure::asked)?;
-        register.publish(Signs::Receipts, PublicKey { id, x });
+    for (id, secret) in local_receipt_keys(config, source)? {
+        let PublicKey { x, .. } = key_ring::public_key_of(&secret).map_err(AuditError::bad_request)?;
+        register.publish(KeyPurpose::Receipts, PublicKey { id, x });
     }
-    Ok(register.verifying(Signs::Receipts))
+    Ok(register.verification_keys(KeyPurpose::Receipts))
 }
 
 /// The same as a key ring, which must not be empty.
-pub(super) async fn known_keys(config: &Config, source: &Source) -> Result<ReceiptKeys, Failure> {
+pub(super) async fn receipt_key_ring(
+    config: &Config,
+    source: &LogOptions,
+) -> Result<ReceiptKeys, AuditError> {
     let keys = ReceiptKeys::without_secrets(&config.pass.issuer);
     keys.ring().retain(public_keys(config, source).await?);
     if keys.ring().is_empty() {
-        return Err(Failure::asked("no receipt keys are configured: pass the published ones with --keys"));
+        return Err(AuditError::bad_request(
+            "no receipt keys are configured: pass the published ones with --keys",
+        ));
     }
     Ok(keys)
 }
 
-pub(super) async fn run(config: &Config, options: Options) -> Result<ExitCode, Failure> {
-    let receipts = evidence::Options::of_receipts(options.receipts, options.keys);
+pub(super) async fn run(config: &Config, options: Options) -> Result<ExitCode, AuditError> {
+    let receipts = evidence::Options::for_receipts(options.receipts, options.keys);
     let (_, compared) = evidence::read(config, &options.source, None, &receipts, |_| {}).await?;
     let evidence::CheckedReceipts { receipts, skipped, differences } = compared.receipts.unwrap_or_default();
     let mut text =
         if differences.is_empty() { "The log kept its promise\n" } else { "THE LOG WAS CHANGED\n" }
             .to_owned();
     text.extend(differences.iter().map(|difference| format!("  BROKEN  {difference}\n")));
-    let (matching, all) = (count(receipts - differences.len()), some(receipts, "receipt", "receipts"));
+    let (matching, all) =
+        (format_count(receipts - differences.len()), count_with_noun(receipts, "receipt", "receipts"));
     text += &format!("  the log matches {matching} of {all} in number, state and all earlier records\n");
     if skipped > 0 {
-        text +=
-            &format!("  {} after --as-of, and not checked\n", some(skipped, "receipt is", "receipts are"));
+        text += &format!(
+            "  {} after --as-of, and not checked\n",
+            count_with_noun(skipped, "receipt is", "receipts are")
+        );
     }
-    terminal::say(&text);
-    Ok(if differences.is_empty() { ExitCode::SUCCESS } else { BROKEN.into() })
+    terminal::print(&text);
+    Ok(if differences.is_empty() { ExitCode::SUCCESS } else { EXIT_VIOLATION.into() })
 }

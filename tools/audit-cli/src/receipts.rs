@@ -3,11 +3,11 @@
 use std::collections::{BTreeMap, HashSet};
 use std::path::Path;
 
+use usher_audit::formatting::{api_name, format_count};
 use usher_audit::history::History;
-use usher_audit::judge::Seen;
-use usher_audit::published_heads::Head;
-use usher_audit::referee::{Referee, Rule};
-use usher_audit::words::{count, name};
+use usher_audit::published_heads::ChainHead;
+use usher_audit::rule_checker::{Rule, RuleChecker};
+use usher_audit::validation::RecordClass;
 use usher_config::Config;
 use usher_events::event::TicketState;
 use usher_events::ids::OpeningId;
@@ -16,11 +16,11 @@ use usher_log::record::Offset;
 use usher_text::text_file;
 
 use super::evidence::CheckedReceipts;
-use super::receipt::known_keys;
-use super::{Failure, Source};
+use super::receipt::receipt_key_ring;
+use super::{AuditError, LogOptions};
 
 #[derive(Default)]
-pub(super) struct Receipts {
+pub(super) struct ReceiptChecker {
     openings: BTreeMap<OpeningId, OpeningReceipts>,
     skipped: usize,
 }
@@ -29,38 +29,39 @@ pub(super) struct Receipts {
 struct OpeningReceipts {
     history: History,
     /// In the order of the log.
-    receipts: Vec<(Head, Receipt)>,
+    receipts: Vec<(ChainHead, Receipt)>,
     /// For those that the log has reached: how each differs from it.
     differences: Vec<Option<String>>,
 }
 
-impl Receipts {
+impl ReceiptChecker {
     /// Verifies the signatures of all receipts in `file`, and keeps those whose head `applies`.
     pub(super) async fn load(
         config: &Config,
-        source: &Source,
+        source: &LogOptions,
         file: &Path,
         keys: Option<&Path>,
-        applies: impl Fn(&Head) -> bool,
-    ) -> Result<Self, Failure> {
-        let keys =
-            match keys {
-                Some(keys) => serde_json::from_str(&text_file::read(keys).map_err(Failure::Asked)?).map_err(
-                    |error| Failure::Asked(format!("{}: not a valid key set: {error}", keys.display())),
-                )?,
-                None => serde_json::from_slice(&known_keys(config, source).await?.published())
-                    .map_err(Failure::asked)?,
-            };
-        let (text, mut loaded) = (text_file::read(file).map_err(Failure::Asked)?, Self::default());
+        applies: impl Fn(&ChainHead) -> bool,
+    ) -> Result<Self, AuditError> {
+        let keys = match keys {
+            Some(keys) => {
+                serde_json::from_str(&text_file::read(keys).map_err(AuditError::Asked)?).map_err(|error| {
+                    AuditError::Asked(format!("{}: not a valid key set: {error}", keys.display()))
+                })?
+            }
+            None => serde_json::from_slice(&receipt_key_ring(config, source).await?.published())
+                .map_err(AuditError::bad_request)?,
+        };
+        let (text, mut loaded) = (text_file::read(file).map_err(AuditError::Asked)?, Self::default());
         // A repeated receipt is no further evidence.
         let mut lines = HashSet::new();
         for (line, text) in (1..).zip(text.lines().map(str::trim)) {
             if text.is_empty() || !lines.insert(text) {
                 continue;
             }
-            let receipt = Receipt::read(text, &keys)
-                .map_err(|why| Failure::Asked(format!("{}, line {line}: {why}", file.display())))?;
-            let head = receipt.as_of.positions().first().map(|&(partition, position)| Head {
+            let receipt = Receipt::verify(text, &keys)
+                .map_err(|why| AuditError::Asked(format!("{}, line {line}: {why}", file.display())))?;
+            let head = receipt.as_of.positions().first().map(|&(partition, position)| ChainHead {
                 opening: receipt.opening.clone(),
                 partition,
                 position,
@@ -75,32 +76,32 @@ impl Receipts {
             }
         }
         if lines.is_empty() {
-            return Err(Failure::Asked(format!("{}: there is no receipt in it", file.display())));
+            return Err(AuditError::Asked(format!("{}: there is no receipt in it", file.display())));
         }
         loaded.openings.values_mut().for_each(|it| it.receipts.sort_by_key(|(head, _)| head.position));
         Ok(loaded)
     }
 
-    pub(super) fn heads(&self) -> impl Iterator<Item = Head> {
+    pub(super) fn heads(&self) -> impl Iterator<Item = ChainHead> {
         self.openings.values().flat_map(|it| &it.receipts).map(|(head, _)| head.clone())
     }
 
-    pub(super) fn see(&mut self, seen: &Seen<'_>) {
-        let Seen::Counted(counted) = seen else { return };
-        let Some(opening) = self.openings.get_mut(counted.opening) else { return };
-        opening.reach(counted.stored.offset);
+    pub(super) fn apply(&mut self, seen: &RecordClass<'_>) {
+        let RecordClass::Counted(valid_record) = seen else { return };
+        let Some(opening) = self.openings.get_mut(valid_record.opening) else { return };
+        opening.compare_up_to(valid_record.stored.offset);
         if opening.differences.len() < opening.receipts.len() {
-            opening.history.see(counted);
+            opening.history.apply(valid_record);
         }
     }
 
     /// After the log's last record. A broken chain before a receipt outweighs any other difference.
-    pub(super) fn result(self, referee: &Referee) -> CheckedReceipts {
+    pub(super) fn finish(self, checker: &RuleChecker) -> CheckedReceipts {
         let changes: Vec<_> =
-            referee.violations().iter().filter(|it| it.broken.rule() == Rule::Unchanged).collect();
+            checker.violations().iter().filter(|it| it.broken.rule() == Rule::Unchanged).collect();
         let mut checked = CheckedReceipts { receipts: 0, skipped: self.skipped, differences: Vec::new() };
         for (id, mut opening) in self.openings {
-            opening.reach(Offset::MAX);
+            opening.compare_up_to(Offset::MAX);
             checked.receipts += opening.receipts.len();
             for ((head, receipt), difference) in opening.receipts.iter().zip(opening.differences) {
                 let change = changes.iter().find(|it| it.opening == id && it.offset <= head.position);
@@ -116,7 +117,7 @@ impl Receipts {
 
 impl OpeningReceipts {
     /// Compares the receipts up to `position`, when the history has exactly the records before it.
-    fn reach(&mut self, position: Offset) {
+    fn compare_up_to(&mut self, position: Offset) {
         let due =
             self.receipts[self.differences.len()..].iter().take_while(|(head, _)| head.position <= position);
         self.differences.extend(due.map(|(_, receipt)| difference(receipt, &self.history)));
@@ -128,10 +129,14 @@ fn difference(receipt: &Receipt, history: &History) -> Option<String> {
         return Some("it had not joined according to the log".to_owned());
     };
     if let Some(number) = receipt.number.filter(|number| *number != visitor.number) {
-        return Some(format!("the receipt says number {}, the log {}", count(number), count(visitor.number)));
+        return Some(format!(
+            "the receipt says number {}, the log {}",
+            format_count(number),
+            format_count(visitor.number)
+        ));
     }
     // A ticket whose place went to another device has left.
     let state = if visitor.ticket == receipt.ticket { visitor.state } else { TicketState::Left };
     (state != receipt.state)
-        .then(|| format!("the receipt says `{}`, the log `{}`", name(&receipt.state), name(&state)))
+        .then(|| format!("the receipt says `{}`, the log `{}`", api_name(&receipt.state), api_name(&state)))
 }

@@ -5,18 +5,18 @@ use std::process::ExitCode;
 
 use clap::Args;
 use usher_audit::history::History;
-use usher_audit::judge::Seen;
-use usher_audit::referee::Rule;
 use usher_audit::report::Report;
+use usher_audit::rule_checker::Rule;
+use usher_audit::validation::RecordClass;
 use usher_config::Config;
 use usher_text::terminal;
 
-use super::{BROKEN, Failure, Lang, OfOpening, evidence, reading};
+use super::{AuditError, EXIT_VIOLATION, Lang, OpeningOptions, evidence, reading};
 
 #[derive(Debug, Args)]
 pub struct Options {
     #[command(flatten)]
-    of: OfOpening,
+    of: OpeningOptions,
     #[command(flatten)]
     evidence: evidence::Options,
     /// Write the HTML report to this file.
@@ -33,26 +33,26 @@ pub struct Options {
     omit_reasons: bool,
 }
 
-pub(super) async fn run(config: &Config, options: Options) -> Result<ExitCode, Failure> {
-    let (OfOpening { source, opening, .. }, mut history) = (&options.of, History::default());
-    let note = |seen: &Seen<'_>| reading::note(&mut history, seen);
+pub(super) async fn run(config: &Config, options: Options) -> Result<ExitCode, AuditError> {
+    let (OpeningOptions { source, opening, .. }, mut history) = (&options.of, History::default());
+    let note = |seen: &RecordClass<'_>| reading::apply_to_history(&mut history, seen);
     let (read, compared) = evidence::read(config, source, Some(opening), &options.evidence, note).await?;
     if history.records == 0 {
-        return Err(reading::no_records(&read.place, opening));
+        return Err(reading::no_records(&read.location, opening));
     }
     // The report shows a log that differs from the evidence, but must not cite evidence that is itself invalid.
-    let is_changed = read.judge.referee.broken_of(Rule::Unchanged) > 0;
+    let is_changed = read.validator.referee.violations_of_rule(Rule::Unchanged) > 0;
     let checkpoints = compared.published.iter().flat_map(|it| &it.differences);
     let receipts = compared.receipts.iter().filter(|_| !is_changed).flat_map(|it| &it.differences);
     if let Some(difference) = checkpoints.chain(receipts).next() {
         terminal::fail(&format!(
             "no report was written: {difference}. `usher audit check` lists all differences"
         ));
-        return Ok(BROKEN.into());
+        return Ok(EXIT_VIOLATION.into());
     }
     let report = Report {
         history: &history,
-        judge: &read.judge,
+        judge: &read.validator,
         clock: &options.of.time_zone,
         language: options.lang.into(),
         version: env!("CARGO_PKG_VERSION"),
@@ -61,7 +61,7 @@ pub(super) async fn run(config: &Config, options: Options) -> Result<ExitCode, F
     let figures = redacted.map_or_else(|| report.figures(), |report| report.figures());
     super::write_json(&figures, options.json.as_deref())?;
     if let Some(file) = &options.html {
-        super::write(file, &redacted.map_or_else(|| report.html(), |report| report.html()))?;
+        super::write_file(file, &redacted.map_or_else(|| report.html(), |report| report.html()))?;
     }
-    Ok(if figures.held { ExitCode::SUCCESS } else { BROKEN.into() })
+    Ok(if figures.held { ExitCode::SUCCESS } else { EXIT_VIOLATION.into() })
 }

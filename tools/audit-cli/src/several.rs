@@ -3,21 +3,22 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use clap::Args;
-use usher_audit::judge::Seen;
-use usher_audit::tables::Recorded;
-use usher_audit::words::Clock;
+use usher_audit::formatting::TimeFormatter;
+use usher_audit::tables::TableSource;
+use usher_audit::validation::RecordClass;
 use usher_config::Config;
 use usher_events::ids::OpeningId;
 use usher_log::partition::partition_of;
 
-use super::reading::{self, Opened};
-use super::{Failure, OfOpening, Source};
+use super::reading::{self, LogReader};
+use super::{AuditError, LogOptions, OpeningOptions};
+pub use crate::deprecated::several::*;
 
 /// The openings to read, and the time zone of the output.
 #[derive(Debug, Args)]
-pub struct OfOpenings {
+pub struct MultiOpeningOptions {
     #[command(flatten)]
-    source: Source,
+    source: LogOptions,
     /// Opening id. Repeat the flag for several openings.
     #[arg(long = "opening", value_name = "ID", required_unless_present = "all")]
     openings: Vec<OpeningId>,
@@ -25,26 +26,26 @@ pub struct OfOpenings {
     #[arg(long, conflicts_with = "openings")]
     all: bool,
     /// Time zone for displayed times, e.g. `Asia/Seoul`.
-    #[arg(long, value_name = "ZONE", default_value = "UTC", value_parser = Clock::new)]
-    pub time_zone: Clock,
+    #[arg(long, value_name = "ZONE", default_value = "UTC", value_parser = TimeFormatter::new)]
+    pub time_zone: TimeFormatter,
 }
 
-impl From<OfOpening> for OfOpenings {
-    fn from(OfOpening { source, opening, time_zone }: OfOpening) -> Self {
+impl From<OpeningOptions> for MultiOpeningOptions {
+    fn from(OpeningOptions { source, opening, time_zone }: OpeningOptions) -> Self {
         Self { source, openings: vec![opening], all: false, time_zone }
     }
 }
 
-impl OfOpenings {
+impl MultiOpeningOptions {
     /// Passes each opening to `each`, ordered by partition and id. Fails if a named opening is missing, or if
     /// there is none at all.
     pub async fn read(
         &self,
         config: &Config,
-        mut each: impl FnMut(&Recorded) -> Result<(), Failure>,
-    ) -> Result<(), Failure> {
-        let first = Opened::new(config, &self.source, None)?;
-        let (place, partitions) = (first.place.clone(), first.partitions);
+        mut each: impl FnMut(&TableSource) -> Result<(), AuditError>,
+    ) -> Result<(), AuditError> {
+        let first = LogReader::new(config, &self.source, None)?;
+        let (place, partitions) = (first.location.clone(), first.partitions);
         // An extract has only one.
         let available = Vec::from_iter(first.positions.iter().map(|(partition, _)| *partition));
         drop(first);
@@ -52,19 +53,19 @@ impl OfOpenings {
         for partition in 0..partitions {
             let named: BTreeSet<&OpeningId> =
                 self.openings.iter().filter(|id| partition_of(id, partitions) == partition).collect();
-            let mut found = BTreeMap::<OpeningId, Recorded>::new();
-            let note = |seen: &Seen<'_>| {
-                if let Seen::Counted(counted) = seen
-                    && (self.all || named.contains(counted.opening))
+            let mut found = BTreeMap::<OpeningId, TableSource>::new();
+            let note = |seen: &RecordClass<'_>| {
+                if let RecordClass::Counted(valid_record) = seen
+                    && (self.all || named.contains(valid_record.opening))
                 {
-                    found.entry(counted.opening.clone()).or_default().see(counted);
+                    found.entry(valid_record.opening.clone()).or_default().apply(valid_record);
                 }
             };
             if !named.is_empty() || self.all && available.contains(&partition) {
                 // With one opening, the records of others need not be decoded.
                 let only = named.first().copied().filter(|_| named.len() == 1);
-                let opened = Opened::within(config, &self.source, only, Some(partition))?;
-                reading::read(opened, &self.source, note).await?;
+                let reader = LogReader::for_partition(config, &self.source, only, Some(partition))?;
+                reading::read(reader, &self.source, note).await?;
             }
             if let Some(missing) = named.into_iter().find(|id| !found.contains_key(id)) {
                 return Err(reading::no_records(&place, missing));
@@ -72,6 +73,6 @@ impl OfOpenings {
             is_empty &= found.is_empty();
             found.into_values().try_for_each(|opening| each(&opening))?;
         }
-        if is_empty { Err(Failure::Asked(format!("{place} has no openings"))) } else { Ok(()) }
+        if is_empty { Err(AuditError::Asked(format!("{place} has no openings"))) } else { Ok(()) }
     }
 }

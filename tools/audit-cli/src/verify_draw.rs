@@ -6,16 +6,16 @@ use std::time::Duration;
 
 use clap::Args;
 use serde::de::DeserializeOwned;
-use usher_audit::draw::{self, Check, Draw, Proof, Published};
+use usher_audit::draw::{self, CheckResult, Draw, Proof, PublishedDraw};
 use usher_reach::fetch::{FetchError, Fetcher};
 use usher_text::{terminal, text_file};
 
 /// The largest cohort that is read: four million tickets of 32 bytes.
-const MOST_BYTES: usize = 128 * 1024 * 1024;
+const MAX_DOCUMENT_BYTES: usize = 128 * 1024 * 1024;
 /// What was published, or kept, cannot be read.
-const UNREADABLE: u8 = 2;
+const EXIT_UNREADABLE: u8 = 2;
 /// How long one document may take.
-const WITHIN: Duration = Duration::from_secs(120);
+const FETCH_TIMEOUT: Duration = Duration::from_secs(120);
 
 /// Source of the published draw data: a URL or files.
 #[derive(Debug, Args)]
@@ -51,42 +51,43 @@ impl VerifyDraw {
             Err(error) => Err(InputError::Runtime(error)),
         };
         match read {
-            Ok(Read { draw: published, cohort, proofs, saved }) => {
-                let mut checks = draw::all(&Published { draw: &published, cohort: &cohort, proofs: &proofs });
+            Ok(DrawDocuments { draw: published, cohort, proofs, saved }) => {
+                let mut checks =
+                    draw::run_checks(&PublishedDraw { draw: &published, cohort: &cohort, proofs: &proofs });
                 for (file, saved) in self.saved.iter().zip(&saved) {
-                    checks.push(draw::kept(&file.display().to_string(), saved, &published));
+                    checks.push(draw::check_unchanged(&file.display().to_string(), saved, &published));
                 }
-                report(&published, &checks)
+                print_results(&published, &checks)
             }
             Err(reason) => {
                 terminal::fail(&reason.to_string());
-                UNREADABLE.into()
+                EXIT_UNREADABLE.into()
             }
         }
     }
 
-    async fn read(&self) -> Result<Read, InputError> {
+    async fn read(&self) -> Result<DrawDocuments, InputError> {
         let fetcher = Fetcher::new().map_err(|error| InputError::Tls(error.into()))?;
-        let draw = self.document(&fetcher, self.draw.as_deref(), "draw").await?;
-        let cohort = self.document(&fetcher, self.cohort.as_deref(), "draw/cohort").await?;
+        let draw = self.load_document(&fetcher, self.draw.as_deref(), "draw").await?;
+        let cohort = self.load_document(&fetcher, self.cohort.as_deref(), "draw/cohort").await?;
         let mut proofs = Vec::new();
         for file in &self.proofs {
-            proofs.push(parsed(self.document(&fetcher, Some(file), "").await?, "the proof")?);
+            proofs.push(parse_json(self.load_document(&fetcher, Some(file), "").await?, "the proof")?);
         }
         for ticket in &self.tickets {
-            let proof = self.document(&fetcher, None, &format!("tickets/{ticket}/proof")).await?;
-            proofs.push(parsed(proof, "the proof")?);
+            let proof = self.load_document(&fetcher, None, &format!("tickets/{ticket}/proof")).await?;
+            proofs.push(parse_json(proof, "the proof")?);
         }
         let mut saved = Vec::new();
         for file in &self.saved {
-            let kept = self.document(&fetcher, Some(file), "").await?;
-            saved.push(parsed(kept, &format!("{}: the draw that was kept", file.display()))?);
+            let saved_copy = self.load_document(&fetcher, Some(file), "").await?;
+            saved.push(parse_json(saved_copy, &format!("{}: the draw that was kept", file.display()))?);
         }
-        Ok(Read { draw: parsed(draw, "the draw")?, cohort, proofs, saved })
+        Ok(DrawDocuments { draw: parse_json(draw, "the draw")?, cohort, proofs, saved })
     }
 
     /// A document from its file, or from the opening's address.
-    async fn document(
+    async fn load_document(
         &self,
         fetcher: &Fetcher,
         file: Option<&Path>,
@@ -97,7 +98,7 @@ impl VerifyDraw {
         }
         let opening = self.opening.as_deref().unwrap_or_default().trim_end_matches('/');
         let url = format!("{opening}/{path}");
-        let read = fetcher.get(&url, MOST_BYTES, WITHIN).await;
+        let read = fetcher.get(&url, MAX_DOCUMENT_BYTES, FETCH_TIMEOUT).await;
         read.map(|bytes| bytes.to_vec()).map_err(|error| InputError::Fetch(url, error))
     }
 }
@@ -120,27 +121,27 @@ enum InputError {
 }
 
 /// What was published, and what was kept of it earlier.
-struct Read {
+struct DrawDocuments {
     draw: Draw,
     cohort: Vec<u8>,
     proofs: Vec<Proof>,
     saved: Vec<Draw>,
 }
 
-fn parsed<T: DeserializeOwned>(document: Vec<u8>, what: &str) -> Result<T, InputError> {
+fn parse_json<T: DeserializeOwned>(document: Vec<u8>, what: &str) -> Result<T, InputError> {
     let text = text_file::decode(document).map_err(|error| InputError::Encoding(what.to_owned(), error))?;
     serde_json::from_str(&text).map_err(|error| InputError::Json(what.to_owned(), error))
 }
 
-fn report(draw: &Draw, checks: &[Check]) -> ExitCode {
+fn print_results(draw: &Draw, checks: &[CheckResult]) -> ExitCode {
     let mut text = String::new();
-    for Check { what, fault } in checks {
+    for CheckResult { what, fault } in checks {
         text += &match fault {
             None => format!("ok    {what}\n"),
             Some(fault) => format!("FAIL  {what}: {fault}\n"),
         };
     }
-    if !draw.names_beacon() {
+    if !draw.has_beacon() {
         text += "note  no beacon was named: this is no proof against whoever has the draw key\n";
     }
     let failed = checks.iter().filter(|check| check.fault.is_some()).count();
@@ -148,7 +149,7 @@ fn report(draw: &Draw, checks: &[Check]) -> ExitCode {
         0 => "the draw is true to what was published\n".to_owned(),
         _ => format!("{failed} of {} checks failed\n", checks.len()),
     };
-    terminal::say(&text);
+    terminal::print(&text);
     if failed == 0 { ExitCode::SUCCESS } else { ExitCode::FAILURE }
 }
 
@@ -189,17 +190,17 @@ mod tests {
         };
         assert_eq!(verify(draw(json!(seed)), None), ExitCode::SUCCESS);
         assert_eq!(verify(draw(json!(Hash([8; 32]))), None), ExitCode::FAILURE);
-        assert_eq!(verify(draw(json!("no hash")), None), UNREADABLE.into());
+        assert_eq!(verify(draw(json!("no hash")), None), EXIT_UNREADABLE.into());
         // As it was in the lobby, kept by a browser on Windows.
         let lobby = |commitment| {
             let early =
                 json!({"seed_commitment": commitment, "seed": null, "beacon": null, "cohort_root": null});
             ["\u{feff}", &early.to_string()].concat()
         };
-        let kept = lobby(commitment(&seed));
-        assert_eq!(verify(draw(json!(seed)), Some(kept.as_bytes())), ExitCode::SUCCESS);
+        let saved_copy = lobby(commitment(&seed));
+        assert_eq!(verify(draw(json!(seed)), Some(saved_copy.as_bytes())), ExitCode::SUCCESS);
         let another = lobby(commitment(&Hash([8; 32])));
         assert_eq!(verify(draw(json!(seed)), Some(another.as_bytes())), ExitCode::FAILURE);
-        assert_eq!(verify(draw(json!(seed)), Some(b"<html>")), UNREADABLE.into());
+        assert_eq!(verify(draw(json!(seed)), Some(b"<html>")), EXIT_UNREADABLE.into());
     }
 }

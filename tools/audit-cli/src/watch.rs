@@ -9,33 +9,33 @@ use std::time::{Duration, Instant};
 use axum::Router;
 use clap::Args;
 use tracing::{error, info, warn};
-use usher_audit::judge::Judge;
-use usher_audit::published_heads::Head;
-use usher_audit::referee::Rule;
-use usher_audit::words::name;
+use usher_audit::formatting::api_name;
+use usher_audit::published_heads::ChainHead;
+use usher_audit::rule_checker::Rule;
+use usher_audit::validation::LogValidator;
 use usher_backup::inventory;
 use usher_backup::logs::Location;
 use usher_config::Config;
-use usher_http::server::{Gate, Readiness};
-use usher_runtime::listener::Surroundings;
+use usher_http::server::{ApiGate, Readiness};
+use usher_runtime::listener::ServerLayers;
 use usher_runtime::shutdown::Shutdown;
 use usher_runtime::{listener, metrics};
 
-use super::checkpoints::Publisher;
-use super::reading::{self, Opened};
-use super::{BROKEN, Failure, Source, receipt};
+use super::checkpoints::CheckpointPublisher;
+use super::reading::{self, LogReader};
+use super::{AuditError, EXIT_VIOLATION, LogOptions, receipt};
 
 /// Whoever is at the log's end looks so often whether there is more.
-const LOOKS_EVERY: Duration = Duration::from_millis(500);
+const POLL_INTERVAL: Duration = Duration::from_millis(500);
 /// After the log could not be read.
-const TRIES_EVERY: Duration = Duration::from_secs(5);
+const RETRY_DELAY: Duration = Duration::from_secs(5);
 /// So much of what broke is told in words; all is counted.
-const TOLD: u64 = 100;
+const MAX_LOGGED_VIOLATIONS: u64 = 100;
 
 #[derive(Debug, Args)]
 pub struct Options {
     #[command(flatten)]
-    source: Source,
+    source: LogOptions,
     /// Also publish signed checkpoints of the log in this directory, so that later tampering can be detected.
     /// Requires a receipt key.
     #[arg(long, value_name = "DIR")]
@@ -49,35 +49,40 @@ pub struct Options {
 }
 
 /// Checkpoints at a pace.
-struct Publishing {
-    publisher: Publisher,
-    every: Duration,
-    next: Instant,
+struct PublishSchedule {
+    publisher: CheckpointPublisher,
+    interval: Duration,
+    next_at: Instant,
     /// Whether the last one could not be published.
     failed: bool,
 }
 
-impl Publishing {
-    fn of(config: &Config, options: &Options) -> Result<Option<Self>, Failure> {
+impl PublishSchedule {
+    fn from_options(config: &Config, options: &Options) -> Result<Option<Self>, AuditError> {
         let Some(folder) = options.publish.clone() else { return Ok(None) };
-        let keys = receipt::own_keys(config, &options.source)?;
+        let keys = receipt::local_receipt_keys(config, &options.source)?;
         let Some((_, key)) = keys.first() else {
-            return Err(Failure::asked(
+            return Err(AuditError::bad_request(
                 "a checkpoint needs a key: `usher key receipt` makes one for receipt.keys",
             ));
         };
-        let publisher = Publisher::new(folder, &config.pass.issuer, key, options.witness.clone());
+        let publisher = CheckpointPublisher::new(folder, &config.pass.issuer, key, options.witness.clone());
         let (every, next) = (Duration::from_secs(options.every), Instant::now());
-        Ok(Some(Self { publisher: publisher.map_err(Failure::asked)?, every, next, failed: false }))
+        Ok(Some(Self {
+            publisher: publisher.map_err(AuditError::bad_request)?,
+            interval: every,
+            next_at: next,
+            failed: false,
+        }))
     }
 
     /// Publishes where the log stands, once all of it is read, if it is time.
-    async fn look(&mut self, judge: &Judge) {
-        if Instant::now() < self.next {
+    async fn publish_if_due(&mut self, validator: &LogValidator) {
+        if Instant::now() < self.next_at {
             return;
         }
-        self.next = Instant::now() + self.every;
-        let published = self.publisher.publish(judge.heads()).await;
+        self.next_at = Instant::now() + self.interval;
+        let published = self.publisher.publish(validator.heads()).await;
         if let Err(fault) = &published
             && !self.failed
         {
@@ -88,71 +93,79 @@ impl Publishing {
 }
 
 /// Watches until told to stop. Ends with 1 if a rule broke.
-pub(super) async fn run(config: &Config, options: Options) -> Result<ExitCode, Failure> {
+pub(super) async fn run(config: &Config, options: Options) -> Result<ExitCode, AuditError> {
     let source = &options.source;
     let shutdown =
-        Shutdown::on_signal(Duration::from_secs(config.http.shutdown_delay_s)).map_err(Failure::log)?;
+        Shutdown::on_signal(Duration::from_secs(config.http.shutdown_delay_s)).map_err(AuditError::log)?;
     let stop = shutdown.stop.clone();
-    let listener = listener::listen(config, 8084).await.map_err(Failure::asked)?;
-    let metrics = metrics::start().map_err(Failure::asked)?;
+    let listener = listener::listen(config, 8084).await.map_err(AuditError::bad_request)?;
+    let metrics = metrics::start().map_err(AuditError::bad_request)?;
     let readiness = Readiness::default();
     readiness.set("audit", Err("reading the log from its beginning".to_owned()));
-    let mut publishing = Publishing::of(config, &options)?;
+    let mut publishing = PublishSchedule::from_options(config, &options)?;
     let published = publishing.iter().flat_map(|publishing| publishing.publisher.heads());
-    let mut followed = Followed::open(config, source, published)?;
-    info!(log = followed.opened.place, "monitoring all rules");
+    let mut follower = LogFollower::open(config, source, published)?;
+    info!(log = follower.reader.location, "monitoring all rules");
     for rule in Rule::ALL {
-        metrics::broken(name(&rule), 0);
+        metrics::record_rule_violations(api_name(&rule), 0);
     }
-    let surroundings = Surroundings { readiness: readiness.clone(), gate: Gate::new(true), metrics };
+    let surroundings = ServerLayers { readiness: readiness.clone(), gate: ApiGate::new(true), metrics };
     let openapi = Default::default();
     let serving = listener::serve(config, listener, Router::new(), openapi, surroundings, shutdown);
-    let watching = stop.run_until_cancelled(watch(&mut followed, &mut publishing, &readiness));
+    let watching = stop.run_until_cancelled(watch(&mut follower, &mut publishing, &readiness));
     let (served, watched) = tokio::join!(serving, async {
         let watched = watching.await.unwrap_or(Ok(()));
         stop.cancel();
         watched
     });
-    served.map_err(Failure::asked)?;
+    served.map_err(AuditError::bad_request)?;
     watched?;
-    Ok(if followed.was_broken { BROKEN.into() } else { ExitCode::SUCCESS })
+    Ok(if follower.has_violations { EXIT_VIOLATION.into() } else { ExitCode::SUCCESS })
 }
 
 /// The log that is being followed.
-struct Followed<'a> {
+struct LogFollower<'a> {
     config: &'a Config,
-    source: &'a Source,
-    opened: Opened,
+    source: &'a LogOptions,
+    reader: LogReader,
     /// The inode and path of the log's file, unless it is in Kafka.
     file: Option<(u64, PathBuf)>,
     /// How many reads in a row found nothing new.
     idle_reads: u32,
     /// Violations that were reported, by rule.
-    known: BTreeMap<Rule, u64>,
-    was_broken: bool,
+    reported: BTreeMap<Rule, u64>,
+    has_violations: bool,
 }
 
-impl<'a> Followed<'a> {
+impl<'a> LogFollower<'a> {
     /// Starts at the beginning of a log that must contain `heads`.
     fn open(
         config: &'a Config,
-        source: &'a Source,
-        heads: impl Iterator<Item = Head>,
-    ) -> Result<Self, Failure> {
-        let file = match reading::place_of(config, source) {
+        source: &'a LogOptions,
+        heads: impl Iterator<Item = ChainHead>,
+    ) -> Result<Self, AuditError> {
+        let file = match reading::log_location(config, source) {
             Location::Directory(dir) => Some(dir.join(inventory::LOG)),
             Location::File(file) => Some(file),
             Location::Kafka(_) => None,
         };
         let file = file.and_then(|file| Some((file.metadata().ok()?.ino(), file)));
-        let mut opened = Opened::new(config, source, None)?;
-        heads.for_each(|head| opened.told(head));
-        Ok(Self { config, source, opened, file, idle_reads: 0, known: BTreeMap::new(), was_broken: false })
+        let mut opened = LogReader::new(config, source, None)?;
+        heads.for_each(|head| opened.add_published_head(head));
+        Ok(Self {
+            config,
+            source,
+            reader: opened,
+            file,
+            idle_reads: 0,
+            reported: BTreeMap::new(),
+            has_violations: false,
+        })
     }
 
     /// Whether the log is now shorter than what was read, or is another file.
     fn is_replaced(&mut self) -> bool {
-        let (read, all) = self.opened.so_far();
+        let (read, all) = self.reader.progress();
         match &self.file {
             Some((inode, file)) => file.metadata().is_ok_and(|now| now.ino() != *inode || now.len() < read),
             // Kafka's end offsets are fetched anew only by the second idle read.
@@ -161,78 +174,78 @@ impl<'a> Followed<'a> {
     }
 
     /// Checks the next records; false if there are none.
-    async fn advance(&mut self) -> Result<bool, Failure> {
+    async fn advance(&mut self) -> Result<bool, AuditError> {
         if self.is_replaced() {
             warn!("the log was replaced or shortened; checking it again against what was read before");
-            let reopened = Self::open(self.config, self.source, self.opened.judge.heads())?;
-            *self = Self { was_broken: self.was_broken, ..reopened };
+            let reopened = Self::open(self.config, self.source, self.reader.validator.heads())?;
+            *self = Self { has_violations: self.has_violations, ..reopened };
         }
-        let has_more = self.opened.more(None, &mut |_| {}).await?;
+        let has_more = self.reader.validate_next_batch(None, &mut |_| {}).await?;
         self.idle_reads = if has_more { 0 } else { self.idle_reads.saturating_add(1) };
         if !has_more {
             // Every head is older than the start of this read, so one that was not reached is missing.
-            self.opened.judge.end();
+            self.reader.validator.finish();
         }
-        self.was_broken |= self.opened.judge.referee.broken() > 0;
-        let (read, all) = self.opened.so_far();
-        metrics::unchecked(all.saturating_sub(read));
-        tell(&self.opened, &mut self.known);
+        self.has_violations |= self.reader.validator.referee.violation_count() > 0;
+        let (read, all) = self.reader.progress();
+        metrics::set_audit_lag(all.saturating_sub(read));
+        report_new_violations(&self.reader, &mut self.reported);
         Ok(has_more)
     }
 }
 
 /// Goes on for as long as records can be judged.
 async fn watch(
-    followed: &mut Followed<'_>,
-    publishing: &mut Option<Publishing>,
+    follower: &mut LogFollower<'_>,
+    publishing: &mut Option<PublishSchedule>,
     readiness: &Readiness,
-) -> Result<(), Failure> {
-    let mut is_away = false;
+) -> Result<(), AuditError> {
+    let mut is_unreadable = false;
     loop {
-        let has_more = match followed.advance().await {
+        let has_more = match follower.advance().await {
             Ok(has_more) => has_more,
-            Err(Failure::Log(why)) if followed.opened.may_come_back() => {
-                if !std::mem::replace(&mut is_away, true) {
+            Err(AuditError::Log(why)) if follower.reader.is_retryable() => {
+                if !std::mem::replace(&mut is_unreadable, true) {
                     warn!(why, "failed to read the log; retrying");
                 }
                 readiness.set("audit", Err(why));
-                tokio::time::sleep(TRIES_EVERY).await;
+                tokio::time::sleep(RETRY_DELAY).await;
                 continue;
             }
             // What comes after it cannot be judged.
             Err(failure) => return Err(failure),
         };
-        if std::mem::take(&mut is_away) {
+        if std::mem::take(&mut is_unreadable) {
             info!("the log is readable again");
         }
         if !has_more {
             readiness.set("audit", Ok(()));
             if let Some(publishing) = publishing {
-                publishing.look(&followed.opened.judge).await;
+                publishing.publish_if_due(&follower.reader.validator).await;
             }
-            tokio::time::sleep(LOOKS_EVERY).await;
+            tokio::time::sleep(POLL_INTERVAL).await;
         }
     }
 }
 
 /// Says what broke since the last time.
-fn tell(opened: &Opened, known: &mut BTreeMap<Rule, u64>) {
-    let referee = &opened.judge.referee;
+fn report_new_violations(opened: &LogReader, known: &mut BTreeMap<Rule, u64>) {
+    let checker = &opened.validator.referee;
     let before: u64 = known.values().sum();
-    if referee.broken() == before {
+    if checker.violation_count() == before {
         return;
     }
-    let new = referee.violations().iter().skip(usize::try_from(before).unwrap_or(usize::MAX));
-    for violation in new.take(usize::try_from(TOLD.saturating_sub(before)).unwrap_or(0)) {
+    let new = checker.violations().iter().skip(usize::try_from(before).unwrap_or(usize::MAX));
+    for violation in new.take(usize::try_from(MAX_LOGGED_VIOLATIONS.saturating_sub(before)).unwrap_or(0)) {
         let (opening, offset) = (&violation.opening, violation.offset);
         error!(
-            %opening, offset, rule = name(&violation.broken.rule()), what = %violation.broken,
+            %opening, offset, rule = api_name(&violation.broken.rule()), what = %violation.broken,
             "A RULE WAS BROKEN: `usher audit report` shows who was affected and how"
         );
     }
     for rule in Rule::ALL {
-        let (now, told) = (referee.broken_of(rule), known.entry(rule).or_default());
-        metrics::broken(name(&rule), now - *told);
-        *told = now;
+        let (now, reported_count) = (checker.violations_of_rule(rule), known.entry(rule).or_default());
+        metrics::record_rule_violations(api_name(&rule), now - *reported_count);
+        *reported_count = now;
     }
 }

@@ -5,17 +5,17 @@ use std::process::ExitCode;
 
 use clap::Args;
 use serde::Serialize;
-use usher_audit::what_if::{Outcome, Rules};
-use usher_audit::words::{Language, count};
+use usher_audit::formatting::{Language, format_count};
+use usher_audit::what_if::{RuleOverrides, SaleOutcome};
 use usher_config::Config;
 use usher_text::terminal;
 
-use super::{Failure, OfOpening, reading};
+use super::{AuditError, OpeningOptions, reading};
 
 #[derive(Debug, Args)]
 pub struct Options {
     #[command(flatten)]
-    of: OfOpening,
+    of: OpeningOptions,
     /// Maximum number of visitors admitted or inside at once.
     #[arg(long, value_parser = clap::value_parser!(u32).range(1..=1_000_000))]
     capacity: Option<u32>,
@@ -35,44 +35,46 @@ pub struct Options {
 
 /// The evening as it was, as the model plays it again, and under the other rules.
 #[derive(Debug, Serialize)]
-struct Compared {
-    was: Outcome,
-    played_again: Outcome,
-    rules: Rules,
-    would_be: Outcome,
+struct OutcomeComparison {
+    was: SaleOutcome,
+    played_again: SaleOutcome,
+    rules: RuleOverrides,
+    would_be: SaleOutcome,
 }
 
-pub(super) async fn run(config: &Config, options: Options) -> Result<ExitCode, Failure> {
+pub(super) async fn run(config: &Config, options: Options) -> Result<ExitCode, AuditError> {
     let (history, _) = reading::history(config, &options.of).await?;
-    let rules = Rules {
+    let rules = RuleOverrides {
         capacity: options.capacity,
         admissions_per_minute: options.rate,
         hold_for_s: options.hold_for,
         max_seats: options.max_seats,
     };
-    let compared = Compared {
-        was: Outcome::of(&history),
-        played_again: Outcome::under(&history, &Rules::default()),
+    let compared = OutcomeComparison {
+        was: SaleOutcome::actual(&history),
+        played_again: SaleOutcome::simulate(&history, &RuleOverrides::default()),
         rules,
-        would_be: Outcome::under(&history, &rules),
+        would_be: SaleOutcome::simulate(&history, &rules),
     };
     if !super::write_json(&compared, options.json.as_deref())? {
-        terminal::say(&text(&compared));
+        terminal::print(&comparison_table(&compared));
     }
     Ok(ExitCode::SUCCESS)
 }
 
 /// What is compared, and how it is told.
-type Row<'a> = (&'a str, &'a dyn Fn(&Outcome) -> String);
+type TableRow<'a> = (&'a str, &'a dyn Fn(&SaleOutcome) -> String);
 
-fn text(compared: &Compared) -> String {
-    let lasting = |ms: i64| Language::English.lasting(ms / 1_000 * 1_000);
+fn comparison_table(compared: &OutcomeComparison) -> String {
+    let lasting = |ms: i64| Language::English.format_duration(ms / 1_000 * 1_000);
     let after = |ms: Option<i64>| ms.map_or("never".to_owned(), lasting);
-    let number = |of: fn(&Outcome) -> usize| move |outcome: &Outcome| count(of(outcome) as u64);
-    let rows: [Row<'_>; 8] = [
+    let number = |format_value: fn(&SaleOutcome) -> usize| {
+        move |outcome: &SaleOutcome| format_count(format_value(outcome) as u64)
+    };
+    let rows: [TableRow<'_>; 8] = [
         ("95% sold after", &|outcome| after(outcome.mostly_sold_after_ms)),
         ("sold out after", &|outcome| after(outcome.sold_out_after_ms)),
-        ("seats sold", &|outcome| count(outcome.seats_sold.unsigned_abs())),
+        ("seats sold", &|outcome| format_count(outcome.seats_sold.unsigned_abs())),
         ("admitted", &number(|outcome| outcome.called)),
         ("never admitted", &number(|outcome| outcome.never_called)),
         ("buyers", &number(|outcome| outcome.buyers)),
@@ -80,8 +82,9 @@ fn text(compared: &Compared) -> String {
         ("p95 wait", &|outcome| lasting(outcome.most_waited_ms)),
     ];
     let mut text = format!("{:<28}{:>14}{:>14}{:>14}\n", "", "actual", "replayed", "predicted");
-    for (what, of) in rows {
-        let [was, again, would_be] = [&compared.was, &compared.played_again, &compared.would_be].map(of);
+    for (what, format_value) in rows {
+        let [was, again, would_be] =
+            [&compared.was, &compared.played_again, &compared.would_be].map(format_value);
         text += &format!("{what:<28}{was:>14}{again:>14}{would_be:>14}\n");
     }
     text + "\n`replayed` simulates the original rules: its difference from `actual` indicates the margin of error.\n\

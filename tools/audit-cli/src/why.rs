@@ -8,14 +8,14 @@ use usher_config::Config;
 use usher_events::ids::Ticket;
 use usher_text::terminal;
 
-use super::{Failure, Lang, OfOpening, reading};
+use super::{AuditError, Lang, OpeningOptions, reading};
 
 #[derive(Debug, Args)]
 pub struct Options {
     #[command(flatten)]
-    of: OfOpening,
+    of: OpeningOptions,
     #[command(flatten)]
-    what: What,
+    what: ExplainTarget,
     /// Show who had the seat at this time, e.g. `2026-12-15T20:27:26+09:00`. The zone defaults to `--time-zone`,
     /// and the date to the day of the opening.
     #[arg(long, value_name = "TIME", requires = "seat")]
@@ -27,7 +27,7 @@ pub struct Options {
 
 #[derive(Debug, Args)]
 #[group(required = true, multiple = false)]
-struct What {
+struct ExplainTarget {
     /// Explain when and why a queue ticket was admitted, and what its visitor got.
     #[arg(long, value_name = "TICKET")]
     ticket: Option<Ticket>,
@@ -39,18 +39,18 @@ struct What {
     booking: Option<String>,
 }
 
-pub(super) async fn run(config: &Config, options: Options) -> Result<ExitCode, Failure> {
+pub(super) async fn run(config: &Config, options: Options) -> Result<ExitCode, AuditError> {
     let Options { of, what, at, lang } = options;
     let language = lang.into();
     let (history, _) = reading::history(config, &of).await?;
     let clock = &of.time_zone;
-    let at = at.map(|at| clock.read(&at, history.began_at())).transpose().map_err(Failure::Asked)?;
+    let at = at.map(|at| clock.parse(&at, history.began_at())).transpose().map_err(AuditError::Asked)?;
     let explainer = Explainer { history: &history, clock }.in_language(language);
-    let story = match (&what.ticket, &what.seat, &what.booking) {
+    let explanation = match (&what.ticket, &what.seat, &what.booking) {
         (Some(ticket), ..) => explainer.ticket(ticket),
         (_, Some(seat), _) => explainer.seat(seat, at),
         (.., booking) => explainer.booking(booking.as_deref().unwrap_or_default()),
     };
-    let story = story.map_err(|unknown| Failure::asked(unknown.text(language)))?;
-    Ok(terminal::say(&story.text(clock, history.partition)))
+    let explanation = explanation.map_err(|unknown| AuditError::bad_request(unknown.text(language)))?;
+    Ok(terminal::print(&explanation.text(clock, history.partition)))
 }

@@ -8,9 +8,9 @@ use ed25519_dalek::{Signature, VerifyingKey};
 use signed_note::Verifier;
 
 /// The key type of a plain Ed25519 note signature.
-const PLAIN: u8 = 1;
+const KEY_TYPE_PLAIN: u8 = 1;
 /// The key type of a cosignature with a timestamp.
-const TIMESTAMPED: u8 = 4;
+const KEY_TYPE_TIMESTAMPED: u8 = 4;
 
 /// A verifier key, written as `NAME+ID+KEY`.
 #[derive(Debug, Clone)]
@@ -33,8 +33,10 @@ impl FromStr for WitnessKey {
             let mut parts = text.trim().splitn(3, '+');
             let (name, id) = (parts.next()?, u32::from_str_radix(parts.next()?, 16).ok()?);
             let typed = STANDARD.decode(parts.next()?).ok()?;
-            let (kind @ (&PLAIN | &TIMESTAMPED), key) = typed.split_first()? else { return None };
-            let (key, is_timestamped) = (VerifyingKey::try_from(key).ok()?, *kind == TIMESTAMPED);
+            let (kind @ (&KEY_TYPE_PLAIN | &KEY_TYPE_TIMESTAMPED), key) = typed.split_first()? else {
+                return None;
+            };
+            let (key, is_timestamped) = (VerifyingKey::try_from(key).ok()?, *kind == KEY_TYPE_TIMESTAMPED);
             (id == signed_note::key_id(name, &typed)).then(|| Self {
                 name: name.into(),
                 id,

@@ -11,12 +11,12 @@ use usher_log::kafka::{KafkaConfig, KafkaLog, ensure_topics};
 use usher_log::record::Offset;
 use usher_log::{Log, Partition, ReadError};
 use usher_reach::database::Database;
-use usher_runtime::{RoleError, connect, failed};
+use usher_runtime::{RoleError, connect, other_error};
 
 use crate::log_copy::Home;
 
 /// A record may wait so long for its acknowledgement: nobody waits for a copy.
-const PATIENCE: Duration = Duration::from_secs(120);
+const MESSAGE_TIMEOUT: Duration = Duration::from_secs(120);
 /// How long a partition may be without a leader, as it is in a topic that was just created.
 const LEADER_TIMEOUT: Duration = Duration::from_secs(15);
 const RETRY_INTERVAL: Duration = Duration::from_millis(200);
@@ -31,9 +31,9 @@ pub struct Cluster {
 impl Cluster {
     pub(crate) fn of(config: &Config, file: Option<&Path>) -> Result<Self, RoleError> {
         // What the environment says is about this side.
-        let other = file.map(Config::load_alone).transpose()?;
+        let other = file.map(Config::load_without_environment).transpose()?;
         let config = other.as_ref().unwrap_or(config);
-        let kafka = KafkaConfig { message_timeout: PATIENCE, ..connect::kafka(config)? };
+        let kafka = KafkaConfig { message_timeout: MESSAGE_TIMEOUT, ..connect::kafka(config)? };
         let has_database = !config.postgres.url.expose_secret().is_empty();
         let pool = has_database.then(|| connect::postgres(config)).transpose()?;
         Ok(Self { kafka, pool, database_url: config.postgres.url.clone() })
@@ -53,7 +53,7 @@ impl Cluster {
                     Err(ReadError::Retryable(_)) if Instant::now() < deadline => {
                         tokio::time::sleep(RETRY_INTERVAL).await
                     }
-                    end => break end.map_err(failed)?,
+                    end => break end.map_err(other_error)?,
                 }
             };
             ends.insert(partition, end);
@@ -62,7 +62,7 @@ impl Cluster {
     }
 
     pub(crate) fn log(&self) -> Result<Arc<dyn Log>, RoleError> {
-        Ok(Arc::new(KafkaLog::new(self.kafka.clone()).map_err(failed)?))
+        Ok(Arc::new(KafkaLog::new(self.kafka.clone()).map_err(other_error)?))
     }
 
     pub(crate) fn partitions(&self) -> u32 {
@@ -70,7 +70,7 @@ impl Cluster {
     }
 
     pub(crate) async fn create_topics(&self) -> Result<(), RoleError> {
-        ensure_topics(&self.kafka).await.map(drop).map_err(failed)
+        ensure_topics(&self.kafka).await.map(drop).map_err(other_error)
     }
 
     pub(crate) fn home(&self) -> Option<Home<'_>> {

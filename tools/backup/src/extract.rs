@@ -21,22 +21,23 @@ use usher_log::partition::partition_of;
 use usher_log::record::{MAX_RECORD_BYTES, Offset};
 
 pub use self::reader::{Extract, ExtractSource, ReadError};
-pub use self::writer::{Chunk, Extraction, WriteError};
+pub use self::writer::{Chunk, ExtractWriter, WriteError};
+pub use crate::deprecated::extract::*;
 
 /// Differs from a log's title, so that no release takes an extract for a backup.
-const TITLE: &[u8; 16] = b"usher extract 1\n";
+const MAGIC: &[u8; 16] = b"usher extract 1\n";
 /// The part of the title that every version has.
-const ANY_VERSION: &[u8] = b"usher extract ";
+const MAGIC_PREFIX: &[u8] = b"usher extract ";
 
-const HEADER: u8 = b'H';
-const RECORD: u8 = b'R';
-const OMITTED: u8 = b'O';
-const TRAILER: u8 = b'T';
+const HEADER_TAG: u8 = b'H';
+const RECORD_TAG: u8 = b'R';
+const OMITTED_TAG: u8 = b'O';
+const TRAILER_TAG: u8 = b'T';
 
 /// A record's value, and room for its header and key.
 const MAX_ITEM_BYTES: usize = MAX_RECORD_BYTES + 256 * 1024;
 /// Keeps the time to read an extract proportional to its size.
-const MAX_RUN: u64 = 65_536;
+const MAX_RUN_RECORDS: u64 = 65_536;
 
 /// The first item.
 #[derive(Debug, Clone, Serialize, Deserialize)]
@@ -83,7 +84,7 @@ pub struct Trailer {
 
 /// Omitted records with consecutive offsets and ranks in one tenure.
 #[derive(Debug, Clone, Copy, Default)]
-struct Run {
+struct OmittedRun {
     offset: Offset,
     tenure: u64,
     n: u64,
@@ -92,11 +93,11 @@ struct Run {
 
 /// Whether `path` is an extract, intact or not. Whoever opens it next reports why it cannot be read.
 pub fn is_extract(path: &Path) -> bool {
-    title_of(path).is_ok_and(|title| title.starts_with(ANY_VERSION))
+    read_magic(path).is_ok_and(|magic| magic.starts_with(MAGIC_PREFIX))
 }
 
 /// Why `path` cannot be restored or served.
-pub fn refusal(path: &Path) -> String {
+pub fn not_a_log_message(path: &Path) -> String {
     format!(
         "{} is an extract for auditors, not a log or a backup: it has one opening and no private keys. Only \
          `usher audit` and `usher export` read it",
@@ -105,8 +106,8 @@ pub fn refusal(path: &Path) -> String {
 }
 
 /// As much of the title as the file has.
-fn title_of(path: &Path) -> io::Result<Vec<u8>> {
-    let mut title = Vec::new();
-    File::open(path)?.take(TITLE.len() as u64).read_to_end(&mut title)?;
-    Ok(title)
+fn read_magic(path: &Path) -> io::Result<Vec<u8>> {
+    let mut magic = Vec::new();
+    File::open(path)?.take(MAGIC.len() as u64).read_to_end(&mut magic)?;
+    Ok(magic)
 }

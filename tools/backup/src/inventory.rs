@@ -1,6 +1,8 @@
 //! Everything that usher stores. A backup contains the log and every entry of [`STATE`];
 //! whatever else exists must be a cache, which `tests/journeys/recovery.rs` checks.
 
+pub use crate::deprecated::inventory::*;
+
 pub const LOG: &str = "log.usher";
 pub const DRAW_KEY: &str = "draw.key";
 pub const PASS_KEY: &str = "pass.key";
@@ -9,7 +11,7 @@ pub const OPERATOR_HASH: &str = "operator.sha256";
 
 /// How a piece of state is read and restored.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Kind {
+pub enum StateKind {
     /// A text file that `serve` generates. The roles have its content in their settings.
     GeneratedKey,
     KeyRegister,
@@ -19,23 +21,27 @@ pub enum Kind {
 
 /// A piece of state that the log cannot rebuild.
 #[derive(Debug)]
-pub struct Item {
-    pub kind: Kind,
+pub struct StateItem {
+    pub kind: StateKind,
     /// Its name in the data directory of `serve`.
     pub file: &'static str,
     /// Where the roles have it.
     pub tables: &'static [&'static str],
 }
 
-pub const STATE: &[Item] = &[
-    Item { kind: Kind::KeyRegister, file: usher_keys::FILE, tables: &["usher_staff.keys"] },
-    Item { kind: Kind::GeneratedKey, file: DRAW_KEY, tables: &[] },
-    Item { kind: Kind::GeneratedKey, file: PASS_KEY, tables: &[] },
-    Item { kind: Kind::GeneratedKey, file: RECEIPT_KEY, tables: &[] },
-    Item { kind: Kind::GeneratedKey, file: OPERATOR_HASH, tables: &[] },
-    Item { kind: Kind::SubjectKeys, file: "subjects", tables: &["usher_subjects.keys"] },
-    Item {
-        kind: Kind::Outbox,
+pub const STATE: &[StateItem] = &[
+    StateItem {
+        kind: StateKind::KeyRegister,
+        file: usher_keys::REGISTER_FILE,
+        tables: &["usher_staff.keys"],
+    },
+    StateItem { kind: StateKind::GeneratedKey, file: DRAW_KEY, tables: &[] },
+    StateItem { kind: StateKind::GeneratedKey, file: PASS_KEY, tables: &[] },
+    StateItem { kind: StateKind::GeneratedKey, file: RECEIPT_KEY, tables: &[] },
+    StateItem { kind: StateKind::GeneratedKey, file: OPERATOR_HASH, tables: &[] },
+    StateItem { kind: StateKind::SubjectKeys, file: "subjects", tables: &["usher_subjects.keys"] },
+    StateItem {
+        kind: StateKind::Outbox,
         file: "webhooks.redb",
         tables: &[
             "usher_webhooks.receivers",

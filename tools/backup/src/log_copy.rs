@@ -16,26 +16,27 @@ use rustix::fs::Mode;
 use tokio_util::sync::CancellationToken;
 use tracing::info;
 use usher_config::Config;
-use usher_events::event::Signs;
-use usher_keys::Register;
+use usher_events::event::KeyPurpose;
+use usher_keys::KeyRegister;
 use usher_log::copy::{Copier, Target};
 use usher_log::embedded::EmbeddedLog;
 use usher_log::partition::partition_of;
-use usher_runtime::{RoleError, failed};
+use usher_runtime::{RoleError, other_error};
 
 pub use self::error::Error;
-use self::plan::Plan;
-use self::side::Side;
+use self::plan::CopyPlan;
+use self::side::CopyEndpoint;
+use self::state::BackupState;
 pub(crate) use self::state::Home;
-use self::state::State;
-use crate::inventory::Kind;
-use crate::logs::{Location, Origin, Reading};
+pub use crate::deprecated::log_copy::*;
+use crate::inventory::StateKind;
+use crate::logs::{Location, LogStorage, RecordReader};
 
 const FOLLOW_INTERVAL: Duration = Duration::from_secs(1);
 
 /// What is done with logs.
 #[derive(Debug, Subcommand)]
-pub enum LogAct {
+pub enum LogCommand {
     /// Back up, restore or move a log with its keys and undelivered webhooks, and verify the
     /// copy. The source may be in use. Running it again copies what is new.
     ///
@@ -67,45 +68,49 @@ pub struct CopyOptions {
 }
 
 /// Does what is asked for.
-pub async fn act(config: Config, act: LogAct, stop: CancellationToken) -> Result<(), RoleError> {
-    let LogAct::Copy(options) = act;
-    let interrupted = || failed("interrupted: the copy is incomplete; run the same command again");
-    let copied = stop.run_until_cancelled(Copying::start(&config, &options)).await;
-    let mut copying = copied.ok_or_else(interrupted)?.map_err(failed)?;
-    summary::print_position(&copying.copier, &copying.plan);
-    summary::print_contents(&copying.plan);
-    summary::warn_of_gaps(&copying.plan);
-    summary::warn_of_lost_draw_key(&config, &copying.plan);
+pub async fn run_command(
+    config: Config,
+    command: LogCommand,
+    stop: CancellationToken,
+) -> Result<(), RoleError> {
+    let LogCommand::Copy(options) = command;
+    let interrupted = || other_error("interrupted: the copy is incomplete; run the same command again");
+    let copied = stop.run_until_cancelled(CopySession::start(&config, &options)).await;
+    let mut session = copied.ok_or_else(interrupted)?.map_err(other_error)?;
+    summary::print_position(&session.copier, &session.plan);
+    summary::print_contents(&session.plan);
+    summary::warn_of_gaps(&session.plan);
+    summary::warn_of_lost_draw_key(&config, &session.plan);
     if options.follow {
         info!("the copy is up to date; following new records");
-        copying.follow(&stop).await.map_err(failed)?;
-        summary::print_position(&copying.copier, &copying.plan);
+        session.follow(&stop).await.map_err(other_error)?;
+        summary::print_position(&session.copier, &session.plan);
     }
-    copying.finish().map_err(failed)
+    session.finish().map_err(other_error)
 }
 
 /// The key register that is stored with the log at `place`. An extract has only the public receipt keys.
-pub async fn stored_register(config: &Config, place: &Location) -> Result<Register, Error> {
-    if let Some(extract) = Origin::of(config, place)?.extract()? {
-        let mut register = Register::default();
-        extract.header.receipt_keys().for_each(|key| register.publish(Signs::Receipts, key));
+pub async fn stored_register(config: &Config, location: &Location) -> Result<KeyRegister, Error> {
+    if let Some(extract) = LogStorage::from_location(config, location)?.extract()? {
+        let mut register = KeyRegister::default();
+        extract.header.receipt_keys().for_each(|key| register.publish(KeyPurpose::Receipts, key));
         return Ok(register);
     }
-    let (mut side, mut state) = (Side::new(config, place)?, State::default());
-    if side.home().is_none() {
+    let (mut side, mut state) = (CopyEndpoint::new(config, location)?, BackupState::default());
+    if side.state_store().is_none() {
         side.inspect(true)?;
     }
-    side.read_state(&mut state, |kind| kind == Kind::KeyRegister).await?;
+    side.read_state(&mut state, |kind| kind == StateKind::KeyRegister).await?;
     Ok(state.register)
 }
 
-struct Copying {
-    plan: Plan,
+struct CopySession {
+    plan: CopyPlan,
     target: Target,
     copier: Copier,
 }
 
-impl Copying {
+impl CopySession {
     /// Copies what the source has now, and verifies it.
     async fn start(config: &Config, options: &CopyOptions) -> Result<Self, Error> {
         if options.since.is_some() && !matches!(options.to, Location::File(_)) {
@@ -114,14 +119,14 @@ impl Copying {
         if options.from == options.to {
             return Err(Error::SamePlace);
         }
-        let mut plan = Plan::new(config, options).await?;
+        let mut plan = CopyPlan::new(config, options).await?;
         // Copies contain keys.
         rustix::process::umask(Mode::from_raw_mode(0o077));
         // A new file gets its name once it is verified, so that nobody mistakes a part for the whole.
         let (is_new, partitions, mut rename) = (plan.to.is_new(), plan.manifest.partitions, None);
         let target = match &mut plan.to.origin {
-            Origin::Cluster(cluster) => Target::Log(cluster.log()?),
-            Origin::File(path, _) => {
+            LogStorage::Cluster(cluster) => Target::Log(cluster.log()?),
+            LogStorage::File(path, _) => {
                 let name = std::path::absolute(&path).map_err(Error::io(path))?;
                 let dir = name.with_file_name("");
                 fs::create_dir_all(&dir).map_err(Error::io(&dir))?;
@@ -130,34 +135,34 @@ impl Copying {
                     discard_leftover(path).map_err(Error::io(path))?;
                     rename = Some((name, dir));
                 }
-                Target::File(Arc::new(EmbeddedLog::open_part(path, partitions)?))
+                Target::File(Arc::new(EmbeddedLog::open_partial(path, partitions)?))
             }
         };
         let since: Vec<_> = (0..partitions).map(|partition| plan.before.end(partition)).collect();
         let mut copier = Copier::new(target.clone(), &since).await?;
         if !options.state_only {
-            copier.copy(&mut plan.from.up_to(&plan.before, &plan.ends)?).await?;
+            copier.copy(&mut plan.from.bounded_source(&plan.before, &plan.ends)?).await?;
             verify(&plan).await?;
         }
-        let mut copying = Self { plan, target, copier };
-        copying.write_state().await?;
-        if let (Origin::File(path, _), Some((name, dir))) = (&mut copying.plan.to.origin, rename) {
+        let mut session = Self { plan, target, copier };
+        session.write_state().await?;
+        if let (LogStorage::File(path, _), Some((name, dir))) = (&mut session.plan.to.origin, rename) {
             fs::rename(&path, &name)
                 .and_then(|()| fs::File::open(dir)?.sync_all())
                 .map_err(Error::io(&name))?;
             *path = name;
         }
-        Ok(copying)
+        Ok(session)
     }
 
     async fn write_state(&self) -> Result<(), Error> {
         let Self { plan, target, copier } = self;
         let partition = |opening: &_| partition_of(opening, plan.manifest.partitions);
-        let mut state = State { manifest: Some(plan.manifest.clone()), ..plan.state.clone() };
+        let mut state = BackupState { manifest: Some(plan.manifest.clone()), ..plan.state.clone() };
         if let Some(outbox) = &mut state.webhooks {
-            outbox.follow(partition, |partition, offset| copier.moved(partition, offset));
+            outbox.remap_offsets(partition, |partition, offset| copier.moved(partition, offset));
         }
-        match (plan.to.home(), target) {
+        match (plan.to.state_store(), target) {
             (Some(home), _) => {
                 state.webhooks.take_if(|_| !plan.restores_outbox);
                 let known = &plan.expected.heads;
@@ -172,19 +177,19 @@ impl Copying {
     }
 
     async fn follow(&mut self, stop: &CancellationToken) -> Result<(), Error> {
-        let mut reading = Reading::of(&self.plan.from.origin, self.plan.ends.clone())?;
+        let mut reading = RecordReader::new(&self.plan.from.origin, self.plan.ends.clone())?;
         loop {
             // One more round after the signal picks up the last second.
             let is_last = stop.run_until_cancelled(tokio::time::sleep(FOLLOW_INTERVAL)).await.is_none();
-            let (from, mut state) = (&self.plan.from, State::default());
-            from.read_state(&mut state, |kind| kind == Kind::Outbox).await?;
+            let (from, mut state) = (&self.plan.from, BackupState::default());
+            from.read_state(&mut state, |kind| kind == StateKind::Outbox).await?;
             self.copier.copy(reading.source()).await?;
-            from.read_state(&mut state, |kind| kind != Kind::Outbox).await?;
-            if let Reading::File(source) = &reading
-                && let Some(trailer) = source.beside.last().filter(|_| from.home().is_none())
+            from.read_state(&mut state, |kind| kind != StateKind::Outbox).await?;
+            if let RecordReader::File(source) = &reading
+                && let Some(trailer) = source.beside.last().filter(|_| from.state_store().is_none())
             {
                 let unreadable = |cause: serde_json::Error| Error::State {
-                    location: from.place.to_string(),
+                    location: from.location.to_string(),
                     cause: cause.into(),
                 };
                 state = serde_json::from_slice(&trailer.record.value).map_err(unreadable)?;
@@ -205,7 +210,7 @@ impl Copying {
     /// Cuts off a backup's preallocated space, so that losing any byte of it shows.
     fn finish(self) -> Result<(), Error> {
         match (&self.plan.to.origin, &self.target) {
-            (Origin::File(path, None), Target::File(log)) => log.trim().map_err(Error::io(path)),
+            (LogStorage::File(path, None), Target::File(log)) => log.trim().map_err(Error::io(path)),
             _ => Ok(()),
         }
     }
@@ -219,9 +224,9 @@ fn discard_leftover(path: &std::path::Path) -> std::io::Result<()> {
 }
 
 /// Reads the destination afresh, and compares it with what the source was counted to have.
-async fn verify(Plan { to, before, expected, .. }: &Plan) -> Result<(), Error> {
+async fn verify(CopyPlan { to, before, expected, .. }: &CopyPlan) -> Result<(), Error> {
     let mut actual = before.clone();
-    actual.read(to.reading(before)?.source()).await?;
+    actual.read(to.reader_after(before)?.source()).await?;
     let differing = expected
         .heads
         .keys()

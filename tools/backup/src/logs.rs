@@ -7,15 +7,16 @@ use std::str::FromStr;
 
 use usher_config::Config;
 use usher_events::event::{Event, KeysChanged};
-use usher_keys::Register;
+use usher_keys::KeyRegister;
 use usher_log::Partition;
 use usher_log::copy::{FileSource, LogSource, Source};
 use usher_log::embedded::Frames;
 use usher_log::record::Offset;
 use usher_log::tally::Tally;
-use usher_runtime::{RoleError, failed};
+use usher_runtime::{RoleError, other_error};
 
 use crate::cluster::Cluster;
+pub use crate::deprecated::logs::*;
 use crate::extract::{Extract, ExtractSource};
 
 /// Where a log is.
@@ -53,15 +54,15 @@ impl fmt::Display for Location {
 }
 
 /// Where records come from, with what is beside them.
-pub enum Origin {
+pub enum LogStorage {
     Cluster(Cluster),
     /// A log's file, with its data directory if it is in one.
     File(PathBuf, Option<PathBuf>),
 }
 
-impl Origin {
-    pub fn of(config: &Config, place: &Location) -> Result<Self, RoleError> {
-        Ok(match place {
+impl LogStorage {
+    pub fn from_location(config: &Config, location: &Location) -> Result<Self, RoleError> {
+        Ok(match location {
             Location::Kafka(file) => Self::Cluster(Cluster::of(config, file.as_deref())?),
             Location::Directory(dir) => Self::File(dir.join(crate::inventory::LOG), Some(dir.clone())),
             Location::File(file) => Self::File(file.clone(), None),
@@ -71,7 +72,7 @@ impl Origin {
     /// The verified extract, if this is one.
     pub fn extract(&self) -> Result<Option<Extract>, RoleError> {
         match self {
-            Self::File(file, _) => Extract::open(file).map_err(failed),
+            Self::File(file, _) => Extract::open(file).map_err(other_error),
             Self::Cluster(_) => Ok(None),
         }
     }
@@ -85,7 +86,7 @@ impl Origin {
             Self::Cluster(cluster) => return Ok(cluster.partitions()),
             Self::File(file, _) => file,
         };
-        if let Some(appended) = open(file)?.next_append().map_err(failed)? {
+        if let Some(appended) = open_frames(file)?.next_append().map_err(other_error)? {
             let event = appended.records.first().and_then(|stored| stored.record.event().ok());
             return match event.as_deref() {
                 Some(Event::WriterClaimed(takeover)) => Ok(takeover.partitions),
@@ -99,28 +100,28 @@ impl Origin {
     }
 }
 
-pub fn open(file: &Path) -> Result<Frames, RoleError> {
+pub fn open_frames(file: &Path) -> Result<Frames, RoleError> {
     Frames::open(file).map_err(|error| RoleError::Other(format!("{}: {error}", file.display())))
 }
 
-pub enum Reading {
+pub enum RecordReader {
     File(FileSource),
     Log(LogSource),
     Extract(Box<ExtractSource>),
 }
 
-impl Reading {
+impl RecordReader {
     /// From these offsets on, where each partition is read for itself.
-    pub fn of(
-        origin: &Origin,
+    pub fn new(
+        origin: &LogStorage,
         from: impl IntoIterator<Item = (Partition, Offset)>,
     ) -> Result<Self, RoleError> {
         if let Some(extract) = origin.extract()? {
             return Ok(Self::Extract(Box::new(extract.into_source())));
         }
         Ok(match origin {
-            Origin::Cluster(cluster) => Self::Log(LogSource::new(cluster.log()?, from)),
-            Origin::File(file, _) => Self::File(FileSource::new(open(file)?)),
+            LogStorage::Cluster(cluster) => Self::Log(LogSource::new(cluster.log()?, from)),
+            LogStorage::File(file, _) => Self::File(FileSource::new(open_frames(file)?)),
         })
     }
 
@@ -134,20 +135,24 @@ impl Reading {
 }
 
 /// The key changes that the log at `place` records before `position`. An extract has none.
-pub async fn logged_keys(config: &Config, place: &Location, position: u64) -> Result<Register, RoleError> {
-    let origin = Origin::of(config, place)?;
+pub async fn logged_keys(
+    config: &Config,
+    location: &Location,
+    position: u64,
+) -> Result<KeyRegister, RoleError> {
+    let origin = LogStorage::from_location(config, location)?;
     if origin.extract()?.is_some() {
-        return Ok(Register::default());
+        return Ok(KeyRegister::default());
     }
     // This also waits for the leaders of a topic that `migrate` has just created.
-    if let Origin::Cluster(cluster) = &origin
+    if let LogStorage::Cluster(cluster) = &origin
         && cluster.ends().await?.get(&KeysChanged::PARTITION) == Some(&0)
     {
-        return Ok(Register::default());
+        return Ok(KeyRegister::default());
     }
     let mut tally = Tally::default();
-    let mut reading = Reading::of(&origin, [(KeysChanged::PARTITION, 0)])?;
-    tally.read(reading.source()).await.map_err(failed)?;
+    let mut reading = RecordReader::new(&origin, [(KeysChanged::PARTITION, 0)])?;
+    tally.read(reading.source()).await.map_err(other_error)?;
     Ok(tally
         .key_changes
         .into_iter()
@@ -162,12 +167,12 @@ mod tests {
 
     #[test]
     fn a_place_is_a_directory_a_file_or_kafka() {
-        let place = |text: &str| text.parse::<Location>().unwrap();
-        assert_eq!(place("data"), Location::Directory("data".into()));
-        assert_eq!(place("/backup/2026.12.20"), Location::Directory("/backup/2026.12.20".into()));
-        assert_eq!(place("/backup/evening.usher"), Location::File("/backup/evening.usher".into()));
-        assert_eq!(place("kafka"), Location::Kafka(None));
-        assert_eq!(place("kafka:seoul.toml"), Location::Kafka(Some("seoul.toml".into())));
-        assert_eq!(place("./kafka"), Location::Directory("./kafka".into()));
+        let location = |text: &str| text.parse::<Location>().unwrap();
+        assert_eq!(location("data"), Location::Directory("data".into()));
+        assert_eq!(location("/backup/2026.12.20"), Location::Directory("/backup/2026.12.20".into()));
+        assert_eq!(location("/backup/evening.usher"), Location::File("/backup/evening.usher".into()));
+        assert_eq!(location("kafka"), Location::Kafka(None));
+        assert_eq!(location("kafka:seoul.toml"), Location::Kafka(Some("seoul.toml".into())));
+        assert_eq!(location("./kafka"), Location::Directory("./kafka".into()));
     }
 }

@@ -5,16 +5,16 @@ use std::io::Write;
 
 use usher_audit::tables::{Cell, Row, Table};
 
-use crate::files::{TableWriter, Written};
+use crate::files::{TableWriter, WriteResult};
 
-const MARK: &[u8] = b"\xef\xbb\xbf";
+const UTF8_BOM: &[u8] = b"\xef\xbb\xbf";
 
 /// With these a cell begins that is computed.
 fn is_formula(text: &str) -> bool {
     text.starts_with(['=', '+', '-', '@', '\t', '\r'])
 }
 
-fn text(cell: Cell) -> String {
+fn cell_text(cell: Cell) -> String {
     let text = match cell {
         Cell::None => return String::new(),
         Cell::Yes(yes) => return yes.to_string(),
@@ -27,33 +27,33 @@ fn text(cell: Cell) -> String {
     if is_formula(&text) { format!("'{text}") } else { text }
 }
 
-pub(super) struct Writer<W: Write>(csv::Writer<W>);
+pub(super) struct CsvWriter<W: Write>(csv::Writer<W>);
 
-impl<W: Write> Writer<W> {
-    pub(super) fn new(table: &Table<'_>, mut out: W) -> Written<Self> {
-        out.write_all(MARK)?;
+impl<W: Write> CsvWriter<W> {
+    pub(super) fn new(table: &Table<'_>, mut out: W) -> WriteResult<Self> {
+        out.write_all(UTF8_BOM)?;
         let mut writer = csv::WriterBuilder::new().terminator(csv::Terminator::CRLF).from_writer(out);
         writer.write_record(table.columns.iter().map(|(name, _)| name))?;
         Ok(Self(writer))
     }
 }
 
-impl<W: Write + Send> TableWriter for Writer<W> {
-    fn append(&mut self, rows: &mut dyn Iterator<Item = Row>) -> Written {
+impl<W: Write + Send> TableWriter for CsvWriter<W> {
+    fn append(&mut self, rows: &mut dyn Iterator<Item = Row>) -> WriteResult {
         for row in rows {
-            self.0.write_record(row.into_iter().map(text))?;
+            self.0.write_record(row.into_iter().map(cell_text))?;
         }
         Ok(())
     }
 
-    fn finish(mut self: Box<Self>, _: &str) -> Written {
+    fn finish(mut self: Box<Self>, _: &str) -> WriteResult {
         Ok(self.0.flush()?)
     }
 }
 
 #[cfg(test)]
 mod tests {
-    use usher_audit::tables::Kind;
+    use usher_audit::tables::ColumnType;
 
     use super::*;
 
@@ -61,13 +61,13 @@ mod tests {
     fn users_text_is_no_formula_and_stays_in_its_cell() {
         let row = |text: &str, number: i64| vec![Cell::from(text), Cell::from(number)];
         let rows = [row("=1+1", -5), row("좌석 \"A\", 1\n", 7), row("-3", 0)];
-        let columns = vec![("seat", Kind::Text), ("count", Kind::Whole)];
+        let columns = vec![("seat", ColumnType::Text), ("count", ColumnType::Whole)];
         let mut table = Table { name: "some", columns, rows: Box::new(rows.into_iter()) };
         let mut out = Vec::new();
-        let mut writer = Box::new(Writer::new(&table, &mut out).unwrap());
+        let mut writer = Box::new(CsvWriter::new(&table, &mut out).unwrap());
         writer.append(&mut table.rows).unwrap();
         writer.finish("0.1").unwrap();
-        let said = "\u{feff}seat,count\r\n'=1+1,-5\r\n\"좌석 \"\"A\"\", 1\n\",7\r\n'-3,0\r\n";
-        assert_eq!(String::from_utf8(out).unwrap(), said);
+        let expected = "\u{feff}seat,count\r\n'=1+1,-5\r\n\"좌석 \"\"A\"\", 1\n\",7\r\n'-3,0\r\n";
+        assert_eq!(String::from_utf8(out).unwrap(), expected);
     }
 }

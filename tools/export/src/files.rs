@@ -6,23 +6,23 @@ use std::fs::File;
 use std::io::BufWriter;
 use std::path::{Path, PathBuf};
 
-use usher_audit::tables::{Recorded, Row, Table};
-use usher_audit::words::count;
-use usher_audit_cli::Failure;
+use usher_audit::formatting::format_count;
+use usher_audit::tables::{Row, Table, TableSource};
+use usher_audit_cli::AuditError;
 use usher_config::ExportFormat as Format;
 use usher_http::as_of::AsOf;
 
 use super::{Options, csv, json_lines};
 
-pub(super) type Written<T = ()> = Result<T, Box<dyn Error + Send + Sync>>;
+pub(super) type WriteResult<T = ()> = Result<T, Box<dyn Error + Send + Sync>>;
 
 /// Writes one table in one format.
 pub(super) trait TableWriter: Send {
     /// Adds the rows of one opening.
-    fn append(&mut self, rows: &mut dyn Iterator<Item = Row>) -> Written;
+    fn append(&mut self, rows: &mut dyn Iterator<Item = Row>) -> WriteResult;
 
     /// Completes the file, which has what the log says before `as_of`.
-    fn finish(self: Box<Self>, as_of: &str) -> Written;
+    fn finish(self: Box<Self>, as_of: &str) -> WriteResult;
 }
 
 pub(super) fn file_name(table: &str, format: Format) -> String {
@@ -35,31 +35,31 @@ pub(super) fn file_name(table: &str, format: Format) -> String {
     format!("{table}.{extension}")
 }
 
-fn failed(path: &Path, error: impl std::fmt::Display) -> Failure {
-    Failure::asked(format!("{}: {error}", path.display()))
+fn file_error(path: &Path, error: impl std::fmt::Display) -> AuditError {
+    AuditError::bad_request(format!("{}: {error}", path.display()))
 }
 
-struct Part {
+struct PartialFile {
     temporary: PathBuf,
     path: PathBuf,
     rows: u64,
 }
 
-pub(super) struct Files<'a> {
+pub(super) struct ExportFiles<'a> {
     options: &'a Options,
-    parts: Vec<Part>,
+    parts: Vec<PartialFile>,
     writers: Vec<Box<dyn TableWriter>>,
     /// By partition.
     positions: BTreeMap<u32, u64>,
 }
 
-impl<'a> Files<'a> {
+impl<'a> ExportFiles<'a> {
     pub(super) fn new(options: &'a Options) -> Self {
         Self { options, parts: Vec::new(), writers: Vec::new(), positions: BTreeMap::new() }
     }
 
     /// Adds an opening's rows to each table.
-    pub(super) fn append(&mut self, opening: &Recorded) -> Result<(), Failure> {
+    pub(super) fn append(&mut self, opening: &TableSource) -> Result<(), AuditError> {
         let history = opening.history();
         let position = self.positions.entry(history.partition).or_default();
         *position = (history.last.0.offset + 1).max(*position);
@@ -67,55 +67,55 @@ impl<'a> Files<'a> {
             if nth == self.parts.len() {
                 self.create(&table)?;
             }
-            let Part { temporary, rows, .. } = &mut self.parts[nth];
+            let PartialFile { temporary, rows, .. } = &mut self.parts[nth];
             let appended = self.writers[nth].append(&mut table.rows.inspect(|_| *rows += 1));
-            appended.map_err(|error| failed(temporary, error))?;
+            appended.map_err(|error| file_error(temporary, error))?;
         }
         Ok(())
     }
 
-    fn create(&mut self, table: &Table<'_>) -> Result<(), Failure> {
+    fn create(&mut self, table: &Table<'_>) -> Result<(), AuditError> {
         let (out, name) = (&self.options.out, file_name(table.name, self.options.format));
-        std::fs::create_dir_all(out).map_err(|error| failed(out, error))?;
+        std::fs::create_dir_all(out).map_err(|error| file_error(out, error))?;
         let temporary = out.join(format!(".{name}.part"));
-        self.parts.push(Part { temporary: temporary.clone(), path: out.join(name), rows: 0 });
-        self.writers.push(self.writer(table, &temporary).map_err(|error| failed(&temporary, error))?);
+        self.parts.push(PartialFile { temporary: temporary.clone(), path: out.join(name), rows: 0 });
+        self.writers.push(self.writer(table, &temporary).map_err(|error| file_error(&temporary, error))?);
         Ok(())
     }
 
-    fn writer(&self, table: &Table<'_>, path: &Path) -> Written<Box<dyn TableWriter>> {
+    fn writer(&self, table: &Table<'_>, path: &Path) -> WriteResult<Box<dyn TableWriter>> {
         let out = BufWriter::new(File::create(path)?);
         Ok(match self.options.format {
             #[cfg(feature = "parquet-xlsx")]
-            Format::Parquet => Box::new(super::parquet::Writer::new(table, out)?),
+            Format::Parquet => Box::new(super::parquet::ParquetWriter::new(table, out)?),
             #[cfg(feature = "parquet-xlsx")]
             Format::Xlsx => {
-                Box::new(super::xlsx::Writer::new(table, self.options.of.time_zone.clone(), out)?)
+                Box::new(super::xlsx::XlsxWriter::new(table, self.options.of.time_zone.clone(), out)?)
             }
             #[cfg(not(feature = "parquet-xlsx"))]
             Format::Parquet | Format::Xlsx => return Err(super::NO_PARQUET_XLSX.into()),
-            Format::Csv => Box::new(csv::Writer::new(table, out)?),
-            Format::Jsonl => Box::new(json_lines::Writer::new(table, out)),
+            Format::Csv => Box::new(csv::CsvWriter::new(table, out)?),
+            Format::Jsonl => Box::new(json_lines::JsonLinesWriter::new(table, out)),
         })
     }
 
     /// Puts the files in place, and lists them.
-    pub(super) fn finish(mut self) -> Result<String, Failure> {
+    pub(super) fn finish(mut self) -> Result<String, AuditError> {
         let as_of = AsOf::several(std::mem::take(&mut self.positions).into_iter().collect()).to_string();
         for (writer, part) in self.writers.drain(..).zip(&self.parts) {
-            writer.finish(&as_of).map_err(|error| failed(&part.temporary, error))?;
+            writer.finish(&as_of).map_err(|error| file_error(&part.temporary, error))?;
         }
         let mut listed = String::new();
-        for Part { temporary, path, rows } in &self.parts {
-            std::fs::rename(temporary, path).map_err(|error| failed(path, error))?;
-            listed += &format!("{:>10} rows  {}\n", count(*rows), path.display());
+        for PartialFile { temporary, path, rows } in &self.parts {
+            std::fs::rename(temporary, path).map_err(|error| file_error(path, error))?;
+            listed += &format!("{:>10} rows  {}\n", format_count(*rows), path.display());
         }
         self.parts.clear();
         Ok(listed)
     }
 }
 
-impl Drop for Files<'_> {
+impl Drop for ExportFiles<'_> {
     fn drop(&mut self) {
         for part in &self.parts {
             // The failure that led here is the one to report.

@@ -5,9 +5,9 @@ use std::io::Write;
 use serde_json::{Map, Value};
 use usher_audit::tables::{Cell, Row, Table};
 
-use crate::files::{TableWriter, Written};
+use crate::files::{TableWriter, WriteResult};
 
-fn value(cell: Cell) -> Value {
+fn cell_json(cell: Cell) -> Value {
     match cell {
         Cell::None => Value::Null,
         Cell::Yes(yes) => yes.into(),
@@ -19,29 +19,29 @@ fn value(cell: Cell) -> Value {
     }
 }
 
-pub(super) struct Writer<W> {
+pub(super) struct JsonLinesWriter<W> {
     names: Vec<&'static str>,
     out: W,
 }
 
-impl<W> Writer<W> {
+impl<W> JsonLinesWriter<W> {
     pub(super) fn new(table: &Table<'_>, out: W) -> Self {
         Self { names: table.columns.iter().map(|(name, _)| *name).collect(), out }
     }
 }
 
-impl<W: Write + Send> TableWriter for Writer<W> {
-    fn append(&mut self, rows: &mut dyn Iterator<Item = Row>) -> Written {
+impl<W: Write + Send> TableWriter for JsonLinesWriter<W> {
+    fn append(&mut self, rows: &mut dyn Iterator<Item = Row>) -> WriteResult {
         for row in rows {
             let names = self.names.iter().map(|name| (*name).to_owned());
-            let object: Map<String, Value> = names.zip(row.into_iter().map(value)).collect();
+            let object: Map<String, Value> = names.zip(row.into_iter().map(cell_json)).collect();
             serde_json::to_writer(&mut self.out, &object)?;
             self.out.write_all(b"\n")?;
         }
         Ok(())
     }
 
-    fn finish(mut self: Box<Self>, _: &str) -> Written {
+    fn finish(mut self: Box<Self>, _: &str) -> WriteResult {
         Ok(self.out.flush()?)
     }
 }

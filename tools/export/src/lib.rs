@@ -3,6 +3,7 @@
 #![cfg_attr(test, allow(clippy::unwrap_used, clippy::expect_used, clippy::panic))]
 
 mod csv;
+mod deprecated;
 mod files;
 mod json_lines;
 #[cfg(feature = "parquet-xlsx")]
@@ -15,17 +16,17 @@ use std::path::PathBuf;
 use std::process::ExitCode;
 
 use clap::Args;
-use usher_audit_cli::Failure;
-use usher_audit_cli::several::OfOpenings;
+use usher_audit_cli::AuditError;
+use usher_audit_cli::several::MultiOpeningOptions;
 use usher_config::{Config, ExportFormat as Format};
 use usher_text::terminal;
 
-use self::files::Files;
+use self::files::ExportFiles;
 
 #[derive(Debug, Args)]
 pub struct Options {
     #[command(flatten)]
-    of: OfOpenings,
+    of: MultiOpeningOptions,
     #[arg(long, value_enum, default_value = "parquet")]
     format: Format,
     /// Output directory, with one file per table. Existing files of the same names are overwritten.
@@ -34,15 +35,15 @@ pub struct Options {
 }
 
 /// Writes all tables, and says which.
-pub async fn run(config: &Config, options: Options) -> Result<ExitCode, Failure> {
-    write(config, &options).await.map(|said| terminal::say(&said))
+pub async fn run(config: &Config, options: Options) -> Result<ExitCode, AuditError> {
+    write_tables(config, &options).await.map(|summary| terminal::print(&summary))
 }
 
-async fn write(config: &Config, options: &Options) -> Result<String, Failure> {
+async fn write_tables(config: &Config, options: &Options) -> Result<String, AuditError> {
     if cfg!(not(feature = "parquet-xlsx")) && matches!(options.format, Format::Parquet | Format::Xlsx) {
-        return Err(Failure::asked(NO_PARQUET_XLSX));
+        return Err(AuditError::bad_request(NO_PARQUET_XLSX));
     }
-    let mut files = Files::new(options);
+    let mut files = ExportFiles::new(options);
     options.of.read(config, |opening| files.append(opening)).await?;
     files.finish()
 }

@@ -12,25 +12,25 @@ use parquet::file::metadata::KeyValue;
 use parquet::file::properties::WriterProperties;
 use parquet::file::writer::{SerializedColumnWriter, SerializedFileWriter};
 use parquet::schema::types::Type;
-use usher_audit::tables::{Cell, Kind, Row, Table};
+use usher_audit::tables::{Cell, ColumnType, Row, Table};
 
-use crate::files::{TableWriter, Written};
+use crate::files::{TableWriter, WriteResult};
 
 /// So many rows are in memory at once.
-const ROWS: usize = 50_000;
+const ROW_GROUP_ROWS: usize = 50_000;
 
-fn column(name: &str, kind: Kind) -> Result<Type, ParquetError> {
+fn column_schema(name: &str, kind: ColumnType) -> Result<Type, ParquetError> {
     let plain = |physical| Type::primitive_type_builder(name, physical).with_repetition(Repetition::OPTIONAL);
     match kind {
-        Kind::Yes => plain(Physical::BOOLEAN).build(),
-        Kind::Whole => plain(Physical::INT64).build(),
-        Kind::Decimal => plain(Physical::DOUBLE).build(),
-        Kind::Text => plain(Physical::BYTE_ARRAY).with_logical_type(Some(LogicalType::String)).build(),
-        Kind::Time => {
+        ColumnType::Yes => plain(Physical::BOOLEAN).build(),
+        ColumnType::Whole => plain(Physical::INT64).build(),
+        ColumnType::Decimal => plain(Physical::DOUBLE).build(),
+        ColumnType::Text => plain(Physical::BYTE_ARRAY).with_logical_type(Some(LogicalType::String)).build(),
+        ColumnType::Time => {
             let time = LogicalType::timestamp(true, TimeUnit::MILLIS);
             plain(Physical::INT64).with_logical_type(Some(time)).build()
         }
-        Kind::List => {
+        ColumnType::List => {
             let element = Type::primitive_type_builder("element", Physical::BYTE_ARRAY)
                 .with_logical_type(Some(LogicalType::String))
                 .with_repetition(Repetition::REQUIRED);
@@ -47,8 +47,8 @@ fn column(name: &str, kind: Kind) -> Result<Type, ParquetError> {
 }
 
 /// The values of a column that are there, and for each row whether it has one.
-fn present<T>(cells: &[Cell], of: impl Fn(&Cell) -> Option<T>) -> (Vec<T>, Vec<i16>) {
-    let all = cells.iter().map(of);
+fn values_and_levels<T>(cells: &[Cell], extract: impl Fn(&Cell) -> Option<T>) -> (Vec<T>, Vec<i16>) {
+    let all = cells.iter().map(extract);
     let mut levels = Vec::with_capacity(cells.len());
     let values = all.inspect(|value| levels.push(i16::from(value.is_some()))).flatten().collect();
     (values, levels)
@@ -56,59 +56,67 @@ fn present<T>(cells: &[Cell], of: impl Fn(&Cell) -> Option<T>) -> (Vec<T>, Vec<i
 
 fn write_column(
     column: &mut SerializedColumnWriter<'_>,
-    kind: Kind,
+    kind: ColumnType,
     cells: &[Cell],
 ) -> Result<(), ParquetError> {
     match kind {
-        Kind::Yes => {
+        ColumnType::Yes => {
             let (values, levels) =
-                present(cells, |cell| if let Cell::Yes(yes) = cell { Some(*yes) } else { None });
+                values_and_levels(cells, |cell| if let Cell::Yes(yes) = cell { Some(*yes) } else { None });
             column.typed::<BoolType>().write_batch(&values, Some(&levels), None)?;
         }
-        Kind::Whole | Kind::Time => {
-            let (values, levels) = present(cells, |cell| match cell {
+        ColumnType::Whole | ColumnType::Time => {
+            let (values, levels) = values_and_levels(cells, |cell| match cell {
                 Cell::Whole(number) => Some(*number),
                 Cell::Time(at) => Some(at.0),
                 _ => None,
             });
             column.typed::<Int64Type>().write_batch(&values, Some(&levels), None)?;
         }
-        Kind::Decimal => {
+        ColumnType::Decimal => {
             let (values, levels) =
-                present(cells, |cell| if let Cell::Decimal(number) = cell { Some(*number) } else { None });
+                values_and_levels(
+                    cells,
+                    |cell| if let Cell::Decimal(number) = cell { Some(*number) } else { None },
+                );
             column.typed::<DoubleType>().write_batch(&values, Some(&levels), None)?;
         }
-        Kind::Text => {
-            let (values, levels) = present(cells, |cell| match cell {
+        ColumnType::Text => {
+            let (values, levels) = values_and_levels(cells, |cell| match cell {
                 Cell::Text(text) => Some(ByteArray::from(text.as_str())),
                 _ => None,
             });
             column.typed::<ByteArrayType>().write_batch(&values, Some(&levels), None)?;
         }
-        Kind::List => {
-            let (mut values, mut there, mut again) = (Vec::new(), Vec::new(), Vec::new());
+        ColumnType::List => {
+            let (mut values, mut definition_levels, mut repetition_levels) =
+                (Vec::new(), Vec::new(), Vec::new());
             for cell in cells {
                 let Cell::List(all) = cell else { continue };
                 // An empty list has a place without a value.
-                there.extend(std::iter::repeat_n(i16::from(!all.is_empty()), all.len().max(1)));
-                again.extend((0..all.len().max(1)).map(|nth| i16::from(nth > 0)));
+                definition_levels.extend(std::iter::repeat_n(i16::from(!all.is_empty()), all.len().max(1)));
+                repetition_levels.extend((0..all.len().max(1)).map(|nth| i16::from(nth > 0)));
                 values.extend(all.iter().map(|text| ByteArray::from(text.as_str())));
             }
-            column.typed::<ByteArrayType>().write_batch(&values, Some(&there), Some(&again))?;
+            column.typed::<ByteArrayType>().write_batch(
+                &values,
+                Some(&definition_levels),
+                Some(&repetition_levels),
+            )?;
         }
     }
     Ok(())
 }
 
-pub(super) struct Writer<W: Write> {
-    kinds: Vec<Kind>,
+pub(super) struct ParquetWriter<W: Write> {
+    kinds: Vec<ColumnType>,
     file: SerializedFileWriter<W>,
 }
 
-impl<W: Write + Send> Writer<W> {
-    pub(super) fn new(table: &Table<'_>, out: W) -> Written<Self> {
+impl<W: Write + Send> ParquetWriter<W> {
+    pub(super) fn new(table: &Table<'_>, out: W) -> WriteResult<Self> {
         let fields: Result<Vec<_>, _> =
-            table.columns.iter().map(|(name, kind)| column(name, *kind).map(Arc::new)).collect();
+            table.columns.iter().map(|(name, kind)| column_schema(name, *kind).map(Arc::new)).collect();
         let schema = Arc::new(Type::group_type_builder(table.name).with_fields(fields?).build()?);
         let properties = WriterProperties::builder().set_compression(Compression::ZSTD(ZstdLevel::default()));
         let file = SerializedFileWriter::new(out, schema, Arc::new(properties.build()))?;
@@ -116,12 +124,12 @@ impl<W: Write + Send> Writer<W> {
     }
 }
 
-impl<W: Write + Send> TableWriter for Writer<W> {
-    fn append(&mut self, rows: &mut dyn Iterator<Item = Row>) -> Written {
+impl<W: Write + Send> TableWriter for ParquetWriter<W> {
+    fn append(&mut self, rows: &mut dyn Iterator<Item = Row>) -> WriteResult {
         let mut rows = rows.peekable();
         while rows.peek().is_some() {
             let mut by_column: Vec<Vec<Cell>> = vec![Vec::new(); self.kinds.len()];
-            for row in rows.by_ref().take(ROWS) {
+            for row in rows.by_ref().take(ROW_GROUP_ROWS) {
                 by_column.iter_mut().zip(row).for_each(|(column, cell)| column.push(cell));
             }
             let mut group = self.file.next_row_group()?;
@@ -136,7 +144,7 @@ impl<W: Write + Send> TableWriter for Writer<W> {
         Ok(())
     }
 
-    fn finish(mut self: Box<Self>, as_of: &str) -> Written {
+    fn finish(mut self: Box<Self>, as_of: &str) -> WriteResult {
         self.file.append_key_value_metadata(KeyValue::new("as_of".to_owned(), as_of.to_owned()));
         self.file.close()?;
         Ok(())

@@ -9,37 +9,39 @@ use serde::{Deserialize, Serialize};
 use tokio::time::{Instant, MissedTickBehavior, interval_at};
 use tokio_util::sync::CancellationToken;
 use tracing::{info, warn};
-use usher_audit::tables::Recorded;
-use usher_audit_cli::{Failure, OfOpening};
-use usher_backup::logs::{Location, Origin, Reading};
+use usher_audit::tables::TableSource;
+use usher_audit_cli::{AuditError, OpeningOptions};
+use usher_backup::logs::{Location, LogStorage, RecordReader};
 use usher_config::{Config, ExportFormat};
 use usher_events::ids::OpeningId;
 use usher_http::as_of::AsOf;
 
 use super::Options;
 use super::files::file_name;
+pub use crate::deprecated::schedule::*;
 
 /// Up to where each opening was exported, beside their folders.
-const EXPORTED: &str = "exported.json";
+const POSITIONS_FILE: &str = "exported.json";
 
 #[derive(Debug, Default, Serialize, Deserialize)]
-struct Exported(BTreeMap<OpeningId, AsOf>);
+struct ExportedPositions(BTreeMap<OpeningId, AsOf>);
 
 /// Exports at the configured pace, until told to stop. What fails is tried again the
 /// next time; the views wait for nothing of it.
-pub async fn keep(config: Arc<Config>, stop: CancellationToken) {
+pub async fn run_periodically(config: Arc<Config>, stop: CancellationToken) {
     let every = Duration::from_secs(config.export.every_h * 3_600);
-    let file = Path::new(&config.export.dir).join(EXPORTED);
+    let file = Path::new(&config.export.dir).join(POSITIONS_FILE);
     // A projector that starts again in the middle of an evening has other work.
-    let ago = std::fs::metadata(&file).and_then(|file| file.modified()).ok().and_then(|at| at.elapsed().ok());
-    let first = ago.map_or(Duration::ZERO, |ago| every.saturating_sub(ago));
-    let mut turns = interval_at(Instant::now() + first, every);
-    turns.set_missed_tick_behavior(MissedTickBehavior::Delay);
-    while stop.run_until_cancelled(turns.tick()).await.is_some() {
-        let exported = stop.run_until_cancelled(export(&config)).await;
+    let since_last =
+        std::fs::metadata(&file).and_then(|file| file.modified()).ok().and_then(|at| at.elapsed().ok());
+    let first = since_last.map_or(Duration::ZERO, |since_last| every.saturating_sub(since_last));
+    let mut ticks = interval_at(Instant::now() + first, every);
+    ticks.set_missed_tick_behavior(MissedTickBehavior::Delay);
+    while stop.run_until_cancelled(ticks.tick()).await.is_some() {
+        let exported = stop.run_until_cancelled(export_changed(&config)).await;
         match exported {
             Some(Ok(openings)) => info!(openings, folder = config.export.dir, "exported"),
-            Some(Err(Failure::Asked(why) | Failure::Log(why))) => {
+            Some(Err(AuditError::Asked(why) | AuditError::Log(why))) => {
                 warn!(why, folder = config.export.dir, "export incomplete; retrying on the next run");
             }
             None => {}
@@ -48,51 +50,51 @@ pub async fn keep(config: Arc<Config>, stop: CancellationToken) {
 }
 
 /// Writes the tables of each opening that went on since the last time; how many did.
-async fn export(config: &Config) -> Result<usize, Failure> {
+async fn export_changed(config: &Config) -> Result<usize, AuditError> {
     let folder = Path::new(&config.export.dir);
-    std::fs::create_dir_all(folder).map_err(Failure::asked)?;
-    let file = folder.join(EXPORTED);
+    std::fs::create_dir_all(folder).map_err(AuditError::bad_request)?;
+    let file = folder.join(POSITIONS_FILE);
     let known = std::fs::read(&file).ok().and_then(|known| serde_json::from_slice(&known).ok());
-    let mut exported: Exported = known.unwrap_or_default();
+    let mut exported: ExportedPositions = known.unwrap_or_default();
     let mut count = 0;
-    for (opening, ends) in ends(config).await? {
+    for (opening, ends) in opening_end_positions(config).await? {
         let (format, out) = (config.export.format, folder.join(opening.as_str()));
         if exported.0.get(&opening) == Some(&ends) && !lacks_tables(&out, format) {
             continue;
         }
-        let of = OfOpening::before(Location::Kafka(None), ends.clone(), opening.clone()).into();
-        super::write(config, &Options { of, format, out }).await?;
+        let of = OpeningOptions::before(Location::Kafka(None), ends.clone(), opening.clone()).into();
+        super::write_tables(config, &Options { of, format, out }).await?;
         exported.0.insert(opening, ends);
-        note(&file, &exported)?;
+        save_positions(&file, &exported)?;
         count += 1;
     }
     // That it was looked, too.
-    note(&file, &exported)?;
+    save_positions(&file, &exported)?;
     Ok(count)
 }
 
 /// Whether a folder has some tables but not all, as after an upgrade. One that was emptied stays empty.
 fn lacks_tables(folder: &Path, format: ExportFormat) -> bool {
-    let exist: Vec<bool> = Recorded::default()
+    let exist: Vec<bool> = TableSource::default()
         .tables()
         .map(|table| folder.join(file_name(table.name, format)).exists())
         .collect();
     exist.contains(&true) && exist.contains(&false)
 }
 
-fn note(file: &Path, exported: &Exported) -> Result<(), Failure> {
-    let said = serde_json::to_vec_pretty(exported).map_err(Failure::asked)?;
-    std::fs::write(file, said).map_err(Failure::asked)
+fn save_positions(file: &Path, exported: &ExportedPositions) -> Result<(), AuditError> {
+    let json = serde_json::to_vec_pretty(exported).map_err(AuditError::bad_request)?;
+    std::fs::write(file, json).map_err(AuditError::bad_request)
 }
 
 /// Where the last record of each opening ends.
-async fn ends(config: &Config) -> Result<BTreeMap<OpeningId, AsOf>, Failure> {
-    let origin = Origin::of(config, &Location::Kafka(None)).map_err(Failure::log)?;
-    let partitions = origin.partitions(config).map_err(Failure::log)?;
+async fn opening_end_positions(config: &Config) -> Result<BTreeMap<OpeningId, AsOf>, AuditError> {
+    let origin = LogStorage::from_location(config, &Location::Kafka(None)).map_err(AuditError::log)?;
+    let partitions = origin.partitions(config).map_err(AuditError::log)?;
     let from = (0..partitions).map(|partition| (partition, 0));
-    let mut reading = Reading::of(&origin, from).map_err(Failure::log)?;
+    let mut reading = RecordReader::new(&origin, from).map_err(AuditError::log)?;
     let mut ends = BTreeMap::new();
-    while let Some(appended) = reading.source().more().await.map_err(Failure::log)? {
+    while let Some(appended) = reading.source().more().await.map_err(AuditError::log)? {
         for stored in appended.records {
             if let Some(opening) = stored.record.key {
                 ends.insert(opening, AsOf::one(appended.partition, stored.offset + 1));
@@ -115,9 +117,9 @@ mod tests {
         let create =
             |table: Table<'_>| std::fs::write(folder.path().join(file_name(table.name, format)), "").unwrap();
         assert!(!lacks_tables(folder.path(), format));
-        tables::all(&History::default()).into_iter().for_each(create);
+        tables::history_tables(&History::default()).into_iter().for_each(create);
         assert!(lacks_tables(folder.path(), format));
-        Recorded::default().tables().for_each(create);
+        TableSource::default().tables().for_each(create);
         assert!(!lacks_tables(folder.path(), format));
     }
 }

@@ -3,18 +3,18 @@
 use std::io::Write;
 
 use rust_xlsxwriter::{ExcelDateTime, Format, Workbook};
-use usher_audit::tables::{Cell, Kind, Row, Table};
-use usher_audit::words::Clock;
+use usher_audit::formatting::TimeFormatter;
+use usher_audit::tables::{Cell, ColumnType, Row, Table};
 
-use crate::files::{TableWriter, Written};
+use crate::files::{TableWriter, WriteResult};
 
 /// The most rows of a sheet, including its header.
-const SHEET_ROWS: u32 = 1_048_576;
+const MAX_SHEET_ROWS: u32 = 1_048_576;
 
-pub(super) struct Writer<W> {
+pub(super) struct XlsxWriter<W> {
     name: &'static str,
-    columns: Vec<(&'static str, Kind)>,
-    clock: Clock,
+    columns: Vec<(&'static str, ColumnType)>,
+    clock: TimeFormatter,
     book: Workbook,
     sheets: usize,
     /// In the last sheet.
@@ -22,15 +22,15 @@ pub(super) struct Writer<W> {
     out: W,
 }
 
-impl<W> Writer<W> {
-    pub(super) fn new(table: &Table<'_>, clock: Clock, out: W) -> Written<Self> {
+impl<W> XlsxWriter<W> {
+    pub(super) fn new(table: &Table<'_>, clock: TimeFormatter, out: W) -> WriteResult<Self> {
         let (name, columns) = (table.name, table.columns.clone());
         let mut writer = Self { name, columns, clock, book: Workbook::new(), sheets: 0, next_row: 0, out };
         writer.add_sheet()?;
         Ok(writer)
     }
 
-    fn add_sheet(&mut self) -> Written {
+    fn add_sheet(&mut self) -> WriteResult {
         (self.sheets, self.next_row) = (self.sheets + 1, 1);
         let suffix = if self.sheets == 1 { String::new() } else { format!(" ({})", self.sheets) };
         // Rows go to a temporary file as they come.
@@ -38,19 +38,19 @@ impl<W> Writer<W> {
         sheet.set_name(format!("{}{suffix}", self.name))?.set_freeze_panes(1, 0)?;
         let bold = Format::new().set_bold();
         for (column, (name, kind)) in (0_u16..).zip(&self.columns) {
-            sheet.set_column_width(column, if *kind == Kind::Time { 23 } else { 13 })?;
+            sheet.set_column_width(column, if *kind == ColumnType::Time { 23 } else { 13 })?;
             sheet.write_string_with_format(0, column, *name, &bold)?;
         }
         Ok(())
     }
 }
 
-impl<W: Write + Send> TableWriter for Writer<W> {
+impl<W: Write + Send> TableWriter for XlsxWriter<W> {
     #[allow(clippy::cast_precision_loss, reason = "a spreadsheet's numbers are such")]
-    fn append(&mut self, rows: &mut dyn Iterator<Item = Row>) -> Written {
+    fn append(&mut self, rows: &mut dyn Iterator<Item = Row>) -> WriteResult {
         let time = Format::new().set_num_format("yyyy-mm-dd hh:mm:ss.000");
         for row in rows {
-            if self.next_row == SHEET_ROWS {
+            if self.next_row == MAX_SHEET_ROWS {
                 self.add_sheet()?;
             }
             let (sheet, at) = (self.book.worksheet_from_index(self.sheets - 1)?, self.next_row);
@@ -63,7 +63,7 @@ impl<W: Write + Send> TableWriter for Writer<W> {
                     Cell::Text(text) => sheet.write_string(at, column, text)?,
                     Cell::List(all) => sheet.write_string(at, column, all.join(" "))?,
                     Cell::Time(when) => {
-                        let when = format!("{}T{}", self.clock.day(when), self.clock.exactly(when));
+                        let when = format!("{}T{}", self.clock.day(when), self.clock.time_with_millis(when));
                         match ExcelDateTime::parse_from_str(&when) {
                             Ok(when) => sheet.write_datetime_with_format(at, column, when, &time)?,
                             // Spreadsheets have no dates before 1900.
@@ -77,7 +77,7 @@ impl<W: Write + Send> TableWriter for Writer<W> {
         Ok(())
     }
 
-    fn finish(self: Box<Self>, _: &str) -> Written {
+    fn finish(self: Box<Self>, _: &str) -> WriteResult {
         let Self { mut book, mut out, .. } = *self;
         book.save_to_writer(&mut out)?;
         Ok(out.flush()?)
@@ -93,10 +93,13 @@ mod tests {
     #[test]
     fn a_full_sheet_is_continued_on_the_next_even_with_a_date_that_spreadsheets_lack() {
         let mut rows = [0, -3_000_000_000_000].map(|at| vec![Cell::Time(Timestamp(at))]).into_iter();
-        let table =
-            Table { name: "some", columns: vec![("at", Kind::Time)], rows: Box::new(std::iter::empty()) };
-        let mut writer = Writer::new(&table, Clock::default(), Vec::<u8>::new()).unwrap();
-        writer.next_row = SHEET_ROWS - 1;
+        let table = Table {
+            name: "some",
+            columns: vec![("at", ColumnType::Time)],
+            rows: Box::new(std::iter::empty()),
+        };
+        let mut writer = XlsxWriter::new(&table, TimeFormatter::default(), Vec::<u8>::new()).unwrap();
+        writer.next_row = MAX_SHEET_ROWS - 1;
         writer.append(&mut rows).unwrap();
         let names: Vec<String> = writer.book.worksheets().iter().map(|sheet| sheet.name()).collect();
         assert_eq!((names, writer.next_row), (vec!["some".to_owned(), "some (2)".to_owned()], 2));

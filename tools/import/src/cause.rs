@@ -2,7 +2,7 @@
 
 use serde::Serialize;
 
-use crate::files::Kind;
+use crate::files::ImportErrorKind;
 
 macro_rules! causes {
     ($($kind:ident { $($cause:ident => $template:literal,)* })*) => {
@@ -17,9 +17,9 @@ macro_rules! causes {
         const CAUSES: &[Cause] = &[$($(Cause::$cause,)*)*];
 
         impl Cause {
-            pub(crate) fn kind(self) -> Kind {
+            pub(crate) fn kind(self) -> ImportErrorKind {
                 match self {
-                    $($(Self::$cause)|* => Kind::$kind,)*
+                    $($(Self::$cause)|* => ImportErrorKind::$kind,)*
                 }
             }
 
@@ -155,14 +155,14 @@ impl Cause {
     }
 
     /// The cause and values of a plan's error, which `usher-events` gives only as a message.
-    pub(crate) fn of_plan(message: &str) -> (Self, Vec<&str>) {
-        let mut causes = CAUSES.iter().filter(|cause| cause.kind() == Kind::Plan);
+    pub(crate) fn from_plan_message(message: &str) -> (Self, Vec<&str>) {
+        let mut causes = CAUSES.iter().filter(|cause| cause.kind() == ImportErrorKind::Plan);
         causes
-            .find_map(|cause| Some((*cause, cause.values_in(message)?)))
+            .find_map(|cause| Some((*cause, cause.parse_values(message)?)))
             .unwrap_or((Self::InvalidValue, vec![message]))
     }
 
-    fn values_in(self, message: &str) -> Option<Vec<&str>> {
+    fn parse_values(self, message: &str) -> Option<Vec<&str>> {
         let mut texts = self.template().split("{}");
         let mut rest = message.strip_prefix(texts.next()?)?;
         let mut values = Vec::new();

@@ -7,7 +7,7 @@ use usher_events::time::Timestamp;
 
 /// A seat, and what is special about it.
 #[derive(Debug)]
-pub(super) struct Drawn<'a> {
+pub(super) struct DrawnSeat<'a> {
     pub(super) seat: &'a Seat,
     /// In the drawing's units.
     pub(super) x: f64,
@@ -19,7 +19,7 @@ pub(super) struct Drawn<'a> {
     pub(super) price: Option<&'a Money>,
 }
 
-impl<'a> Drawn<'a> {
+impl<'a> DrawnSeat<'a> {
     pub(super) fn new(plan: &'a Plan, zone: &Zone, row: &Row, seat: &'a Seat) -> Self {
         let details = &plan.details;
         let price = details.seat_prices.get(&seat.seat_guid);
@@ -46,6 +46,6 @@ pub(super) fn kind_name(kind: SeatKind) -> &'static str {
 }
 
 /// The places of categories in the plan's list.
-pub(super) fn categories(plan: &Plan) -> BTreeMap<&str, usize> {
+pub(super) fn category_indexes(plan: &Plan) -> BTreeMap<&str, usize> {
     plan.seating.categories.iter().enumerate().map(|(i, category)| (category.name.as_str(), i)).collect()
 }

@@ -8,20 +8,21 @@ use usher_events::plan::{Plan, PlanError};
 use usher_text::text_file;
 
 use super::cause::Cause;
-use super::halls::{self, HallMapping, Ignored};
+use super::halls::{self, HallMapping, IgnoredParts};
 use super::misplaced;
-use super::prices::{self, Hints, Mapping, PriceLine, Reading};
-use super::sheet::{self, Content, Sheet};
+use super::prices::{self, AmountReading, PriceHints, PriceLine, TableMapping};
+use super::sheet::{self, DecodedFile, Sheet};
+pub use crate::deprecated::files::*;
 
 /// The most faults that are told: nobody mends more by hand.
-pub(super) const MOST_FAULTS: usize = 1_000;
+pub(super) const MAX_ERRORS: usize = 1_000;
 /// Longer values are cut short in messages.
-const MOST_VALUE_CHARS: usize = 200;
+const MAX_VALUE_CHARS: usize = 200;
 
 /// The parsed plan and prices, and any errors.
 #[derive(Debug, Default, Serialize, utoipa::ToSchema)]
 #[schema(as = PlanCheckDocument)]
-pub struct Understood {
+pub struct ImportResult {
     /// The plan, ready to add to an opening. Null if it has errors. Excludes the price table if that has errors.
     #[schema(value_type = Option<Object>, required = true)]
     pub(super) plan: Option<Plan>,
@@ -32,18 +33,18 @@ pub struct Understood {
     /// Line numbers of the price table's titles, totals and footnotes.
     pub(super) ignored_lines: Vec<usize>,
     /// What was not used of a hall that was read from a table.
-    pub(super) ignored_in_hall: Ignored,
+    pub(super) ignored_in_hall: IgnoredParts,
     /// Categories with seats that have no price.
     pub(super) unpriced: BTreeSet<String>,
     /// The first 1,000 errors; empty if the files are valid.
-    pub(super) faults: Vec<Fault>,
+    pub(super) faults: Vec<ImportError>,
 }
 
 /// The file that contains the error.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, utoipa::ToSchema)]
 #[serde(rename_all = "lowercase")]
 #[schema(as = CheckedFile)]
-pub(super) enum File {
+pub(super) enum InputFile {
     Plan,
     Prices,
 }
@@ -52,7 +53,7 @@ pub(super) enum File {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, utoipa::ToSchema)]
 #[serde(rename_all = "lowercase")]
 #[schema(as = FileFaultKind)]
-pub(super) enum Kind {
+pub(super) enum ImportErrorKind {
     Plan,
     Encoding,
     Table,
@@ -70,7 +71,7 @@ pub(super) enum Kind {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, utoipa::ToSchema)]
 #[serde(rename_all = "snake_case")]
 #[schema(as = MappingField)]
-pub(super) enum Field {
+pub(super) enum MappingField {
     NameColumn,
     PriceColumns,
     TypeColumn,
@@ -80,7 +81,7 @@ pub(super) enum Field {
     PlanColumns,
 }
 
-impl Field {
+impl MappingField {
     pub(super) fn flag(self) -> &'static str {
         match self {
             Self::NameColumn => "--name-column",
@@ -97,8 +98,8 @@ impl Field {
 /// A possible sheet, column or unit. To choose it, repeat the request with `value` in `field`.
 #[derive(Debug, Serialize, utoipa::ToSchema)]
 #[schema(as = MappingCandidate)]
-pub(super) struct Candidate {
-    pub(super) field: Field,
+pub(super) struct MappingCandidate {
+    pub(super) field: MappingField,
     /// A sheet's name, a column's number from 1, a unit, or a `ROLE=COLUMN` to add to `plan_columns`.
     pub(super) value: String,
     /// The column's heading or first cell, or the unit's meaning.
@@ -108,9 +109,9 @@ pub(super) struct Candidate {
 /// A validation error and its location.
 #[derive(Debug, Serialize, utoipa::ToSchema)]
 #[schema(as = FileFault)]
-pub(super) struct Fault {
-    pub(super) file: File,
-    pub(super) kind: Kind,
+pub(super) struct ImportError {
+    pub(super) file: InputFile,
+    pub(super) kind: ImportErrorKind,
     pub(super) cause: Cause,
     /// The names and numbers that `problem` mentions, in order.
     #[serde(skip_serializing_if = "<[_]>::is_empty")]
@@ -125,20 +126,20 @@ pub(super) struct Fault {
     pub(super) problem: String,
     /// Possible interpretations of an ambiguous amount.
     #[serde(skip_serializing_if = "<[_]>::is_empty")]
-    #[schema(value_type = Vec<Reading>)]
-    pub(super) readings: Box<[Reading]>,
+    #[schema(value_type = Vec<AmountReading>)]
+    pub(super) readings: Box<[AmountReading]>,
     /// The sheets, columns or units to choose from.
     #[serde(skip_serializing_if = "<[_]>::is_empty")]
-    #[schema(value_type = Vec<Candidate>)]
-    pub(super) candidates: Box<[Candidate]>,
+    #[schema(value_type = Vec<MappingCandidate>)]
+    pub(super) candidates: Box<[MappingCandidate]>,
 }
 
-impl Fault {
+impl ImportError {
     /// A fault of the price table, unless it arises while the plan is read.
     pub(super) fn new(cause: Cause, values: &[&dyn fmt::Display]) -> Self {
-        let values = Box::from_iter(values.iter().map(|value| format!("{value:.MOST_VALUE_CHARS$}")));
+        let values = Box::from_iter(values.iter().map(|value| format!("{value:.MAX_VALUE_CHARS$}")));
         Self {
-            file: File::Prices,
+            file: InputFile::Prices,
             kind: cause.kind(),
             cause,
             path: None,
@@ -151,7 +152,7 @@ impl Fault {
     }
 
     /// The same fault, which choosing one of the `candidates` resolves.
-    pub(super) fn among(mut self, candidates: Vec<Candidate>) -> Self {
+    pub(super) fn with_candidates(mut self, candidates: Vec<MappingCandidate>) -> Self {
         let named: Vec<_> = candidates.iter().map(|one| format!("{} (`{}`)", one.value, one.label)).collect();
         if !named.is_empty() {
             let stop = if self.problem.ends_with('?') { "" } else { "." };
@@ -160,18 +161,18 @@ impl Fault {
         Self { candidates: candidates.into(), ..self }
     }
 
-    pub(super) fn at(self, line: usize) -> Self {
+    pub(super) fn at_line(self, line: usize) -> Self {
         Self { line: Some(line), ..self }
     }
 
-    pub(super) fn of_plan(PlanError { path, problem }: PlanError) -> Self {
-        let (cause, values) = Cause::of_plan(&problem);
+    pub(super) fn from_plan_error(PlanError { path, problem }: PlanError) -> Self {
+        let (cause, values) = Cause::from_plan_message(&problem);
         let values = values.into_iter().map(str::to_owned).collect();
         Self { path: Some(path), problem, values, ..Self::new(cause, &[]) }
     }
 }
 
-impl fmt::Display for Fault {
+impl fmt::Display for ImportError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match (&self.path, self.line) {
             (Some(path), _) => write!(f, "{path}: {}", self.problem),
@@ -181,26 +182,31 @@ impl fmt::Display for Fault {
     }
 }
 
-impl Understood {
+impl ImportResult {
     /// Reads both files as they were saved.
-    pub fn of(plan: Vec<u8>, table: Option<&[u8]>, hints: &Hints) -> Self {
-        Self::mapped(plan, table, hints, &Mapping::default())
+    pub fn from_files(plan: Vec<u8>, table: Option<&[u8]>, hints: &PriceHints) -> Self {
+        Self::with_mapping(plan, table, hints, &TableMapping::default())
     }
 
     /// The same, with the tables' sheets, columns and unit chosen.
-    pub fn mapped(plan: Vec<u8>, table: Option<&[u8]>, hints: &Hints, mapping: &Mapping) -> Self {
+    pub fn with_mapping(
+        plan: Vec<u8>,
+        table: Option<&[u8]>,
+        hints: &PriceHints,
+        mapping: &TableMapping,
+    ) -> Self {
         let (mut plan, ignored_in_hall) = match read_plan(&plan, &mapping.hall) {
             Ok(read) => read,
             Err(mut faults) => {
-                faults.iter_mut().for_each(|fault| fault.file = File::Plan);
+                faults.iter_mut().for_each(|error| error.file = InputFile::Plan);
                 return Self { faults, ..Self::default() };
             }
         };
         let mut read = table.map(|table| prices::read(table, &plan, hints, mapping)).unwrap_or_default();
-        if table.is_some() && read.faults.is_empty() {
-            match prices::put_into(plan.clone(), &read) {
+        if table.is_some() && read.errors.is_empty() {
+            match prices::apply_prices(plan.clone(), &read) {
                 Ok(priced) => plan = priced,
-                Err(fault) => read.faults.push(fault),
+                Err(error) => read.errors.push(error),
             }
         }
         let unpriced = plan.seating.seats().filter(|seat| {
@@ -208,7 +214,7 @@ impl Understood {
                 && !plan.details.category_prices.contains_key(&seat.category)
         });
         let unpriced = unpriced.map(|seat| seat.category.clone()).collect();
-        let prices::Read { lines: prices, ignored: ignored_lines, faults, .. } = read;
+        let prices::ParsedPrices { lines: prices, ignored: ignored_lines, errors: faults, .. } = read;
         Self {
             seats: plan.seating.seats().count(),
             plan: Some(plan),
@@ -221,37 +227,37 @@ impl Understood {
     }
 }
 
-fn read_plan(bytes: &[u8], mapping: &HallMapping) -> Result<(Plan, Ignored), Vec<Fault>> {
+fn read_plan(bytes: &[u8], mapping: &HallMapping) -> Result<(Plan, IgnoredParts), Vec<ImportError>> {
     // Byte order marks and UTF-16's zeros may precede the first character.
     let first = bytes.iter().position(u8::is_ascii_graphic).map_or(&[][..], |at| &bytes[at..]);
     let has_seats = || bytes.array_windows().any(|text| text == b"\"seat_guid\":");
     if (first.starts_with(b"{") && !first.starts_with(b"{\\rtf"))
         || (!bytes.starts_with(b"PK") && has_seats())
     {
-        let json =
-            text_file::decode(bytes.to_vec()).map_err(|_| vec![Fault::new(Cause::UnknownEncoding, &[])])?;
-        return Ok((read_json(&json)?, Ignored::default()));
+        let json = text_file::decode(bytes.to_vec())
+            .map_err(|_| vec![ImportError::new(Cause::UnknownEncoding, &[])])?;
+        return Ok((read_json(&json)?, IgnoredParts::default()));
     }
-    let sheet = match sheet::open(bytes, mapping.plan_sheet.as_deref(), Field::PlanSheet) {
-        Ok(Content::Text(sheet)) if sheet.is_json_list() => {
-            Err(Fault::new(Cause::Unsupported, &[&"JSON (array)"]))
+    let sheet = match sheet::open(bytes, mapping.plan_sheet.as_deref(), MappingField::PlanSheet) {
+        Ok(DecodedFile::Text(sheet)) if sheet.is_json_list() => {
+            Err(ImportError::new(Cause::Unsupported, &[&"JSON (array)"]))
         }
-        Ok(Content::Text(sheet)) => Ok(sheet),
-        Ok(Content::Legacy) => Sheet::of_legacy(bytes),
-        Err(fault) => Err(fault),
+        Ok(DecodedFile::Text(sheet)) => Ok(sheet),
+        Ok(DecodedFile::Legacy) => Sheet::from_legacy_encoding(bytes),
+        Err(error) => Err(error),
     };
-    halls::read(&sheet.map_err(|fault| vec![fault])?, mapping)
+    halls::read(&sheet.map_err(|error| vec![error])?, mapping)
 }
 
-fn read_json(json: &str) -> Result<Plan, Vec<Fault>> {
-    let mut faults = misplaced::faults(json);
+fn read_json(json: &str) -> Result<Plan, Vec<ImportError>> {
+    let mut faults = misplaced::find_errors(json);
     match Plan::read(json) {
         Err(_) if json.contains("\"subChart\"") => {
-            return Err(vec![Fault::new(Cause::Unsupported, &[&"seats.io JSON"])]);
+            return Err(vec![ImportError::new(Cause::Unsupported, &[&"seats.io JSON"])]);
         }
         Ok(plan) if faults.is_empty() => return Ok(plan),
         Ok(_) => {}
         Err(others) => faults.extend(others),
     }
-    Err(faults.into_iter().take(MOST_FAULTS).map(Fault::of_plan).collect())
+    Err(faults.into_iter().take(MAX_ERRORS).map(ImportError::from_plan_error).collect())
 }

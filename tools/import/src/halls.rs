@@ -14,14 +14,14 @@ use usher_events::ids::SeatId;
 use usher_events::plan::{Category, Front, MAX_SEATS, Plan, Point, SeatDetails, SeatKind, Seating, Size};
 use usher_events::text;
 
-use self::columns::Columns;
+use self::columns::SeatListColumns;
 use crate::cause::Cause;
-use crate::files::{Fault, MOST_FAULTS};
+use crate::files::{ImportError, MAX_ERRORS};
 use crate::sheet::Sheet;
 
 /// A grid has one for each seat of a row.
-const MOST_COLUMNS: usize = 1_000;
-const MOST_LABEL_CHARS: usize = 40;
+const MAX_COLUMNS: usize = 1_000;
+const MAX_LABEL_CHARS: usize = 40;
 /// Ticket types and price tables need a category.
 const DEFAULT_CATEGORY: &str = "Standard";
 
@@ -43,7 +43,7 @@ pub struct HallMapping {
 /// The parts of a hall's table that were not used.
 #[derive(Debug, Default, Serialize, utoipa::ToSchema)]
 #[schema(as = IgnoredInHall)]
-pub(crate) struct Ignored {
+pub(crate) struct IgnoredParts {
     /// Line numbers of titles, totals and footnotes.
     pub(crate) lines: Vec<usize>,
     /// Column headings.
@@ -52,7 +52,7 @@ pub(crate) struct Ignored {
 
 /// A seat as the table gives it.
 #[derive(Debug, Default)]
-struct Entry {
+struct SeatEntry {
     line: usize,
     section: String,
     row: String,
@@ -67,44 +67,47 @@ struct Entry {
 
 /// What was read of a table.
 #[derive(Default)]
-struct Found {
-    entries: Vec<Entry>,
+struct ParsedSeats {
+    entries: Vec<SeatEntry>,
     front: Option<Front>,
-    ignored: Ignored,
-    faults: Vec<Fault>,
+    ignored: IgnoredParts,
+    errors: Vec<ImportError>,
 }
 
-impl Found {
-    fn add(&mut self, line: usize, entry: Result<Entry, Fault>) {
+impl ParsedSeats {
+    fn add(&mut self, line: usize, entry: Result<SeatEntry, ImportError>) {
         match entry {
-            Ok(entry) if self.entries.len() <= MAX_SEATS => self.entries.push(Entry { line, ..entry }),
-            Err(fault) if self.faults.len() < MOST_FAULTS => self.faults.push(fault.at(line)),
+            Ok(entry) if self.entries.len() <= MAX_SEATS => self.entries.push(SeatEntry { line, ..entry }),
+            Err(error) if self.errors.len() < MAX_ERRORS => self.errors.push(error.at_line(line)),
             _ => {}
         }
     }
 
     /// Seats that could not be read would make their neighbours look out of place, so their faults come first.
-    fn reject(&mut self, misfits: Vec<Fault>) {
-        if self.faults.is_empty() {
-            self.faults.extend(misfits.into_iter().take(MOST_FAULTS));
+    fn add_misfit_errors(&mut self, misfits: Vec<ImportError>) {
+        if self.errors.is_empty() {
+            self.errors.extend(misfits.into_iter().take(MAX_ERRORS));
         }
     }
 }
 
-pub(crate) fn read(sheet: &Sheet, mapping: &HallMapping) -> Result<(Plan, Ignored), Vec<Fault>> {
+pub(crate) fn read(sheet: &Sheet, mapping: &HallMapping) -> Result<(Plan, IgnoredParts), Vec<ImportError>> {
     let found = find_seats(sheet, mapping).map_err(|fault| vec![fault])?;
-    let Found { mut entries, front, ignored, faults } = found;
+    let ParsedSeats { mut entries, front, ignored, errors: faults } = found;
     if entries.len() > MAX_SEATS {
-        return Err(vec![Fault::new(Cause::TooManySeats, &[&format!("{}+", entries.len()), &MAX_SEATS])]);
+        return Err(vec![ImportError::new(
+            Cause::TooManySeats,
+            &[&format!("{}+", entries.len()), &MAX_SEATS],
+        )]);
     }
     if !faults.is_empty() {
         return Err(faults);
     }
     if entries.is_empty() {
-        return Err(vec![Fault::new(Cause::NotAHall, &[])]);
+        return Err(vec![ImportError::new(Cause::NotAHall, &[])]);
     }
     unify_spelling(&mut entries);
-    let ids = identify(&entries)?;
+    let ids = assign_seat_ids(&entries)?;
     layout::check_order(&entries, &ids).map_err(|fault| vec![fault])?;
     let mut details = SeatDetails::default();
     for (entry, id) in entries.iter().zip(&ids) {
@@ -118,27 +121,27 @@ pub(crate) fn read(sheet: &Sheet, mapping: &HallMapping) -> Result<(Plan, Ignore
     let seating = Seating {
         name: mapping.hall_name.clone().unwrap_or_else(|| "Hall".to_owned()),
         categories: categories.map(|name| Category { name: name.clone(), color: String::new() }).collect(),
-        zones: layout::zones(&entries, &ids),
+        zones: layout::build_zones(&entries, &ids),
         size: Size::default(),
     };
     let plan = Plan::new(seating, details);
-    plan.check().map_err(|error| vec![Fault::of_plan(error)])?;
+    plan.check().map_err(|error| vec![ImportError::from_plan_error(error)])?;
     Ok((plan, ignored))
 }
 
-fn find_seats(sheet: &Sheet, mapping: &HallMapping) -> Result<Found, Fault> {
-    let (_, rows) = sheet.narrowed().rows(MOST_COLUMNS, columns::is_heading)?;
+fn find_seats(sheet: &Sheet, mapping: &HallMapping) -> Result<ParsedSeats, ImportError> {
+    let (_, rows) = sheet.with_ascii_alphanumerics().rows(MAX_COLUMNS, columns::is_heading)?;
     if mapping.plan_columns.is_empty()
         && !columns::has_heading(&rows)
         && let Some(found) = grid::read(&rows)
     {
         return found;
     }
-    list::read(&rows, &Columns::of(&rows, &mapping.plan_columns)?)
+    list::read(&rows, &SeatListColumns::detect(&rows, &mapping.plan_columns)?)
 }
 
 /// `prime` and `Prime.` are one category, spelt as in its first row. The same goes for sections and rows.
-fn unify_spelling(entries: &mut [Entry]) {
+fn unify_spelling(entries: &mut [SeatEntry]) {
     let mut spellings: [HashMap<String, String>; 3] = Default::default();
     for entry in entries {
         if entry.category.is_empty() {
@@ -148,7 +151,7 @@ fn unify_spelling(entries: &mut [Entry]) {
             [&mut entry.category, &mut entry.section, &mut entry.row].into_iter().zip(&mut spellings)
         {
             *name = Vec::from_iter(name.split_whitespace()).join(" ");
-            text::compose(name);
+            text::normalize(name);
             *name = known
                 .entry(name.trim_end_matches('.').to_lowercase())
                 .or_insert_with(|| name.clone())
@@ -158,10 +161,10 @@ fn unify_spelling(entries: &mut [Entry]) {
 }
 
 /// Each seat's id: `A7`, `12-7`, or `Balcony-A7` in a hall with several sections. Rejects duplicates.
-fn identify(entries: &[Entry]) -> Result<Vec<SeatId>, Vec<Fault>> {
+fn assign_seat_ids(entries: &[SeatEntry]) -> Result<Vec<SeatId>, Vec<ImportError>> {
     let has_sections = entries.iter().any(|entry| entry.section != entries[0].section);
     let (mut labels, mut given, mut positions) = (HashMap::new(), HashMap::new(), HashMap::new());
-    let mut id_of = |Entry { line, section, row, number, id, position, .. }: &Entry| {
+    let mut id_of = |SeatEntry { line, section, row, number, id, position, .. }: &SeatEntry| {
         let dash = if row.ends_with(|c: char| c.is_ascii_digit()) { "-" } else { "" };
         let label = if has_sections {
             format!("{section}-{row}{dash}{number}")
@@ -171,20 +174,20 @@ fn identify(entries: &[Entry]) -> Result<Vec<SeatId>, Vec<Fault>> {
         let id = if id.is_empty() { &label } else { id };
         for (name, lines) in [(&label, &mut labels), (id, &mut given)] {
             if let Some(before) = lines.insert(name.to_lowercase(), *line) {
-                return Err(Fault::new(Cause::SeatTwice, &[name, &before]));
+                return Err(ImportError::new(Cause::SeatTwice, &[name, &before]));
             }
         }
         let place = position.map(|Point { x, y }| (section.clone(), x.to_bits(), y.to_bits()));
         if let Some(before) = place.and_then(|place| positions.insert(place, *line)) {
-            return Err(Fault::new(Cause::SamePosition, &[&before]));
+            return Err(ImportError::new(Cause::SamePosition, &[&before]));
         }
-        SeatId::new(id).map_err(|_| Fault::new(Cause::BadSeat, &[id]))
+        SeatId::new(id).map_err(|_| ImportError::new(Cause::BadSeat, &[id]))
     };
     let (mut ids, mut faults) = (Vec::new(), Vec::new());
     for entry in entries {
         match id_of(entry) {
             Ok(id) => ids.push(id),
-            Err(fault) if faults.len() < MOST_FAULTS => faults.push(fault.at(entry.line)),
+            Err(error) if faults.len() < MAX_ERRORS => faults.push(error.at_line(entry.line)),
             Err(_) => break,
         }
     }
@@ -192,7 +195,7 @@ fn identify(entries: &[Entry]) -> Result<Vec<SeatId>, Vec<Fault>> {
 }
 
 /// A whole number without leading zeros. Some programs export `7` as `7.0`.
-fn whole_number(text: &str) -> Option<u32> {
+fn parse_whole_number(text: &str) -> Option<u32> {
     let whole = text.split_once(['.', ',']).filter(|(_, rest)| matches!(*rest, "0" | "00"));
     let digits = whole.map_or(text, |(whole, _)| whole);
     digits.parse().ok().filter(|_| !digits.starts_with('+'))
@@ -200,29 +203,29 @@ fn whole_number(text: &str) -> Option<u32> {
 
 /// A row's name or a seat's number, without the Korean `counter` that the pages add themselves.
 /// None for ranges, lists and dates.
-fn label(text: &str, counter: char) -> Option<String> {
+fn parse_label(text: &str, counter: char) -> Option<String> {
     let text = text.strip_suffix(counter).unwrap_or(text).trim_end();
-    let is_name = (1..=MOST_LABEL_CHARS).contains(&text.chars().count())
+    let is_name = (1..=MAX_LABEL_CHARS).contains(&text.chars().count())
         && text.starts_with(char::is_alphanumeric)
         && text.chars().all(|c| c.is_alphanumeric() || c == ' ');
-    whole_number(text).map(|number| number.to_string()).or_else(|| is_name.then(|| text.to_owned()))
+    parse_whole_number(text).map(|number| number.to_string()).or_else(|| is_name.then(|| text.to_owned()))
 }
 
 /// A seat's number: `7`, `7a` or `W1`, or letters. Words such as `NaN` and `전체` are not.
-fn seat_number(text: &str) -> Option<String> {
+fn parse_seat_number(text: &str) -> Option<String> {
     let has_digit = text.contains(|c: char| c.is_ascii_digit());
     let is_letters = |number: &str| number.chars().count() <= if number.is_ascii() { 2 } else { 1 };
-    label(text, '번').filter(|number| !number.contains(' ') && (has_digit || is_letters(number)))
+    parse_label(text, '번').filter(|number| !number.contains(' ') && (has_digit || is_letters(number)))
 }
 
 /// The row and number of `A7`, `A-7`, `A 7` and `A열 7번`. `12-7` has them only if `numbered_rows` are expected.
 fn split_label(text: &str, numbered_rows: bool) -> Option<(String, String)> {
     let text = text.strip_suffix('번').unwrap_or(text);
     let before = text.trim_end_matches(|c: char| c.is_ascii_digit());
-    let number = whole_number(&text[before.len()..])?;
-    let row = label(before.trim_end_matches([' ', '-']), '열')?;
+    let number = parse_whole_number(&text[before.len()..])?;
+    let row = parse_label(before.trim_end_matches([' ', '-']), '열')?;
     let is_lettered = row.chars().count() <= 3 && row.chars().all(char::is_alphabetic);
-    let is_numbered = whole_number(&row).is_some() && (numbered_rows || before.contains('열'));
+    let is_numbered = parse_whole_number(&row).is_some() && (numbered_rows || before.contains('열'));
     (is_lettered || is_numbered).then(|| (row, number.to_string()))
 }
 

@@ -3,6 +3,7 @@
 #![cfg_attr(test, allow(clippy::unwrap_used, clippy::expect_used, clippy::panic))]
 
 mod cause;
+mod deprecated;
 mod drawing;
 pub mod files;
 mod halls;
@@ -18,25 +19,25 @@ use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
 use clap::{Args, Subcommand};
-use usher_text::terminal::{fail, say};
+use usher_text::terminal::{fail, print};
 
 use self::cause::Cause;
-use self::files::{Fault, File, Understood};
-use self::prices::{Hints, Mapping};
+use self::files::{ImportError, ImportResult, InputFile};
+use self::prices::{PriceHints, TableMapping};
 use self::sheet::MB;
 
 /// More than the JSON of the largest valid plan.
-const MOST_FILE_MB: usize = 128;
+const MAX_FILE_MB: usize = 128;
 
 /// Validate and preview seating plans.
 #[derive(Debug, Args)]
 pub struct PlanCommand {
     #[command(subcommand)]
-    act: Act,
+    act: PlanSubcommand,
 }
 
 #[derive(Debug, Subcommand)]
-enum Act {
+enum PlanSubcommand {
     /// Validate a plan and list all errors, or preview its hall.
     ///
     /// Accepts a list or grid of seats, the output of pretix's seating plan editor, or an object with `seating` and
@@ -48,20 +49,20 @@ enum Act {
         #[arg(long, value_name = "FILE")]
         svg: Option<PathBuf>,
         #[command(flatten)]
-        pricing: Pricing,
+        pricing: PricingOptions,
     },
 }
 
 #[derive(Debug, Default, Args)]
-struct Pricing {
+struct PricingOptions {
     /// Price table (CSV or xlsx). Each row has a category or a seat, and an amount in major units (50 is 50 euros) or one
     /// for each ticket type.
     #[arg(long, value_name = "FILE")]
     prices: Option<PathBuf>,
     #[command(flatten)]
-    hints: Hints,
+    hints: PriceHints,
     #[command(flatten)]
-    mapping: Mapping,
+    mapping: TableMapping,
     /// Write the plan with its prices to this file, ready to add to an opening.
     #[arg(long, value_name = "FILE")]
     json: Option<PathBuf>,
@@ -72,7 +73,7 @@ struct Pricing {
 enum CheckError {
     #[error("{0}: {1}")]
     File(PathBuf, std::io::Error),
-    #[error("{0}: {fault}", fault = Fault::new(Cause::FileTooLarge, &[&MOST_FILE_MB]))]
+    #[error("{0}: {fault}", fault = ImportError::new(Cause::FileTooLarge, &[&MAX_FILE_MB]))]
     TooLarge(PathBuf),
     #[error("{0}")]
     InvalidPlan(String),
@@ -82,15 +83,15 @@ enum CheckError {
 
 impl PlanCommand {
     pub fn run(&self) -> ExitCode {
-        let Act::Check { file, svg, pricing } = &self.act;
-        match check(file, svg.as_deref(), pricing) {
-            Ok(drawn) => say(&drawn),
-            Err(told) => fail(&told.to_string()),
+        let PlanSubcommand::Check { file, svg, pricing } = &self.act;
+        match check_plan(file, svg.as_deref(), pricing) {
+            Ok(drawn) => print(&drawn),
+            Err(output) => fail(&output.to_string()),
         }
     }
 }
 
-fn check(file: &Path, svg: Option<&Path>, pricing: &Pricing) -> Result<String, CheckError> {
+fn check_plan(file: &Path, svg: Option<&Path>, pricing: &PricingOptions) -> Result<String, CheckError> {
     let write = |file: &Path, text| {
         std::fs::write(file, text).map_err(|error| CheckError::File(file.to_owned(), error))
     };
@@ -98,25 +99,31 @@ fn check(file: &Path, svg: Option<&Path>, pricing: &Pricing) -> Result<String, C
     let mut mapping = pricing.mapping.clone();
     let stem = file.file_stem().map(|stem| stem.to_string_lossy().into_owned());
     mapping.hall.hall_name = mapping.hall.hall_name.or(stem);
-    let Understood { plan, prices, ignored_lines, ignored_in_hall, unpriced, faults, .. } =
-        Understood::mapped(read(file)?, table.map(read).transpose()?.as_deref(), &pricing.hints, &mapping);
+    let ImportResult { plan, prices, ignored_lines, ignored_in_hall, unpriced, faults, .. } =
+        ImportResult::with_mapping(
+            read_file(file)?,
+            table.map(read_file).transpose()?.as_deref(),
+            &pricing.hints,
+            &mapping,
+        );
     let Some(plan) = plan.filter(|_| faults.is_empty()) else {
-        let named = table.filter(|_| faults.iter().all(|fault| fault.file == File::Prices)).unwrap_or(file);
-        let mut told =
-            format!("{}: {} wrong", named.display(), count(faults.len(), "thing is", "things are"));
+        let named =
+            table.filter(|_| faults.iter().all(|fault| fault.file == InputFile::Prices)).unwrap_or(file);
+        let mut output =
+            format!("{}: {} wrong", named.display(), count_with_noun(faults.len(), "thing is", "things are"));
         for fault in faults {
-            let _ = write!(told, "\n  {}", text::plain(&with_flags(&fault)));
+            let _ = write!(output, "\n  {}", text::sanitize(&message_with_flags(&fault)));
             if let Some(first) = fault.candidates.first() {
-                let value = text::plain(&first.value);
+                let value = text::sanitize(&first.value);
                 let quote = if value.contains(' ') { "\"" } else { "" };
                 let _ = write!(
-                    told,
+                    output,
                     "\n  choose with, for example, {} {quote}{value}{quote}",
                     first.field.flag()
                 );
             }
         }
-        return Err(CheckError::InvalidPlan(told));
+        return Err(CheckError::InvalidPlan(output));
     };
     if let Some(svg) = svg {
         write(svg, svg::draw(&plan))?;
@@ -124,44 +131,49 @@ fn check(file: &Path, svg: Option<&Path>, pricing: &Pricing) -> Result<String, C
     if let Some(json) = &pricing.json {
         write(json, serde_json::to_string(&plan)?)?;
     }
-    let mut told = text::draw(&plan);
+    let mut output = text::draw(&plan);
     for line in ignored_in_hall.lines {
-        let _ = writeln!(told, "line {line}: ignored as a title, total or footnote");
+        let _ = writeln!(output, "line {line}: ignored as a title, total or footnote");
     }
     for column in ignored_in_hall.columns {
-        let _ = writeln!(told, "column `{}`: ignored", text::plain(&column));
+        let _ = writeln!(output, "column `{}`: ignored", text::sanitize(&column));
     }
     if table.is_some() {
-        let _ = writeln!(told, "\n{} from the table", count(prices.len(), "price", "prices"));
+        let _ = writeln!(output, "\n{} from the table", count_with_noun(prices.len(), "price", "prices"));
         for line in prices {
             let ticket_type = line.ticket_type.map(|name| format!(", {name}")).unwrap_or_default();
-            let _ = writeln!(told, "  {}: {}", text::plain(&format!("{}{ticket_type}", line.of)), line.price);
+            let _ = writeln!(
+                output,
+                "  {}: {}",
+                text::sanitize(&format!("{}{ticket_type}", line.of)),
+                line.price
+            );
         }
         for category in unpriced {
-            let _ = writeln!(told, "  category `{}`: no price", text::plain(&category));
+            let _ = writeln!(output, "  category `{}`: no price", text::sanitize(&category));
         }
         for line in ignored_lines {
-            let _ = writeln!(told, "  line {line}: ignored as a title, total or footnote");
+            let _ = writeln!(output, "  line {line}: ignored as a title, total or footnote");
         }
     }
-    Ok(told)
+    Ok(output)
 }
 
-fn read(file: &Path) -> Result<Vec<u8>, CheckError> {
-    let (most, mut bytes) = (MOST_FILE_MB * MB, Vec::new());
-    let read =
-        std::fs::File::open(file).and_then(|opened| opened.take(most as u64 + 1).read_to_end(&mut bytes));
+fn read_file(file: &Path) -> Result<Vec<u8>, CheckError> {
+    let (max_bytes, mut bytes) = (MAX_FILE_MB * MB, Vec::new());
+    let read = std::fs::File::open(file)
+        .and_then(|opened| opened.take(max_bytes as u64 + 1).read_to_end(&mut bytes));
     match read {
-        Ok(size) if size <= most => Ok(bytes),
+        Ok(size) if size <= max_bytes => Ok(bytes),
         Ok(_) => Err(CheckError::TooLarge(file.to_owned())),
         Err(error) => Err(CheckError::File(file.to_owned(), error)),
     }
 }
 
 /// The fault's message, with a flag in place of the request field that it ends in.
-fn with_flags(fault: &Fault) -> String {
-    let mut message = fault.to_string();
-    if matches!(fault.cause, Cause::NoCurrency | Cause::AmbiguousAmount)
+fn message_with_flags(error: &ImportError) -> String {
+    let mut message = error.to_string();
+    if matches!(error.cause, Cause::NoCurrency | Cause::AmbiguousAmount)
         && let Some((at, _)) = message.rmatch_indices('`').nth(1)
     {
         message.insert_str(at + 1, "--");
@@ -169,7 +181,7 @@ fn with_flags(fault: &Fault) -> String {
     message
 }
 
-fn count(count: usize, one: &str, many: &str) -> String {
+fn count_with_noun(count: usize, one: &str, many: &str) -> String {
     format!("{count} {}", if count == 1 { one } else { many })
 }
 
@@ -180,7 +192,7 @@ mod tests {
     use super::*;
 
     /// A hall of two rows with an aisle, prices, kinds and a blocked seat.
-    pub(super) fn hall() -> Plan {
+    pub(super) fn sample_plan() -> Plan {
         let seat = |row: &str, number: i32| {
             serde_json::json!({
                 "seat_guid": format!("{row}{number}"), "seat_number": number.to_string(),
@@ -211,7 +223,7 @@ mod tests {
         Plan::read(&plan.to_string()).unwrap()
     }
 
-    fn written(json: &str) -> tempfile::NamedTempFile {
+    fn temp_file_with(json: &str) -> tempfile::NamedTempFile {
         let file = tempfile::NamedTempFile::new().unwrap();
         std::fs::write(file.path(), json).unwrap();
         file
@@ -220,28 +232,33 @@ mod tests {
     #[test]
     fn a_broken_plan_is_told_with_all_its_faults() {
         let broken = r#"{"name": "x", "zones": [{"rows": [{"seats": [{"seat_guid": ""}, {}]}]}]}"#;
-        let told = check(written(broken).path(), None, &Pricing::default()).unwrap_err().to_string();
-        assert!(told.contains("2 things are wrong"), "{told}");
-        assert!(told.contains("\n  zones[0].rows[0].seats[0].seat_guid: "), "{told}");
-        assert!(told.contains("\n  zones[0].rows[0].seats[1]: missing field `seat_guid`"), "{told}");
+        let output = check_plan(temp_file_with(broken).path(), None, &PricingOptions::default())
+            .unwrap_err()
+            .to_string();
+        assert!(output.contains("2 things are wrong"), "{output}");
+        assert!(output.contains("\n  zones[0].rows[0].seats[0].seat_guid: "), "{output}");
+        assert!(output.contains("\n  zones[0].rows[0].seats[1]: missing field `seat_guid`"), "{output}");
     }
 
     #[test]
     fn a_good_plan_is_drawn_in_text_and_as_a_picture() {
-        let plan = serde_json::to_string(&hall()).unwrap();
+        let plan = serde_json::to_string(&sample_plan()).unwrap();
         let picture = tempfile::NamedTempFile::new().unwrap();
-        let drawn = check(written(&plan).path(), Some(picture.path()), &Pricing::default()).unwrap();
+        let drawn =
+            check_plan(temp_file_with(&plan).path(), Some(picture.path()), &PricingOptions::default())
+                .unwrap();
         assert!(drawn.contains("8 seats"), "{drawn}");
         assert!(std::fs::read_to_string(picture.path()).unwrap().starts_with("<svg "));
     }
 
     #[test]
     fn details_in_the_wrong_place_are_reported_instead_of_dropped() {
-        let mut plan = serde_json::to_value(hall()).unwrap();
+        let mut plan = serde_json::to_value(sample_plan()).unwrap();
         plan["seating"]["details"] = plan["details"].clone();
         plan["blocked"] = plan["details"]["blocked"].clone();
         let paths = |plan: &serde_json::Value| {
-            let faults = Understood::of(plan.to_string().into_bytes(), None, &Hints::default()).faults;
+            let faults =
+                ImportResult::from_files(plan.to_string().into_bytes(), None, &PriceHints::default()).faults;
             Vec::from_iter(faults.into_iter().filter_map(|fault| fault.path))
         };
         assert_eq!(paths(&plan), ["seating.details", "blocked"]);
@@ -250,38 +267,44 @@ mod tests {
 
     #[test]
     fn flags_choose_the_columns_and_unit_that_the_errors_ask_for() {
-        let plan = written(&serde_json::to_string(&hall()).unwrap());
-        let table = written("구분,평일(천 원),주말(천 원)\nPrime,27,30.5\n합계,27,30.5");
+        let plan = temp_file_with(&serde_json::to_string(&sample_plan()).unwrap());
+        let table = temp_file_with("구분,평일(천 원),주말(천 원)\nPrime,27,30.5\n합계,27,30.5");
         let run = |flags: &str| {
             let files =
                 ["plan", "check", plan.path().to_str().unwrap(), "--prices", table.path().to_str().unwrap()];
             let matches = PlanCommand::augment_args(clap::Command::new("plan"))
                 .get_matches_from(files.into_iter().chain(flags.split_whitespace()));
             let command: PlanCommand = clap::FromArgMatches::from_arg_matches(&matches).unwrap();
-            let Act::Check { file, pricing, .. } = command.act;
-            check(&file, None, &pricing)
+            let PlanSubcommand::Check { file, pricing, .. } = command.act;
+            check_plan(&file, None, &pricing)
         };
         assert!(run("").unwrap_err().to_string().ends_with("--price-column 2"));
         assert!(run("--price-column 3").unwrap_err().to_string().ends_with("--unit thousands"));
-        let told = run("--price-column 3 --price-column 2 --unit thousands").unwrap();
-        assert!(told.contains("`Prime`, 주말: 30500 KRW\n  category `Prime`, 평일: 27000 KRW"), "{told}");
-        assert!(told.contains("line 3: ignored"), "{told}");
+        let output = run("--price-column 3 --price-column 2 --unit thousands").unwrap();
+        assert!(output.contains("`Prime`, 주말: 30500 KRW\n  category `Prime`, 평일: 27000 KRW"), "{output}");
+        assert!(output.contains("line 3: ignored"), "{output}");
     }
 
     #[test]
     fn errors_name_flags_instead_of_request_fields() {
         for (table, flag) in [("Standard;5", "as `--currency`"), ("Standard;1.234 €", "specify `--decimal`")]
         {
-            let table = written(table);
-            let pricing = Pricing { prices: Some(table.path().to_owned()), ..Pricing::default() };
-            assert!(check(written("A1,A2").path(), None, &pricing).unwrap_err().to_string().ends_with(flag));
+            let table = temp_file_with(table);
+            let pricing =
+                PricingOptions { prices: Some(table.path().to_owned()), ..PricingOptions::default() };
+            assert!(
+                check_plan(temp_file_with("A1,A2").path(), None, &pricing)
+                    .unwrap_err()
+                    .to_string()
+                    .ends_with(flag)
+            );
         }
     }
 
     #[test]
     fn the_errors_of_a_plan_have_causes_that_the_console_can_translate() {
         let causes = |json: &str| {
-            let faults = Understood::of(json.into(), None, &Hints::default()).faults;
+            let faults = ImportResult::from_files(json.into(), None, &PriceHints::default()).faults;
             Vec::from_iter(faults.iter().map(|fault| format!("{:?} {}", fault.cause, fault.values.join("|"))))
         };
         let seats = |seats: &str| {
@@ -298,7 +321,7 @@ mod tests {
     #[test]
     fn a_file_that_is_not_there_is_told_by_name() {
         assert!(
-            check(Path::new("no-such-plan.json"), None, &Pricing::default())
+            check_plan(Path::new("no-such-plan.json"), None, &PricingOptions::default())
                 .unwrap_err()
                 .to_string()
                 .starts_with("no-such-plan.json: ")

@@ -8,26 +8,27 @@ use usher_events::plan::PlanError;
 
 use crate::cause::Cause;
 
-const DETAILS: [&str; 7] =
+const DETAIL_FIELDS: [&str; 7] =
     ["kinds", "blocked", "category_prices", "seat_prices", "ticket_types", "opens_at", "prices"];
 
 type Fields = BTreeMap<String, IgnoredAny>;
 
 #[derive(Deserialize)]
-struct Wrapped {
+struct WrappedPlan {
     seating: Fields,
 }
 
 /// Empty for text that is no JSON object, which the plan's reader reports.
-pub(super) fn faults(json: &str) -> Vec<PlanError> {
+pub(super) fn find_errors(json: &str) -> Vec<PlanError> {
     let outer: Fields = serde_json::from_str(json).unwrap_or_default();
     let (prefix, seating, beside) = match serde_json::from_str(json) {
-        Ok(Wrapped { seating }) => ("seating.", seating, outer),
+        Ok(WrappedPlan { seating }) => ("seating.", seating, outer),
         Err(_) if outer.contains_key("seating") => return Vec::new(),
         Err(_) => ("", outer, Fields::new()),
     };
-    let inside = ["details", "front"].iter().chain(&DETAILS).filter(|field| seating.contains_key(**field));
-    let beside = DETAILS.iter().filter(|field| beside.contains_key(**field));
+    let inside =
+        ["details", "front"].iter().chain(&DETAIL_FIELDS).filter(|field| seating.contains_key(**field));
+    let beside = DETAIL_FIELDS.iter().filter(|field| beside.contains_key(**field));
     let paths = inside.map(|field| format!("{prefix}{field}")).chain(beside.map(|field| (*field).to_owned()));
     let problem = Cause::Misplaced.message(&[]);
     paths.map(|path| PlanError { path, problem: problem.clone() }).collect()

@@ -18,20 +18,21 @@ use usher_events::ids::SeatId;
 use usher_events::plan::{Money, Plan};
 use usher_events::text;
 
+pub(super) use self::amount::AmountReading;
 pub use self::amount::Decimal;
-pub(super) use self::amount::Reading;
-use self::heading::Role;
-pub(super) use self::merge::put_into;
-use self::reader::Reader;
+use self::heading::ColumnRole;
+pub(super) use self::merge::apply_prices;
+use self::reader::PriceReader;
 pub use self::unit::Unit;
 use super::cause::Cause;
-use super::files::{Fault, Field, Kind};
+use super::files::{ImportError, ImportErrorKind, MappingField};
 pub use super::halls::HallMapping;
-use super::sheet::{self, Content, Sheet, is_hangul};
+use super::sheet::{self, DecodedFile, Sheet, is_hangul};
+pub use crate::deprecated::prices::*;
 
 /// Hints for parsing an ambiguous price table.
 #[derive(Debug, Default, clap::Args)]
-pub struct Hints {
+pub struct PriceHints {
     /// Currency of the price table, if neither the table nor the plan specifies one.
     #[arg(long, value_name = "CODE", requires = "prices")]
     pub currency: Option<String>,
@@ -43,7 +44,7 @@ pub struct Hints {
 /// The sheets, columns and unit of the tables, where they are not evident. A column is given by its heading, or by its
 /// number from 1.
 #[derive(Debug, Clone, Default, clap::Args)]
-pub struct Mapping {
+pub struct TableMapping {
     #[command(flatten)]
     pub hall: HallMapping,
     /// Sheet with the prices, in a workbook that has several.
@@ -65,14 +66,15 @@ pub struct Mapping {
 
 /// What a price applies to.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, utoipa::ToSchema)]
+#[schema(as = Priced)]
 #[serde(rename_all = "lowercase")]
-pub(super) enum Priced {
+pub(super) enum PriceTarget {
     Category(String),
     #[schema(value_type = String)]
     Seat(SeatId),
 }
 
-impl Priced {
+impl PriceTarget {
     fn name(&self) -> &str {
         match self {
             Self::Category(name) => name,
@@ -84,12 +86,15 @@ impl Priced {
         if matches!(self, Self::Seat(_)) { "seat" } else { "category" }
     }
 
-    fn may_stand_in(&self, column: Role) -> bool {
-        !matches!((self, column), (Self::Category(_), Role::Seat) | (Self::Seat(_), Role::Category))
+    fn fits_column(&self, column: ColumnRole) -> bool {
+        !matches!(
+            (self, column),
+            (Self::Category(_), ColumnRole::Seat) | (Self::Seat(_), ColumnRole::Category)
+        )
     }
 }
 
-impl fmt::Display for Priced {
+impl fmt::Display for PriceTarget {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{} `{}`", self.noun(), self.name())
     }
@@ -103,7 +108,7 @@ pub(super) struct PriceLine {
     /// The line's cells, as written in the file.
     text: String,
     #[serde(flatten)]
-    pub(super) of: Priced,
+    pub(super) of: PriceTarget,
     /// Absent for a seat, and in a table without ticket types.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(super) ticket_type: Option<String>,
@@ -111,42 +116,42 @@ pub(super) struct PriceLine {
 }
 
 /// A plan's categories and seats, by how their names read.
-struct Names(HashMap<String, Vec<Priced>>);
+struct PlanNames(HashMap<String, Vec<PriceTarget>>);
 
-fn folded(name: &str) -> String {
+fn normalize_name(name: &str) -> String {
     let mut name = name.split_whitespace().collect::<Vec<_>>().join(" ").to_lowercase();
-    text::compose(&mut name);
+    text::normalize(&mut name);
     name
 }
 
-impl Names {
-    fn of(plan: &Plan) -> Self {
-        let categories = plan.seating.categories.iter().map(|one| Priced::Category(one.name.clone()));
-        let seats = plan.seating.seats().map(|seat| Priced::Seat(seat.seat_guid.clone()));
+impl PlanNames {
+    fn from_plan(plan: &Plan) -> Self {
+        let categories = plan.seating.categories.iter().map(|one| PriceTarget::Category(one.name.clone()));
+        let seats = plan.seating.seats().map(|seat| PriceTarget::Seat(seat.seat_guid.clone()));
         let mut names = HashMap::<_, Vec<_>>::new();
         for one in categories.chain(seats) {
-            names.entry(folded(one.name())).or_default().push(one);
+            names.entry(normalize_name(one.name())).or_default().push(one);
         }
         Self(names)
     }
 
     fn has(&self, name: &str) -> bool {
-        !name.is_empty() && self.0.contains_key(&folded(name))
+        !name.is_empty() && self.0.contains_key(&normalize_name(name))
     }
 
     /// Heading and spelling decide only where a name could be several things.
-    fn find(&self, name: &str, column: Role) -> Result<Priced, Fault> {
-        let mut found: Vec<&Priced> = self.0.get(&folded(name)).into_iter().flatten().collect();
-        if found.iter().any(|one| one.may_stand_in(column)) {
-            found.retain(|one| one.may_stand_in(column));
+    fn find(&self, name: &str, column: ColumnRole) -> Result<PriceTarget, ImportError> {
+        let mut found: Vec<&PriceTarget> = self.0.get(&normalize_name(name)).into_iter().flatten().collect();
+        if found.iter().any(|one| one.fits_column(column)) {
+            found.retain(|one| one.fits_column(column));
         }
         if found.iter().any(|one| one.name() == name) {
             found.retain(|one| one.name() == name);
         }
         match found[..] {
             [one] => Ok(one.clone()),
-            [] => Err(Fault::new(Cause::UnknownName, &[&name])),
-            [one, other, ..] => Err(Fault::new(
+            [] => Err(ImportError::new(Cause::UnknownName, &[&name])),
+            [one, other, ..] => Err(ImportError::new(
                 Cause::AmbiguousName,
                 &[&name, &one.noun(), &one.name(), &other.noun(), &other.name()],
             )),
@@ -156,39 +161,44 @@ impl Names {
 
 /// The prices that are understood, and what is wrong with the others.
 #[derive(Default)]
-pub(super) struct Read {
+pub(super) struct ParsedPrices {
     pub(super) lines: Vec<PriceLine>,
     /// The table's ticket types, the default first.
-    types: Vec<String>,
+    ticket_types: Vec<String>,
     /// The lines of titles, totals and footnotes.
     pub(super) ignored: Vec<usize>,
-    pub(super) faults: Vec<Fault>,
+    pub(super) errors: Vec<ImportError>,
 }
 
-impl Read {
-    fn failed(fault: Fault) -> Self {
-        Self { faults: vec![fault], ..Self::default() }
+impl ParsedPrices {
+    fn failed(error: ImportError) -> Self {
+        Self { errors: vec![error], ..Self::default() }
     }
 }
 
-pub(super) fn read(bytes: &[u8], plan: &Plan, hints: &Hints, mapping: &Mapping) -> Read {
-    let reader =
-        Reader { names: Names::of(plan), hints, mapping, of_plan: currencies(plan).first().copied() };
-    match sheet::open(bytes, mapping.prices_sheet.as_deref(), Field::PricesSheet) {
-        Ok(Content::Text(sheet)) => reader.read(&sheet),
+pub(super) fn read(bytes: &[u8], plan: &Plan, hints: &PriceHints, mapping: &TableMapping) -> ParsedPrices {
+    let reader = PriceReader {
+        names: PlanNames::from_plan(plan),
+        hints,
+        mapping,
+        plan_currency: currencies(plan).first().copied(),
+    };
+    match sheet::open(bytes, mapping.prices_sheet.as_deref(), MappingField::PricesSheet) {
+        Ok(DecodedFile::Text(sheet)) => reader.read(&sheet),
         // The plan's names show which encoding it is.
-        Ok(Content::Legacy) => {
+        Ok(DecodedFile::Legacy) => {
             // Korean headings that are read as Western text would lose their unit and give no error.
             let encodings: &[_] = if is_korean(bytes) { &[EUC_KR] } else { &[WINDOWS_1252, EUC_KR] };
-            let tried = encodings.iter().map(|encoding| reader.read(&Sheet::of(&encoding.decode(bytes).0)));
+            let tried =
+                encodings.iter().map(|encoding| reader.read(&Sheet::from_text(&encoding.decode(bytes).0)));
             let mut read =
-                tried.min_by_key(|read| (read.lines.is_empty(), read.faults.len())).unwrap_or_default();
-            if read.faults.iter().any(|fault| fault.kind == Kind::Name) {
-                read.faults.push(Fault::new(Cause::TriedEncodings, &[]));
+                tried.min_by_key(|read| (read.lines.is_empty(), read.errors.len())).unwrap_or_default();
+            if read.errors.iter().any(|error| error.kind == ImportErrorKind::Name) {
+                read.errors.push(ImportError::new(Cause::TriedEncodings, &[]));
             }
             read
         }
-        Err(fault) => Read::failed(fault),
+        Err(error) => ParsedPrices::failed(error),
     }
 }
 

@@ -8,18 +8,18 @@ use usher_events::plan::MAX_SEATS;
 use usher_text::text_file;
 
 use crate::cause::Cause;
-use crate::files::{Fault, Field};
+use crate::files::{ImportError, MappingField};
 
 pub(crate) const MB: usize = 1024 * 1024;
-const MOST_BYTES: usize = 16 * MB;
+const MAX_FILE_BYTES: usize = 16 * MB;
 /// One for each seat, and as many for categories.
-const MOST_ROWS: usize = 2 * MAX_SEATS;
-const MOST_CELLS: usize = 3_000_000;
+const MAX_ROWS: usize = 2 * MAX_SEATS;
+const MAX_CELLS: usize = 3_000_000;
 const SEPARATORS: [u8; 4] = *b"|,;\t";
 /// So many rows show a table's separator and heading.
-pub(crate) const SAMPLE: usize = 50;
+pub(crate) const SAMPLE_ROWS: usize = 50;
 
-const OTHER_FORMATS: [(&[u8], &str); 8] = [
+const UNSUPPORTED_SIGNATURES: [(&[u8], &str); 8] = [
     (b"%PDF", "PDF"),
     (b"\x89PNG", "PNG"),
     (b"\xff\xd8\xff", "JPEG"),
@@ -29,7 +29,8 @@ const OTHER_FORMATS: [(&[u8], &str); 8] = [
     (b"{\\rtf", "RTF"),
     (b"\x1f\x8b", "gzip"),
 ];
-const MARKUP: [(&str, &str); 4] = [("<svg", "SVG"), ("<html", "HTML"), ("<table", "HTML"), ("<?xml", "XML")];
+const MARKUP_SIGNATURES: [(&str, &str); 4] =
+    [("<svg", "SVG"), ("<html", "HTML"), ("<table", "HTML"), ("<?xml", "XML")];
 
 /// A row that is not empty.
 pub(crate) struct Row {
@@ -46,7 +47,7 @@ impl Row {
         self.cells.len()
     }
 
-    pub(crate) fn filled(&self) -> impl Iterator<Item = &str> {
+    pub(crate) fn non_empty_cells(&self) -> impl Iterator<Item = &str> {
         self.cells.iter().filter(|cell| !cell.is_empty())
     }
 
@@ -57,45 +58,49 @@ impl Row {
 }
 
 /// What a file holds.
-pub(crate) enum Content {
+pub(crate) enum DecodedFile {
     Text(Sheet),
     /// Text that is not Unicode. Excel's plain CSV has the encoding of its Windows.
     Legacy,
 }
 
 /// Decodes a file. Of a workbook it reads the only sheet, or the one that is `chosen` in `field`.
-pub(crate) fn open(bytes: &[u8], chosen: Option<&str>, field: Field) -> Result<Content, Fault> {
-    if let Some((_, format)) = OTHER_FORMATS.iter().find(|(mark, _)| bytes.starts_with(mark)) {
-        return Err(Fault::new(Cause::Unsupported, &[format]));
+pub(crate) fn open(
+    bytes: &[u8],
+    chosen: Option<&str>,
+    field: MappingField,
+) -> Result<DecodedFile, ImportError> {
+    if let Some((_, format)) = UNSUPPORTED_SIGNATURES.iter().find(|(mark, _)| bytes.starts_with(mark)) {
+        return Err(ImportError::new(Cause::Unsupported, &[format]));
     }
     if bytes.starts_with(b"\xd0\xcf\x11\xe0") {
-        return Err(Fault::new(Cause::OldWorkbook, &[]));
+        return Err(ImportError::new(Cause::OldWorkbook, &[]));
     }
-    if bytes.len() > MOST_BYTES {
-        return Err(Fault::new(Cause::FileTooLarge, &[&(MOST_BYTES / MB)]));
+    if bytes.len() > MAX_FILE_BYTES {
+        return Err(ImportError::new(Cause::FileTooLarge, &[&(MAX_FILE_BYTES / MB)]));
     }
     if bytes.starts_with(b"PK\x03\x04") {
         return workbook::read(bytes, chosen, field)
-            .map(|text| Content::Text(Sheet { text, separators: b"\t" }));
+            .map(|text| DecodedFile::Text(Sheet { text, separators: b"\t" }));
     }
     let text = match text_file::decode(bytes.to_vec()) {
         Ok(text) => text,
-        Err(text_file::NO_UTF_8) => return Ok(Content::Legacy),
-        Err(_) => return Err(Fault::new(Cause::UnknownEncoding, &[])),
+        Err(text_file::NOT_UTF_8_MESSAGE) => return Ok(DecodedFile::Legacy),
+        Err(_) => return Err(ImportError::new(Cause::UnknownEncoding, &[])),
     };
     let start = String::from_iter(text.trim_start().chars().take(1_000)).to_lowercase();
-    match MARKUP.iter().find(|(tag, _)| start.starts_with('<') && start.contains(tag)) {
-        Some((_, format)) => Err(Fault::new(Cause::Unsupported, &[format])),
-        None => Ok(Content::Text(Sheet::of(&text))),
+    match MARKUP_SIGNATURES.iter().find(|(tag, _)| start.starts_with('<') && start.contains(tag)) {
+        Some((_, format)) => Err(ImportError::new(Cause::Unsupported, &[format])),
+        None => Ok(DecodedFile::Text(Sheet::from_text(&text))),
     }
 }
 
 #[cfg(not(feature = "xlsx"))]
 mod workbook {
-    use super::{Cause, Fault, Field};
+    use super::{Cause, ImportError, MappingField};
 
-    pub(super) fn read(_: &[u8], _: Option<&str>, _: Field) -> Result<String, Fault> {
-        Err(Fault::new(Cause::ReducedBuild, &[]))
+    pub(super) fn read(_: &[u8], _: Option<&str>, _: MappingField) -> Result<String, ImportError> {
+        Err(ImportError::new(Cause::ReducedBuild, &[]))
     }
 }
 
@@ -103,8 +108,8 @@ pub(crate) fn is_hangul(c: char) -> bool {
     ('가'..='힣').contains(&c)
 }
 
-fn too_large(most_columns: usize) -> Fault {
-    Fault::new(Cause::TableTooLarge, &[&MOST_ROWS, &most_columns])
+fn too_large(max_columns: usize) -> ImportError {
+    ImportError::new(Cause::TableTooLarge, &[&MAX_ROWS, &max_columns])
 }
 
 /// Delimited text.
@@ -115,28 +120,28 @@ pub(crate) struct Sheet {
 }
 
 impl Sheet {
-    pub(crate) fn of(text: &str) -> Self {
+    pub(crate) fn from_text(text: &str) -> Self {
         Self { text: text.replace("\r\n", "\n").replace('\r', "\n"), separators: &SEPARATORS }
     }
 
     /// Legacy text, if its bytes show whether it is Korean or Western.
-    pub(crate) fn of_legacy(bytes: &[u8]) -> Result<Self, Fault> {
+    pub(crate) fn from_legacy_encoding(bytes: &[u8]) -> Result<Self, ImportError> {
         let runs = || bytes.split(u8::is_ascii).map(<[u8]>::len);
         let (korean, _, has_errors) = EUC_KR.decode(bytes);
         let is_chinese = |c: char| ('一'..='龥').contains(&c);
         if !has_errors && runs().all(|run| run % 2 == 0) && !korean.contains(is_chinese) {
-            return Ok(Self::of(&korean));
+            return Ok(Self::from_text(&korean));
         }
         let western = WINDOWS_1252.decode(bytes).0;
         let is_usual = |c: char| c.is_ascii() || c.is_alphabetic() || "€£–—’°·\u{a0}".contains(c);
         if runs().all(|run| run <= 2) && western.chars().all(is_usual) {
-            return Ok(Self::of(&western));
+            return Ok(Self::from_text(&western));
         }
-        Err(Fault::new(Cause::UnknownEncoding, &[]))
+        Err(ImportError::new(Cause::UnknownEncoding, &[]))
     }
 
     /// With ASCII for the full-width letters and digits of East Asian keyboards.
-    pub(crate) fn narrowed(&self) -> Self {
+    pub(crate) fn with_ascii_alphanumerics(&self) -> Self {
         let narrow = |c: char| match c {
             '０'..='９' | 'Ａ'..='Ｚ' | 'ａ'..='ｚ' => {
                 char::from_u32(u32::from(c) - 0xfee0).unwrap_or(c)
@@ -154,21 +159,21 @@ impl Sheet {
     /// The separator that gives the most rows that `fit`, and the rows.
     pub(crate) fn rows(
         &self,
-        most_columns: usize,
+        max_columns: usize,
         fit: impl Fn(&Row) -> bool,
-    ) -> Result<(u8, Vec<Row>), Fault> {
+    ) -> Result<(u8, Vec<Row>), ImportError> {
         // Before parsing, because an empty cell takes eight times its size.
-        if self.text.bytes().filter(|byte| SEPARATORS.contains(byte)).nth(MOST_CELLS).is_some() {
-            return Err(too_large(most_columns));
+        if self.text.bytes().filter(|byte| SEPARATORS.contains(byte)).nth(MAX_CELLS).is_some() {
+            return Err(too_large(max_columns));
         }
         let score = |separator: &u8| {
-            let split = || self.split(*separator).take(SAMPLE).filter(|row| row.len() > 1);
+            let split = || self.split(*separator).take(SAMPLE_ROWS).filter(|row| row.len() > 1);
             (split().filter(&fit).count(), split().count())
         };
         let separator = self.separators.iter().copied().max_by_key(score).unwrap_or(b',');
-        let rows: Vec<Row> = self.split(separator).take(MOST_ROWS + 1).collect();
-        if rows.len() > MOST_ROWS || rows.iter().any(|row| row.width() > most_columns) {
-            return Err(too_large(most_columns));
+        let rows: Vec<Row> = self.split(separator).take(MAX_ROWS + 1).collect();
+        if rows.len() > MAX_ROWS || rows.iter().any(|row| row.width() > max_columns) {
+            return Err(too_large(max_columns));
         }
         Ok((separator, rows))
     }
@@ -184,6 +189,6 @@ impl Sheet {
             let empty = bytes.iter().skip(byte).take_while(|b| **b == b'\n').count();
             Row { line: line + empty, cells }
         });
-        rows.filter(|row| row.filled().next().is_some())
+        rows.filter(|row| row.non_empty_cells().next().is_some())
     }
 }

@@ -5,21 +5,21 @@ use std::fmt::Write as _;
 use maud::{Markup, html};
 use usher_events::plan::{Area, Plan, Point};
 
-use super::drawing::{Drawn, categories, kind_name};
+use super::drawing::{DrawnSeat, category_indexes, kind_name};
 
 /// What categories without a colour of their own are drawn in; told apart by
 /// people who see red and green alike.
-const COLOURS: [&str; 6] = ["#0072b2", "#e69f00", "#009e73", "#cc79a7", "#56b4e9", "#d55e00"];
+const DEFAULT_COLOURS: [&str; 6] = ["#0072b2", "#e69f00", "#009e73", "#cc79a7", "#56b4e9", "#d55e00"];
 /// A seat is drawn so large where the plan does not say how far apart they are.
-const RADIUS: f64 = 8.0;
+const SEAT_RADIUS: f64 = 8.0;
 const MARGIN: f64 = 24.0;
 
 /// The hall, self-contained; each seat says in its title what it is.
 pub(super) fn draw(plan: &Plan) -> String {
-    let seats: Vec<(&str, Drawn<'_>)> = (plan.seating.zones.iter())
+    let seats: Vec<(&str, DrawnSeat<'_>)> = (plan.seating.zones.iter())
         .flat_map(|zone| zone.rows.iter().map(move |row| (zone, row)))
         .flat_map(|(zone, row)| {
-            let drawn = |seat| (row.row_number.as_str(), Drawn::new(plan, zone, row, seat));
+            let drawn = |seat| (row.row_number.as_str(), DrawnSeat::new(plan, zone, row, seat));
             row.seats.iter().map(drawn).collect::<Vec<_>>()
         })
         .collect();
@@ -29,10 +29,13 @@ pub(super) fn draw(plan: &Plan) -> String {
     });
     let taken: Vec<Point> =
         seats.iter().map(|(_, seat)| Point { x: seat.x, y: seat.y }).chain(areas).collect();
-    let least = |of: fn(&Point) -> f64| taken.iter().map(of).fold(f64::INFINITY, f64::min) - MARGIN;
-    let most = |of: fn(&Point) -> f64| taken.iter().map(of).fold(f64::NEG_INFINITY, f64::max) + MARGIN;
-    let (left, top) = (least(|at| at.x), least(|at| at.y));
-    let (width, height) = (most(|at| at.x) - left, most(|at| at.y) - top);
+    let min_of =
+        |coordinate: fn(&Point) -> f64| taken.iter().map(coordinate).fold(f64::INFINITY, f64::min) - MARGIN;
+    let max_of = |coordinate: fn(&Point) -> f64| {
+        taken.iter().map(coordinate).fold(f64::NEG_INFINITY, f64::max) + MARGIN
+    };
+    let (left, top) = (min_of(|at| at.x), min_of(|at| at.y));
+    let (width, height) = (max_of(|at| at.x) - left, max_of(|at| at.y) - top);
     // maud writes void elements without a slash, so every element here has a body to keep the XML well-formed.
     let svg = html! {
         svg xmlns="http://www.w3.org/2000/svg" role="img" viewBox={ (left) " " (top) " " (width) " " (height) } {
@@ -52,16 +55,16 @@ fn is_unprintable(c: char) -> bool {
     c.is_control() && c != '\n' || matches!(c, '\u{fffe}' | '\u{ffff}')
 }
 
-fn draw_seat(plan: &Plan, row: &str, drawn: &Drawn<'_>) -> Markup {
-    let (x, y, colour) = (drawn.x, drawn.y, colour(plan, &drawn.seat.category));
+fn draw_seat(plan: &Plan, row: &str, drawn: &DrawnSeat<'_>) -> Markup {
+    let (x, y, colour) = (drawn.x, drawn.y, category_colour(plan, &drawn.seat.category));
     let fill = if drawn.blocked.is_some() { "none" } else { colour.as_str() };
-    let (label, side) = (html! { title { (title(row, drawn)) } }, RADIUS * 2.0);
+    let (label, side) = (html! { title { (seat_title(row, drawn)) } }, SEAT_RADIUS * 2.0);
     html! {
         // Special seats differ in shape, too.
         @if drawn.kind.is_some() {
-            rect x=(x - RADIUS) y=(y - RADIUS) width=(side) height=(side) fill=(fill) stroke=(colour) { (label) }
+            rect x=(x - SEAT_RADIUS) y=(y - SEAT_RADIUS) width=(side) height=(side) fill=(fill) stroke=(colour) { (label) }
         } @else {
-            circle cx=(x) cy=(y) r=(RADIUS) fill=(fill) stroke=(colour) { (label) }
+            circle cx=(x) cy=(y) r=(SEAT_RADIUS) fill=(fill) stroke=(colour) { (label) }
         }
     }
 }
@@ -69,7 +72,7 @@ fn draw_seat(plan: &Plan, row: &str, drawn: &Drawn<'_>) -> Markup {
 /// A shape or label of the plan, drawn behind the seats.
 fn draw_area(from: Point, area: &Area) -> Markup {
     let (x, y) = (from.x + area.position.x, from.y + area.position.y);
-    let (fill, stroke) = (plain_or(&area.color, "#dddddd"), plain_or(&area.border_color, "none"));
+    let (fill, stroke) = (hex_colour_or(&area.color, "#dddddd"), hex_colour_or(&area.border_color, "none"));
     html! {
         g transform={ "translate(" (x) " " (y) ") rotate(" (area.rotation) ")" } {
             @match (area.shape.as_str(), &area.rectangle, &area.circle, &area.ellipse, &area.polygon) {
@@ -88,7 +91,7 @@ fn draw_area(from: Point, area: &Area) -> Markup {
             }
             @if let Some(label) = area.text.as_ref().filter(|label| !label.text.is_empty()) {
                 text x=(label.position.x) y=(label.position.y) font-size=(label.size.unwrap_or(16.0))
-                    fill=(plain_or(&label.color, "#333333")) text-anchor="middle" dominant-baseline="central" {
+                    fill=(hex_colour_or(&label.color, "#333333")) text-anchor="middle" dominant-baseline="central" {
                     (label.text)
                 }
             }
@@ -96,11 +99,11 @@ fn draw_area(from: Point, area: &Area) -> Markup {
     }
 }
 
-fn plain_or<'a>(colour: &'a str, fallback: &'a str) -> &'a str {
-    if is_plain(colour) { colour } else { fallback }
+fn hex_colour_or<'a>(colour: &'a str, fallback: &'a str) -> &'a str {
+    if is_hex_colour(colour) { colour } else { fallback }
 }
 
-fn title(row: &str, drawn: &Drawn<'_>) -> String {
+fn seat_title(row: &str, drawn: &DrawnSeat<'_>) -> String {
     let mut title = format!("{row} {}", drawn.seat.seat_number);
     if !drawn.seat.category.is_empty() {
         let _ = write!(title, ", {}", drawn.seat.category);
@@ -121,25 +124,27 @@ fn title(row: &str, drawn: &Drawn<'_>) -> String {
 }
 
 /// The category's colour, where it is a plain one.
-fn colour(plan: &Plan, category: &str) -> String {
-    let at = categories(plan).get(category).copied();
+fn category_colour(plan: &Plan, category: &str) -> String {
+    let at = category_indexes(plan).get(category).copied();
     let own = at.map(|at| plan.seating.categories[at].color.as_str());
-    own.filter(|colour| is_plain(colour)).unwrap_or(COLOURS[at.unwrap_or(0) % COLOURS.len()]).to_owned()
+    own.filter(|colour| is_hex_colour(colour))
+        .unwrap_or(DEFAULT_COLOURS[at.unwrap_or(0) % DEFAULT_COLOURS.len()])
+        .to_owned()
 }
 
-fn is_plain(colour: &str) -> bool {
+fn is_hex_colour(colour: &str) -> bool {
     let hex = colour.strip_prefix('#');
     hex.is_some_and(|hex| matches!(hex.len(), 3 | 6) && hex.bytes().all(|byte| byte.is_ascii_hexdigit()))
 }
 
 #[cfg(test)]
 mod tests {
-    use super::super::tests::hall;
+    use super::super::tests::sample_plan;
     use super::*;
 
     #[test]
     fn every_seat_says_what_it_is_and_nothing_of_the_plan_is_markup() {
-        let svg = draw(&hall());
+        let svg = draw(&sample_plan());
         assert_eq!(svg.matches("<title>").count(), 9, "the hall and its seats: {svg}");
         for title in [
             "<title>Hall 1 &amp; 2</title>",
@@ -155,7 +160,7 @@ mod tests {
 
     #[test]
     fn characters_that_xml_forbids_are_replaced() {
-        let mut plan = hall();
+        let mut plan = sample_plan();
         plan.seating.name = "a\u{1}b\u{ffff}".to_owned();
         assert!(draw(&plan).contains("<title>a\u{fffd}b\u{fffd}</title>"));
     }

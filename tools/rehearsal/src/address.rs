@@ -15,24 +15,24 @@ pub(super) struct Address {
 
 impl Address {
     pub(super) fn parse(text: &str) -> Result<Self, RehearsalError> {
-        let wrong = |why| Err(RehearsalError::Address(text.to_owned(), why));
+        let invalid = |why| Err(RehearsalError::Address(text.to_owned(), why));
         let Ok(uri) = text.trim_end_matches('/').parse::<Uri>() else {
-            return wrong("is not a URL like http://127.0.0.1:8080");
+            return invalid("is not a URL like http://127.0.0.1:8080");
         };
         match uri.scheme_str() {
             Some("http") => {}
             Some("https") => {
-                return wrong("a rehearsal uses plain HTTP; give the address behind the TLS proxy");
+                return invalid("a rehearsal uses plain HTTP; give the address behind the TLS proxy");
             }
-            _ => return wrong("is not a URL like http://127.0.0.1:8080"),
+            _ => return invalid("is not a URL like http://127.0.0.1:8080"),
         }
         let plain = matches!(uri.path(), "" | "/") && uri.query().is_none();
         let authority = uri.authority().filter(|authority| plain && !authority.as_str().contains('@'));
         let Some(authority) = authority else {
-            return wrong("expected host and port only, and keys in the settings");
+            return invalid("expected host and port only, and keys in the settings");
         };
         let Ok(host_header) = HeaderValue::from_str(authority.as_str()) else {
-            return wrong("invalid host");
+            return invalid("invalid host");
         };
         let host = authority.host().trim_start_matches('[').trim_end_matches(']').to_owned();
         Ok(Self { host, port: authority.port_u16().unwrap_or(80), host_header })
@@ -53,8 +53,8 @@ mod tests {
 
     #[test]
     fn keys_paths_and_what_is_not_spoken_are_refused() {
-        for wrong in ["", "127.0.0.1:8080", "https://a", "http://key@a:1", "http://a/b", "http://a?b"] {
-            assert!(Address::parse(wrong).is_err(), "{wrong}");
+        for invalid in ["", "127.0.0.1:8080", "https://a", "http://key@a:1", "http://a/b", "http://a?b"] {
+            assert!(Address::parse(invalid).is_err(), "{invalid}");
         }
     }
 }

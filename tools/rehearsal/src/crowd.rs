@@ -9,43 +9,43 @@ use tokio::sync::mpsc;
 use tokio::task::AbortHandle;
 use tokio_util::sync::CancellationToken;
 
-use super::ask::{Outcome, Said};
+use super::connections::{CompletedRequest, ConnectionPool, PendingRequest};
 use super::error::RehearsalError;
-use super::ledger::Ledger;
-use super::lines::{Done, Job, Lines};
-use super::listen::{Heard, listen};
+use super::ledger::ResponseLedger;
+use super::listen::{StreamEvent, listen};
 use super::options::Options;
-use super::plan::Plan;
+use super::plan::VisitorPlan;
 use super::progress::Progress;
-use super::script::Script;
-use super::sellout::{Sellout, Status};
-use super::tally::Tally;
+use super::request::{RequestOutcome, ResponseData};
+use super::request_factory::RequestFactory;
+use super::sellout::{OpeningStatus, SelloutDetector};
+use super::tally::RunStats;
 use super::timings::Timings;
-use super::visitor::{End, Habits, Move, Visitor};
+use super::visitor::{NextAction, Visitor, VisitorOutcome, VisitorSettings};
 
 /// How many visitors' estimates are noted, about.
-const NOTED: u32 = 2_000;
+const SAMPLED_ESTIMATES: u32 = 2_000;
 /// The most events that wait to be heard.
-const EVENTS: usize = 4_096;
+const EVENT_CHANNEL_CAPACITY: usize = 4_096;
 /// The most answers that are taken at once.
-const BATCH: usize = 256;
+const MAX_RESPONSE_BATCH: usize = 256;
 
 /// What a rehearsal left behind.
 #[derive(Debug)]
-pub(super) struct Played {
-    pub(super) tally: Tally,
-    pub(super) ledger: Ledger,
-    pub(super) ends: BTreeMap<End, u64>,
+pub(super) struct CrowdResult {
+    pub(super) tally: RunStats,
+    pub(super) ledger: ResponseLedger,
+    pub(super) ends: BTreeMap<VisitorOutcome, u64>,
     /// Who had not finished when the curtain fell.
     pub(super) unfinished: u64,
     pub(super) took: Duration,
     /// The most listeners at once.
-    pub(super) most_listeners: usize,
+    pub(super) peak_listeners: usize,
 }
 
 /// Until when, and who looks on.
-pub(super) struct Environment<'a> {
-    pub(super) at_most: Duration,
+pub(super) struct RunEnvironment<'a> {
+    pub(super) max_duration: Duration,
     pub(super) stop: CancellationToken,
     pub(super) progress: Option<&'a mut Progress>,
     /// The memory of the usher that was started for this, in MiB.
@@ -54,135 +54,145 @@ pub(super) struct Environment<'a> {
 
 /// The crowd.
 pub(super) struct Crowd<'a> {
-    script: &'a Script,
+    script: &'a RequestFactory,
     began: Instant,
     visitors: Vec<Visitor>,
     /// When each rests until; `BUSY` while an answer is awaited or it is over.
-    rests: Vec<u64>,
+    wake_times: Vec<u64>,
     timers: BinaryHeap<Reverse<(u64, u32)>>,
-    lines: Lines,
+    connections: ConnectionPool,
     listeners: HashMap<u32, AbortHandle>,
-    most_listeners: usize,
-    listeners_at_most: usize,
-    tell: mpsc::Sender<(u32, Heard)>,
-    tally: Tally,
-    ledger: Ledger,
-    ends: BTreeMap<End, u64>,
-    over: usize,
-    sellout: Sellout,
+    peak_listeners: usize,
+    max_listeners: usize,
+    event_sender: mpsc::Sender<(u32, StreamEvent)>,
+    tally: RunStats,
+    ledger: ResponseLedger,
+    ends: BTreeMap<VisitorOutcome, u64>,
+    finished: usize,
+    sellout: SelloutDetector,
     timings: Option<&'a mut Timings>,
 }
 
 /// Rests until it is told something.
-const BUSY: u64 = u64::MAX;
+const NO_WAKE_TIME: u64 = u64::MAX;
 
 /// The visitors of a rehearsal, followed by the tickets of its script.
 pub(super) fn visitors(options: &Options) -> Vec<Visitor> {
-    let habits = Habits { repeat: options.mix.repeat, note_estimates_of: options.visitors / NOTED + 1 };
+    let habits = VisitorSettings {
+        repeat_percent: options.mix.repeat,
+        estimate_sample_step: options.visitors / SAMPLED_ESTIMATES + 1,
+    };
     let visitor = |index| {
         if index >= options.visitors {
-            let (plan, dice) = Plan::for_script(index, options);
-            let mut ticket = Visitor::new(index, plan, dice, Habits::PLAIN);
+            let (plan, rng) = VisitorPlan::for_script(index, options);
+            let mut ticket = Visitor::new(index, plan, rng, VisitorSettings::NO_REPEATS_OR_ESTIMATES);
             // One status a second serves all of its tickets.
-            ticket.told_by_events = true;
+            ticket.receives_events = true;
             return ticket;
         }
-        let (plan, dice) = Plan::of(index, options);
-        Visitor::new(index, plan, dice, habits)
+        let (plan, rng) = VisitorPlan::from_options(index, options);
+        Visitor::new(index, plan, rng, habits)
     };
-    (0..options.tickets()).map(visitor).collect()
+    (0..options.total_tickets()).map(visitor).collect()
 }
 
 impl<'a> Crowd<'a> {
     pub(super) fn new(
-        script: &'a Script,
+        script: &'a RequestFactory,
         visitors: Vec<Visitor>,
-        lines: Lines,
+        connections: ConnectionPool,
         began: Instant,
-    ) -> Result<(Self, mpsc::Receiver<(u32, Heard)>), RehearsalError> {
-        let (tell, heard) = mpsc::channel(EVENTS);
+    ) -> Result<(Self, mpsc::Receiver<(u32, StreamEvent)>), RehearsalError> {
+        let (event_sender, stream_event) = mpsc::channel(EVENT_CHANNEL_CAPACITY);
         let crowd = Self {
             script,
             began,
-            rests: vec![BUSY; visitors.len()],
+            wake_times: vec![NO_WAKE_TIME; visitors.len()],
             timers: BinaryHeap::with_capacity(visitors.len() + visitors.len() / 4),
             visitors,
-            lines,
+            connections,
             listeners: HashMap::new(),
-            most_listeners: 0,
-            listeners_at_most: 0,
-            tell,
-            tally: Tally::new()?,
-            ledger: Ledger::default(),
+            peak_listeners: 0,
+            max_listeners: 0,
+            event_sender,
+            tally: RunStats::new()?,
+            ledger: ResponseLedger::default(),
             ends: BTreeMap::new(),
-            over: 0,
-            sellout: Sellout::default(),
+            finished: 0,
+            sellout: SelloutDetector::default(),
             timings: None,
         };
-        Ok((crowd, heard))
+        Ok((crowd, stream_event))
     }
 
     /// Allows event streams, and ends the wait when the sale is over, as `options` say.
-    pub(super) fn rehearsing(self, options: &Options) -> Self {
-        Self { listeners_at_most: options.listeners as usize, sellout: Sellout::new(options), ..self }
+    pub(super) fn with_options(self, options: &Options) -> Self {
+        Self { max_listeners: options.listeners as usize, sellout: SelloutDetector::new(options), ..self }
     }
 
     /// Records every request in `timings`.
-    pub(super) fn timed(self, timings: &'a mut Timings) -> Self {
+    pub(super) fn with_timings(self, timings: &'a mut Timings) -> Self {
         Self { timings: Some(timings), ..self }
     }
 
     fn now(&self) -> u64 {
-        u64::try_from(self.began.elapsed().as_millis()).unwrap_or(BUSY)
+        u64::try_from(self.began.elapsed().as_millis()).unwrap_or(NO_WAKE_TIME)
     }
 
     /// Plays until everybody is through, or the curtain falls.
-    pub(super) async fn play(
+    pub(super) async fn run(
         mut self,
-        mut told: mpsc::Receiver<Done>,
-        mut heard: mpsc::Receiver<(u32, Heard)>,
-        around: Environment<'_>,
-    ) -> Played {
+        mut responses: mpsc::Receiver<CompletedRequest>,
+        mut stream_event: mpsc::Receiver<(u32, StreamEvent)>,
+        environment: RunEnvironment<'_>,
+    ) -> CrowdResult {
         for index in 0..self.visitors.len() {
             self.wake_at(index, 0);
         }
-        let Environment { at_most, stop, mut progress, memory_mib } = around;
+        let RunEnvironment { max_duration, stop, mut progress, memory_mib } = environment;
         let mut second = 0;
-        let curtain = self.began + at_most;
-        let mut answers = Vec::with_capacity(BATCH);
-        while self.over < self.visitors.len() && !stop.is_cancelled() && Instant::now() < curtain {
+        let deadline = self.began + max_duration;
+        let mut batch = Vec::with_capacity(MAX_RESPONSE_BATCH);
+        while self.finished < self.visitors.len() && !stop.is_cancelled() && Instant::now() < deadline {
             self.wake_all_due();
             let next_second = u64::from(second + 1) * 1_000;
             if self.now() >= next_second {
                 second += 1;
-                self.tally.second(second, memory_mib());
+                self.tally.finish_second(second, memory_mib());
                 if let Some(progress) = &mut progress {
-                    progress.show(second, &self.tally, self.over);
+                    progress.show(second, &self.tally, self.finished);
                 }
-                self.lines.send(Job { visitor: None, ask: self.script.watch(), wanted: Instant::now() }, 0);
+                self.connections.send(
+                    PendingRequest {
+                        visitor: None,
+                        request: self.script.status_request(),
+                        due: Instant::now(),
+                    },
+                    0,
+                );
                 continue;
             }
             let next = self.timers.peek().map_or(next_second, |Reverse((at, _))| (*at).min(next_second));
             let wake = self.began + Duration::from_millis(next);
             tokio::select! {
-                count = told.recv_many(&mut answers, BATCH) => {
+                count = responses.recv_many(&mut batch, MAX_RESPONSE_BATCH) => {
                     if count == 0 { break; }
-                    for done in answers.drain(..) { self.told(done); }
+                    for done in batch.drain(..) { self.handle_response(done); }
                 }
-                Some((index, heard)) = heard.recv() => self.heard(index, heard),
+                Some((index, stream_event)) = stream_event.recv() => self.handle_stream_event(index, stream_event),
                 () = tokio::time::sleep_until(wake.into()) => {}
                 () = stop.cancelled() => {}
             }
         }
         self.listeners.values().for_each(AbortHandle::abort);
         let fans = self.visitors.iter().filter(|visitor| !visitor.is_script());
-        Played {
+        CrowdResult {
             unfinished: fans.filter(|fan| fan.end().is_none()).count() as u64,
             tally: self.tally,
             ledger: self.ledger,
             ends: self.ends,
             took: self.began.elapsed(),
-            most_listeners: self.most_listeners,
+            peak_listeners: self.peak_listeners,
         }
     }
 
@@ -194,8 +204,8 @@ impl<'a> Crowd<'a> {
             self.timers.pop();
             let index = index as usize;
             // Whoever was told something meanwhile has another time.
-            if self.rests[index] == at {
-                self.tally.late.note(Duration::from_millis(now - at));
+            if self.wake_times[index] == at {
+                self.tally.late.record(Duration::from_millis(now - at));
                 self.wake_at(index, at);
             }
         }
@@ -217,99 +227,101 @@ impl<'a> Crowd<'a> {
             visitor.stop_waiting();
         }
         match visitor.step(now) {
-            Move::Ask(kind) => {
-                self.rests[index] = BUSY;
-                let ask = self.script.ask(visitor, kind);
-                let turn = index + visitor.tries as usize;
+            NextAction::Send(kind) => {
+                self.wake_times[index] = NO_WAKE_TIME;
+                let request = self.script.visitor_request(visitor, kind);
+                let turn = index + visitor.failed_attempts as usize;
                 if let Some(timings) = &mut self.timings {
-                    timings.sent(visitor.index, kind, due);
+                    timings.record_sent(visitor.index, kind, due);
                 }
-                self.lines.send(Job { visitor: Some(visitor.index), ask, wanted: due }, turn);
+                self.connections.send(PendingRequest { visitor: Some(visitor.index), request, due }, turn);
             }
-            Move::RestUntil(at) => {
+            NextAction::SleepUntil(at) => {
                 let at = at.max(now + 1);
-                if std::mem::replace(&mut self.rests[index], at) != at {
+                if std::mem::replace(&mut self.wake_times[index], at) != at {
                     self.timers.push(Reverse((at, visitor.index)));
                 }
             }
-            Move::Over => {
-                self.rests[index] = BUSY;
-                self.over += 1;
+            NextAction::Finished => {
+                self.wake_times[index] = NO_WAKE_TIME;
+                self.finished += 1;
                 if let Some(end) = visitor.end().filter(|_| !visitor.is_script()) {
                     *self.ends.entry(end).or_default() += 1;
                 }
             }
         }
-        self.attend(index);
+        self.update_listener(index);
     }
 
-    fn told(&mut self, done: Done) {
-        self.lines.freed(&done);
+    fn handle_response(&mut self, done: CompletedRequest) {
+        self.connections.release(&done);
         let Some(index) = done.visitor else {
-            if let Outcome::Told { said, .. } = &done.outcome {
-                self.watched(said);
+            if let RequestOutcome::Response { response, .. } = &done.outcome {
+                self.handle_status(response);
             }
             return;
         };
-        self.tally.note(&done);
-        if let (Some(timings), Outcome::Told { status, .. }) = (&mut self.timings, &done.outcome) {
-            timings.answered(index, done.kind, *status, Instant::now());
+        self.tally.record(&done);
+        if let (Some(timings), RequestOutcome::Response { status, .. }) = (&mut self.timings, &done.outcome) {
+            timings.record_response(index, done.kind, *status, Instant::now());
         }
         let now = self.now();
-        self.visitors[index as usize].hear(now, done.kind, &done.outcome, &mut self.ledger);
+        self.visitors[index as usize].handle_outcome(now, done.kind, &done.outcome, &mut self.ledger);
         self.wake(index as usize);
     }
 
     /// Takes note of the status that is read every second.
-    fn watched(&mut self, said: &Said) {
-        let status = said.body.as_ref().and_then(|body| serde_json::from_slice::<Status>(body).ok());
+    fn handle_status(&mut self, response: &ResponseData) {
+        let status =
+            response.body.as_ref().and_then(|body| serde_json::from_slice::<OpeningStatus>(body).ok());
         let Some(status) = status else { return };
         let now = self.now();
         self.tally.gauges = status.gauges;
-        self.sellout.see(now, status);
+        self.sellout.observe(now, status);
         let fans = self.visitors.partition_point(|visitor| !visitor.is_script());
         let first = if self.sellout.is_final() { 0 } else { fans };
         for index in first..self.visitors.len() {
-            if self.rests[index] != BUSY {
-                self.visitors[index].told_status(now, said);
+            if self.wake_times[index] != NO_WAKE_TIME {
+                self.visitors[index].handle_status(now, response);
                 self.wake(index);
             }
         }
     }
 
     /// Begins or ends listening to events as the visitor wants it.
-    fn attend(&mut self, index: usize) {
+    fn update_listener(&mut self, index: usize) {
         let visitor = &mut self.visitors[index];
         let listening = self.listeners.contains_key(&visitor.index);
-        if visitor.listens() && !listening && self.listeners.len() < self.listeners_at_most {
-            let Some(address) = self.lines.query(index) else { return };
-            let listening = listen(visitor.index, address.clone(), self.script.updates(), self.tell.clone());
+        if visitor.wants_event_stream() && !listening && self.listeners.len() < self.max_listeners {
+            let Some(address) = self.connections.query_address(index) else { return };
+            let listening =
+                listen(visitor.index, address.clone(), self.script.updates_path(), self.event_sender.clone());
             self.listeners.insert(visitor.index, tokio::spawn(listening).abort_handle());
-            self.most_listeners = self.most_listeners.max(self.listeners.len());
-        } else if listening && !visitor.listens() {
-            visitor.told_by_events = false;
+            self.peak_listeners = self.peak_listeners.max(self.listeners.len());
+        } else if listening && !visitor.wants_event_stream() {
+            visitor.receives_events = false;
             if let Some(listener) = self.listeners.remove(&visitor.index) {
                 listener.abort();
             }
         }
     }
 
-    fn heard(&mut self, index: u32, heard: Heard) {
+    fn handle_stream_event(&mut self, index: u32, stream_event: StreamEvent) {
         // What was on its way when the listener was ended is not heard.
         if !self.listeners.contains_key(&index) {
             return;
         }
         let (at, now) = (index as usize, self.now());
         let visitor = &mut self.visitors[at];
-        match heard {
-            Heard::Connected => visitor.told_by_events = true,
-            Heard::Silence => visitor.told_by_events = false,
-            Heard::Status(said) => {
+        match stream_event {
+            StreamEvent::Connected => visitor.receives_events = true,
+            StreamEvent::Disconnected => visitor.receives_events = false,
+            StreamEvent::Status(response) => {
                 self.tally.events += 1;
-                visitor.told_status(now, &said);
+                visitor.handle_status(now, &response);
             }
         }
-        if self.rests[at] != BUSY {
+        if self.wake_times[at] != NO_WAKE_TIME {
             self.wake(at);
         }
     }

@@ -15,11 +15,11 @@ pub use limits::{ADMISSIONS_PER_MINUTE, Status};
 use tokio::time::Instant;
 use usher_events::ids::OpeningId;
 
-use crate::ask::{Ask, Kind, Outcome, Said, occupancy};
-use crate::ledger::Ledger;
-use crate::plan::{Dice, Plan};
-use crate::script::Script;
-use crate::visitor::{End, Habits, Move, Visitor};
+use crate::ledger::ResponseLedger;
+use crate::plan::{SeededRng, VisitorPlan};
+use crate::request::{ApiRequest, RequestKind, RequestOutcome, ResponseData, occupancy};
+use crate::request_factory::RequestFactory;
+use crate::visitor::{NextAction, Visitor, VisitorOutcome, VisitorSettings};
 
 const TICK: Duration = Duration::from_secs(1);
 /// A visitor whose responses disagree, as a view behind the writer can make them, would ask forever.
@@ -44,22 +44,22 @@ impl Audience {
 ///
 /// Drop the future to stop earlier. Its visitors then time out like people who closed the page.
 pub async fn play(client: &Client, opening: &OpeningId, audience: &Audience) {
-    let mut crowd = Crowd::new(client, opening.clone());
+    let mut crowd = DemoCrowd::new(client, opening.clone());
     let mut visitors = Vec::new();
     let mut last_activity = Instant::now();
     loop {
         if audience.take_activity() {
             last_activity = Instant::now();
         }
-        if let Some((status, said)) = crowd.status().await {
+        if let Some((status, response)) = crowd.status().await {
             if status.is_over() {
                 return;
             }
-            let arrivals = limits::arrivals(&status, last_activity.elapsed(), &mut crowd.dice);
+            let arrivals = limits::arrival_count(&status, last_activity.elapsed(), &mut crowd.rng);
             crowd.script.showings = status.showings();
-            visitors.extend((0..arrivals).map(|_| crowd.newcomer()));
+            visitors.extend((0..arrivals).map(|_| crowd.new_visitor()));
             for visitor in &mut visitors {
-                visitor.told_status(crowd.now_ms(), &said);
+                visitor.handle_status(crowd.now_ms(), &response);
                 crowd.advance(visitor).await;
             }
             visitors.retain(|visitor| visitor.end().is_none());
@@ -69,10 +69,10 @@ pub async fn play(client: &Client, opening: &OpeningId, audience: &Audience) {
 }
 
 /// What the visitors of one opening share.
-struct Crowd<'a> {
+struct DemoCrowd<'a> {
     client: &'a Client,
-    script: Script,
-    dice: Dice,
+    script: RequestFactory,
+    rng: SeededRng,
     began: Instant,
     next_visitor: u32,
     /// The position of the crowd's last command. Limits are exact because they are checked after it.
@@ -81,12 +81,12 @@ struct Crowd<'a> {
     buyers: HashMap<String, VecDeque<u32>>,
 }
 
-impl<'a> Crowd<'a> {
+impl<'a> DemoCrowd<'a> {
     fn new(client: &'a Client, opening: OpeningId) -> Self {
         Self {
             client,
-            script: Script::new(opening, Vec::new(), None, 0.0).paying_as("simulated"),
-            dice: Dice::new(rand::random(), 0),
+            script: RequestFactory::new(opening, Vec::new(), None, 0.0).with_payment_prefix("simulated"),
+            rng: SeededRng::new(rand::random(), 0),
             began: Instant::now(),
             next_visitor: 1,
             as_of: None,
@@ -98,71 +98,81 @@ impl<'a> Crowd<'a> {
         u64::try_from(self.began.elapsed().as_millis()).unwrap_or(u64::MAX)
     }
 
-    fn newcomer(&mut self) -> Visitor {
+    fn new_visitor(&mut self) -> Visitor {
         let index = self.next_visitor;
         self.next_visitor += 1;
-        let mut dice = Dice::new(rand::random(), index);
-        let mut visitor = Visitor::new(index, Plan::for_demo(&mut dice), dice, Habits::PLAIN);
+        let mut rng = SeededRng::new(rand::random(), index);
+        let mut visitor = Visitor::new(
+            index,
+            VisitorPlan::for_demo(&mut rng),
+            rng,
+            VisitorSettings::NO_REPEATS_OR_ESTIMATES,
+        );
         // One status per tick serves all of them.
-        visitor.told_by_events = true;
+        visitor.receives_events = true;
         visitor
     }
 
     /// The opening's status; none while the views are unavailable.
-    async fn status(&mut self) -> Option<(Status, Said)> {
-        let ask = self.up_to_date(self.script.watch());
-        let Outcome::Told { status: 200, said } = self.send(0, ask).await else { return None };
-        Some((Status::parse(said.body.as_deref()?)?, said))
+    async fn status(&mut self) -> Option<(Status, ResponseData)> {
+        let request = self.with_read_your_writes(self.script.status_request());
+        let RequestOutcome::Response { status: 200, response } = self.send(0, request).await else {
+            return None;
+        };
+        Some((Status::parse(response.body.as_deref()?)?, response))
     }
 
     /// Lets a visitor do everything that is due.
     async fn advance(&mut self, visitor: &mut Visitor) {
         let now = self.now_ms();
         for _ in 0..MAX_REQUESTS_PER_TICK {
-            let Move::Ask(kind) = visitor.step(now) else { break };
-            let ask = self.script.ask(visitor, kind);
+            let NextAction::Send(kind) = visitor.step(now) else { break };
+            let request = self.script.visitor_request(visitor, kind);
             let outcome = match kind {
-                Kind::SeatMap => self.choose_seats(visitor, ask).await,
-                _ => self.send(visitor.index, ask).await,
+                RequestKind::SeatMap => self.choose_seats(visitor, request).await,
+                _ => self.send(visitor.index, request).await,
             };
             // Nobody audits what these visitors were told.
-            visitor.hear(now, kind, &outcome, &mut Ledger::default());
+            visitor.handle_outcome(now, kind, &outcome, &mut ResponseLedger::default());
         }
-        if visitor.end() == Some(End::Booked) {
+        if visitor.end() == Some(VisitorOutcome::Booked) {
             let showing = self.script.showing(visitor).to_owned();
             self.buyers.entry(showing).or_default().push_back(visitor.index);
         }
     }
 
     /// Reads a seat map, and keeps its hall from selling out.
-    async fn choose_seats(&mut self, visitor: &Visitor, ask: Ask) -> Outcome {
-        let mut outcome = self.send(visitor.index, self.up_to_date(ask)).await;
-        let Outcome::Told { said, .. } = &mut outcome else { return outcome };
-        let hall = said.body.as_deref().and_then(|map| occupancy(map).ok()).unwrap_or_default();
-        if !limits::may_take(hall, said.chosen.len()) {
-            said.chosen.clear();
+    async fn choose_seats(&mut self, visitor: &Visitor, request: ApiRequest) -> RequestOutcome {
+        let mut outcome = self.send(visitor.index, self.with_read_your_writes(request)).await;
+        let RequestOutcome::Response { response, .. } = &mut outcome else { return outcome };
+        let hall = response.body.as_deref().and_then(|map| occupancy(map).ok()).unwrap_or_default();
+        if !limits::may_take(hall, response.chosen.len()) {
+            response.chosen.clear();
         }
         if limits::needs_cancellation(hall)
             && let Some(buyers) = self.buyers.get_mut(self.script.showing(visitor))
             && let Some(buyer) = buyers.pop_front()
         {
-            self.send(buyer, self.script.cancel(buyer)).await;
+            self.send(buyer, self.script.cancel_request(buyer)).await;
         }
         outcome
     }
 
     /// Makes a query return its whole body, and reflect the crowd's own commands.
-    fn up_to_date(&self, mut ask: Ask) -> Ask {
+    fn with_read_your_writes(&self, mut request: ApiRequest) -> ApiRequest {
         if let Some(as_of) = &self.as_of {
-            ask.path = format!("{}?after={as_of}", ask.path);
+            request.path = format!("{}?after={as_of}", request.path);
         }
-        Ask { whole: true, ..ask }
+        ApiRequest { keep_body: true, ..request }
     }
 
-    async fn send(&mut self, visitor: u32, ask: Ask) -> Outcome {
-        let is_command = ask.kind.is_command();
-        let outcome = self.client.send(visitor, ask).await;
-        if is_command && let Outcome::Told { said: Said { as_of: Some(as_of), .. }, .. } = &outcome {
+    async fn send(&mut self, visitor: u32, request: ApiRequest) -> RequestOutcome {
+        let is_command = request.kind.is_command();
+        let outcome = self.client.send(visitor, request).await;
+        if is_command
+            && let RequestOutcome::Response { response: ResponseData { as_of: Some(as_of), .. }, .. } =
+                &outcome
+        {
             self.as_of = Some(as_of.clone());
         }
         outcome

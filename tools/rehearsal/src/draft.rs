@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+pub use crate::deprecated::draft::*;
 use serde::Deserialize;
 use serde_json::{Map, Value};
 use usher_events::plan::Seating;
@@ -10,7 +11,7 @@ use usher_events::time::Timestamp;
 
 /// The body that would schedule it, and what the visitors must know of it.
 #[derive(Debug, Clone)]
-pub struct Draft {
+pub struct DraftOpening {
     body: Map<String, Value>,
     pub(super) policy: Policy,
     pub(super) showings: Vec<String>,
@@ -20,7 +21,7 @@ pub struct Draft {
 
 /// The rest is judged by the usher that schedules it.
 #[derive(Deserialize)]
-struct Outline {
+struct DraftOutline {
     #[serde(default)]
     policy: Policy,
     plans: BTreeMap<String, Seating>,
@@ -33,15 +34,15 @@ struct Showing {
     plan: String,
 }
 
-impl Draft {
+impl DraftOpening {
     pub(super) fn read(file: &str) -> Result<Self, String> {
         Self::parse(&usher_text::text_file::read(file.as_ref())?)
     }
 
     pub fn parse(json: &str) -> Result<Self, String> {
         let body: Map<String, Value> = serde_json::from_str(json).map_err(|error| error.to_string())?;
-        let Outline { policy, plans, showings } =
-            Outline::deserialize(&body).map_err(|error| error.to_string())?;
+        let DraftOutline { policy, plans, showings } =
+            DraftOutline::deserialize(&body).map_err(|error| error.to_string())?;
         let mut seats = 0;
         for Showing { showing, plan } in &showings {
             let hall =
@@ -66,7 +67,7 @@ impl Draft {
     }
 
     /// The body with the rehearsal's times, and its `rules` above the draft's.
-    pub(super) fn staged(&self, opens_at: Timestamp, closes_at: Timestamp, rules: &Value) -> Value {
+    pub(super) fn rehearsal_body(&self, opens_at: Timestamp, closes_at: Timestamp, rules: &Value) -> Value {
         let mut body = self.body.clone();
         let all = [body.get("policy"), Some(rules)].into_iter().flatten().filter_map(Value::as_object);
         let mut policy: Map<String, Value> = all.flat_map(Map::clone).collect();

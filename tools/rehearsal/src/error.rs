@@ -53,7 +53,7 @@ pub(crate) enum LogError {
     #[error(transparent)]
     Read(#[from] usher_log::ReadError),
     #[error(transparent)]
-    Invalid(#[from] usher_audit::judge::Fault),
+    Invalid(#[from] usher_audit::validation::LogValidationError),
     #[error("the log gives no more records")]
     Stalled,
     #[error("as the log cannot be reached: set USHER_KAFKA__BROKERS, or rehearse without an address")]

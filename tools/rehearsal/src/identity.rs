@@ -13,12 +13,12 @@ use super::options::Options;
 
 /// The issuer and the audience of the rehearsal's claims.
 pub(super) const ISSUER: &str = "usher-rehearsal";
-const CLAIM_LASTS_S: i64 = 3_600;
+const CLAIM_LIFETIME_S: i64 = 3_600;
 
 /// The kinds of visitors that a report tells apart.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 #[serde(rename_all = "kebab-case")]
-pub(super) enum Group {
+pub(super) enum VisitorGroup {
     /// Each has an address of their own.
     Fans,
     /// They share one address, and have claims.
@@ -29,31 +29,31 @@ pub(super) enum Group {
 
 /// Assigns visitors to groups. The script's tickets come last, so that it changes no fan's plan.
 #[derive(Debug, Clone, Copy)]
-pub(super) struct Groups {
+pub(super) struct GroupAssignment {
     signed_in: u32,
     fans: u32,
 }
 
-impl Groups {
+impl GroupAssignment {
     pub(super) fn new(options: &Options) -> Self {
         Self { signed_in: options.signed_in.min(options.visitors), fans: options.visitors }
     }
 
-    pub(super) fn of(self, visitor: u32) -> Group {
+    pub(super) fn group_of(self, visitor: u32) -> VisitorGroup {
         if visitor < self.signed_in {
-            Group::SignedInFans
+            VisitorGroup::SignedInFans
         } else if visitor < self.fans {
-            Group::Fans
+            VisitorGroup::Fans
         } else {
-            Group::Script
+            VisitorGroup::Script
         }
     }
 
     pub(super) fn address(self, visitor: u32) -> Ipv6Addr {
-        address(match self.of(visitor) {
-            Group::Fans => visitor,
-            Group::SignedInFans => 0,
-            Group::Script => self.fans,
+        address(match self.group_of(visitor) {
+            VisitorGroup::Fans => visitor,
+            VisitorGroup::SignedInFans => 0,
+            VisitorGroup::Script => self.fans,
         })
     }
 }
@@ -65,9 +65,9 @@ pub(super) fn address(n: u32) -> Ipv6Addr {
 }
 
 /// Signs claims with a key that only the rehearsal's own instance trusts.
-pub(super) struct Issuer(SigningKey);
+pub(super) struct ClaimIssuer(SigningKey);
 
-impl Issuer {
+impl ClaimIssuer {
     pub(super) fn new() -> Self {
         Self(SigningKey::from_bytes(&rand::random()))
     }
@@ -79,7 +79,7 @@ impl Issuer {
 
     pub(super) fn claim(&self, visitor: u32) -> String {
         let part = |value: Value| URL_SAFE_NO_PAD.encode(value.to_string());
-        let exp = Timestamp::now().0 / 1_000 + CLAIM_LASTS_S;
+        let exp = Timestamp::now().0 / 1_000 + CLAIM_LIFETIME_S;
         let header = part(json!({"alg": "EdDSA", "kid": ISSUER}));
         let payload = part(json!({"iss": ISSUER, "aud": ISSUER, "sub": visitor.to_string(), "exp": exp}));
         let signed = format!("{header}.{payload}");

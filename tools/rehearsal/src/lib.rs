@@ -5,27 +5,28 @@
 #![cfg_attr(test, allow(clippy::unwrap_used, clippy::expect_used, clippy::panic))]
 
 mod address;
-mod ask;
+mod connections;
 mod crowd;
 pub mod demo;
+mod deprecated;
 pub mod draft;
 mod error;
-mod host;
 mod identity;
 mod ledger;
-mod lines;
 mod listen;
 pub mod load;
+mod local_server;
 mod options;
 mod plan;
 mod progress;
 mod rank;
 mod report;
-mod script;
+mod request;
+mod request_factory;
 mod seats;
 mod sellout;
-mod stage;
 mod tally;
+mod target_opening;
 mod timings;
 mod verdict;
 mod visitor;
@@ -35,33 +36,33 @@ use std::process::ExitCode;
 use std::time::Instant;
 
 use address::Address;
-use crowd::{Crowd, Environment, Played};
+use connections::ConnectionPool;
+use crowd::{Crowd, CrowdResult, RunEnvironment};
 use error::{LogError, RehearsalError};
-use host::{Host, memory_mib, processor_s};
-use identity::{Groups, Issuer};
-use lines::Lines;
+use identity::{ClaimIssuer, GroupAssignment};
+use local_server::{LocalServer, cpu_s, memory_mib};
 pub use options::Options;
 use progress::Progress;
-use report::{Estimates, Load, Rehearsed, Report, Requests, Shares, Verdict};
-use script::Script;
+use report::{EstimateAccuracy, GroupResults, Report, RequestStats, ResourceUsage, RunParameters, Verdict};
+use request_factory::RequestFactory;
 use secrecy::{ExposeSecret, SecretString};
-use stage::Stage;
+use target_opening::TargetOpening;
 use tokio_util::sync::CancellationToken;
 use usher_config::Config;
 use usher_events::ids::OpeningId;
 use usher_events::time::Timestamp;
 use usher_log::embedded::EmbeddedLog;
 use usher_log::partition::partition_of;
-use verdict::Judge;
+use verdict::LogVerifier;
 
 /// A rule was broken.
-const BROKEN: u8 = 1;
+const EXIT_VIOLATION: u8 = 1;
 /// The rehearsal could not be played.
-const FAILED: u8 = 2;
+const EXIT_FAILED: u8 = 2;
 /// It was played, and the log could not be read.
-const NO_VERDICT: u8 = 3;
+const EXIT_NO_VERDICT: u8 = 3;
 
-const LIMIT_LIFTED: &str = "`max_per_source` was turned off, because this deployment does not tell the simulated \
+const SOURCE_LIMIT_DISABLED_NOTE: &str = "`max_per_source` was turned off, because this deployment does not tell the simulated \
     addresses apart. To rehearse it, connect from a private address or one in `limits.trusted_proxies`, through \
     no proxy that replaces `X-Forwarded-For`.";
 
@@ -72,15 +73,15 @@ pub async fn run(config: Config, file: Option<&Path>, options: Options, stop: Ca
         Err(error) => {
             let why = error.to_string();
             if options.json_lines {
-                progress::line("failed", &why);
+                progress::print_json_line("failed", &why);
             }
             usher_text::terminal::fail(&why);
-            return FAILED.into();
+            return EXIT_FAILED.into();
         }
     };
-    if let Err(why) = publish(&report, &options) {
+    if let Err(why) = write_report(&report, &options) {
         usher_text::terminal::fail(&why.to_string());
-        return FAILED.into();
+        return EXIT_FAILED.into();
     }
     exit_code(&report.verdict).into()
 }
@@ -88,14 +89,14 @@ pub async fn run(config: Config, file: Option<&Path>, options: Options, stop: Ca
 fn exit_code(verdict: &Verdict) -> u8 {
     match verdict.held {
         Some(true) => 0,
-        Some(false) => BROKEN,
-        None => NO_VERDICT,
+        Some(false) => EXIT_VIOLATION,
+        None => EXIT_NO_VERDICT,
     }
 }
 
-fn publish(report: &Report, options: &Options) -> Result<(), RehearsalError> {
+fn write_report(report: &Report, options: &Options) -> Result<(), RehearsalError> {
     if options.json_lines {
-        progress::line("report", report);
+        progress::print_json_line("report", report);
         return Ok(());
     }
     let json = || serde_json::to_string_pretty(report);
@@ -104,7 +105,7 @@ fn publish(report: &Report, options: &Options) -> Result<(), RehearsalError> {
     };
     let text = || report::text(report);
     let only_json = options.json.as_deref() == Some(Path::new("-"));
-    usher_text::terminal::say(&if only_json { json()? + "\n" } else { text()? });
+    usher_text::terminal::print(&if only_json { json()? + "\n" } else { text()? });
     if let Some(file) = options.json.as_deref().filter(|_| !only_json) {
         write(file, json()?)?;
     }
@@ -115,20 +116,20 @@ fn publish(report: &Report, options: &Options) -> Result<(), RehearsalError> {
 }
 
 /// Where it is played, and with whose keys.
-struct House {
-    host: Option<Host>,
+struct TargetDeployment {
+    host: Option<LocalServer>,
     commands: Vec<Address>,
     queries: Vec<Address>,
     operator: SecretString,
     merchant: Option<SecretString>,
 }
 
-impl House {
+impl TargetDeployment {
     async fn open(
         config: &Config,
         file: Option<&Path>,
         options: &Options,
-        issuer: Option<&Issuer>,
+        issuer: Option<&ClaimIssuer>,
     ) -> Result<Self, RehearsalError> {
         let parse =
             |all: &[String]| all.iter().map(|text| Address::parse(text)).collect::<Result<Vec<_>, _>>();
@@ -137,7 +138,7 @@ impl House {
             None => (parse(&options.commands)?, parse(&options.queries)?),
         };
         if commands.is_empty() {
-            let host = Host::start(file, issuer).await?;
+            let host = LocalServer::start(file, issuer).await?;
             let at = vec![host.address.clone()];
             let (operator, merchant) = (host.operator.clone(), Some(host.merchant.clone()));
             return Ok(Self { host: Some(host), commands: at.clone(), queries: at, operator, merchant });
@@ -161,31 +162,39 @@ async fn rehearse(
         None => format!("rehearsal-{}", Timestamp::now().0 / 1_000),
     };
     let opening = OpeningId::new(&name)?;
-    let mut progress = Progress::new(options.tickets() as usize, options.json_lines);
-    let issuer = (options.signed_in > 0).then(Issuer::new);
-    let mut house = House::open(config, file, options, issuer.as_ref()).await?;
-    let stage =
-        Stage::new(opening.clone(), house.commands.clone(), house.queries.clone(), house.operator.clone());
-    let script =
-        Script::new(opening.clone(), stage::showings(options), house.merchant.as_ref(), options.mix.cut)
-            .joining_as(options.needs_addresses().then(|| Groups::new(options)), issuer);
-    stage.schedule(options, house.merchant.is_some()).await?;
-    let at = house.commands.first().filter(|_| house.host.is_none());
+    let mut progress = Progress::new(options.total_tickets() as usize, options.json_lines);
+    let issuer = (options.signed_in > 0).then(ClaimIssuer::new);
+    let mut deployment = TargetDeployment::open(config, file, options, issuer.as_ref()).await?;
+    let target = TargetOpening::new(
+        opening.clone(),
+        deployment.commands.clone(),
+        deployment.queries.clone(),
+        deployment.operator.clone(),
+    );
+    let script = RequestFactory::new(
+        opening.clone(),
+        target_opening::showing_ids(options),
+        deployment.merchant.as_ref(),
+        options.mix.cut,
+    )
+    .with_identities(options.needs_addresses().then(|| GroupAssignment::new(options)), issuer);
+    target.schedule(options, deployment.merchant.is_some()).await?;
+    let at = deployment.commands.first().filter(|_| deployment.host.is_none());
     let at = at.map(|address| format!("at {}:{}", address.host, address.port));
-    let mut rehearsed = Rehearsed::of(options, name, at, house.merchant.is_some());
+    let mut rehearsed = RunParameters::from_options(options, name, at, deployment.merchant.is_some());
     // The instance that was started for this trusts the rehearsal.
-    if house.host.is_none()
+    if deployment.host.is_none()
         && options.max_per_source().is_some()
-        && !stage.tells_addresses_apart(&script).await?
+        && !target.trusts_forwarded_addresses(&script).await?
     {
-        stage.lift_source_limit().await?;
+        target.disable_source_limit().await?;
         rehearsed.max_per_source = None;
-        rehearsed.notes.push(LIMIT_LIFTED.to_owned());
+        rehearsed.notes.push(SOURCE_LIMIT_DISABLED_NOTE.to_owned());
     }
     for note in &rehearsed.notes {
-        progress.say(note);
+        progress.print_message(note);
     }
-    progress.say(&format!(
+    progress.print_message(&format!(
         "rehearsing `{opening}`: {} visitors, {} admissions a minute into {} places; this takes about {} s",
         options.visitors,
         options.rate(),
@@ -194,68 +203,78 @@ async fn rehearse(
     ));
 
     let (began, began_ms) = (Instant::now(), Timestamp::now().0);
-    let (lines, told) = Lines::open(&house.commands, &house.queries, options.connections as usize);
-    let (crowd, heard) = Crowd::new(&script, crowd::visitors(options), lines, began)?;
-    let usher = house.host.as_ref().and_then(Host::process);
+    let (connections, responses) =
+        ConnectionPool::open(&deployment.commands, &deployment.queries, options.connections as usize);
+    let (crowd, stream_events) = Crowd::new(&script, crowd::visitors(options), connections, began)?;
+    let usher = deployment.host.as_ref().and_then(LocalServer::process_id);
     let memory = || usher.and_then(memory_mib).map(|(now, _)| now);
-    let around =
-        Environment { at_most: options.curtain(), stop, progress: Some(&mut progress), memory_mib: &memory };
-    let mut played = crowd.rehearsing(options).play(told, heard, around).await;
-    let load = load_of(&played, usher);
-    rehearsed.took_s = played.took.as_secs_f64();
-    progress.end();
-    if let Err(why) = stage.close().await {
-        progress.say(&format!("the opening was not closed: {why}"));
+    let environment = RunEnvironment {
+        max_duration: options.time_limit(),
+        stop,
+        progress: Some(&mut progress),
+        memory_mib: &memory,
+    };
+    let mut result = crowd.with_options(options).run(responses, stream_events, environment).await;
+    let load = resource_usage(&result, usher);
+    rehearsed.took_s = result.took.as_secs_f64();
+    progress.finish();
+    if let Err(why) = target.close().await {
+        progress.print_message(&format!("the opening was not closed: {why}"));
     }
-    progress.say("reading the log");
-    let mut judge = Judge::new(opening.clone(), &script, options.tickets());
-    let read = read_log(config, &mut house, &mut judge).await;
+    progress.print_message("reading the log");
+    let mut verifier = LogVerifier::new(opening.clone(), &script, options.total_tickets());
+    let read = read_log(config, &mut deployment, &mut verifier).await;
     let verdict = match &read {
         Ok(source) => {
-            let findings = judge.findings(&script, &played.ledger);
-            Verdict::given(source.clone(), &judge, findings, &played.ledger)
+            let findings = verifier.findings(&script, &result.ledger);
+            Verdict::from_findings(source.clone(), &verifier, findings, &result.ledger)
         }
-        Err(why) => Verdict::not_given(why.to_string(), &played.ledger),
+        Err(why) => Verdict::unavailable(why.to_string(), &result.ledger),
     };
-    let turns = read.is_ok().then(|| report::turns(&judge, &played.ledger, began_ms)).transpose()?;
+    let turns =
+        read.is_ok().then(|| report::admission_delays(&verifier, &result.ledger, began_ms)).transpose()?;
     Ok(Report {
         usher: env!("CARGO_PKG_VERSION"),
         rehearsed,
         verdict,
-        ends: std::mem::take(&mut played.ends),
-        unfinished: played.unfinished,
-        shares: Shares::of(options, &played.ledger),
-        requests: Requests::of(&played),
+        ends: std::mem::take(&mut result.ends),
+        unfinished: result.unfinished,
+        shares: GroupResults::from_ledger(options, &result.ledger),
+        requests: RequestStats::from_result(&result),
         admitted_to_known: turns.map(|(known, _)| known),
         admitted_to_entered: turns.map(|(_, entered)| entered),
-        estimates: Estimates::of(&judge, &played.ledger, began_ms),
+        estimates: EstimateAccuracy::from_log(&verifier, &result.ledger, began_ms),
         load,
-        seconds: std::mem::take(&mut played.tally.seconds),
+        seconds: std::mem::take(&mut result.tally.seconds),
     })
 }
 
-fn load_of(played: &Played, usher: Option<u32>) -> Load {
+fn resource_usage(result: &CrowdResult, usher: Option<u32>) -> ResourceUsage {
     let own = std::process::id();
-    Load {
-        waited_for_connection: played.tally.queued.summary(),
-        late: played.tally.late.summary(),
-        own_memory_mib: memory_mib(own).map(|(_, most)| most),
-        own_processor_s: processor_s(own),
-        usher_memory_mib: usher.and_then(memory_mib).map(|(_, most)| most),
-        usher_processor_s: usher.and_then(processor_s),
+    ResourceUsage {
+        waited_for_connection: result.tally.queued.summary(),
+        late: result.tally.late.summary(),
+        own_memory_mib: memory_mib(own).map(|(_, peak)| peak),
+        own_processor_s: cpu_s(own),
+        usher_memory_mib: usher.and_then(memory_mib).map(|(_, peak)| peak),
+        usher_processor_s: usher.and_then(cpu_s),
     }
 }
 
 /// Reads the opening's log into `judge`: the file of the usher that was
 /// started, or the topic of the one that was there. Where it was read, or why
 /// it was not.
-async fn read_log(config: &Config, house: &mut House, judge: &mut Judge) -> Result<String, LogError> {
+async fn read_log(
+    config: &Config,
+    deployment: &mut TargetDeployment,
+    verifier: &mut LogVerifier,
+) -> Result<String, LogError> {
     let partitions = config.log.partitions;
-    let partition = partition_of(judge.opening(), partitions);
-    if let Some(host) = &mut house.host {
+    let partition = partition_of(verifier.opening(), partitions);
+    if let Some(host) = &mut deployment.host {
         host.stop().await?;
-        let log = EmbeddedLog::open(&host.log(), partitions)?;
-        judge.read(&log, partition).await?;
+        let log = EmbeddedLog::open(&host.log_path(), partitions)?;
+        verifier.read(&log, partition).await?;
         return Ok("the log in its file".to_owned());
     }
     if config.kafka.brokers.is_empty() {
@@ -263,8 +282,8 @@ async fn read_log(config: &Config, house: &mut House, judge: &mut Judge) -> Resu
     }
     let log = usher_runtime::connect::kafka_log(config)?;
     let topic = &config.kafka.topic;
-    judge.read(&*log, partition).await.map_err(|error| LogError::Topic(Box::new(error)))?;
-    if judge.totals().joined == 0 {
+    verifier.read(&*log, partition).await.map_err(|error| LogError::Topic(Box::new(error)))?;
+    if verifier.totals().joined == 0 {
         return Err(LogError::WrongTopic(topic.clone()));
     }
     Ok(format!("the topic `{topic}`"))

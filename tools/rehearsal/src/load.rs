@@ -8,20 +8,20 @@ use usher_log::{Log, Partition};
 use uuid::Uuid;
 
 use crate::address::Address;
-pub use crate::ask::Kind;
-use crate::crowd::{Crowd, Environment};
+use crate::connections::ConnectionPool;
+use crate::crowd::{Crowd, RunEnvironment};
 use crate::error::RehearsalError;
-use crate::ledger::{Acknowledged, Ledger};
-use crate::lines::Lines;
-use crate::plan::{Dice, Plan};
-use crate::script::Script;
+use crate::ledger::{Acknowledgement, ResponseLedger};
+use crate::plan::{SeededRng, VisitorPlan};
+pub use crate::request::RequestKind;
+use crate::request_factory::RequestFactory;
 pub use crate::timings::Timing;
 use crate::timings::Timings;
-use crate::verdict::Judge;
-use crate::visitor::{Habits, Visitor};
+use crate::verdict::LogVerifier;
+use crate::visitor::{Visitor, VisitorSettings};
 
 /// How long after the last arrival a load gives up on joins that have no response.
-const GIVE_UP_AFTER: Duration = Duration::from_secs(600);
+const JOIN_TIMEOUT: Duration = Duration::from_secs(600);
 
 /// Visitors who arrive at an even rate, however slowly usher responds.
 #[derive(Debug, Clone)]
@@ -49,26 +49,27 @@ pub struct Load {
 }
 
 /// What the visitors of a [`Load`] measured and were told.
-pub struct Observed {
+pub struct LoadResult {
     /// Every request.
     pub timings: Vec<Timing>,
     opening: OpeningId,
     visitors: u32,
-    script: Script,
-    ledger: Ledger,
+    script: RequestFactory,
+    ledger: ResponseLedger,
 }
 
 impl Load {
     /// Sends the load. Fails if a URL is invalid.
-    pub async fn run(&self) -> Result<Observed, String> {
+    pub async fn run(&self) -> Result<LoadResult, String> {
         self.play().await.map_err(|error| error.to_string())
     }
 
-    async fn play(&self) -> Result<Observed, RehearsalError> {
+    async fn play(&self) -> Result<LoadResult, RehearsalError> {
         let commands = self.commands.iter().map(|url| Address::parse(url)).collect::<Result<Vec<_>, _>>()?;
         let connections = self.connections * (commands.len() + 1);
-        let (lines, responses) = Lines::open(&commands, &[Address::parse(&self.query)?], connections);
-        let script = Script::new(self.opening.clone(), self.showings.clone(), None, 0.0);
+        let (lines, responses) =
+            ConnectionPool::open(&commands, &[Address::parse(&self.query)?], connections);
+        let script = RequestFactory::new(self.opening.clone(), self.showings.clone(), None, 0.0);
         let visitors = (0..self.visitors).map(|index| self.visitor(index)).collect();
         let (mut timings, stop) = (Timings::new(self.visitors), CancellationToken::new());
         let (all_joined, stopping, linger) = (timings.all_joined.clone(), stop.clone(), self.linger);
@@ -77,48 +78,56 @@ impl Load {
             tokio::time::sleep(linger).await;
             stopping.cancel();
         });
-        let at_most = self.arrive_over + self.linger + GIVE_UP_AFTER;
-        let environment = Environment { at_most, stop, progress: None, memory_mib: &|| None };
+        let max_duration = self.arrive_over + self.linger + JOIN_TIMEOUT;
+        let environment = RunEnvironment { max_duration, stop, progress: None, memory_mib: &|| None };
         let (crowd, events) = Crowd::new(&script, visitors, lines, Instant::now())?;
-        let ledger = crowd.timed(&mut timings).play(responses, events, environment).await.ledger;
+        let ledger = crowd.with_timings(&mut timings).run(responses, events, environment).await.ledger;
         timer.abort();
         let (opening, timings) = (self.opening.clone(), timings.finish(Instant::now()));
-        Ok(Observed { timings, opening, visitors: self.visitors, script, ledger })
+        Ok(LoadResult { timings, opening, visitors: self.visitors, script, ledger })
     }
 
     fn visitor(&self, index: u32) -> Visitor {
         let ms = |duration: Duration| u64::try_from(duration.as_millis()).unwrap_or(u64::MAX);
-        let mut dice = Dice::new(1, index);
+        let mut rng = SeededRng::new(1, index);
         let arrives_ms = ms(self.arrive_over * index / self.visitors);
         // True for exactly `open_pages` indices, evenly spaced.
         let pages = u64::from(self.open_pages);
         let stays = u64::from(index) * pages % u64::from(self.visitors) < pages;
-        let plan =
-            Plan { only_joins: !stays, ..Plan::for_load(arrives_ms, ms(self.choose_within), &mut dice) };
-        Visitor::new(index, plan, dice, Habits::PLAIN)
+        let plan = VisitorPlan {
+            only_joins: !stays,
+            ..VisitorPlan::for_load(arrives_ms, ms(self.choose_within), &mut rng)
+        };
+        Visitor::new(index, plan, rng, VisitorSettings::NO_REPEATS_OR_ESTIMATES)
     }
 }
 
-impl Observed {
+impl LoadResult {
     /// The ids of the acknowledged bookings.
     pub fn bookings(&self) -> impl Iterator<Item = Uuid> {
-        let is_booking = |(_, what): &&(u32, Acknowledged)| matches!(what, Acknowledged::Booked { .. });
-        self.ledger.acknowledged.iter().filter(is_booking).map(|(visitor, _)| self.script.booking(*visitor))
+        let is_booking = |(_, acknowledgement): &&(u32, Acknowledgement)| {
+            matches!(acknowledgement, Acknowledgement::Booked { .. })
+        };
+        self.ledger
+            .acknowledged
+            .iter()
+            .filter(is_booking)
+            .map(|(visitor, _)| self.script.booking_id(*visitor))
     }
 
     /// Checks the opening's partition as a rehearsal does, and returns how many joins the opening has.
     ///
     /// Fails if an acknowledged command is missing from the log, or if a rule was broken.
     pub async fn verify(&self, log: &dyn Log, partition: Partition) -> Result<u64, String> {
-        let mut judge = Judge::new(self.opening.clone(), &self.script, self.visitors);
-        judge.read(log, partition).await.map_err(|error| error.to_string())?;
-        let findings = judge.findings(&self.script, &self.ledger);
+        let mut verifier = LogVerifier::new(self.opening.clone(), &self.script, self.visitors);
+        verifier.read(log, partition).await.map_err(|error| error.to_string())?;
+        let findings = verifier.findings(&self.script, &self.ledger);
         match findings.into_iter().find(|(_, finding)| finding.broken > 0) {
             Some((rule, finding)) => {
                 let examples = finding.examples.join("; ");
-                Err(format!("{} violations of \"{}\": {examples}", finding.broken, rule.says()))
+                Err(format!("{} violations of \"{}\": {examples}", finding.broken, rule.description()))
             }
-            None => Ok(judge.totals().joined),
+            None => Ok(verifier.totals().joined),
         }
     }
 }

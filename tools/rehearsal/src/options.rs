@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use clap::Args;
 
-use super::draft::Draft;
+use super::draft::DraftOpening;
 
 /// Simulate a whole opening. Visitors join, wait, enter, hold and pay. They also reload, go away, return, leave and
 /// repeat requests.
@@ -26,8 +26,8 @@ pub struct Options {
     pub opening: Option<String>,
     /// JSON file with an opening as it would be scheduled. The rehearsal uses its halls, showings, capacity and
     /// seat rules, but sets its own times.
-    #[arg(long, value_name = "FILE", value_parser = Draft::read, conflicts_with = "seats")]
-    pub(super) draft: Option<Draft>,
+    #[arg(long, value_name = "FILE", value_parser = DraftOpening::read, conflicts_with = "seats")]
+    pub(super) draft: Option<DraftOpening>,
     /// Number of visitors.
     #[arg(long, default_value_t = 1_000, value_parser = clap::value_parser!(u32).range(1..=1_000_000))]
     pub visitors: u32,
@@ -61,7 +61,7 @@ pub struct Options {
     #[arg(long, value_name = "SECONDS", default_value_t = 10, value_parser = clap::value_parser!(u32).range(1..=600))]
     pub visit: u32,
     #[command(flatten)]
-    pub mix: Mix,
+    pub mix: BehaviourMix,
     /// Maximum number of keep-alive connections for requests.
     #[arg(long, default_value_t = 256, value_parser = clap::value_parser!(u32).range(1..=10_000))]
     pub connections: u32,
@@ -88,33 +88,33 @@ pub struct Options {
 /// The percentage of visitors with each behaviour.
 #[derive(Debug, Clone, Copy, PartialEq, Args, serde::Serialize)]
 #[command(next_help_heading = "Visitor behaviour (percentage of visitors)")]
-pub struct Mix {
+pub struct BehaviourMix {
     /// Listen to server-sent events instead of polling.
-    #[arg(long, value_name = "PERCENT", default_value_t = 10.0, value_parser = percent)]
+    #[arg(long, value_name = "PERCENT", default_value_t = 10.0, value_parser = parse_percent)]
     pub listen: f64,
     /// Reload the page while they wait.
-    #[arg(long, value_name = "PERCENT", default_value_t = 15.0, value_parser = percent)]
+    #[arg(long, value_name = "PERCENT", default_value_t = 15.0, value_parser = parse_percent)]
     pub reload: f64,
     /// Stop sending heartbeats while they wait, then return.
-    #[arg(long, value_name = "PERCENT", default_value_t = 10.0, value_parser = percent)]
+    #[arg(long, value_name = "PERCENT", default_value_t = 10.0, value_parser = parse_percent)]
     pub away: f64,
     /// Leave the queue while they wait.
-    #[arg(long, value_name = "PERCENT", default_value_t = 3.0, value_parser = percent)]
+    #[arg(long, value_name = "PERCENT", default_value_t = 3.0, value_parser = parse_percent)]
     pub leave: f64,
     /// Miss their turn; half of them return.
-    #[arg(long, value_name = "PERCENT", default_value_t = 5.0, value_parser = percent)]
+    #[arg(long, value_name = "PERCENT", default_value_t = 5.0, value_parser = parse_percent)]
     pub no_show: f64,
     /// Hold seats and do not pay.
-    #[arg(long, value_name = "PERCENT", default_value_t = 15.0, value_parser = percent)]
+    #[arg(long, value_name = "PERCENT", default_value_t = 15.0, value_parser = parse_percent)]
     pub no_pay: f64,
     /// Pay only after their hold has expired.
-    #[arg(long, value_name = "PERCENT", default_value_t = 3.0, value_parser = percent)]
+    #[arg(long, value_name = "PERCENT", default_value_t = 3.0, value_parser = parse_percent)]
     pub pay_late: f64,
     /// Resend a command after receiving its response (applies to each command).
-    #[arg(long, value_name = "PERCENT", default_value_t = 5.0, value_parser = percent)]
+    #[arg(long, value_name = "PERCENT", default_value_t = 5.0, value_parser = parse_percent)]
     pub repeat: f64,
     /// Disconnect before the response arrives (applies to each command).
-    #[arg(long, value_name = "PERCENT", default_value_t = 1.0, value_parser = percent)]
+    #[arg(long, value_name = "PERCENT", default_value_t = 1.0, value_parser = parse_percent)]
     pub cut: f64,
 }
 
@@ -122,7 +122,7 @@ pub struct Mix {
 #[error("expected a percentage from 0 to 100")]
 struct PercentError;
 
-fn percent(text: &str) -> Result<f64, PercentError> {
+fn parse_percent(text: &str) -> Result<f64, PercentError> {
     match text.parse::<f64>() {
         Ok(percent) if (0.0..=100.0).contains(&percent) => Ok(percent),
         _ => Err(PercentError),
@@ -130,15 +130,15 @@ fn percent(text: &str) -> Result<f64, PercentError> {
 }
 
 /// The slowest rate that is chosen, per minute.
-const LEAST_RATE: u32 = 600;
+const MIN_DEFAULT_RATE: u32 = 600;
 /// The most seats of one hall.
-pub(super) const HALL: u32 = 1_000;
+pub(super) const MAX_HALL_SEATS: u32 = 1_000;
 /// The longest random delay of returned seats, in seconds.
-const RETURN_WITHIN_S: u32 = 5;
+const MAX_RETURN_DELAY_S: u32 = 5;
 
 impl Options {
     /// The visitors and the script's tickets.
-    pub(super) fn tickets(&self) -> u32 {
+    pub(super) fn total_tickets(&self) -> u32 {
         self.visitors + self.script
     }
 
@@ -157,12 +157,12 @@ impl Options {
         u64::from(self.over) * 500
     }
 
-    pub(super) fn lasts_s(&self) -> u32 {
+    pub(super) fn expected_s(&self) -> u32 {
         u32::try_from(self.expected_ms() / 1_000).unwrap_or(u32::MAX)
     }
 
     pub(super) fn enter_within_s(&self) -> u32 {
-        (self.lasts_s() / 4).clamp(10, 60)
+        (self.expected_s() / 4).clamp(10, 60)
     }
 
     pub(super) fn stay_for_s(&self) -> u32 {
@@ -171,16 +171,16 @@ impl Options {
 
     /// The draft's delay of returned seats, shortened like the other deadlines.
     pub(super) fn return_within_s(&self) -> Option<u32> {
-        Some(self.draft.as_ref()?.policy.return_within_s?.min(RETURN_WITHIN_S))
+        Some(self.draft.as_ref()?.policy.return_within_s?.min(MAX_RETURN_DELAY_S))
     }
 
     /// Admissions a minute.
     pub(super) fn rate(&self) -> u32 {
-        self.rate.unwrap_or((self.visitors / 4).max(LEAST_RATE))
+        self.rate.unwrap_or((self.visitors / 4).max(MIN_DEFAULT_RATE))
     }
 
     /// When the curtain falls.
-    pub(super) fn curtain(&self) -> Duration {
+    pub(super) fn time_limit(&self) -> Duration {
         Duration::from_secs(self.at_most_s.unwrap_or(self.at_most * 60).into())
     }
 
@@ -199,13 +199,13 @@ impl Options {
     pub(super) fn capacity(&self) -> u32 {
         let stays_s = u64::from(self.visit) + 6;
         let inside = u64::from(self.rate()) * stays_s / 60;
-        let said = self.capacity.or(self.draft.as_ref().map(|draft| draft.policy.capacity));
-        said.unwrap_or(u32::try_from(inside).unwrap_or(u32::MAX).clamp(20, 1_000_000))
+        let explicit = self.capacity.or(self.draft.as_ref().map(|draft| draft.policy.capacity));
+        explicit.unwrap_or(u32::try_from(inside).unwrap_or(u32::MAX).clamp(20, 1_000_000))
     }
 
     pub(super) fn seats(&self) -> u32 {
-        let said = self.seats.or(self.draft.as_ref().map(|draft| draft.seats));
-        said.unwrap_or((self.visitors / 2).clamp(20, 100_000))
+        let explicit = self.seats.or(self.draft.as_ref().map(|draft| draft.seats));
+        explicit.unwrap_or((self.visitors / 2).clamp(20, 100_000))
     }
 
     /// How long all admissions take at the rate, and the wave before them.
@@ -222,14 +222,14 @@ mod tests {
     use super::*;
 
     #[derive(Parser)]
-    struct Line {
+    struct TestCli {
         #[command(flatten)]
         options: Options,
     }
 
     fn options(line: &str) -> Result<Options, clap::Error> {
         let words = std::iter::once("rehearse").chain(line.split_whitespace());
-        Line::try_parse_from(words).map(|line| line.options)
+        TestCli::try_parse_from(words).map(|line| line.options)
     }
 
     #[test]

@@ -1,26 +1,26 @@
 //! What each visitor will do, decided before anything begins, by the seed
 //! alone: a rehearsal can be played again.
 
-use super::options::{Mix, Options};
+use super::options::{BehaviourMix, Options};
 
 /// How far apart the streams of two visitors start: the fraction of the
 /// golden ratio, as splitmix64 has it.
-const GOLDEN: u64 = 0x9e37_79b9_7f4a_7c15;
+const GOLDEN_GAMMA: u64 = 0x9e37_79b9_7f4a_7c15;
 
 /// Random enough for behaviour, and the same in every version of everything:
 /// splitmix64.
 #[derive(Debug, Clone, Copy)]
-pub(super) struct Dice(u64);
+pub(super) struct SeededRng(u64);
 
-impl Dice {
+impl SeededRng {
     pub(super) fn new(seed: u64, visitor: u32) -> Self {
-        let mut dice = Self(seed ^ u64::from(visitor).wrapping_mul(GOLDEN).rotate_left(17));
-        dice.bits();
-        dice
+        let mut rng = Self(seed ^ u64::from(visitor).wrapping_mul(GOLDEN_GAMMA).rotate_left(17));
+        rng.next_u64();
+        rng
     }
 
-    fn bits(&mut self) -> u64 {
-        self.0 = self.0.wrapping_add(GOLDEN);
+    fn next_u64(&mut self) -> u64 {
+        self.0 = self.0.wrapping_add(GOLDEN_GAMMA);
         let mut bits = self.0;
         bits = (bits ^ (bits >> 30)).wrapping_mul(0xbf58_476d_1ce4_e5b9);
         bits = (bits ^ (bits >> 27)).wrapping_mul(0x94d0_49bb_1331_11eb);
@@ -29,17 +29,17 @@ impl Dice {
 
     /// From 0 to below 1.
     #[allow(clippy::cast_precision_loss, reason = "53 bits are exact")]
-    pub(super) fn roll(&mut self) -> f64 {
-        (self.bits() >> 11) as f64 / (1u64 << 53) as f64
+    pub(super) fn next_fraction(&mut self) -> f64 {
+        (self.next_u64() >> 11) as f64 / (1u64 << 53) as f64
     }
 
     pub(super) fn chance(&mut self, percent: f64) -> bool {
-        self.roll() * 100.0 < percent
+        self.next_fraction() * 100.0 < percent
     }
 
     /// A number from 0 to below `end`; 0 when there is none.
     pub(super) fn below(&mut self, end: u64) -> u64 {
-        if end == 0 { 0 } else { self.bits() % end }
+        if end == 0 { 0 } else { self.next_u64() % end }
     }
 
     pub(super) fn between(&mut self, from: u64, to: u64) -> u64 {
@@ -47,14 +47,14 @@ impl Dice {
     }
 
     /// `ms`, a half of it less or more: people differ.
-    pub(super) fn about(&mut self, ms: u64) -> u64 {
+    pub(super) fn jittered(&mut self, ms: u64) -> u64 {
         self.between(ms / 2, ms + ms / 2)
     }
 }
 
 /// How a visit of the seat window ends.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum Ending {
+pub(super) enum VisitEnding {
     Pays,
     /// Gives the seats back and leaves.
     Releases,
@@ -72,7 +72,7 @@ pub(super) struct Absence {
 /// What one visitor will do. Times are from their join on unless they say
 /// otherwise.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(super) struct Plan {
+pub(super) struct VisitorPlan {
     /// From the beginning of the rehearsal on.
     pub(super) arrives_ms: u64,
     pub(super) listens: bool,
@@ -95,64 +95,64 @@ pub(super) struct Plan {
     pub(super) seats: u8,
     /// Which showing is looked at first, of those there are.
     pub(super) showing: u32,
-    pub(super) ending: Ending,
+    pub(super) ending: VisitEnding,
     /// Takes the last seats even if they are too few, and gives a join up when it is rate-limited.
     pub(super) is_script: bool,
     /// When to join again after a refusal, from the beginning of the rehearsal on.
     pub(super) retries_ms: Option<u64>,
 }
 
-impl Plan {
+impl VisitorPlan {
     /// The plan of this visitor, with the dice for what chance decides later.
-    pub(super) fn of(visitor: u32, options: &Options) -> (Self, Dice) {
-        let Mix { listen, reload, away, leave, no_show, no_pay, pay_late, .. } = options.mix;
-        let mut dice = Dice::new(options.seed, visitor);
+    pub(super) fn from_options(visitor: u32, options: &Options) -> (Self, SeededRng) {
+        let BehaviourMix { listen, reload, away, leave, no_show, no_pay, pay_late, .. } = options.mix;
+        let mut rng = SeededRng::new(options.seed, visitor);
         let wave_ms = u64::from(options.over) * 1_000;
         let waits_ms = options.expected_ms();
-        let arrives_ms = arrival(dice.roll(), wave_ms);
+        let arrives_ms = arrival_time_ms(rng.next_fraction(), wave_ms);
         let visit_ms = u64::from(options.visit) * 1_000;
-        let chooses_ms = dice.about(visit_ms * 2 / 5);
-        let in_time_ms = dice.about(visit_ms * 3 / 5);
-        let too_late_ms = u64::from(options.hold_for_s()) * 1_000 + dice.between(500, 5_000);
-        let pays_ms = if dice.chance(pay_late) { too_late_ms } else { in_time_ms };
-        let mut sometimes = |percent, value: u64| dice.chance(percent).then(|| dice.below(value));
+        let chooses_ms = rng.jittered(visit_ms * 2 / 5);
+        let in_time_ms = rng.jittered(visit_ms * 3 / 5);
+        let too_late_ms = u64::from(options.hold_for_s()) * 1_000 + rng.between(500, 5_000);
+        let pays_ms = if rng.chance(pay_late) { too_late_ms } else { in_time_ms };
+        let mut sometimes = |percent, value: u64| rng.chance(percent).then(|| rng.below(value));
         let reloads_ms = sometimes(reload, waits_ms);
         let away_after = sometimes(away, waits_ms);
         let leaves_ms = sometimes(leave, waits_ms);
-        let for_ms = dice.between(2_000, (waits_ms / 2).clamp(5_000, 180_000));
+        let for_ms = rng.between(2_000, (waits_ms / 2).clamp(5_000, 180_000));
         let away = away_after.map(|after_ms| Absence { after_ms, for_ms });
-        let no_show = dice.chance(no_show);
-        let back = dice.chance(50.0).then(|| dice.between(2_000, (waits_ms / 2).clamp(5_000, 90_000)));
-        let ending = match dice.chance(no_pay) {
-            false => Ending::Pays,
-            true if dice.chance(50.0) => Ending::Releases,
-            true => Ending::Vanishes,
+        let no_show = rng.chance(no_show);
+        let back = rng.chance(50.0).then(|| rng.between(2_000, (waits_ms / 2).clamp(5_000, 90_000)));
+        let ending = match rng.chance(no_pay) {
+            false => VisitEnding::Pays,
+            true if rng.chance(50.0) => VisitEnding::Releases,
+            true => VisitEnding::Vanishes,
         };
         let plan = Self {
             arrives_ms,
-            listens: dice.chance(listen),
+            listens: rng.chance(listen),
             reloads_ms,
             away,
             leaves_ms,
             no_show,
             no_show_back_ms: back.filter(|_| no_show),
             only_joins: false,
-            hesitates_ms: dice.between(300, 3_000),
+            hesitates_ms: rng.between(300, 3_000),
             chooses_ms,
             pays_ms,
-            extends: dice.chance(5.0),
-            seats: options.max_seats().min(party_size(&mut dice)),
-            showing: first_showing(&mut dice),
+            extends: rng.chance(5.0),
+            seats: options.max_seats().min(party_size(&mut rng)),
+            showing: first_showing(&mut rng),
             ending,
             is_script: false,
             retries_ms: None,
         };
-        (plan, dice)
+        (plan, rng)
     }
 
     /// The plan of one of a script's tickets: first in the lobby or else first behind the draw, and never slow.
-    pub(super) fn for_script(ticket: u32, options: &Options) -> (Self, Dice) {
-        let mut dice = Dice::new(options.seed, ticket);
+    pub(super) fn for_script(ticket: u32, options: &Options) -> (Self, SeededRng) {
+        let mut rng = SeededRng::new(options.seed, ticket);
         let plan = Self {
             arrives_ms: 0,
             listens: false,
@@ -167,57 +167,57 @@ impl Plan {
             pays_ms: 0,
             extends: false,
             seats: options.max_seats(),
-            showing: first_showing(&mut dice),
-            ending: Ending::Pays,
+            showing: first_showing(&mut rng),
+            ending: VisitEnding::Pays,
             is_script: true,
             retries_ms: Some(options.opens_ms()),
         };
-        (plan, dice)
+        (plan, rng)
     }
 
     /// The plan of a demo's visitor, who joins at once and never keeps a slot unused.
-    pub(super) fn for_demo(dice: &mut Dice) -> Self {
+    pub(super) fn for_demo(rng: &mut SeededRng) -> Self {
         Self {
             arrives_ms: 0,
             listens: false,
             reloads_ms: None,
             away: None,
-            leaves_ms: dice.chance(5.0).then(|| dice.between(3_000, 30_000)),
+            leaves_ms: rng.chance(5.0).then(|| rng.between(3_000, 30_000)),
             no_show: false,
             no_show_back_ms: None,
             only_joins: false,
-            hesitates_ms: dice.between(300, 2_000),
-            chooses_ms: dice.about(4_000),
-            pays_ms: dice.about(8_000),
+            hesitates_ms: rng.between(300, 2_000),
+            chooses_ms: rng.jittered(4_000),
+            pays_ms: rng.jittered(8_000),
             extends: false,
-            seats: party_size(dice),
-            showing: first_showing(dice),
-            ending: if dice.chance(25.0) { Ending::Releases } else { Ending::Pays },
+            seats: party_size(rng),
+            showing: first_showing(rng),
+            ending: if rng.chance(25.0) { VisitEnding::Releases } else { VisitEnding::Pays },
             is_script: false,
             retries_ms: None,
         }
     }
 
     /// The plan of a benchmark's visitor, who waits for their turn, chooses for up to `choose_within_ms`, and pays.
-    pub(super) fn for_load(arrives_ms: u64, choose_within_ms: u64, dice: &mut Dice) -> Self {
+    pub(super) fn for_load(arrives_ms: u64, choose_within_ms: u64, rng: &mut SeededRng) -> Self {
         Self {
             arrives_ms,
             leaves_ms: None,
-            chooses_ms: dice.below(choose_within_ms),
-            pays_ms: dice.about(2_000),
-            ending: Ending::Pays,
-            ..Self::for_demo(dice)
+            chooses_ms: rng.below(choose_within_ms),
+            pays_ms: rng.jittered(2_000),
+            ending: VisitEnding::Pays,
+            ..Self::for_demo(rng)
         }
     }
 }
 
 /// Mostly pairs.
-fn party_size(dice: &mut Dice) -> u8 {
-    [1, 2, 2, 2, 3, 4][usize::try_from(dice.below(6)).unwrap_or(0)]
+fn party_size(rng: &mut SeededRng) -> u8 {
+    [1, 2, 2, 2, 3, 4][usize::try_from(rng.below(6)).unwrap_or(0)]
 }
 
-fn first_showing(dice: &mut Dice) -> u32 {
-    u32::try_from(dice.below(u64::from(u32::MAX))).unwrap_or(0)
+fn first_showing(rng: &mut SeededRng) -> u32 {
+    u32::try_from(rng.below(u64::from(u32::MAX))).unwrap_or(0)
 }
 
 /// A wave that swells until the opening opens, in the middle of it, and ebbs
@@ -228,7 +228,7 @@ fn first_showing(dice: &mut Dice) -> u32 {
     clippy::cast_sign_loss,
     reason = "a day"
 )]
-fn arrival(roll: f64, wave_ms: u64) -> u64 {
+fn arrival_time_ms(roll: f64, wave_ms: u64) -> u64 {
     let part = if roll < 0.5 { (roll / 2.0).sqrt() } else { 1.0 - ((1.0 - roll) / 2.0).sqrt() };
     (part * wave_ms as f64) as u64
 }
@@ -240,18 +240,18 @@ mod tests {
     use super::*;
 
     #[derive(Parser)]
-    struct Line {
+    struct TestCli {
         #[command(flatten)]
         options: Options,
     }
 
     fn options(line: &str) -> Options {
         let words = std::iter::once("rehearse").chain(line.split_whitespace());
-        Line::try_parse_from(words).unwrap().options
+        TestCli::try_parse_from(words).unwrap().options
     }
 
-    fn plans(options: &Options) -> Vec<Plan> {
-        (0..options.visitors).map(|visitor| Plan::of(visitor, options).0).collect()
+    fn plans(options: &Options) -> Vec<VisitorPlan> {
+        (0..options.visitors).map(|visitor| VisitorPlan::from_options(visitor, options).0).collect()
     }
 
     #[test]
@@ -283,7 +283,7 @@ mod tests {
         let all =
             options("--visitors 20000 --no-show 5 --listen 10 --leave 3 --no-pay 20 --pay-late 6 --away 0");
         let plans = plans(&all);
-        let share = |of: fn(&Plan) -> bool| {
+        let share = |of: fn(&VisitorPlan) -> bool| {
             plans.iter().filter(|plan| of(plan)).count() as f64 * 100.0 / plans.len() as f64
         };
         let near = |share: f64, percent: f64| (share - percent).abs() < 1.0;
@@ -291,7 +291,7 @@ mod tests {
         assert!(near(share(|plan| plan.no_show_back_ms.is_some()), 2.5));
         assert!(near(share(|plan| plan.listens), 10.0));
         assert!(near(share(|plan| plan.leaves_ms.is_some()), 3.0));
-        assert!(near(share(|plan| plan.ending != Ending::Pays), 20.0));
+        assert!(near(share(|plan| plan.ending != VisitEnding::Pays), 20.0));
         assert!(near(share(|plan| plan.pays_ms > 30_000), 6.0));
         assert!(near(share(|plan| plan.away.is_some()), 0.0));
     }

@@ -6,7 +6,7 @@ use indicatif::{ProgressBar, ProgressStyle};
 use serde::Serialize;
 use serde_json::json;
 
-use super::tally::Tally;
+use super::tally::RunStats;
 
 /// Seconds between two lines.
 const LINE_EVERY_S: u32 = 10;
@@ -32,15 +32,15 @@ impl Progress {
     }
 
     /// A second has passed.
-    pub(super) fn show(&mut self, second: u32, tally: &Tally, through: usize) {
-        let last = tally.last();
+    pub(super) fn show(&mut self, second: u32, tally: &RunStats, finished: usize) {
+        let last = tally.last_second();
         let now = last.gauges;
         if self.json_lines {
             let figures = json!({
-                "second": second, "visitors": self.visitors, "through": through, "booked": now.seats.booked,
+                "second": second, "visitors": self.visitors, "through": finished, "booked": now.seats.booked,
                 "waiting": now.lobby + now.waiting, "inside": now.admitted + now.inside,
             });
-            return line("progress", &figures);
+            return print_json_line("progress", &figures);
         }
         let text = format!(
             "{} waiting, {} away, {} in the window, {} seats booked; {} answers/s, p99 {:.0} ms",
@@ -52,22 +52,22 @@ impl Progress {
             last.p99_ms,
         );
         if let Some(bar) = &self.bar {
-            bar.set_position(through as u64);
+            bar.set_position(finished as u64);
             bar.set_message(text);
         } else if second.is_multiple_of(LINE_EVERY_S) {
-            say(&format!("{second} s: {through} of {} through; {text}", self.visitors));
+            say(&format!("{second} s: {finished} of {} through; {text}", self.visitors));
         }
     }
 
     /// Says something of its own, above the bar.
-    pub(super) fn say(&self, text: &str) {
+    pub(super) fn print_message(&self, text: &str) {
         match &self.bar {
             Some(bar) => bar.suspend(|| say(text)),
             None => say(text),
         }
     }
 
-    pub(super) fn end(&self) {
+    pub(super) fn finish(&self) {
         if let Some(bar) = &self.bar {
             bar.finish_and_clear();
         }
@@ -75,8 +75,8 @@ impl Progress {
 }
 
 /// Tells a program one thing.
-pub(super) fn line(what: &str, told: &impl Serialize) {
-    usher_text::terminal::say(&format!("{}\n", json!({what: told})));
+pub(super) fn print_json_line(key: &str, value: &impl Serialize) {
+    usher_text::terminal::print(&format!("{}\n", json!({key: value})));
 }
 
 #[allow(clippy::print_stderr, reason = "the report goes to standard output, how far it is does not")]

@@ -5,7 +5,7 @@ use sha2::{Digest, Sha256};
 use usher_events::ids::{Hash, Ticket};
 
 /// Standard deviations by which the estimate is lowered, so that no visitor at the front asks late.
-const MARGIN: f64 = 6.0;
+const MARGIN_STD_DEVS: f64 = 6.0;
 
 #[derive(Deserialize)]
 struct Draw {
@@ -30,7 +30,7 @@ pub(super) fn lowest_rank(document: &[u8], ticket: &Ticket) -> Option<u32> {
     let key: [u8; 32] = key.chain_update(ticket.0).finalize().into();
     let share = f64::from(u32::from_be_bytes(*key.first_chunk()?)) / 2f64.powi(32);
     let expected = share * f64::from(count);
-    Some((expected - MARGIN * (expected * (1.0 - share)).sqrt()) as u32)
+    Some((expected - MARGIN_STD_DEVS * (expected * (1.0 - share)).sqrt()) as u32)
 }
 
 #[cfg(test)]

@@ -9,47 +9,47 @@ use std::collections::BTreeMap;
 
 pub(super) use html::html;
 use serde::Serialize;
-pub(super) use shares::Shares;
+pub(super) use shares::GroupResults;
 pub(super) use text::text;
-use usher_audit::referee::Totals;
+use usher_audit::rule_checker::AuditTotals;
 
-use super::ask::Kind;
-use super::crowd::Played;
-use super::draft::Draft;
+use super::crowd::CrowdResult;
+use super::draft::DraftOpening;
 use super::error::RehearsalError;
-use super::ledger::{Estimate, Ledger};
-use super::options::{Mix, Options};
-use super::tally::{Quantiles, Second, Times};
-use super::verdict::{Finding, Judge, Rule};
-use super::visitor::End;
+use super::ledger::{ResponseLedger, WaitEstimate};
+use super::options::{BehaviourMix, Options};
+use super::request::RequestKind;
+use super::tally::{LatencyHistogram, Quantiles, SecondStats};
+use super::verdict::{LogVerifier, Rule, RuleFinding};
+use super::visitor::VisitorOutcome;
 
 /// The most points of estimates that a report carries.
-const POINTS: usize = 2_000;
+const MAX_ESTIMATE_POINTS: usize = 2_000;
 
 /// Everything that is told in the end.
 #[derive(Debug, Serialize)]
 pub(super) struct Report {
     pub(super) usher: &'static str,
-    pub(super) rehearsed: Rehearsed,
+    pub(super) rehearsed: RunParameters,
     pub(super) verdict: Verdict,
-    pub(super) ends: BTreeMap<End, u64>,
+    pub(super) ends: BTreeMap<VisitorOutcome, u64>,
     /// Still waiting or inside when the curtain fell.
     pub(super) unfinished: u64,
     /// Only with a script or signed-in fans.
-    pub(super) shares: Option<Shares>,
-    pub(super) requests: Requests,
+    pub(super) shares: Option<GroupResults>,
+    pub(super) requests: RequestStats,
     /// Admissions until the visitor's page knew of it.
     pub(super) admitted_to_known: Option<Quantiles>,
     /// Admissions until the visitor entered.
     pub(super) admitted_to_entered: Option<Quantiles>,
-    pub(super) estimates: Option<Estimates>,
-    pub(super) load: Load,
-    pub(super) seconds: Vec<Second>,
+    pub(super) estimates: Option<EstimateAccuracy>,
+    pub(super) load: ResourceUsage,
+    pub(super) seconds: Vec<SecondStats>,
 }
 
 /// What was played.
 #[derive(Debug, Serialize)]
-pub(super) struct Rehearsed {
+pub(super) struct RunParameters {
     pub(super) opening: String,
     /// Where, or none: on an usher that was started for this.
     pub(super) at: Option<String>,
@@ -62,7 +62,7 @@ pub(super) struct Rehearsed {
     pub(super) capacity: u32,
     pub(super) seats: u32,
     pub(super) merchant_confirms: bool,
-    pub(super) mix: Mix,
+    pub(super) mix: BehaviourMix,
     /// The limit that was in force.
     pub(super) max_per_source: Option<u32>,
     /// Rules that were asked for and not played.
@@ -82,7 +82,7 @@ pub(super) struct Verdict {
     /// Tickets of others in the same opening.
     pub(super) strangers: u64,
     pub(super) acknowledged: u64,
-    pub(super) totals: Totals,
+    pub(super) totals: AuditTotals,
     pub(super) rules: Vec<RuleVerdict>,
 }
 
@@ -92,12 +92,12 @@ pub(super) struct RuleVerdict {
     pub(super) rule: Rule,
     pub(super) says: &'static str,
     #[serde(flatten)]
-    pub(super) finding: Finding,
+    pub(super) finding: RuleFinding,
 }
 
 /// All requests.
 #[derive(Debug, Serialize)]
-pub(super) struct Requests {
+pub(super) struct RequestStats {
     pub(super) answers: u64,
     pub(super) commands: u64,
     pub(super) per_s: f64,
@@ -107,16 +107,16 @@ pub(super) struct Requests {
     pub(super) most_listeners: usize,
     /// 429, 5xx, and no answer at all, unless the connection was cut on purpose.
     pub(super) unanswered: u64,
-    pub(super) by_kind: Vec<ByKind>,
-    pub(super) refusals: Vec<Refusal>,
+    pub(super) by_kind: Vec<RequestKindStats>,
+    pub(super) refusals: Vec<RefusalCount>,
     /// Requests without an answer.
     pub(super) lost: BTreeMap<&'static str, u64>,
 }
 
 /// Requests of one kind.
 #[derive(Debug, Serialize)]
-pub(super) struct ByKind {
-    pub(super) kind: Kind,
+pub(super) struct RequestKindStats {
+    pub(super) kind: RequestKind,
     pub(super) name: &'static str,
     pub(super) per_s: f64,
     #[serde(flatten)]
@@ -125,7 +125,7 @@ pub(super) struct ByKind {
 
 /// A reason, and how often.
 #[derive(Debug, Serialize)]
-pub(super) struct Refusal {
+pub(super) struct RefusalCount {
     pub(super) reason: String,
     pub(super) status: u16,
     pub(super) count: u64,
@@ -133,10 +133,10 @@ pub(super) struct Refusal {
 
 /// What visitors were told of their turn, against when it came.
 #[derive(Debug, Serialize)]
-pub(super) struct Estimates {
-    pub(super) all: Judged,
-    pub(super) by_wait: Vec<Judged>,
-    pub(super) chances: Vec<Chance>,
+pub(super) struct EstimateAccuracy {
+    pub(super) all: EstimateErrorStats,
+    pub(super) by_wait: Vec<EstimateErrorStats>,
+    pub(super) chances: Vec<ChanceAccuracy>,
     /// Told and true wait, in seconds, of some.
     pub(super) points: Vec<(f64, f64)>,
 }
@@ -144,7 +144,7 @@ pub(super) struct Estimates {
 /// Those who were told the same chance of a seat, and how many of a hundred found one
 /// free when their turn came.
 #[derive(Debug, Serialize)]
-pub(super) struct Chance {
+pub(super) struct ChanceAccuracy {
     pub(super) in_ten: usize,
     pub(super) count: usize,
     pub(super) found_percent: f64,
@@ -152,7 +152,7 @@ pub(super) struct Chance {
 
 /// Estimates of turns that were so far away.
 #[derive(Debug, Serialize)]
-pub(super) struct Judged {
+pub(super) struct EstimateErrorStats {
     pub(super) from_s: f64,
     pub(super) to_s: Option<f64>,
     pub(super) count: usize,
@@ -168,7 +168,7 @@ pub(super) struct Judged {
 
 /// What it took.
 #[derive(Debug, Default, Serialize)]
-pub(super) struct Load {
+pub(super) struct ResourceUsage {
     /// Waiting for one of the rehearsal's own connections, a part of all times.
     pub(super) waited_for_connection: Quantiles,
     /// How late the rehearsal itself was.
@@ -180,26 +180,27 @@ pub(super) struct Load {
 }
 
 impl Verdict {
-    pub(super) fn given(
+    pub(super) fn from_findings(
         source: String,
-        judge: &Judge,
-        findings: BTreeMap<Rule, Finding>,
-        ledger: &Ledger,
+        verifier: &LogVerifier,
+        findings: BTreeMap<Rule, RuleFinding>,
+        ledger: &ResponseLedger,
     ) -> Self {
-        let rule = |(rule, finding): (Rule, Finding)| RuleVerdict { rule, says: rule.says(), finding };
+        let rule =
+            |(rule, finding): (Rule, RuleFinding)| RuleVerdict { rule, says: rule.description(), finding };
         Self {
             held: Some(findings.values().all(|finding| finding.broken == 0)),
             source,
-            records: judge.judge.records,
-            void: judge.judge.void,
-            strangers: judge.strangers,
+            records: verifier.validator.records,
+            void: verifier.validator.void,
+            strangers: verifier.foreign_tickets,
             acknowledged: ledger.acknowledged.len() as u64,
-            totals: judge.totals(),
+            totals: verifier.totals(),
             rules: findings.into_iter().map(rule).collect(),
         }
     }
 
-    pub(super) fn not_given(why: String, ledger: &Ledger) -> Self {
+    pub(super) fn unavailable(why: String, ledger: &ResponseLedger) -> Self {
         Self {
             held: None,
             source: why,
@@ -207,46 +208,46 @@ impl Verdict {
             void: 0,
             strangers: 0,
             acknowledged: ledger.acknowledged.len() as u64,
-            totals: Totals::default(),
+            totals: AuditTotals::default(),
             rules: Vec::new(),
         }
     }
 }
 
-impl Requests {
-    pub(super) fn of(played: &Played) -> Self {
-        let tally = &played.tally;
-        let seconds = played.took.as_secs_f64().max(0.001);
+impl RequestStats {
+    pub(super) fn from_result(result: &CrowdResult) -> Self {
+        let tally = &result.tally;
+        let seconds = result.took.as_secs_f64().max(0.001);
         #[allow(clippy::cast_precision_loss, reason = "far fewer than 2^52")]
         let per_s = |count: u64| count as f64 / seconds;
-        let by_kind = |kind: Kind| {
-            let times = tally.times(kind)?;
-            Some(ByKind { kind, name: kind.name(), per_s: per_s(times.count), times })
+        let by_kind = |kind: RequestKind| {
+            let times = tally.latencies_of(kind)?;
+            Some(RequestKindStats { kind, name: kind.name(), per_s: per_s(times.count), times })
         };
-        let refusal = |((reason, status), count): (&(String, u16), &u64)| Refusal {
+        let refusal = |((reason, status), count): (&(String, u16), &u64)| RefusalCount {
             reason: reason.clone(),
             status: *status,
             count: *count,
         };
-        let mut refusals: Vec<Refusal> = tally.refusals.iter().map(refusal).collect();
+        let mut refusals: Vec<RefusalCount> = tally.refusals.iter().map(refusal).collect();
         refusals.sort_by_key(|refusal| std::cmp::Reverse(refusal.count));
         Self {
-            answers: tally.answers,
+            answers: tally.responses,
             commands: tally.commands,
-            per_s: per_s(tally.answers),
+            per_s: per_s(tally.responses),
             most_per_s: tally.seconds.iter().map(|second| second.answers).max().unwrap_or(0),
             events: tally.events,
             unanswered: tally.failures,
-            most_listeners: played.most_listeners,
-            by_kind: Kind::ALL.into_iter().filter_map(by_kind).collect(),
+            most_listeners: result.peak_listeners,
+            by_kind: RequestKind::ALL.into_iter().filter_map(by_kind).collect(),
             refusals,
             lost: tally.lost.clone(),
         }
     }
 }
 
-impl Rehearsed {
-    pub(super) fn of(
+impl RunParameters {
+    pub(super) fn from_options(
         options: &Options,
         opening: String,
         at: Option<String>,
@@ -266,70 +267,76 @@ impl Rehearsed {
             merchant_confirms,
             mix: options.mix,
             max_per_source: options.max_per_source(),
-            notes: options.draft.as_ref().map(Draft::notes).unwrap_or_default(),
+            notes: options.draft.as_ref().map(DraftOpening::notes).unwrap_or_default(),
         }
     }
 }
 
 /// From admission to knowing of it, and to entering, by the log's times.
 /// `began` is the rehearsal's beginning, as the log counts.
-pub(super) fn turns(
-    judge: &Judge,
-    ledger: &Ledger,
+pub(super) fn admission_delays(
+    verifier: &LogVerifier,
+    ledger: &ResponseLedger,
     began_ms: i64,
 ) -> Result<(Quantiles, Quantiles), RehearsalError> {
-    let (mut known, mut entered) = (Times::new(3)?, Times::new(3)?);
+    let (mut known, mut entered) = (LatencyHistogram::new(3)?, LatencyHistogram::new(3)?);
     let took = |ms: i64| std::time::Duration::from_millis(u64::try_from(ms).unwrap_or(0));
-    for (visitor, at) in &ledger.turns {
+    for (visitor, at) in &ledger.admissions_seen {
         let at = began_ms + i64::try_from(*at).unwrap_or(i64::MAX);
-        let before = judge.seen[*visitor as usize].admitted.iter().rfind(|admitted| admitted.0 <= at);
+        let before =
+            verifier.logged_visitors[*visitor as usize].admitted.iter().rfind(|admitted| admitted.0 <= at);
         if let Some(admitted) = before {
-            known.note(took(at - admitted.0));
+            known.record(took(at - admitted.0));
         }
     }
-    for seen in &judge.seen {
+    for seen in &verifier.logged_visitors {
         let Some(at) = seen.entered else { continue };
         if let Some(admitted) = seen.admitted.iter().rfind(|admitted| **admitted <= at) {
-            entered.note(took(at.ms_since(*admitted)));
+            entered.record(took(at.ms_since(*admitted)));
         }
     }
     Ok((known.summary(), entered.summary()))
 }
 
-impl Estimates {
+impl EstimateAccuracy {
     /// Of those who were there when their turn came.
-    pub(super) fn of(judge: &Judge, ledger: &Ledger, began_ms: i64) -> Option<Self> {
-        let turn = |estimate: &Estimate| {
-            let seen = &judge.seen[estimate.visitor as usize];
-            let told = began_ms + i64::try_from(estimate.told_ms).ok()?;
-            let turn = seen.admitted.iter().find(|at| at.0 >= told).filter(|_| !seen.was_away)?;
-            Some((told, *turn))
+    pub(super) fn from_log(verifier: &LogVerifier, ledger: &ResponseLedger, began_ms: i64) -> Option<Self> {
+        let turn = |estimate: &WaitEstimate| {
+            let seen = &verifier.logged_visitors[estimate.visitor as usize];
+            let received_at = began_ms + i64::try_from(estimate.received_ms).ok()?;
+            let turn = seen.admitted.iter().find(|at| at.0 >= received_at).filter(|_| !seen.was_away)?;
+            Some((received_at, *turn))
         };
         let turns: Vec<_> = ledger.estimates.iter().filter_map(|one| Some((one, turn(one)?))).collect();
-        let compared: Vec<_> =
-            turns.iter().map(|(one, (told, turn))| Compared::of(one, *told, turn.0)).collect();
+        let compared: Vec<_> = turns
+            .iter()
+            .map(|(one, (received_at, turn))| EstimateOutcome::new(one, *received_at, turn.0))
+            .collect();
         if compared.is_empty() {
             return None;
         }
         let bounds =
             [(0.0, Some(15.0)), (15.0, Some(60.0)), (60.0, Some(180.0)), (180.0, Some(600.0)), (600.0, None)];
-        let by_wait = bounds.into_iter().filter_map(|(from, to)| Judged::of(&compared, from, to)).collect();
-        let every = compared.len().div_ceil(POINTS).max(1);
-        let points = compared.iter().step_by(every).map(|one| (one.told_s, one.true_s)).collect();
+        let by_wait = bounds
+            .into_iter()
+            .filter_map(|(from, to)| EstimateErrorStats::for_range(&compared, from, to))
+            .collect();
+        let every = compared.len().div_ceil(MAX_ESTIMATE_POINTS).max(1);
+        let points = compared.iter().step_by(every).map(|one| (one.estimated_s, one.actual_s)).collect();
         let chances = (0..=10).filter_map(|in_ten| {
             #[allow(clippy::cast_precision_loss, reason = "at most ten")]
-            let is_so = |chance: f64| (chance * 10.0 - in_ten as f64).abs() < 0.5;
-            let found = turns.iter().filter(|(one, _)| one.chance.is_some_and(is_so));
-            let found: Vec<bool> = found.map(|(_, (_, turn))| judge.seats.free_at(*turn) > 0).collect();
-            Chance::of(in_ten, &found)
+            let is_in_bucket = |chance: f64| (chance * 10.0 - in_ten as f64).abs() < 0.5;
+            let found = turns.iter().filter(|(one, _)| one.chance.is_some_and(is_in_bucket));
+            let found: Vec<bool> = found.map(|(_, (_, turn))| verifier.seats.free_at(*turn) > 0).collect();
+            ChanceAccuracy::from_outcomes(in_ten, &found)
         });
         let chances = chances.collect();
-        Some(Self { all: Judged::of(&compared, 0.0, None)?, by_wait, chances, points })
+        Some(Self { all: EstimateErrorStats::for_range(&compared, 0.0, None)?, by_wait, chances, points })
     }
 }
 
-impl Chance {
-    fn of(in_ten: usize, found: &[bool]) -> Option<Self> {
+impl ChanceAccuracy {
+    fn from_outcomes(in_ten: usize, found: &[bool]) -> Option<Self> {
         let some = found.iter().filter(|found| **found).count();
         #[allow(clippy::cast_precision_loss, reason = "thousands")]
         let found_percent = some as f64 * 100.0 / found.len() as f64;
@@ -339,41 +346,46 @@ impl Chance {
 
 /// An estimate and the truth.
 #[derive(Debug, Clone, Copy)]
-struct Compared {
-    told_s: f64,
-    true_s: f64,
-    within: bool,
+struct EstimateOutcome {
+    estimated_s: f64,
+    actual_s: f64,
+    is_within_bounds: bool,
 }
 
-impl Compared {
-    fn of(estimate: &Estimate, told_at: i64, turn: i64) -> Self {
+impl EstimateOutcome {
+    fn new(estimate: &WaitEstimate, received_at: i64, turn: i64) -> Self {
         #[allow(clippy::cast_precision_loss, reason = "a week in milliseconds")]
         let seconds = |ms: i64| ms as f64 / 1_000.0;
         // The log's times are whole milliseconds, and a batch is admitted at once.
         let within = (estimate.early.0 - 500..=estimate.late.0 + 500).contains(&turn);
-        Self { told_s: seconds(estimate.expected.0 - told_at), true_s: seconds(turn - told_at), within }
+        Self {
+            estimated_s: seconds(estimate.expected.0 - received_at),
+            actual_s: seconds(turn - received_at),
+            is_within_bounds: within,
+        }
     }
 }
 
-impl Judged {
-    fn of(all: &[Compared], from_s: f64, to_s: Option<f64>) -> Option<Self> {
-        let far = |one: &&Compared| one.true_s >= from_s && to_s.is_none_or(|to| one.true_s < to);
-        let these: Vec<&Compared> = all.iter().filter(far).collect();
-        if these.is_empty() {
+impl EstimateErrorStats {
+    fn for_range(all: &[EstimateOutcome], from_s: f64, to_s: Option<f64>) -> Option<Self> {
+        let is_in_range =
+            |one: &&EstimateOutcome| one.actual_s >= from_s && to_s.is_none_or(|to| one.actual_s < to);
+        let in_range: Vec<&EstimateOutcome> = all.iter().filter(is_in_range).collect();
+        if in_range.is_empty() {
             return None;
         }
-        let mut late: Vec<f64> = these.iter().map(|one| one.true_s - one.told_s).collect();
+        let mut late: Vec<f64> = in_range.iter().map(|one| one.actual_s - one.estimated_s).collect();
         let mut error: Vec<f64> = late.iter().map(|late| late.abs()).collect();
         late.sort_by(f64::total_cmp);
         error.sort_by(f64::total_cmp);
         let at = |sorted: &[f64], part: usize| sorted[(sorted.len() * part / 100).min(sorted.len() - 1)];
-        let within = these.iter().filter(|one| one.within).count();
+        let within = in_range.iter().filter(|one| one.is_within_bounds).count();
         #[allow(clippy::cast_precision_loss, reason = "thousands")]
         Some(Self {
             from_s,
             to_s,
-            count: these.len(),
-            within_percent: within as f64 * 100.0 / these.len() as f64,
+            count: in_range.len(),
+            within_percent: within as f64 * 100.0 / in_range.len() as f64,
             median_error_s: at(&error, 50),
             p90_error_s: at(&error, 90),
             median_late_s: at(&late, 50),

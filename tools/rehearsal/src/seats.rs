@@ -8,18 +8,18 @@ use usher_events::states::SeatState;
 use usher_events::time::Timestamp;
 
 #[derive(Debug, Default)]
-pub(super) struct Seats {
-    all: usize,
+pub(super) struct FreeSeatHistory {
+    total: usize,
     taken: HashSet<(ShowingId, SeatId)>,
     /// After each change.
     free: Vec<(Timestamp, usize)>,
 }
 
-impl Seats {
-    pub(super) fn see(&mut self, event: &Event, at: Timestamp) {
+impl FreeSeatHistory {
+    pub(super) fn apply(&mut self, event: &Event, at: Timestamp) {
         if let Event::OpeningScheduled(event) = event {
             let plans = event.showings.iter().filter_map(|showing| event.plans.get(&showing.plan));
-            self.all += plans.map(|plan| plan.seating.seats().count()).sum::<usize>();
+            self.total += plans.map(|plan| plan.seating.seats().count()).sum::<usize>();
         }
         let changes = event.seats();
         if changes.is_empty() {
@@ -35,11 +35,11 @@ impl Seats {
                 }
             }
         }
-        self.free.push((at, self.all.saturating_sub(self.taken.len())));
+        self.free.push((at, self.total.saturating_sub(self.taken.len())));
     }
 
     pub(super) fn free_at(&self, at: Timestamp) -> usize {
         let later = self.free.partition_point(|(changed, _)| *changed <= at);
-        later.checked_sub(1).map_or(self.all, |last| self.free[last].1)
+        later.checked_sub(1).map_or(self.total, |last| self.free[last].1)
     }
 }

@@ -4,29 +4,29 @@
 use serde::Deserialize;
 
 use super::options::Options;
-use super::tally::Gauges;
+use super::tally::QueueGauges;
 
 /// The part of an opening's status that the crowd watches.
 #[derive(Debug, Clone, Copy, Deserialize)]
-pub(super) struct Status {
+pub(super) struct OpeningStatus {
     #[serde(default)]
     sold_out: bool,
     #[serde(flatten)]
-    pub(super) gauges: Gauges,
+    pub(super) gauges: QueueGauges,
 }
 
 /// By default, a sale is never over.
 #[derive(Debug, Default)]
-pub(super) struct Sellout {
+pub(super) struct SelloutDetector {
     /// Otherwise everybody gets a turn, and finds out inside.
     stops_queue: bool,
     seats: u64,
     longest_return_ms: u64,
-    quiet_since_ms: Option<u64>,
+    idle_since_ms: Option<u64>,
     is_final: bool,
 }
 
-impl Sellout {
+impl SelloutDetector {
     pub(super) fn new(options: &Options) -> Self {
         let longest_return_s = options
             .return_within_s()
@@ -35,18 +35,18 @@ impl Sellout {
             stops_queue: options.draft.as_ref().is_some_and(|draft| draft.policy.only_while_seats_last),
             seats: options.seats().into(),
             longest_return_ms: u64::from(longest_return_s) * 1_000,
-            quiet_since_ms: None,
+            idle_since_ms: None,
             is_final: false,
         }
     }
 
-    pub(super) fn see(&mut self, now_ms: u64, status: Status) {
-        let Gauges { admitted, inside, seats, .. } = status.gauges;
+    pub(super) fn observe(&mut self, now_ms: u64, status: OpeningStatus) {
+        let QueueGauges { admitted, inside, seats, .. } = status.gauges;
         if !self.stops_queue || !status.sold_out || admitted + inside > 0 || seats.held > 0 {
-            self.quiet_since_ms = None;
+            self.idle_since_ms = None;
             return;
         }
-        let quiet_ms = now_ms - *self.quiet_since_ms.get_or_insert(now_ms);
+        let quiet_ms = now_ms - *self.idle_since_ms.get_or_insert(now_ms);
         // The status counts seats that will soon return to sale as blocked, like permanently blocked ones.
         let has_blocked = seats.free + seats.booked < self.seats;
         self.is_final |= !has_blocked || quiet_ms >= self.longest_return_ms;
@@ -61,21 +61,22 @@ impl Sellout {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::tally::Seats;
+    use crate::tally::SeatGauges;
 
     #[test]
     fn a_sale_is_over_once_no_seat_can_return() {
         let is_final = |statuses: &[(u64, u64, u64)]| {
-            let mut sellout = Sellout {
+            let mut sellout = SelloutDetector {
                 stops_queue: true,
                 seats: 10,
                 longest_return_ms: 40,
-                quiet_since_ms: None,
+                idle_since_ms: None,
                 is_final: false,
             };
             for &(at_ms, held, booked) in statuses {
-                let gauges = Gauges { seats: Seats { free: 0, held, booked }, ..Gauges::default() };
-                sellout.see(at_ms, Status { sold_out: true, gauges });
+                let gauges =
+                    QueueGauges { seats: SeatGauges { free: 0, held, booked }, ..QueueGauges::default() };
+                sellout.observe(at_ms, OpeningStatus { sold_out: true, gauges });
             }
             sellout.is_final()
         };

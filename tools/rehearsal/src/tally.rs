@@ -6,27 +6,27 @@ use std::time::Duration;
 use hdrhistogram::Histogram;
 use serde::{Deserialize, Serialize};
 
-use super::ask::{Kind, Outcome};
+use super::connections::CompletedRequest;
 use super::error::RehearsalError;
-use super::lines::Done;
+use super::request::{RequestKind, RequestOutcome};
 
 /// The longest that is told apart, in microseconds: beyond any timeout.
-const LONGEST_US: u64 = 120_000_000;
+const MAX_LATENCY_US: u64 = 120_000_000;
 /// The most reasons that are counted apart; further ones count as others.
-const REASONS: usize = 200;
+const MAX_REFUSAL_REASONS: usize = 200;
 
 /// Durations of one kind.
 #[derive(Debug, Clone)]
-pub(super) struct Times(Histogram<u64>);
+pub(super) struct LatencyHistogram(Histogram<u64>);
 
-impl Times {
+impl LatencyHistogram {
     /// None yet, to be told apart by so many digits.
     pub(super) fn new(digits: u8) -> Result<Self, RehearsalError> {
-        Ok(Self(Histogram::new_with_bounds(1, LONGEST_US, digits)?))
+        Ok(Self(Histogram::new_with_bounds(1, MAX_LATENCY_US, digits)?))
     }
 
-    pub(super) fn note(&mut self, took: Duration) {
-        self.0.saturating_record(u64::try_from(took.as_micros()).unwrap_or(LONGEST_US).max(1));
+    pub(super) fn record(&mut self, took: Duration) {
+        self.0.saturating_record(u64::try_from(took.as_micros()).unwrap_or(MAX_LATENCY_US).max(1));
     }
 
     pub(super) fn count(&self) -> u64 {
@@ -34,7 +34,7 @@ impl Times {
     }
 
     /// In milliseconds.
-    pub(super) fn at(&self, quantile: f64) -> f64 {
+    pub(super) fn quantile_ms(&self, quantile: f64) -> f64 {
         millis(self.0.value_at_quantile(quantile))
     }
 
@@ -44,9 +44,9 @@ impl Times {
         }
         Quantiles {
             count: self.count(),
-            p50_ms: self.at(0.50),
-            p95_ms: self.at(0.95),
-            p99_ms: self.at(0.99),
+            p50_ms: self.quantile_ms(0.50),
+            p95_ms: self.quantile_ms(0.95),
+            p99_ms: self.quantile_ms(0.99),
             max_ms: millis(self.0.max()),
         }
     }
@@ -69,7 +69,7 @@ pub(super) struct Quantiles {
 
 /// What the opening's status said.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Serialize, Deserialize)]
-pub(super) struct Gauges {
+pub(super) struct QueueGauges {
     pub(super) lobby: u32,
     pub(super) waiting: u32,
     pub(super) away: u32,
@@ -81,12 +81,12 @@ pub(super) struct Gauges {
     #[serde(default)]
     pub(super) spent: u32,
     #[serde(default)]
-    pub(super) seats: Seats,
+    pub(super) seats: SeatGauges,
 }
 
 /// What the status said of the seats.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Serialize, Deserialize)]
-pub(super) struct Seats {
+pub(super) struct SeatGauges {
     pub(super) free: u64,
     pub(super) held: u64,
     pub(super) booked: u64,
@@ -94,7 +94,7 @@ pub(super) struct Seats {
 
 /// One second.
 #[derive(Debug, Clone, Copy, Default, Serialize)]
-pub(super) struct Second {
+pub(super) struct SecondStats {
     /// How many seconds after the beginning.
     pub(super) at_s: u32,
     /// Answers, commands among them.
@@ -104,101 +104,103 @@ pub(super) struct Second {
     pub(super) failures: u32,
     pub(super) p50_ms: f64,
     pub(super) p99_ms: f64,
-    pub(super) gauges: Gauges,
+    pub(super) gauges: QueueGauges,
     /// Memory of the usher that was started for this, in MiB.
     pub(super) memory_mib: Option<f64>,
 }
 
 /// All that is counted.
 #[derive(Debug)]
-pub(super) struct Tally {
-    by_kind: HashMap<Kind, Times>,
+pub(super) struct RunStats {
+    by_kind: HashMap<RequestKind, LatencyHistogram>,
     /// Waiting for one of our own connections.
-    pub(super) queued: Times,
+    pub(super) queued: LatencyHistogram,
     /// By how much we ourselves were late.
-    pub(super) late: Times,
+    pub(super) late: LatencyHistogram,
     pub(super) refusals: BTreeMap<(String, u16), u64>,
     pub(super) lost: BTreeMap<&'static str, u64>,
-    pub(super) seconds: Vec<Second>,
-    pub(super) gauges: Gauges,
-    pub(super) answers: u64,
+    pub(super) seconds: Vec<SecondStats>,
+    pub(super) gauges: QueueGauges,
+    pub(super) responses: u64,
     pub(super) commands: u64,
     pub(super) failures: u64,
     pub(super) events: u64,
-    now: Second,
-    in_second: Times,
+    current_second: SecondStats,
+    current_latencies: LatencyHistogram,
 }
 
-impl Tally {
+impl RunStats {
     pub(super) fn new() -> Result<Self, RehearsalError> {
-        let by_kind = Kind::ALL.into_iter().map(|kind| Ok((kind, Times::new(3)?)));
+        let by_kind = RequestKind::ALL.into_iter().map(|kind| Ok((kind, LatencyHistogram::new(3)?)));
         Ok(Self {
             by_kind: by_kind.collect::<Result<_, RehearsalError>>()?,
-            queued: Times::new(3)?,
-            late: Times::new(3)?,
+            queued: LatencyHistogram::new(3)?,
+            late: LatencyHistogram::new(3)?,
             refusals: BTreeMap::new(),
             lost: BTreeMap::new(),
             seconds: Vec::new(),
-            gauges: Gauges::default(),
-            answers: 0,
+            gauges: QueueGauges::default(),
+            responses: 0,
             commands: 0,
             failures: 0,
             events: 0,
-            now: Second::default(),
-            in_second: Times::new(2)?,
+            current_second: SecondStats::default(),
+            current_latencies: LatencyHistogram::new(2)?,
         })
     }
 
     /// Counts what became of a visitor's request.
-    pub(super) fn note(&mut self, done: &Done) {
-        let refused = match &done.outcome {
-            Outcome::Lost(lost) => {
+    pub(super) fn record(&mut self, completed: &CompletedRequest) {
+        let refused = match &completed.outcome {
+            RequestOutcome::NoResponse(lost) => {
                 *self.lost.entry(lost.name()).or_default() += 1;
-                let planned = *lost == super::ask::Lost::Cut;
-                self.now.failures += u32::from(!planned);
+                let planned = *lost == super::request::NoResponse::Cut;
+                self.current_second.failures += u32::from(!planned);
                 self.failures += u64::from(!planned);
                 return;
             }
-            Outcome::Told { status, said } => (*status >= 400).then(|| (said.reason(), *status)),
-            Outcome::Later { status, problem, .. } => {
-                self.now.failures += 1;
+            RequestOutcome::Response { status, response } => {
+                (*status >= 400).then(|| (response.reason(), *status))
+            }
+            RequestOutcome::RetryLater { status, problem, .. } => {
+                self.current_second.failures += 1;
                 self.failures += 1;
                 Some((&**problem, *status))
             }
         };
         if let Some((reason, status)) = refused {
-            let reason = if self.refusals.len() < REASONS { reason } else { "others" };
+            let reason = if self.refusals.len() < MAX_REFUSAL_REASONS { reason } else { "others" };
             *self.refusals.entry((reason.to_owned(), status)).or_default() += 1;
         }
-        self.answers += 1;
-        self.now.answers += 1;
-        if done.kind.is_command() {
+        self.responses += 1;
+        self.current_second.answers += 1;
+        if completed.kind.is_command() {
             self.commands += 1;
-            self.now.commands += 1;
+            self.current_second.commands += 1;
         }
-        if let Some(times) = self.by_kind.get_mut(&done.kind) {
-            times.note(done.felt);
+        if let Some(times) = self.by_kind.get_mut(&completed.kind) {
+            times.record(completed.latency);
         }
-        self.in_second.note(done.felt);
-        self.queued.note(done.queued);
+        self.current_latencies.record(completed.latency);
+        self.queued.record(completed.queued);
     }
 
     /// A second is over.
-    pub(super) fn second(&mut self, at_s: u32, memory_mib: Option<f64>) {
-        let Quantiles { p50_ms, p99_ms, .. } = self.in_second.summary();
+    pub(super) fn finish_second(&mut self, at_s: u32, memory_mib: Option<f64>) {
+        let Quantiles { p50_ms, p99_ms, .. } = self.current_latencies.summary();
         let gauges = self.gauges;
-        self.seconds.push(Second { at_s, p50_ms, p99_ms, gauges, memory_mib, ..self.now });
-        self.now = Second::default();
-        self.in_second.0.reset();
+        self.seconds.push(SecondStats { at_s, p50_ms, p99_ms, gauges, memory_mib, ..self.current_second });
+        self.current_second = SecondStats::default();
+        self.current_latencies.0.reset();
     }
 
     /// The times of a kind, where there were some.
-    pub(super) fn times(&self, kind: Kind) -> Option<Quantiles> {
-        self.by_kind.get(&kind).map(Times::summary).filter(|times| times.count > 0)
+    pub(super) fn latencies_of(&self, kind: RequestKind) -> Option<Quantiles> {
+        self.by_kind.get(&kind).map(LatencyHistogram::summary).filter(|times| times.count > 0)
     }
 
     /// What the last second looked like.
-    pub(super) fn last(&self) -> Second {
+    pub(super) fn last_second(&self) -> SecondStats {
         self.seconds.last().copied().unwrap_or_default()
     }
 }

@@ -5,13 +5,13 @@ use std::time::{Duration, Instant};
 
 use tokio_util::sync::CancellationToken;
 
-use super::ask::Kind;
+use super::request::RequestKind;
 
 /// One request, with all of its attempts.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Timing {
     /// What was requested.
-    pub kind: Kind,
+    pub kind: RequestKind,
     /// When the visitor first wanted to send it.
     pub due: Instant,
     /// Time until the response, or until the load ended if there was none.
@@ -22,7 +22,7 @@ pub struct Timing {
 
 #[derive(Debug)]
 pub(super) struct Timings {
-    pending: HashMap<(u32, Kind), Instant>,
+    pending: HashMap<(u32, RequestKind), Instant>,
     finished: Vec<Timing>,
     joins_left: u32,
     /// Cancelled when every join has its response.
@@ -35,14 +35,14 @@ impl Timings {
         Self { pending: HashMap::new(), finished: Vec::new(), joins_left: visitors, all_joined }
     }
 
-    pub(super) fn sent(&mut self, visitor: u32, kind: Kind, due: Instant) {
+    pub(super) fn record_sent(&mut self, visitor: u32, kind: RequestKind, due: Instant) {
         self.pending.entry((visitor, kind)).or_insert(due);
     }
 
-    pub(super) fn answered(&mut self, visitor: u32, kind: Kind, status: u16, now: Instant) {
+    pub(super) fn record_response(&mut self, visitor: u32, kind: RequestKind, status: u16, now: Instant) {
         let Some(due) = self.pending.remove(&(visitor, kind)) else { return };
         self.finished.push(Timing { kind, due, took: now - due, status: Some(status) });
-        if kind == Kind::Join {
+        if kind == RequestKind::Join {
             self.joins_left = self.joins_left.saturating_sub(1);
             if self.joins_left == 0 {
                 self.all_joined.cancel();
@@ -66,10 +66,10 @@ mod tests {
     fn a_retried_request_counts_from_its_first_attempt_and_an_unanswered_one_until_the_end() {
         let (start, seconds) = (Instant::now(), Duration::from_secs);
         let mut timings = Timings::new(2);
-        timings.sent(0, Kind::Join, start);
-        timings.sent(1, Kind::Join, start + seconds(1));
-        timings.sent(0, Kind::Join, start + seconds(6));
-        timings.answered(0, Kind::Join, 201, start + seconds(7));
+        timings.record_sent(0, RequestKind::Join, start);
+        timings.record_sent(1, RequestKind::Join, start + seconds(1));
+        timings.record_sent(0, RequestKind::Join, start + seconds(6));
+        timings.record_response(0, RequestKind::Join, 201, start + seconds(7));
         assert!(!timings.all_joined.is_cancelled());
         let all = timings.finish(start + seconds(10));
         let all: Vec<_> = all.iter().map(|timing| (timing.took, timing.status)).collect();

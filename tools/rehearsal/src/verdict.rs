@@ -5,8 +5,8 @@ use std::collections::{BTreeMap, HashMap, HashSet};
 use std::time::Duration;
 
 use serde::Serialize;
-use usher_audit::judge::{self, Seen as Found};
-use usher_audit::referee::{self as audit, Totals};
+use usher_audit::rule_checker::{self as audit, AuditTotals};
+use usher_audit::validation::{self, RecordClass as Found};
 use usher_events::event::Event;
 use usher_events::ids::{HoldId, OpeningId, SeatId, Ticket};
 use usher_events::ledger::{Cause, entries};
@@ -16,14 +16,14 @@ use usher_log::record::StoredRecord;
 use usher_log::{Log, Partition};
 
 use super::error::LogError;
-use super::ledger::{Acknowledged, Ledger, Promise};
-use super::script::Script;
-use super::seats::Seats;
+use super::ledger::{Acknowledgement, Inconsistency, ResponseLedger};
+use super::request_factory::RequestFactory;
+use super::seats::FreeSeatHistory;
 
 /// How long the log may take to give the next records.
-const READ_WITHIN: Duration = Duration::from_secs(30);
+const READ_TIMEOUT: Duration = Duration::from_secs(30);
 /// The most examples of what broke that are told for a rule.
-const EXAMPLES: usize = 5;
+const MAX_EXAMPLES: usize = 5;
 
 /// A rule that never bends.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, PartialOrd, Ord, Serialize)]
@@ -51,7 +51,7 @@ impl Rule {
         Self::Kept,
     ];
 
-    pub(super) fn says(self) -> &'static str {
+    pub(super) fn description(self) -> &'static str {
         match self {
             Self::Order => "nobody was admitted before a present visitor with a smaller number",
             Self::Capacity => "never more than the capacity were admitted or inside",
@@ -65,7 +65,7 @@ impl Rule {
     }
 
     /// The rules that the log is judged by are more and finer.
-    fn of(rule: audit::Rule) -> Self {
+    fn from_audit_rule(rule: audit::Rule) -> Self {
         match rule {
             audit::Rule::Order => Self::Order,
             audit::Rule::Capacity => Self::Capacity,
@@ -82,16 +82,16 @@ impl Rule {
 
 /// What the log says of one rule.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
-pub(super) struct Finding {
+pub(super) struct RuleFinding {
     /// How often it was broken.
     pub(super) broken: u64,
     pub(super) examples: Vec<String>,
 }
 
-impl Finding {
+impl RuleFinding {
     fn add(&mut self, example: impl FnOnce() -> String) {
         self.broken += 1;
-        if self.examples.len() < EXAMPLES {
+        if self.examples.len() < MAX_EXAMPLES {
             self.examples.push(example());
         }
     }
@@ -99,7 +99,7 @@ impl Finding {
 
 /// What the log says of one visitor.
 #[derive(Debug, Clone, Default)]
-pub(super) struct Seen {
+pub(super) struct LoggedVisitor {
     joined: u32,
     left: bool,
     entries: u32,
@@ -116,93 +116,93 @@ pub(super) struct Seen {
 }
 
 /// Reads the log of one opening.
-pub(super) struct Judge {
+pub(super) struct LogVerifier {
     opening: OpeningId,
     visitors: HashMap<Ticket, u32>,
-    pub(super) judge: judge::Judge,
-    pub(super) seen: Vec<Seen>,
+    pub(super) validator: validation::LogValidator,
+    pub(super) logged_visitors: Vec<LoggedVisitor>,
     ended_holds: HashSet<HoldId>,
-    pub(super) seats: Seats,
+    pub(super) seats: FreeSeatHistory,
     /// Tickets that are nobody's in the rehearsal.
-    pub(super) strangers: u64,
+    pub(super) foreign_tickets: u64,
 }
 
-impl Judge {
-    pub(super) fn new(opening: OpeningId, script: &Script, visitors: u32) -> Self {
+impl LogVerifier {
+    pub(super) fn new(opening: OpeningId, script: &RequestFactory, visitors: u32) -> Self {
         Self {
-            judge: judge::Judge::new(Some(opening.clone()), Vec::new()),
+            validator: validation::LogValidator::new(Some(opening.clone()), Vec::new()),
             opening,
             visitors: (0..visitors).map(|visitor| (script.ticket(visitor), visitor)).collect(),
-            seen: vec![Seen::default(); visitors as usize],
+            logged_visitors: vec![LoggedVisitor::default(); visitors as usize],
             ended_holds: HashSet::new(),
-            seats: Seats::default(),
-            strangers: 0,
+            seats: FreeSeatHistory::default(),
+            foreign_tickets: 0,
         }
     }
 
     /// Reads the whole partition, as it is now.
     pub(super) async fn read(&mut self, log: &dyn Log, partition: Partition) -> Result<(), LogError> {
         // Kafka leaves some out; what is missing else is found by the chain.
-        self.judge.has_gaps = true;
+        self.validator.has_gaps = true;
         let end = log.end(partition).await?;
         let (mut reader, mut at) = (log.read(partition, 0), 0);
         while at < end {
-            let next = tokio::time::timeout(READ_WITHIN, reader.next()).await;
+            let next = tokio::time::timeout(READ_TIMEOUT, reader.next()).await;
             let next = next.map_err(|_| LogError::Stalled)?;
             for stored in next? {
                 at = stored.offset + 1;
-                self.see(partition, &stored)?;
+                self.apply(partition, &stored)?;
             }
         }
         Ok(())
     }
 
     /// Takes note of the partition's next record.
-    pub(super) fn see(&mut self, partition: Partition, stored: &StoredRecord) -> Result<(), LogError> {
-        let seen = self.judge.see(partition, stored)?;
-        if let Found::Counted(counted) = seen {
-            self.seats.see(&counted.event, counted.event.at());
-            self.look_up(&counted.event);
+    pub(super) fn apply(&mut self, partition: Partition, stored: &StoredRecord) -> Result<(), LogError> {
+        let seen = self.validator.validate(partition, stored)?;
+        if let Found::Counted(valid_record) = seen {
+            self.seats.apply(&valid_record.event, valid_record.event.at());
+            self.track_visitors(&valid_record.event);
         }
         Ok(())
     }
 
-    fn of(&mut self, ticket: &Ticket) -> Option<&mut Seen> {
+    fn visitor_mut(&mut self, ticket: &Ticket) -> Option<&mut LoggedVisitor> {
         let visitor = *self.visitors.get(ticket)?;
-        self.seen.get_mut(visitor as usize)
+        self.logged_visitors.get_mut(visitor as usize)
     }
 
-    fn look_up(&mut self, event: &Event) {
+    fn track_visitors(&mut self, event: &Event) {
         match event {
-            Event::VisitorJoined(event) => match self.of(&event.ticket) {
-                Some(seen) => {
-                    seen.joined += 1;
-                    seen.numbers.extend(event.number);
+            Event::VisitorJoined(event) => match self.visitor_mut(&event.ticket) {
+                Some(logged) => {
+                    logged.joined += 1;
+                    logged.numbers.extend(event.number);
                 }
-                None => self.strangers += 1,
+                None => self.foreign_tickets += 1,
             },
             Event::VisitorsAdmitted(event) => {
                 for admitted in &event.admitted {
-                    if let Some(seen) = self.of(&admitted.ticket) {
-                        seen.admitted.push(event.at);
-                        seen.numbers.push(admitted.number);
+                    if let Some(logged) = self.visitor_mut(&admitted.ticket) {
+                        logged.admitted.push(event.at);
+                        logged.numbers.push(admitted.number);
                     }
                 }
             }
-            Event::VisitorsWentAway(event) => self.away(&event.tickets),
+            Event::VisitorsWentAway(event) => self.mark_away(&event.tickets),
             Event::AdmissionsExpired(event) => {
-                self.away(&event.away);
-                self.away(&event.spent);
+                self.mark_away(&event.away);
+                self.mark_away(&event.spent);
             }
             Event::VisitorEntered(event) => {
-                if let Some(seen) = self.of(&event.ticket) {
-                    seen.entries += 1;
-                    seen.entered = Some(event.at);
+                if let Some(logged) = self.visitor_mut(&event.ticket) {
+                    logged.entries += 1;
+                    logged.entered = Some(event.at);
                 }
             }
             Event::VisitorLeft(event) => {
-                if let Some(seen) = self.of(&event.ticket) {
-                    seen.left = true;
+                if let Some(logged) = self.visitor_mut(&event.ticket) {
+                    logged.left = true;
                 }
             }
             Event::TicketMoved(_)
@@ -221,21 +221,21 @@ impl Judge {
             if matches!(entry.cause, Cause::Released | Cause::Expired) {
                 self.ended_holds.extend(entry.hold);
             }
-            let Some(seen) = entry.ticket.and_then(|ticket| self.of(&ticket)) else { continue };
+            let Some(logged) = entry.ticket.and_then(|ticket| self.visitor_mut(&ticket)) else { continue };
             if entry.cause == Cause::Held {
-                seen.held += 1;
-                seen.held_seats = entry.seats.to_vec();
+                logged.held += 1;
+                logged.held_seats = entry.seats.to_vec();
             } else if matches!(entry.cause, Cause::Booked { .. }) {
-                seen.booked += 1;
-                seen.booked_seats = entry.seats.to_vec();
+                logged.booked += 1;
+                logged.booked_seats = entry.seats.to_vec();
             }
         }
     }
 
-    fn away(&mut self, tickets: &[Ticket]) {
+    fn mark_away(&mut self, tickets: &[Ticket]) {
         for ticket in tickets {
-            if let Some(seen) = self.of(ticket) {
-                seen.was_away = true;
+            if let Some(logged) = self.visitor_mut(ticket) {
+                logged.was_away = true;
             }
         }
     }
@@ -244,33 +244,38 @@ impl Judge {
         &self.opening
     }
 
-    pub(super) fn totals(&self) -> Totals {
-        self.judge.referee.totals()
+    pub(super) fn totals(&self) -> AuditTotals {
+        self.validator.referee.totals()
     }
 
     /// What the log and the ledger say of every rule.
-    pub(super) fn findings(&self, script: &Script, ledger: &Ledger) -> BTreeMap<Rule, Finding> {
-        let mut findings: BTreeMap<Rule, Finding> =
-            Rule::ALL.into_iter().map(|rule| (rule, Finding::default())).collect();
+    pub(super) fn findings(
+        &self,
+        script: &RequestFactory,
+        ledger: &ResponseLedger,
+    ) -> BTreeMap<Rule, RuleFinding> {
+        let mut findings: BTreeMap<Rule, RuleFinding> =
+            Rule::ALL.into_iter().map(|rule| (rule, RuleFinding::default())).collect();
         let mut add = |rule, example: String| findings.entry(rule).or_default().add(|| example);
-        for violation in self.judge.referee.violations() {
-            add(Rule::of(violation.broken.rule()), violation.to_string());
+        for violation in self.validator.referee.violations() {
+            add(Rule::from_audit_rule(violation.broken.rule()), violation.to_string());
         }
         for (visitor, what) in &ledger.acknowledged {
-            let seen = &self.seen[*visitor as usize];
-            if let Err((rule, why)) = self.holds(script, *visitor, seen, what) {
+            let logged = &self.logged_visitors[*visitor as usize];
+            if let Err((rule, why)) = self.check_acknowledgement(script, *visitor, logged, what) {
                 add(rule, format!("ticket {}: {why}", script.ticket(*visitor)));
             }
         }
-        for (visitor, promise) in &ledger.promises {
-            let rule = match promise {
-                Promise::AnsweredOtherwise { .. } => Rule::Once,
+        for (visitor, inconsistency) in &ledger.inconsistencies {
+            let rule = match inconsistency {
+                Inconsistency::DifferentResponse { .. } => Rule::Once,
                 _ => Rule::Kept,
             };
-            add(rule, format!("ticket {}: {promise}", script.ticket(*visitor)));
+            add(rule, format!("ticket {}: {inconsistency}", script.ticket(*visitor)));
         }
-        for (visitor, seen) in (0..).zip(&self.seen) {
-            for (what, times) in [("joined", seen.joined), ("held seats", seen.held), ("booked", seen.booked)]
+        for (visitor, logged) in (0..).zip(&self.logged_visitors) {
+            for (what, times) in
+                [("joined", logged.joined), ("held seats", logged.held), ("booked", logged.booked)]
             {
                 if times > 1 {
                     add(Rule::Once, format!("ticket {}: {what} {times} times", script.ticket(visitor)));
@@ -278,45 +283,47 @@ impl Judge {
             }
         }
         // Those that were not kept broke something too.
-        let kept = self.judge.referee.violations().len() as u64;
-        findings.entry(Rule::Order).or_default().broken += self.judge.referee.broken() - kept;
-        let kept = ledger.promises.len() as u64;
-        findings.entry(Rule::Kept).or_default().broken += ledger.promises_broken - kept;
+        let stored_count = self.validator.referee.violations().len() as u64;
+        findings.entry(Rule::Order).or_default().broken +=
+            self.validator.referee.violation_count() - stored_count;
+        let stored_count = ledger.inconsistencies.len() as u64;
+        findings.entry(Rule::Kept).or_default().broken += ledger.inconsistency_count - stored_count;
         findings
     }
 
     /// Whether what was told is in the log.
-    fn holds(
+    fn check_acknowledgement(
         &self,
-        script: &Script,
+        script: &RequestFactory,
         visitor: u32,
-        seen: &Seen,
-        what: &Acknowledged,
+        logged: &LoggedVisitor,
+        acknowledgement: &Acknowledgement,
     ) -> Result<(), (Rule, String)> {
-        let same = |told: &[Box<str>], noted: &[SeatId]| {
-            let mut noted: Vec<&str> = noted.iter().map(SeatId::as_str).collect();
-            let mut told: Vec<&str> = told.iter().map(|seat| &**seat).collect();
-            noted.sort_unstable();
-            told.sort_unstable();
-            told == noted
+        let same = |acknowledged: &[Box<str>], in_log: &[SeatId]| {
+            let mut in_log: Vec<&str> = in_log.iter().map(SeatId::as_str).collect();
+            let mut acknowledged: Vec<&str> = acknowledged.iter().map(|seat| &**seat).collect();
+            in_log.sort_unstable();
+            acknowledged.sort_unstable();
+            acknowledged == in_log
         };
-        let durable = |is: bool, told: &str| match is {
+        let durable = |is: bool, acknowledged: &str| match is {
             true => Ok(()),
-            false => Err((Rule::Durable, format!("was told `{told}`, and the log has it not"))),
+            false => Err((Rule::Durable, format!("was told `{acknowledged}`, and the log has it not"))),
         };
-        match what {
-            Acknowledged::Joined => durable(seen.joined > 0, "joined"),
-            Acknowledged::Entered => durable(seen.entries > 0, "entered"),
-            Acknowledged::Left => durable(seen.left, "left"),
-            Acknowledged::Held { seats } => durable(same(seats, &seen.held_seats), "held"),
-            Acknowledged::Booked { seats } => durable(same(seats, &seen.booked_seats), "booked"),
-            Acknowledged::Released => {
-                durable(self.ended_holds.contains(&HoldId(script.hold(visitor))), "released")
+        match acknowledgement {
+            Acknowledgement::Joined => durable(logged.joined > 0, "joined"),
+            Acknowledgement::Entered => durable(logged.entries > 0, "entered"),
+            Acknowledgement::Left => durable(logged.left, "left"),
+            Acknowledgement::Held { seats } => durable(same(seats, &logged.held_seats), "held"),
+            Acknowledgement::Booked { seats } => durable(same(seats, &logged.booked_seats), "booked"),
+            Acknowledgement::Released => {
+                durable(self.ended_holds.contains(&HoldId(script.hold_id(visitor))), "released")
             }
-            Acknowledged::Numbered(number) => match seen.numbers.iter().find(|noted| *noted != number) {
+            Acknowledgement::Numbered(number) => match logged.numbers.iter().find(|in_log| *in_log != number)
+            {
                 None => Ok(()),
-                Some(noted) => {
-                    Err((Rule::Kept, format!("was told number {number}, and the log says {noted}")))
+                Some(in_log) => {
+                    Err((Rule::Kept, format!("was told number {number}, and the log says {in_log}")))
                 }
             },
         }

@@ -9,120 +9,121 @@ mod waiting;
 
 use std::time::Duration;
 
-pub(super) use end::End;
+pub(super) use end::VisitorOutcome;
 use usher_events::event::TicketState;
 use usher_reach::backoff::Backoff;
 
-use self::page::Page;
-use super::ask::{Choice, Kind, Outcome, Said};
-use super::ledger::{Acknowledged, Ledger, Promise};
-use super::plan::{Dice, Plan};
+use self::page::PageState;
+use super::ledger::{Acknowledgement, Inconsistency, ResponseLedger};
+use super::plan::{SeededRng, VisitorPlan};
+use super::request::{RequestKind, RequestOutcome, ResponseData, SeatChoice};
 
 /// A view may be a little behind.
-const NOT_THERE_YET_MS: u64 = 1_000;
+const VIEW_LAG_RETRY_MS: u64 = 1_000;
 /// How often somebody chooses other seats when others were faster.
-const SEAT_TRIES: u8 = 5;
+const MAX_SEAT_ATTEMPTS: u8 = 5;
 /// In how many showings somebody looks for seats.
-const SHOWING_TRIES: u8 = 3;
+const MAX_SHOWING_ATTEMPTS: u8 = 3;
 /// The delay before a request is retried.
 const BACKOFF: Backoff = Backoff::new(Duration::from_millis(500), Duration::from_secs(15));
 
 /// What a visitor does next.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum Move {
-    Ask(Kind),
-    RestUntil(u64),
-    Over,
+pub(super) enum NextAction {
+    Send(RequestKind),
+    SleepUntil(u64),
+    Finished,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum Phase {
-    Coming,
-    InLine,
+    Arriving,
+    Queueing,
     Silent { until: u64 },
-    Called { enter_at: u64 },
+    Admitted { enter_at: u64 },
     Choosing { until: u64 },
     Holding,
     Paying { until: u64 },
-    Going(End),
-    Over(End),
+    Leaving(VisitorOutcome),
+    Finished(VisitorOutcome),
 }
 
 /// What is the same for all visitors.
 #[derive(Debug, Clone, Copy)]
-pub(super) struct Habits {
+pub(super) struct VisitorSettings {
     /// How many of a hundred commands are sent again after their answer.
-    pub(super) repeat: f64,
+    pub(super) repeat_percent: f64,
     /// Every so many visitors note what they are told of their turn.
-    pub(super) note_estimates_of: u32,
+    pub(super) estimate_sample_step: u32,
 }
 
-impl Habits {
+impl VisitorSettings {
     /// Repeats nothing and notes no estimates.
-    pub(super) const PLAIN: Self = Self { repeat: 0.0, note_estimates_of: u32::MAX };
+    pub(super) const NO_REPEATS_OR_ESTIMATES: Self =
+        Self { repeat_percent: 0.0, estimate_sample_step: u32::MAX };
 }
 
 /// One visitor. Kept small: there may be a million.
 #[derive(Debug)]
 pub(super) struct Visitor {
     pub(super) index: u32,
-    plan: Plan,
-    pub(super) dice: Dice,
-    habits: Habits,
+    plan: VisitorPlan,
+    pub(super) rng: SeededRng,
+    settings: VisitorSettings,
     phase: Phase,
     joined_ms: u64,
     pub(super) number: Option<u32>,
-    page: Page,
+    page: PageState,
     /// The log position that queries for this visitor must reflect.
     pub(super) after: Option<Box<str>>,
     /// A command that has no definite answer, or that is sent once more.
-    again: Option<(Kind, u64)>,
-    repeating: bool,
-    pub(super) tries: u32,
+    pending_command: Option<(RequestKind, u64)>,
+    is_repeating: bool,
+    pub(super) failed_attempts: u32,
     missed: bool,
     extended: bool,
     seat_tries: u8,
     showing_tries: u8,
     pub(super) seats: Vec<Box<str>>,
     /// Whether events come.
-    pub(super) told_by_events: bool,
+    pub(super) receives_events: bool,
 }
 
 impl Visitor {
-    pub(super) fn new(index: u32, plan: Plan, dice: Dice, habits: Habits) -> Self {
+    pub(super) fn new(index: u32, plan: VisitorPlan, rng: SeededRng, settings: VisitorSettings) -> Self {
         Self {
             index,
             plan,
-            dice,
-            habits,
-            phase: Phase::Coming,
+            rng,
+            settings,
+            phase: Phase::Arriving,
             joined_ms: 0,
             number: None,
-            page: Page::default(),
+            page: PageState::default(),
             after: None,
-            again: None,
-            repeating: false,
-            tries: 0,
+            pending_command: None,
+            is_repeating: false,
+            failed_attempts: 0,
             missed: false,
             extended: false,
             seat_tries: 0,
             showing_tries: 0,
             seats: Vec::new(),
-            told_by_events: false,
+            receives_events: false,
         }
     }
 
     /// How it ended, if it has.
-    pub(super) fn end(&self) -> Option<End> {
+    pub(super) fn end(&self) -> Option<VisitorOutcome> {
         match self.phase {
-            Phase::Over(end) if self.again.is_none() => Some(end),
+            Phase::Finished(end) if self.pending_command.is_none() => Some(end),
             _ => None,
         }
     }
 
     /// Whether this visitor listens to events now.
-    pub(super) fn listens(&self) -> bool {
-        self.plan.listens && matches!(self.phase, Phase::InLine | Phase::Called { .. })
+    pub(super) fn wants_event_stream(&self) -> bool {
+        self.plan.listens && matches!(self.phase, Phase::Queueing | Phase::Admitted { .. })
     }
 
     /// Which of `showings` is looked at now.
@@ -131,8 +132,12 @@ impl Visitor {
     }
 
     /// Which seats are wanted this time.
-    pub(super) fn choice(&mut self) -> Choice {
-        Choice { part: self.dice.roll(), count: self.plan.seats.into(), or_fewer: self.plan.is_script }
+    pub(super) fn choice(&mut self) -> SeatChoice {
+        SeatChoice {
+            hall_fraction: self.rng.next_fraction(),
+            count: self.plan.seats.into(),
+            or_fewer: self.plan.is_script,
+        }
     }
 
     pub(super) fn is_script(&self) -> bool {
@@ -141,193 +146,222 @@ impl Visitor {
 
     /// No seat will come back, so a waiting visitor closes the page.
     pub(super) fn stop_waiting(&mut self) {
-        if matches!(self.phase, Phase::InLine | Phase::Silent { .. }) && self.again.is_none() {
-            self.phase = Phase::Over(End::SoldOut);
+        if matches!(self.phase, Phase::Queueing | Phase::Silent { .. }) && self.pending_command.is_none() {
+            self.phase = Phase::Finished(VisitorOutcome::SoldOut);
         }
     }
 
     /// What is next, at `now`.
-    pub(super) fn step(&mut self, now: u64) -> Move {
-        if let Some((kind, at)) = self.again {
-            return if at <= now { Move::Ask(kind) } else { Move::RestUntil(at) };
+    pub(super) fn step(&mut self, now: u64) -> NextAction {
+        if let Some((kind, at)) = self.pending_command {
+            return if at <= now { NextAction::Send(kind) } else { NextAction::SleepUntil(at) };
         }
-        let due = |at: u64, kind| if at <= now { Move::Ask(kind) } else { Move::RestUntil(at) };
+        let due = |at: u64, kind| if at <= now { NextAction::Send(kind) } else { NextAction::SleepUntil(at) };
         match self.phase {
-            Phase::Coming => due(self.plan.arrives_ms, Kind::Join),
-            Phase::InLine => self.in_line(now),
-            Phase::Silent { until } if until > now => Move::RestUntil(until),
+            Phase::Arriving => due(self.plan.arrives_ms, RequestKind::Join),
+            Phase::Queueing => self.next_queue_action(now),
+            Phase::Silent { until } if until > now => NextAction::SleepUntil(until),
             Phase::Silent { .. } => {
-                self.phase = Phase::InLine;
-                self.page.schedule(Kind::Presence, now);
-                self.page.schedule(Kind::Status, now);
-                self.in_line(now)
+                self.phase = Phase::Queueing;
+                self.page.schedule(RequestKind::Presence, now);
+                self.page.schedule(RequestKind::Status, now);
+                self.next_queue_action(now)
             }
-            Phase::Called { enter_at } => due(enter_at, Kind::Entry),
-            Phase::Choosing { until } => due(until, Kind::SeatMap),
-            Phase::Holding => Move::Ask(Kind::Hold),
-            Phase::Paying { until } if until > now => Move::RestUntil(until),
+            Phase::Admitted { enter_at } => due(enter_at, RequestKind::Entry),
+            Phase::Choosing { until } => due(until, RequestKind::SeatMap),
+            Phase::Holding => NextAction::Send(RequestKind::Hold),
+            Phase::Paying { until } if until > now => NextAction::SleepUntil(until),
             Phase::Paying { .. } => self.pay(),
-            Phase::Going(_) => Move::Ask(Kind::LeaveWindow),
-            Phase::Over(_) => Move::Over,
+            Phase::Leaving(_) => NextAction::Send(RequestKind::LeaveWindow),
+            Phase::Finished(_) => NextAction::Finished,
         }
     }
 
-    fn pay(&mut self) -> Move {
+    fn pay(&mut self) -> NextAction {
         if self.plan.extends && !self.extended {
-            return Move::Ask(Kind::Extension);
+            return NextAction::Send(RequestKind::Extension);
         }
         match self.plan.ending {
-            super::plan::Ending::Pays => Move::Ask(Kind::Booking),
-            super::plan::Ending::Releases => Move::Ask(Kind::Release),
-            super::plan::Ending::Vanishes => {
-                self.phase = Phase::Over(End::Vanished);
-                Move::Over
+            super::plan::VisitEnding::Pays => NextAction::Send(RequestKind::Booking),
+            super::plan::VisitEnding::Releases => NextAction::Send(RequestKind::Release),
+            super::plan::VisitEnding::Vanishes => {
+                self.phase = Phase::Finished(VisitorOutcome::Vanished);
+                NextAction::Finished
             }
         }
     }
 
     /// What became of a request.
-    pub(super) fn hear(&mut self, now: u64, kind: Kind, outcome: &Outcome, ledger: &mut Ledger) {
+    pub(super) fn handle_outcome(
+        &mut self,
+        now: u64,
+        kind: RequestKind,
+        outcome: &RequestOutcome,
+        ledger: &mut ResponseLedger,
+    ) {
         match outcome {
-            Outcome::Lost(_) => self.put_off(now, kind, 0),
-            Outcome::Later { status: 429, .. } if self.plan.is_script && self.phase == Phase::Coming => {
-                (self.phase, self.again) = (Phase::Over(End::TurnedAway), None);
+            RequestOutcome::NoResponse(_) => self.schedule_retry(now, kind, 0),
+            RequestOutcome::RetryLater { status: 429, .. }
+                if self.plan.is_script && self.phase == Phase::Arriving =>
+            {
+                (self.phase, self.pending_command) = (Phase::Finished(VisitorOutcome::TurnedAway), None);
             }
-            Outcome::Later { retry_after_ms, .. } => self.put_off(now, kind, *retry_after_ms),
-            Outcome::Told { status, said } => {
-                self.tries = 0;
-                self.again = None;
-                let done = matches!(status, 200 | 201);
-                if std::mem::take(&mut self.repeating) && kind.is_command() {
+            RequestOutcome::RetryLater { retry_after_ms, .. } => {
+                self.schedule_retry(now, kind, *retry_after_ms)
+            }
+            RequestOutcome::Response { status, response } => {
+                self.failed_attempts = 0;
+                self.pending_command = None;
+                let succeeded = matches!(status, 200 | 201);
+                if std::mem::take(&mut self.is_repeating) && kind.is_command() {
                     // Said again after an outage, it may find the visit over.
-                    let over = kind == Kind::Entry && said.reason() == "gone";
+                    let over = kind == RequestKind::Entry && response.reason() == "gone";
                     if *status != 200 && !over {
-                        let answer = format!("{status} {}", said.reason());
-                        ledger.broken(self.index, Promise::AnsweredOtherwise { kind, answer });
+                        let answer = format!("{status} {}", response.reason());
+                        ledger.record_inconsistency(
+                            self.index,
+                            Inconsistency::DifferentResponse { kind, answer },
+                        );
                     }
                     return;
                 }
-                self.told(now, kind, done, said, ledger);
-                if done && kind.is_command() && self.dice.chance(self.habits.repeat) {
-                    self.repeating = true;
-                    self.again = Some((kind, now + self.dice.below(500)));
+                self.handle_response(now, kind, succeeded, response, ledger);
+                if succeeded && kind.is_command() && self.rng.chance(self.settings.repeat_percent) {
+                    self.is_repeating = true;
+                    self.pending_command = Some((kind, now + self.rng.below(500)));
                 }
             }
         }
     }
 
     /// The same again, later: a command under its id until it is answered.
-    fn put_off(&mut self, now: u64, kind: Kind, at_least_ms: u64) {
-        let backs_off = BACKOFF.delay(self.tries).as_millis() as u64;
-        self.tries = self.tries.saturating_add(1);
-        let at = now + self.dice.about(at_least_ms.max(backs_off)).max(at_least_ms);
+    fn schedule_retry(&mut self, now: u64, kind: RequestKind, at_least_ms: u64) {
+        let backoff_ms = BACKOFF.delay(self.failed_attempts).as_millis() as u64;
+        self.failed_attempts = self.failed_attempts.saturating_add(1);
+        let at = now + self.rng.jittered(at_least_ms.max(backoff_ms)).max(at_least_ms);
         match kind {
-            Kind::SeatMap => self.phase = Phase::Choosing { until: at },
-            _ if kind.is_command() => self.again = Some((kind, at)),
+            RequestKind::SeatMap => self.phase = Phase::Choosing { until: at },
+            _ if kind.is_command() => self.pending_command = Some((kind, at)),
             _ => self.page.schedule(kind, at),
         }
     }
 
-    fn told(&mut self, now: u64, kind: Kind, done: bool, said: &Said, ledger: &mut Ledger) {
-        if said.reason() == "unknown-ticket" {
-            ledger.broken(self.index, Promise::TicketForgotten { kind });
-            self.phase = Phase::Over(End::Astray);
+    fn handle_response(
+        &mut self,
+        now: u64,
+        kind: RequestKind,
+        succeeded: bool,
+        response: &ResponseData,
+        ledger: &mut ResponseLedger,
+    ) {
+        if response.reason() == "unknown-ticket" {
+            ledger.record_inconsistency(self.index, Inconsistency::TicketForgotten { kind });
+            self.phase = Phase::Finished(VisitorOutcome::Astray);
             return;
         }
-        match (kind, done) {
-            (Kind::Join, true) => self.told_joined(now, said, ledger),
-            (Kind::Join, false) => match self.plan.retries_ms.take() {
+        match (kind, succeeded) {
+            (RequestKind::Join, true) => self.handle_joined(now, response, ledger),
+            (RequestKind::Join, false) => match self.plan.retries_ms.take() {
                 Some(at) => self.plan.arrives_ms = at,
-                None => self.phase = Phase::Over(End::TurnedAway),
+                None => self.phase = Phase::Finished(VisitorOutcome::TurnedAway),
             },
-            (Kind::Status, true) => self.told_polled_status(now, said),
-            (Kind::Place, true) => self.told_place(now, said, ledger),
-            (Kind::Status | Kind::Place, false) => self.put_off(now, kind, NOT_THERE_YET_MS),
-            (Kind::Presence, _) => self.told_heartbeat(now, done, said),
-            (Kind::Draw, _) => self.told_draw(now, said),
-            (Kind::Proof | Kind::Receipt, _) => self.page.cancel(kind),
-            (Kind::Leave, true) if said.ticket_state() == Some(TicketState::Spent) => {
+            (RequestKind::Status, true) => self.handle_polled_status(now, response),
+            (RequestKind::Place, true) => self.handle_place(now, response, ledger),
+            (RequestKind::Status | RequestKind::Place, false) => {
+                self.schedule_retry(now, kind, VIEW_LAG_RETRY_MS)
+            }
+            (RequestKind::Presence, _) => self.handle_heartbeat(now, succeeded, response),
+            (RequestKind::Draw, _) => self.handle_draw(now, response),
+            (RequestKind::Proof | RequestKind::Receipt, _) => self.page.cancel(kind),
+            (RequestKind::Leave, true) if response.ticket_state() == Some(TicketState::Spent) => {
                 // Missed their turns before they gave up.
-                self.phase = Phase::Over(End::Spent);
+                self.phase = Phase::Finished(VisitorOutcome::Spent);
             }
-            (Kind::Leave, _) => {
-                if done {
-                    ledger.note(self.index, Acknowledged::Left);
+            (RequestKind::Leave, _) => {
+                if succeeded {
+                    ledger.record(self.index, Acknowledgement::Left);
                 }
-                self.phase = Phase::Over(End::LeftLine);
+                self.phase = Phase::Finished(VisitorOutcome::LeftLine);
             }
-            _ => self.told_inside(now, kind, done, said, ledger),
+            _ => self.handle_seat_window_response(now, kind, succeeded, response, ledger),
         }
     }
 
     /// In the seat window, or on the way into it.
-    fn told_inside(&mut self, now: u64, kind: Kind, done: bool, said: &Said, ledger: &mut Ledger) {
-        let going = Phase::Going(End::GaveBack);
-        self.phase = match (kind, done) {
-            (Kind::Entry, true) => {
-                ledger.note(self.index, Acknowledged::Entered);
+    fn handle_seat_window_response(
+        &mut self,
+        now: u64,
+        kind: RequestKind,
+        succeeded: bool,
+        response: &ResponseData,
+        ledger: &mut ResponseLedger,
+    ) {
+        let leaving = Phase::Leaving(VisitorOutcome::GaveBack);
+        self.phase = match (kind, succeeded) {
+            (RequestKind::Entry, true) => {
+                ledger.record(self.index, Acknowledgement::Entered);
                 Phase::Choosing { until: now + self.plan.chooses_ms }
             }
-            (Kind::Entry, false) => match said.reason() {
+            (RequestKind::Entry, false) => match response.reason() {
                 "not-your-turn" => {
-                    self.page.schedule(Kind::Place, now);
-                    self.page.schedule(Kind::Presence, now);
-                    Phase::InLine
+                    self.page.schedule(RequestKind::Place, now);
+                    self.page.schedule(RequestKind::Presence, now);
+                    Phase::Queueing
                 }
-                "wrong-state" => Phase::Over(End::TurnedAway),
-                _ => Phase::Over(End::Spent),
+                "wrong-state" => Phase::Finished(VisitorOutcome::TurnedAway),
+                _ => Phase::Finished(VisitorOutcome::Spent),
             },
-            (Kind::SeatMap, true) if !said.chosen.is_empty() => {
-                self.seats.clone_from(&said.chosen);
+            (RequestKind::SeatMap, true) if !response.chosen.is_empty() => {
+                self.seats.clone_from(&response.chosen);
                 Phase::Holding
             }
-            (Kind::SeatMap, _) if self.showing_tries + 1 < SHOWING_TRIES => {
+            (RequestKind::SeatMap, _) if self.showing_tries + 1 < MAX_SHOWING_ATTEMPTS => {
                 self.showing_tries += 1;
-                Phase::Choosing { until: now + self.dice.about(1_000) }
+                Phase::Choosing { until: now + self.rng.jittered(1_000) }
             }
-            (Kind::SeatMap, _) => Phase::Going(End::SoldOut),
-            (Kind::Hold, true) => {
-                ledger.note(self.index, Acknowledged::Held { seats: self.seats.clone().into() });
+            (RequestKind::SeatMap, _) => Phase::Leaving(VisitorOutcome::SoldOut),
+            (RequestKind::Hold, true) => {
+                ledger.record(self.index, Acknowledgement::Held { seats: self.seats.clone().into() });
                 Phase::Paying { until: now + self.plan.pays_ms }
             }
-            (Kind::Hold, false)
-                if matches!(said.reason(), "seats-taken" | "place-rule")
-                    && self.seat_tries + 1 < SEAT_TRIES =>
+            (RequestKind::Hold, false)
+                if matches!(response.reason(), "seats-taken" | "place-rule")
+                    && self.seat_tries + 1 < MAX_SEAT_ATTEMPTS =>
             {
                 self.seat_tries += 1;
-                Phase::Choosing { until: now + self.dice.about(1_000) }
+                Phase::Choosing { until: now + self.rng.jittered(1_000) }
             }
-            (Kind::Hold, false) => match said.reason() {
-                "seats-taken" | "place-rule" | "sale-over" => Phase::Going(End::SoldOut),
-                "wrong-state" => Phase::Going(End::TurnedAway),
-                _ => Phase::Over(End::Spent),
+            (RequestKind::Hold, false) => match response.reason() {
+                "seats-taken" | "place-rule" | "sale-over" => Phase::Leaving(VisitorOutcome::SoldOut),
+                "wrong-state" => Phase::Leaving(VisitorOutcome::TurnedAway),
+                _ => Phase::Finished(VisitorOutcome::Spent),
             },
-            (Kind::Extension, _) => {
+            (RequestKind::Extension, _) => {
                 self.extended = true;
-                Phase::Paying { until: now + self.dice.about(2_000) }
+                Phase::Paying { until: now + self.rng.jittered(2_000) }
             }
-            (Kind::Booking, true) => {
-                ledger.note(self.index, Acknowledged::Booked { seats: self.seats.clone().into() });
-                Phase::Over(End::Booked)
+            (RequestKind::Booking, true) => {
+                ledger.record(self.index, Acknowledgement::Booked { seats: self.seats.clone().into() });
+                Phase::Finished(VisitorOutcome::Booked)
             }
-            (Kind::Booking, false) => match said.reason() {
-                "refund-due" => Phase::Over(End::Refunded),
+            (RequestKind::Booking, false) => match response.reason() {
+                "refund-due" => Phase::Finished(VisitorOutcome::Refunded),
                 // Where nothing is paid, there is nothing to send back.
-                "hold-over" => Phase::Over(End::Spent),
+                "hold-over" => Phase::Finished(VisitorOutcome::Spent),
                 "unknown-hold" => {
-                    ledger.broken(self.index, Promise::HoldForgotten);
-                    Phase::Over(End::Astray)
+                    ledger.record_inconsistency(self.index, Inconsistency::HoldForgotten);
+                    Phase::Finished(VisitorOutcome::Astray)
                 }
-                _ => Phase::Over(End::Astray),
+                _ => Phase::Finished(VisitorOutcome::Astray),
             },
-            (Kind::Release, true) => {
-                ledger.note(self.index, Acknowledged::Released);
-                going
+            (RequestKind::Release, true) => {
+                ledger.record(self.index, Acknowledgement::Released);
+                leaving
             }
-            (Kind::Release, false) => going,
-            (Kind::LeaveWindow, _) => match self.phase {
-                Phase::Going(end) => Phase::Over(end),
-                _ => Phase::Over(End::GaveBack),
+            (RequestKind::Release, false) => leaving,
+            (RequestKind::LeaveWindow, _) => match self.phase {
+                Phase::Leaving(end) => Phase::Finished(end),
+                _ => Phase::Finished(VisitorOutcome::GaveBack),
             },
             _ => self.phase,
         };

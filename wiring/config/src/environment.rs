@@ -5,39 +5,40 @@ use figment::util::nest;
 use figment::value::{Dict, Map, Uncased, Value};
 use figment::{Error, Figment, Metadata, Profile, Provider};
 
-use crate::secrets::Reference;
+use crate::secrets::SecretReference;
 
 /// Variables of the test stack, which are no settings.
-const NOT_SETTINGS: &str = "stack";
+const TEST_STACK_PREFIX: &str = "stack";
 
 /// Adds the variables to `settings`. A value is read as figment does it, but for
 /// texts that look like something else: a password may be `12345`, `true` or
 /// `[a]`. `defaults` say what is a text.
-pub(super) fn add(settings: Figment, defaults: &Value) -> Figment {
+pub(super) fn merge_environment(settings: Figment, defaults: &Value) -> Figment {
     let variables = Env::prefixed("USHER_")
-        .filter(|key| !key.as_str().to_ascii_lowercase().starts_with(NOT_SETTINGS))
+        .filter(|key| !key.as_str().to_ascii_lowercase().starts_with(TEST_STACK_PREFIX))
         .split("__");
     let add = |settings: Figment, (key, raw): (Uncased<'_>, String)| {
-        let value = read(&raw, defaults.find_ref(key.as_str()));
+        let value = parse_value(&raw, defaults.find_ref(key.as_str()));
         let setting = nest(key.as_str(), value).into_dict().unwrap_or_default();
-        settings.merge(Variable { setting, metadata: variables.metadata() })
+        settings.merge(VariableProvider { setting, metadata: variables.metadata() })
     };
     variables.iter().fold(settings, add)
 }
 
-fn read(raw: &str, default: Option<&Value>) -> Value {
+fn parse_value(raw: &str, default: Option<&Value>) -> Value {
     let Ok(read) = raw.parse::<Value>();
     let is_text = matches!(default, Some(Value::String(..)));
-    let reads_as_text = matches!(read, Value::String(..) | Value::Char(..)) || Reference::is_meant(&read);
+    let reads_as_text =
+        matches!(read, Value::String(..) | Value::Char(..)) || SecretReference::is_reference(&read);
     if is_text && !reads_as_text { Value::from(raw) } else { read }
 }
 
-struct Variable {
+struct VariableProvider {
     setting: Dict,
     metadata: Metadata,
 }
 
-impl Provider for Variable {
+impl Provider for VariableProvider {
     fn metadata(&self) -> Metadata {
         self.metadata.clone()
     }
@@ -55,7 +56,7 @@ mod tests {
 
     /// The settings with these variables.
     #[allow(clippy::result_large_err, reason = "the error is figment's")]
-    fn loaded(variables: &[(&str, &str)]) -> Result<Config, String> {
+    fn load_with_variables(variables: &[(&str, &str)]) -> Result<Config, String> {
         let mut loaded = Err(String::new());
         figment::Jail::expect_with(|jail| {
             jail.clear_env();
@@ -70,10 +71,10 @@ mod tests {
     #[test]
     fn a_password_may_look_like_anything_else() {
         for password in ["12345", "007", "true", "[a]", "{a = 1}", "a, b", "1.50", "p@ss\"word'"] {
-            let config = loaded(&[("USHER_POSTGRES__PASSWORD", password)]).unwrap();
+            let config = load_with_variables(&[("USHER_POSTGRES__PASSWORD", password)]).unwrap();
             assert_eq!(config.postgres.password.expose_secret(), password);
         }
-        let quoted = loaded(&[("USHER_POSTGRES__PASSWORD", "\"12345\"")]).unwrap();
+        let quoted = load_with_variables(&[("USHER_POSTGRES__PASSWORD", "\"12345\"")]).unwrap();
         assert_eq!(quoted.postgres.password.expose_secret(), "12345", "as files for Docker have it");
     }
 
@@ -83,10 +84,11 @@ mod tests {
             ("USHER_POSTGRES__PASSWORD", "{file = \"secret\"}"),
             ("USHER_KAFKA__OPTIONS", "{\"ssl.key.password\" = {file = \"secret\"}}"),
         ];
-        let config = loaded(&variables).unwrap();
+        let config = load_with_variables(&variables).unwrap();
         assert_eq!(config.postgres.password.expose_secret(), "from a file");
         assert_eq!(config.kafka.options.0[0].1.expose_secret(), "from a file");
-        let missing = loaded(&[("USHER_POSTGRES__PASSWORD", "{file = \"nowhere\"}")]).unwrap_err();
+        let missing =
+            load_with_variables(&[("USHER_POSTGRES__PASSWORD", "{file = \"nowhere\"}")]).unwrap_err();
         assert!(missing.starts_with("a secret cannot be fetched: nowhere: "), "{missing}");
     }
 
@@ -96,12 +98,12 @@ mod tests {
             r#"{"socket.timeout.ms" = 30000, "log.connection.close" = true}"#,
             r#"{log = {connection = {close = true}}, socket = {timeout = {ms = 30000}}}"#,
         ] {
-            let options = loaded(&[("USHER_KAFKA__OPTIONS", written)]).unwrap().kafka.options.0;
+            let options = load_with_variables(&[("USHER_KAFKA__OPTIONS", written)]).unwrap().kafka.options.0;
             let options: Vec<_> =
                 options.iter().map(|(name, value)| (&**name, value.expose_secret())).collect();
             assert_eq!(options, [("log.connection.close", "true"), ("socket.timeout.ms", "30000")]);
         }
-        let refused = loaded(&[("USHER_KAFKA__OPTIONS", r#"{"acks" = 1}"#)]).unwrap_err();
+        let refused = load_with_variables(&[("USHER_KAFKA__OPTIONS", r#"{"acks" = 1}"#)]).unwrap_err();
         assert!(refused.starts_with("kafka.options: `acks` cannot be overridden: "), "{refused}");
     }
 }

@@ -9,12 +9,12 @@ use figment::{Metadata, Profile, Provider};
 use crate::ConfigError;
 
 /// Its text, and its name for what is said of faults.
-pub(super) struct Saved {
+pub(super) struct SettingsFile {
     path: PathBuf,
     text: String,
 }
 
-impl Saved {
+impl SettingsFile {
     pub(super) fn read(path: &Path) -> Result<Self, ConfigError> {
         Ok(Self {
             path: path.to_owned(),
@@ -23,7 +23,7 @@ impl Saved {
     }
 }
 
-impl Provider for Saved {
+impl Provider for SettingsFile {
     fn metadata(&self) -> Metadata {
         Metadata::from("TOML file", self.path.as_path())
     }

@@ -7,28 +7,28 @@ use usher_command::http::gate::{SiteConfig, check_origin};
 #[derive(Debug, Deserialize, Validate)]
 #[serde(deny_unknown_fields)]
 pub struct Gate {
-    #[garde(custom(needed_by(&self.sites)))]
+    #[garde(custom(validate_room_url(&self.sites)))]
     pub room_url: String,
-    #[garde(length(max = 100), custom(usable))]
+    #[garde(length(max = 100), custom(validate_sites))]
     pub sites: Vec<SiteConfig>,
 }
 
 impl Gate {
     /// `opening=origin` for each site, separated by spaces, for the waiting room page.
-    pub(crate) fn for_pages(&self) -> String {
+    pub(crate) fn site_origins(&self) -> String {
         let pairs = self.sites.iter().map(|site| format!("{}={}", site.opening, site.origin()));
         pairs.collect::<Vec<_>>().join(" ")
     }
 }
 
-fn needed_by(sites: &[SiteConfig]) -> impl FnOnce(&str, &()) -> garde::Result {
+fn validate_room_url(sites: &[SiteConfig]) -> impl FnOnce(&str, &()) -> garde::Result {
     move |url, ()| match sites {
         [] => Ok(()),
         _ => check_origin("room_url", url).map_err(|error| garde::Error::new(error.to_string())),
     }
 }
 
-fn usable(sites: &[SiteConfig], (): &()) -> garde::Result {
+fn validate_sites(sites: &[SiteConfig], (): &()) -> garde::Result {
     sites.iter().enumerate().try_for_each(|(at, site)| {
         site.check(&sites[..at]).map_err(|error| garde::Error::new(format!("site `{}`: {error}", site.name)))
     })

@@ -2,8 +2,9 @@
 
 #![cfg_attr(test, allow(clippy::unwrap_used, clippy::expect_used, clippy::panic))]
 
+mod deprecated;
 mod environment;
-mod faults;
+mod errors;
 mod file;
 mod gate;
 mod pages;
@@ -24,7 +25,10 @@ use serde::Deserialize;
 
 pub use self::gate::Gate;
 pub use self::pages::Pages;
-use self::secrets::{Contents, Fault, Fetch, Fetched, Keeper, Rotation, SecretSource};
+use self::secrets::{
+    ResolvedSecrets, Rotation, SecretContents, SecretFetcher, SecretReferenceError, SecretRefresher,
+    SecretSource,
+};
 pub use self::servers::{Kafka, Mechanism, Postgres, Redis, Security};
 
 /// The commented defaults, compiled in.
@@ -37,16 +41,16 @@ pub enum ConfigError {
     #[error("{0}")]
     File(String),
     /// A key is unknown, or a value has the wrong type.
-    #[error("{}", faults::form(.0))]
+    #[error("{}", errors::format_errors(.0))]
     Form(Box<figment::Error>),
     /// A setting says wrongly where its value is, or that is not there.
     #[error("{0}")]
-    Reference(#[from] Fault),
+    Reference(#[from] SecretReferenceError),
     /// A value that stands elsewhere cannot be fetched.
     #[error("a secret cannot be fetched: {0}")]
     Fetch(String),
     /// A value is out of its bounds.
-    #[error("{}", bounds(.0))]
+    #[error("{}", format_validation_report(.0))]
     Bounds(#[from] garde::Report),
     /// Who sent a record would not wait for what becomes of it.
     #[error(
@@ -59,7 +63,7 @@ pub enum ConfigError {
     Missing(&'static str, &'static str),
 }
 
-fn bounds(report: &garde::Report) -> String {
+fn format_validation_report(report: &garde::Report) -> String {
     report.iter().map(|(path, fault)| format!("{path}: {fault}")).collect::<Vec<_>>().join("; ")
 }
 
@@ -168,14 +172,14 @@ pub struct Auth {
     pub operator_key: SecretString,
     #[garde(skip)]
     pub merchant_key: SecretString,
-    #[garde(custom(faults::of_api_keys))]
+    #[garde(custom(errors::validate_api_keys))]
     pub keys: Vec<usher_http::auth::KeyConfig>,
 }
 
 #[derive(Debug, Deserialize, Validate)]
 #[serde(deny_unknown_fields)]
 pub struct Draw {
-    #[garde(custom(faults::of_draw_keys))]
+    #[garde(custom(errors::validate_draw_keys))]
     pub keys: Vec<DrawKey>,
     #[garde(skip)]
     pub beacon_url: String,
@@ -186,7 +190,7 @@ pub struct Draw {
 pub struct Pass {
     #[garde(length(min = 1, max = 200))]
     pub issuer: String,
-    #[garde(custom(faults::of_signing_keys))]
+    #[garde(custom(errors::validate_signing_keys))]
     pub keys: Vec<SigningKey>,
 }
 
@@ -217,7 +221,7 @@ pub enum ExportFormat {
 #[derive(Debug, Deserialize, Validate)]
 #[serde(deny_unknown_fields)]
 pub struct Receipt {
-    #[garde(custom(faults::of_signing_keys))]
+    #[garde(custom(errors::validate_signing_keys))]
     pub keys: Vec<SigningKey>,
 }
 
@@ -297,7 +301,7 @@ pub struct Query {
 #[derive(Debug, Deserialize, Validate)]
 #[serde(deny_unknown_fields)]
 pub struct Webhooks {
-    #[garde(length(max = 100), custom(faults::of_receivers))]
+    #[garde(length(max = 100), custom(errors::validate_receivers))]
     pub receivers: Vec<usher_projector::webhooks::ReceiverConfig>,
     #[garde(range(min = 1, max = 60))]
     pub timeout_s: u64,
@@ -318,52 +322,53 @@ fn defaults() -> Value {
 fn layers(file: Option<&Path>) -> Result<Figment, ConfigError> {
     let defaults = Figment::from(Toml::string(DEFAULTS));
     let Some(file) = file else { return Ok(defaults) };
-    Ok(defaults.merge(file::Saved::read(file)?))
+    Ok(defaults.merge(file::SettingsFile::read(file)?))
 }
 
 impl Config {
     /// Reads the defaults, then `file` if there is one, then the environment.
     pub fn load(file: Option<&Path>) -> Result<Self, ConfigError> {
-        Self::of(environment::add(layers(file)?, &defaults()))
+        Self::from_layers(environment::merge_environment(layers(file)?, &defaults()))
     }
 
     /// Reads the defaults, then `file`, whatever the environment says.
-    pub fn load_alone(file: &Path) -> Result<Self, ConfigError> {
-        Self::of(layers(Some(file))?)
+    pub fn load_without_environment(file: &Path) -> Result<Self, ConfigError> {
+        Self::from_layers(layers(Some(file))?)
     }
 
     /// The settings, with those that stand elsewhere, which are kept fresh.
-    fn of(figment: Figment) -> Result<Self, ConfigError> {
-        let form = |error| ConfigError::Form(Box::new(error));
-        let places = secrets::places(&figment.find_value("").map_err(form)?)?;
-        let contents = if places.is_empty() {
-            Contents::new()
+    fn from_layers(figment: Figment) -> Result<Self, ConfigError> {
+        let to_config_error = |error| ConfigError::Form(Box::new(error));
+        let sources = secrets::find_sources(&figment.find_value("").map_err(to_config_error)?)?;
+        let contents = if sources.is_empty() {
+            SecretContents::new()
         } else {
-            Fetch::all_at_once(&places).map_err(ConfigError::Fetch)?
+            SecretFetcher::fetch_all_blocking(&sources).map_err(ConfigError::Fetch)?
         };
-        let mut config = Self::filled(&figment, &contents)?;
-        let kept = config.files_of_keys().into_iter().chain(contents);
-        let kept: Contents = kept.collect();
-        if !kept.is_empty() {
-            let every = Duration::from_secs(config.secrets.renew_every_s);
-            let keeper = Keeper { layers: figment, contents: kept, every };
-            config.rotation = keeper.start().map_err(|error| ConfigError::Fetch(error.to_string()))?;
+        let mut config = Self::with_secrets(&figment, &contents)?;
+        let watched = config.tls_file_contents().into_iter().chain(contents);
+        let watched: SecretContents = watched.collect();
+        if !watched.is_empty() {
+            let interval = Duration::from_secs(config.secrets.renew_every_s);
+            let refresher = SecretRefresher { layers: figment, contents: watched, every: interval };
+            config.rotation = refresher.start().map_err(|error| ConfigError::Fetch(error.to_string()))?;
         }
         Ok(config)
     }
 
     /// The settings with the values that stand elsewhere.
-    pub fn filled(layers: &Figment, contents: &Contents) -> Result<Self, ConfigError> {
-        let form = |error| ConfigError::Form(Box::new(error));
-        let fetched = Fetched::new(&layers.find_value("").map_err(form)?, &defaults(), contents)?;
-        let mut config: Self = layers.clone().merge(fetched).extract().map_err(form)?;
+    pub fn with_secrets(layers: &Figment, contents: &SecretContents) -> Result<Self, ConfigError> {
+        let to_config_error = |error| ConfigError::Form(Box::new(error));
+        let fetched =
+            ResolvedSecrets::new(&layers.find_value("").map_err(to_config_error)?, &defaults(), contents)?;
+        let mut config: Self = layers.clone().merge(fetched).extract().map_err(to_config_error)?;
         config.validate()?;
-        config.pages.gate_sites = config.gate.for_pages();
+        config.pages.gate_sites = config.gate.site_origins();
         Ok(config)
     }
 
     /// Files with our own certificates, which are renewed as secrets are.
-    fn files_of_keys(&self) -> Contents {
+    fn tls_file_contents(&self) -> SecretContents {
         let (kafka, redis) = (&self.kafka, &self.redis);
         let files = [
             &*kafka.ca_file,
@@ -381,7 +386,7 @@ impl Config {
 
     /// Checks that whoever sent a command still waits when its record has
     /// failed: only then is it decided again.
-    pub fn outcomes_come_in_time(&self) -> Result<(), ConfigError> {
+    pub fn check_timeouts(&self) -> Result<(), ConfigError> {
         let (timeout_ms, patience_ms) = (self.kafka.message_timeout_ms, self.writer.patience_ms);
         let in_time = u64::from(timeout_ms) < patience_ms;
         if in_time { Ok(()) } else { Err(ConfigError::Outlived(timeout_ms, patience_ms)) }

@@ -5,31 +5,32 @@ use garde::Validate;
 use serde::Deserialize;
 
 /// What an address may be filled with.
-const OF_PAYMENTS: [&str; 7] = ["opening", "showing", "hold", "payment", "total", "currency", "language"];
-const OF_VISITS: [&str; 2] = ["opening", "language"];
-const OF_WAITLISTS: [&str; 3] = ["opening", "ticket", "language"];
+const PAYMENT_PLACEHOLDERS: [&str; 7] =
+    ["opening", "showing", "hold", "payment", "total", "currency", "language"];
+const VISIT_PLACEHOLDERS: [&str; 2] = ["opening", "language"];
+const WAITLIST_PLACEHOLDERS: [&str; 3] = ["opening", "ticket", "language"];
 
 #[derive(Debug, Default, Clone, Deserialize, Validate)]
 #[serde(deny_unknown_fields)]
 pub struct Pages {
-    #[garde(custom(|url: &str, (): &()| template(url, &OF_PAYMENTS)))]
+    #[garde(custom(|url: &str, (): &()| validate_url_template(url, &PAYMENT_PLACEHOLDERS)))]
     pub payment_url: String,
-    #[garde(custom(|url: &str, (): &()| template(url, &OF_VISITS)))]
+    #[garde(custom(|url: &str, (): &()| validate_url_template(url, &VISIT_PLACEHOLDERS)))]
     pub continue_url: String,
-    #[garde(custom(|url: &str, (): &()| template(url, &OF_VISITS)))]
+    #[garde(custom(|url: &str, (): &()| validate_url_template(url, &VISIT_PLACEHOLDERS)))]
     pub sign_in_url: String,
-    #[garde(custom(|url: &str, (): &()| waitlist_template(url)))]
+    #[garde(custom(|url: &str, (): &()| validate_waitlist_url(url)))]
     pub waitlist_url: String,
     /// Whose the pages are, as visitors read it.
     #[garde(length(chars, max = 100))]
     pub organiser: String,
-    #[garde(custom(hex_colour))]
+    #[garde(custom(validate_hex_colour))]
     pub colour: String,
     /// The file of a picture.
-    #[garde(custom(picture))]
+    #[garde(custom(validate_logo))]
     pub logo: String,
     /// The folder of the npm package `qr`.
-    #[garde(custom(|folder: &str, (): &()| scripts_in(folder).map(drop).map_err(|error| garde::Error::new(error.to_string()))))]
+    #[garde(custom(|folder: &str, (): &()| read_qr_scripts(folder).map(drop).map_err(|error| garde::Error::new(error.to_string()))))]
     pub qr_reader: String,
     /// Not a setting: derived from `gate.sites`.
     #[garde(skip)]
@@ -38,7 +39,7 @@ pub struct Pages {
 }
 
 /// The pictures that browsers show, by how their files' names end.
-const PICTURES: [(&str, &str); 5] = [
+const IMAGE_MEDIA_TYPES: [(&str, &str); 5] = [
     ("svg", "image/svg+xml"),
     ("png", "image/png"),
     ("webp", "image/webp"),
@@ -46,14 +47,14 @@ const PICTURES: [(&str, &str); 5] = [
     ("jpeg", "image/jpeg"),
 ];
 /// Everybody loads it, so it is small.
-const MAX_PICTURE_BYTES: usize = 200 * 1024;
+const MAX_LOGO_BYTES: usize = 200 * 1024;
 
 #[derive(Debug, thiserror::Error)]
 #[error("expected the folder of the npm package `qr`; {0}: {1}")]
 struct QrScriptError(String, std::io::Error);
 
 /// The scripts of the reader of QR codes in a folder, by their names; none without a folder.
-fn scripts_in(folder: &str) -> Result<Vec<(&'static str, String)>, QrScriptError> {
+fn read_qr_scripts(folder: &str) -> Result<Vec<(&'static str, String)>, QrScriptError> {
     let read = |name| match std::fs::read_to_string(format!("{folder}/{name}")) {
         Ok(text) => Ok((name, text)),
         Err(error) => Err(QrScriptError(format!("{folder}/{name}"), error)),
@@ -64,7 +65,7 @@ fn scripts_in(folder: &str) -> Result<Vec<(&'static str, String)>, QrScriptError
 impl Pages {
     /// What doors read QR codes with. The settings were refused where it cannot be read.
     pub fn qr_scripts(&self) -> Vec<(&'static str, String)> {
-        scripts_in(&self.qr_reader).unwrap_or_default()
+        read_qr_scripts(&self.qr_reader).unwrap_or_default()
     }
 
     /// The logo and its kind, where there is one.
@@ -72,13 +73,13 @@ impl Pages {
         if self.logo.is_empty() {
             return Ok(None);
         }
-        let end = self.logo.rsplit('.').next().unwrap_or_default().to_lowercase();
-        let kind = PICTURES.iter().find(|(known, _)| *known == end).map(|(_, kind)| *kind);
+        let extension = self.logo.rsplit('.').next().unwrap_or_default().to_lowercase();
+        let kind = IMAGE_MEDIA_TYPES.iter().find(|(known, _)| *known == extension).map(|(_, kind)| *kind);
         let kind = kind.ok_or("expected a file that ends in .svg, .png, .webp or .jpg")?;
         let picture = std::fs::read(&self.logo).map_err(|error| format!("{}: {error}", self.logo))?;
-        if picture.len() > MAX_PICTURE_BYTES {
+        if picture.len() > MAX_LOGO_BYTES {
             return Err(format!(
-                "{} has {} bytes, but the limit is {MAX_PICTURE_BYTES}",
+                "{} has {} bytes, but the limit is {MAX_LOGO_BYTES}",
                 self.logo,
                 picture.len()
             ));
@@ -88,20 +89,20 @@ impl Pages {
 }
 
 #[allow(clippy::trivially_copy_pass_by_ref, reason = "as garde calls it")]
-fn picture(path: &str, (): &()) -> garde::Result {
+fn validate_logo(path: &str, (): &()) -> garde::Result {
     let pages = Pages { logo: path.to_owned(), ..Pages::default() };
     pages.logo().map(|_| ()).map_err(garde::Error::new)
 }
 
 #[allow(clippy::trivially_copy_pass_by_ref, reason = "as garde calls it")]
-fn hex_colour(colour: &str, (): &()) -> garde::Result {
+fn validate_hex_colour(colour: &str, (): &()) -> garde::Result {
     let digits = colour.strip_prefix('#').unwrap_or_default();
     let known = digits.len() == 6 && digits.bytes().all(|digit| digit.is_ascii_hexdigit());
     if colour.is_empty() || known { Ok(()) } else { Err(garde::Error::new("expected a colour like #00806b")) }
 }
 
-fn waitlist_template(url: &str) -> garde::Result {
-    template(url, &OF_WAITLISTS)?;
+fn validate_waitlist_url(url: &str) -> garde::Result {
+    validate_url_template(url, &WAITLIST_PLACEHOLDERS)?;
     if url.is_empty() || url.contains("{ticket}") {
         return Ok(());
     }
@@ -110,7 +111,7 @@ fn waitlist_template(url: &str) -> garde::Result {
 
 /// Passes go along in the fragment, so it is the pages' own; and nobody may read
 /// them on their way.
-fn template(url: &str, names: &[&str]) -> garde::Result {
+fn validate_url_template(url: &str, names: &[&str]) -> garde::Result {
     if url.is_empty() {
         return Ok(());
     }
@@ -124,8 +125,8 @@ fn template(url: &str, names: &[&str]) -> garde::Result {
     }
     let uri: Option<Uri> = filled.parse().ok().filter(|_| !filled.contains('#'));
     let is_site = uri.is_some_and(|uri| {
-        let is_here = matches!(uri.host(), Some("localhost" | "127.0.0.1" | "[::1]"));
-        uri.scheme_str() == Some("https") || uri.scheme_str() == Some("http") && is_here
+        let is_loopback = matches!(uri.host(), Some("localhost" | "127.0.0.1" | "[::1]"));
+        uri.scheme_str() == Some("https") || uri.scheme_str() == Some("http") && is_loopback
     });
     let expected = "expected an address with https (http only for this machine), and without a `#`";
     if is_site { Ok(()) } else { Err(garde::Error::new(expected)) }
@@ -138,14 +139,14 @@ mod tests {
     #[test]
     fn a_logo_is_a_small_picture_or_refused_with_the_cause() {
         let dir = tempfile::tempdir().unwrap();
-        let said = |name: &str, bytes: usize| {
+        let check = |name: &str, bytes: usize| {
             let path = dir.path().join(name);
             std::fs::write(&path, vec![0; bytes]).unwrap();
             Pages { logo: path.display().to_string(), ..Pages::default() }.logo()
         };
-        assert_eq!(said("logo.PNG", 3), Ok(Some(("image/png", vec![0; 3]))));
-        assert!(said("logo.pdf", 3).unwrap_err().contains(".svg"));
-        assert!(said("logo.svg", MAX_PICTURE_BYTES + 1).unwrap_err().contains("the limit is"));
+        assert_eq!(check("logo.PNG", 3), Ok(Some(("image/png", vec![0; 3]))));
+        assert!(check("logo.pdf", 3).unwrap_err().contains(".svg"));
+        assert!(check("logo.svg", MAX_LOGO_BYTES + 1).unwrap_err().contains("the limit is"));
         let missing = Pages { logo: "nowhere.png".to_owned(), ..Pages::default() };
         assert!(missing.logo().unwrap_err().contains("nowhere.png"));
         assert_eq!(Pages::default().logo(), Ok(None));
@@ -153,18 +154,19 @@ mod tests {
 
     #[test]
     fn a_waitlist_url_gets_the_ticket_and_cannot_ask_for_the_secret() {
-        let error = |url| waitlist_template(url).unwrap_err().to_string();
-        assert!(waitlist_template("https://shop.example/{opening}?ticket={ticket}").is_ok());
+        let error = |url| validate_waitlist_url(url).unwrap_err().to_string();
+        assert!(validate_waitlist_url("https://shop.example/{opening}?ticket={ticket}").is_ok());
         assert!(error("https://shop.example/{opening}").contains("placeholder {ticket}"));
         assert!(error("https://shop.example/{ticket}/{secret}").contains("only supported"));
     }
 
     #[test]
     fn an_address_to_pay_at_is_a_site_that_is_told_of_the_hold() {
-        let said = |url: &str| template(url, &OF_PAYMENTS).map_err(|error| error.to_string());
-        assert_eq!(said(""), Ok(()));
-        assert_eq!(said("https://shop.example/pay?hold={hold}&sum={total}{currency}"), Ok(()));
-        assert_eq!(said("http://localhost:3000/{opening}/{hold}"), Ok(()));
+        let check =
+            |url: &str| validate_url_template(url, &PAYMENT_PLACEHOLDERS).map_err(|error| error.to_string());
+        assert_eq!(check(""), Ok(()));
+        assert_eq!(check("https://shop.example/pay?hold={hold}&sum={total}{currency}"), Ok(()));
+        assert_eq!(check("http://localhost:3000/{opening}/{hold}"), Ok(()));
         for (wrong, why) in [
             ("https://shop.example/{seat}", "{hold}"),
             ("http://shop.example/{hold}", "https"),
@@ -172,7 +174,7 @@ mod tests {
             ("/pay", "https"),
             ("javascript:alert(1)", "https"),
         ] {
-            assert!(said(wrong).unwrap_err().contains(why), "{wrong}");
+            assert!(check(wrong).unwrap_err().contains(why), "{wrong}");
         }
     }
 }

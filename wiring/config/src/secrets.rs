@@ -1,8 +1,8 @@
 //! Settings whose values stand elsewhere: in a file, or in AWS Secrets Manager.
 //! They are fetched when the settings are read, and again while usher runs.
 
-mod keeper;
 mod reference;
+mod refresher;
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -12,37 +12,38 @@ use secrecy::{ExposeSecret, SecretString};
 use tokio::sync::OnceCell;
 use usher_reach::aws::Aws;
 
-pub use self::keeper::{Keeper, Rotation};
-pub use self::reference::{Fault, Reference, SecretSource};
+pub use self::reference::{SecretReference, SecretReferenceError, SecretSource};
+pub use self::refresher::{Rotation, SecretRefresher};
+pub use crate::deprecated::secrets::*;
 
 /// What stands at each place.
-pub type Contents = BTreeMap<SecretSource, SecretString>;
+pub type SecretContents = BTreeMap<SecretSource, SecretString>;
 
 /// Whether the same stands at each place.
-fn are_same(one: &Contents, other: &Contents) -> bool {
+fn contents_equal(one: &SecretContents, other: &SecretContents) -> bool {
     one.len() == other.len()
-        && one.iter().zip(other).all(|((place, one), (same, other))| {
-            place == same && one.expose_secret() == other.expose_secret()
+        && one.iter().zip(other).all(|((source, one), (other_source, other))| {
+            source == other_source && one.expose_secret() == other.expose_secret()
         })
 }
 
 /// All places that `settings` name.
-pub fn places(settings: &Value) -> Result<BTreeSet<SecretSource>, Fault> {
-    let mut places = BTreeSet::new();
-    reference::find(settings, "", &mut places)?;
-    Ok(places)
+pub fn find_sources(settings: &Value) -> Result<BTreeSet<SecretSource>, SecretReferenceError> {
+    let mut sources = BTreeSet::new();
+    reference::collect_sources(settings, "", &mut sources)?;
+    Ok(sources)
 }
 
 /// Fetches what stands at places.
 #[derive(Debug, Default)]
-pub struct Fetch {
+pub struct SecretFetcher {
     /// Made when it is needed: that may ask the machine for an account.
     aws: OnceCell<Aws>,
 }
 
-impl Fetch {
-    pub async fn get(&self, place: &SecretSource) -> Result<SecretString, String> {
-        match place {
+impl SecretFetcher {
+    pub async fn get(&self, source: &SecretSource) -> Result<SecretString, String> {
+        match source {
             SecretSource::File(path) => usher_text::text_file::read(path).map(SecretString::from),
             SecretSource::Aws(name) => {
                 let aws = self.aws.get_or_init(Aws::new).await;
@@ -53,11 +54,11 @@ impl Fetch {
 
     /// All of them, or why one cannot be had. May be called wherever there is
     /// a runtime or none.
-    pub fn all_at_once(places: &BTreeSet<SecretSource>) -> Result<Contents, String> {
+    pub fn fetch_all_blocking(sources: &BTreeSet<SecretSource>) -> Result<SecretContents, String> {
         let fetching = async {
-            let (fetch, mut contents) = (Self::default(), Contents::new());
-            for place in places {
-                contents.insert(place.clone(), fetch.get(place).await?);
+            let (fetch, mut contents) = (Self::default(), SecretContents::new());
+            for source in sources {
+                contents.insert(source.clone(), fetch.get(source).await?);
             }
             Ok(contents)
         };
@@ -73,18 +74,22 @@ impl Fetch {
 }
 
 /// The settings that stand elsewhere, as a layer above all others.
-pub struct Fetched(Dict);
+pub struct ResolvedSecrets(Dict);
 
-impl Fetched {
+impl ResolvedSecrets {
     /// What `contents` say of `settings`. `defaults` say what is a text, and
     /// what a list.
-    pub fn new(settings: &Value, defaults: &Value, contents: &Contents) -> Result<Self, Fault> {
-        let filled = reference::filled(settings, Some(defaults), "", contents)?;
+    pub fn new(
+        settings: &Value,
+        defaults: &Value,
+        contents: &SecretContents,
+    ) -> Result<Self, SecretReferenceError> {
+        let filled = reference::resolved_overrides(settings, Some(defaults), "", contents)?;
         Ok(Self(filled.and_then(Value::into_dict).unwrap_or_default()))
     }
 }
 
-impl Provider for Fetched {
+impl Provider for ResolvedSecrets {
     fn metadata(&self) -> Metadata {
         Metadata::named("the referenced secret")
     }

@@ -7,7 +7,7 @@ use secrecy::SecretString;
 use serde::{Deserialize, Deserializer};
 
 /// A name that Kafka takes for a topic, and Redis in a key beside a hash tag.
-fn plain(name: &str, _: &()) -> garde::Result {
+fn validate_plain_name(name: &str, _: &()) -> garde::Result {
     let allowed = |b: u8| b.is_ascii_alphanumeric() || matches!(b, b'.' | b'_' | b'-');
     if (1..=200).contains(&name.len()) && name.bytes().all(allowed) {
         return Ok(());
@@ -44,13 +44,13 @@ pub struct Kafka {
     pub scope: String,
     #[garde(skip)]
     pub region: String,
-    #[garde(custom(none_of_ours))]
-    pub options: Options,
-    #[garde(custom(plain))]
+    #[garde(custom(reject_reserved_options))]
+    pub options: KafkaOptions,
+    #[garde(custom(validate_plain_name))]
     pub topic: String,
-    #[garde(custom(plain))]
+    #[garde(custom(validate_plain_name))]
     pub dead_letter_topic: String,
-    #[garde(custom(plain))]
+    #[garde(custom(validate_plain_name))]
     pub group: String,
     #[garde(range(min = 0, max = 9))]
     pub replication: i32,
@@ -88,21 +88,21 @@ pub enum Mechanism {
 
 /// Options of librdkafka, by name. Some are secrets.
 #[derive(Debug)]
-pub struct Options(pub Vec<(String, SecretString)>);
+pub struct KafkaOptions(pub Vec<(String, SecretString)>);
 
 /// An option as people write it. Their names have dots, which are tables within
 /// tables where a name is not in quotes.
 #[derive(Deserialize)]
 #[serde(untagged)]
-enum Written {
+enum RawOption {
     Text(String),
     Flag(bool),
     Whole(i64),
     Real(f64),
-    Table(BTreeMap<String, Written>),
+    Table(BTreeMap<String, RawOption>),
 }
 
-impl Written {
+impl RawOption {
     fn add_to(self, options: &mut Vec<(String, SecretString)>, name: String) {
         let text = match self {
             Self::Text(text) => text,
@@ -119,22 +119,22 @@ impl Written {
     }
 }
 
-impl<'de> Deserialize<'de> for Options {
+impl<'de> Deserialize<'de> for KafkaOptions {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
-        let written = BTreeMap::<String, Written>::deserialize(deserializer)?;
+        let raw_options = BTreeMap::<String, RawOption>::deserialize(deserializer)?;
         let mut options = Vec::new();
-        written.into_iter().for_each(|(name, value)| value.add_to(&mut options, name));
+        raw_options.into_iter().for_each(|(name, value)| value.add_to(&mut options, name));
         Ok(Self(options))
     }
 }
 
 #[cfg(not(feature = "servers"))]
-fn none_of_ours(_: &Options, (): &()) -> garde::Result {
+fn reject_reserved_options(_: &KafkaOptions, (): &()) -> garde::Result {
     Ok(())
 }
 
 #[cfg(feature = "servers")]
-fn none_of_ours(options: &Options, (): &()) -> garde::Result {
+fn reject_reserved_options(options: &KafkaOptions, (): &()) -> garde::Result {
     let refused =
         options.0.iter().find_map(|(name, _)| Some((name, usher_log::kafka::refused_option(name)?)));
     match refused {
@@ -156,7 +156,7 @@ pub struct Redis {
     pub certificate_file: String,
     #[garde(skip)]
     pub key_file: SecretString,
-    #[garde(custom(plain))]
+    #[garde(custom(validate_plain_name))]
     pub prefix: String,
 }
 

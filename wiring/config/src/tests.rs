@@ -38,14 +38,14 @@ fn an_unknown_key_is_an_error_that_names_it_and_those_there_are() {
 #[test]
 #[allow(clippy::result_large_err, reason = "the error is figment's")]
 fn a_value_of_another_kind_is_an_error_that_names_it_and_where_it_stands() {
-    let mut said = String::new();
+    let mut error_text = String::new();
     figment::Jail::expect_with(|jail| {
         jail.create_file("usher.toml", "[log]\npartitions = \"many\"\n")?;
-        said = Config::load(Some(Path::new("usher.toml"))).unwrap_err().to_string();
+        error_text = Config::load(Some(Path::new("usher.toml"))).unwrap_err().to_string();
         Ok(())
     });
-    assert!(said.starts_with("log.partitions: ") && said.contains("usher.toml"), "{said}");
-    assert_eq!(said.lines().count(), 1);
+    assert!(error_text.starts_with("log.partitions: ") && error_text.contains("usher.toml"), "{error_text}");
+    assert_eq!(error_text.lines().count(), 1);
 }
 
 #[test]
@@ -74,12 +74,12 @@ fn a_value_out_of_bounds_is_an_error_that_names_it() {
 
 #[test]
 fn a_record_fails_before_whoever_sent_it_has_gone() {
-    assert!(load_with(&[]).unwrap().outcomes_come_in_time().is_ok());
+    assert!(load_with(&[]).unwrap().check_timeouts().is_ok());
     let late = load_with(&[("USHER_KAFKA__MESSAGE_TIMEOUT_MS", "8000")]).unwrap();
-    let said = late.outcomes_come_in_time().unwrap_err().to_string();
-    assert!(said.contains("8000 is not below writer.patience_ms (8000)"), "{said}");
+    let error_text = late.check_timeouts().unwrap_err().to_string();
+    assert!(error_text.contains("8000 is not below writer.patience_ms (8000)"), "{error_text}");
     let both = [("USHER_KAFKA__MESSAGE_TIMEOUT_MS", "12000"), ("USHER_WRITER__PATIENCE_MS", "14000")];
-    assert!(load_with(&both).unwrap().outcomes_come_in_time().is_ok());
+    assert!(load_with(&both).unwrap().check_timeouts().is_ok());
 }
 
 #[test]

@@ -3,10 +3,12 @@
 
 #![cfg_attr(test, allow(clippy::unwrap_used, clippy::expect_used, clippy::panic))]
 
+mod deprecated;
 mod register;
 mod store;
 mod sync;
 
-pub use self::register::{Act, Register};
-pub use self::store::{FILE, KeyStore, LOCK_FILE, Unavailable};
-pub use self::sync::{Registrar, Writing};
+pub use self::register::{KeyAuditEntry, KeyRegister};
+pub use self::store::{KeyRegisterError, KeyStore, LOCK_FILE, REGISTER_FILE};
+pub use self::sync::{LogWriterContext, Registrar};
+pub use crate::deprecated::root::*;

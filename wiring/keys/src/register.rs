@@ -4,7 +4,7 @@
 use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize};
-use usher_events::event::{KeyAction, KeyChange, Signs};
+use usher_events::event::{KeyAction, KeyChange, KeyPurpose};
 use usher_events::ids::{Hash, OpeningId};
 use usher_events::time::{Timestamp, rfc3339};
 use usher_http::auth::KeyConfig;
@@ -13,7 +13,7 @@ use usher_http::key_ring::PublicKey;
 /// When, and by whose key.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, utoipa::ToSchema)]
 #[schema(as = KeyAct)]
-pub struct Act {
+pub struct KeyAuditEntry {
     #[serde(with = "rfc3339")]
     #[schema(value_type = String, format = DateTime)]
     at: Timestamp,
@@ -21,23 +21,23 @@ pub struct Act {
 }
 
 #[derive(Debug, Default, Clone, PartialEq, Serialize, Deserialize)]
-#[serde(from = "Stored", into = "Stored")]
-pub struct Register(BTreeMap<KeyAction, Act>);
+#[serde(from = "StoredRegister", into = "StoredRegister")]
+pub struct KeyRegister(BTreeMap<KeyAction, KeyAuditEntry>);
 
-impl Register {
+impl KeyRegister {
     pub fn record(&mut self, action: KeyAction, by: &str) {
         self.add([KeyChange { at: Timestamp::now(), by: by.to_owned(), action }]);
     }
 
     pub fn add(&mut self, changes: impl IntoIterator<Item = KeyChange>) {
         for KeyChange { at, by, action } in changes {
-            self.0.entry(action).or_insert(Act { at, by });
+            self.0.entry(action).or_insert(KeyAuditEntry { at, by });
         }
     }
 
     /// Revocations come first, so that no prefix has a revoked key as valid.
     pub fn changes(&self) -> impl Iterator<Item = KeyChange> {
-        self.0.clone().into_iter().map(|(action, Act { at, by })| KeyChange { at, by, action })
+        self.0.clone().into_iter().map(|(action, KeyAuditEntry { at, by })| KeyChange { at, by, action })
     }
 
     pub fn includes(&self, other: &Self) -> bool {
@@ -45,7 +45,7 @@ impl Register {
     }
 
     /// The API keys that were created, oldest first, including revoked ones.
-    pub fn created(&self) -> Vec<(KeyConfig, &Act)> {
+    pub fn created(&self) -> Vec<(KeyConfig, &KeyAuditEntry)> {
         let keys = self.0.iter().filter_map(|(action, act)| {
             let KeyAction::Created { name, role, sha256, prefixes } = action.clone() else { return None };
             // A role that only a newer release knows grants nothing here.
@@ -58,7 +58,7 @@ impl Register {
     }
 
     /// By hash, so that a new key in the settings may reuse a name.
-    pub fn revoked(&self) -> BTreeMap<Hash, &Act> {
+    pub fn revoked(&self) -> BTreeMap<Hash, &KeyAuditEntry> {
         let revoked = self.0.iter().filter_map(|(action, act)| match action {
             KeyAction::Revoked { sha256, .. } => Some((*sha256, act)),
             _ => None,
@@ -74,7 +74,7 @@ impl Register {
         })
     }
 
-    pub fn publish(&mut self, signs: Signs, PublicKey { id, x }: PublicKey) {
+    pub fn publish(&mut self, signs: KeyPurpose, PublicKey { id, x }: PublicKey) {
         self.record(KeyAction::Published { signs, id, public_key: x }, "usher");
     }
 
@@ -83,9 +83,9 @@ impl Register {
     }
 
     /// The signing keys that were published and not removed.
-    pub fn verifying(&self, wanted: Signs) -> Vec<PublicKey> {
+    pub fn verification_keys(&self, purpose: KeyPurpose) -> Vec<PublicKey> {
         let published = self.0.keys().filter_map(|action| match action {
-            KeyAction::Published { signs, id, public_key } if *signs == wanted => {
+            KeyAction::Published { signs, id, public_key } if *signs == purpose => {
                 Some(PublicKey { id: id.clone(), x: public_key.clone() })
             }
             _ => None,
@@ -94,7 +94,7 @@ impl Register {
     }
 }
 
-impl FromIterator<KeyChange> for Register {
+impl FromIterator<KeyChange> for KeyRegister {
     fn from_iter<T: IntoIterator<Item = KeyChange>>(changes: T) -> Self {
         let mut register = Self::default();
         register.add(changes);
@@ -105,51 +105,53 @@ impl FromIterator<KeyChange> for Register {
 /// The stored form. Earlier releases read `made` and `withdrawn` during a rolling upgrade.
 #[derive(Default, Serialize, Deserialize)]
 #[serde(default)]
-struct Stored {
-    made: Vec<Made>,
-    withdrawn: Vec<Withdrawn>,
+struct StoredRegister {
+    made: Vec<StoredCreatedKey>,
+    withdrawn: Vec<StoredRevokedKey>,
     other: Vec<KeyChange>,
 }
 
 #[derive(Serialize, Deserialize)]
-struct Made {
+struct StoredCreatedKey {
     name: String,
     kind: String,
     sha256: Hash,
     prefixes: Vec<String>,
-    act: Act,
+    act: KeyAuditEntry,
 }
 
 #[derive(Serialize, Deserialize)]
-struct Withdrawn {
+struct StoredRevokedKey {
     #[serde(default)]
     name: String,
     sha256: Hash,
-    act: Act,
+    act: KeyAuditEntry,
 }
 
-impl From<Stored> for Register {
-    fn from(stored: Stored) -> Self {
+impl From<StoredRegister> for KeyRegister {
+    fn from(stored: StoredRegister) -> Self {
         let mut register = Self::from_iter(stored.other);
-        for Made { name, kind, sha256, prefixes, act } in stored.made {
+        for StoredCreatedKey { name, kind, sha256, prefixes, act } in stored.made {
             register.0.insert(KeyAction::Created { name, role: kind, sha256, prefixes }, act);
         }
-        for Withdrawn { name, sha256, act } in stored.withdrawn {
+        for StoredRevokedKey { name, sha256, act } in stored.withdrawn {
             register.0.insert(KeyAction::Revoked { name, sha256 }, act);
         }
         register
     }
 }
 
-impl From<Register> for Stored {
-    fn from(register: Register) -> Self {
+impl From<KeyRegister> for StoredRegister {
+    fn from(register: KeyRegister) -> Self {
         let mut stored = Self::default();
         for (action, act) in register.0 {
             match action {
                 KeyAction::Created { name, role, sha256, prefixes } => {
-                    stored.made.push(Made { name, kind: role, sha256, prefixes, act })
+                    stored.made.push(StoredCreatedKey { name, kind: role, sha256, prefixes, act })
                 }
-                KeyAction::Revoked { name, sha256 } => stored.withdrawn.push(Withdrawn { name, sha256, act }),
+                KeyAction::Revoked { name, sha256 } => {
+                    stored.withdrawn.push(StoredRevokedKey { name, sha256, act })
+                }
                 KeyAction::Published { .. } | KeyAction::Removed { .. } | KeyAction::Destroyed { .. } => {
                     stored.other.push(KeyChange { at: act.at, by: act.by, action })
                 }

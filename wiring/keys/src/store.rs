@@ -11,10 +11,10 @@ use usher_http::problem::Problem;
 use usher_reach::database::Database;
 use usher_text::text_file;
 
-use super::register::Register;
+use super::register::KeyRegister;
 
 /// The register's name in a data directory.
-pub const FILE: &str = "keys.json";
+pub const REGISTER_FILE: &str = "keys.json";
 /// Locked while that file is changed.
 pub const LOCK_FILE: &str = "keys.lock";
 /// Postgres's `undefined_table`.
@@ -40,13 +40,13 @@ impl From<Option<Database>> for KeyStore {
 
 /// Why the register cannot be read or written.
 #[derive(Debug, thiserror::Error)]
-pub enum Unavailable {
-    #[error("{FILE} in the data directory: {0}")]
+pub enum KeyRegisterError {
+    #[error("{REGISTER_FILE} in the data directory: {0}")]
     File(#[from] io::Error),
     #[cfg(feature = "servers")]
     #[error("the table usher_staff.keys: {0}; check postgres.url, and that `usher migrate` has run")]
     Database(#[from] sqlx::Error),
-    #[error("the key store ({FILE}, or usher_staff.keys) is damaged: {0}")]
+    #[error("the key store ({REGISTER_FILE}, or usher_staff.keys) is damaged: {0}")]
     Damaged(#[from] serde_json::Error),
     #[error("the key store timed out")]
     Silent(#[from] tokio::time::error::Elapsed),
@@ -56,13 +56,13 @@ pub enum Unavailable {
     NotLogged,
 }
 
-impl From<Unavailable> for Problem {
-    fn from(error: Unavailable) -> Self {
-        if matches!(error, Unavailable::Nowhere) {
+impl From<KeyRegisterError> for Problem {
+    fn from(error: KeyRegisterError) -> Self {
+        if matches!(error, KeyRegisterError::Nowhere) {
             return Self::new(StatusCode::CONFLICT, "keys-not-kept", "No key store is configured")
                 .detail(error.to_string());
         }
-        if matches!(error, Unavailable::NotLogged) {
+        if matches!(error, KeyRegisterError::NotLogged) {
             return Self::unavailable("keys-unavailable", error.to_string());
         }
         warn!(%error, "keys cannot be listed, created or revoked");
@@ -70,7 +70,7 @@ impl From<Unavailable> for Problem {
     }
 }
 
-fn away(error: impl Into<Unavailable>) -> Unavailable {
+fn to_register_error(error: impl Into<KeyRegisterError>) -> KeyRegisterError {
     error.into()
 }
 
@@ -80,7 +80,7 @@ impl KeyStore {
     }
 
     /// `None` in a new store, which says nothing about revocations.
-    pub async fn read(&self) -> Result<Option<Register>, Unavailable> {
+    pub async fn read(&self) -> Result<Option<KeyRegister>, KeyRegisterError> {
         let json: Option<String> = match self {
             Self::Directory(dir) => read_file(dir)?,
             #[cfg(feature = "servers")]
@@ -98,44 +98,45 @@ impl KeyStore {
     }
 
     /// Changes it for good, or not at all.
-    pub(super) async fn change<E: From<Unavailable>>(
+    pub(super) async fn update<E: From<KeyRegisterError>>(
         &self,
-        change: impl FnOnce(&mut Register) -> Result<(), E>,
-    ) -> Result<Register, E> {
+        change: impl FnOnce(&mut KeyRegister) -> Result<(), E>,
+    ) -> Result<KeyRegister, E> {
         let changed = |mut register| {
             change(&mut register)?;
-            let json = serde_json::to_string_pretty(&register).map_err(away)?;
+            let json = serde_json::to_string_pretty(&register).map_err(to_register_error)?;
             Ok::<_, E>((register, json))
         };
         match self {
             Self::Directory(dir) => {
                 // `usher signing-keys` writes beside a running `serve`.
-                let lock = File::create(dir.join(LOCK_FILE)).map_err(away)?;
-                lock.lock().map_err(away)?;
-                let json = read_file(dir).map_err(away)?;
-                let (register, json) =
-                    changed(serde_json::from_str(json.as_deref().unwrap_or("{}")).map_err(away)?)?;
+                let lock = File::create(dir.join(LOCK_FILE)).map_err(to_register_error)?;
+                lock.lock().map_err(to_register_error)?;
+                let json = read_file(dir).map_err(to_register_error)?;
+                let (register, json) = changed(
+                    serde_json::from_str(json.as_deref().unwrap_or("{}")).map_err(to_register_error)?,
+                )?;
                 // Without an await: a request that is given up must not leave it written and not enforced.
-                text_file::replace(dir, FILE, &json).map_err(away)?;
+                text_file::replace(dir, REGISTER_FILE, &json).map_err(to_register_error)?;
                 Ok(register)
             }
             #[cfg(feature = "servers")]
             Self::Database(database) => {
-                let mut transaction = database.begin().await.map_err(away)?;
+                let mut transaction = database.begin().await.map_err(to_register_error)?;
                 // Makes the row or locks it.
                 let locking = sqlx::query_scalar(
                     "INSERT INTO usher_staff.keys (register) VALUES ('{}')
                      ON CONFLICT (is_the_one) DO UPDATE SET is_the_one = true RETURNING register::text",
                 );
-                let json: String = locking.fetch_one(&mut *transaction).await.map_err(away)?;
-                let (register, json) = changed(serde_json::from_str(&json).map_err(away)?)?;
+                let json: String = locking.fetch_one(&mut *transaction).await.map_err(to_register_error)?;
+                let (register, json) = changed(serde_json::from_str(&json).map_err(to_register_error)?)?;
                 let writing =
                     sqlx::query("UPDATE usher_staff.keys SET register = $1::text::jsonb").bind(json);
-                writing.execute(&mut *transaction).await.map_err(away)?;
-                transaction.commit().await.map_err(away)?;
+                writing.execute(&mut *transaction).await.map_err(to_register_error)?;
+                transaction.commit().await.map_err(to_register_error)?;
                 Ok(register)
             }
-            Self::Nowhere => Err(Unavailable::Nowhere.into()),
+            Self::Nowhere => Err(KeyRegisterError::Nowhere.into()),
         }
     }
 
@@ -151,8 +152,8 @@ impl KeyStore {
         }
     }
 
-    pub async fn merge(&self, other: &Register) -> Result<(), Unavailable> {
-        let adding = self.change(|register| {
+    pub async fn merge(&self, other: &KeyRegister) -> Result<(), KeyRegisterError> {
+        let adding = self.update(|register| {
             register.add(other.changes());
             Ok(())
         });
@@ -161,7 +162,7 @@ impl KeyStore {
 }
 
 fn read_file(dir: &Path) -> io::Result<Option<String>> {
-    match std::fs::read_to_string(dir.join(FILE)) {
+    match std::fs::read_to_string(dir.join(REGISTER_FILE)) {
         Err(error) if error.kind() == ErrorKind::NotFound => Ok(None),
         read => read.map(Some),
     }

@@ -10,13 +10,13 @@ use tokio::time::timeout;
 use tracing::{info, warn};
 use usher_command::http::CommandState;
 use usher_command::writer::LoggedKeys;
-use usher_events::event::Signs;
+use usher_events::event::KeyPurpose;
 use usher_http::auth::Keys;
 use usher_http::key_ring::PublicKey;
 use usher_http::problem::Problem;
 use usher_http::server::Readiness;
 
-use super::{KeyStore, Register, Unavailable};
+use super::{KeyRegister, KeyRegisterError, KeyStore};
 
 const POLL_INTERVAL: Duration = Duration::from_secs(2);
 /// The same while API keys are refused.
@@ -28,7 +28,7 @@ const LOG_TIMEOUT: Duration = Duration::from_secs(6);
 const KEY_EVENT_FORMAT: u32 = 3;
 
 /// What a role that writes the log adds.
-pub struct Writing {
+pub struct LogWriterContext {
     pub state: CommandState,
     /// The newest event format that all instances read.
     pub format: Arc<AtomicU32>,
@@ -37,151 +37,152 @@ pub struct Writing {
     pub generated_pass_key: Option<PublicKey>,
 }
 
-impl Writing {
-    fn logged(&self) -> Option<LoggedKeys> {
+impl LogWriterContext {
+    fn logged_keys(&self) -> Option<LoggedKeys> {
         self.state.writers.logged_keys().borrow().clone()
     }
 
-    fn active_keys(&self) -> Register {
-        let mut active = Register::default();
+    fn active_keys(&self) -> KeyRegister {
+        let mut active = KeyRegister::default();
         for key in self.state.receipts.iter().flat_map(|keys| keys.ring().active()) {
-            active.publish(Signs::Receipts, key);
+            active.publish(KeyPurpose::Receipts, key);
         }
         if let Some(key) = &self.generated_pass_key {
-            active.publish(Signs::Passes, key.clone());
+            active.publish(KeyPurpose::Passes, key.clone());
         }
         active
     }
 
     /// What the log must contain. The first key event rules out a rollback, so it waits until
     /// the register holds more than the keys in use.
-    fn to_log(&self, known: Register) -> Register {
-        if self.active_keys().includes(&known) { Register::default() } else { known }
+    fn changes_to_log(&self, known: KeyRegister) -> KeyRegister {
+        if self.active_keys().includes(&known) { KeyRegister::default() } else { known }
     }
 }
 
 pub struct Registrar {
     pub keys: Keys,
     pub store: KeyStore,
-    writing: Option<Writing>,
-    known: Mutex<Known>,
+    writing: Option<LogWriterContext>,
+    state: Mutex<RegisterState>,
 }
 
 #[derive(Default, Clone)]
-struct Known {
-    register: Register,
+struct RegisterState {
+    register: KeyRegister,
     /// Whether it came from a source that has every revocation.
     is_complete: bool,
 }
 
 impl Registrar {
     /// Suspends `keys` until the revocations are known.
-    pub fn new(keys: Keys, store: KeyStore, writing: Option<Writing>) -> Arc<Self> {
+    pub fn new(keys: Keys, store: KeyStore, writing: Option<LogWriterContext>) -> Arc<Self> {
         keys.suspend();
-        Arc::new(Self { keys, store, writing, known: Mutex::default() })
+        Arc::new(Self { keys, store, writing, state: Mutex::default() })
     }
 
-    fn known(&self) -> Known {
-        self.known.lock().clone()
+    fn state(&self) -> RegisterState {
+        self.state.lock().clone()
     }
 
     /// Merges `more` into memory and enforces the result.
-    fn learn(&self, more: &Register, is_complete: bool) {
-        let mut known = self.known.lock();
-        known.register.add(more.changes());
+    fn merge_and_enforce(&self, other: &KeyRegister, is_complete: bool) {
+        let mut known = self.state.lock();
+        known.register.add(other.changes());
         known.is_complete |= is_complete;
         let register = &known.register;
-        if let Some(Writing { state, .. }) = &self.writing {
-            state.passes.ring().retain(register.verifying(Signs::Passes));
+        if let Some(LogWriterContext { state, .. }) = &self.writing {
+            state.passes.ring().retain(register.verification_keys(KeyPurpose::Passes));
             if let Some(receipts) = &state.receipts {
-                receipts.ring().retain(register.verifying(Signs::Receipts));
+                receipts.ring().retain(register.verification_keys(KeyPurpose::Receipts));
             }
         }
         if known.is_complete {
             let created = register.created().into_iter().map(|(key, _)| key);
-            self.keys.amend(created, register.revoked().into_keys().collect());
+            self.keys.set_runtime_keys(created, register.revoked().into_keys().collect());
         }
     }
 
     /// Returns the log's key changes, if this role reads the log and has caught up.
-    fn learn_from_log(&self) -> Option<LoggedKeys> {
-        let logged = self.writing.as_ref()?.logged()?;
-        self.learn(&logged.changes.iter().cloned().collect(), logged.is_complete);
+    fn merge_from_log(&self) -> Option<LoggedKeys> {
+        let logged = self.writing.as_ref()?.logged_keys()?;
+        self.merge_and_enforce(&logged.changes.iter().cloned().collect(), logged.is_complete);
         Some(logged)
     }
 
     /// Merges all copies once, and returns the result.
-    pub async fn sync(&self) -> Result<Register, Unavailable> {
-        let logged = self.learn_from_log();
+    pub async fn sync(&self) -> Result<KeyRegister, KeyRegisterError> {
+        let logged = self.merge_from_log();
         let stored = timeout(STORE_TIMEOUT, self.store.read()).await??;
         // A store has no register until one has been merged with the log.
         let is_complete = if self.writing.is_some() { logged.is_some() } else { stored.is_some() };
-        self.learn(&stored.clone().unwrap_or_default(), is_complete);
+        self.merge_and_enforce(&stored.clone().unwrap_or_default(), is_complete);
         if let (Some(writing), Some(_)) = (&self.writing, logged)
             && !matches!(self.store, KeyStore::Nowhere)
         {
-            self.learn(&writing.active_keys(), true);
-            let known = self.known().register;
-            writing.state.writers.record_keys(writing.to_log(known.clone()).changes().collect());
+            self.merge_and_enforce(&writing.active_keys(), true);
+            let known = self.state().register;
+            writing.state.writers.record_keys(writing.changes_to_log(known.clone()).changes().collect());
             if !stored.is_some_and(|stored| stored.includes(&known)) {
                 timeout(STORE_TIMEOUT, self.store.merge(&known)).await??;
             }
         }
-        Ok(self.known().register)
+        Ok(self.state().register)
     }
 
     /// Changes the register in the store, which serialises concurrent changes, and enforces it.
     pub async fn change(
         &self,
-        change: impl FnOnce(&mut Register) -> Result<(), Problem>,
-    ) -> Result<Register, Problem> {
-        let changing = self.store.change(|register| {
-            register.add(self.known().register.changes());
+        change: impl FnOnce(&mut KeyRegister) -> Result<(), Problem>,
+    ) -> Result<KeyRegister, Problem> {
+        let changing = self.store.update(|register| {
+            register.add(self.state().register.changes());
             change(register)
         });
-        let register = timeout(STORE_TIMEOUT, changing).await.map_err(Unavailable::from)??;
-        self.learn(&register, false);
+        let register = timeout(STORE_TIMEOUT, changing).await.map_err(KeyRegisterError::from)??;
+        self.merge_and_enforce(&register, false);
         Ok(register)
     }
 
     /// Waits until the log has all that is known here. Returns at once in a role that does not
     /// write the log, and while an older instance keeps key events from being written.
-    pub async fn flush(&self) -> Result<(), Unavailable> {
-        let can_log = |writing: &&Writing| writing.format.load(Ordering::Relaxed) >= KEY_EVENT_FORMAT;
+    pub async fn flush(&self) -> Result<(), KeyRegisterError> {
+        let can_log =
+            |writing: &&LogWriterContext| writing.format.load(Ordering::Relaxed) >= KEY_EVENT_FORMAT;
         let Some(writing) = self.writing.as_ref().filter(can_log) else { return Ok(()) };
-        let wanted = writing.to_log(self.sync().await?);
+        let wanted = writing.changes_to_log(self.sync().await?);
         let has_all = |keys: &LoggedKeys| {
-            keys.is_complete && Register::from_iter(keys.changes.clone()).includes(&wanted)
+            keys.is_complete && KeyRegister::from_iter(keys.changes.clone()).includes(&wanted)
         };
         let mut logged = writing.state.writers.logged_keys();
         match timeout(LOG_TIMEOUT, logged.wait_for(|keys| keys.as_ref().is_some_and(has_all))).await {
             Ok(Ok(_)) => Ok(()),
-            _ => Err(Unavailable::NotLogged),
+            _ => Err(KeyRegisterError::NotLogged),
         }
     }
 
     /// Synchronises once, and reports the outcome. A sale goes on without the database, so only
     /// an unread log makes an instance unready.
-    pub async fn poll(&self, readiness: &Readiness) -> Result<(), Unavailable> {
-        let mut awaits_log = self.writing.as_ref().is_some_and(|writing| writing.logged().is_none());
+    pub async fn poll(&self, readiness: &Readiness) -> Result<(), KeyRegisterError> {
+        let mut awaits_log = self.writing.as_ref().is_some_and(|writing| writing.logged_keys().is_none());
         let synced = self.sync().await.map(drop);
         // The log may have been read while the store timed out.
         if awaits_log && synced.is_err() {
-            awaits_log = self.learn_from_log().is_none();
+            awaits_log = self.merge_from_log().is_none();
         }
         let refusing = "API keys get 503 until the revocations are loaded";
         match &synced {
-            _ if self.known().is_complete => readiness.set("keys", Ok(())),
+            _ if self.state().is_complete => readiness.set("keys", Ok(())),
             _ if awaits_log => readiness.set("keys", Err("reading the log".to_owned())),
             Ok(()) => readiness
-                .set_in_part("keys", format!("{refusing}: run `usher migrate` with kafka.brokers set")),
-            Err(error) => readiness.set_in_part("keys", format!("{refusing}: {error}")),
+                .set_degraded("keys", format!("{refusing}: run `usher migrate` with kafka.brokers set")),
+            Err(error) => readiness.set_degraded("keys", format!("{refusing}: {error}")),
         }
         synced
     }
 
     /// Polls until dropped.
-    pub async fn follow(self: Arc<Self>, readiness: Readiness) {
+    pub async fn poll_forever(self: Arc<Self>, readiness: Readiness) {
         let mut logged = self.writing.as_ref().map(|writing| writing.state.writers.logged_keys());
         let mut was_failing = false;
         loop {
@@ -192,7 +193,7 @@ impl Registrar {
                 _ => {}
             }
             was_failing = error.is_some();
-            let interval = if self.known().is_complete { POLL_INTERVAL } else { RETRY_INTERVAL };
+            let interval = if self.state().is_complete { POLL_INTERVAL } else { RETRY_INTERVAL };
             tokio::select! {
                 () = tokio::time::sleep(interval) => {}
                 Some(()) = async { logged.as_mut()?.changed().await.ok() } => {}

@@ -18,11 +18,12 @@ use usher_reach::rotation::Rotating;
 use usher_reach::trust;
 
 pub use self::brokers::kafka;
-use crate::{RoleError, failed};
+pub use crate::deprecated::connect::*;
+use crate::{RoleError, other_error};
 
 /// The log in the configured topic.
 pub fn kafka_log(config: &Config) -> Result<Arc<dyn Log>, RoleError> {
-    Ok(Arc::new(KafkaLog::new(kafka(config)?).map_err(failed)?))
+    Ok(Arc::new(KafkaLog::new(kafka(config)?).map_err(other_error)?))
 }
 
 /// The key register in the configured database.
@@ -36,25 +37,25 @@ pub fn subject_keys(config: &Config) -> Result<Arc<dyn SubjectKeyStore>, RoleErr
 }
 
 /// What `make` makes of the settings, now and whenever a secret in them is renewed.
-fn renewed<T: Send + Sync + 'static>(
+fn rotating_from_config<T: Send + Sync + 'static>(
     config: &Config,
-    make: impl Fn(&Config) -> Result<T, RoleError> + Send + 'static,
+    build: impl Fn(&Config) -> Result<T, RoleError> + Send + 'static,
 ) -> Result<Rotating<T>, RoleError> {
-    let value = Rotating::new(make(config)?, config.rotation.trigger());
-    let renewing = value.clone();
-    config.rotation.follow(make, move |value| renewing.replace(value));
+    let value = Rotating::new(build(config)?, config.rotation.trigger());
+    let handle = value.clone();
+    config.rotation.subscribe(build, move |value| handle.replace(value));
     Ok(value)
 }
 
 /// How Redis is reached.
 pub fn redis_client(config: &Config) -> Result<Rotating<::redis::Client>, RoleError> {
-    renewed(config, |config| {
+    rotating_from_config(config, |config| {
         let redis = &config.redis;
         if redis.url.expose_secret().is_empty() {
             return Err(ConfigError::Missing("redis.url", "REDIS__URL").into());
         }
-        let identity = identity("redis", &redis.certificate_file, &redis.key_file)?;
-        let login = redis::Login {
+        let identity = client_identity("redis", &redis.certificate_file, &redis.key_file)?;
+        let login = redis::RedisCredentials {
             username: redis.username.expose_secret(),
             password: redis.password.expose_secret(),
             identity: identity.as_ref().map(|(certificate, key)| (&**certificate, key.expose_secret())),
@@ -65,14 +66,14 @@ pub fn redis_client(config: &Config) -> Result<Rotating<::redis::Client>, RoleEr
 }
 
 /// Our own certificate and its key, if there is one.
-fn identity(
+fn client_identity(
     section: &str,
     certificate: &str,
     key: &SecretString,
 ) -> Result<Option<(String, SecretString)>, RoleError> {
-    let read = |name: &str, place: &str| {
-        let wrong = |error| RoleError::Setting(format!("{section}.{name}: {error}"));
-        trust::read_pem(place).map_err(wrong)
+    let read = |name: &str, pem_or_path: &str| {
+        let setting_error = |error| RoleError::Setting(format!("{section}.{name}: {error}"));
+        trust::read_pem(pem_or_path).map_err(setting_error)
     };
     match (certificate, key.expose_secret()) {
         ("", "") => Ok(None),
@@ -86,20 +87,20 @@ fn identity(
 }
 
 /// The queue views in Redis.
-pub fn queues(config: &Config) -> Result<RedisQueues, RoleError> {
+pub fn redis_queues(config: &Config) -> Result<RedisQueues, RoleError> {
     RedisQueues::new(redis_client(config)?, &config.redis.prefix)
         .map_err(|error| RoleError::Setting(format!("redis.url: {error}")))
 }
 
 /// The database.
 pub fn postgres(config: &Config) -> Result<Database, RoleError> {
-    let server = renewed(config, |config| {
+    let server = rotating_from_config(config, |config| {
         let postgres = &config.postgres;
         if postgres.url.expose_secret().is_empty() {
             return Err(ConfigError::Missing("postgres.url", "POSTGRES__URL").into());
         }
         let (username, password) = (postgres.username.expose_secret(), postgres.password.expose_secret());
-        database::options(postgres.url.expose_secret(), username, password)
+        database::connect_options(postgres.url.expose_secret(), username, password)
             .map_err(|error| RoleError::Setting(format!("postgres.url: {error}")))
     })?;
     Ok(checkpoints::database(server, config.postgres.max_connections))

@@ -12,20 +12,23 @@ use usher_http::pass::PassKeys;
 use usher_http::receipt::ReceiptKeys;
 
 use crate::RoleError;
+pub use crate::deprecated::key_rings::*;
 
 /// The id of the draw key that `serve` generates.
 pub const GENERATED_DRAW_KEY_ID: &str = "local";
 
 /// The configured API keys, those given in clear hashed; `more` are added. Where
 /// they are renewed, so are these.
-pub fn keys(config: &Config, more: Vec<KeyConfig>) -> Result<Keys, RoleError> {
-    let keys = keys_of(config, more.clone())?;
-    let renewing = keys.clone();
-    config.rotation.follow(move |config| keys_of(config, more.clone()), move |keys| renewing.replace(&keys));
+pub fn api_keys(config: &Config, extra: Vec<KeyConfig>) -> Result<Keys, RoleError> {
+    let keys = build_api_keys(config, extra.clone())?;
+    let handle = keys.clone();
+    config
+        .rotation
+        .subscribe(move |config| build_api_keys(config, extra.clone()), move |keys| handle.replace(&keys));
     Ok(keys)
 }
 
-fn keys_of(config: &Config, more: Vec<KeyConfig>) -> Result<Keys, RoleError> {
+fn build_api_keys(config: &Config, extra: Vec<KeyConfig>) -> Result<Keys, RoleError> {
     let mut keys = config.auth.keys.clone();
     let given = [
         ("operator", KeyKind::Operator, &config.auth.operator_key),
@@ -34,24 +37,24 @@ fn keys_of(config: &Config, more: Vec<KeyConfig>) -> Result<Keys, RoleError> {
     for (name, kind, key) in given {
         if !key.expose_secret().is_empty() {
             keys.push(
-                Keys::hashed(name, kind, key)
+                Keys::config_from_plaintext(name, kind, key)
                     .map_err(|error| RoleError::Setting(format!("auth: {error}")))?,
             );
         }
     }
-    keys.extend(more);
+    keys.extend(extra);
     Keys::new(keys).map_err(|error| RoleError::Setting(format!("auth: {error}")))
 }
 
 /// The draw's key ring: as configured, and then the one that was `made`. Where
 /// it is renewed, so is this.
-pub fn draw_keys(config: &Config, made: Option<SecretString>) -> Result<Arc<DrawKeys>, RoleError> {
-    let ring = Arc::new(draw_keys_of(config, made.clone())?);
-    let renewing = Arc::clone(&ring);
-    config.rotation.follow(
-        move |config| draw_keys_of(config, made.clone()),
+pub fn draw_keys(config: &Config, generated: Option<SecretString>) -> Result<Arc<DrawKeys>, RoleError> {
+    let ring = Arc::new(build_draw_keys(config, generated.clone())?);
+    let handle = Arc::clone(&ring);
+    config.rotation.subscribe(
+        move |config| build_draw_keys(config, generated.clone()),
         move |ring| {
-            if let Err(error) = renewing.rotate(&ring) {
+            if let Err(error) = handle.rotate(&ring) {
                 warn!(%error, "draw.keys: cannot use the new key ring; keeping the previous one");
             }
         },
@@ -60,45 +63,47 @@ pub fn draw_keys(config: &Config, made: Option<SecretString>) -> Result<Arc<Draw
 }
 
 /// The same ring, as it is now.
-pub fn draw_keys_of(config: &Config, made: Option<SecretString>) -> Result<DrawKeys, RoleError> {
+pub fn build_draw_keys(config: &Config, generated: Option<SecretString>) -> Result<DrawKeys, RoleError> {
     let configured = config.draw.keys.iter().map(|key| (key.id.clone(), key.secret.clone()));
     // The settings of a deployment that moved from `serve` have the generated key already.
-    let is_configured =
-        |made: &SecretString| {
-            config.draw.keys.iter().any(|key| {
-                key.id == GENERATED_DRAW_KEY_ID && key.secret.expose_secret() == made.expose_secret()
-            })
-        };
-    let made =
-        made.filter(|made| !is_configured(made)).map(|secret| (GENERATED_DRAW_KEY_ID.to_owned(), secret));
-    let ring = DrawKeys::new(configured.chain(made).collect());
+    let is_configured = |generated: &SecretString| {
+        config.draw.keys.iter().any(|key| {
+            key.id == GENERATED_DRAW_KEY_ID && key.secret.expose_secret() == generated.expose_secret()
+        })
+    };
+    let generated = generated
+        .filter(|generated| !is_configured(generated))
+        .map(|secret| (GENERATED_DRAW_KEY_ID.to_owned(), secret));
+    let ring = DrawKeys::new(configured.chain(generated).collect());
     ring.map_err(|error| RoleError::Setting(format!("draw.keys: {error}")))
 }
 
 /// The key ring of passes: as configured, and if none is, `made`. Where it is
 /// renewed, so is this.
-pub fn passes(config: &Config, made: Option<SecretString>) -> Result<Arc<PassKeys>, RoleError> {
-    let ring = Arc::new(passes_of(config, made.clone())?);
-    let renewing = Arc::clone(&ring);
-    config
-        .rotation
-        .follow(move |config| passes_of(config, made.clone()), move |ring| renewing.replace(&ring));
+pub fn pass_keys(config: &Config, generated: Option<SecretString>) -> Result<Arc<PassKeys>, RoleError> {
+    let ring = Arc::new(build_pass_keys(config, generated.clone())?);
+    let handle = Arc::clone(&ring);
+    config.rotation.subscribe(
+        move |config| build_pass_keys(config, generated.clone()),
+        move |ring| handle.replace(&ring),
+    );
     Ok(ring)
 }
 
-fn passes_of(config: &Config, made: Option<SecretString>) -> Result<PassKeys, RoleError> {
-    let keys = ring_of(&config.pass.keys, made).and_then(|keys| PassKeys::new(&config.pass.issuer, keys));
+fn build_pass_keys(config: &Config, generated: Option<SecretString>) -> Result<PassKeys, RoleError> {
+    let keys = signing_key_pairs(&config.pass.keys, generated)
+        .and_then(|keys| PassKeys::new(&config.pass.issuer, keys));
     keys.map_err(|error| RoleError::Setting(format!("pass.keys: {error}")))
 }
 
 /// The keys as configured, and `made` behind them.
-pub fn ring_of(
+pub fn signing_key_pairs(
     configured: &[SigningKey],
-    made: Option<SecretString>,
+    generated: Option<SecretString>,
 ) -> Result<Vec<(String, SecretString)>, KeyRingError> {
     let mut keys: Vec<_> = configured.iter().map(|key| (key.id.clone(), key.secret.clone())).collect();
-    if let Some(secret) = made {
-        let id = key_ring::id_of(&secret)?;
+    if let Some(secret) = generated {
+        let id = key_ring::derive_key_id(&secret)?;
         if keys.iter().all(|(configured, _)| *configured != id) {
             keys.push((id, secret));
         }
@@ -107,12 +112,13 @@ pub fn ring_of(
 }
 
 /// The key ring of receipts. Without a secret it still verifies with former keys.
-pub fn receipts(config: &Config, made: Option<SecretString>) -> Result<Arc<ReceiptKeys>, RoleError> {
-    let ring = Arc::new(receipts_of(config, made.clone())?);
-    let renewing = Arc::clone(&ring);
-    config
-        .rotation
-        .follow(move |config| receipts_of(config, made.clone()), move |ring| renewing.replace(&ring));
+pub fn receipt_keys(config: &Config, generated: Option<SecretString>) -> Result<Arc<ReceiptKeys>, RoleError> {
+    let ring = Arc::new(build_receipt_keys(config, generated.clone())?);
+    let handle = Arc::clone(&ring);
+    config.rotation.subscribe(
+        move |config| build_receipt_keys(config, generated.clone()),
+        move |ring| handle.replace(&ring),
+    );
     Ok(ring)
 }
 
@@ -121,7 +127,7 @@ pub fn receipt_ring(config: &Config, keys: Vec<(String, SecretString)>) -> Resul
     if keys.is_empty() { Ok(ReceiptKeys::without_secrets(issuer)) } else { ReceiptKeys::new(issuer, keys) }
 }
 
-fn receipts_of(config: &Config, made: Option<SecretString>) -> Result<ReceiptKeys, RoleError> {
-    let keys = ring_of(&config.receipt.keys, made).and_then(|keys| receipt_ring(config, keys));
+fn build_receipt_keys(config: &Config, generated: Option<SecretString>) -> Result<ReceiptKeys, RoleError> {
+    let keys = signing_key_pairs(&config.receipt.keys, generated).and_then(|keys| receipt_ring(config, keys));
     keys.map_err(|error| RoleError::Setting(format!("receipt.keys: {error}")))
 }

@@ -5,11 +5,13 @@
 
 #[cfg_attr(not(feature = "servers"), path = "no_connect.rs")]
 pub mod connect;
+mod deprecated;
 pub mod key_rings;
 pub mod listener;
 pub mod metrics;
 pub mod open_files;
 pub mod shutdown;
+pub use crate::deprecated::root::*;
 
 /// Why a role or a subcommand failed.
 #[derive(Debug, thiserror::Error)]
@@ -33,6 +35,6 @@ pub enum RoleError {
 }
 
 /// A failure whose message is all that the caller needs.
-pub fn failed(error: impl std::fmt::Display) -> RoleError {
+pub fn other_error(error: impl std::fmt::Display) -> RoleError {
     RoleError::Other(error.to_string())
 }

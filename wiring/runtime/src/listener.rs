@@ -8,22 +8,23 @@ use tokio::net::TcpListener;
 use tracing::{info, warn};
 use usher_config::Config;
 use usher_http::cors::Cors;
-use usher_http::server::{self, Gate, Operations, Readiness};
+use usher_http::server::{self, ApiGate, OperationsState, Readiness};
 use utoipa::openapi::{License, OpenApi};
 
+pub use crate::deprecated::listener::*;
 use crate::shutdown::Shutdown;
 use crate::{RoleError, open_files};
 
 /// How long requests under way may take after the role was told to stop.
-const DRAIN: Duration = Duration::from_secs(10);
+const DRAIN_TIMEOUT: Duration = Duration::from_secs(10);
 /// How many connections may wait to be taken, if the system lets as many
 /// (`net.core.somaxconn`). By itself it is 128: who is beyond that in a crowd
 /// that comes at once is heard a second later.
-const CROWD: i32 = 4_096;
+const LISTEN_BACKLOG: i32 = 4_096;
 /// A reader that takes nothing of what was sent for so long is gone: a phone
 /// out of reach says no farewell, and the system itself waits for a quarter of
 /// an hour.
-const GONE_AFTER_MS: u32 = 60_000;
+const TCP_USER_TIMEOUT_MS: u32 = 60_000;
 
 /// Where the role listens; the default differs by role.
 pub async fn listen(config: &Config, default_port: u16) -> Result<TcpListener, RoleError> {
@@ -31,18 +32,18 @@ pub async fn listen(config: &Config, default_port: u16) -> Result<TcpListener, R
     let address =
         if configured.is_empty() { format!("127.0.0.1:{default_port}") } else { configured.to_owned() };
     let listener = TcpListener::bind(&address).await.and_then(|listener| {
-        rustix::net::listen(&listener, CROWD)?;
+        rustix::net::listen(&listener, LISTEN_BACKLOG)?;
         // Its connections have it from the listener.
-        rustix::net::sockopt::set_tcp_user_timeout(&listener, GONE_AFTER_MS)?;
+        rustix::net::sockopt::set_tcp_user_timeout(&listener, TCP_USER_TIMEOUT_MS)?;
         Ok(listener)
     });
     listener.map_err(|error| RoleError::Setting(format!("http.listen: {address}: {error}")))
 }
 
 /// Everything around the role's own routes.
-pub struct Surroundings {
+pub struct ServerLayers {
     pub readiness: Readiness,
-    pub gate: Gate,
+    pub gate: ApiGate,
     pub metrics: PrometheusHandle,
 }
 
@@ -53,38 +54,45 @@ pub async fn serve(
     listener: TcpListener,
     routes: Router,
     openapi: OpenApi,
-    surroundings: Surroundings,
+    layers: ServerLayers,
     shutdown: Shutdown,
 ) -> Result<(), RoleError> {
-    let openapi = describe(openapi).to_json().map_err(|error| RoleError::Other(error.to_string()))?;
-    let Surroundings { readiness, gate, metrics } = surroundings;
-    let operations = Operations { readiness: readiness.clone(), metrics, openapi: openapi.into() };
+    let openapi = with_api_info(openapi).to_json().map_err(|error| RoleError::Other(error.to_string()))?;
+    let ServerLayers { readiness, gate, metrics } = layers;
+    let operations = OperationsState { readiness: readiness.clone(), metrics, openapi: openapi.into() };
     let timeout = Duration::from_secs(config.http.timeout_s);
     let origins = Cors::new(&config.http.allowed_origins);
     let origins = origins.map_err(|error| RoleError::Setting(format!("http.allowed_origins: {error}")))?;
-    let router = server::layered(routes.merge(server::operations(operations)), timeout, gate, &origins);
+    let router =
+        server::with_middleware(routes.merge(server::operations(operations)), timeout, gate, &origins);
     info!(address = %listener.local_addr()?, "listening");
     let Shutdown { leaving, stop } = shutdown;
-    let (left, stopped) = (readiness.clone(), stop.clone());
+    let (shutdown_readiness, stopped) = (readiness.clone(), stop.clone());
     tokio::spawn(async move {
         tokio::select! {
             () = leaving.cancelled() => {}
             () = stopped.cancelled() => {}
         }
-        left.leave();
+        shutdown_readiness.begin_shutdown();
     });
     let draining = stop.clone().cancelled_owned();
-    let serving = server::serve_within(open_files::room(config), readiness, listener, router, draining);
+    let serving = server::serve_with_limits(
+        open_files::connection_limit(config),
+        readiness,
+        listener,
+        router,
+        draining,
+    );
     tokio::select! {
         served = serving => Ok(served?),
-        () = async { stop.cancelled().await; tokio::time::sleep(DRAIN).await } => {
-            warn!(waited_s = DRAIN.as_secs(), "aborting requests that are still in flight");
+        () = async { stop.cancelled().await; tokio::time::sleep(DRAIN_TIMEOUT).await } => {
+            warn!(waited_s = DRAIN_TIMEOUT.as_secs(), "aborting requests that are still in flight");
             Ok(())
         }
     }
 }
 
-fn describe(mut openapi: OpenApi) -> OpenApi {
+fn with_api_info(mut openapi: OpenApi) -> OpenApi {
     openapi.info.title = "usher".to_owned();
     openapi.info.version = env!("CARGO_PKG_VERSION").to_owned();
     openapi.info.description = Some(
@@ -106,7 +114,10 @@ mod tests {
     use super::*;
 
     fn defaults() -> Config {
-        Config::load_alone(concat!(env!("CARGO_MANIFEST_DIR"), "/../../usher.default.toml").as_ref()).unwrap()
+        Config::load_without_environment(
+            concat!(env!("CARGO_MANIFEST_DIR"), "/../../usher.default.toml").as_ref(),
+        )
+        .unwrap()
     }
 
     #[tokio::test]
@@ -116,9 +127,9 @@ mod tests {
         let listener = listen(&config, 0).await.unwrap();
         let address = listener.local_addr().unwrap();
         // Nobody is taken yet. Who finds no place to wait in asks again after a second.
-        let come = || std::net::TcpStream::connect_timeout(&address, Duration::from_millis(900));
-        let crowd: Result<Vec<_>, _> = std::iter::repeat_with(come).take(300).collect();
-        assert_eq!(crowd.unwrap().len(), 300);
+        let connect = || std::net::TcpStream::connect_timeout(&address, Duration::from_millis(900));
+        let connections: Result<Vec<_>, _> = std::iter::repeat_with(connect).take(300).collect();
+        assert_eq!(connections.unwrap().len(), 300);
     }
 
     #[tokio::test]
@@ -128,6 +139,6 @@ mod tests {
         let listener = listen(&config, 0).await.unwrap();
         let _caller = std::net::TcpStream::connect(listener.local_addr().unwrap()).unwrap();
         let (connection, _) = listener.accept().await.unwrap();
-        assert_eq!(rustix::net::sockopt::tcp_user_timeout(&connection).unwrap(), GONE_AFTER_MS);
+        assert_eq!(rustix::net::sockopt::tcp_user_timeout(&connection).unwrap(), TCP_USER_TIMEOUT_MS);
     }
 }

@@ -6,9 +6,11 @@ use metrics::{Unit, describe_counter, describe_gauge, describe_histogram};
 use metrics_exporter_prometheus::{Matcher, PrometheusBuilder, PrometheusHandle};
 
 use crate::RoleError;
+pub use crate::deprecated::metrics::*;
 
 /// Buckets of request times, in seconds.
-const SECONDS: [f64; 12] = [0.0005, 0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1.0, 5.0];
+const LATENCY_BUCKETS_S: [f64; 12] =
+    [0.0005, 0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1.0, 5.0];
 
 /// All counters.
 const COUNTERS: [(&str, &str); 14] = [
@@ -52,7 +54,7 @@ const GAUGES: [(&str, &str); 11] = [
 /// Starts collecting metrics.
 pub fn start() -> Result<PrometheusHandle, RoleError> {
     let builder = PrometheusBuilder::new()
-        .set_buckets_for_metric(Matcher::Suffix("_seconds".to_owned()), &SECONDS)
+        .set_buckets_for_metric(Matcher::Suffix("_seconds".to_owned()), &LATENCY_BUCKETS_S)
         .map_err(|error| RoleError::Other(error.to_string()))?;
     let handle = builder.install_recorder().map_err(|error| RoleError::Other(error.to_string()))?;
     describe();
@@ -68,12 +70,12 @@ pub fn start() -> Result<PrometheusHandle, RoleError> {
 }
 
 /// So many breaks of a rule were found.
-pub fn broken(rule: String, times: u64) {
-    metrics::counter!("usher_rules_broken_total", "rule" => rule).increment(times);
+pub fn record_rule_violations(rule: String, count: u64) {
+    metrics::counter!("usher_rules_broken_total", "rule" => rule).increment(count);
 }
 
 /// So much of the log is not judged yet.
-pub fn unchecked(records: u64) {
+pub fn set_audit_lag(records: u64) {
     #[allow(clippy::cast_precision_loss, reason = "billions")]
     metrics::gauge!("usher_audit_lag").set(records as f64);
 }
@@ -81,6 +83,6 @@ pub fn unchecked(records: u64) {
 fn describe() {
     COUNTERS.into_iter().for_each(|(name, help)| describe_counter!(name, help));
     GAUGES.into_iter().for_each(|(name, help)| describe_gauge!(name, help));
-    let of_requests = "Request latency until the response headers, by method, route and status";
-    describe_histogram!("usher_http_request_seconds", Unit::Seconds, of_requests);
+    let request_help = "Request latency until the response headers, by method, route and status";
+    describe_histogram!("usher_http_request_seconds", Unit::Seconds, request_help);
 }

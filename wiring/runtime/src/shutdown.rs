@@ -9,7 +9,7 @@ use tracing::{info, warn};
 
 /// `timeout`, and whoever signals a whole process group, has a process told
 /// twice to terminate. That is one request.
-const ONE_REQUEST: Duration = Duration::from_secs(1);
+const DUPLICATE_SIGTERM_WINDOW: Duration = Duration::from_secs(1);
 
 /// How a role is told to end, in two steps. Cheap to clone.
 #[derive(Debug, Clone, Default)]
@@ -31,23 +31,23 @@ impl Shutdown {
             terminate: signal(SignalKind::terminate())?,
         };
         let shutdown = Self::default();
-        let told = shutdown.clone();
+        let handle = shutdown.clone();
         tokio::spawn(async move {
-            let (first, came) = (signals.next().await, Instant::now());
-            told.leaving.cancel();
+            let (first, received_at) = (signals.next().await, Instant::now());
+            handle.leaving.cancel();
             let delay = if first == SignalKind::terminate() { delay } else { Duration::ZERO };
-            info!(signal = name(first), delay_s = delay.as_secs(), "stopping: reporting not ready");
+            info!(signal = signal_name(first), delay_s = delay.as_secs(), "stopping: reporting not ready");
             let ending = async {
                 tokio::time::sleep(delay).await;
                 info!("refusing new requests; draining requests in flight");
-                told.stop.cancel();
+                handle.stop.cancel();
                 std::future::pending().await
             };
             let again = tokio::select! {
-                again = signals.another(first, came) => again,
+                again = signals.next_distinct(first, received_at) => again,
                 never = ending => never,
             };
-            warn!(signal = name(again), "stopping immediately: received a second signal");
+            warn!(signal = signal_name(again), "stopping immediately: received a second signal");
             std::process::exit(128 + again.as_raw_value());
         });
         Ok(shutdown)
@@ -68,10 +68,11 @@ impl Signals {
     }
 
     /// The next one that is not the `first` request, which `came` then, again.
-    async fn another(&mut self, first: SignalKind, came: Instant) -> SignalKind {
+    async fn next_distinct(&mut self, first: SignalKind, received_at: Instant) -> SignalKind {
         loop {
             let again = self.next().await;
-            let is_the_same = [first, again] == [SignalKind::terminate(); 2] && came.elapsed() < ONE_REQUEST;
+            let is_the_same = [first, again] == [SignalKind::terminate(); 2]
+                && received_at.elapsed() < DUPLICATE_SIGTERM_WINDOW;
             if !is_the_same {
                 return again;
             }
@@ -79,6 +80,6 @@ impl Signals {
     }
 }
 
-fn name(signal: SignalKind) -> &'static str {
+fn signal_name(signal: SignalKind) -> &'static str {
     if signal == SignalKind::terminate() { "SIGTERM" } else { "SIGINT" }
 }

@@ -14,7 +14,7 @@ use serde_json::Value;
 use usher_events::ids::OpeningId;
 use usher_events::time::Timestamp;
 
-use super::key_set::{KeySet, KeySetError, NoKey};
+use super::key_set::{KeyLookupError, KeySet, KeySetError};
 
 /// The longest claim that is looked at, in bytes.
 const MAX_BYTES: usize = 4_096;
@@ -52,7 +52,7 @@ impl std::fmt::Debug for Person {
 
 /// Why a claim is not taken.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
-pub enum ClaimRefused {
+pub enum ClaimError {
     /// It is no claim at all.
     #[error("malformed")]
     Malformed,
@@ -88,11 +88,11 @@ pub enum ClaimRefused {
     KeysUnreadable,
 }
 
-impl From<NoKey> for ClaimRefused {
-    fn from(missing: NoKey) -> Self {
+impl From<KeyLookupError> for ClaimError {
+    fn from(missing: KeyLookupError) -> Self {
         match missing {
-            NoKey::Unknown => Self::UnknownKey,
-            NoKey::Unreadable => Self::KeysUnreadable,
+            KeyLookupError::Unknown => Self::UnknownKey,
+            KeyLookupError::Unreadable => Self::KeysUnreadable,
         }
     }
 }
@@ -105,7 +105,7 @@ struct Header {
 }
 
 #[derive(Deserialize)]
-struct Signer {
+struct UnverifiedIssuer {
     iss: String,
 }
 
@@ -129,17 +129,17 @@ enum Audience {
 }
 
 impl Audience {
-    fn names(&self, whom: &str) -> bool {
+    fn contains(&self, audience: &str) -> bool {
         match self {
-            Self::One(one) => one == whom,
-            Self::Several(several) => several.iter().any(|one| one == whom),
+            Self::One(one) => one == audience,
+            Self::Several(several) => several.iter().any(|one| one == audience),
         }
     }
 }
 
 /// How a claim or a key is signed with, by the name of it: Ed25519 has two
 /// (RFC 8037 and RFC 9864).
-pub(super) fn algorithm(name: &str) -> Option<Algorithm> {
+pub(super) fn parse_algorithm(name: &str) -> Option<Algorithm> {
     match name {
         "EdDSA" | "Ed25519" => Some(Algorithm::EdDSA),
         "ES256" => Some(Algorithm::ES256),
@@ -186,36 +186,36 @@ impl Issuers {
         claim: &str,
         opening: &OpeningId,
         now: Timestamp,
-    ) -> Result<Person, ClaimRefused> {
+    ) -> Result<Person, ClaimError> {
         if claim.len() > MAX_BYTES {
-            return Err(ClaimRefused::TooLarge);
+            return Err(ClaimError::TooLarge);
         }
-        let (signed, signature) = claim.rsplit_once('.').ok_or(ClaimRefused::Malformed)?;
-        let (header, payload) = signed.split_once('.').ok_or(ClaimRefused::Malformed)?;
-        let header: Header = part(header)?;
-        let algorithm = algorithm(&header.alg).ok_or(ClaimRefused::Algorithm)?;
+        let (signed, signature) = claim.rsplit_once('.').ok_or(ClaimError::Malformed)?;
+        let (header, payload) = signed.split_once('.').ok_or(ClaimError::Malformed)?;
+        let header: Header = decode_part(header)?;
+        let algorithm = parse_algorithm(&header.alg).ok_or(ClaimError::Algorithm)?;
         if header.crit.is_some() {
-            return Err(ClaimRefused::Malformed);
+            return Err(ClaimError::Malformed);
         }
         // Only to know whose keys to check with; nothing of it is believed yet.
-        let Signer { iss } = part(payload)?;
-        let issuer = self.issuers.iter().find(|known| *known.name == *iss).ok_or(ClaimRefused::Issuer)?;
+        let UnverifiedIssuer { iss } = decode_part(payload)?;
+        let issuer = self.issuers.iter().find(|known| *known.name == *iss).ok_or(ClaimError::Issuer)?;
         let key = issuer.keys.key(header.kid.as_deref()).await?;
         // The key says how it signs, and not whoever made the claim.
         if key.algorithm != algorithm {
-            return Err(ClaimRefused::Algorithm);
+            return Err(ClaimError::Algorithm);
         }
         if !crypto::verify(signature, signed.as_bytes(), &key.key, algorithm).unwrap_or(false) {
-            return Err(ClaimRefused::Signature);
+            return Err(ClaimError::Signature);
         }
-        let claims: Claims = part(payload)?;
+        let claims: Claims = decode_part(payload)?;
         let audience = issuer.audience.as_deref().unwrap_or(opening.as_str());
-        if !claims.aud.is_some_and(|aud| aud.names(audience)) {
-            return Err(ClaimRefused::Audience);
+        if !claims.aud.is_some_and(|aud| aud.contains(audience)) {
+            return Err(ClaimError::Audience);
         }
         check_times((claims.exp, claims.nbf), now)?;
         if claims.sub.is_empty() || claims.sub.len() > MAX_SUBJECT_BYTES {
-            return Err(ClaimRefused::Subject);
+            return Err(ClaimError::Subject);
         }
         Ok(Person { issuer: Arc::clone(&issuer.name), subject: claims.sub, groups: names(claims.groups) })
     }
@@ -231,19 +231,19 @@ fn names(value: Value) -> Vec<String> {
 }
 
 /// The header or the claims of a token, from how they are written there.
-fn part<T: DeserializeOwned>(text: &str) -> Result<T, ClaimRefused> {
-    let json = URL_SAFE_NO_PAD.decode(text).map_err(|_| ClaimRefused::Malformed)?;
-    serde_json::from_slice(&json).map_err(|_| ClaimRefused::Malformed)
+fn decode_part<T: DeserializeOwned>(text: &str) -> Result<T, ClaimError> {
+    let json = URL_SAFE_NO_PAD.decode(text).map_err(|_| ClaimError::Malformed)?;
+    serde_json::from_slice(&json).map_err(|_| ClaimError::Malformed)
 }
 
-fn check_times((exp, nbf): (f64, Option<f64>), now: Timestamp) -> Result<(), ClaimRefused> {
+fn check_times((exp, nbf): (f64, Option<f64>), now: Timestamp) -> Result<(), ClaimError> {
     #[allow(clippy::cast_precision_loss, reason = "times are far below 2^53 ms")]
     let now = now.0 as f64 / 1_000.0;
     if exp + LEEWAY_S <= now {
-        return Err(ClaimRefused::Expired);
+        return Err(ClaimError::Expired);
     }
     if nbf.is_some_and(|nbf| nbf - LEEWAY_S > now) {
-        return Err(ClaimRefused::NotYetValid);
+        return Err(ClaimError::NotYetValid);
     }
     Ok(())
 }

@@ -6,14 +6,14 @@ use super::*;
 const NOW: Timestamp = Timestamp(1_790_000_000_000);
 const NOW_S: i64 = 1_790_000_000;
 /// PKCS #8 of an Ed25519 seed, up to the seed.
-const PKCS8: [u8; 16] =
+const PKCS8_PREFIX: [u8; 16] =
     [0x30, 0x2e, 0x02, 0x01, 0x00, 0x30, 0x05, 0x06, 0x03, 0x2b, 0x65, 0x70, 0x04, 0x22, 0x04, 0x20];
 
 fn ed25519(seed: u8) -> EncodingKey {
-    EncodingKey::from_ed_der(&[&PKCS8[..], &[seed; 32]].concat())
+    EncodingKey::from_ed_der(&[&PKCS8_PREFIX[..], &[seed; 32]].concat())
 }
 
-fn published(id: &str, key: &EncodingKey, algorithm: Algorithm) -> Value {
+fn public_jwk(id: &str, key: &EncodingKey, algorithm: Algorithm) -> Value {
     let mut jwk =
         serde_json::to_value(jsonwebtoken::jwk::Jwk::from_encoding_key(key, algorithm).unwrap()).unwrap();
     jwk["kid"] = json!(id);
@@ -26,11 +26,11 @@ fn rsa() -> EncodingKey {
     use aws_lc_rs::rsa::{KeyPair, KeySize};
 
     /// What the key itself follows in PKCS #8, in bytes.
-    const PKCS8_HEAD: usize = 26;
+    const PKCS8_HEADER_BYTES: usize = 26;
     static KEY: std::sync::LazyLock<Vec<u8>> = std::sync::LazyLock::new(|| {
         let pair = KeyPair::generate(KeySize::Rsa2048).unwrap();
         let der: Pkcs8V1Der<'_> = pair.as_der().unwrap();
-        der.as_ref()[PKCS8_HEAD..].to_vec()
+        der.as_ref()[PKCS8_HEADER_BYTES..].to_vec()
     });
     EncodingKey::from_rsa_der(&KEY)
 }
@@ -52,9 +52,9 @@ async fn issuers(audience: &str) -> (Issuers, tempfile::TempDir) {
     let dir = tempfile::tempdir().unwrap();
     let file = dir.path().join("jwks.json");
     let keys = [
-        published("e", &ed25519(1), Algorithm::EdDSA),
-        published("r", &rsa(), Algorithm::RS256),
-        published("c", &p256(), Algorithm::ES256),
+        public_jwk("e", &ed25519(1), Algorithm::EdDSA),
+        public_jwk("r", &rsa(), Algorithm::RS256),
+        public_jwk("c", &p256(), Algorithm::ES256),
         json!({"kty": "oct", "kid": "h", "k": "c2hhcmVk"}),
     ];
     std::fs::write(&file, json!({ "keys": keys }).to_string()).unwrap();
@@ -67,13 +67,13 @@ fn claims() -> Value {
     json!({"iss": "shop", "aud": "concert", "sub": "kim@example.org", "exp": NOW_S + 60})
 }
 
-fn with(name: &str, value: Value) -> Value {
+fn claims_with(name: &str, value: Value) -> Value {
     let mut claims = claims();
     claims[name] = value;
     claims
 }
 
-fn without(name: &str) -> Value {
+fn claims_without(name: &str) -> Value {
     let mut claims = claims();
     claims.as_object_mut().unwrap().remove(name);
     claims
@@ -84,11 +84,11 @@ fn signed(claims: &Value, algorithm: Algorithm, id: &str, key: &EncodingKey) -> 
     jsonwebtoken::encode(&header, claims, key).unwrap()
 }
 
-fn by_ed25519(claims: &Value) -> String {
+fn signed_with_ed25519(claims: &Value) -> String {
     signed(claims, Algorithm::EdDSA, "e", &ed25519(1))
 }
 
-async fn verify(issuers: &Issuers, claim: &str) -> Result<String, ClaimRefused> {
+async fn verify(issuers: &Issuers, claim: &str) -> Result<String, ClaimError> {
     let opening = OpeningId::new("concert").unwrap();
     issuers.verify(claim, &opening, NOW).await.map(|person| person.subject)
 }
@@ -96,15 +96,15 @@ async fn verify(issuers: &Issuers, claim: &str) -> Result<String, ClaimRefused> 
 #[tokio::test]
 async fn a_claim_signed_in_any_of_the_ways_names_the_person() {
     let (issuers, _dir) = issuers("").await;
-    assert_eq!(verify(&issuers, &by_ed25519(&claims())).await, Ok("kim@example.org".to_owned()));
+    assert_eq!(verify(&issuers, &signed_with_ed25519(&claims())).await, Ok("kim@example.org".to_owned()));
     let by_rsa = signed(&claims(), Algorithm::RS256, "r", &rsa());
     assert_eq!(verify(&issuers, &by_rsa).await, Ok("kim@example.org".to_owned()));
     let by_p256 = signed(&claims(), Algorithm::ES256, "c", &p256());
     assert_eq!(verify(&issuers, &by_p256).await, Ok("kim@example.org".to_owned()));
-    let by_its_newer_name = headed(&json!({"alg": "Ed25519", "kid": "e"}), &claims());
+    let by_its_newer_name = signed_with_header(&json!({"alg": "Ed25519", "kid": "e"}), &claims());
     assert_eq!(verify(&issuers, &by_its_newer_name).await, Ok("kim@example.org".to_owned()));
-    let several = with("aud", json!(["play", "concert"]));
-    assert!(verify(&issuers, &by_ed25519(&several)).await.is_ok());
+    let several = claims_with("aud", json!(["play", "concert"]));
+    assert!(verify(&issuers, &signed_with_ed25519(&several)).await.is_ok());
 }
 
 #[tokio::test]
@@ -112,41 +112,43 @@ async fn a_claim_says_for_whom_and_until_when() {
     let (issuers, _dir) = issuers("").await;
     let far = "x".repeat(257);
     for (claims, refused) in [
-        (with("iss", json!("another")), ClaimRefused::Issuer),
-        (with("iss", json!(["shop"])), ClaimRefused::Malformed),
-        (without("iss"), ClaimRefused::Malformed),
-        (with("aud", json!("play")), ClaimRefused::Audience),
-        (with("aud", json!([])), ClaimRefused::Audience),
-        (without("aud"), ClaimRefused::Audience),
-        (with("exp", json!(NOW_S - 30)), ClaimRefused::Expired),
-        (without("exp"), ClaimRefused::Malformed),
-        (with("exp", json!("tomorrow")), ClaimRefused::Malformed),
-        (with("nbf", json!(NOW_S + 31)), ClaimRefused::NotYetValid),
-        (with("nbf", json!("yesterday")), ClaimRefused::Malformed),
-        (with("sub", json!("")), ClaimRefused::Subject),
-        (with("sub", json!(far)), ClaimRefused::Subject),
-        (with("sub", json!(7)), ClaimRefused::Malformed),
-        (without("sub"), ClaimRefused::Malformed),
+        (claims_with("iss", json!("another")), ClaimError::Issuer),
+        (claims_with("iss", json!(["shop"])), ClaimError::Malformed),
+        (claims_without("iss"), ClaimError::Malformed),
+        (claims_with("aud", json!("play")), ClaimError::Audience),
+        (claims_with("aud", json!([])), ClaimError::Audience),
+        (claims_without("aud"), ClaimError::Audience),
+        (claims_with("exp", json!(NOW_S - 30)), ClaimError::Expired),
+        (claims_without("exp"), ClaimError::Malformed),
+        (claims_with("exp", json!("tomorrow")), ClaimError::Malformed),
+        (claims_with("nbf", json!(NOW_S + 31)), ClaimError::NotYetValid),
+        (claims_with("nbf", json!("yesterday")), ClaimError::Malformed),
+        (claims_with("sub", json!("")), ClaimError::Subject),
+        (claims_with("sub", json!(far)), ClaimError::Subject),
+        (claims_with("sub", json!(7)), ClaimError::Malformed),
+        (claims_without("sub"), ClaimError::Malformed),
     ] {
-        assert_eq!(verify(&issuers, &by_ed25519(&claims)).await, Err(refused), "{claims}");
+        assert_eq!(verify(&issuers, &signed_with_ed25519(&claims)).await, Err(refused), "{claims}");
     }
-    for claims in
-        [with("exp", json!(NOW_S - 29)), with("exp", json!(1_790_000_000.5)), with("nbf", json!(NOW_S))]
-    {
-        assert!(verify(&issuers, &by_ed25519(&claims)).await.is_ok(), "{claims}");
+    for claims in [
+        claims_with("exp", json!(NOW_S - 29)),
+        claims_with("exp", json!(1_790_000_000.5)),
+        claims_with("nbf", json!(NOW_S)),
+    ] {
+        assert!(verify(&issuers, &signed_with_ed25519(&claims)).await.is_ok(), "{claims}");
     }
 }
 
 #[tokio::test]
 async fn where_an_audience_is_configured_the_opening_is_not_one() {
     let (issuers, _dir) = issuers("tickets.example").await;
-    assert_eq!(verify(&issuers, &by_ed25519(&claims())).await, Err(ClaimRefused::Audience));
-    let claims = with("aud", json!("tickets.example"));
-    assert!(verify(&issuers, &by_ed25519(&claims)).await.is_ok());
+    assert_eq!(verify(&issuers, &signed_with_ed25519(&claims())).await, Err(ClaimError::Audience));
+    let claims = claims_with("aud", json!("tickets.example"));
+    assert!(verify(&issuers, &signed_with_ed25519(&claims)).await.is_ok());
 }
 
 /// The claim with its header changed to `header`, signed by the right key.
-fn headed(header: &Value, claims: &Value) -> String {
+fn signed_with_header(header: &Value, claims: &Value) -> String {
     use base64::Engine;
     use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 
@@ -159,46 +161,51 @@ fn headed(header: &Value, claims: &Value) -> String {
 #[tokio::test]
 async fn no_other_way_of_signing_is_taken_and_a_key_signs_in_its_own_way_only() {
     let (issuers, _dir) = issuers("").await;
-    let none = headed(&json!({"alg": "none", "kid": "e"}), &claims());
+    let none = signed_with_header(&json!({"alg": "none", "kid": "e"}), &claims());
     let (unsigned, _) = none.rsplit_once('.').unwrap();
     // The public keys, or one that is published as a shared secret, used as one.
     let shared = EncodingKey::from_secret(b"shared");
-    let public = published("e", &ed25519(1), Algorithm::EdDSA)["x"].as_str().unwrap().to_owned();
+    let public = public_jwk("e", &ed25519(1), Algorithm::EdDSA)["x"].as_str().unwrap().to_owned();
     let public = EncodingKey::from_secret(public.as_bytes());
     for (claim, refused) in [
-        (none.clone(), ClaimRefused::Algorithm),
-        (format!("{unsigned}."), ClaimRefused::Algorithm),
-        (signed(&claims(), Algorithm::HS256, "h", &shared), ClaimRefused::Algorithm),
-        (signed(&claims(), Algorithm::HS256, "e", &public), ClaimRefused::Algorithm),
-        (signed(&claims(), Algorithm::RS512, "r", &rsa()), ClaimRefused::Algorithm),
-        (signed(&claims(), Algorithm::RS256, "e", &rsa()), ClaimRefused::Algorithm),
-        (signed(&claims(), Algorithm::EdDSA, "r", &ed25519(1)), ClaimRefused::Algorithm),
-        (signed(&claims(), Algorithm::EdDSA, "h", &ed25519(1)), ClaimRefused::UnknownKey),
-        (signed(&claims(), Algorithm::EdDSA, "z", &ed25519(1)), ClaimRefused::UnknownKey),
-        (headed(&json!({"alg": "EdDSA"}), &claims()), ClaimRefused::UnknownKey),
-        (signed(&claims(), Algorithm::EdDSA, "e", &ed25519(2)), ClaimRefused::Signature),
-        (headed(&json!({"alg": "EdDSA", "kid": "e", "crit": ["b64"]}), &claims()), ClaimRefused::Malformed),
+        (none.clone(), ClaimError::Algorithm),
+        (format!("{unsigned}."), ClaimError::Algorithm),
+        (signed(&claims(), Algorithm::HS256, "h", &shared), ClaimError::Algorithm),
+        (signed(&claims(), Algorithm::HS256, "e", &public), ClaimError::Algorithm),
+        (signed(&claims(), Algorithm::RS512, "r", &rsa()), ClaimError::Algorithm),
+        (signed(&claims(), Algorithm::RS256, "e", &rsa()), ClaimError::Algorithm),
+        (signed(&claims(), Algorithm::EdDSA, "r", &ed25519(1)), ClaimError::Algorithm),
+        (signed(&claims(), Algorithm::EdDSA, "h", &ed25519(1)), ClaimError::UnknownKey),
+        (signed(&claims(), Algorithm::EdDSA, "z", &ed25519(1)), ClaimError::UnknownKey),
+        (signed_with_header(&json!({"alg": "EdDSA"}), &claims()), ClaimError::UnknownKey),
+        (signed(&claims(), Algorithm::EdDSA, "e", &ed25519(2)), ClaimError::Signature),
+        (
+            signed_with_header(&json!({"alg": "EdDSA", "kid": "e", "crit": ["b64"]}), &claims()),
+            ClaimError::Malformed,
+        ),
     ] {
         assert_eq!(verify(&issuers, &claim).await, Err(refused), "{claim}");
     }
-    assert!(verify(&issuers, &headed(&json!({"alg": "EdDSA", "kid": "e"}), &claims())).await.is_ok());
+    assert!(
+        verify(&issuers, &signed_with_header(&json!({"alg": "EdDSA", "kid": "e"}), &claims())).await.is_ok()
+    );
 }
 
 #[tokio::test]
 async fn what_is_no_claim_is_refused() {
     let (issuers, _dir) = issuers("").await;
-    let good = by_ed25519(&claims());
-    let huge = by_ed25519(&with("name", json!("x".repeat(4_096))));
+    let good = signed_with_ed25519(&claims());
+    let huge = signed_with_ed25519(&claims_with("name", json!("x".repeat(4_096))));
     for bad in ["", ".", "..", "a.b.c", &good[1..], &good.replace('.', ""), &format!("{good}.x")] {
-        assert_eq!(verify(&issuers, bad).await, Err(ClaimRefused::Malformed), "{bad}");
+        assert_eq!(verify(&issuers, bad).await, Err(ClaimError::Malformed), "{bad}");
     }
-    assert_eq!(verify(&issuers, &huge).await, Err(ClaimRefused::TooLarge));
+    assert_eq!(verify(&issuers, &huge).await, Err(ClaimError::TooLarge));
 }
 
 #[tokio::test]
 async fn a_person_is_never_printed() {
     let (issuers, _dir) = issuers("").await;
     let opening = OpeningId::new("concert").unwrap();
-    let person = issuers.verify(&by_ed25519(&claims()), &opening, NOW).await.unwrap();
+    let person = issuers.verify(&signed_with_ed25519(&claims()), &opening, NOW).await.unwrap();
     assert!(!format!("{person:?}").contains("kim"));
 }

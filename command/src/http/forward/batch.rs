@@ -17,12 +17,12 @@ use usher_http::problem::Problem;
 use usher_trace::Caller;
 
 use super::client::MAX_RESPONSE_BYTES;
-use super::{Elsewhere, signature};
+use super::{ForwardToOwner, signature};
 use crate::claims::Person;
 use crate::http::callers::Holder;
 use crate::http::holds::{self, HoldBody};
 use crate::http::rate_limit::ClientAddress;
-use crate::http::{Shared, answer, joining, problems, receipts, tickets};
+use crate::http::{SharedState, joining, problems, receipts, response, tickets};
 
 pub(super) const PATH: &str = "/v1/command-batches";
 pub(super) const TRACEPARENT: HeaderName = HeaderName::from_static("traceparent");
@@ -45,12 +45,12 @@ pub(in crate::http) enum VisitorCommand {
 #[serde(deny_unknown_fields)]
 pub(super) struct Batch {
     pub(super) opening: OpeningId,
-    pub(super) members: Vec<Member>,
+    pub(super) members: Vec<BatchMember>,
 }
 
 #[derive(Debug, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub(super) struct Member {
+pub(super) struct BatchMember {
     pub(super) command: VisitorCommand,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(super) traceparent: Option<String>,
@@ -65,7 +65,7 @@ pub(super) struct MemberResponse {
 }
 
 impl MemberResponse {
-    async fn of(response: Response) -> Result<Self, Problem> {
+    async fn from_response(response: Response) -> Result<Self, Problem> {
         let (head, body) = response.into_parts();
         let headers = head.headers.iter();
         let headers =
@@ -83,33 +83,37 @@ impl MemberResponse {
 }
 
 /// The route is not part of the public API, so it has no OpenAPI description.
-pub(in crate::http) fn routes() -> Router<Shared> {
+pub(in crate::http) fn routes() -> Router<SharedState> {
     Router::new().route(PATH, post(receive))
 }
 
-async fn receive(State(state): State<Shared>, request: Request) -> Result<Response, Problem> {
+async fn receive(State(state): State<SharedState>, request: Request) -> Result<Response, Problem> {
     let body = signature::verified_body(state.passes.ring(), request, MAX_BATCH_BYTES).await?;
     let Batch { opening, members } = body::parse(&body)?;
     let responses = try_join_all(members.into_iter().map(|member| respond(&state, &opening, member))).await?;
-    answer::json(StatusCode::OK, &responses)
+    response::json_response(StatusCode::OK, &responses)
 }
 
-async fn respond(state: &Shared, opening: &OpeningId, member: Member) -> Result<MemberResponse, Problem> {
-    let caller = member
-        .traceparent
-        .and_then(|value| Caller::of(&HeaderMap::from_iter([(TRACEPARENT, value.try_into().ok()?)])));
+async fn respond(
+    state: &SharedState,
+    opening: &OpeningId,
+    member: BatchMember,
+) -> Result<MemberResponse, Problem> {
+    let caller = member.traceparent.and_then(|value| {
+        Caller::from_headers(&HeaderMap::from_iter([(TRACEPARENT, value.try_into().ok()?)]))
+    });
     let response = match caller {
         Some(caller) => Box::pin(caller.scope(execute(state, opening, member.command))).await,
         None => execute(state, opening, member.command).await,
     };
-    match response.extensions().get::<Elsewhere>() {
-        Some(_) => MemberResponse::of(problems::owner_changed().into_response()).await,
-        None => MemberResponse::of(response).await,
+    match response.extensions().get::<ForwardToOwner>() {
+        Some(_) => MemberResponse::from_response(problems::owner_changed().into_response()).await,
+        None => MemberResponse::from_response(response).await,
     }
 }
 
 /// Continues where the command's route stopped on the sender.
-async fn execute(state: &Shared, opening: &OpeningId, command: VisitorCommand) -> Response {
+async fn execute(state: &SharedState, opening: &OpeningId, command: VisitorCommand) -> Response {
     match command {
         VisitorCommand::Join { ticket, client, person } => {
             match state.join_rates.count(client, Some(opening)) {
@@ -120,7 +124,9 @@ async fn execute(state: &Shared, opening: &OpeningId, command: VisitorCommand) -
                 refused => refused.into_response(),
             }
         }
-        VisitorCommand::Receipt { ticket } => receipts::issue(state, opening, ticket).await.into_response(),
+        VisitorCommand::Receipt { ticket } => {
+            receipts::issue_receipt(state, opening, ticket).await.into_response()
+        }
         VisitorCommand::Enter { ticket } => {
             tickets::enter_as(state, opening, ticket, Actor::Visitor(ticket)).await.into_response()
         }

@@ -12,9 +12,9 @@ use usher_events::ids::OpeningId;
 use usher_http::pass::PassKeys;
 use usher_http::problem::Problem;
 
-use super::batch::{self, Batch, Member, MemberResponse};
+use super::batch::{self, Batch, BatchMember, MemberResponse};
 use super::batcher::Batcher;
-use super::client::{self, Lane, MAX_RESPONSE_BYTES};
+use super::client::{self, ChannelKey, MAX_RESPONSE_BYTES};
 use super::{Forwarder, signature};
 use crate::http::problems;
 use crate::writer::Priority;
@@ -29,22 +29,22 @@ const RETRY_BATCHES_AFTER: Duration = Duration::from_secs(30);
 pub(super) struct Destination {
     pub(super) address: Arc<str>,
     pub(super) opening: OpeningId,
-    pub(super) lane: Lane,
+    pub(super) lane: ChannelKey,
 }
 
 /// A command's response; `None` if the owner takes no batches, and so has not seen the command.
-type Outcome = Result<Option<Response<Bytes>>, Problem>;
+type BatchOutcome = Result<Option<Response<Bytes>>, Problem>;
 
-struct Pending {
-    member: Member,
-    reply: oneshot::Sender<Outcome>,
+struct PendingCommand {
+    member: BatchMember,
+    reply: oneshot::Sender<BatchOutcome>,
     permit: OwnedSemaphorePermit,
 }
 
 #[derive(Debug)]
 pub(super) struct BatchSender {
     transport: Arc<Transport>,
-    batcher: Arc<Batcher<Destination, Pending>>,
+    batcher: Arc<Batcher<Destination, PendingCommand>>,
 }
 
 #[derive(Debug)]
@@ -62,7 +62,7 @@ impl BatchSender {
         Self { transport, batcher: Batcher::new(move |to, batch| Arc::clone(&sending).send(to, batch)) }
     }
 
-    pub(super) async fn send(&self, to: Destination, member: Member) -> Outcome {
+    pub(super) async fn send(&self, to: Destination, member: BatchMember) -> BatchOutcome {
         if self.transport.recent_rejections().contains_key(&to.address) {
             return Ok(None);
         }
@@ -72,7 +72,7 @@ impl BatchSender {
             Priority::Low => LINGER,
         };
         let (reply, outcome) = oneshot::channel();
-        self.batcher.push(to, Pending { member, reply, permit }, linger);
+        self.batcher.push(to, PendingCommand { member, reply, permit }, linger);
         outcome.await.unwrap_or_else(|_| Err(problems::outcome_unknown()))
     }
 }
@@ -84,7 +84,7 @@ impl Transport {
         rejected_at
     }
 
-    async fn send(self: Arc<Self>, to: Destination, batch: Vec<Pending>) {
+    async fn send(self: Arc<Self>, to: Destination, batch: Vec<PendingCommand>) {
         let (members, replies): (Vec<_>, Vec<_>) =
             batch.into_iter().map(|pending| (pending.member, (pending.reply, pending.permit))).unzip();
         let count = members.len();
@@ -96,7 +96,11 @@ impl Transport {
     }
 
     /// One outcome for each member.
-    async fn exchange(&self, to: &Destination, members: Vec<Member>) -> Result<Vec<Outcome>, Problem> {
+    async fn exchange(
+        &self,
+        to: &Destination,
+        members: Vec<BatchMember>,
+    ) -> Result<Vec<BatchOutcome>, Problem> {
         let count = members.len();
         let body =
             serde_json::to_vec(&Batch { opening: to.opening.clone(), members }).map_err(Problem::internal)?;
@@ -124,7 +128,7 @@ impl Transport {
         }
         let responses: Vec<MemberResponse> = serde_json::from_slice(response.body()).unwrap_or_default();
         let responses = responses.into_iter().filter_map(MemberResponse::into_http);
-        let outcomes: Vec<Outcome> = responses.map(|response| Ok(Some(response))).collect();
+        let outcomes: Vec<BatchOutcome> = responses.map(|response| Ok(Some(response))).collect();
         if outcomes.len() != count {
             self.forwarder.warn(
                 &to.address,

@@ -23,14 +23,14 @@ pub(super) const MAX_RESPONSE_BYTES: usize = 1024 * 1024;
 /// The most commands of one partition and priority that are being forwarded.
 const MAX_PENDING: usize = 4_096;
 
-type Http2 = Client<HttpConnector, Full<Bytes>>;
+type Http2Client = Client<HttpConnector, Full<Bytes>>;
 
 /// Sends requests to other instances. It never retries one whose outcome is unknown: that is up to the client.
 #[derive(Debug, Clone)]
 pub struct Forwarder {
     channels: Arc<[ByPriority<Channel>]>,
     /// For heartbeats and the gate's reports.
-    shared_client: Http2,
+    shared_client: Http2Client,
     timeout: Duration,
     throttle: Arc<LogThrottle>,
 }
@@ -39,13 +39,13 @@ pub struct Forwarder {
 /// carries a limited number of requests: a stuck partition or a stampede of joins would block all others.
 #[derive(Debug)]
 struct Channel {
-    client: Http2,
+    client: Http2Client,
     permits: Arc<Semaphore>,
 }
 
 /// Selects a [`Channel`].
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
-pub(super) struct Lane {
+pub(super) struct ChannelKey {
     pub(super) partition: Partition,
     pub(super) priority: Priority,
 }
@@ -64,7 +64,7 @@ pub(in crate::http) enum ExchangeError {
 struct LogThrottle {
     started: Instant,
     /// The second of the last line, counted from 1.
-    last: AtomicU64,
+    last_second: AtomicU64,
     held_back: AtomicU64,
 }
 
@@ -73,24 +73,24 @@ impl Forwarder {
     pub fn new(partitions: u32, timeout: Duration) -> Self {
         let channel = || Channel { client: http2_client(), permits: Arc::new(Semaphore::new(MAX_PENDING)) };
         let channels = (0..partitions).map(|_| ByPriority::new(channel)).collect();
-        let throttle = LogThrottle { started: Instant::now(), last: 0.into(), held_back: 0.into() };
+        let throttle = LogThrottle { started: Instant::now(), last_second: 0.into(), held_back: 0.into() };
         Self { channels, shared_client: http2_client(), timeout, throttle: Arc::new(throttle) }
     }
 
-    fn channel(&self, lane: Lane) -> Result<&Channel, Problem> {
+    fn channel(&self, lane: ChannelKey) -> Result<&Channel, Problem> {
         let channels = self.channels.get(lane.partition as usize).ok_or_else(problems::owner_unreachable)?;
         Ok(channels.get(lane.priority))
     }
 
     /// Reserves room for one command, or refuses at once.
-    pub(super) fn reserve(&self, lane: Lane) -> Result<OwnedSemaphorePermit, Problem> {
+    pub(super) fn reserve(&self, lane: ChannelKey) -> Result<OwnedSemaphorePermit, Problem> {
         Arc::clone(&self.channel(lane)?.permits).try_acquire_owned().map_err(|_| problems::overloaded())
     }
 
     /// Sends a request with one or more commands to the instance at `address`, once.
     pub(super) async fn send(
         &self,
-        lane: Lane,
+        lane: ChannelKey,
         address: &str,
         request: Request<Bytes>,
         max_response_bytes: usize,
@@ -130,7 +130,7 @@ impl Forwarder {
 
     /// Logs what went wrong with the instance at `address`, at most once a second.
     pub(in crate::http) fn warn(&self, address: &str, fault: &str, message: &str) {
-        let LogThrottle { started, last, held_back } = &*self.throttle;
+        let LogThrottle { started, last_second: last, held_back } = &*self.throttle;
         let second = started.elapsed().as_secs() + 1;
         if last.swap(second, Ordering::Relaxed) == second {
             held_back.fetch_add(1, Ordering::Relaxed);
@@ -165,7 +165,7 @@ pub(super) fn post_json(path: &'static str, body: Bytes) -> Request<Bytes> {
 }
 
 /// A client that makes one connection to each address.
-fn http2_client() -> Http2 {
+fn http2_client() -> Http2Client {
     let mut connector = HttpConnector::new();
     connector.set_connect_timeout(Some(Duration::from_secs(1)));
     connector.set_nodelay(true);
@@ -178,13 +178,13 @@ fn http2_client() -> Http2 {
 }
 
 async fn exchange(
-    client: &Http2,
+    client: &Http2Client,
     address: &str,
     mut request: Request<Bytes>,
     max_response_bytes: usize,
 ) -> Result<Response<Bytes>, ExchangeError> {
     let invalid = || ExchangeError::NotSent("the owner's takeover record has an invalid address".to_owned());
-    *request.uri_mut() = absolute(address, request.uri()).ok_or_else(invalid)?;
+    *request.uri_mut() = absolute_uri(address, request.uri()).ok_or_else(invalid)?;
     *request.version_mut() = Version::HTTP_2;
     let response = client.request(request.map(Full::new)).await.map_err(|fault| {
         let error = if fault.is_connect() { ExchangeError::NotSent } else { ExchangeError::Interrupted };
@@ -196,7 +196,7 @@ async fn exchange(
     Ok(Response::from_parts(head, body.to_bytes()))
 }
 
-fn absolute(address: &str, path: &Uri) -> Option<Uri> {
+fn absolute_uri(address: &str, path: &Uri) -> Option<Uri> {
     let base: Uri = address.parse().ok()?;
     let mut parts = uri::Parts::default();
     parts.scheme = base.scheme().cloned();

@@ -30,22 +30,22 @@ pub(super) use batch::{VisitorCommand, routes};
 pub(super) use batcher::MAX_BATCH;
 pub use client::Forwarder;
 pub(super) use client::PostError;
-pub(super) use relay::Relay;
+pub(super) use relay::HeartbeatRelay;
 
 use super::{CommandState, problems};
 use crate::writer::{Owner, Priority, Writers};
-use batch::{MAX_MEMBER_BYTES, Member, TRACEPARENT};
+use batch::{BatchMember, MAX_MEMBER_BYTES, TRACEPARENT};
 use batch_sender::{BatchSender, Destination};
-use client::{Lane, MAX_RESPONSE_BYTES};
+use client::{ChannelKey, MAX_RESPONSE_BYTES};
 
 /// Marks a forwarded request, which its receiver never forwards again. It grants nothing: anyone may send it.
-const HOP: HeaderName = HeaderName::from_static("usher-hop");
+const HOP_HEADER: HeaderName = HeaderName::from_static("usher-hop");
 /// How long a replaced owner may still take to respond: enough for one that is alive.
 const REPLACED_OWNER_TIMEOUT: Duration = Duration::from_secs(1);
 /// How often a request follows its partition to another owner before the client is told to retry.
 pub(super) const MAX_HANDOVERS: usize = 2;
 /// Headers that describe the client's connection rather than the request.
-const HOP_BY_HOP: [HeaderName; 8] = [
+const HOP_BY_HOP_HEADERS: [HeaderName; 8] = [
     header::HOST,
     header::CONNECTION,
     header::TRANSFER_ENCODING,
@@ -58,13 +58,13 @@ const HOP_BY_HOP: [HeaderName; 8] = [
 
 /// A route's result for a command that another instance must decide. [`to_owner`] replaces the response.
 #[derive(Debug, Clone)]
-pub(super) struct Elsewhere {
+pub(super) struct ForwardToOwner {
     pub(super) address: Arc<str>,
     /// The parsed command, if it can go into a batch.
     pub(super) command: Option<VisitorCommand>,
 }
 
-impl IntoResponse for Elsewhere {
+impl IntoResponse for ForwardToOwner {
     fn into_response(self) -> Response {
         (StatusCode::SERVICE_UNAVAILABLE, axum::Extension(self)).into_response()
     }
@@ -85,7 +85,7 @@ fn batch_priority(request: &Request<Bytes>) -> Option<Priority> {
 
 /// The state of [`to_owner`].
 #[derive(Debug)]
-pub(super) struct Forwarding {
+pub(super) struct ForwardingState {
     writers: Writers,
     keys: Keys,
     forwarder: Forwarder,
@@ -93,37 +93,37 @@ pub(super) struct Forwarding {
 }
 
 /// Forwards the request if another instance owns its opening, or takes it over while the command waits here.
-pub(super) async fn to_owner(
-    State(forwarding): State<Arc<Forwarding>>,
+pub(super) async fn forward_to_owner(
+    State(forwarding): State<Arc<ForwardingState>>,
     request: Request,
     next: Next,
 ) -> Response {
     forwarding.route(request, next).await.unwrap_or_else(IntoResponse::into_response)
 }
 
-impl Forwarding {
+impl ForwardingState {
     pub(super) fn new(state: CommandState, forwarder: Forwarder) -> Self {
         let batches = BatchSender::new(forwarder.clone(), state.passes);
         Self { writers: state.writers, keys: state.keys, forwarder, batches }
     }
 
     async fn route(&self, request: Request, next: Next) -> Result<Response, Problem> {
-        let Some(opening) = opening_of(request.uri()).filter(|_| !is_heartbeat(&request)) else {
+        let Some(opening) = opening_in_path(request.uri()).filter(|_| !is_heartbeat(&request)) else {
             return Ok(next.run(request).await);
         };
-        if request.headers().contains_key(HOP) {
+        if request.headers().contains_key(HOP_HEADER) {
             if let Owner::Other(_) = self.writers.owner(&opening) {
                 return Err(problems::owner_changed());
             }
             let response = next.run(request).await;
-            let is_elsewhere = response.extensions().get::<Elsewhere>().is_some();
+            let is_elsewhere = response.extensions().get::<ForwardToOwner>().is_some();
             return if is_elsewhere { Err(problems::owner_changed()) } else { Ok(response) };
         }
-        let request = self.buffered(request).await?;
+        let request = self.buffer_body(request).await?;
         for _ in 0..=MAX_HANDOVERS {
             let elsewhere = match self.writers.owner(&opening) {
                 Owner::Other(address) if batch_priority(&request).is_none() => {
-                    Elsewhere { address, command: None }
+                    ForwardToOwner { address, command: None }
                 }
                 _ => {
                     let mut response = next.clone().run(request.clone().map(Body::from)).await;
@@ -135,7 +135,7 @@ impl Forwarding {
             // Boxed, so that commands that are decided here do not carry its size.
             let response = Box::pin(self.forward(&opening, elsewhere, &request)).await?;
             // A former owner that says so has finished with the command, so no second copy is in flight.
-            if !is_owner_changed(&response) || !self.writers.handed_over(&opening, &owner).await {
+            if !is_owner_changed(&response) || !self.writers.wait_for_handover(&opening, &owner).await {
                 return Ok(response.map(Body::from));
             }
         }
@@ -143,11 +143,13 @@ impl Forwarding {
     }
 
     /// Reads the body, so that the request can be tried here and then forwarded.
-    async fn buffered(&self, request: Request) -> Result<Request<Bytes>, Problem> {
+    async fn buffer_body(&self, request: Request) -> Result<Request<Bytes>, Problem> {
         // Only what operators send may be large.
         let is_operator = matches!(self.keys.caller(request.headers()), Ok(Caller::Operator { .. }));
         let (parts, body) = request.into_parts();
-        let body = body::read(body, if is_operator { body::LARGE } else { body::SMALL }).await?;
+        let body =
+            body::read(body, if is_operator { body::LARGE_LIMIT_BYTES } else { body::SMALL_LIMIT_BYTES })
+                .await?;
         Ok(Request::from_parts(parts, body))
     }
 
@@ -155,21 +157,21 @@ impl Forwarding {
     async fn forward(
         &self,
         opening: &OpeningId,
-        Elsewhere { address, command }: Elsewhere,
+        ForwardToOwner { address, command }: ForwardToOwner,
         request: &Request<Bytes>,
     ) -> Result<Response<Bytes>, Problem> {
         let priority = batch_priority(request).unwrap_or(Priority::High);
-        let lane = Lane { partition: self.writers.partition_of(opening), priority };
+        let lane = ChannelKey { partition: self.writers.partition_of(opening), priority };
         let sending = async {
             if let Some(command) = command.filter(|_| request.body().len() <= MAX_MEMBER_BYTES) {
                 let to = Destination { address: Arc::clone(&address), opening: opening.clone(), lane };
-                let member = Member { command, traceparent: traceparent(request) };
+                let member = BatchMember { command, traceparent: traceparent(request) };
                 if let Some(response) = self.batches.send(to, member).await? {
                     return Ok(response);
                 }
             }
             let _permit = self.forwarder.reserve(lane)?;
-            Box::pin(self.forwarder.send(lane, &address, for_owner(request), MAX_RESPONSE_BYTES)).await
+            Box::pin(self.forwarder.send(lane, &address, forwarded_copy(request), MAX_RESPONSE_BYTES)).await
         };
         let replaced = async {
             self.writers.owner_changed(opening, &Owner::Other(Arc::clone(&address))).await;
@@ -186,25 +188,27 @@ impl Forwarding {
 }
 
 /// A copy of the request, marked as forwarded and with the client's address for the owner's rate limits.
-fn for_owner(request: &Request<Bytes>) -> Request<Bytes> {
+fn forwarded_copy(request: &Request<Bytes>) -> Request<Bytes> {
     let mut copy = request.clone();
     copy.extensions_mut().clear();
     let headers = copy.headers_mut();
-    for name in HOP_BY_HOP {
+    for name in HOP_BY_HOP_HEADERS {
         headers.remove(name);
     }
-    headers.insert(HOP, HeaderValue::from_static("1"));
+    headers.insert(HOP_HEADER, HeaderValue::from_static("1"));
     if let Some(ConnectInfo(peer)) = request.extensions().get::<ConnectInfo<Peer>>() {
-        peer.note(headers);
+        peer.append_forwarded_for(headers);
     }
     copy
 }
 
 fn traceparent(request: &Request<Bytes>) -> Option<String> {
     /// The length of a W3C trace context of version 00.
-    const BYTES: usize = 55;
-    let value =
-        request.headers().get(TRACEPARENT).filter(|value| usher_trace::is_on() && value.len() == BYTES)?;
+    const TRACEPARENT_BYTES: usize = 55;
+    let value = request
+        .headers()
+        .get(TRACEPARENT)
+        .filter(|value| usher_trace::is_enabled() && value.len() == TRACEPARENT_BYTES)?;
     value.to_str().ok().map(str::to_owned)
 }
 
@@ -222,7 +226,7 @@ fn is_heartbeat(request: &Request) -> bool {
 
 /// The opening that a path names, however it is spelled: its route reads
 /// `%63oncert` as `concert`, too.
-pub(super) fn opening_of(uri: &Uri) -> Option<OpeningId> {
+pub(super) fn opening_in_path(uri: &Uri) -> Option<OpeningId> {
     let rest = uri.path().strip_prefix("/v1/openings/")?;
     let name = percent_decode_str(rest.split('/').next()?).decode_utf8().ok()?;
     OpeningId::new(&name).ok()
@@ -234,16 +238,16 @@ mod tests {
 
     #[test]
     fn an_opening_is_the_same_under_every_spelling_of_its_path() {
-        let named = |path: &str| opening_of(&path.parse().unwrap()).map(|opening| opening.to_string());
+        let named = |path: &str| opening_in_path(&path.parse().unwrap()).map(|opening| opening.to_string());
         for spelling in ["concert", "%63oncert", "c%6Fn%63er%74", "%63%6f%6e%63%65%72%74"] {
             for rest in ["", "/tickets/1"] {
                 assert_eq!(named(&format!("/v1/openings/{spelling}{rest}")).as_deref(), Some("concert"));
             }
         }
-        for nothing in
+        for invalid_path in
             ["/v1/openings/%43oncert", "/v1/openings/%FF", "/v1/openings/a%2Fb", "/v1/openings/%2563", "/"]
         {
-            assert_eq!(named(nothing), None, "{nothing}");
+            assert_eq!(named(invalid_path), None, "{invalid_path}");
         }
     }
 }

@@ -12,7 +12,7 @@ use usher_http::problem::Problem;
 
 use super::batcher::Batcher;
 use super::{Forwarder, PostError};
-use crate::http::heartbeats::{Heard, HeardTogether, Heartbeat, Heartbeats};
+use crate::http::heartbeats::{Heartbeat, HeartbeatBatchOutcome, HeartbeatOutcome, Heartbeats};
 use crate::http::problems;
 
 /// How long a heartbeat may wait for others.
@@ -24,36 +24,36 @@ const TIMEOUT: Duration = Duration::from_secs(3);
 
 /// Forwards heartbeats to their owners.
 #[derive(Debug)]
-pub(in crate::http) struct Relay {
+pub(in crate::http) struct HeartbeatRelay {
     permits: Arc<Semaphore>,
-    by_address: Arc<Batcher<Arc<str>, Pending>>,
+    by_address: Arc<Batcher<Arc<str>, PendingHeartbeat>>,
 }
 
-struct Pending {
+struct PendingHeartbeat {
     heartbeat: Heartbeat,
-    reply: oneshot::Sender<Heard>,
+    reply: oneshot::Sender<HeartbeatOutcome>,
     permit: OwnedSemaphorePermit,
 }
 
-impl Relay {
+impl HeartbeatRelay {
     pub(in crate::http) fn new(forwarder: Forwarder) -> Self {
         let by_address = Batcher::new(move |address, batch| send(forwarder.clone(), address, batch));
         Self { permits: Arc::new(Semaphore::new(MAX_PENDING)), by_address }
     }
 
     /// Sends the heartbeat of the visitor whose secret is in `headers` to the instance at `address`.
-    pub(in crate::http) async fn tell(
+    pub(in crate::http) async fn forward_heartbeat(
         &self,
         address: Arc<str>,
         opening: OpeningId,
         headers: &HeaderMap,
-    ) -> Result<Heard, Problem> {
+    ) -> Result<HeartbeatOutcome, Problem> {
         let secret = auth::credential(headers)?.unwrap_or_default().to_owned();
         let permit = Arc::clone(&self.permits).try_acquire_owned().map_err(|_| problems::overloaded())?;
         let (reply, response) = oneshot::channel();
         self.by_address.push(
             address,
-            Pending { heartbeat: Heartbeat { opening, secret }, reply, permit },
+            PendingHeartbeat { heartbeat: Heartbeat { opening, secret }, reply, permit },
             LINGER,
         );
         // A heartbeat is safe to repeat, so an unknown outcome needs no problem of its own.
@@ -61,13 +61,13 @@ impl Relay {
     }
 }
 
-async fn send(forwarder: Forwarder, address: Arc<str>, batch: Vec<Pending>) {
+async fn send(forwarder: Forwarder, address: Arc<str>, batch: Vec<PendingHeartbeat>) {
     let (heartbeats, replies): (Vec<_>, Vec<_>) =
         batch.into_iter().map(|pending| (pending.heartbeat, (pending.reply, pending.permit))).unzip();
     match exchange(&forwarder, &address, Heartbeats { heartbeats }).await {
         Ok(answers) => {
-            for ((reply, _permit), heard) in replies.into_iter().zip(answers) {
-                drop(reply.send(heard));
+            for ((reply, _permit), outcome) in replies.into_iter().zip(answers) {
+                drop(reply.send(outcome));
             }
         }
         Err(fault) => forwarder.warn(&address, &fault.to_string(), "failed to forward heartbeats"),
@@ -78,14 +78,14 @@ async fn exchange(
     forwarder: &Forwarder,
     address: &str,
     heartbeats: Heartbeats,
-) -> Result<Vec<Heard>, PostError> {
+) -> Result<Vec<HeartbeatOutcome>, PostError> {
     let body = serde_json::to_vec(&heartbeats)?;
     let posted = forwarder.post(address, "/v1/heartbeats", Bytes::from(body));
-    let answered = tokio::time::timeout(TIMEOUT, posted).await;
-    let body = answered.map_err(|_| PostError::TimedOut)??;
-    let told: HeardTogether = serde_json::from_slice(&body)?;
-    if told.answers.len() == heartbeats.heartbeats.len() {
-        Ok(told.answers)
+    let response = tokio::time::timeout(TIMEOUT, posted).await;
+    let body = response.map_err(|_| PostError::TimedOut)??;
+    let batch_outcome: HeartbeatBatchOutcome = serde_json::from_slice(&body)?;
+    if batch_outcome.answers.len() == heartbeats.heartbeats.len() {
+        Ok(batch_outcome.answers)
     } else {
         Err(PostError::Mismatch)
     }

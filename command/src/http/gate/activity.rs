@@ -14,7 +14,7 @@ use usher_events::ids::Ticket;
 use usher_events::time::Timestamp;
 use usher_http::problem::Problem;
 
-use super::room::Status;
+use super::room::RoomStatus;
 use super::session::Session;
 use super::site::Site;
 use crate::http::forward::PostError;
@@ -24,41 +24,41 @@ use crate::writer::Owner;
 /// The route between instances. It is safe to expose: a report grants nothing that its cookies do not.
 pub(super) const PATH: &str = "/gate/activity";
 /// So many cookies fit into a small request body.
-const BATCH: usize = 200;
-const BATCHES_AT_ONCE: usize = 16;
-const ANSWER_WITHIN: Duration = Duration::from_secs(3);
+const MAX_COOKIES_PER_REPORT: usize = 200;
+const MAX_CONCURRENT_REPORTS: usize = 16;
+const REPORT_TIMEOUT: Duration = Duration::from_secs(3);
 const SHARDS: usize = 16;
 
 #[derive(Debug, Serialize, Deserialize)]
-pub(super) struct Report {
+pub(super) struct ActivityReport {
     pub(super) site: String,
-    active: Vec<Active>,
+    active: Vec<ActiveSession>,
 }
 
 #[derive(Debug, Serialize, Deserialize)]
-struct Active {
+struct ActiveSession {
     cookie: String,
     is_done: bool,
 }
 
 #[derive(Debug, Serialize, Deserialize)]
-pub(super) struct Answer {
-    status: Status,
+pub(super) struct ActivityResponse {
+    status: RoomStatus,
     /// Tickets whose visits have ended, each with its cookie's expiry.
     ended: HashMap<Ticket, Timestamp>,
 }
 
 /// Bounded by the number of authentic cookies that have not expired.
 #[derive(Default)]
-pub(super) struct Activity([Mutex<Shard>; SHARDS]);
+pub(super) struct ActivityBuffer([Mutex<Shard>; SHARDS]);
 
 #[derive(Default)]
 struct Shard {
-    unreported: HashMap<Ticket, Active>,
+    unreported: HashMap<Ticket, ActiveSession>,
     ended: HashMap<Ticket, Timestamp>,
 }
 
-impl Activity {
+impl ActivityBuffer {
     fn shard(&self, ticket: &Ticket) -> MutexGuard<'_, Shard> {
         self.0[usize::from(ticket.0[0]) % SHARDS].lock()
     }
@@ -67,13 +67,13 @@ impl Activity {
     pub(super) fn record(&self, session: &Session, cookie: &str, is_done: bool) -> bool {
         let mut shard = self.shard(&session.ticket);
         // An ended visit is reported too, in case that verdict came from an owner that had been replaced.
-        let active = || Active { cookie: cookie.to_owned(), is_done };
+        let active = || ActiveSession { cookie: cookie.to_owned(), is_done };
         shard.unreported.entry(session.ticket).or_insert_with(active).is_done |= is_done;
         !shard.ended.contains_key(&session.ticket)
     }
 
     /// Takes what is to be reported, and forgets ended visits whose cookies have expired.
-    fn take(&self, now: Timestamp) -> Vec<(Ticket, Active)> {
+    fn take(&self, now: Timestamp) -> Vec<(Ticket, ActiveSession)> {
         let take = |shard: &Mutex<Shard>| {
             let mut shard = shard.lock();
             shard.ended.retain(|_, expires_at| now < *expires_at);
@@ -84,54 +84,55 @@ impl Activity {
 }
 
 /// The owner's side of a report.
-pub(super) fn hear(site: &Site, report: &Report) -> Result<Answer, Problem> {
+pub(super) fn apply_report(site: &Site, report: &ActivityReport) -> Result<ActivityResponse, Problem> {
     let status = site.owned_room().ok_or_else(problems::owner_changed)?.status();
-    let has_ended = |active: &Active| {
+    let has_ended = |active: &ActiveSession| {
         let session = site.verify(&active.cookie)?;
         (!site.touch(&session, active.is_done)?).then_some((session.ticket, session.expires_at))
     };
-    Ok(Answer { status, ended: report.active.iter().filter_map(has_ended).collect() })
+    Ok(ActivityResponse { status, ended: report.active.iter().filter_map(has_ended).collect() })
 }
 
 /// Reports the activity since the last call, and returns the room's status if its owner answered.
 /// A lost report is not repeated: the visitor's next request is reported again.
-pub(super) async fn report(site: &Site) -> Option<Status> {
+pub(super) async fn report(site: &Site) -> Option<RoomStatus> {
     let mut active = site.activity.take(Timestamp::now());
     let mut batches = Vec::new();
-    while active.len() > BATCH {
-        batches.push(active.split_off(active.len() - BATCH));
+    while active.len() > MAX_COOKIES_PER_REPORT {
+        batches.push(active.split_off(active.len() - MAX_COOKIES_PER_REPORT));
     }
     batches.push(active);
-    let answers = stream::iter(batches).map(|batch| send(site, batch)).buffer_unordered(BATCHES_AT_ONCE);
-    answers.fold(None, |earlier, status| async { status.or(earlier) }).await
+    let statuses =
+        stream::iter(batches).map(|batch| send(site, batch)).buffer_unordered(MAX_CONCURRENT_REPORTS);
+    statuses.fold(None, |earlier, status| async { status.or(earlier) }).await
 }
 
 /// The room's current status, from its owner.
-pub(super) async fn ask_status(site: &Site) -> Option<Status> {
+pub(super) async fn fetch_status(site: &Site) -> Option<RoomStatus> {
     send(site, Vec::new()).await
 }
 
-async fn send(site: &Site, batch: Vec<(Ticket, Active)>) -> Option<Status> {
+async fn send(site: &Site, batch: Vec<(Ticket, ActiveSession)>) -> Option<RoomStatus> {
     let (tickets, active): (Vec<_>, _) = batch.into_iter().unzip();
-    let report = Report { site: site.config.name.clone(), active };
-    let answer = match (site.state.writers.owner(&site.config.opening), &site.forwarder) {
+    let report = ActivityReport { site: site.config.name.clone(), active };
+    let response = match (site.state.writers.owner(&site.config.opening), &site.forwarder) {
         (Owner::Other(address), Some(forwarder)) => {
             let posted = forwarder.post(&address, PATH, serde_json::to_vec(&report).ok()?.into());
-            let body = tokio::time::timeout(ANSWER_WITHIN, posted).await;
+            let body = tokio::time::timeout(REPORT_TIMEOUT, posted).await;
             let body = body.unwrap_or(Err(PostError::TimedOut));
             let body = body.inspect_err(|fault| {
                 forwarder.warn(&address, &fault.to_string(), "failed to report gate activity")
             });
             serde_json::from_slice(&body.ok()?).ok()?
         }
-        _ => hear(site, &report).ok()?,
+        _ => apply_report(site, &report).ok()?,
     };
     for ticket in tickets {
         let ended = &mut site.activity.shard(&ticket).ended;
-        match answer.ended.get(&ticket) {
+        match response.ended.get(&ticket) {
             Some(expires_at) => ended.insert(ticket, *expires_at),
             None => ended.remove(&ticket),
         };
     }
-    Some(answer.status)
+    Some(response.status)
 }

@@ -14,16 +14,16 @@ const FORWARDED_METHOD: HeaderName = HeaderName::from_static("x-forwarded-method
 const FORWARDED_URI: HeaderName = HeaderName::from_static("x-forwarded-uri");
 const FETCH_MODE: HeaderName = HeaderName::from_static("sec-fetch-mode");
 /// Browsers send it with prefetches.
-const PURPOSE: HeaderName = HeaderName::from_static("sec-purpose");
+const SEC_PURPOSE: HeaderName = HeaderName::from_static("sec-purpose");
 const REQUESTED_WITH: HeaderName = HeaderName::from_static("x-requested-with");
 
-pub(super) fn text(headers: &HeaderMap, name: HeaderName) -> Option<&str> {
+pub(super) fn header_text(headers: &HeaderMap, name: HeaderName) -> Option<&str> {
     headers.get(name)?.to_str().ok()
 }
 
 fn is_allowed(site: &Site, headers: &HeaderMap) -> bool {
-    let is_done = text(headers, FORWARDED_URI).is_some_and(|target| site.config.is_done(target))
-        && !headers.contains_key(PURPOSE);
+    let is_done = header_text(headers, FORWARDED_URI).is_some_and(|target| site.config.is_done_path(target))
+        && !headers.contains_key(SEC_PURPOSE);
     site.is_inside(headers, is_done)
         || site.config.on_failure == OnFailure::Open && site.known_status().is_none()
 }
@@ -31,13 +31,13 @@ fn is_allowed(site: &Site, headers: &HeaderMap) -> bool {
 /// For nginx's `auth_request`, which accepts no redirect: 204 or 401.
 pub(super) fn auth_request(site: &Site, request: &Request) -> Response {
     let is_allowed = is_allowed(site, request.headers());
-    pages::empty(if is_allowed { StatusCode::NO_CONTENT } else { StatusCode::UNAUTHORIZED })
+    pages::empty_response(if is_allowed { StatusCode::NO_CONTENT } else { StatusCode::UNAUTHORIZED })
 }
 
 /// For Caddy's `forward_auth`: 204, or the response that the visitor is to get.
 pub(super) fn forward_auth(site: &Site, request: &Request) -> Response {
     if is_allowed(site, request.headers()) {
-        pages::empty(StatusCode::NO_CONTENT)
+        pages::empty_response(StatusCode::NO_CONTENT)
     } else {
         denied(site, request)
     }
@@ -45,24 +45,24 @@ pub(super) fn forward_auth(site: &Site, request: &Request) -> Response {
 
 /// The response to a request without a session.
 pub(super) fn denied(site: &Site, request: &Request) -> Response {
-    let target = text(request.headers(), FORWARDED_URI).unwrap_or_default();
-    let answer = match (site.known_status(), is_navigation(request)) {
-        (Some(_), true) => entrance::probe(site, target),
-        (None, true) => Ok(pages::notice(site, Notice::Unavailable, target)),
+    let target = header_text(request.headers(), FORWARDED_URI).unwrap_or_default();
+    let response = match (site.known_status(), is_navigation(request)) {
+        (Some(_), true) => entrance::redirect_with_probe_cookie(site, target),
+        (None, true) => Ok(pages::notice_page(site, Notice::Unavailable, target)),
         (Some(status), false) => Err(Problem::new(StatusCode::UNAUTHORIZED, "queue-first", "Waiting room")
             .detail("this site admits visitors through a waiting room; open `waiting_room` in a browser")
             .with("waiting_room", pages::room_url(site, &status, ""))),
         (None, false) => Err(Problem::unavailable("queue-unavailable", "the waiting room is unavailable")),
     };
-    answer.into_response()
+    response.into_response()
 }
 
 /// Whether a browser is loading a page, so that it can follow a redirect without losing anything.
 fn is_navigation(request: &Request) -> bool {
     let headers = request.headers();
-    text(headers, FORWARDED_METHOD).unwrap_or(request.method().as_str()) == "GET"
-        && text(headers, header::ACCEPT).is_some_and(|accepted| accepted.contains("text/html"))
-        && !matches!(text(headers, FETCH_MODE), Some("cors" | "no-cors"))
-        && text(headers, REQUESTED_WITH) != Some("XMLHttpRequest")
-        && !headers.contains_key(PURPOSE)
+    header_text(headers, FORWARDED_METHOD).unwrap_or(request.method().as_str()) == "GET"
+        && header_text(headers, header::ACCEPT).is_some_and(|accepted| accepted.contains("text/html"))
+        && !matches!(header_text(headers, FETCH_MODE), Some("cors" | "no-cors"))
+        && header_text(headers, REQUESTED_WITH) != Some("XMLHttpRequest")
+        && !headers.contains_key(SEC_PURPOSE)
 }

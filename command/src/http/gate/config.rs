@@ -10,7 +10,7 @@ const MAX_OPENING_CHARS: usize = 52;
 /// A busy room rolls over at twice the threshold, which must stay below the lifetime limit.
 const MAX_ROLLOVER_AFTER: u32 = 1_500_000;
 /// Where the site's proxy mounts the gate's own pages.
-pub(super) const MOUNT: &str = "/.usher";
+pub(super) const MOUNT_PATH: &str = "/.usher";
 
 /// What happens to visitors without a session while the queue is unavailable.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Deserialize)]
@@ -67,8 +67,8 @@ pub struct InvalidSetting {
     expected: &'static str,
 }
 
-fn require(holds: bool, field: &'static str, expected: &'static str) -> Result<(), InvalidSetting> {
-    if holds { Ok(()) } else { Err(InvalidSetting { field, expected }) }
+fn require(condition: bool, field: &'static str, expected: &'static str) -> Result<(), InvalidSetting> {
+    if condition { Ok(()) } else { Err(InvalidSetting { field, expected }) }
 }
 
 /// Checks that `url` is an origin to which passes and cookies can be sent safely.
@@ -86,7 +86,7 @@ pub fn check_origin(field: &'static str, url: &str) -> Result<(), InvalidSetting
 impl SiteConfig {
     /// Checks the site, which must differ from the `earlier` ones.
     pub fn check(&self, earlier: &[Self]) -> Result<(), InvalidSetting> {
-        let are_paths = |paths: &[String]| paths.iter().all(|path| is_path(path) && !path.contains('?'));
+        let are_paths = |paths: &[String]| paths.iter().all(|path| is_safe_path(path) && !path.contains('?'));
         require(OpeningId::new(&self.name).is_ok(), "name", "1 to 64 characters of [a-z0-9-]")?;
         require(earlier.iter().all(|site| site.name != self.name), "name", "a name that no other site has")?;
         check_origin("url", &self.url)?;
@@ -97,7 +97,7 @@ impl SiteConfig {
         require(is_own, "opening", "an opening that no other site uses")?;
         let can_return = !self.return_paths.is_empty() && are_paths(&self.return_paths);
         require(can_return, "return_paths", "one or more paths like /tickets")?;
-        let can_stay = are_paths(&self.done_paths) && !self.is_done("/");
+        let can_stay = are_paths(&self.done_paths) && !self.is_done_path("/");
         require(can_stay, "done_paths", "paths like /checkout/thanks")?;
         require(self.done_grace_s <= 3_600, "done_grace_s", "0 to 3600")?;
         require((5..=86_400).contains(&self.idle_timeout_s), "idle_timeout_s", "5 to 86400")?;
@@ -110,14 +110,14 @@ impl SiteConfig {
     }
 
     /// Whether a request for `target`, a path with its query, ends the visit.
-    pub(super) fn is_done(&self, target: &str) -> bool {
-        self.done_paths.iter().any(|path| is_below(target, path))
+    pub(super) fn is_done_path(&self, target: &str) -> bool {
+        self.done_paths.iter().any(|path| is_at_or_below(target, path))
     }
 
     /// `target` if visitors may return to it, and otherwise the first return path.
     pub(super) fn return_path<'a>(&'a self, target: &'a str) -> &'a str {
-        let is_listed = self.return_paths.iter().any(|path| is_below(target, path));
-        if is_listed && is_path(target) && !is_below(target, MOUNT) {
+        let is_listed = self.return_paths.iter().any(|path| is_at_or_below(target, path));
+        if is_listed && is_safe_path(target) && !is_at_or_below(target, MOUNT_PATH) {
             target
         } else {
             self.return_paths.first().map_or("/", String::as_str)
@@ -129,13 +129,13 @@ fn path_of(target: &str) -> &str {
     target.split_once('?').map_or(target, |(path, _)| path)
 }
 
-fn is_below(target: &str, parent: &str) -> bool {
+fn is_at_or_below(target: &str, parent: &str) -> bool {
     let rest = path_of(target).strip_prefix(parent.trim_end_matches('/'));
     rest.is_some_and(|rest| rest.is_empty() || rest.starts_with('/'))
 }
 
 /// Whether `target` can follow an origin, and means the same after a browser has normalised it.
-fn is_path(target: &str) -> bool {
+fn is_safe_path(target: &str) -> bool {
     let path = percent_decode_str(path_of(target)).decode_utf8_lossy();
     target.starts_with('/')
         && target.bytes().all(|byte| byte.is_ascii_graphic() && byte != b'#')

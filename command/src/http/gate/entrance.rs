@@ -23,7 +23,7 @@ use usher_http::peer::Peer;
 use usher_http::problem::Problem;
 
 use super::activity;
-use super::check::text;
+use super::check::header_text;
 use super::config::OnFailure;
 use super::pages::{self, Notice};
 use super::session::Session;
@@ -31,11 +31,11 @@ use super::site::Site;
 
 /// Admissions are at least 100 ms apart, and half a second during a rollover.
 const ENTRY_ATTEMPTS: u32 = 12;
-const BETWEEN_ATTEMPTS: Duration = Duration::from_millis(125);
+const ENTRY_RETRY_DELAY: Duration = Duration::from_millis(125);
 /// Parts of the `User-Agent` with which crawlers and link previews identify themselves.
 const CRAWLERS: [&str; 5] = ["bot/", "crawler", "spider", "+http", "facebookexternalhit"];
 /// The headers from which the API learns the visitor's address, and the request's id.
-const PASSED_ON: [&str; 4] = ["x-forwarded-for", "forwarded", "via", "x-request-id"];
+const FORWARDED_HEADERS: [&str; 4] = ["x-forwarded-for", "forwarded", "via", "x-request-id"];
 
 #[derive(Deserialize)]
 pub(super) struct ReturnQuery {
@@ -44,8 +44,8 @@ pub(super) struct ReturnQuery {
 }
 
 /// Sets the probe cookie and redirects to [`start`].
-pub(super) fn probe(site: &Site, target: &str) -> Result<Response, Problem> {
-    pages::redirect(pages::start_url(site, target), Some(site.probe_cookie(&auth::mint())?))
+pub(super) fn redirect_with_probe_cookie(site: &Site, target: &str) -> Result<Response, Problem> {
+    pages::redirect(pages::start_url(site, target), Some(site.probe_cookie(&auth::generate_secret())?))
 }
 
 /// Where a denied navigation is redirected to. Only a client that returns the probe cookie gets
@@ -55,32 +55,37 @@ pub(super) async fn start(
     Query(ReturnQuery { target }): Query<ReturnQuery>,
     visitor: Parts,
 ) -> Result<Response, Problem> {
-    let back = pages::return_url(&site, &target);
+    let return_url = pages::return_url(&site, &target);
     if site.is_inside(&visitor.headers, false) {
-        return pages::redirect(back, None);
+        return pages::redirect(return_url, None);
     }
-    let agent = text(&visitor.headers, header::USER_AGENT).unwrap_or_default().to_ascii_lowercase();
+    let agent = header_text(&visitor.headers, header::USER_AGENT).unwrap_or_default().to_ascii_lowercase();
     if CRAWLERS.iter().any(|part| agent.contains(part)) {
-        return Ok(pages::notice(&site, Notice::Unavailable, &target));
+        return Ok(pages::notice_page(&site, Notice::Unavailable, &target));
     }
     // The probe is also the visitor's secret, so a repeated request takes no second slot.
-    let probe = site.probe(&visitor.headers);
-    let Some((secret, bytes)) = probe.and_then(|probe| Some((probe, auth::secret(probe)?))) else {
-        return Ok(pages::notice(&site, Notice::CookiesNeeded, &target));
+    let probe = site.probe_secret(&visitor.headers);
+    let Some((secret, bytes)) = probe.and_then(|probe| Some((probe, auth::decode_secret(probe)?))) else {
+        return Ok(pages::notice_page(&site, Notice::CookiesNeeded, &target));
     };
-    let Some(status) = activity::ask_status(&site).await.or_else(|| site.known_status()) else {
+    let Some(status) = activity::fetch_status(&site).await.or_else(|| site.known_status()) else {
         return match site.config.on_failure {
-            OnFailure::Open => pages::redirect(back, None),
-            OnFailure::Closed => Ok(pages::notice(&site, Notice::Unavailable, &target)),
+            OnFailure::Open => pages::redirect(return_url, None),
+            OnFailure::Closed => Ok(pages::notice_page(&site, Notice::Unavailable, &target)),
         };
     };
-    let ticket = Ticket::of_secret(&bytes);
-    let caller =
-        Caller { site: &site, visitor: &visitor, opening: &status.opening, ticket, credential: secret };
+    let ticket = Ticket::from_secret(&bytes);
+    let caller = TicketApiClient {
+        site: &site,
+        visitor: &visitor,
+        opening: &status.opening,
+        ticket,
+        credential: secret,
+    };
     if status.has_space
-        && let Some(session) = caller.walk_in().await?
+        && let Some(session) = caller.try_direct_entry().await?
     {
-        return pages::redirect(back, Some(site.session_cookie(&session)?));
+        return pages::redirect(return_url, Some(site.session_cookie(&session)?));
     }
     pages::redirect(pages::room_url(&site, &status, &target), None)
 }
@@ -105,18 +110,19 @@ pub(super) async fn exchange(
         auth::credential(&visitor.headers)?.ok_or_else(|| Problem::unauthorized("a pass is required"))?;
     let ticket = site.state.passes.verify(pass, &opening, Timestamp::now())?.sub;
     // The pass says neither when the visit ends nor whether it has ended already.
-    let caller = Caller { site: &site, visitor: &visitor, opening: &opening, ticket, credential: pass };
+    let caller =
+        TicketApiClient { site: &site, visitor: &visitor, opening: &opening, ticket, credential: pass };
     let entry = caller.call(Method::PUT, "/entry").await?;
     if !entry.status().is_success() {
         return Ok(entry);
     }
-    let cookie = site.session_cookie(&caller.session_of(entry).await?)?;
+    let cookie = site.session_cookie(&caller.session_from_entry(entry).await?)?;
     let headers = [(header::SET_COOKIE, cookie), (header::CACHE_CONTROL, pages::NO_STORE)];
     Ok((headers, axum::Json(json!({ "url": pages::return_url(&site, &target) }))).into_response())
 }
 
 /// Calls the routes of one ticket.
-struct Caller<'a> {
+struct TicketApiClient<'a> {
     site: &'a Site,
     visitor: &'a Parts,
     opening: &'a OpeningId,
@@ -125,32 +131,32 @@ struct Caller<'a> {
 }
 
 #[derive(Deserialize)]
-struct Entry {
+struct EntryDeadline {
     #[serde(with = "rfc3339")]
     leave_by: Timestamp,
 }
 
-impl Caller<'_> {
+impl TicketApiClient<'_> {
     /// Joins and enters. A visitor who is not admitted promptly leaves again, because the waiting room
     /// is on another origin and joins with a secret of its own.
-    async fn walk_in(&self) -> Result<Option<Session>, Problem> {
+    async fn try_direct_entry(&self) -> Result<Option<Session>, Problem> {
         if !self.call(Method::PUT, "").await?.status().is_success() {
             return Ok(None);
         }
         for _ in 0..ENTRY_ATTEMPTS {
             let entry = self.call(Method::PUT, "/entry").await?;
             match entry.status() {
-                status if status.is_success() => return self.session_of(entry).await.map(Some),
-                StatusCode::FORBIDDEN => tokio::time::sleep(BETWEEN_ATTEMPTS).await,
+                status if status.is_success() => return self.session_from_entry(entry).await.map(Some),
+                StatusCode::FORBIDDEN => tokio::time::sleep(ENTRY_RETRY_DELAY).await,
                 _ => break,
             }
         }
         self.call(Method::DELETE, "").await.map(|_| None)
     }
 
-    async fn session_of(&self, entry: Response) -> Result<Session, Problem> {
-        let entry = body::read(entry.into_body(), body::SMALL).await?;
-        let Entry { leave_by } = serde_json::from_slice(&entry).map_err(Problem::internal)?;
+    async fn session_from_entry(&self, entry: Response) -> Result<Session, Problem> {
+        let entry = body::read(entry.into_body(), body::SMALL_LIMIT_BYTES).await?;
+        let EntryDeadline { leave_by } = serde_json::from_slice(&entry).map_err(Problem::internal)?;
         Ok(Session { opening: self.opening.clone(), ticket: self.ticket, expires_at: leave_by })
     }
 
@@ -159,7 +165,7 @@ impl Caller<'_> {
             .method(method)
             .uri(format!("/v1/openings/{}/tickets/{}{suffix}", self.opening, self.ticket))
             .header(header::AUTHORIZATION, format!("Bearer {}", self.credential));
-        for name in PASSED_ON {
+        for name in FORWARDED_HEADERS {
             for value in self.visitor.headers.get_all(name) {
                 request = request.header(name, value);
             }

@@ -29,7 +29,7 @@ use usher_http::problem::Problem;
 pub use config::{InvalidSetting, OnFailure, SiteConfig, check_origin};
 
 use super::{CommandState, Forwarder};
-use activity::{Answer, Report};
+use activity::{ActivityReport, ActivityResponse};
 use entrance::ReturnQuery;
 use site::Site;
 
@@ -46,27 +46,28 @@ pub fn router(
         Arc::new(Site::new(config.clone(), room_url, state.clone(), api.clone(), forwarder.cloned()))
     };
     let sites: Arc<[Arc<Site>]> = sites.iter().map(site).collect();
-    let between_instances = Router::new().route(activity::PATH, post(hear)).with_state(Arc::clone(&sites));
-    let routes = sites.iter().map(routes_of).fold(between_instances, Router::merge);
+    let between_instances =
+        Router::new().route(activity::PATH, post(receive_report)).with_state(Arc::clone(&sites));
+    let routes = sites.iter().map(site_routes).fold(between_instances, Router::merge);
     (routes, async move { drop(join_all(sites.iter().cloned().map(upkeep::run)).await) })
 }
 
 /// Each site has literal routes, which saves a check from parsing its path and labels its metrics.
-fn routes_of(site: &Arc<Site>) -> Router {
+fn site_routes(site: &Arc<Site>) -> Router {
     let path = |name: &str| format!("/gate/{}/{name}", site.config.name);
-    let answer = |respond: fn(&Site, &Request) -> Response| {
+    let handler = |respond: fn(&Site, &Request) -> Response| {
         any(move |State(site): State<Arc<Site>>, request: Request| ready(respond(&site, &request)))
     };
     let entry_page = |State(site): State<Arc<Site>>, Query(query): Query<ReturnQuery>| {
-        ready(pages::entry(&site, &query.target))
+        ready(pages::entry_page(&site, &query.target))
     };
     let queue = |State(site): State<Arc<Site>>, Query(query): Query<ReturnQuery>| {
-        ready(entrance::probe(&site, &query.target))
+        ready(entrance::redirect_with_probe_cookie(&site, &query.target))
     };
     Router::new()
-        .route(&path("auth-request"), answer(check::auth_request))
-        .route(&path("forward-auth"), answer(check::forward_auth))
-        .route(&path("denied"), answer(check::denied))
+        .route(&path("auth-request"), handler(check::auth_request))
+        .route(&path("forward-auth"), handler(check::forward_auth))
+        .route(&path("denied"), handler(check::denied))
         .route(&path("queue"), get(queue))
         .route(&path("start"), get(entrance::start))
         .route(&path("enter"), get(entry_page).post(entrance::exchange))
@@ -74,11 +75,11 @@ fn routes_of(site: &Arc<Site>) -> Router {
         .with_state(Arc::clone(site))
 }
 
-async fn hear(
+async fn receive_report(
     State(sites): State<Arc<[Arc<Site>]>>,
-    Json(report): Json<Report>,
-) -> Result<axum::Json<Answer>, Problem> {
+    Json(report): Json<ActivityReport>,
+) -> Result<axum::Json<ActivityResponse>, Problem> {
     let site = sites.iter().find(|site| site.config.name == report.site);
     let site = site.ok_or_else(|| Problem::not_found("`gate.sites` has no such site on this instance"))?;
-    activity::hear(site, &report).map(axum::Json)
+    activity::apply_report(site, &report).map(axum::Json)
 }

@@ -7,22 +7,22 @@ use maud::{DOCTYPE, PreEscaped, html};
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
 use usher_http::problem::Problem;
 
-use super::config::MOUNT;
-use super::room::Status;
+use super::config::MOUNT_PATH;
+use super::room::RoomStatus;
 use super::site::Site;
 
 pub(super) const NO_STORE: HeaderValue = HeaderValue::from_static("no-store");
 const STYLE: &str = include_str!("page.css");
 const SCRIPT: &str = include_str!("../../../../web/waiting-room/gate-entry.js");
-const POLICY: &str = "default-src 'none'; script-src 'self'; style-src 'unsafe-inline'; connect-src 'self'; \
+const CONTENT_SECURITY_POLICY: &str = "default-src 'none'; script-src 'self'; style-src 'unsafe-inline'; connect-src 'self'; \
     base-uri 'none'; frame-ancestors 'none'";
-const IN_QUERY: &AsciiSet = &NON_ALPHANUMERIC.remove(b'/').remove(b'-').remove(b'_').remove(b'.');
+const QUERY_ENCODE_SET: &AsciiSet = &NON_ALPHANUMERIC.remove(b'/').remove(b'-').remove(b'_').remove(b'.');
 /// nginx refuses a response whose headers exceed 4 kB.
 const MAX_RETURN_BYTES: usize = 3_000;
 
 /// The allowed return path for `target`, encoded for a query string.
 fn return_parameter(site: &Site, target: &str) -> String {
-    let encoded = |target| utf8_percent_encode(site.config.return_path(target), IN_QUERY).to_string();
+    let encoded = |target| utf8_percent_encode(site.config.return_path(target), QUERY_ENCODE_SET).to_string();
     Some(encoded(target)).filter(|path| path.len() <= MAX_RETURN_BYTES).unwrap_or_else(|| encoded(""))
 }
 
@@ -31,16 +31,16 @@ pub(super) fn return_url(site: &Site, target: &str) -> String {
 }
 
 pub(super) fn start_url(site: &Site, target: &str) -> String {
-    format!("{}{MOUNT}/start?return={}", site.config.origin(), return_parameter(site, target))
+    format!("{}{MOUNT_PATH}/start?return={}", site.config.origin(), return_parameter(site, target))
 }
 
 /// `over` tells the page not to look for a successor, which would bring the visitor straight back.
-pub(super) fn room_url(site: &Site, status: &Status, target: &str) -> String {
+pub(super) fn room_url(site: &Site, status: &RoomStatus, target: &str) -> String {
     let over = if status.is_over { "&over" } else { "" };
     format!("{}/openings/{}?return={}{over}", site.room_url, status.opening, return_parameter(site, target))
 }
 
-pub(super) fn empty(status: StatusCode) -> Response {
+pub(super) fn empty_response(status: StatusCode) -> Response {
     let mut response = Response::new(Body::empty());
     *response.status_mut() = status;
     response.headers_mut().insert(header::CACHE_CONTROL, NO_STORE);
@@ -48,7 +48,7 @@ pub(super) fn empty(status: StatusCode) -> Response {
 }
 
 pub(super) fn redirect(url: String, cookie: Option<HeaderValue>) -> Result<Response, Problem> {
-    let mut response = empty(StatusCode::FOUND);
+    let mut response = empty_response(StatusCode::FOUND);
     response.headers_mut().insert(header::LOCATION, url.try_into().map_err(Problem::internal)?);
     response.headers_mut().extend(cookie.map(|cookie| (header::SET_COOKIE, cookie)));
     Ok(response)
@@ -61,7 +61,7 @@ pub(super) enum Notice {
     Unavailable,
 }
 
-pub(super) fn notice(site: &Site, notice: Notice, target: &str) -> Response {
+pub(super) fn notice_page(site: &Site, notice: Notice, target: &str) -> Response {
     let url = return_url(site, target);
     match notice {
         Notice::CookiesNeeded => {
@@ -77,7 +77,7 @@ pub(super) fn notice(site: &Site, notice: Notice, target: &str) -> Response {
 }
 
 /// The page that exchanges the pass in its fragment. Its text appears only if that fails.
-pub(super) fn entry(site: &Site, target: &str) -> Response {
+pub(super) fn entry_page(site: &Site, target: &str) -> Response {
     page(["You could not be let in.", "입장하지 못했습니다."], &return_url(site, target), true)
 }
 
@@ -110,7 +110,7 @@ fn page([english, korean]: [&str; 2], retry_url: &str, is_entry: bool) -> Respon
     let headers = [
         (header::CONTENT_TYPE, "text/html; charset=utf-8"),
         (header::CACHE_CONTROL, "no-store"),
-        (header::CONTENT_SECURITY_POLICY, POLICY),
+        (header::CONTENT_SECURITY_POLICY, CONTENT_SECURITY_POLICY),
         (header::REFERRER_POLICY, "no-referrer"),
     ];
     (headers, page.into_string()).into_response()

@@ -17,13 +17,13 @@ use usher_events::policy::{Join, Policy};
 use usher_events::states::OpeningState::{Closed, Draining, Open, Paused};
 use usher_events::time::Timestamp;
 use usher_http::problem::Problem;
-use usher_opening::{Command, MAX_MEMBERS, Resource, Schedule, schedule_id};
+use usher_opening::{Command, CommandResult, MAX_MEMBERS, Schedule, schedule_id};
 use uuid::Uuid;
 
 use super::room::{Room, generation};
 use super::site::Site;
 use super::upkeep::ROUNDS_PER_MINUTE;
-use crate::presence::Load;
+use crate::presence::OpeningLoad;
 
 /// The latest that a replaced opening closes. Archiving counts from `closes_at`, which is years away
 /// for an always-on room.
@@ -31,7 +31,7 @@ const CLOSES_WITHIN_S: u32 = 30 * 86_400;
 const REASON: &str = "rollover";
 
 #[derive(Debug, Clone, PartialEq, Eq)]
-enum Step {
+enum RolloverStep {
     ScheduleSuccessor,
     Pause(OpeningId),
     HandOverTo(OpeningId),
@@ -42,12 +42,12 @@ enum Step {
 }
 
 /// What to do in this `round` of the upkeep.
-fn plan(room: &Room, rollover_after: u32, round: u64) -> Vec<Step> {
+fn plan_steps(room: &Room, rollover_after: u32, round: u64) -> Vec<RolloverStep> {
     let (current, load) = (room.current(), room.current().load);
     if let Some(previous) = room.previous() {
         return match load.state {
             // An operator resumed it, and both openings would admit up to the capacity.
-            Open => vec![Step::Pause(current.opening.clone())],
+            Open => vec![RolloverStep::Pause(current.opening.clone())],
             Paused => share_capacity(room, &previous.opening, previous.load, round),
             _ => Vec::new(),
         };
@@ -55,58 +55,62 @@ fn plan(room: &Room, rollover_after: u32, round: u64) -> Vec<Step> {
     // A quiet moment is preferred: a rollover with a queue shows the successor as paused.
     let threshold = if load.waiting == 0 { rollover_after } else { 2 * rollover_after };
     match (load.state, room.next()) {
-        (Open, None) if load.tickets >= threshold && !current.has_seats => vec![Step::ScheduleSuccessor],
-        (_, Some(next)) if next.load.state == Open => vec![Step::Pause(next.opening.clone())],
-        (Open, Some(next)) if next.load.state == Paused => vec![Step::HandOverTo(next.opening.clone())],
-        (Paused, None) => vec![Step::Resume],
+        (Open, None) if load.tickets >= threshold && !current.has_seats => {
+            vec![RolloverStep::ScheduleSuccessor]
+        }
+        (_, Some(next)) if next.load.state == Open => vec![RolloverStep::Pause(next.opening.clone())],
+        (Open, Some(next)) if next.load.state == Paused => {
+            vec![RolloverStep::HandOverTo(next.opening.clone())]
+        }
+        (Paused, None) => vec![RolloverStep::Resume],
         _ => Vec::new(),
     }
 }
 
-fn share_capacity(room: &Room, previous: &OpeningId, old: Load, round: u64) -> Vec<Step> {
+fn share_capacity(room: &Room, previous: &OpeningId, old: OpeningLoad, round: u64) -> Vec<RolloverStep> {
     let (new, mut steps) = (room.current().load, Vec::new());
-    let (needed, left) = (old.occupied + old.waiting, new.capacity.saturating_sub(new.occupied));
-    let capacity = needed.min(left).max(1);
+    let (needed, available) = (old.occupied + old.waiting, new.capacity.saturating_sub(new.occupied));
+    let capacity = needed.min(available).max(1);
     match old.state {
         Closed => {}
-        Draining if needed == 0 => steps.push(Step::Close(previous.clone())),
-        _ if capacity != old.capacity => steps.push(Step::Resize(previous.clone(), capacity)),
+        Draining if needed == 0 => steps.push(RolloverStep::Close(previous.clone())),
+        _ if capacity != old.capacity => steps.push(RolloverStep::Resize(previous.clone(), capacity)),
         _ => {}
     }
     // Admissions by hand ignore the rate, so it is applied here.
     let allowed = new.admissions_per_minute.map_or(u64::MAX, |rate| {
-        let by = |round: u64| round * u64::from(rate) / ROUNDS_PER_MINUTE;
-        by(round + 1) - by(round)
+        let admitted_by_round = |round: u64| round * u64::from(rate) / ROUNDS_PER_MINUTE;
+        admitted_by_round(round + 1) - admitted_by_round(round)
     });
-    let most = u32::try_from(allowed.min(MAX_MEMBERS as u64)).unwrap_or(0);
-    let count = room.free_slots().min(new.waiting).min(most);
-    steps.extend((count > 0).then_some(Step::Admit(count)));
+    let max_admissions = u32::try_from(allowed.min(MAX_MEMBERS as u64)).unwrap_or(0);
+    let count = room.free_slots().min(new.waiting).min(max_admissions);
+    steps.extend((count > 0).then_some(RolloverStep::Admit(count)));
     steps
 }
 
 /// Takes the next steps of a rollover, if one is due or under way.
 pub(super) async fn advance(site: &Site, room: &Room, round: u64) -> Result<(), Problem> {
     let current = &room.current().opening;
-    for step in plan(room, site.config.rollover_after, round) {
+    for step in plan_steps(room, site.config.rollover_after, round) {
         let (opening, id, command) = match step {
-            Step::ScheduleSuccessor => return schedule_successor(site, room).await,
-            Step::HandOverTo(next) => return hand_over(site, current, &next).await,
-            Step::Pause(opening) => (opening, fresh_id(), Command::Pause),
-            Step::Close(opening) => (opening, fresh_id(), Command::Close),
-            Step::Resize(opening, capacity) => {
+            RolloverStep::ScheduleSuccessor => return schedule_successor(site, room).await,
+            RolloverStep::HandOverTo(next) => return hand_over(site, current, &next).await,
+            RolloverStep::Pause(opening) => (opening, fresh_id(), Command::Pause),
+            RolloverStep::Close(opening) => (opening, fresh_id(), Command::Close),
+            RolloverStep::Resize(opening, capacity) => {
                 (opening, fresh_id(), Command::ChangePolicy { patch: json!({ "capacity": capacity }) })
             }
-            Step::Admit(count) => (
+            RolloverStep::Admit(count) => (
                 current.clone(),
                 None,
                 Command::AdmitByHand { admission: AdmissionId(Uuid::new_v4()), count },
             ),
             // Only the gate's own pause is lifted: the first opening has none, and the fixed id
             // takes effect once per successor.
-            Step::Resume if generation(&site.config.opening, current) == Some(0) => continue,
-            Step::Resume => (current.clone(), Some(resume_id(current)), Command::Resume),
+            RolloverStep::Resume if generation(&site.config.opening, current) == Some(0) => continue,
+            RolloverStep::Resume => (current.clone(), Some(resume_id(current)), Command::Resume),
         };
-        site.command(&opening, id, REASON, command).await?;
+        site.submit_command(&opening, id, REASON, command).await?;
     }
     Ok(())
 }
@@ -126,15 +130,17 @@ fn reschedule(drains_at: Option<Option<Timestamp>>, closes_at: Option<Timestamp>
 }
 
 /// An empty change returns the opening's settings and writes no event.
-async fn settings_of(site: &Site, opening: &OpeningId) -> Result<Resource, Problem> {
-    site.command(opening, fresh_id(), REASON, reschedule(None, None)).await
+async fn opening_settings(site: &Site, opening: &OpeningId) -> Result<CommandResult, Problem> {
+    site.submit_command(opening, fresh_id(), REASON, reschedule(None, None)).await
 }
 
 async fn schedule_successor(site: &Site, room: &Room) -> Result<(), Problem> {
-    let settings = settings_of(site, &room.current().opening).await?;
+    let settings = opening_settings(site, &room.current().opening).await?;
     let successor = room.successor_id(&site.state.writers, &site.config.opening);
     let (
-        Resource::Opening { title, titles, poster, drains_at, closes_at: Some(closes_at), policy, .. },
+        CommandResult::Opening {
+            title, titles, poster, drains_at, closes_at: Some(closes_at), policy, ..
+        },
         Some(next),
     ) = (settings, successor)
     else {
@@ -157,11 +163,11 @@ async fn schedule_successor(site: &Site, room: &Room) -> Result<(), Problem> {
         seed_commitment,
         draw_key_id,
     };
-    site.command(&next, Some(id), REASON, Command::Schedule(Box::new(schedule))).await.map(drop)
+    site.submit_command(&next, Some(id), REASON, Command::Schedule(Box::new(schedule))).await.map(drop)
 }
 
 async fn hand_over(site: &Site, old: &OpeningId, new: &OpeningId) -> Result<(), Problem> {
-    let Resource::Opening { closes_at, message, policy, .. } = settings_of(site, old).await? else {
+    let CommandResult::Opening { closes_at, message, policy, .. } = opening_settings(site, old).await? else {
         return Err(Problem::internal("expected an opening's settings"));
     };
     let closes_at = closes_at.min(Some(Timestamp::now().plus_s(CLOSES_WITHIN_S)));
@@ -171,7 +177,7 @@ async fn hand_over(site: &Site, old: &OpeningId, new: &OpeningId) -> Result<(), 
         (old, reschedule(Some(None), closes_at)),
         (old, Command::Drain),
     ] {
-        site.command(opening, fresh_id(), REASON, command).await?;
+        site.submit_command(opening, fresh_id(), REASON, command).await?;
     }
     info!(site = site.config.name, %old, %new, "new visitors now queue in the successor opening");
     Ok(())
@@ -182,7 +188,7 @@ mod tests {
     use usher_events::states::OpeningState;
 
     use super::*;
-    use crate::presence::Summary;
+    use crate::presence::OpeningSummary;
 
     /// A state, then the capacity, the occupied slots and the waiting visitors.
     type Counts = (OpeningState, u32, u32, u32);
@@ -191,38 +197,43 @@ mod tests {
         format!("sale--{n}").parse().unwrap()
     }
 
-    fn summary(n: usize, (state, capacity, occupied, waiting): Counts) -> Summary {
-        let load = Load { state, tickets: 100, waiting, occupied, capacity, admissions_per_minute: None };
-        Summary { opening: id(n), load, has_seats: false }
+    fn summary(n: usize, (state, capacity, occupied, waiting): Counts) -> OpeningSummary {
+        let load =
+            OpeningLoad { state, tickets: 100, waiting, occupied, capacity, admissions_per_minute: None };
+        OpeningSummary { opening: id(n), load, has_seats: false }
     }
 
-    fn steps(rollover_after: u32, members: &[Counts]) -> Vec<Step> {
+    fn steps(rollover_after: u32, members: &[Counts]) -> Vec<RolloverStep> {
         let members = members.iter().enumerate().map(|(n, counts)| summary(n, *counts));
-        plan(&Room::of(members.collect()).unwrap(), rollover_after, 0)
+        plan_steps(&Room::from_members(members.collect()).unwrap(), rollover_after, 0)
     }
 
     #[test]
     fn a_rollover_waits_for_an_empty_queue_until_twice_the_threshold_and_spares_seats() {
         assert_eq!(steps(101, &[(Open, 5, 5, 0)]), []);
-        assert_eq!(steps(100, &[(Open, 5, 5, 0)]), [Step::ScheduleSuccessor]);
+        assert_eq!(steps(100, &[(Open, 5, 5, 0)]), [RolloverStep::ScheduleSuccessor]);
         assert_eq!(steps(51, &[(Open, 5, 5, 1)]), []);
-        assert_eq!(steps(50, &[(Open, 5, 5, 1)]), [Step::ScheduleSuccessor]);
-        let with_seats = Summary { has_seats: true, ..summary(0, (Open, 5, 5, 0)) };
-        assert_eq!(plan(&Room::of(vec![with_seats]).unwrap(), 1, 0), []);
+        assert_eq!(steps(50, &[(Open, 5, 5, 1)]), [RolloverStep::ScheduleSuccessor]);
+        let with_seats = OpeningSummary { has_seats: true, ..summary(0, (Open, 5, 5, 0)) };
+        assert_eq!(plan_steps(&Room::from_members(vec![with_seats]).unwrap(), 1, 0), []);
     }
 
     #[test]
     fn the_successor_gets_only_slots_that_nobody_in_the_old_opening_can_get() {
         for (old, new, expected) in [
             ((Draining, 5, 3, 2), (Paused, 5, 0, 9), vec![]),
-            ((Draining, 5, 3, 0), (Paused, 5, 0, 9), vec![Step::Resize(id(0), 3)]),
-            ((Draining, 3, 2, 0), (Paused, 5, 0, 9), vec![Step::Resize(id(0), 2), Step::Admit(2)]),
+            ((Draining, 5, 3, 0), (Paused, 5, 0, 9), vec![RolloverStep::Resize(id(0), 3)]),
+            (
+                (Draining, 3, 2, 0),
+                (Paused, 5, 0, 9),
+                vec![RolloverStep::Resize(id(0), 2), RolloverStep::Admit(2)],
+            ),
             // Three visitors who were away have returned, and go first.
-            ((Draining, 2, 2, 3), (Paused, 5, 2, 9), vec![Step::Resize(id(0), 3)]),
-            ((Draining, 1, 0, 0), (Paused, 1, 0, 9), vec![Step::Close(id(0))]),
-            ((Closed, 5, 4, 7), (Paused, 5, 0, 9), vec![Step::Admit(1)]),
-            ((Draining, 5, 5, 0), (Open, 5, 0, 0), vec![Step::Pause(id(1))]),
-            ((Closed, 1, 0, 0), (Paused, 5, 4, 9), vec![Step::Resume]),
+            ((Draining, 2, 2, 3), (Paused, 5, 2, 9), vec![RolloverStep::Resize(id(0), 3)]),
+            ((Draining, 1, 0, 0), (Paused, 1, 0, 9), vec![RolloverStep::Close(id(0))]),
+            ((Closed, 5, 4, 7), (Paused, 5, 0, 9), vec![RolloverStep::Admit(1)]),
+            ((Draining, 5, 5, 0), (Open, 5, 0, 0), vec![RolloverStep::Pause(id(1))]),
+            ((Closed, 1, 0, 0), (Paused, 5, 4, 9), vec![RolloverStep::Resume]),
         ] {
             assert_eq!(steps(1, &[old, new]), expected, "{old:?} {new:?}");
         }
@@ -232,8 +243,8 @@ mod tests {
     fn admissions_during_a_rollover_keep_to_the_rate() {
         let mut new = summary(1, (Paused, 1_000, 0, 1_000));
         new.load.admissions_per_minute = Some(7);
-        let room = Room::of(vec![summary(0, (Closed, 1, 1, 0)), new]).unwrap();
-        let minute: Vec<_> = (0..ROUNDS_PER_MINUTE).flat_map(|round| plan(&room, 1, round)).collect();
-        assert_eq!(minute, vec![Step::Admit(1); 7]);
+        let room = Room::from_members(vec![summary(0, (Closed, 1, 1, 0)), new]).unwrap();
+        let minute: Vec<_> = (0..ROUNDS_PER_MINUTE).flat_map(|round| plan_steps(&room, 1, round)).collect();
+        assert_eq!(minute, vec![RolloverStep::Admit(1); 7]);
     }
 }

@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 use usher_events::ids::OpeningId;
 use usher_events::states::OpeningState::{Closed, Draining, Open, Paused};
 
-use crate::presence::{Load, Summary};
+use crate::presence::{OpeningLoad, OpeningSummary};
 use crate::writer::Writers;
 
 /// 0 for the configured opening, `n` for a successor, none for an unrelated opening.
@@ -20,7 +20,7 @@ pub(super) fn generation(first: &OpeningId, opening: &OpeningId) -> Option<u32> 
 
 /// Where new visitors go.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub(super) struct Status {
+pub(super) struct RoomStatus {
     pub(super) opening: OpeningId,
     /// The opening takes no more joins and has no successor.
     pub(super) is_over: bool,
@@ -31,7 +31,7 @@ pub(super) struct Status {
 /// The openings of a room, oldest first.
 #[derive(Debug)]
 pub(super) struct Room {
-    members: Vec<Summary>,
+    members: Vec<OpeningSummary>,
     current: usize,
 }
 
@@ -41,56 +41,56 @@ impl Room {
         let is_member = |opening: &OpeningId| generation(first, opening).is_some();
         let mut members = writers.presence().summaries(writers.partition_of(first), is_member);
         members.sort_by_key(|member| generation(first, &member.opening));
-        Self::of(members)
+        Self::from_members(members)
     }
 
-    pub(super) fn of(members: Vec<Summary>) -> Option<Self> {
+    pub(super) fn from_members(members: Vec<OpeningSummary>) -> Option<Self> {
         let last = members.len().checked_sub(1)?;
-        let current = members.iter().position(takes_joins).unwrap_or(last);
+        let current = members.iter().position(accepts_joins).unwrap_or(last);
         Some(Self { members, current })
     }
 
-    pub(super) fn members(&self) -> &[Summary] {
+    pub(super) fn members(&self) -> &[OpeningSummary] {
         &self.members
     }
 
     /// The opening that new visitors join.
-    pub(super) fn current(&self) -> &Summary {
+    pub(super) fn current(&self) -> &OpeningSummary {
         &self.members[self.current]
     }
 
     /// The predecessor, while it can still have visitors.
-    pub(super) fn previous(&self) -> Option<&Summary> {
+    pub(super) fn previous(&self) -> Option<&OpeningSummary> {
         let mut older = self.members[..self.current].iter();
         older.rfind(|member| member.load.state != Closed || member.load.occupied > 0)
     }
 
     /// The successor, while it is being prepared.
-    pub(super) fn next(&self) -> Option<&Summary> {
-        self.members[self.current + 1..].iter().find(|member| takes_joins(member))
+    pub(super) fn next(&self) -> Option<&OpeningSummary> {
+        self.members[self.current + 1..].iter().find(|member| accepts_joins(member))
     }
 
     /// The slots of the current opening that nobody has, or can get, in its predecessor.
     pub(super) fn free_slots(&self) -> u32 {
         let reserved = match self.previous().map(|previous| previous.load) {
             None => 0,
-            Some(Load { state: Closed, occupied, .. }) => occupied,
-            Some(Load { waiting: 1.., .. }) => return 0,
-            Some(Load { capacity, occupied, .. }) => capacity.max(occupied),
+            Some(OpeningLoad { state: Closed, occupied, .. }) => occupied,
+            Some(OpeningLoad { waiting: 1.., .. }) => return 0,
+            Some(OpeningLoad { capacity, occupied, .. }) => capacity.max(occupied),
         };
         let load = self.current().load;
         load.capacity.saturating_sub(load.occupied + reserved)
     }
 
-    pub(super) fn status(&self) -> Status {
+    pub(super) fn status(&self) -> RoomStatus {
         let current = self.current();
-        let Load { state, waiting, admissions_per_minute, .. } = current.load;
+        let OpeningLoad { state, waiting, admissions_per_minute, .. } = current.load;
         // A successor is paused during a rollover, and the gate admits its visitors.
         let admits = state == Open || state == Paused && self.previous().is_some();
         let is_prompt = admissions_per_minute.is_none_or(|rate| waiting.saturating_mul(60) < rate);
-        Status {
+        RoomStatus {
             opening: current.opening.clone(),
-            is_over: !takes_joins(current),
+            is_over: !accepts_joins(current),
             has_space: admits && is_prompt && waiting < self.free_slots(),
         }
     }
@@ -103,6 +103,6 @@ impl Room {
     }
 }
 
-fn takes_joins(member: &Summary) -> bool {
+fn accepts_joins(member: &OpeningSummary) -> bool {
     !matches!(member.load.state, Draining | Closed)
 }

@@ -28,12 +28,12 @@ pub(super) struct SessionKeys {
 impl SessionKeys {
     pub(super) fn new(site: &str, ring: &KeyRing) -> Self {
         let keys = Self { purpose: format!("gate session of {site}"), keys: RwLock::default() };
-        keys.follow(ring);
+        keys.reload(ring);
         keys
     }
 
     /// Picks up a rotated key ring.
-    pub(super) fn follow(&self, ring: &KeyRing) {
+    pub(super) fn reload(&self, ring: &KeyRing) {
         let derived = ring.derive(&self.purpose);
         let keys = derived.iter().filter_map(|key| Hmac::new_from_slice(key).ok()).collect();
         *self.keys.write() = keys;
@@ -64,7 +64,7 @@ impl SessionKeys {
 }
 
 /// The value of the cookie `name`. Works on bytes, because the site's own cookies need not be ASCII.
-pub(super) fn cookie<'a>(headers: &'a HeaderMap, name: &str) -> Option<&'a str> {
+pub(super) fn cookie_value<'a>(headers: &'a HeaderMap, name: &str) -> Option<&'a str> {
     let lines = headers.get_all(header::COOKIE).into_iter();
     let mut pairs = lines.flat_map(|line| line.as_bytes().split(|byte| *byte == b';'));
     let value = pairs.find_map(|pair| pair.trim_ascii().strip_prefix(name.as_bytes())?.strip_prefix(b"="));
@@ -99,9 +99,9 @@ mod tests {
             forged.replace_range(at..=at, if &cookie[at..=at] == "2" { "3" } else { "2" });
             assert_eq!([keys.verify(&forged, now), keys.verify(&cookie[..at], now)], [None, None], "{at}");
         }
-        keys.follow(&ring("ba"));
+        keys.reload(&ring("ba"));
         assert_eq!(keys.verify(&cookie, now), Some(session));
-        keys.follow(&ring("b"));
+        keys.reload(&ring("b"));
         assert_eq!(keys.verify(&cookie, now), None);
     }
 
@@ -111,6 +111,9 @@ mod tests {
         for line in ["usher-shop-2=a", "name=영희; usher-shop=b; last=c"] {
             headers.append(header::COOKIE, HeaderValue::from_bytes(line.as_bytes()).unwrap());
         }
-        assert_eq!([cookie(&headers, "usher-shop"), cookie(&headers, "usher")], [Some("b"), None]);
+        assert_eq!(
+            [cookie_value(&headers, "usher-shop"), cookie_value(&headers, "usher")],
+            [Some("b"), None]
+        );
     }
 }

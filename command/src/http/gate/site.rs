@@ -8,20 +8,20 @@ use parking_lot::Mutex;
 use usher_events::ids::{Actor, CommandId, OpeningId};
 use usher_events::time::Timestamp;
 use usher_http::problem::Problem;
-use usher_opening::{Command, Resource};
+use usher_opening::{Command, CommandResult};
 
-use super::activity::Activity;
-use super::config::{MOUNT, SiteConfig};
-use super::room::{Room, Status, generation};
-use super::session::{Session, SessionKeys, cookie};
+use super::activity::ActivityBuffer;
+use super::config::{MOUNT_PATH, SiteConfig};
+use super::room::{Room, RoomStatus, generation};
+use super::session::{Session, SessionKeys, cookie_value};
 use crate::http::{CommandState, Forwarder, problems};
 use crate::writer::Reply;
 
 /// How long the room may be without a reachable owner before the failure mode applies. Covers an
 /// orderly change of owner.
-const FAILS_AFTER: Duration = Duration::from_secs(5);
+const UNAVAILABLE_AFTER: Duration = Duration::from_secs(5);
 /// The probe cookie only has to survive one redirect.
-const PROBE_LASTS_S: i64 = 120;
+const PROBE_MAX_AGE_S: i64 = 120;
 
 pub(super) struct Site {
     pub(super) config: SiteConfig,
@@ -31,10 +31,10 @@ pub(super) struct Site {
     pub(super) api: Router,
     pub(super) forwarder: Option<Forwarder>,
     pub(super) keys: SessionKeys,
-    pub(super) activity: Activity,
-    session_name: String,
-    probe_name: String,
-    last_status: Mutex<Option<(Status, Instant)>>,
+    pub(super) activity: ActivityBuffer,
+    session_cookie_name: String,
+    probe_cookie_name: String,
+    last_status: Mutex<Option<(RoomStatus, Instant)>>,
 }
 
 impl Site {
@@ -48,9 +48,9 @@ impl Site {
         Self {
             room_url: room_url.trim_end_matches('/').to_owned(),
             keys: SessionKeys::new(&config.name, state.passes.ring()),
-            activity: Activity::default(),
-            session_name: format!("usher_{}", config.name),
-            probe_name: format!("usher_{}_probe", config.name),
+            activity: ActivityBuffer::default(),
+            session_cookie_name: format!("usher_{}", config.name),
+            probe_cookie_name: format!("usher_{}_probe", config.name),
             last_status: Mutex::default(),
             config,
             state,
@@ -69,7 +69,7 @@ impl Site {
 
     /// Whether the request belongs to a live visit, for which it then counts as activity.
     pub(super) fn is_inside(&self, headers: &HeaderMap, is_done: bool) -> bool {
-        let Some(cookie) = cookie(headers, &self.session_name) else { return false };
+        let Some(cookie) = cookie_value(headers, &self.session_cookie_name) else { return false };
         let Some(session) = self.verify(cookie) else { return false };
         self.touch(&session, is_done).unwrap_or_else(|| self.activity.record(&session, cookie, is_done))
     }
@@ -86,60 +86,66 @@ impl Site {
     }
 
     /// The room's status without asking another instance. None means that the failure mode applies.
-    pub(super) fn known_status(&self) -> Option<Status> {
+    pub(super) fn known_status(&self) -> Option<RoomStatus> {
         self.owned_room().map(|room| room.status()).or_else(|| {
             let last = self.last_status.lock();
-            last.as_ref().map(|(status, _)| Status { has_space: false, ..status.clone() })
+            last.as_ref().map(|(status, _)| RoomStatus { has_space: false, ..status.clone() })
         })
     }
 
     /// Stores the outcome of an attempt to get the room's status.
-    pub(super) fn remember(&self, status: Option<Status>) {
+    pub(super) fn store_status(&self, status: Option<RoomStatus>) {
         let mut last = self.last_status.lock();
         *last = match status {
             Some(status) => Some((status, Instant::now())),
-            None => last.take().filter(|(_, at)| at.elapsed() < FAILS_AFTER),
+            None => last.take().filter(|(_, at)| at.elapsed() < UNAVAILABLE_AFTER),
         };
     }
 
     /// Decides a command in the gate's name. Its actor is not a timer, because the audit requires that
     /// timers act only at deadlines that the log announced.
-    pub(super) async fn command(
+    pub(super) async fn submit_command(
         &self,
         opening: &OpeningId,
         id: Option<CommandId>,
         reason: &str,
         command: Command,
-    ) -> Result<Resource, Problem> {
-        let actor = Actor::Operator("gate".into()).because(reason);
-        match self.state.ask(opening, id, actor, command)?.await {
+    ) -> Result<CommandResult, Problem> {
+        let actor = Actor::Operator("gate".into()).with_reason(reason);
+        match self.state.submit(opening, id, actor, command)?.await {
             Ok(Reply::Done { resource, .. }) => Ok(*resource),
-            Ok(Reply::Refused { refusal, .. }) => Err(problems::of_refusal(&refusal)),
+            Ok(Reply::Refused { refusal, .. }) => Err(problems::from_refusal(&refusal)),
             Ok(Reply::Unknown | Reply::Elsewhere(_)) | Err(_) => Err(problems::outcome_unknown()),
         }
     }
 
-    pub(super) fn probe<'a>(&self, headers: &'a HeaderMap) -> Option<&'a str> {
-        cookie(headers, &self.probe_name)
+    pub(super) fn probe_secret<'a>(&self, headers: &'a HeaderMap) -> Option<&'a str> {
+        cookie_value(headers, &self.probe_cookie_name)
     }
 
     /// A `Set-Cookie` value that shows whether the client keeps cookies.
     pub(super) fn probe_cookie(&self, secret: &str) -> Result<HeaderValue, Problem> {
-        self.set_cookie(&self.probe_name, secret, MOUNT, PROBE_LASTS_S)
+        self.set_cookie(&self.probe_cookie_name, secret, MOUNT_PATH, PROBE_MAX_AGE_S)
     }
 
     pub(super) fn session_cookie(&self, session: &Session) -> Result<HeaderValue, Problem> {
         let value = self.keys.sign(session).ok_or_else(|| Problem::internal("`pass.keys` is empty"))?;
-        let lasts_s = session.expires_at.ms_since(Timestamp::now()) / 1_000 + 1;
-        self.set_cookie(&self.session_name, &value, "/", lasts_s)
+        let max_age_s = session.expires_at.ms_since(Timestamp::now()) / 1_000 + 1;
+        self.set_cookie(&self.session_cookie_name, &value, "/", max_age_s)
     }
 
-    fn set_cookie(&self, name: &str, value: &str, path: &str, lasts_s: i64) -> Result<HeaderValue, Problem> {
+    fn set_cookie(
+        &self,
+        name: &str,
+        value: &str,
+        path: &str,
+        max_age_s: i64,
+    ) -> Result<HeaderValue, Problem> {
         // Payment providers send buyers back with a cross-site POST, which `Lax` would strip of the
         // cookie. Browsers accept `None` only with `Secure`.
         let scope =
             if self.config.url.starts_with("https:") { "Secure; SameSite=None" } else { "SameSite=Lax" };
-        let cookie = format!("{name}={value}; Path={path}; Max-Age={lasts_s}; HttpOnly; {scope}");
+        let cookie = format!("{name}={value}; Path={path}; Max-Age={max_age_s}; HttpOnly; {scope}");
         cookie.try_into().map_err(Problem::internal)
     }
 }

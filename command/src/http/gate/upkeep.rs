@@ -10,11 +10,11 @@ use usher_opening::Command;
 use super::room::Room;
 use super::site::Site;
 use super::{activity, rollover};
-use crate::presence::{Overdue, Timeouts};
+use crate::presence::{OverdueCause, VisitTimeouts};
 
 pub(super) const ROUNDS_PER_MINUTE: u64 = 120;
 /// Limits the gate's share of the writer's mailbox.
-const ENDED_PER_ROUND: usize = 1_024;
+const MAX_VISITS_ENDED_PER_ROUND: usize = 1_024;
 /// An unavailable queue is logged after this many rounds, so that a normal start is silent.
 const WARN_AFTER_ROUNDS: u32 = 20;
 
@@ -23,8 +23,8 @@ pub(super) async fn run(site: Arc<Site>) {
     let (name, opening) = (&site.config.name, &site.config.opening);
     let mut failed_rounds = 0_u32;
     for round in 0.. {
-        site.keys.follow(site.state.passes.ring());
-        site.remember(activity::report(&site).await);
+        site.keys.reload(site.state.passes.ring());
+        site.store_status(activity::report(&site).await);
         let is_available = site.known_status().is_some();
         metrics::gauge!("usher_gate_available", "site" => name.clone()).set(u8::from(is_available));
         if is_available && failed_rounds >= WARN_AFTER_ROUNDS {
@@ -49,16 +49,20 @@ pub(super) async fn run(site: Arc<Site>) {
 
 async fn end_overdue_visits(site: &Site, room: &Room) {
     let writers = &site.state.writers;
-    let timeouts = Timeouts { idle_s: site.config.idle_timeout_s, done_s: site.config.done_grace_s };
+    let timeouts = VisitTimeouts { idle_s: site.config.idle_timeout_s, done_s: site.config.done_grace_s };
     for opening in room.members().iter().map(|member| &member.opening) {
-        let overdue =
-            writers.presence().overdue(writers.partition_of(opening), opening, timeouts, ENDED_PER_ROUND);
+        let overdue = writers.presence().overdue(
+            writers.partition_of(opening),
+            opening,
+            timeouts,
+            MAX_VISITS_ENDED_PER_ROUND,
+        );
         let end = |(ticket, cause)| {
             let reason = match cause {
-                Overdue::Idle => "idle timeout",
-                Overdue::Done => "done path",
+                OverdueCause::Idle => "idle timeout",
+                OverdueCause::Done => "done path",
             };
-            site.command(opening, None, reason, Command::LeaveWindow { ticket })
+            site.submit_command(opening, None, reason, Command::LeaveWindow { ticket })
         };
         // A visit that could not be ended is still overdue in the next round.
         drop(join_all(overdue.into_iter().map(end)).await);

@@ -14,36 +14,36 @@ use usher_http::problem::Problem;
 
 /// So many addresses, or openings, are counted apart. Beyond that they share,
 /// so that nobody who makes them up takes memory without end.
-const APART: usize = 100_000;
-const SHARED: u64 = 4_096;
-const POLICY: HeaderName = HeaderName::from_static("ratelimit-policy");
-const LEFT: HeaderName = HeaderName::from_static("ratelimit");
+const MAX_TRACKED_KEYS: usize = 100_000;
+const OVERFLOW_BUCKETS: u64 = 4_096;
+const POLICY_HEADER: HeaderName = HeaderName::from_static("ratelimit-policy");
+const RATE_LIMIT_HEADER: HeaderName = HeaderName::from_static("ratelimit");
 
 /// One limit.
 #[derive(Debug)]
-pub(super) struct Rate<C: Clock = DefaultClock> {
+pub(super) struct RateLimit<C: Clock = DefaultClock> {
     pub(super) name: &'static str,
     quota: Quota,
     window_s: u64,
     /// How much later than they could, at most, those who are refused are told
     /// to come again.
-    spread_s: u64,
+    retry_jitter_s: u64,
     limiter: RateLimiter<u64, HashMapStateStore<u64>, C, StateInformationMiddleware>,
     hasher: RandomState,
-    begun: Instant,
+    started_at: Instant,
     /// In which second after `begun` those who came long ago were forgotten.
-    swept: AtomicU64,
+    last_sweep_s: AtomicU64,
 }
 
 /// What is left of a limit.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) struct Left {
+pub(super) struct RemainingQuota {
     pub(super) joins: u32,
     /// How long until there is one more; none when there are some.
     pub(super) wait: Option<Duration>,
 }
 
-impl<C: Clock> Rate<C> {
+impl<C: Clock> RateLimit<C> {
     pub(super) fn new(name: &'static str, quota: Quota, window_s: u64, clock: C) -> Self {
         let limiter: RateLimiter<_, _, _, StateInformationMiddleware> =
             RateLimiter::new(quota, HashMapStateStore::default(), clock);
@@ -51,44 +51,44 @@ impl<C: Clock> Rate<C> {
             name,
             quota,
             window_s,
-            spread_s: 0,
+            retry_jitter_s: 0,
             limiter,
             hasher: RandomState::new(),
-            begun: Instant::now(),
-            swept: AtomicU64::new(0),
+            started_at: Instant::now(),
+            last_sweep_s: AtomicU64::new(0),
         }
     }
 
     /// The same, where those who are refused come again over so many seconds.
-    pub(super) fn spread_over(self, spread_s: u64) -> Self {
-        Self { spread_s, ..self }
+    pub(super) fn with_retry_jitter(self, spread_s: u64) -> Self {
+        Self { retry_jitter_s: spread_s, ..self }
     }
 
-    fn key(&self, whose: &impl Hash) -> u64 {
-        let key = self.hasher.hash_one(whose);
-        if self.limiter.len() < APART {
+    fn key(&self, client: &impl Hash) -> u64 {
+        let key = self.hasher.hash_one(client);
+        if self.limiter.len() < MAX_TRACKED_KEYS {
             return key;
         }
-        let second = self.begun.elapsed().as_secs() + 1;
-        if self.swept.swap(second, Ordering::Relaxed) != second {
+        let second = self.started_at.elapsed().as_secs() + 1;
+        if self.last_sweep_s.swap(second, Ordering::Relaxed) != second {
             self.limiter.retain_recent();
         }
-        if self.limiter.len() < APART { key } else { key % SHARED }
+        if self.limiter.len() < MAX_TRACKED_KEYS { key } else { key % OVERFLOW_BUCKETS }
     }
 
     /// Uses one up, if there is one.
-    pub(super) fn take(&self, whose: &impl Hash) -> Left {
-        match self.limiter.check_key(&self.key(whose)) {
-            Ok(state) => Left { joins: state.remaining_burst_capacity(), wait: None },
+    pub(super) fn take(&self, client: &impl Hash) -> RemainingQuota {
+        match self.limiter.check_key(&self.key(client)) {
+            Ok(state) => RemainingQuota { joins: state.remaining_burst_capacity(), wait: None },
             Err(until) => {
                 let wait = until.wait_time_from(self.limiter.clock().now());
-                Left { joins: 0, wait: Some(wait) }
+                RemainingQuota { joins: 0, wait: Some(wait) }
             }
         }
     }
 
     pub(super) fn refusal(&self, wait: Duration) -> Problem {
-        let later = Duration::from_secs(u64::from(rand::random::<u32>()) % (self.spread_s + 1));
+        let jitter = Duration::from_secs(u64::from(rand::random::<u32>()) % (self.retry_jitter_s + 1));
         Problem::new(StatusCode::TOO_MANY_REQUESTS, "too-many-joins", "Join rate limit exceeded")
             .detail(format!(
                 "too many joins for this {}; retrying later affects your position only once the opening is \
@@ -96,26 +96,26 @@ impl<C: Clock> Rate<C> {
                 self.name
             ))
             .with("limit", self.name)
-            .retry_after(up(wait) + later)
+            .retry_after(round_up_to_seconds(wait) + jitter)
     }
 
     /// What the limit is and what is left of it, as draft 12 of the RateLimit
     /// header fields has it: `a` may come within `w` seconds. Earlier drafts call
     /// it `r`, and `t` is when all of it is there again; who knows neither
     /// ignores it.
-    pub(super) fn headers(&self, left: Left) -> Option<[(HeaderName, HeaderValue); 2]> {
+    pub(super) fn headers(&self, left: RemainingQuota) -> Option<[(HeaderName, HeaderValue); 2]> {
         let most = self.quota.burst_size().get();
-        let all = up(self.quota.replenish_interval() * (most - left.joins.min(most)));
+        let all = round_up_to_seconds(self.quota.replenish_interval() * (most - left.joins.min(most)));
         let policy = format!("\"{}\";q={most};w={}", self.name, self.window_s);
-        let more = up(left.wait.unwrap_or_else(|| self.quota.replenish_interval()));
+        let more = round_up_to_seconds(left.wait.unwrap_or_else(|| self.quota.replenish_interval()));
         let (left, more, all) = (left.joins, more.as_secs(), all.as_secs());
         let now = format!("\"{}\";a={left};w={more};r={left};t={all}", self.name);
-        Some([(POLICY, policy.try_into().ok()?), (LEFT, now.try_into().ok()?)])
+        Some([(POLICY_HEADER, policy.try_into().ok()?), (RATE_LIMIT_HEADER, now.try_into().ok()?)])
     }
 }
 
 /// In whole seconds, never too early.
-fn up(wait: Duration) -> Duration {
+fn round_up_to_seconds(wait: Duration) -> Duration {
     Duration::from_secs(wait.as_secs() + u64::from(wait.subsec_nanos() > 0))
 }
 
@@ -130,19 +130,19 @@ mod tests {
     use super::*;
 
     /// Sixty a minute, on a clock that is set by hand.
-    fn sixty() -> (Rate<FakeRelativeClock>, FakeRelativeClock) {
+    fn sixty_per_minute() -> (RateLimit<FakeRelativeClock>, FakeRelativeClock) {
         let clock = FakeRelativeClock::default();
         let quota = Quota::per_minute(NonZeroU32::new(60).unwrap());
-        (Rate::new("address", quota, 60, clock.clone()), clock)
+        (RateLimit::new("address", quota, 60, clock.clone()), clock)
     }
 
     #[test]
     fn so_many_are_taken_at_once_and_then_as_many_as_time_gives() {
-        let (rate, clock) = sixty();
+        let (rate, clock) = sixty_per_minute();
         for left in (0..60).rev() {
-            assert_eq!(rate.take(&"here"), Left { joins: left, wait: None });
+            assert_eq!(rate.take(&"here"), RemainingQuota { joins: left, wait: None });
         }
-        let refused = Left { joins: 0, wait: Some(Duration::from_secs(1)) };
+        let refused = RemainingQuota { joins: 0, wait: Some(Duration::from_secs(1)) };
         assert_eq!(rate.take(&"here"), refused);
         assert_eq!(rate.take(&"here"), refused, "who is refused is not punished for it");
         assert_eq!(rate.take(&"there").wait, None, "others are not either");
@@ -153,18 +153,18 @@ mod tests {
 
     #[test]
     fn the_headers_say_the_limit_and_what_is_left_of_it() {
-        let (rate, _) = sixty();
+        let (rate, _) = sixty_per_minute();
         for _ in 0..3 {
             rate.take(&"here");
         }
         let headers = HeaderMap::from_iter(rate.headers(rate.take(&"here")).unwrap());
-        assert_eq!(headers[POLICY], "\"address\";q=60;w=60");
-        assert_eq!(headers[LEFT], "\"address\";a=56;w=1;r=56;t=4");
+        assert_eq!(headers[POLICY_HEADER], "\"address\";q=60;w=60");
+        assert_eq!(headers[RATE_LIMIT_HEADER], "\"address\";a=56;w=1;r=56;t=4");
     }
 
     #[test]
     fn who_comes_too_early_is_told_to_wait_at_least_a_second() {
-        let (rate, _) = sixty();
+        let (rate, _) = sixty_per_minute();
         for wait in [Duration::ZERO, Duration::from_millis(1), Duration::from_secs(1)] {
             let refused = rate.refusal(wait).into_response();
             let after: u64 = refused.headers()["retry-after"].to_str().unwrap().parse().unwrap();
@@ -174,13 +174,13 @@ mod tests {
 
     #[test]
     fn strangers_without_end_share_what_is_left_and_take_no_memory() {
-        let (rate, clock) = sixty();
-        for stranger in 0..APART + 50_000 {
-            rate.take(&stranger);
+        let (rate, clock) = sixty_per_minute();
+        for client_id in 0..MAX_TRACKED_KEYS + 50_000 {
+            rate.take(&client_id);
         }
-        assert!(rate.limiter.len() <= APART + usize::try_from(SHARED).unwrap());
+        assert!(rate.limiter.len() <= MAX_TRACKED_KEYS + usize::try_from(OVERFLOW_BUCKETS).unwrap());
         clock.advance(Duration::from_secs(61));
-        rate.swept.store(0, Ordering::Relaxed);
+        rate.last_sweep_s.store(0, Ordering::Relaxed);
         assert_eq!(rate.take(&"here").joins, 59);
         assert!(rate.limiter.len() < 10, "who came long ago is forgotten");
     }

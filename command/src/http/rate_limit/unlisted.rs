@@ -11,19 +11,19 @@ const LOG_TARGET: &str = "usher_command::http::rates::unlisted";
 
 /// The first such proxy that was met, if one was.
 #[derive(Debug, Default)]
-pub(super) struct Unlisted {
+pub(super) struct UnlistedProxyTracker {
     first: watch::Sender<Option<IpAddr>>,
     /// Through which one the last join was refused, and how many were in all.
     refusals: Mutex<Option<(IpAddr, u64)>>,
 }
 
-impl Unlisted {
+impl UnlistedProxyTracker {
     /// Joins come through this one. It is said once: a flood is not a line for
     /// each join.
-    pub(super) fn met(&self, address: IpAddr) {
-        let is_first = self.first.send_if_modified(|met| {
-            let is_first = met.is_none();
-            met.get_or_insert(address);
+    pub(super) fn record_proxy(&self, address: IpAddr) {
+        let is_first = self.first.send_if_modified(|detected| {
+            let is_first = detected.is_none();
+            detected.get_or_insert(address);
             is_first
         });
         if is_first {
@@ -33,7 +33,7 @@ impl Unlisted {
     }
 
     /// A join through this one was refused.
-    pub(super) fn refused(&self, address: IpAddr) {
+    pub(super) fn record_refusal(&self, address: IpAddr) {
         let mut refusals = self.refusals.lock();
         *refusals = Some((address, refusals.map_or(0, |(_, count)| count) + 1));
     }
@@ -44,14 +44,14 @@ impl Unlisted {
 
     /// Waits for one.
     pub(super) async fn first(&self) -> IpAddr {
-        let mut met = self.first.subscribe();
+        let mut detected = self.first.subscribe();
         loop {
-            let first = *met.borrow_and_update();
+            let first = *detected.borrow_and_update();
             if let Some(address) = first {
                 return address;
             }
             // Its sender lives as long as this.
-            drop(met.changed().await);
+            drop(detected.changed().await);
         }
     }
 }

@@ -9,11 +9,11 @@ use usher_log::record::Offset;
 use usher_opening::{Command, HashJob};
 
 use super::log_target::HASHING;
-use super::{Output, Partition, Submitted};
+use super::{Output, Partition, SubmittedCommand};
 
 /// What a hash job is for. Its result is valid for nothing else.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum HashesFor {
+pub enum HashPurpose {
     /// A writer's decision.
     Decision {
         /// The random number of the tenure's takeover.
@@ -28,9 +28,9 @@ pub enum HashesFor {
 
 /// A hash job to run on another thread.
 #[derive(Debug)]
-pub struct HashOrder {
+pub struct HashRequest {
     /// What the result is for.
-    pub purpose: HashesFor,
+    pub purpose: HashPurpose,
     /// The opening that waits for the result.
     pub opening: OpeningId,
     /// What to hash.
@@ -40,7 +40,7 @@ pub struct HashOrder {
 }
 
 /// The result of starting a hash job.
-pub(super) enum Hashes {
+pub(super) enum HashJobStatus {
     /// The job ran inline and produced this command.
     Ready(Box<Command>),
     /// The result will arrive through [`Partition::hashed`].
@@ -51,60 +51,67 @@ pub(super) enum Hashes {
 
 impl<T> Partition<T> {
     /// Runs `job` inline if it is small, and otherwise asks the driver to run it.
-    pub(super) fn hash(&mut self, opening: &OpeningId, job: HashJob) -> Hashes {
+    pub(super) fn start_hash_job(&mut self, opening: &OpeningId, job: HashJob) -> HashJobStatus {
         let keys = &self.config.draw_keys;
         let seed = job.needs_seed().map(|needs| keys.seed(&needs.draw_key_id, opening, needs.scheduled_by));
         let seed = match seed.transpose() {
             Ok(seed) => seed,
             Err(fault) => {
                 error!(target: HASHING, %opening, %fault, "cannot run the draw: its key is missing");
-                return Hashes::KeyMissing;
+                return HashJobStatus::KeyMissing;
             }
         };
         if job.len() <= self.config.hash_inline {
-            return Hashes::Ready(Box::new(job.run(seed)));
+            return HashJobStatus::Ready(Box::new(job.run(seed)));
         }
         let closes_lobby = job.needs_seed().is_none();
         self.backlog.start_hashing(opening, closes_lobby);
-        let (purpose, opening) = (HashesFor::Decision { tenure: self.reign.drawn() }, opening.clone());
-        self.outputs.push(Output::Hash(Box::new(HashOrder { purpose, opening, job, seed })));
-        Hashes::Pending
+        let (purpose, opening) = (HashPurpose::Decision { tenure: self.tenure.nonce() }, opening.clone());
+        self.outputs.push(Output::Hash(Box::new(HashRequest { purpose, opening, job, seed })));
+        HashJobStatus::Pending
     }
 
     /// Adds the hashes that a caller's command needs. Returns `None` if the command was parked to wait for them.
-    pub(super) fn with_hashes(&mut self, mut submitted: Box<Submitted<T>>) -> Option<Box<Submitted<T>>> {
+    pub(super) fn with_hashes(
+        &mut self,
+        mut submitted: Box<SubmittedCommand<T>>,
+    ) -> Option<Box<SubmittedCommand<T>>> {
         let (opening, command) = (&submitted.opening, &submitted.request.command);
         let Some(job) = self.working_copy(opening).opening.hashes_for(command) else {
             return Some(submitted);
         };
-        let hashes = if self.backlog.is_hashing(opening) { Hashes::Pending } else { self.hash(opening, job) };
+        let hashes = if self.backlog.is_hashing(opening) {
+            HashJobStatus::Pending
+        } else {
+            self.start_hash_job(opening, job)
+        };
         match hashes {
-            Hashes::Ready(command) => submitted.request.command = *command,
-            Hashes::Pending => {
+            HashJobStatus::Ready(command) => submitted.request.command = *command,
+            HashJobStatus::Pending => {
                 self.backlog.park(submitted);
                 return None;
             }
             // The opening refuses a command that lacks its hashes.
-            Hashes::KeyMissing => {}
+            HashJobStatus::KeyMissing => {}
         }
         Some(submitted)
     }
 
     /// Handles the result of an [`Output::Hash`]: `made` is the command that the job produced.
-    pub fn hashed(
+    pub fn on_hash_result(
         &mut self,
-        purpose: HashesFor,
+        purpose: HashPurpose,
         opening: &OpeningId,
-        made: Command,
+        result: Command,
         now: Timestamp,
         random: u64,
     ) {
         match purpose {
-            HashesFor::Decision { tenure } if tenure == self.reign.drawn() => {
-                self.decide_hashed(opening, made, now)
+            HashPurpose::Decision { tenure } if tenure == self.tenure.nonce() => {
+                self.decide_hashed(opening, result, now)
             }
-            HashesFor::Fold { offset } if self.held_up() == Some(offset) => {
-                let numbering = made.drawn().map(|drawn| Arc::clone(&drawn.numbering));
+            HashPurpose::Fold { offset } if self.pending_draw_offset() == Some(offset) => {
+                let numbering = result.drawn().map(|drawn| Arc::clone(&drawn.numbering));
                 self.fold_next(numbering, now, random);
                 self.fold_queued(now, random);
             }
@@ -114,7 +121,7 @@ impl<T> Partition<T> {
 
     /// Resumes the timer or the parked commands that waited for `result`.
     fn decide_hashed(&mut self, opening: &OpeningId, result: Command, now: Timestamp) {
-        if !self.backlog.finish_hashing(opening, &result) || !self.serving() {
+        if !self.backlog.finish_hashing(opening, &result) || !self.is_serving() {
             return;
         }
         // The opening may have been closed while the job ran.
@@ -123,6 +130,6 @@ impl<T> Partition<T> {
         }
         let due = self.working_copy(opening).opening.next_due(now);
         self.working.set_timer(opening, due);
-        self.decide_waiting(now);
+        self.decide_backlog(now);
     }
 }

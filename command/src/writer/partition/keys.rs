@@ -9,24 +9,24 @@ use usher_events::time::Timestamp;
 use usher_log::record::Record;
 
 use super::Partition;
-use super::confirm::Effect;
+use super::confirm::RecordEffect;
 use super::log_target::KEYS;
-use crate::writer::keys::{COMPLETE, LoggedKeys};
+use crate::writer::keys::{IMPORT_COMPLETE_ACTOR, LoggedKeys};
 
 /// Keeps an event below 1 MiB.
-const CHANGES_PER_EVENT: usize = 400;
+const MAX_CHANGES_PER_EVENT: usize = 400;
 
 impl<T> Partition<T> {
     /// Appends those of `changes` that the log lacks, if this instance can write now. The
     /// caller retries until they show up in the partition's state.
     pub fn record_keys(&mut self, mut changes: Vec<KeyChange>, now: Timestamp) {
-        if !self.decides() || self.pipeline.has_key_changes() {
+        if !self.is_deciding() || self.pipeline.has_key_changes() {
             return;
         }
         let logged: BTreeSet<_> = self.confirmed.keys.changes.iter().map(|change| &change.action).collect();
         changes.retain(|change| !logged.contains(&change.action));
-        let (is_empty, is_last) = (changes.is_empty(), changes.len() <= CHANGES_PER_EVENT);
-        changes.truncate(CHANGES_PER_EVENT);
+        let (is_empty, is_last) = (changes.is_empty(), changes.len() <= MAX_CHANGES_PER_EVENT);
+        changes.truncate(MAX_CHANGES_PER_EVENT);
         let event = Event::from(KeysChanged { at: now, changes });
         if is_empty && self.confirmed.keys.is_complete
             || event.format() > self.config.format.load(Ordering::Relaxed)
@@ -35,8 +35,8 @@ impl<T> Partition<T> {
         }
         // With nothing to import, use a record that earlier releases read: a rollback stays possible.
         let event = if is_empty { WriterAlive { at: now }.into() } else { event };
-        let Some(stamp) = self.reign.next_stamp() else { return };
-        let mut record = match Record::of_writer(stamp, &event) {
+        let Some(stamp) = self.tenure.next_token() else { return };
+        let mut record = match Record::for_writer(stamp, &event) {
             Ok(record) => record,
             Err(fault) => {
                 error!(target: KEYS, partition = self.id, %fault, "cannot encode key changes");
@@ -44,9 +44,9 @@ impl<T> Partition<T> {
             }
         };
         if is_last {
-            record.headers.actor = COMPLETE.into();
+            record.headers.actor = IMPORT_COMPLETE_ACTOR.into();
         }
-        let effect = Effect::Keys(Box::new((event, record.headers.actor.clone())));
+        let effect = RecordEffect::Keys(Box::new((event, record.headers.actor.clone())));
         self.pipeline.push(record, effect, now);
     }
 
@@ -59,7 +59,7 @@ impl<T> Partition<T> {
         let is_current =
             |keys: &LoggedKeys| (keys.changes.len(), keys.is_complete) == (changes.len(), is_complete);
         let is_due =
-            (self.caught_up() || self.replay.is_halted()) && !published.as_ref().is_some_and(is_current);
+            (self.is_caught_up() || self.replay.is_halted()) && !published.as_ref().is_some_and(is_current);
         if is_due {
             *published = Some(LoggedKeys { changes: changes.clone(), is_complete });
         }

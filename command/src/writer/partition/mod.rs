@@ -21,17 +21,17 @@ use std::sync::Arc;
 use usher_events::ids::OpeningId;
 use usher_events::time::Timestamp;
 use usher_log::Partition as PartitionId;
-use usher_log::tenure::{Cursor, Reign};
+use usher_log::tenure::{Cursor, TenureState};
 use usher_opening::Request;
 
-use self::confirm::{Pipeline, Replies};
+use self::confirm::{PendingReplies, RecordPipeline};
 use self::decide::{Backlog, RefusalCounts, WorkingSet};
 use self::eviction::EvictionQueue;
 use self::following::Replay;
-pub use self::hashing::{HashOrder, HashesFor};
+pub use self::hashing::{HashPurpose, HashRequest};
 pub use self::outputs::Output;
 use self::outputs::Outputs;
-use self::ownership::Candidacy;
+use self::ownership::TakeoverState;
 use super::config::WriterConfig;
 use super::mailbox::Reply;
 use super::start;
@@ -50,7 +50,7 @@ mod log_target {
 
 /// A command and its caller. It is passed in a box, because it is large and moves through several queues.
 #[derive(Debug)]
-pub struct Submitted<T> {
+pub struct SubmittedCommand<T> {
     /// The opening that the command is for.
     pub opening: OpeningId,
     /// The command.
@@ -70,13 +70,13 @@ pub struct Partition<T> {
     now: Timestamp,
     confirmed: PartitionState,
     replay: Replay,
-    candidacy: Candidacy,
+    candidacy: TakeoverState,
     /// The fencing state of the current or latest tenure.
-    reign: Reign,
+    tenure: TenureState,
     backlog: Backlog<T>,
     working: WorkingSet,
-    pipeline: Pipeline,
-    replies: Replies<T>,
+    pipeline: RecordPipeline,
+    replies: PendingReplies<T>,
     refusals: RefusalCounts,
     eviction: EvictionQueue,
     outputs: Outputs<T>,
@@ -93,12 +93,12 @@ impl<T> Partition<T> {
             now: Timestamp(0),
             confirmed: PartitionState { cursor, ..PartitionState::default() },
             replay: Replay::default(),
-            candidacy: Candidacy::new(),
-            reign: Reign::with_rules(start::reign_rules(rules)),
+            candidacy: TakeoverState::new(),
+            tenure: TenureState::with_rules(start::tenure_rules(rules)),
             backlog: Backlog::new(),
             working: WorkingSet::default(),
-            pipeline: Pipeline::default(),
-            replies: Replies::new(),
+            pipeline: RecordPipeline::default(),
+            replies: PendingReplies::new(),
             refusals: RefusalCounts::default(),
             eviction: EvictionQueue::default(),
             outputs: Outputs::new(),
@@ -116,8 +116,8 @@ impl<T> Partition<T> {
 
     /// Runs the takeovers, timers and timeouts that are due.
     pub fn tick(&mut self, now: Timestamp, random: u64) {
-        self.advance(now, random);
-        if self.decides() {
+        self.advance_ownership(now, random);
+        if self.is_deciding() {
             self.run_timers(now);
             self.record_refusals(Timestamp(now.0 - self.refusal_interval_ms()), now);
         }
@@ -127,8 +127,8 @@ impl<T> Partition<T> {
     /// When [`Partition::tick`] next has work to do.
     pub fn next_tick(&self) -> Timestamp {
         let mut next = self.backlog.next_timeout().min(self.replies.next_timeout());
-        if self.decides() {
-            if self.has_room() {
+        if self.is_deciding() {
+            if self.has_capacity() {
                 next = next.min(self.working.first_timer().map_or(Timestamp::MAX, |(due, _)| *due));
             }
             next = next.min(self.refusals.next_due(self.refusal_interval_ms()));
@@ -152,7 +152,7 @@ impl<T> Partition<T> {
     }
 
     /// Whether the limits on unconfirmed records and pending replies allow another decision.
-    fn has_room(&self) -> bool {
+    fn has_capacity(&self) -> bool {
         self.pipeline.len() < self.config.max_in_flight
             && self.replies.len() < self.config.mailbox.saturating_mul(2)
     }

@@ -6,8 +6,8 @@ use usher_events::event::Beacon;
 use usher_events::ids::OpeningId;
 use usher_log::record::{Offset, Record};
 
-use super::HashOrder;
-use crate::presence::Change;
+use super::HashRequest;
+use crate::presence::PresenceChange;
 use crate::writer::{Owner, Reply};
 
 /// What the driver must do.
@@ -22,7 +22,7 @@ pub enum Output<T> {
     /// Stop reading: the writer already knows the records that it appends.
     Unfollow,
     /// Run this job on another thread, and pass the result to [`hashed`](super::Partition::hashed).
-    Hash(Box<HashOrder>),
+    Hash(Box<HashRequest>),
     /// Tell the command router who owns the partition now.
     Owner(Owner),
     /// Report the error that prevents this instance from owning the partition, or clear it.
@@ -30,7 +30,7 @@ pub enum Output<T> {
     /// Publish which openings wait for a beacon round.
     Beacons(Vec<(OpeningId, Beacon)>),
     /// Pass the changes of durable events up to this position to presence. Precedes the replies to their commands.
-    Changed(Vec<Change>, Offset),
+    Changed(Vec<PresenceChange>, Offset),
 }
 
 /// The queue of outputs. It remembers the status that the driver was last given, so that only changes are sent.

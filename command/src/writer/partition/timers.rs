@@ -3,17 +3,17 @@
 use tracing::error;
 use usher_events::ids::OpeningId;
 use usher_events::time::Timestamp;
-use usher_opening::{Command, Decision, Due, Request};
+use usher_opening::{Command, Decision, DueTimer, Request};
 
 use super::Partition;
-use super::decide::NotSent;
-use super::hashing::Hashes;
+use super::decide::AppendFailure;
+use super::hashing::HashJobStatus;
 use super::log_target::DECIDE;
 
 /// The delay before a timer is retried whose event cannot be appended now.
-const RETRY_MS: i64 = 1_000;
+const TIMER_RETRY_MS: i64 = 1_000;
 /// The most timers of one opening that are decided in one pass.
-const TIMERS_AT_ONCE: usize = 1_024;
+const MAX_TIMERS_PER_PASS: usize = 1_024;
 /// How often refusal counts are recorded.
 const REFUSAL_INTERVAL_MS: i64 = 60_000;
 /// The same while retiring, because counts that are not recorded before the takeover are lost.
@@ -22,16 +22,16 @@ const RETIRING_REFUSAL_INTERVAL_MS: i64 = 500;
 impl<T> Partition<T> {
     /// Decides the due timers of all openings.
     pub(super) fn run_timers(&mut self, now: Timestamp) {
-        while self.has_room()
+        while self.has_capacity()
             && let Some((_, opening)) = self.working.first_timer().filter(|(due, _)| *due <= now).cloned()
-            && self.run_due(&opening, now)
+            && self.run_due_timers(&opening, now)
         {}
         self.release_replies();
     }
 
     /// Decides the due timers of `opening`, each as its own event. Returns false if it stopped at
     /// [`TIMERS_AT_ONCE`]; the rest follow at the next tick.
-    pub(super) fn run_due(&mut self, opening: &OpeningId, now: Timestamp) -> bool {
+    pub(super) fn run_due_timers(&mut self, opening: &OpeningId, now: Timestamp) -> bool {
         if self.backlog.is_hashing(opening) {
             self.working.set_timer(opening, None);
             return true;
@@ -41,7 +41,7 @@ impl<T> Partition<T> {
         if self.working.timer(opening).is_some_and(|due| due > at) {
             return true;
         }
-        for _ in 0..TIMERS_AT_ONCE {
+        for _ in 0..MAX_TIMERS_PER_PASS {
             let chained = self.working_copy(opening);
             let at = now.max(chained.last_at);
             let command = match chained.opening.due(at) {
@@ -50,11 +50,11 @@ impl<T> Partition<T> {
                     self.working.set_timer(opening, due);
                     return true;
                 }
-                Some(Due::Decide(command)) => command,
-                Some(Due::Random(command)) => command(rand::random()),
-                Some(Due::Hash(job)) => match self.hash(opening, job) {
-                    Hashes::Ready(command) => *command,
-                    Hashes::Pending | Hashes::KeyMissing => {
+                Some(DueTimer::Decide(command)) => command,
+                Some(DueTimer::Random(command)) => command(rand::random()),
+                Some(DueTimer::Hash(job)) => match self.start_hash_job(opening, job) {
+                    HashJobStatus::Ready(command) => *command,
+                    HashJobStatus::Pending | HashJobStatus::KeyMissing => {
                         self.working.set_timer(opening, None);
                         return true;
                     }
@@ -72,13 +72,13 @@ impl<T> Partition<T> {
         let chained = self.working_copy(opening);
         let now = now.max(chained.last_at);
         let due = chained.opening.due_at(&command, now).unwrap_or(now);
-        let request = Request::of_timer(opening, command, due, now);
+        let request = Request::for_timer(opening, command, due, now);
         match chained.opening.decide(&request) {
             Ok(Decision::Accepted(event)) => match self.append(opening, &request, event) {
                 Ok(()) => true,
-                Err(NotSent::Failed) => false,
-                Err(NotSent::TooLarge { .. } | NotSent::TooNew) => {
-                    self.working.set_timer(opening, Some(Timestamp(now.0 + RETRY_MS)));
+                Err(AppendFailure::Failed) => false,
+                Err(AppendFailure::TooLarge { .. } | AppendFailure::TooNew) => {
+                    self.working.set_timer(opening, Some(Timestamp(now.0 + TIMER_RETRY_MS)));
                     false
                 }
             },
@@ -99,7 +99,7 @@ impl<T> Partition<T> {
     pub(super) fn record_refusals(&mut self, cutoff: Timestamp, now: Timestamp) {
         while let Some((opening, command)) = self.refusals.take(cutoff) {
             // The opening may have been archived since.
-            if self.knows(&opening) && self.reload(&opening, now) {
+            if self.has_opening(&opening) && self.reload(&opening, now) {
                 self.decide_timer(&opening, command, now);
             }
         }

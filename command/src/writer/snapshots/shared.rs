@@ -12,13 +12,13 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use usher_log::record::Offset;
-use usher_log::tenure::Stamp;
+use usher_log::tenure::FencingToken;
 use usher_log::{Log, Partition as PartitionId, ReadError};
 use usher_reach::database::Database;
-use usher_shelf::{Fault, Shelf, snapshot};
+use usher_shelf::{SpillError, SpillFile, snapshot};
 
-use super::{Index, Snapshots, version};
-use crate::writer::state::{PartitionState, Unfoldable};
+use super::{SnapshotIndex, Snapshots, version};
+use crate::writer::state::{FoldError, PartitionState};
 
 /// How long Postgres or the log may take for a single response.
 const RESPONSE_TIMEOUT: Duration = Duration::from_secs(10);
@@ -41,10 +41,10 @@ pub enum SharedSnapshotError {
     Log(#[from] ReadError),
     /// A record cannot be applied.
     #[error("partition {0}: {1}")]
-    Record(PartitionId, Box<Unfoldable>),
+    Record(PartitionId, Box<FoldError>),
     /// The snapshot is damaged, or the data directory cannot hold it.
     #[error("snapshot file: {0}")]
-    File(#[from] Fault),
+    File(#[from] SpillError),
     /// A background task panicked.
     #[error(transparent)]
     Task(#[from] tokio::task::JoinError),
@@ -54,23 +54,23 @@ type Result<T, E = SharedSnapshotError> = std::result::Result<T, E>;
 
 /// Where a snapshot ends in the log.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-struct Head {
+struct SnapshotHead {
     /// The offset after its last record; never 0.
     position: Offset,
-    last: Stamp,
+    last: FencingToken,
 }
 
-impl Head {
-    fn of(state: &PartitionState) -> Option<Self> {
+impl SnapshotHead {
+    fn from_state(state: &PartitionState) -> Option<Self> {
         Some(Self { position: state.position, last: state.last? })
     }
 }
 
 /// A snapshot in the local directory, with its openings still encoded.
 struct LocalSnapshot {
-    head: Head,
-    index: Index,
-    shelf: Shelf,
+    head: SnapshotHead,
+    index: SnapshotIndex,
+    shelf: SpillFile,
 }
 
 /// Copies snapshots between a local directory and Postgres. Cheap to clone.
@@ -88,18 +88,18 @@ impl SharedSnapshots {
         Self { local, database, log, partitions }
     }
 
-    fn transfers(&self) -> usize {
+    fn max_transfers(&self) -> usize {
         MAX_TRANSFERS.min(self.database.options().get_max_connections()) as usize
     }
 
     /// Whether a snapshot that ends at `head` is so little behind `position` that replacing it is not worthwhile.
-    fn is_recent(&self, head: Head, position: Offset) -> bool {
-        position.saturating_sub(head.position) < self.local.worth
+    fn is_recent(&self, head: SnapshotHead, position: Offset) -> bool {
+        position.saturating_sub(head.position) < self.local.min_new_records
     }
 
     /// Whether the log has the snapshot's last record at the same offset. Tenures are random, so no other log does.
-    async fn is_in_log(&self, partition: PartitionId, head: Head) -> Result<bool> {
-        within("reading the log", RESPONSE_TIMEOUT, async {
+    async fn is_in_log(&self, partition: PartitionId, head: SnapshotHead) -> Result<bool> {
+        with_timeout("reading the log", RESPONSE_TIMEOUT, async {
             if self.log.end(partition).await? < head.position {
                 return Ok(false);
             }
@@ -113,14 +113,19 @@ impl SharedSnapshots {
     /// The partition's local snapshot, unless it is missing or unreadable. The writers log why it is unreadable.
     async fn read_local(&self, partition: PartitionId) -> Result<Option<LocalSnapshot>> {
         let file = self.local.file(partition);
-        let read = tokio::task::spawn_blocking(move || snapshot::read::<Index>(&file, &version())).await?;
-        Ok(read
-            .ok()
-            .and_then(|(index, shelf)| Some(LocalSnapshot { head: Head::of(&index.state)?, index, shelf })))
+        let read =
+            tokio::task::spawn_blocking(move || snapshot::read::<SnapshotIndex>(&file, &version())).await?;
+        Ok(read.ok().and_then(|(index, shelf)| {
+            Some(LocalSnapshot { head: SnapshotHead::from_state(&index.state)?, index, shelf })
+        }))
     }
 }
 
 /// A server that vanishes, as in a failover, leaves its connections open and enforces no timeout of its own.
-async fn within<T>(what: &'static str, limit: Duration, work: impl Future<Output = Result<T>>) -> Result<T> {
+async fn with_timeout<T>(
+    what: &'static str,
+    limit: Duration,
+    work: impl Future<Output = Result<T>>,
+) -> Result<T> {
     tokio::time::timeout(limit, work).await.unwrap_or(Err(SharedSnapshotError::Timeout(what, limit)))
 }

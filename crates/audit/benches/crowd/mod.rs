@@ -9,60 +9,62 @@ use usher_events::ids::{
 use usher_events::reference::BookingReference;
 use usher_events::time::Timestamp;
 use usher_log::record::{Headers, Record, StoredRecord, chain, encode};
-use usher_log::tenure::{Stamp, named};
+use usher_log::tenure::{FencingToken, tenure_id};
 use uuid::Uuid;
 
-const AT: Timestamp = Timestamp(1_800_000_000_000);
+const START_TIME: Timestamp = Timestamp(1_800_000_000_000);
 pub(crate) const VISITORS: u32 = 500_000;
 const SEATS: u32 = 20_000;
-const DRAWN: u64 = 7;
+const TENURE_NONCE: u64 = 7;
 const SEED: Hash = Hash([1; 32]);
 /// So many are admitted at a time, and they all book before the next are.
 const CAPACITY: u32 = 10;
 
 /// So many records are made before they are judged.
-const BATCH: usize = 10_000;
+const BATCH_RECORDS: usize = 10_000;
 
 /// A log that is made, and given to who reads it.
-pub(crate) struct Log<R> {
-    read: R,
-    made: Vec<StoredRecord>,
+pub(crate) struct LogGenerator<R> {
+    on_batch: R,
+    batch: Vec<StoredRecord>,
     pub(crate) offset: u64,
     opening: OpeningId,
     seq: u64,
     chain: Hash,
 }
 
-impl<R: FnMut(&[StoredRecord])> Log<R> {
+impl<R: FnMut(&[StoredRecord])> LogGenerator<R> {
     /// One that begins with a takeover.
     pub(crate) fn new(read: R) -> Self {
         let takeover =
-            WriterClaimed { at: AT, address: String::new(), version: String::new(), partitions: 1 };
-        let takeover = Record::of_writer(Stamp { tenure: DRAWN, n: 0 }, &takeover.into()).unwrap();
+            WriterClaimed { at: START_TIME, address: String::new(), version: String::new(), partitions: 1 };
+        let takeover =
+            Record::for_writer(FencingToken { tenure: TENURE_NONCE, n: 0 }, &takeover.into()).unwrap();
         let opening = OpeningId::new("none").unwrap();
-        let mut log = Self { read, made: Vec::new(), offset: 0, opening, seq: 0, chain: Hash::default() };
-        log.see(takeover);
+        let mut log =
+            Self { on_batch: read, batch: Vec::new(), offset: 0, opening, seq: 0, chain: Hash::default() };
+        log.push_record(takeover);
         log
     }
 
-    fn see(&mut self, record: Record) {
-        self.made.push(StoredRecord { offset: self.offset, appended_at: AT, record });
+    fn push_record(&mut self, record: Record) {
+        self.batch.push(StoredRecord { offset: self.offset, appended_at: START_TIME, record });
         self.offset += 1;
-        if self.made.len() == BATCH {
-            self.hand_over();
+        if self.batch.len() == BATCH_RECORDS {
+            self.flush();
         }
     }
 
-    fn hand_over(&mut self) {
-        (self.read)(&self.made);
-        self.made.clear();
+    fn flush(&mut self) {
+        (self.on_batch)(&self.batch);
+        self.batch.clear();
     }
 
-    fn happens(&mut self, actor: &Actor, event: impl Into<Event>) {
+    fn append_event(&mut self, actor: &Actor, event: impl Into<Event>) {
         let value = encode(&event.into()).unwrap();
         self.seq += 1;
         let mut headers = Headers {
-            tenure: named(DRAWN, 0),
+            tenure: tenure_id(TENURE_NONCE, 0),
             n: self.offset,
             seq: self.seq,
             command_id: CommandId(Uuid::from_u128(self.offset.into())),
@@ -72,45 +74,55 @@ impl<R: FnMut(&[StoredRecord])> Log<R> {
         };
         headers.chain = chain(&self.chain, &self.opening, &value, &headers);
         self.chain = headers.chain;
-        self.see(Record { key: Some(self.opening.clone()), value: value.into(), headers });
+        self.push_record(Record { key: Some(self.opening.clone()), value: value.into(), headers });
     }
 
     /// A whole evening; `buyers` of the visitors are called, come in, hold two seats and
     /// pay.
-    pub(crate) fn plays(&mut self, nth: u32, buyers: u32) {
+    pub(crate) fn generate_opening(&mut self, nth: u32, buyers: u32) {
         (self.opening, self.seq, self.chain) =
             (OpeningId::new(&format!("evening-{nth}")).unwrap(), 0, Hash::default());
         let seats: Vec<_> = (0..SEATS).map(|seat| json!({"seat_guid": format!("s{seat}")})).collect();
         let hall = json!({"seating": {"name": "Arena", "zones": [{"rows": [{"seats": seats}]}]}});
         let showings: Vec<_> = (0..(buyers * 2).div_ceil(SEATS))
-            .map(|nth| json!({"showing": format!("show-{nth}"), "title": "Show", "starts_at": AT.plus_s(86_400), "plan": "arena"}))
+            .map(|nth| json!({"showing": format!("show-{nth}"), "title": "Show", "starts_at": START_TIME.plus_s(86_400), "plan": "arena"}))
             .collect();
-        let scheduled = json!({"at": AT.0, "title": "Show", "opens_at": AT.0, "drains_at": null, "closes_at": AT.plus_s(86_400),
+        let scheduled = json!({"at": START_TIME.0, "title": "Show", "opens_at": START_TIME.0, "drains_at": null, "closes_at": START_TIME.plus_s(86_400),
             "policy": {"capacity": CAPACITY}, "seed_commitment": commitment(&SEED), "draw_key_id": "a",
             "beacon": null, "plans": {"arena": hall}, "showings": showings});
-        let (staff, timer, nobody) = (Actor::Operator("kim".into()), Actor::Timer("admit"), merkle_root(&[]));
-        self.happens(&staff, serde_json::from_value::<OpeningScheduled>(scheduled).unwrap());
-        self.happens(&timer, LobbyClosed { at: AT, cohort_root: nobody, count: 0 });
-        self.happens(&timer, DrawHeld { at: AT, seed: SEED, beacon: None, order_root: nobody });
-        self.happens(&timer, OpeningOpened { at: AT });
+        let (staff, timer, empty_root) =
+            (Actor::Operator("kim".into()), Actor::Timer("admit"), merkle_root(&[]));
+        self.append_event(&staff, serde_json::from_value::<OpeningScheduled>(scheduled).unwrap());
+        self.append_event(&timer, LobbyClosed { at: START_TIME, cohort_root: empty_root, count: 0 });
+        self.append_event(
+            &timer,
+            DrawHeld { at: START_TIME, seed: SEED, beacon: None, order_root: empty_root },
+        );
+        self.append_event(&timer, OpeningOpened { at: START_TIME });
         let ticket = |visitor: u32| {
             let mut secret = [0; 32];
             secret[..4].copy_from_slice(&visitor.to_le_bytes());
-            Ticket::of_secret(&secret)
+            Ticket::from_secret(&secret)
         };
         for visitor in 0..VISITORS {
             let ticket = ticket(visitor);
-            self.happens(
+            self.append_event(
                 &Actor::Visitor(ticket),
-                VisitorJoined { at: AT, ticket, number: Some(visitor + 1), subject: None, source: None },
+                VisitorJoined {
+                    at: START_TIME,
+                    ticket,
+                    number: Some(visitor + 1),
+                    subject: None,
+                    source: None,
+                },
             );
         }
-        let mut now = AT;
+        let mut now = START_TIME;
         for first in (0..buyers).step_by(CAPACITY as usize) {
             now = Timestamp(now.0 + 100);
             let admitted =
                 (first..first + CAPACITY).map(|at| Admitted { ticket: ticket(at), number: at + 1 });
-            self.happens(
+            self.append_event(
                 &timer,
                 VisitorsAdmitted {
                     at: now,
@@ -123,37 +135,37 @@ impl<R: FnMut(&[StoredRecord])> Log<R> {
                 },
             );
             for visitor in first..first + CAPACITY {
-                self.visits(now, visitor, ticket(visitor));
+                self.generate_visit(now, visitor, ticket(visitor));
             }
         }
-        self.happens(&staff, OpeningClosed { at: now });
-        self.hand_over();
+        self.append_event(&staff, OpeningClosed { at: now });
+        self.flush();
     }
 
-    fn visits(&mut self, at: Timestamp, visitor: u32, ticket: Ticket) {
+    fn generate_visit(&mut self, at: Timestamp, visitor: u32, ticket: Ticket) {
         let id = Uuid::from_u128(u128::from(visitor) + 1);
         let seat = visitor * 2;
         let showing = ShowingId::new(&format!("show-{}", seat / SEATS)).unwrap();
         let seats: Vec<SeatId> =
             [seat, seat + 1].map(|seat| SeatId::new(&format!("s{}", seat % SEATS)).unwrap()).into();
         let (actor, leave_by) = (Actor::Visitor(ticket), at.plus_s(600));
-        self.happens(&actor, VisitorEntered { at, ticket, leave_by });
+        self.append_event(&actor, VisitorEntered { at, ticket, leave_by });
         let (hold, held) = (HoldId(id), seats.clone());
-        let of = showing.clone();
-        self.happens(
+        let hold_showing = showing.clone();
+        self.append_event(
             &actor,
             SeatsHeld {
                 at,
                 hold,
                 ticket,
-                showing: of,
+                showing: hold_showing,
                 seats: held,
                 expires_at: at.plus_s(300),
                 leave_by,
                 fares: Default::default(),
             },
         );
-        self.happens(
+        self.append_event(
             &Actor::Merchant("shop".into()),
             BookingConfirmed {
                 at,
@@ -173,7 +185,7 @@ impl<R: FnMut(&[StoredRecord])> Log<R> {
 }
 
 /// The most memory that this process ever had.
-pub(crate) fn most_memory_mib() -> u64 {
+pub(crate) fn peak_memory_mib() -> u64 {
     let status = std::fs::read_to_string("/proc/self/status").unwrap();
     let peak = status.lines().find_map(|line| line.strip_prefix("VmHWM:")).unwrap();
     peak.trim().trim_end_matches(" kB").parse::<u64>().unwrap() / 1_024

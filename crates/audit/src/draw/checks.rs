@@ -1,12 +1,12 @@
 //! The checks themselves: pure, over what was published.
 
-use super::published::{Bytes32, Draw, Inclusion, Proof};
+use super::published::{Bytes32, Draw, InclusionProof, Proof};
 use super::quicknet::{self, BeaconError};
-use super::tree::{root, root_of_path, sha256};
+use super::tree::{merkle_tree_hash, root_of_path, sha256};
 
 /// What one check found.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Check {
+pub struct CheckResult {
     /// What was looked at.
     pub what: String,
     /// Why it fails, if it does.
@@ -30,8 +30,8 @@ enum DrawError {
     CohortLength(usize),
     #[error("{0} does not come before {1}")]
     Unsorted(Bytes32, Bytes32),
-    #[error("{counted} were counted, the cohort has {found}")]
-    Count { counted: usize, found: usize },
+    #[error("{check_count} were counted, the cohort has {found}")]
+    Count { check_count: usize, found: usize },
     #[error("published: {published}, computed: {computed}")]
     Mismatch { published: Bytes32, computed: Bytes32 },
     #[error("{0}: the ticket is not at index {1}")]
@@ -43,7 +43,7 @@ enum DrawError {
 }
 
 /// Everything that was published.
-pub struct Published<'a> {
+pub struct PublishedDraw<'a> {
     /// The draw.
     pub draw: &'a Draw,
     /// The cohort's tickets, 32 bytes each.
@@ -53,50 +53,54 @@ pub struct Published<'a> {
 }
 
 /// Makes every check; those that need what another found wrong fail too.
-pub fn all(published: &Published<'_>) -> Vec<Check> {
+pub fn run_checks(published: &PublishedDraw<'_>) -> Vec<CheckResult> {
     let mut checks = Vec::new();
-    let mut note = |what: &str, outcome: Result<(), DrawError>| {
-        checks.push(Check { what: what.to_owned(), fault: outcome.err().map(|error| error.to_string()) });
+    let mut record = |what: &str, outcome: Result<(), DrawError>| {
+        checks
+            .push(CheckResult { what: what.to_owned(), fault: outcome.err().map(|error| error.to_string()) });
     };
     let draw = published.draw;
-    note("the seed opens the commitment", seed_opens(draw));
+    record("the seed opens the commitment", check_seed_commitment(draw));
     let mut randomness = None;
     if let Some(beacon) = &draw.beacon {
-        note(
+        record(
             "the beacon is named by a round and its true time",
-            quicknet::is_named_truly(beacon).map_err(DrawError::from),
+            quicknet::check_round_time(beacon).map_err(DrawError::from),
         );
-        let verified = quicknet::verified(beacon);
+        let verified = quicknet::verify_randomness(beacon);
         randomness = verified.as_ref().ok().copied();
-        note(
+        record(
             "the beacon's value is the signed value of that round",
             verified.map(drop).map_err(DrawError::from),
         );
     }
-    let tickets = tickets(published.cohort);
-    note(
+    let tickets = parse_cohort(published.cohort);
+    record(
         "the cohort is ascending, and names nobody twice",
-        tickets.as_deref().map_err(DrawError::clone).and_then(ascending),
+        tickets.as_deref().map_err(DrawError::clone).and_then(check_ascending),
     );
     let tickets = tickets.unwrap_or_default();
-    note("the cohort has as many tickets as were counted", counted(draw, &tickets));
-    note("the cohort's root is that of its tickets", same(draw.cohort_root, root(&tickets)));
-    let order = order(draw, randomness, &tickets);
-    let order_root = order.as_ref().map_err(DrawError::clone).map(|order| root(order));
-    note(
+    record("the cohort has as many tickets as were counted", check_count(draw, &tickets));
+    record(
+        "the cohort's root is that of its tickets",
+        check_equal(draw.cohort_root, merkle_tree_hash(&tickets)),
+    );
+    let order = compute_order(draw, randomness, &tickets);
+    let order_root = order.as_ref().map_err(DrawError::clone).map(|order| merkle_tree_hash(order));
+    record(
         "the order's root is that of the tickets by SHA-256(seed, cohort root, beacon, ticket)",
-        order_root.and_then(|computed| same(draw.order_root, computed)),
+        order_root.and_then(|computed| check_equal(draw.order_root, computed)),
     );
     let order = order.unwrap_or_default();
     for proof in published.proofs {
-        note(&format!("the proofs of ticket {}", proof.ticket), proven(draw, &tickets, &order, proof));
+        record(&format!("the proofs of ticket {}", proof.ticket), check_proof(draw, &tickets, &order, proof));
     }
     checks
 }
 
 /// Whether the draw still says what `saved`, an earlier copy of it, said. What
 /// was not there yet may have come since.
-pub fn kept(name: &str, saved: &Draw, now: &Draw) -> Check {
+pub fn check_unchanged(name: &str, saved: &Draw, current: &Draw) -> CheckResult {
     let beacon = |draw: &Draw| {
         draw.beacon
             .as_ref()
@@ -104,7 +108,7 @@ pub fn kept(name: &str, saved: &Draw, now: &Draw) -> Check {
     };
     let text = |value: Option<Bytes32>| value.map(|value| value.to_string());
     let randomness = |draw: &Draw| draw.beacon.as_ref().and_then(|value| text(value.randomness));
-    let said = |draw: &Draw| {
+    let fields = |draw: &Draw| {
         [
             ("seed_commitment", Some(draw.seed_commitment.to_string())),
             // That none was named is said, too.
@@ -116,20 +120,26 @@ pub fn kept(name: &str, saved: &Draw, now: &Draw) -> Check {
             ("order_root", text(draw.order_root)),
         ]
     };
-    let differs =
-        said(saved).into_iter().zip(said(now)).find(|((_, was), (_, is))| was.is_some() && was != is);
-    let fault = differs.map(|((field, was), (_, is))| {
-        format!("`{field}` was {}, and is {}", was.unwrap_or_default(), is.as_deref().unwrap_or("gone"))
+    let differs = fields(saved)
+        .into_iter()
+        .zip(fields(current))
+        .find(|((_, saved_value), (_, current_value))| saved_value.is_some() && saved_value != current_value);
+    let fault = differs.map(|((field, saved_value), (_, current_value))| {
+        format!(
+            "`{field}` was {}, and is {}",
+            saved_value.unwrap_or_default(),
+            current_value.as_deref().unwrap_or("gone")
+        )
     });
-    Check { what: format!("{name} says the same"), fault }
+    CheckResult { what: format!("{name} says the same"), fault }
 }
 
-fn seed_opens(draw: &Draw) -> Result<(), DrawError> {
+fn check_seed_commitment(draw: &Draw) -> Result<(), DrawError> {
     let seed = draw.seed.ok_or(DrawError::NotHeld)?;
-    same(Some(draw.seed_commitment), sha256(&[&seed.0]))
+    check_equal(Some(draw.seed_commitment), sha256(&[&seed.0]))
 }
 
-fn tickets(cohort: &[u8]) -> Result<Vec<Bytes32>, DrawError> {
+fn parse_cohort(cohort: &[u8]) -> Result<Vec<Bytes32>, DrawError> {
     let (tickets, rest) = cohort.as_chunks::<32>();
     match rest {
         [] => Ok(tickets.iter().map(|ticket| Bytes32(*ticket)).collect()),
@@ -137,23 +147,27 @@ fn tickets(cohort: &[u8]) -> Result<Vec<Bytes32>, DrawError> {
     }
 }
 
-fn ascending(tickets: &[Bytes32]) -> Result<(), DrawError> {
+fn check_ascending(tickets: &[Bytes32]) -> Result<(), DrawError> {
     match tickets.windows(2).find(|pair| pair[0] >= pair[1]) {
         Some(pair) => Err(DrawError::Unsorted(pair[0], pair[1])),
         None => Ok(()),
     }
 }
 
-fn counted(draw: &Draw, tickets: &[Bytes32]) -> Result<(), DrawError> {
+fn check_count(draw: &Draw, tickets: &[Bytes32]) -> Result<(), DrawError> {
     match draw.count {
         Some(count) if count == tickets.len() => Ok(()),
-        Some(count) => Err(DrawError::Count { counted: count, found: tickets.len() }),
+        Some(count) => Err(DrawError::Count { check_count: count, found: tickets.len() }),
         None => Err(DrawError::LobbyOpen),
     }
 }
 
 /// The drawn order, computed anew.
-fn order(draw: &Draw, randomness: Option<Bytes32>, tickets: &[Bytes32]) -> Result<Vec<Bytes32>, DrawError> {
+fn compute_order(
+    draw: &Draw,
+    randomness: Option<Bytes32>,
+    tickets: &[Bytes32],
+) -> Result<Vec<Bytes32>, DrawError> {
     let (Some(seed), Some(cohort_root)) = (draw.seed, draw.cohort_root) else {
         return Err(DrawError::NotHeld);
     };
@@ -168,7 +182,7 @@ fn order(draw: &Draw, randomness: Option<Bytes32>, tickets: &[Bytes32]) -> Resul
     Ok(keyed.into_iter().map(|(_, ticket)| ticket).collect())
 }
 
-fn same(published: Option<Bytes32>, computed: Bytes32) -> Result<(), DrawError> {
+fn check_equal(published: Option<Bytes32>, computed: Bytes32) -> Result<(), DrawError> {
     match published {
         Some(published) if published == computed => Ok(()),
         Some(published) => Err(DrawError::Mismatch { published, computed }),
@@ -177,24 +191,24 @@ fn same(published: Option<Bytes32>, computed: Bytes32) -> Result<(), DrawError> 
 }
 
 /// A ticket's proofs: that it was in the cohort, and where it was drawn.
-fn proven(draw: &Draw, tickets: &[Bytes32], order: &[Bytes32], proof: &Proof) -> Result<(), DrawError> {
+fn check_proof(draw: &Draw, tickets: &[Bytes32], order: &[Bytes32], proof: &Proof) -> Result<(), DrawError> {
     let drawn = proof.order.as_ref().ok_or(DrawError::NotHeld)?;
-    included("cohort", draw.cohort_root, tickets, &proof.cohort, &proof.ticket)?;
-    included("order", draw.order_root, order, drawn, &proof.ticket)
+    check_inclusion("cohort", draw.cohort_root, tickets, &proof.cohort, &proof.ticket)?;
+    check_inclusion("order", draw.order_root, order, drawn, &proof.ticket)
 }
 
-fn included(
+fn check_inclusion(
     name: &'static str,
     root: Option<Bytes32>,
     leaves: &[Bytes32],
-    inclusion: &Inclusion,
+    inclusion: &InclusionProof,
     ticket: &Bytes32,
 ) -> Result<(), DrawError> {
-    let Inclusion { index, path } = inclusion;
+    let InclusionProof { index, path } = inclusion;
     if leaves.get(*index) != Some(ticket) {
         return Err(DrawError::NotAtIndex(name, *index));
     }
     let reached = root_of_path(ticket, *index, leaves.len(), path);
     let reached = reached.ok_or(DrawError::InvalidPath(name, *index))?;
-    same(root, reached).map_err(|error| DrawError::WrongRoot(name, Box::new(error)))
+    check_equal(root, reached).map_err(|error| DrawError::WrongRoot(name, Box::new(error)))
 }

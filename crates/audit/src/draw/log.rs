@@ -7,18 +7,18 @@ use super::published::{Beacon as Published, Bytes32};
 use super::{quicknet, tree};
 
 /// The Merkle root over tickets in the given order.
-pub(crate) fn root_of(tickets: &[Ticket]) -> Hash {
+pub(crate) fn merkle_root_of(tickets: &[Ticket]) -> Hash {
     let leaves: Vec<Bytes32> = tickets.iter().map(|ticket| Bytes32(ticket.0)).collect();
-    Hash(tree::root(&leaves).0)
+    Hash(tree::merkle_tree_hash(&leaves).0)
 }
 
 /// Whether the seed is the one whose hash was published.
-pub(crate) fn opens(seed: &Hash, commitment: &Hash) -> bool {
+pub(crate) fn matches_commitment(seed: &Hash, commitment: &Hash) -> bool {
     tree::sha256(&[&seed.0]).0 == commitment.0
 }
 
 /// The tickets in the order of `SHA-256(seed || cohort root || beacon || ticket)`.
-pub(crate) fn order_of(
+pub(crate) fn compute_drawn_order(
     seed: &Hash,
     cohort_root: &Hash,
     beacon: Option<&Hash>,
@@ -32,7 +32,7 @@ pub(crate) fn order_of(
 }
 
 /// Whether the value is the signed one of the round that was named.
-pub(crate) fn is_signed(named: &Beacon, value: &BeaconValue) -> Result<(), quicknet::BeaconError> {
+pub(crate) fn verify_beacon(named: &Beacon, value: &BeaconValue) -> Result<(), quicknet::BeaconError> {
     let beacon = Published {
         source: value.source.clone(),
         round: value.round,
@@ -40,6 +40,6 @@ pub(crate) fn is_signed(named: &Beacon, value: &BeaconValue) -> Result<(), quick
         signature: Some(value.signature.clone()),
         randomness: Some(Bytes32(value.randomness.0)),
     };
-    quicknet::is_named_truly(&beacon)?;
-    quicknet::verified(&beacon).map(drop)
+    quicknet::check_round_time(&beacon)?;
+    quicknet::verify_randomness(&beacon).map(drop)
 }

@@ -23,12 +23,14 @@ impl fmt::Debug for Bytes32 {
 impl<'de> Deserialize<'de> for Bytes32 {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
         let text = String::deserialize(deserializer)?;
-        bytes(&text).map(Self).ok_or_else(|| de::Error::custom("expected 64 lower-case hexadecimal digits"))
+        decode_hex(&text)
+            .map(Self)
+            .ok_or_else(|| de::Error::custom("expected 64 lower-case hexadecimal digits"))
     }
 }
 
 /// `N` bytes of lower-case hexadecimal digits.
-pub(super) fn bytes<const N: usize>(text: &str) -> Option<[u8; N]> {
+pub(super) fn decode_hex<const N: usize>(text: &str) -> Option<[u8; N]> {
     let digit = |byte: u8| match byte {
         b'0'..=b'9' => Some(byte - b'0'),
         b'a'..=b'f' => Some(byte - b'a' + 10),
@@ -58,7 +60,7 @@ pub struct Draw {
 
 impl Draw {
     /// Whether it used a beacon, so that nobody can have known it before.
-    pub fn names_beacon(&self) -> bool {
+    pub fn has_beacon(&self) -> bool {
         self.beacon.is_some()
     }
 }
@@ -77,13 +79,13 @@ pub(super) struct Beacon {
 #[derive(Debug, Clone, Deserialize)]
 pub struct Proof {
     pub(super) ticket: Bytes32,
-    pub(super) cohort: Inclusion,
-    pub(super) order: Option<Inclusion>,
+    pub(super) cohort: InclusionProof,
+    pub(super) order: Option<InclusionProof>,
 }
 
 /// An audit path.
 #[derive(Debug, Clone, Deserialize)]
-pub(super) struct Inclusion {
+pub(super) struct InclusionProof {
     pub(super) index: usize,
     pub(super) path: Vec<Bytes32>,
 }

@@ -3,7 +3,7 @@
 use blst::BLST_ERROR;
 use blst::min_sig::{PublicKey, Signature};
 
-use super::published::{Beacon, Bytes32, bytes};
+use super::published::{Beacon, Bytes32, decode_hex};
 use super::tree::sha256;
 
 /// The chain's public key, as its members published it.
@@ -12,7 +12,7 @@ const PUBLIC_KEY: &str = "83cf0f2896adee7eb8b5f01fcad3912212c437e0073e911fb90022
 const GENESIS_S: i64 = 1_692_803_367;
 /// From one round to the next, in seconds.
 const PERIOD_S: i64 = 3;
-const DOMAIN: &[u8] = b"BLS_SIG_BLS12381G1_XMD:SHA-256_SSWU_RO_NUL_";
+const DOMAIN_SEPARATION_TAG: &[u8] = b"BLS_SIG_BLS12381G1_XMD:SHA-256_SSWU_RO_NUL_";
 
 /// Why a draw's beacon value is invalid.
 #[derive(Debug, Clone, thiserror::Error)]
@@ -44,32 +44,33 @@ pub(crate) enum BeaconError {
 }
 
 /// Whether the beacon that was named is one whose time is true.
-pub(super) fn is_named_truly(beacon: &Beacon) -> Result<(), BeaconError> {
+pub(super) fn check_round_time(beacon: &Beacon) -> Result<(), BeaconError> {
     if beacon.source != "drand-quicknet" {
         return Err(BeaconError::UnsupportedSource(beacon.source.clone()));
     }
     let time: jiff::Timestamp =
         beacon.round_at.parse().map_err(|_| BeaconError::InvalidTime(beacon.round_at.clone()))?;
     let since_genesis = i64::try_from(beacon.round).ok().and_then(|round| (round - 1).checked_mul(PERIOD_S));
-    let comes_out = since_genesis.filter(|since| *since >= 0).and_then(|since| GENESIS_S.checked_add(since));
-    match comes_out {
+    let published_at_s =
+        since_genesis.filter(|since| *since >= 0).and_then(|since| GENESIS_S.checked_add(since));
+    match published_at_s {
         Some(second) if time == jiff::Timestamp::from_second(second).unwrap_or_default() => Ok(()),
         _ => Err(BeaconError::WrongTime(beacon.round, beacon.round_at.clone())),
     }
 }
 
 /// The randomness of the beacon's round, if its signature is the round's.
-pub(super) fn verified(beacon: &Beacon) -> Result<Bytes32, BeaconError> {
+pub(super) fn verify_randomness(beacon: &Beacon) -> Result<Bytes32, BeaconError> {
     let text = beacon.signature.as_deref().ok_or(BeaconError::NoSignature)?;
-    let signature: [u8; 48] = bytes(text).ok_or(BeaconError::MalformedSignature)?;
-    let key: [u8; 96] = bytes(PUBLIC_KEY).ok_or(BeaconError::MalformedKey)?;
+    let signature: [u8; 48] = decode_hex(text).ok_or(BeaconError::MalformedSignature)?;
+    let key: [u8; 96] = decode_hex(PUBLIC_KEY).ok_or(BeaconError::MalformedKey)?;
     let key = PublicKey::key_validate(&key).map_err(BeaconError::InvalidKey)?;
     let point = Signature::sig_validate(&signature, true);
     let message = sha256(&[&beacon.round.to_be_bytes()]);
-    let is_the_rounds = point.is_ok_and(|point| {
-        point.verify(true, &message.0, DOMAIN, &[], &key, true) == BLST_ERROR::BLST_SUCCESS
+    let is_valid = point.is_ok_and(|point| {
+        point.verify(true, &message.0, DOMAIN_SEPARATION_TAG, &[], &key, true) == BLST_ERROR::BLST_SUCCESS
     });
-    if !is_the_rounds {
+    if !is_valid {
         return Err(BeaconError::WrongSignature(beacon.round));
     }
     let randomness = sha256(&[&signature]);

@@ -12,7 +12,7 @@ pub(super) fn sha256(parts: &[&[u8]]) -> Bytes32 {
 }
 
 /// MTH of RFC 6962, section 2.1.
-pub(super) fn root(leaves: &[Bytes32]) -> Bytes32 {
+pub(super) fn merkle_tree_hash(leaves: &[Bytes32]) -> Bytes32 {
     match leaves {
         [] => sha256(&[]),
         [leaf] => sha256(&[&[0], &leaf.0]),
@@ -20,7 +20,7 @@ pub(super) fn root(leaves: &[Bytes32]) -> Bytes32 {
             // The largest power of two that is smaller than their count.
             let split = 1 << (leaves.len() - 1).ilog2();
             let (left, right) = leaves.split_at(split);
-            sha256(&[&[1], &root(left).0, &root(right).0])
+            sha256(&[&[1], &merkle_tree_hash(left).0, &merkle_tree_hash(right).0])
         }
     }
 }

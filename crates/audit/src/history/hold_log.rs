@@ -6,13 +6,13 @@ use usher_events::ids::HoldId;
 use usher_events::ledger::{Cause, Entry};
 use usher_events::time::Timestamp;
 
-use super::{History, Hold, Moment};
+use super::{EventTime, History, Hold};
 use crate::halls::Hall;
 
 #[derive(Debug)]
 pub(crate) enum HoldChange {
     /// Its seats after it began or was swapped, in the hall of that time.
-    Chosen(Arc<Hall>, Box<[u32]>),
+    SeatsChosen(Arc<Hall>, Box<[u32]>),
     Extended,
     PaymentStarted,
     PaymentFailed,
@@ -22,7 +22,7 @@ pub(crate) enum HoldChange {
 #[derive(Debug)]
 pub(crate) struct HoldRecord {
     hold: HoldId,
-    pub(crate) when: Moment,
+    pub(crate) when: EventTime,
     /// The actor header; empty for the visitor.
     pub(crate) actor: Box<str>,
     pub(crate) change: HoldChange,
@@ -37,12 +37,12 @@ impl HoldRecord {
 }
 
 impl History {
-    pub(super) fn log_hold(&mut self, when: Moment, actor: &str, entry: &Entry<'_>) -> Option<()> {
+    pub(super) fn log_hold(&mut self, when: EventTime, actor: &str, entry: &Entry<'_>) -> Option<()> {
         let change = match entry.cause {
             Cause::Held | Cause::Swapped => {
-                let hall = &self.halls.shown(self.halls.find(entry.showing?)?)?.hall;
+                let hall = &self.halls.showing_at(self.halls.find(entry.showing?)?)?.hall;
                 let seats = entry.seats.iter().filter_map(|seat| hall.find(seat));
-                HoldChange::Chosen(Arc::clone(hall), seats.collect())
+                HoldChange::SeatsChosen(Arc::clone(hall), seats.collect())
             }
             Cause::Extended => HoldChange::Extended,
             Cause::PaymentStarted => HoldChange::PaymentStarted,
@@ -56,7 +56,7 @@ impl History {
     }
 
     pub(crate) fn hold_records(&self, hold: &Hold) -> impl Iterator<Item = &HoldRecord> {
-        let first = self.hold_log.partition_point(|record| record.when.offset < hold.began().offset);
+        let first = self.hold_log.partition_point(|record| record.when.offset < hold.created_at().offset);
         let (id, end) = (hold.id, hold.ended.map_or(u64::MAX, |(when, _)| when.offset));
         let during = self.hold_log[first..].iter().take_while(move |record| record.when.offset <= end);
         during.filter(move |record| record.hold == id)

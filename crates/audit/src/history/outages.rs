@@ -5,24 +5,24 @@ use usher_events::event::{Event, TicketState};
 use super::{History, Hold};
 
 /// Timers fire a little late on a healthy writer too.
-const LATE_MS: i64 = 1_000;
+const TIMER_TOLERANCE_MS: i64 = 1_000;
 
 impl History {
     /// A new writer took over.
-    pub fn taken_over(&mut self) {
+    pub fn record_takeover(&mut self) {
         self.is_taken_over = self.records > 0;
     }
 
     /// Must be called before `next`, the first event after a takeover, is applied.
-    pub(super) fn note_outage(&mut self, next: &Event) {
+    pub(super) fn record_outage(&mut self, next: &Event) {
         let (last, to) = (self.last.0.at, next.at());
         let from = if matches!(next, Event::LobbyClosed(_)) {
             // Until the opening time, the lobby had nothing to wait for.
             let due = self.opened_at().max(last);
-            (to.ms_since(due) > LATE_MS && self.has_visitors(&[TicketState::Lobby])).then_some(due)
+            (to.ms_since(due) > TIMER_TOLERANCE_MS && self.has_visitors(&[TicketState::Lobby])).then_some(due)
         } else {
             let was_admitting = matches!(next, Event::VisitorsAdmitted(next) if next.admission.is_none());
-            (was_admitting || self.has_buyers_at_work()).then_some(last)
+            (was_admitting || self.has_active_buyers()).then_some(last)
         };
         self.outages.extend(from.map(|from| (from, to.max(from))));
     }
@@ -32,7 +32,7 @@ impl History {
     }
 
     /// Whether a visitor could enter, choose seats or pay. A slow payment takes days and needs no writer meanwhile.
-    fn has_buyers_at_work(&self) -> bool {
+    fn has_active_buyers(&self) -> bool {
         let is_slow = |hold: &Hold| self.last_deadline(hold).is_some_and(|record| record.pay_by().is_some());
         let is_paying = |hold: &Hold| hold.ended.is_none() && hold.visitor.is_some() && !is_slow(hold);
         self.closed().is_none() && self.has_visitors(&[TicketState::Admitted, TicketState::Inside])

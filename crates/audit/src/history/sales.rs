@@ -10,19 +10,19 @@ use usher_events::plan::Money;
 use usher_events::prices::Fares;
 use usher_events::time::Timestamp;
 
-use super::{Lost, Moment};
+use super::{EventTime, SeatLossReason};
 use crate::halls::{Hall, Halls};
 
 /// The seats that a hold had from a moment on.
 #[derive(Debug, Clone)]
-pub struct Span {
-    pub from: Moment,
+pub struct HoldSpan {
+    pub from: EventTime,
     pub seats: Box<[u32]>,
 }
 
 /// How a hold ended.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum End {
+pub enum HoldEnd {
     /// Given back, or left behind with the visit.
     Released,
     Expired,
@@ -37,21 +37,21 @@ pub struct Hold {
     pub visitor: Option<u32>,
     pub showing: u32,
     /// Its seats, and those after each swap.
-    pub spans: Vec<Span>,
+    pub spans: Vec<HoldSpan>,
     pub expires_at: Timestamp,
     pub extensions: u32,
     /// When somebody began to pay first.
-    pub paid_since: Option<Moment>,
-    pub ended: Option<(Moment, End)>,
+    pub paid_since: Option<EventTime>,
+    pub ended: Option<(EventTime, HoldEnd)>,
     /// The event that ended it.
     pub ended_by: &'static str,
     /// Its seats as they were last, and their hall, if the showing has had another since.
-    former: Option<(Arc<Hall>, Box<[u32]>)>,
+    former_seats: Option<(Arc<Hall>, Box<[u32]>)>,
 }
 
 impl Hold {
     /// When it began.
-    pub fn began(&self) -> Moment {
+    pub fn created_at(&self) -> EventTime {
         self.spans.first().map(|span| span.from).unwrap_or_default()
     }
 
@@ -61,7 +61,7 @@ impl Hold {
     }
 
     /// Each span with its end; none while it lasts.
-    pub fn stretches(&self) -> impl Iterator<Item = (&Span, Option<Moment>)> {
+    pub fn spans_with_ends(&self) -> impl Iterator<Item = (&HoldSpan, Option<EventTime>)> {
         let ends = self.spans.iter().skip(1).map(|next| Some(next.from));
         self.spans.iter().zip(ends.chain([self.ended.map(|(at, _)| at)]))
     }
@@ -69,8 +69,8 @@ impl Hold {
 
 /// Seats of a booking that are free again.
 #[derive(Debug, Clone)]
-pub struct Cancelled {
-    pub when: Moment,
+pub struct Cancellation {
+    pub when: EventTime,
     pub actor: Box<str>,
     pub seats: Vec<u32>,
     /// None if nothing was paid for them.
@@ -79,15 +79,15 @@ pub struct Cancelled {
 
 /// The time for which a booking had one seat.
 #[derive(Debug, Clone, Copy)]
-pub struct Stay {
+pub struct BookedSeatPeriod {
     pub seat: u32,
-    pub from: Moment,
-    pub until: Option<(Moment, Lost)>,
+    pub from: EventTime,
+    pub until: Option<(EventTime, SeatLossReason)>,
 }
 
 /// What staff, a door or the shop did about a booking or a refund afterwards.
 #[derive(Debug, Clone)]
-pub enum Later {
+pub enum BookingFollowUp {
     Moved,
     /// At which door, and when.
     CameIn(Box<str>, Timestamp),
@@ -102,32 +102,32 @@ pub enum Later {
 #[derive(Debug, Clone)]
 pub struct Booking {
     pub id: BookingId,
-    pub when: Moment,
+    pub when: EventTime,
     /// The hold's place in the list.
     pub hold: u32,
     /// As they were booked.
     pub seats: Vec<u32>,
     /// These, and those that it was moved to.
-    pub stays: Vec<Stay>,
+    pub stays: Vec<BookedSeatPeriod>,
     pub payment: PaymentReference,
     pub reference: Option<String>,
     pub late: bool,
     /// Who confirmed it.
     pub actor: Box<str>,
-    pub cancelled: Vec<Cancelled>,
+    pub cancelled: Vec<Cancellation>,
     /// Of the seats that are still booked.
     pub fares: Fares,
 }
 
 impl Booking {
     /// The seats that are still booked.
-    pub fn kept(&self) -> impl Iterator<Item = u32> {
+    pub fn booked_seats(&self) -> impl Iterator<Item = u32> {
         self.stays.iter().filter(|stay| stay.until.is_none()).map(|stay| stay.seat)
     }
 
-    fn leave(&mut self, seats: &[u32], when: Moment, how: Lost) {
+    fn end_seat_periods(&mut self, seats: &[u32], when: EventTime, reason: SeatLossReason) {
         for stay in self.stays.iter_mut().filter(|stay| seats.contains(&stay.seat)) {
-            stay.until.get_or_insert((when, how));
+            stay.until.get_or_insert((when, reason));
         }
     }
 }
@@ -135,7 +135,7 @@ impl Booking {
 /// A payment that must go back.
 #[derive(Debug, Clone)]
 pub struct Refund {
-    pub when: Moment,
+    pub when: EventTime,
     pub booking: BookingId,
     pub hold: u32,
     pub payment: PaymentReference,
@@ -144,7 +144,7 @@ pub struct Refund {
 
 /// The amount of a refund, for a cancellation or for a payment that booked nothing.
 #[derive(Debug, Clone)]
-pub struct Owed {
+pub struct RefundAmount {
     /// None if it is unknown.
     pub amount: Option<Money>,
     pub is_paid: bool,
@@ -156,115 +156,119 @@ pub struct Sales {
     pub holds: Vec<Hold>,
     pub bookings: Vec<Booking>,
     pub refunds: Vec<Refund>,
-    pub owed: HashMap<RefundId, Owed>,
+    pub owed: HashMap<RefundId, RefundAmount>,
     /// By booking: when, who and what.
-    pub later: HashMap<BookingId, Vec<(Moment, Box<str>, Later)>>,
-    hold_at: HashMap<HoldId, u32>,
-    booking_at: HashMap<BookingId, u32>,
+    pub later: HashMap<BookingId, Vec<(EventTime, Box<str>, BookingFollowUp)>>,
+    hold_indexes: HashMap<HoldId, u32>,
+    booking_indexes: HashMap<BookingId, u32>,
 }
 
-fn place(length: usize) -> u32 {
+fn to_index(length: usize) -> u32 {
     u32::try_from(length).unwrap_or(u32::MAX)
 }
 
-fn found(halls: &Halls, showing: u32, seats: &[SeatId]) -> Vec<u32> {
-    let Some(shown) = halls.shown(showing) else { return Vec::new() };
+fn seat_indexes(halls: &Halls, showing: u32, seats: &[SeatId]) -> Vec<u32> {
+    let Some(shown) = halls.showing_at(showing) else { return Vec::new() };
     seats.iter().filter_map(|seat| shown.hall.find(seat)).collect()
 }
 
-fn stays(seats: &[u32], from: Moment) -> Vec<Stay> {
-    seats.iter().map(|seat| Stay { seat: *seat, from, until: None }).collect()
+fn stays(seats: &[u32], from: EventTime) -> Vec<BookedSeatPeriod> {
+    seats.iter().map(|seat| BookedSeatPeriod { seat: *seat, from, until: None }).collect()
 }
 
 impl Sales {
     /// The hold of this id.
     pub fn hold(&self, id: &HoldId) -> Option<&Hold> {
-        self.holds.get(*self.hold_at.get(id)? as usize)
+        self.holds.get(*self.hold_indexes.get(id)? as usize)
     }
 
     /// The hold that became a booking, or whose payment must go back.
-    pub fn hold_of(&self, at: u32) -> &Hold {
-        &self.holds[at as usize]
+    pub fn hold_by_index(&self, index: u32) -> &Hold {
+        &self.holds[index as usize]
     }
 
     /// A showing's seats are elsewhere in its new hall. Those that it has not, which only
     /// holds that are over had, are forgotten.
-    pub(super) fn reseat(&mut self, showing: u32, from: &Arc<Hall>, moved: &[Option<u32>]) {
-        let now = |seats: &[u32]| seats.iter().filter_map(|seat| moved[*seat as usize]).collect::<Vec<_>>();
+    pub(super) fn remap_seats(&mut self, showing: u32, from: &Arc<Hall>, moved: &[Option<u32>]) {
+        let remap = |seats: &[u32]| seats.iter().filter_map(|seat| moved[*seat as usize]).collect::<Vec<_>>();
         for hold in self.holds.iter_mut().filter(|hold| hold.showing == showing) {
-            if hold.former.is_none() {
-                hold.former = Some((Arc::clone(from), hold.seats().into()));
+            if hold.former_seats.is_none() {
+                hold.former_seats = Some((Arc::clone(from), hold.seats().into()));
             }
-            hold.spans.iter_mut().for_each(|span| span.seats = now(&span.seats).into());
+            hold.spans.iter_mut().for_each(|span| span.seats = remap(&span.seats).into());
         }
         for booking in self.bookings.iter_mut().filter(|it| self.holds[it.hold as usize].showing == showing) {
-            booking.seats = now(&booking.seats);
-            booking.cancelled.iter_mut().for_each(|cancelled| cancelled.seats = now(&cancelled.seats));
-            let stay = |stay: &Stay| Some(Stay { seat: moved[stay.seat as usize]?, ..*stay });
+            booking.seats = remap(&booking.seats);
+            booking.cancelled.iter_mut().for_each(|cancelled| cancelled.seats = remap(&cancelled.seats));
+            let stay = |stay: &BookedSeatPeriod| {
+                Some(BookedSeatPeriod { seat: moved[stay.seat as usize]?, ..*stay })
+            };
             booking.stays = booking.stays.iter().filter_map(stay).collect();
         }
     }
 
     /// Takes note of an entry of an event of type `kind`, which `actor` caused. `visitor` is whose it is.
-    pub(super) fn see(
+    pub(super) fn apply(
         &mut self,
-        (when, kind, actor): (Moment, &'static str, &str),
+        (when, kind, actor): (EventTime, &'static str, &str),
         entry: &Entry<'_>,
         halls: &Halls,
         visitor: Option<u32>,
     ) -> Option<()> {
         if entry.cause == Cause::Held {
             let (id, showing) = (entry.hold?, halls.find(entry.showing?)?);
-            self.hold_at.insert(id, place(self.holds.len()));
+            self.hold_indexes.insert(id, to_index(self.holds.len()));
             self.holds.push(Hold {
                 id,
                 visitor,
                 showing,
-                spans: vec![Span { from: when, seats: found(halls, showing, entry.seats).into() }],
+                spans: vec![HoldSpan { from: when, seats: seat_indexes(halls, showing, entry.seats).into() }],
                 expires_at: entry.deadline?,
                 extensions: 0,
                 paid_since: None,
                 ended: None,
                 ended_by: "",
-                former: None,
+                former_seats: None,
             });
             return Some(());
         }
         match entry.hold {
-            Some(hold) => self.see_hold((when, kind, actor), *self.hold_at.get(&hold)?, entry, halls),
-            None => self.see_booking(when, actor, entry, halls),
+            Some(hold) => {
+                self.apply_to_hold((when, kind, actor), *self.hold_indexes.get(&hold)?, entry, halls)
+            }
+            None => self.apply_to_booking(when, actor, entry, halls),
         }
     }
 
-    fn see_hold(
+    fn apply_to_hold(
         &mut self,
-        (when, kind, actor): (Moment, &'static str, &str),
-        at: u32,
+        (when, kind, actor): (EventTime, &'static str, &str),
+        index: u32,
         entry: &Entry<'_>,
         halls: &Halls,
     ) -> Option<()> {
-        let hold = &mut self.holds[at as usize];
-        let seats = found(halls, hold.showing, entry.seats);
+        let hold = &mut self.holds[index as usize];
+        let seats = seat_indexes(halls, hold.showing, entry.seats);
         hold.expires_at = entry.deadline.unwrap_or(hold.expires_at);
         match entry.cause {
             Cause::Swapped => {
-                hold.spans.push(Span { from: when, seats: seats.into() });
-                hold.former = None;
+                hold.spans.push(HoldSpan { from: when, seats: seats.into() });
+                hold.former_seats = None;
             }
             Cause::Extended => hold.extensions += 1,
             Cause::PaymentStarted => hold.paid_since = hold.paid_since.or(Some(when)),
-            Cause::Released => (hold.ended, hold.ended_by) = (Some((when, End::Released)), kind),
-            Cause::Expired => (hold.ended, hold.ended_by) = (Some((when, End::Expired)), kind),
+            Cause::Released => (hold.ended, hold.ended_by) = (Some((when, HoldEnd::Released)), kind),
+            Cause::Expired => (hold.ended, hold.ended_by) = (Some((when, HoldEnd::Expired)), kind),
             Cause::Booked { late } => {
                 // A late payment's seats were free meanwhile: the hold's end stays.
                 if !late {
-                    hold.ended = Some((when, End::Booked));
+                    hold.ended = Some((when, HoldEnd::Booked));
                 }
-                self.booking_at.insert(entry.booking?, place(self.bookings.len()));
+                self.booking_indexes.insert(entry.booking?, to_index(self.bookings.len()));
                 self.bookings.push(Booking {
                     id: entry.booking?,
                     when,
-                    hold: at,
+                    hold: index,
                     stays: stays(&seats, when),
                     seats,
                     payment: entry.payment?.clone(),
@@ -276,48 +280,59 @@ impl Sales {
                 });
             }
             Cause::Unbooked(reason) => {
-                let now = (&halls.shown(hold.showing)?.hall, hold.seats());
-                let (hall, held) = hold.former.as_ref().map_or(now, |(hall, seats)| (hall, seats));
+                let current = (&halls.showing_at(hold.showing)?.hall, hold.seats());
+                let (hall, held) = hold.former_seats.as_ref().map_or(current, |(hall, seats)| (hall, seats));
                 let held: Vec<SeatId> = held.iter().map(|seat| hall.seats[*seat as usize].clone()).collect();
                 let (seats, fares) = ledger::refunded(Some(reason), entry.seats, entry.fares, &held);
                 let amount = fares.total(&seats, |seat| hall.plan_price(seat));
-                self.owed.insert(entry.refund?, Owed { amount, is_paid: false });
+                self.owed.insert(entry.refund?, RefundAmount { amount, is_paid: false });
                 let (booking, payment) = (entry.booking?, entry.payment?.clone());
-                self.refunds.push(Refund { when, booking, hold: at, payment, reason });
+                self.refunds.push(Refund { when, booking, hold: index, payment, reason });
             }
             _ => {}
         }
         Some(())
     }
 
-    fn see_booking(&mut self, when: Moment, actor: &str, entry: &Entry<'_>, halls: &Halls) -> Option<()> {
+    fn apply_to_booking(
+        &mut self,
+        when: EventTime,
+        actor: &str,
+        entry: &Entry<'_>,
+        halls: &Halls,
+    ) -> Option<()> {
         let id = entry.booking?;
-        let mut note = |what| self.later.entry(id).or_default().push((when, actor.into(), what));
+        let mut note = |follow_up| self.later.entry(id).or_default().push((when, actor.into(), follow_up));
         if entry.cause == Cause::Refunded {
-            note(Later::PaidBack);
+            note(BookingFollowUp::PaidBack);
             return self.owed.get_mut(&entry.refund?).map(|owed| owed.is_paid = true);
         }
-        let booking = &mut self.bookings[*self.booking_at.get(&id)? as usize];
+        let booking = &mut self.bookings[*self.booking_indexes.get(&id)? as usize];
         let showing = self.holds[booking.hold as usize].showing;
-        let seats = found(halls, showing, entry.seats);
+        let seats = seat_indexes(halls, showing, entry.seats);
         match entry.cause {
             Cause::Cancelled => {
-                booking.leave(&seats, when, Lost::Cancelled);
-                booking.cancelled.push(Cancelled { when, actor: actor.into(), seats, refund: entry.refund });
-                booking.fares = entry.fares.only(entry.remaining);
-                let hall = &halls.shown(showing)?.hall;
+                booking.end_seat_periods(&seats, when, SeatLossReason::Cancelled);
+                booking.cancelled.push(Cancellation {
+                    when,
+                    actor: actor.into(),
+                    seats,
+                    refund: entry.refund,
+                });
+                booking.fares = entry.fares.restricted_to(entry.remaining);
+                let hall = &halls.showing_at(showing)?.hall;
                 let amount = entry.fares.total(entry.seats, |seat| hall.plan_price(seat));
-                self.owed.insert(entry.refund?, Owed { amount, is_paid: false });
+                self.owed.insert(entry.refund?, RefundAmount { amount, is_paid: false });
             }
-            Cause::MovedFrom { .. } => booking.leave(&seats, when, Lost::Moved),
+            Cause::MovedFrom { .. } => booking.end_seat_periods(&seats, when, SeatLossReason::Moved),
             Cause::MovedTo => {
                 booking.stays.extend(stays(&seats, when));
-                booking.fares = entry.fares.only(entry.remaining);
-                note(Later::Moved);
+                booking.fares = entry.fares.restricted_to(entry.remaining);
+                note(BookingFollowUp::Moved);
             }
-            Cause::CheckedIn(scan) => note(Later::CameIn(scan.door.into(), scan.at)),
-            Cause::CheckInUndone(scan) => note(Later::CheckInUndone(scan.door.into())),
-            Cause::CodeReplaced => note(Later::CodeReplaced(entry.reference?.into())),
+            Cause::CheckedIn(scan) => note(BookingFollowUp::CameIn(scan.door.into(), scan.at)),
+            Cause::CheckInUndone(scan) => note(BookingFollowUp::CheckInUndone(scan.door.into())),
+            Cause::CodeReplaced => note(BookingFollowUp::CodeReplaced(entry.reference?.into())),
             _ => {}
         }
         Some(())

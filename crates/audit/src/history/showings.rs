@@ -4,37 +4,37 @@ use usher_events::event::{Event, HallChanged, HouseSeatsReleased, ShowingAdded, 
 use usher_events::plan::Showing;
 use usher_events::prices::Prices;
 
-use super::{Act, History, Moment};
+use super::{EventTime, History, OpeningEvent};
 
 impl History {
     /// Each version of a showing, with the act that made it.
-    pub(crate) fn showing_versions(&self, showing: u32) -> impl Iterator<Item = (&Act, &Showing)> {
-        let id = self.halls.shown(showing).map(|shown| &shown.showing.showing);
-        self.acts.iter().filter_map(move |act| {
-            let listed = if let Event::OpeningScheduled(event) = &*act.event {
+    pub(crate) fn showing_versions(&self, showing: u32) -> impl Iterator<Item = (&OpeningEvent, &Showing)> {
+        let id = self.halls.showing_at(showing).map(|shown| &shown.showing.showing);
+        self.acts.iter().filter_map(move |change| {
+            let listed = if let Event::OpeningScheduled(event) = &*change.event {
                 event.showings.as_slice()
             } else if let Event::ShowingAdded(ShowingAdded { showing, .. })
             | Event::ShowingChanged(ShowingChanged { showing, .. })
             | Event::HallChanged(HallChanged { showing, .. })
-            | Event::HouseSeatsReleased(HouseSeatsReleased { showing, .. }) = &*act.event
+            | Event::HouseSeatsReleased(HouseSeatsReleased { showing, .. }) = &*change.event
             {
                 std::slice::from_ref(showing)
             } else {
                 return None;
             };
-            Some((act, listed.iter().find(|showing| Some(&showing.showing) == id)?))
+            Some((change, listed.iter().find(|showing| Some(&showing.showing) == id)?))
         })
     }
 
     /// Each change of a showing's prices after opening time, and whether it restored those of opening time.
-    pub(crate) fn price_changes(&self, showing: u32) -> Vec<(&Act, &Prices, bool)> {
+    pub(crate) fn price_changes(&self, showing: u32) -> Vec<(&OpeningEvent, &Prices, bool)> {
         let (opened, mut changes) = (self.lobby_closed(), Vec::new());
         let (mut announced, mut before) = (None, None);
-        for (act, Showing { prices, .. }) in self.showing_versions(showing) {
-            if announced.is_none() || opened.is_none_or(|opened| act.when < opened) {
+        for (change, Showing { prices, .. }) in self.showing_versions(showing) {
+            if announced.is_none() || opened.is_none_or(|opened| change.when < opened) {
                 announced = Some(prices);
             } else if before != Some(prices) {
-                changes.push((act, prices, announced == Some(prices)));
+                changes.push((change, prices, announced == Some(prices)));
             }
             before = Some(prices);
         }
@@ -42,12 +42,16 @@ impl History {
     }
 
     /// A showing as it was at a moment; none before it was added.
-    pub(crate) fn showing_at(&self, showing: u32, when: Moment) -> Option<&Showing> {
-        self.showing_versions(showing).take_while(|(act, _)| act.when <= when).last().map(|(_, it)| it)
+    pub(crate) fn showing_at(&self, showing: u32, when: EventTime) -> Option<&Showing> {
+        self.showing_versions(showing)
+            .take_while(|(change, _)| change.when <= when)
+            .last()
+            .map(|(_, version)| version)
     }
 
     /// Whether the venue cancelled a showing between two moments, even if it reinstated it later.
-    pub(crate) fn was_cancelled_between(&self, showing: u32, from: Moment, to: Moment) -> bool {
-        self.showing_versions(showing).any(|(act, it)| it.cancelled && from < act.when && act.when < to)
+    pub(crate) fn was_cancelled_between(&self, showing: u32, from: EventTime, to: EventTime) -> bool {
+        self.showing_versions(showing)
+            .any(|(change, version)| version.cancelled && from < change.when && change.when < to)
     }
 }

@@ -8,20 +8,20 @@ use usher_events::ledger::Entry;
 use usher_events::states::SeatState;
 use usher_log::record::Offset;
 
-use super::{History, Moment};
-use crate::halls::{Hall, Halls, Shown};
+use super::{EventTime, History};
+use crate::halls::{Hall, Halls, ShowingState};
 
 /// The seats of an opening, or of one showing, from a moment on.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
-pub struct Stock {
-    pub when: Moment,
+pub struct SeatCounts {
+    pub when: EventTime,
     /// Neither blocked, nor the house's, nor in a cancelled showing. Withheld seats count, as they come back.
     pub for_sale: i64,
     pub held: i64,
     pub sold: i64,
 }
 
-impl Stock {
+impl SeatCounts {
     /// Whether the last seat is sold.
     pub fn is_sold_out(&self) -> bool {
         self.for_sale > 0 && self.sold >= self.for_sale
@@ -35,9 +35,9 @@ impl Stock {
 }
 
 #[derive(Debug)]
-enum Change {
+enum SeatChange {
     /// The showing as it is from now on, and whether its seats begin anew.
-    Showing(Box<Shown>, bool),
+    Showing(Box<ShowingState>, bool),
     /// Seats of its hall at that time, their new state, and whether the house has them.
     Seats(Box<[u32]>, SeatState, bool),
     /// Returned seats, which are blocked for a while.
@@ -46,13 +46,13 @@ enum Change {
 
 /// Every change of seats, with the showing's place in the list.
 #[derive(Debug, Default)]
-pub(super) struct Changes(Vec<(Moment, u32, Change)>);
+pub(super) struct SeatChanges(Vec<(EventTime, u32, SeatChange)>);
 
-impl Changes {
+impl SeatChanges {
     /// `halls` have seen the event, and `added` showings with it.
-    pub(super) fn see(
+    pub(super) fn apply(
         &mut self,
-        when: Moment,
+        when: EventTime,
         event: &Event,
         entries: &[Entry<'_>],
         halls: &Halls,
@@ -60,7 +60,9 @@ impl Changes {
     ) {
         let mut shown = |at: u32, fresh| {
             self.0.extend(
-                halls.shown(at).map(|shown| (when, at, Change::Showing(Box::new(shown.clone()), fresh))),
+                halls
+                    .showing_at(at)
+                    .map(|shown| (when, at, SeatChange::Showing(Box::new(shown.clone()), fresh))),
             );
         };
         (0..).take(halls.showings.len()).skip(halls.showings.len() - added).for_each(|at| shown(at, true));
@@ -73,102 +75,120 @@ impl Changes {
         }
         let find = |showing: &ShowingId, seats: &[SeatId]| {
             let at = halls.find(showing)?;
-            let hall = &halls.shown(at)?.hall;
+            let hall = &halls.showing_at(at)?.hall;
             Some((at, seats.iter().filter_map(|seat| hall.find(seat)).collect()))
         };
         self.0.extend(entries.iter().filter_map(|entry| {
             let (at, seats) = find(entry.showing?, entry.seats)?;
-            Some((when, at, Change::Seats(seats, entry.state()?, entry.is_house())))
+            Some((when, at, SeatChange::Seats(seats, entry.state()?, entry.is_house())))
         }));
         if let Event::SeatsBlocked(event) = event {
             let withheld = event.until.and_then(|_| find(&event.showing, &event.seats));
-            self.0.extend(withheld.map(|(at, seats)| (when, at, Change::Withheld(seats))));
+            self.0.extend(withheld.map(|(at, seats)| (when, at, SeatChange::Withheld(seats))));
             let kept = find(&event.showing, &event.kept);
-            self.0
-                .extend(kept.map(|(at, seats)| (when, at, Change::Seats(seats, SeatState::Blocked, false))));
+            self.0.extend(
+                kept.map(|(at, seats)| (when, at, SeatChange::Seats(seats, SeatState::Blocked, false))),
+            );
         }
     }
 }
 
 #[derive(Debug, Clone, Copy)]
-struct Seat {
+struct ReplayedSeat {
     state: SeatState,
     is_house: bool,
     /// Whether only the house can hold it.
-    is_kept: bool,
+    is_house_only: bool,
     is_withheld: bool,
 }
 
 /// One showing during a replay.
 #[derive(Debug, Default, Clone)]
-struct Replay {
+struct ShowingReplay {
     hall: Arc<Hall>,
     is_cancelled: bool,
-    seats: Vec<Seat>,
+    seats: Vec<ReplayedSeat>,
 }
 
-impl Replay {
+impl ShowingReplay {
     /// Whether a seat is for sale, held and sold.
-    fn counts(&self, seat: Seat) -> [bool; 3] {
+    fn counts(&self, seat: ReplayedSeat) -> [bool; 3] {
         let is_taken = |state| seat.state == state && !seat.is_house && !self.is_cancelled;
         let (held, sold) = (is_taken(SeatState::Held), is_taken(SeatState::Booked));
         let is_left = seat.state == SeatState::Free || seat.is_withheld;
-        [held || sold || is_left && !seat.is_kept && !self.is_cancelled, held, sold]
+        [held || sold || is_left && !seat.is_house_only && !self.is_cancelled, held, sold]
     }
 
-    fn apply(&mut self, change: &Change, stock: &mut Stock) {
+    fn apply(&mut self, change: &SeatChange, counts: &mut SeatCounts) {
         match change {
-            Change::Showing(shown, fresh) => {
-                self.seats.iter().for_each(|seat| stock.add(-1, self.counts(*seat)));
-                let free =
-                    Seat { state: SeatState::Free, is_house: false, is_kept: false, is_withheld: false };
+            SeatChange::Showing(shown, fresh) => {
+                self.seats.iter().for_each(|seat| counts.add(-1, self.counts(*seat)));
+                let free = ReplayedSeat {
+                    state: SeatState::Free,
+                    is_house: false,
+                    is_house_only: false,
+                    is_withheld: false,
+                };
                 let mut seats = vec![free; shown.hall.seats.len()];
                 shown.hall.blocked.iter().for_each(|seat| seats[*seat as usize].state = SeatState::Blocked);
-                for (seat, before) in seats.iter_mut().zip(self.in_hall(&shown.hall)).filter(|_| !fresh) {
-                    *seat = Seat { is_kept: false, ..before.unwrap_or(*seat) };
+                for (seat, before) in
+                    seats.iter_mut().zip(self.seats_mapped_to(&shown.hall)).filter(|_| !fresh)
+                {
+                    *seat = ReplayedSeat { is_house_only: false, ..before.unwrap_or(*seat) };
                 }
-                shown.hall.kept(&shown.showing).for_each(|seat| seats[seat as usize].is_kept = true);
+                shown
+                    .hall
+                    .house_seats(&shown.showing)
+                    .for_each(|seat| seats[seat as usize].is_house_only = true);
                 *self = Self { hall: Arc::clone(&shown.hall), is_cancelled: shown.showing.cancelled, seats };
-                self.seats.iter().for_each(|seat| stock.add(1, self.counts(*seat)));
+                self.seats.iter().for_each(|seat| counts.add(1, self.counts(*seat)));
             }
-            Change::Seats(seats, state, is_house) => {
-                self.update(seats, stock, |seat| Seat {
+            SeatChange::Seats(seats, state, is_house) => {
+                self.update(seats, counts, |seat| ReplayedSeat {
                     state: *state,
                     is_house: *is_house,
                     is_withheld: false,
                     ..seat
                 });
             }
-            Change::Withheld(seats) => self.update(seats, stock, |seat| Seat { is_withheld: true, ..seat }),
+            SeatChange::Withheld(seats) => {
+                self.update(seats, counts, |seat| ReplayedSeat { is_withheld: true, ..seat })
+            }
         }
     }
 
-    fn update(&mut self, seats: &[u32], stock: &mut Stock, change: impl Fn(Seat) -> Seat) {
+    fn update(
+        &mut self,
+        seats: &[u32],
+        counts: &mut SeatCounts,
+        change: impl Fn(ReplayedSeat) -> ReplayedSeat,
+    ) {
         for at in seats.iter().map(|seat| *seat as usize) {
-            stock.add(-1, self.counts(self.seats[at]));
+            counts.add(-1, self.counts(self.seats[at]));
             self.seats[at] = change(self.seats[at]);
-            stock.add(1, self.counts(self.seats[at]));
+            counts.add(1, self.counts(self.seats[at]));
         }
     }
 
     /// Each seat of another hall, where this one has it.
-    fn in_hall(&self, other: &Hall) -> impl Iterator<Item = Option<Seat>> {
+    fn seats_mapped_to(&self, other: &Hall) -> impl Iterator<Item = Option<ReplayedSeat>> {
         other.seats.iter().map(|seat| self.seats.get(self.hall.find(seat)? as usize).copied())
     }
 }
 
 impl History {
     /// Each change of the stock, of one showing or of all.
-    pub fn stock(&self, only: Option<u32>) -> Vec<Stock> {
-        let mut showings = vec![Replay::default(); self.halls.showings.len()];
-        let (mut series, mut now) = (Vec::<Stock>::new(), Stock::default());
-        for together in self.changes.0.chunk_by(|one, next| one.0 == next.0) {
+    pub fn seat_counts(&self, only: Option<u32>) -> Vec<SeatCounts> {
+        let mut showings = vec![ShowingReplay::default(); self.halls.showings.len()];
+        let (mut series, mut now) = (Vec::<SeatCounts>::new(), SeatCounts::default());
+        for same_event in self.stock_changes.0.chunk_by(|one, next| one.0 == next.0) {
             let before = now;
-            for (_, at, change) in together.iter().filter(|(_, at, _)| only.is_none_or(|only| only == *at)) {
+            for (_, at, change) in same_event.iter().filter(|(_, at, _)| only.is_none_or(|only| only == *at))
+            {
                 showings[*at as usize].apply(change, &mut now);
             }
             if now != before {
-                now.when = together[0].0;
+                now.when = same_event[0].0;
                 series.push(now);
             }
         }
@@ -176,18 +196,21 @@ impl History {
     }
 
     /// When the last seat was sold first.
-    pub fn sold_out_at(&self) -> Option<Moment> {
-        self.stock(None).iter().find(|stock| stock.is_sold_out()).map(|stock| stock.when)
+    pub fn sold_out_at(&self) -> Option<EventTime> {
+        self.seat_counts(None).iter().find(|counts| counts.is_sold_out()).map(|counts| counts.when)
     }
 
     /// What each seat of a showing's last hall was after the changes that are past.
-    fn seats_after(&self, showing: u32, is_past: impl Fn(Moment) -> bool) -> Vec<SeatState> {
-        let Some(shown) = self.halls.shown(showing) else { return Vec::new() };
+    fn seats_after(&self, showing: u32, is_past: impl Fn(EventTime) -> bool) -> Vec<SeatState> {
+        let Some(shown) = self.halls.showing_at(showing) else { return Vec::new() };
         let (mut replay, past) =
-            (Replay::default(), self.changes.0.iter().take_while(|(when, ..)| is_past(*when)));
+            (ShowingReplay::default(), self.stock_changes.0.iter().take_while(|(when, ..)| is_past(*when)));
         past.filter(|(_, at, _)| *at == showing)
-            .for_each(|(.., change)| replay.apply(change, &mut Stock::default()));
-        replay.in_hall(&shown.hall).map(|seat| seat.map_or(SeatState::Blocked, |seat| seat.state)).collect()
+            .for_each(|(.., change)| replay.apply(change, &mut SeatCounts::default()));
+        replay
+            .seats_mapped_to(&shown.hall)
+            .map(|seat| seat.map_or(SeatState::Blocked, |seat| seat.state))
+            .collect()
     }
 
     /// What each seat of a showing was before a position.
@@ -196,7 +219,7 @@ impl History {
     }
 
     /// Whether the seat was for sale at a moment.
-    pub fn is_for_sale(&self, showing: u32, seat: u32, at: Moment) -> bool {
+    pub fn is_for_sale(&self, showing: u32, seat: u32, at: EventTime) -> bool {
         self.seats_after(showing, |when| when <= at)
             .get(seat as usize)
             .is_some_and(|state| *state != SeatState::Blocked)

@@ -2,29 +2,29 @@
 
 use maud::{Markup, html};
 
-use super::benefits::{Benefit, BenefitKind, Case, find_seats};
-use super::{Page, ROWS};
-use crate::words::name;
+use super::benefits::{Benefit, BenefitCase, BenefitKind, find_seats};
+use super::{MAX_TABLE_ROWS, ReportPage};
+use crate::formatting::api_name;
 
 /// The summary cuts its examples to this many characters, so that every kind fits on the first printed page.
-const EXAMPLE_CHARS: usize = 150;
+const MAX_EXAMPLE_CHARS: usize = 150;
 
-pub(super) fn shortened(text: String, most: usize) -> String {
-    match text.char_indices().nth(most) {
+pub(super) fn truncate_chars(text: String, max_chars: usize) -> String {
+    match text.char_indices().nth(max_chars) {
         Some((end, _)) => format!("{}…", &text[..end]),
         None => text,
     }
 }
 
-impl Page<'_> {
+impl ReportPage<'_> {
     pub(super) fn benefit_summary(&self) -> Markup {
         let benefits = &self.figures.benefits;
         let row = |benefit: &Benefit| {
             html! {
-                th scope="row" { a href={ "#" (name(&benefit.kind)) } { (self.benefit_title(benefit)) } }
+                th scope="row" { a href={ "#" (api_name(&benefit.kind)) } { (self.benefit_title(benefit)) } }
                 td { (self.benefit_total(benefit)) }
                 @if let Some(case) = benefit.cases.first() {
-                    td { (shortened(self.case(benefit.kind, case), EXAMPLE_CHARS)) }
+                    td { (truncate_chars(self.describe_case(benefit.kind, case), MAX_EXAMPLE_CHARS)) }
                 }
             }
         };
@@ -32,65 +32,66 @@ impl Page<'_> {
             div.summary {
                 h2 { (t!(self, "benefits-question")) }
                 @if benefits.is_empty() { p { (t!(self, "benefits-none")) } }
-                (self.table("rows", &["kind", "total", "example"], ROWS, benefits.iter(), row))
+                (self.table("rows", &["kind", "total", "example"], MAX_TABLE_ROWS, benefits.iter(), row))
             }
         }
     }
 
-    pub(super) fn benefits(&self) -> Markup {
+    pub(super) fn benefits_section(&self) -> Markup {
         let benefits = &self.figures.benefits;
         if benefits.is_empty() {
             return html! {};
         }
-        let cases = self.n("cases", benefits.iter().map(|benefit| benefit.count).sum::<usize>());
+        let cases =
+            self.count_with_unit("cases", benefits.iter().map(|benefit| benefit.count).sum::<usize>());
         self.section(
             "benefits",
             &t!(self, "benefits-answer", cases = cases),
             html! {
                 p { (t!(self, "benefits-text")) }
                 @for benefit in benefits {
-                    h3 id=(name(&benefit.kind)) {
+                    h3 id=(api_name(&benefit.kind)) {
                         (self.benefit_title(benefit)) ": " (self.benefit_total(benefit))
                     }
-                    p.note { (t!(self, &format!("benefit-{}-note", name(&benefit.kind)))) }
+                    p.note { (t!(self, &format!("benefit-{}-note", api_name(&benefit.kind)))) }
                     @let cases = benefit.cases.iter();
-                    (self.table("rows cases", &["when", "who", "result"], ROWS, cases, |case| html! {
+                    (self.table("rows cases", &["when", "who", "result"], MAX_TABLE_ROWS, cases, |case| html! {
                         th scope="row" { (self.time(case.at)) }
                         td { (self.actor(&case.actor)) (self.quote(case.reason.as_deref())) }
-                        td { (self.case(benefit.kind, case)) }
+                        td { (self.describe_case(benefit.kind, case)) }
                     }))
-                    (self.not_listed(benefit.count - benefit.cases.len()))
+                    (self.omitted_rows_note(benefit.count - benefit.cases.len()))
                 }
             },
         )
     }
 
     fn benefit_title(&self, benefit: &Benefit) -> String {
-        t!(self, &format!("benefit-{}", name(&benefit.kind)))
+        t!(self, &format!("benefit-{}", api_name(&benefit.kind)))
     }
 
     fn benefit_total(&self, benefit: &Benefit) -> String {
-        let cases = self.n("cases", benefit.count);
+        let cases = self.count_with_unit("cases", benefit.count);
         match (benefit.seats, benefit.tickets) {
             (0, 0) => cases,
-            (0, tickets) => format!("{cases}, {}", self.n("tickets", tickets)),
-            (seats, _) => format!("{cases}, {}", self.n("seats", seats)),
+            (0, tickets) => format!("{cases}, {}", self.count_with_unit("tickets", tickets)),
+            (seats, _) => format!("{cases}, {}", self.count_with_unit("seats", seats)),
         }
     }
 
     /// What came of a case, in a sentence without free text.
-    fn case(&self, kind: BenefitKind, case: &Case) -> String {
+    fn describe_case(&self, kind: BenefitKind, case: &BenefitCase) -> String {
         let labels = |seats| {
             let found = case.showing.as_ref().and_then(|showing| find_seats(self.history, showing, seats));
             let Some((showing, seats)) = found else { return Default::default() };
             let rest = case.seat_count.saturating_sub(seats.len());
-            (self.and_more(self.history.halls.called(showing, &seats), rest), self.showing(showing))
+            (self.and_more(self.history.halls.seat_labels(showing, &seats), rest), self.showing_name(showing))
         };
         let ((seats, showing), (former, _)) = (labels(&case.seats), labels(&case.former_seats));
         let numbers = case.numbers.iter().map(ToString::to_string).collect::<Vec<_>>().join(", ");
         let who = match case.tickets {
             0 => t!(self, "staff"),
-            all if case.numbers.is_empty() => self.n("tickets", all),
+            all if case.numbers.is_empty() => self.count_with_unit("tickets", all),
             all => self.and_more(t!(self, "queue-number", list = numbers), all - case.numbers.len()),
         };
         let id = match kind {
@@ -100,7 +101,7 @@ impl Page<'_> {
                 (_, true) => "case-taken-and-booked".to_owned(),
                 (_, false) => "case-taken".to_owned(),
             },
-            _ => format!("case-{}", name(&kind)),
+            _ => format!("case-{}", api_name(&kind)),
         };
         let rule = case.rule.as_ref();
         t!(
@@ -108,12 +109,12 @@ impl Page<'_> {
             &id,
             who = who,
             seats = seats,
-            count = self.n("seats", case.seat_count),
+            count = self.count_with_unit("seats", case.seat_count),
             showing = showing,
             former = former,
             time = self.duration(case.taken_after_ms.or(rule.map(|rule| rule.lasted_ms)).unwrap_or_default()),
             setting = rule.map_or("", |rule| &rule.setting),
-            value = rule.map(|rule| self.value(&rule.value)).unwrap_or_default(),
+            value = rule.map(|rule| self.format_setting_value(&rule.value)).unwrap_or_default(),
             source = case.source.map(|source| source.to_string()).unwrap_or_default(),
         )
     }

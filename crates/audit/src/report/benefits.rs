@@ -5,12 +5,12 @@ use std::collections::{BTreeMap, HashSet};
 use serde::Serialize;
 use serde_json::Value;
 use usher_events::event::{Event, SourceRule};
-use usher_events::ids::{ActedBy, SeatId, ShowingId, Source, Ticket};
+use usher_events::ids::{ActorHeader, SeatId, ShowingId, Source, Ticket};
 use usher_events::time::{Timestamp, rfc3339};
 use usher_log::record::Offset;
 
-use super::{NAMED, ROWS, changed_rules, who};
-use crate::history::{Act, History, Holder, Moment};
+use super::{MAX_NAMED_ITEMS, MAX_TABLE_ROWS, actor_without_reason, changed_rules};
+use crate::history::{EventTime, History, OpeningEvent, SeatHolder};
 
 /// A way in which staff can favour somebody.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize)]
@@ -44,12 +44,12 @@ pub struct Benefit {
     pub seats: usize,
     pub tickets: usize,
     /// At most 50: seats that were taken fastest, or rules that lasted shortest, first; then the largest.
-    pub cases: Vec<Case>,
+    pub cases: Vec<BenefitCase>,
 }
 
 /// One action with one beneficiary. Its lists have at most 12 items.
 #[derive(Debug, Clone, Default, Serialize)]
-pub struct Case {
+pub struct BenefitCase {
     #[serde(with = "rfc3339")]
     pub at: Timestamp,
     pub offset: Offset,
@@ -81,15 +81,21 @@ pub struct TemporaryRule {
     pub lasted_ms: i64,
 }
 
-impl Case {
-    pub(super) fn new(when: Moment, actor: &str) -> Self {
-        let reason = ActedBy::read(actor).reason.map(ToOwned::to_owned);
-        Self { at: when.at, offset: when.offset, actor: who(actor), reason, ..Self::default() }
+impl BenefitCase {
+    pub(super) fn new(when: EventTime, actor: &str) -> Self {
+        let reason = ActorHeader::parse(actor).reason.map(ToOwned::to_owned);
+        Self {
+            at: when.at,
+            offset: when.offset,
+            actor: actor_without_reason(actor),
+            reason,
+            ..Self::default()
+        }
     }
 
     pub(super) fn with_seats(self, history: &History, showing: u32, seats: &[u32]) -> Self {
-        let ids = history.halls.ids(showing, seats).into_iter().take(NAMED).cloned().collect();
-        let showing = history.halls.shown(showing).map(|shown| shown.showing.showing.clone());
+        let ids = history.halls.seat_ids(showing, seats).into_iter().take(MAX_NAMED_ITEMS).cloned().collect();
+        let showing = history.halls.showing_at(showing).map(|shown| shown.showing.showing.clone());
         Self { showing, seat_count: seats.len(), seats: ids, ..self }
     }
 
@@ -99,37 +105,39 @@ impl Case {
         let tickets = numbers.len();
         numbers.retain(|number| *number > 0);
         numbers.sort_unstable();
-        numbers.truncate(NAMED);
+        numbers.truncate(MAX_NAMED_ITEMS);
         Self { tickets, numbers, ..self }
     }
 }
 
 /// Seats that became free through staff.
-struct Freed {
+struct FreedSeats {
     kind: BenefitKind,
-    case: Case,
+    case: BenefitCase,
     showing: u32,
     seats: Vec<u32>,
     /// Whether it is a case even if no visitor took the seats.
-    always: bool,
+    is_always_listed: bool,
 }
 
-struct Finder<'a> {
+struct BenefitFinder<'a> {
     history: &'a History,
-    cases: BTreeMap<BenefitKind, Vec<Case>>,
-    freed: Vec<Freed>,
+    cases: BTreeMap<BenefitKind, Vec<BenefitCase>>,
+    freed: Vec<FreedSeats>,
     /// The holders of each seat, for the showings that were needed so far.
-    holders: BTreeMap<u32, Vec<Vec<Holder>>>,
+    holders: BTreeMap<u32, Vec<Vec<SeatHolder>>>,
 }
 
-pub(super) fn benefits(history: &History) -> Vec<Benefit> {
-    let mut finder = Finder { history, cases: BTreeMap::new(), freed: Vec::new(), holders: BTreeMap::new() };
-    finder.acts();
-    finder.bookings();
-    finder.ended_holds();
-    finder.takers();
-    changed_rules::cases(history).for_each(|case| finder.add(BenefitKind::TemporaryRule, case));
-    let benefit = |(kind, mut cases): (BenefitKind, Vec<Case>)| {
+pub(super) fn find_benefits(history: &History) -> Vec<Benefit> {
+    let mut finder =
+        BenefitFinder { history, cases: BTreeMap::new(), freed: Vec::new(), holders: BTreeMap::new() };
+    finder.scan_staff_actions();
+    finder.scan_bookings();
+    finder.scan_ended_holds();
+    finder.find_next_holders();
+    changed_rules::temporary_rule_cases(history)
+        .for_each(|case| finder.add(BenefitKind::TemporaryRule, case));
+    let benefit = |(kind, mut cases): (BenefitKind, Vec<BenefitCase>)| {
         let (seats, tickets) =
             (cases.iter().map(|it| it.seat_count).sum(), cases.iter().map(|it| it.tickets).sum());
         let count = cases.len();
@@ -137,7 +145,7 @@ pub(super) fn benefits(history: &History) -> Vec<Benefit> {
             let ms = case.taken_after_ms.or(case.rule.as_ref().map(|rule| rule.lasted_ms));
             (ms.unwrap_or(i64::MAX), std::cmp::Reverse((case.seat_count, case.tickets)), case.offset)
         });
-        cases.truncate(ROWS);
+        cases.truncate(MAX_TABLE_ROWS);
         Benefit { kind, count, seats, tickets, cases }
     };
     finder.cases.into_iter().map(benefit).collect()
@@ -150,40 +158,46 @@ pub(super) fn find_seats(
     seats: &[SeatId],
 ) -> Option<(u32, Vec<u32>)> {
     let at = history.halls.find(showing)?;
-    let hall = &history.halls.shown(at)?.hall;
+    let hall = &history.halls.showing_at(at)?.hall;
     Some((at, seats.iter().filter_map(|seat| hall.find(seat)).collect()))
 }
 
-impl<'a> Finder<'a> {
-    fn add(&mut self, kind: BenefitKind, case: Case) {
+impl<'a> BenefitFinder<'a> {
+    fn add(&mut self, kind: BenefitKind, case: BenefitCase) {
         self.cases.entry(kind).or_default().push(case);
     }
 
-    fn free(&mut self, kind: BenefitKind, case: Case, showing: &ShowingId, seats: &[SeatId]) {
+    fn record_freed(&mut self, kind: BenefitKind, case: BenefitCase, showing: &ShowingId, seats: &[SeatId]) {
         if let Some((showing, seats)) = find_seats(self.history, showing, seats) {
-            self.freed.push(Freed { kind, case, showing, seats, always: kind == BenefitKind::Release });
+            self.freed.push(FreedSeats {
+                kind,
+                case,
+                showing,
+                seats,
+                is_always_listed: kind == BenefitKind::Release,
+            });
         }
     }
 
-    fn act_at(&self, when: Moment) -> Option<&'a Act> {
+    fn event_at(&self, when: EventTime) -> Option<&'a OpeningEvent> {
         let acts = &self.history.acts;
         acts.get(acts.binary_search_by_key(&when.offset, |act| act.when.offset).ok()?)
     }
 
-    fn acts(&mut self) {
+    fn scan_staff_actions(&mut self) {
         let history = self.history;
         let (mut released, mut cancelled_by) = (HashSet::new(), BTreeMap::<_, &str>::new());
         for act in &history.acts {
-            let case = Case::new(act.when, &act.actor);
-            if !act.is_by_hand() {
+            let case = BenefitCase::new(act.when, &act.actor);
+            if !act.is_by_staff() {
                 // A timer cancels the bookings of a cancelled showing, which staff can then reinstate.
                 if let Event::BookingCancelled(event) = &*act.event
                     && let Some(actor) =
                         cancelled_by.get(&event.showing).filter(|_| act.actor.starts_with("timer:"))
                 {
-                    self.free(
+                    self.record_freed(
                         BenefitKind::Reassignment,
-                        Case::new(act.when, actor),
+                        BenefitCase::new(act.when, actor),
                         &event.showing,
                         &event.freed,
                     );
@@ -193,7 +207,7 @@ impl<'a> Finder<'a> {
                     cancelled_by.insert(&event.showing.showing, &*act.actor);
                 }
             } else if let Event::SeatsUnblocked(event) = &*act.event {
-                self.free(BenefitKind::Release, case, &event.showing, &event.seats);
+                self.record_freed(BenefitKind::Release, case, &event.showing, &event.seats);
             } else if let Event::HouseSeatsReleased(event) = &*act.event {
                 // The event lists every house seat that was ever released.
                 let showing = &event.showing.showing;
@@ -201,25 +215,25 @@ impl<'a> Finder<'a> {
                 let mut seats: Vec<SeatId> = new.chain(&event.unblocked).cloned().collect();
                 seats.sort();
                 seats.dedup();
-                self.free(BenefitKind::Release, case, showing, &seats);
+                self.record_freed(BenefitKind::Release, case, showing, &seats);
             } else if let Event::BookingMoved(event) = &*act.event {
-                self.free(BenefitKind::Reassignment, case.clone(), &event.showing, &event.left);
+                self.record_freed(BenefitKind::Reassignment, case.clone(), &event.showing, &event.left);
                 let Some((showing, seats)) = find_seats(history, &event.showing, &event.taken) else {
                     continue;
                 };
                 let case = case
                     .with_seats(history, showing, &seats)
                     .with_visitors(history, history.find(&event.ticket));
-                let former_seats = event.left.iter().take(NAMED).cloned().collect();
-                self.add(BenefitKind::Move, Case { former_seats, booked: true, ..case });
+                let former_seats = event.left.iter().take(MAX_NAMED_ITEMS).cloned().collect();
+                self.add(BenefitKind::Move, BenefitCase { former_seats, booked: true, ..case });
             } else if let Event::BookingCancelled(event) = &*act.event {
                 if act.actor.starts_with("operator:") && event.ticket != Ticket::HOUSE {
-                    self.free(BenefitKind::Reassignment, case, &event.showing, &event.freed);
+                    self.record_freed(BenefitKind::Reassignment, case, &event.showing, &event.freed);
                 }
             } else if let Event::TicketsRemoved(event) = &*act.event {
-                let case = Case { reason: Some(event.reason.clone()), source: event.source, ..case };
+                let case = BenefitCase { reason: Some(event.reason.clone()), source: event.source, ..case };
                 for hold in event.visits.iter().flat_map(|visit| &visit.released) {
-                    self.free(BenefitKind::Reassignment, case.clone(), &hold.showing, &hold.seats);
+                    self.record_freed(BenefitKind::Reassignment, case.clone(), &hold.showing, &hold.seats);
                 }
                 let visitors = event.visits.iter().filter_map(|visit| history.find(&visit.ticket));
                 self.add(BenefitKind::Removal, case.with_visitors(history, visitors));
@@ -229,64 +243,67 @@ impl<'a> Finder<'a> {
             } else if let Event::SourceRuled(event) = &*act.event
                 && event.rule == SourceRule::Exempt
             {
-                self.add(BenefitKind::Exemption, Case { source: Some(event.source), ..case });
+                self.add(BenefitKind::Exemption, BenefitCase { source: Some(event.source), ..case });
             }
         }
     }
 
-    fn bookings(&mut self) {
+    fn scan_bookings(&mut self) {
         let history = self.history;
         for booking in &history.sales.bookings {
-            let hold = history.sales.hold_of(booking.hold);
+            let hold = history.sales.hold_by_index(booking.hold);
             if hold.visitor.is_none() || booking.actor.starts_with("operator:") {
                 // The shop may confirm what an operator held.
-                let actor = self.act_at(hold.began()).map_or(&booking.actor, |act| &act.actor);
+                let actor = self.event_at(hold.created_at()).map_or(&booking.actor, |act| &act.actor);
                 let mut case =
-                    Case::new(booking.when, actor).with_seats(history, hold.showing, &booking.seats);
+                    BenefitCase::new(booking.when, actor).with_seats(history, hold.showing, &booking.seats);
                 case.reason =
-                    case.reason.or_else(|| ActedBy::read(&booking.actor).reason.map(ToOwned::to_owned));
+                    case.reason.or_else(|| ActorHeader::parse(&booking.actor).reason.map(ToOwned::to_owned));
                 self.add(
                     BenefitKind::StaffBooking,
-                    Case { booked: true, ..case.with_visitors(history, hold.visitor) },
+                    BenefitCase { booked: true, ..case.with_visitors(history, hold.visitor) },
                 );
             }
         }
     }
 
     /// A staff hold or booking keeps seats off sale just as a block does.
-    fn ended_holds(&mut self) {
+    fn scan_ended_holds(&mut self) {
         let (history, mut ended) = (self.history, BTreeMap::<_, Vec<u32>>::new());
         for hold in history.sales.holds.iter().filter(|hold| hold.visitor.is_none()) {
             self.holders.entry(hold.showing).or_insert_with(|| history.all_holders(hold.showing));
         }
         for (seat, holders) in self.holders.values().flat_map(|seats| (0..).zip(seats)) {
-            for holder in holders.iter().filter(|it| history.sales.hold_of(it.hold).visitor.is_none()) {
+            for holder in holders.iter().filter(|it| history.sales.hold_by_index(it.hold).visitor.is_none()) {
                 if let Some(until) = holder.until {
                     ended.entry((until, holder.hold)).or_default().push(seat);
                 }
             }
         }
         for ((until, hold), seats) in ended {
-            let hold = history.sales.hold_of(hold);
-            let act = self.act_at(until).filter(|act| act.is_by_hand()).or_else(|| self.act_at(hold.began()));
-            let case = Case::new(until, act.map_or("", |act| &act.actor));
-            self.freed.push(Freed {
+            let hold = history.sales.hold_by_index(hold);
+            let act = self
+                .event_at(until)
+                .filter(|act| act.is_by_staff())
+                .or_else(|| self.event_at(hold.created_at()));
+            let case = BenefitCase::new(until, act.map_or("", |act| &act.actor));
+            self.freed.push(FreedSeats {
                 kind: BenefitKind::Release,
                 case,
                 showing: hold.showing,
                 seats,
-                always: false,
+                is_always_listed: false,
             });
         }
     }
 
     /// Finds who took each freed seat next.
-    fn takers(&mut self) {
+    fn find_next_holders(&mut self) {
         let (history, mut freed) = (self.history, std::mem::take(&mut self.freed));
         // Latest first: a seat that was freed twice before anybody took it counts for the second time.
         freed.sort_by_key(|it| std::cmp::Reverse(it.case.offset));
         let mut counted = HashSet::new();
-        for Freed { kind, case, showing, seats, always } in freed {
+        for FreedSeats { kind, case, showing, seats, is_always_listed: always } in freed {
             let holders = self.holders.entry(showing).or_insert_with(|| history.all_holders(showing));
             let mut takers = BTreeMap::<_, (bool, Vec<u32>)>::new();
             for seat in seats {
@@ -298,10 +315,10 @@ impl<'a> Finder<'a> {
                 seats.push(seat);
             }
             for (taker, (booked, seats)) in takers {
-                let visitor = taker.and_then(|(_, hold)| history.sales.hold_of(hold).visitor);
+                let visitor = taker.and_then(|(_, hold)| history.sales.hold_by_index(hold).visitor);
                 if always || visitor.is_some() || taker.is_some() && kind == BenefitKind::Reassignment {
                     let taken_after_ms = taker.map(|(from, _)| from.at.ms_since(case.at));
-                    let case = Case { taken_after_ms, booked, ..case.clone() };
+                    let case = BenefitCase { taken_after_ms, booked, ..case.clone() };
                     self.add(kind, case.with_seats(history, showing, &seats).with_visitors(history, visitor));
                 }
             }

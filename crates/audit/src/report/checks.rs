@@ -3,15 +3,15 @@
 use maud::{Markup, html};
 use usher_events::event::Event;
 
-use super::policy::{self, Change};
-use super::{Page, figures::Finding};
-use crate::referee::{Rule, Violation};
-use crate::words::{count, name};
+use super::policy::{self, SettingChange};
+use super::{ReportPage, figures::RuleFinding};
+use crate::formatting::{api_name, format_count};
+use crate::rule_checker::{Rule, Violation};
 
 /// The most violations that are listed.
-const VIOLATIONS: usize = 20;
+const MAX_LISTED_VIOLATIONS: usize = 20;
 /// The most changes that are listed beside a promise.
-const CHANGES: usize = 4;
+const MAX_LISTED_CHANGES: usize = 4;
 
 /// The rule whose promise a setting is part of.
 fn rule_of(setting: &str) -> Option<Rule> {
@@ -35,47 +35,50 @@ fn rule_of(setting: &str) -> Option<Rule> {
     })
 }
 
-impl Page<'_> {
-    pub(super) fn broken(&self) -> Markup {
+impl ReportPage<'_> {
+    pub(super) fn violations_section(&self) -> Markup {
         let referee = &self.report.judge.referee;
-        let listed = &referee.violations()[..referee.violations().len().min(VIOLATIONS)];
+        let listed = &referee.violations()[..referee.violations().len().min(MAX_LISTED_VIOLATIONS)];
         if listed.is_empty() {
             return html! {};
         }
         let row = |violation: &Violation| {
             html! {
-                th scope="row" { b.alarm { (count(violation.offset)) } }
-                td { (self.promise(violation.broken.rule())) }
+                th scope="row" { b.alarm { (format_count(violation.offset)) } }
+                td { (self.rule_text(violation.broken.rule())) }
                 @if self.figures.reasons_omitted { td { (t!(self, "omitted")) } }
                 @else { td lang="en" { (violation.broken) } }
             }
         };
-        let all = usize::try_from(referee.broken()).unwrap_or(usize::MAX);
+        let all = usize::try_from(referee.violation_count()).unwrap_or(usize::MAX);
         self.section(
             "broken",
             &t!(self, "broken-answer", n = all),
             html! {
-                (self.table("rows", &["position", "promise", "shown"], VIOLATIONS, listed.iter(), row))
-                (self.not_listed(all.saturating_sub(listed.len())))
+                (self.table("rows", &["position", "promise", "shown"], MAX_LISTED_VIOLATIONS, listed.iter(), row))
+                (self.omitted_rows_note(all.saturating_sub(listed.len())))
             },
         )
     }
 
-    fn promise(&self, rule: Rule) -> String {
-        let policy = policy::promised(self.history);
-        let (visitors, seats) = (self.n("visitors", policy.capacity), self.n("seats", policy.max_seats));
-        t!(self, &format!("promise-{}", name(&rule)), visitors = visitors, seats = seats)
+    fn rule_text(&self, rule: Rule) -> String {
+        let policy = policy::policy_at_opening(self.history);
+        let (visitors, seats) = (
+            self.count_with_unit("visitors", policy.capacity),
+            self.count_with_unit("seats", policy.max_seats),
+        );
+        t!(self, &format!("promise-{}", api_name(&rule)), visitors = visitors, seats = seats)
     }
 
     /// What the log shows about a rule that held.
-    fn shown(&self, rule: Rule) -> String {
+    fn rule_evidence(&self, rule: Rule) -> String {
         let (totals, acts) = (&self.figures.totals, &self.history.acts);
         let withheld = acts.iter().filter_map(|act| {
             let Event::SeatsBlocked(event) = &*act.event else { return None };
             event.until.map(|_| event.seats.len() as u64)
         });
         let phases =
-            acts.iter().filter(|act| matches!(*act.event, Event::PolicyChanged(_)) && !act.is_by_hand());
+            acts.iter().filter(|act| matches!(*act.event, Event::PolicyChanged(_)) && !act.is_by_staff());
         let cases = match rule {
             Rule::Draw if self.history.drawn.is_none() => return t!(self, "shown-no-draw"),
             Rule::Draw if totals.drawn == 0 => return t!(self, "shown-no-lobby"),
@@ -97,7 +100,7 @@ impl Page<'_> {
             0 => t!(self, "shown-nothing"),
             _ => t!(
                 self,
-                &format!("shown-{}", name(&rule)),
+                &format!("shown-{}", api_name(&rule)),
                 n = cases,
                 bookings = totals.bookings,
                 refunds = totals.refunds
@@ -105,31 +108,31 @@ impl Page<'_> {
         }
     }
 
-    fn check(&self, finding: &Finding, changes: &[Change<'_>]) -> Markup {
+    fn rule_row(&self, finding: &RuleFinding, changes: &[SettingChange<'_>]) -> Markup {
         let changes: Vec<_> =
             changes.iter().filter(|it| rule_of(&it.setting) == Some(finding.rule)).collect();
         let (class, result) = match finding.broken {
-            0 if changes.iter().any(|change| change.act.is_by_hand()) => ("held", "finding-changed"),
+            0 if changes.iter().any(|change| change.act.is_by_staff()) => ("held", "finding-changed"),
             0 => ("held", "finding-held"),
             _ => ("broken", "finding-broken"),
         };
         html! {
             "\n" tr class=(class) {
                 th scope="row" {
-                    (self.promise(finding.rule))
-                    @for change in changes.iter().take(CHANGES) {
+                    (self.rule_text(finding.rule))
+                    @for change in changes.iter().take(MAX_LISTED_CHANGES) {
                         " " small {
                             (self.time(change.act.when.at)) ", " (self.actor(&change.act.actor)) ": "
-                            (self.change(change))
+                            (self.describe_change(change))
                         }
                     }
-                    @if changes.len() > CHANGES {
-                        " " small { (t!(self, "not-listed", n = changes.len() - CHANGES)) }
+                    @if changes.len() > MAX_LISTED_CHANGES {
+                        " " small { (t!(self, "not-listed", n = changes.len() - MAX_LISTED_CHANGES)) }
                     }
                 }
                 td {
                     @if finding.broken == 0 {
-                        (self.shown(finding.rule))
+                        (self.rule_evidence(finding.rule))
                     } @else {
                         a href="#broken" { (t!(self, "broken-answer", n = finding.broken)) }
                     }
@@ -139,12 +142,12 @@ impl Page<'_> {
         }
     }
 
-    pub(super) fn checks(&self) -> Markup {
+    pub(super) fn checks_section(&self) -> Markup {
         let opening = policy::opening_position(self.history);
-        let mut changes = policy::changes(self.history);
+        let mut changes = policy::setting_changes(self.history);
         // A phase that starts leaves the list of phases, which changes no promise.
-        changes.retain(|it| it.act.when.offset > opening && (it.setting != "phases" || it.act.is_by_hand()));
-        let mut findings: Vec<&Finding> = self.figures.rules.iter().collect();
+        changes.retain(|it| it.act.when.offset > opening && (it.setting != "phases" || it.act.is_by_staff()));
+        let mut findings: Vec<&RuleFinding> = self.figures.rules.iter().collect();
         findings.sort_by_key(|finding| finding.broken == 0);
         let answer =
             t!(self, "checks-answer", rules = findings.len(), questions = self.figures.unprovable.len());
@@ -153,12 +156,12 @@ impl Page<'_> {
             &answer,
             html! {
                 p.note { (t!(self, "checks-note")) }
-                table.rows.checks {
-                    (self.columns(&["promise", "shown", "finding"]))
+                table.rows.checks_section {
+                    (self.table_header(&["promise", "shown", "finding"]))
                     tbody {
-                        @for finding in findings { (self.check(finding, &changes)) }
+                        @for finding in findings { (self.rule_row(finding, &changes)) }
                         @for limit in &self.figures.unprovable {
-                            @let id = format!("limit-{}", name(&limit.question));
+                            @let id = format!("limit-{}", api_name(&limit.question));
                             "\n" tr.unknown {
                                 th scope="row" { (t!(self, &id)) }
                                 td { (t!(self, &format!("{id}-why"), n = limit.count.unwrap_or_default())) }

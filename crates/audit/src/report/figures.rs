@@ -1,23 +1,23 @@
 //! The report's figures: the JSON output, which the page also uses.
 
 use serde::Serialize;
-use usher_events::ids::ActedBy;
+use usher_events::ids::ActorHeader;
 use usher_events::time::{Timestamp, rfc3339};
 
 use super::Report;
-use super::benefits::{Benefit, benefits};
-use super::limits::{Unprovable, unprovable};
+use super::benefits::{Benefit, find_benefits};
+use super::limits::{Unprovable, find_unprovable};
 use super::removals::{Removal, SourceRuling, removals, source_rules};
 use crate::evidence::Evidence;
-use crate::history::{How, Stock, Sums, add, sums};
-use crate::referee::{Rule, Totals, Violation};
+use crate::history::{CurrencyTotals, SeatCounts, TransitionCause, add_totals, currency_totals};
+use crate::rule_checker::{AuditTotals, Rule, Violation};
 
 /// The most examples listed for a broken rule.
-const EXAMPLES: usize = 10;
+const MAX_EXAMPLES: usize = 10;
 
 /// What was found about a rule.
 #[derive(Debug, Clone, Serialize)]
-pub struct Finding {
+pub struct RuleFinding {
     pub rule: Rule,
     pub broken: u64,
     pub examples: Vec<String>,
@@ -25,15 +25,15 @@ pub struct Finding {
 
 /// Payments or refunds, and their total.
 #[derive(Debug, Clone, Default, Serialize)]
-pub struct Payments {
+pub struct PaymentTotals {
     pub count: usize,
-    pub amounts: Sums,
+    pub amounts: CurrencyTotals,
 }
 
-impl Payments {
-    fn more(&mut self, amounts: &Sums) {
+impl PaymentTotals {
+    fn add_payment(&mut self, amounts: &CurrencyTotals) {
         self.count += 1;
-        add(&mut self.amounts, amounts);
+        add_totals(&mut self.amounts, amounts);
     }
 }
 
@@ -48,7 +48,7 @@ pub struct Outage {
 
 /// The figures of one opening.
 #[derive(Debug, Clone, Serialize)]
-pub struct Figures {
+pub struct ReportFigures {
     pub opening: String,
     pub title: String,
     /// Everything before this position was read.
@@ -56,8 +56,8 @@ pub struct Figures {
     pub records: u64,
     pub chain: String,
     pub held: bool,
-    pub rules: Vec<Finding>,
-    pub totals: Totals,
+    pub rules: Vec<RuleFinding>,
+    pub totals: AuditTotals,
     #[serde(with = "rfc3339")]
     pub opened_at: Timestamp,
     /// Places in line.
@@ -73,15 +73,15 @@ pub struct Figures {
     #[serde(with = "rfc3339::option")]
     pub sold_out_at: Option<Timestamp>,
     /// All that arrived. Its amounts are the sum of the next four.
-    pub payments: Payments,
+    pub payments: PaymentTotals,
     /// Visitors' bookings.
-    pub kept: Payments,
+    pub kept: PaymentTotals,
     /// The house's bookings.
-    pub house: Payments,
+    pub house: PaymentTotals,
     /// Refunds that are still due.
-    pub back: Payments,
+    pub back: PaymentTotals,
     /// Refunds that were paid.
-    pub refunded: Payments,
+    pub refunded: PaymentTotals,
     pub outages: Vec<Outage>,
     pub removals: Vec<Removal>,
     pub source_rules: Vec<SourceRuling>,
@@ -98,39 +98,39 @@ pub struct Figures {
     pub reasons_omitted: bool,
 }
 
-impl Figures {
-    pub(super) fn of(report: &Report<'_>, reasons_omitted: bool) -> Self {
-        let (history, judge) = (report.history, report.judge);
-        let finding = |rule: Rule| Finding {
+impl ReportFigures {
+    pub(super) fn from_report(report: &Report<'_>, reasons_omitted: bool) -> Self {
+        let (history, validator) = (report.history, report.judge);
+        let finding = |rule: Rule| RuleFinding {
             rule,
-            broken: judge.referee.broken_of(rule),
+            broken: validator.referee.violations_of_rule(rule),
             examples: {
                 let of =
-                    judge.referee.violations().iter().filter(|violation| violation.broken.rule() == rule);
+                    validator.referee.violations().iter().filter(|violation| violation.broken.rule() == rule);
                 // A violation can quote any field of its record, including free text.
                 let example = |violation: &Violation| match reasons_omitted {
                     true => format!("offset {}, opening {}", violation.offset, violation.opening),
                     false => violation.to_string(),
                 };
-                of.take(EXAMPLES).map(example).collect()
+                of.take(MAX_EXAMPLES).map(example).collect()
             },
         };
-        let (sold_out_at, stock) = (history.sold_out_at(), history.stock(None));
+        let (sold_out_at, stock) = (history.sold_out_at(), history.seat_counts(None));
         let (mut called, mut entered) =
             (vec![false; history.visitors.len()], vec![false; history.visitors.len()]);
         let mut in_vain = 0;
         for step in &history.steps {
             match step.how {
-                How::Admitted => called[step.visitor as usize] = true,
-                How::Entered => {
+                TransitionCause::Admitted => called[step.visitor as usize] = true,
+                TransitionCause::Entered => {
                     entered[step.visitor as usize] = true;
                     let before = &stock[..stock.partition_point(|stock| stock.when < step.when)];
-                    in_vain += usize::from(before.last().is_some_and(Stock::is_sold_out));
+                    in_vain += usize::from(before.last().is_some_and(SeatCounts::is_sold_out));
                 }
                 _ => {}
             }
         }
-        let buyers = history.buyers();
+        let buyers = history.buyer_count();
         let count = |these: &[bool]| these.iter().filter(|is| **is).count();
         let stock = stock.last().copied().unwrap_or_default();
         let [payments, kept, house, back, refunded] = payments(report);
@@ -141,9 +141,9 @@ impl Figures {
             as_of: format!("{}.{}", history.partition, last.offset + 1),
             records: history.records,
             chain: chain.to_string(),
-            held: judge.referee.broken() == 0,
+            held: validator.referee.violation_count() == 0,
             rules: Rule::ALL.into_iter().map(finding).collect(),
-            totals: judge.referee.totals(),
+            totals: validator.referee.totals(),
             opened_at: history.began_at(),
             came: history.visitors.len(),
             called: count(&called),
@@ -162,13 +162,13 @@ impl Figures {
             removals: removals(history),
             source_rules: source_rules(history),
             joins_without_source: history.joins_without_source,
-            benefits: benefits(history),
-            beacon: history.announced().is_some_and(|announced| announced.beacon.is_some()),
-            evidence: judge.evidence.clone(),
+            benefits: find_benefits(history),
+            beacon: history.initial_schedule().is_some_and(|announced| announced.beacon.is_some()),
+            evidence: validator.evidence.clone(),
             unprovable: Vec::new(),
             reasons_omitted,
         };
-        figures.unprovable = unprovable(history, &judge.referee, &figures);
+        figures.unprovable = find_unprovable(history, &validator.referee, &figures);
         if reasons_omitted {
             figures.removals.iter_mut().for_each(|removal| removal.reason.clear());
             figures
@@ -182,26 +182,30 @@ impl Figures {
 }
 
 /// In the order of [`Figures`].
-fn payments(report: &Report<'_>) -> [Payments; 5] {
+fn payments(report: &Report<'_>) -> [PaymentTotals; 5] {
     let (history, sales) = (report.history, &report.history.sales);
-    let [mut all, mut kept, mut house, mut back, mut refunded] = <[Payments; 5]>::default();
+    let [mut all, mut kept, mut house, mut back, mut refunded] = <[PaymentTotals; 5]>::default();
     for booking in &sales.bookings {
-        if ActedBy::read(&booking.actor).kind == "visitor" {
+        if ActorHeader::parse(&booking.actor).kind == "visitor" {
             // Nothing was paid, but releases before 0.3.0 recorded a refund when it was cancelled.
             all.count += usize::from(booking.cancelled.iter().any(|cancelled| cancelled.refund.is_some()));
             continue;
         }
         all.count += 1;
-        let (seats, mut total) = (history.paid(booking), Sums::new());
-        seats.iter().for_each(|(_, paid)| add(&mut total, &sums(paid.as_ref())));
+        let (seats, mut total) = (history.paid_per_seat(booking), CurrencyTotals::new());
+        seats.iter().for_each(|(_, paid)| add_totals(&mut total, &currency_totals(paid.as_ref())));
         if !seats.is_empty() {
-            if sales.hold_of(booking.hold).visitor.is_some() { &mut kept } else { &mut house }.more(&total);
+            if sales.hold_by_index(booking.hold).visitor.is_some() { &mut kept } else { &mut house }
+                .add_payment(&total);
         }
     }
     all.count += sales.refunds.len();
     for owed in sales.owed.values() {
-        if owed.is_paid { &mut refunded } else { &mut back }.more(&sums(owed.amount.as_ref()));
+        if owed.is_paid { &mut refunded } else { &mut back }
+            .add_payment(&currency_totals(owed.amount.as_ref()));
     }
-    [&kept, &house, &back, &refunded].into_iter().for_each(|part| add(&mut all.amounts, &part.amounts));
+    [&kept, &house, &back, &refunded]
+        .into_iter()
+        .for_each(|part| add_totals(&mut all.amounts, &part.amounts));
     [all, kept, house, back, refunded]
 }

@@ -3,14 +3,14 @@
 use serde::Serialize;
 use usher_events::policy::{Join, Policy};
 
-use super::Figures;
-use crate::history::{History, How};
-use crate::referee::Referee;
+use super::ReportFigures;
+use crate::history::{History, TransitionCause};
+use crate::rule_checker::RuleChecker;
 
 /// A question that the log cannot answer, and what is counted for it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "kebab-case")]
-pub enum Question {
+pub enum UnprovableKind {
     /// Times that a visitor was marked away or missed an admission.
     Away,
     /// Times that a visitor is recorded as leaving the queue or ending the visit.
@@ -40,30 +40,35 @@ pub enum Question {
 /// A question that applies to this opening.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
 pub struct Unprovable {
-    pub question: Question,
+    pub question: UnprovableKind,
     pub count: Option<u64>,
 }
 
-pub(super) fn unprovable(history: &History, referee: &Referee, figures: &Figures) -> Vec<Unprovable> {
-    let steps = |kinds: [How; 2]| history.steps.iter().filter(|step| kinds.contains(&step.how)).count();
+pub(super) fn find_unprovable(
+    history: &History,
+    checker: &RuleChecker,
+    figures: &ReportFigures,
+) -> Vec<Unprovable> {
+    let steps =
+        |kinds: [TransitionCause; 2]| history.steps.iter().filter(|step| kinds.contains(&step.how)).count();
     let ever = |has: fn(&Policy) -> bool| history.policies().any(|(_, policy)| has(policy));
     let counted = |count: usize| (count > 0, Some(count as u64));
     let all = [
-        (Question::Away, counted(steps([How::FellSilent, How::Missed]))),
-        (Question::Quiet, (referee.short_admissions() > 0, Some(referee.short_admissions()))),
-        (Question::Left, counted(steps([How::Left, How::WentOut]))),
-        (Question::Anonymous, (ever(|policy| policy.join != Join::Claim), None)),
-        (Question::Claims, (ever(|policy| policy.join == Join::Claim), None)),
+        (UnprovableKind::Away, counted(steps([TransitionCause::FellSilent, TransitionCause::Missed]))),
+        (UnprovableKind::Quiet, (checker.short_admissions() > 0, Some(checker.short_admissions()))),
+        (UnprovableKind::Left, counted(steps([TransitionCause::Left, TransitionCause::WentOut]))),
+        (UnprovableKind::Anonymous, (ever(|policy| policy.join != Join::Claim), None)),
+        (UnprovableKind::Claims, (ever(|policy| policy.join == Join::Claim), None)),
         (
-            Question::Sources,
+            UnprovableKind::Sources,
             (ever(|policy| policy.max_per_source.is_some()), Some(history.joins_without_source)),
         ),
-        (Question::Actors, counted(super::staff_actions::by_staff(history).count())),
-        (Question::Payments, counted(figures.payments.count)),
-        (Question::Refunds, counted(figures.refunded.count)),
-        (Question::Unreached, (true, None)),
-        (Question::Clock, (true, None)),
-        (Question::Tail, (true, Some(history.records.saturating_sub(figures.evidence.records)))),
+        (UnprovableKind::Actors, counted(super::staff_actions::staff_events(history).count())),
+        (UnprovableKind::Payments, counted(figures.payments.count)),
+        (UnprovableKind::Refunds, counted(figures.refunded.count)),
+        (UnprovableKind::Unreached, (true, None)),
+        (UnprovableKind::Clock, (true, None)),
+        (UnprovableKind::Tail, (true, Some(history.records.saturating_sub(figures.evidence.records)))),
     ];
     let applies = all.into_iter().filter(|(_, (applies, _))| *applies);
     applies.map(|(question, (_, count))| Unprovable { question, count }).collect()

@@ -5,27 +5,27 @@ use usher_events::event::{Event, RefundReason};
 use usher_events::ids::RefundId;
 use usher_events::plan::Money;
 
-use super::figures::Payments;
-use super::{Page, ROWS};
-use crate::history::{Cancelled, Moment, Refund, Sums, sums};
-use crate::referee::Rule;
-use crate::words::count;
+use super::figures::PaymentTotals;
+use super::{MAX_TABLE_ROWS, ReportPage};
+use crate::formatting::format_count;
+use crate::history::{Cancellation, CurrencyTotals, EventTime, Refund, currency_totals};
+use crate::rule_checker::Rule;
 
 /// Why a refund is due.
-enum Cause<'a> {
+enum RefundCause<'a> {
     NotBooked(&'a Refund),
-    Cancelled(u32, &'a Cancelled),
+    Cancelled(u32, &'a Cancellation),
 }
 
-impl Page<'_> {
+impl ReportPage<'_> {
     /// `22,936,000 won`, with a line for each currency.
-    fn amounts(&self, sums: &Sums) -> Markup {
+    fn format_amounts(&self, sums: &CurrencyTotals) -> Markup {
         let one = |currency: &str, amount: u64| {
             let digits = Money::digits(currency);
             let unit = 10_u64.pow(u32::try_from(digits).unwrap_or(0));
             let amount = match digits {
-                0 => count(amount),
-                digits => format!("{}.{:0digits$}", count(amount / unit), amount % unit),
+                0 => format_count(amount),
+                digits => format!("{}.{:0digits$}", format_count(amount / unit), amount % unit),
             };
             t!(self, "amount", amount = amount, currency = currency)
         };
@@ -35,7 +35,7 @@ impl Page<'_> {
         }
     }
 
-    pub(super) fn money(&self) -> Markup {
+    pub(super) fn money_section(&self) -> Markup {
         let figures = &self.figures;
         if figures.payments.count == 0 {
             return html! {};
@@ -43,73 +43,74 @@ impl Page<'_> {
         let mut totals = vec![("money-all", &figures.payments), ("money-kept", &figures.kept)];
         totals.extend((figures.house.count > 0).then_some(("money-house", &figures.house)));
         totals.extend([("money-due", &figures.back), ("money-refunded", &figures.refunded)]);
-        let row = |(id, payments): (&str, &Payments)| {
+        let row = |(id, payments): (&str, &PaymentTotals)| {
             html! {
-                th scope="row" { (t!(self, id)) } td.n { (count(payments.count)) }
-                td.n { (self.amounts(&payments.amounts)) }
+                th scope="row" { (t!(self, id)) } td.n { (format_count(payments.count)) }
+                td.n { (self.format_amounts(&payments.amounts)) }
             }
         };
         self.section(
             "money",
-            &self.answer(Rule::Payments),
+            &self.rule_heading(Rule::Payments),
             html! {
                 div.pair {
-                    (self.table("sum", &["payments", "count", "amount"], ROWS, totals.into_iter(), row))
-                    div { (self.refunds()) }
+                    (self.table("sum", &["payments", "count", "amount"], MAX_TABLE_ROWS, totals.into_iter(), row))
+                    div { (self.refunds_table()) }
                 }
                 p.note { (t!(self, "money-note")) }
             },
         )
     }
 
-    fn refunds(&self) -> Markup {
+    fn refunds_table(&self) -> Markup {
         let (sales, mut refunds) = (&self.history.sales, Vec::new());
         for refund in &sales.refunds {
             refunds.push((
                 refund.when,
                 RefundId { booking: refund.booking, seats_left: 0 },
-                Cause::NotBooked(refund),
+                RefundCause::NotBooked(refund),
             ));
         }
         for booking in &sales.bookings {
-            let showing = sales.hold_of(booking.hold).showing;
+            let showing = sales.hold_by_index(booking.hold).showing;
             let owed = booking
                 .cancelled
                 .iter()
-                .filter_map(|it| Some((it.when, it.refund?, Cause::Cancelled(showing, it))));
+                .filter_map(|it| Some((it.when, it.refund?, RefundCause::Cancelled(showing, it))));
             refunds.extend(owed);
         }
         refunds.sort_by_key(|(when, ..)| *when);
-        let row = |(when, refund, cause): (Moment, RefundId, Cause<'_>)| {
+        let row = |(when, refund, cause): (EventTime, RefundId, RefundCause<'_>)| {
             let owed = sales.owed.get(&refund);
             let why = match cause {
-                Cause::NotBooked(refund) => self.not_booked(refund),
-                Cause::Cancelled(showing, Cancelled { actor, seats, .. }) => {
+                RefundCause::NotBooked(refund) => self.explain_not_booked(refund),
+                RefundCause::Cancelled(showing, Cancellation { actor, seats, .. }) => {
                     // Only a cancelled showing makes a timer cancel bookings.
                     let id = if actor.starts_with("timer:") {
                         "refund-showing-cancelled"
                     } else {
                         "refund-cancelled"
                     };
-                    t!(self, id, seats = self.seats_at(showing, seats), who = self.actor(actor))
+                    t!(self, id, seats = self.seats_with_showing(showing, seats), who = self.actor(actor))
                 }
             };
             html! {
                 th scope="row" { (self.time(when.at)) }
-                td.n { (self.amounts(&sums(owed.and_then(|owed| owed.amount.as_ref())))) }
+                td.n { (self.format_amounts(&currency_totals(owed.and_then(|owed| owed.amount.as_ref())))) }
                 td { (why) @if owed.is_some_and(|owed| owed.is_paid) { " " (t!(self, "refund-paid")) } }
             }
         };
-        self.table("rows", &["due", "amount", "reason"], ROWS, refunds.into_iter(), row)
+        self.table("rows", &["due", "amount", "reason"], MAX_TABLE_ROWS, refunds.into_iter(), row)
     }
 
     /// Why a payment booked nothing. The recorded reason is not enough: `too-late` also stands for a
     /// cancelled showing or a replaced plan, and `hold-released` for a hold that the buyer did not release.
-    fn not_booked(&self, refund: &Refund) -> String {
-        let hold = self.history.sales.hold_of(refund.hold);
-        let showing = self.history.halls.shown(hold.showing).map(|shown| &shown.showing.showing);
+    fn explain_not_booked(&self, refund: &Refund) -> String {
+        let hold = self.history.sales.hold_by_index(refund.hold);
+        let showing = self.history.halls.showing_at(hold.showing).map(|shown| &shown.showing.showing);
         let (mut cancelled, mut replaced) = (false, false);
-        for act in self.history.acts.iter().filter(|act| (hold.began()..refund.when).contains(&act.when)) {
+        for act in self.history.acts.iter().filter(|act| (hold.created_at()..refund.when).contains(&act.when))
+        {
             if let Event::ShowingChanged(event) = &*act.event {
                 cancelled |= event.showing.cancelled && Some(&event.showing.showing) == showing;
             } else if let Event::HallChanged(event) = &*act.event {
@@ -118,7 +119,7 @@ impl Page<'_> {
         }
         let ended = hold.ended.map_or(hold.expires_at, |(ended, _)| ended.at);
         let closed = ended < hold.expires_at
-            && self.first_act("OpeningClosed").is_some_and(|act| act.when.at <= ended);
+            && self.first_event_of_kind("OpeningClosed").is_some_and(|act| act.when.at <= ended);
         let id = match refund.reason {
             RefundReason::AlreadyBooked => "refund-already-booked",
             RefundReason::OtherSeats => "refund-other-seats",
@@ -135,7 +136,7 @@ impl Page<'_> {
         t!(
             self,
             id,
-            seats = self.seats_at(hold.showing, hold.seats()),
+            seats = self.seats_with_showing(hold.showing, hold.seats()),
             time = self.duration(refund.when.at.ms_since(ended))
         )
     }

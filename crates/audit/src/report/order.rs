@@ -5,25 +5,25 @@ use usher_events::event::{DrawHeld, Event, OpeningScheduled};
 use usher_events::ids::Hash;
 use usher_events::time::Timestamp;
 
-use super::plot::{Axis, dots, label, number, plot, rules, shape};
-use super::{Page, ROWS, code};
-use crate::history::How;
-use crate::referee::Rule;
-use crate::words::count;
+use super::plot::{TimeAxis, dots_path, format_coordinate, grid_line_values, label, path_element, plot};
+use super::{MAX_TABLE_ROWS, ReportPage, hash_markup};
+use crate::formatting::format_count;
+use crate::history::TransitionCause;
+use crate::rule_checker::Rule;
 
 /// More dots than these are one grey cloud.
-const DOTS: usize = 2_000;
+const MAX_DOTS: usize = 2_000;
 
 /// Every so many are drawn.
-fn every(all: usize) -> usize {
-    all.div_ceil(DOTS).max(1)
+fn sampling_step(all: usize) -> usize {
+    all.div_ceil(MAX_DOTS).max(1)
 }
 
 /// Somebody who was let in, and when their turn was.
-struct Call {
+struct Admission {
     number: u32,
     at: Timestamp,
-    turn: Timestamp,
+    due_at: Timestamp,
     missed: bool,
 }
 
@@ -32,37 +32,49 @@ fn average(numbers: &[u32]) -> f64 {
     numbers.iter().map(|number| f64::from(*number)).sum::<f64>() / numbers.len().max(1) as f64
 }
 
-impl Page<'_> {
+impl ReportPage<'_> {
     /// Queue numbers up to `most` against time, with grid lines.
     #[allow(clippy::cast_possible_truncation, clippy::cast_sign_loss, reason = "pixels and queue numbers")]
-    fn scatter(&self, about: &str, axis: &Axis, (most, height): (f64, u32), shapes: Markup) -> Markup {
-        let rules = rules(most);
-        let across =
-            |rule: &f64| format!("M{} {}H{}", number(axis.from), number(most - rule), number(axis.to));
+    fn scatter_plot(
+        &self,
+        about: &str,
+        axis: &TimeAxis,
+        (max_number, height): (f64, u32),
+        shapes: Markup,
+    ) -> Markup {
+        let rules = grid_line_values(max_number);
+        let across = |rule: &f64| {
+            format!(
+                "M{} {}H{}",
+                format_coordinate(axis.from),
+                format_coordinate(max_number - rule),
+                format_coordinate(axis.to)
+            )
+        };
         let grid: String = rules.iter().map(across).collect();
         plot(
             height + 34,
             &t!(self, about),
             html! {
-                (axis.inner(10, height, most, html! { (shape("rule", &grid)) (shapes) }))
+                (axis.plot_area(10, height, max_number, html! { (path_element("rule", &grid)) (shapes) }))
                 @for rule in &rules {
-                    @let y = 6 + ((most - rule) / most * f64::from(height)) as u32;
+                    @let y = 6 + ((max_number - rule) / max_number * f64::from(height)) as u32;
                     (label(0.0, y, "soft halo", "start",
-                        &t!(self, "queue-number", list = count(*rule as u64))))
+                        &t!(self, "queue-number", list = format_count(*rule as u64))))
                 }
-                (axis.times(height + 10, self.clock))
+                (axis.tick_labels(height + 10, self.clock))
             },
         )
     }
 
-    fn calls(&self) -> Vec<Call> {
+    fn admissions(&self) -> Vec<Admission> {
         let mut missed = vec![false; self.history.visitors.len()];
         // When each number could be called first: once a greater one, or it, was.
-        let (mut calls, mut reached): (Vec<Call>, Vec<(u32, Timestamp)>) = (Vec::new(), Vec::new());
+        let (mut admissions, mut reached): (Vec<Admission>, Vec<(u32, Timestamp)>) = (Vec::new(), Vec::new());
         for step in &self.history.steps {
             let visitor = step.visitor as usize;
-            missed[visitor] |= step.how == How::Missed;
-            if step.how != How::Admitted {
+            missed[visitor] |= step.how == TransitionCause::Missed;
+            if step.how != TransitionCause::Admitted {
                 continue;
             }
             let (number, at) = (self.history.visitors[visitor].number, step.when.at);
@@ -71,78 +83,85 @@ impl Page<'_> {
             }
             let turn = reached.partition_point(|(last, _)| *last < number);
             let turn = reached.get(turn).map_or(at, |(_, turn)| *turn);
-            calls.push(Call { number, at, turn, missed: missed[visitor] });
+            admissions.push(Admission { number, at, due_at: turn, missed: missed[visitor] });
         }
-        calls
+        admissions
     }
 
-    pub(super) fn order(&self) -> Markup {
-        let calls = self.calls();
-        let (Some(first), Some(last)) = (calls.first(), calls.last()) else { return html! {} };
-        let axis = Axis::new(self.opened, first.at.min(self.opened), last.at);
-        let most = f64::from(calls.iter().map(|call| call.number).max().unwrap_or(1).max(1));
-        let late = |call: &&Call| call.at > call.turn;
-        let point = |call: &Call| (axis.at(call.at), most - f64::from(call.number));
-        let drawn = every(calls.len());
-        let some = || calls.iter().step_by(drawn);
-        let tail = |call: &Call| {
-            let y = number(most - f64::from(call.number));
-            format!("M{} {y}H{}", number(axis.at(call.turn)), number(axis.at(call.at)))
+    pub(super) fn order_section(&self) -> Markup {
+        let admissions = self.admissions();
+        let (Some(first), Some(last)) = (admissions.first(), admissions.last()) else { return html! {} };
+        let axis = TimeAxis::new(self.opened, first.at.min(self.opened), last.at);
+        let max_number =
+            f64::from(admissions.iter().map(|admission| admission.number).max().unwrap_or(1).max(1));
+        let late = |admission: &&Admission| admission.at > admission.due_at;
+        let point =
+            |admission: &Admission| (axis.x_of(admission.at), max_number - f64::from(admission.number));
+        let drawn = sampling_step(admissions.len());
+        let some = || admissions.iter().step_by(drawn);
+        let tail = |admission: &Admission| {
+            let y = format_coordinate(max_number - f64::from(admission.number));
+            format!(
+                "M{} {y}H{}",
+                format_coordinate(axis.x_of(admission.due_at)),
+                format_coordinate(axis.x_of(admission.at))
+            )
         };
         let tails =
             |missed: bool| some().filter(late).filter(|it| it.missed == missed).map(tail).collect::<String>();
         let shapes = html! {
-            (shape("tail", &tails(false))) (shape("tail missed", &tails(true)))
-            (shape("dot", &dots(some().map(point))))
+            (path_element("tail", &tails(false))) (path_element("tail missed", &tails(true)))
+            (path_element("dot", &dots_path(some().map(point))))
         };
-        let later = calls.iter().filter(late).count();
-        let missed = calls.iter().filter(late).filter(|call| call.missed).count();
+        let later = admissions.iter().filter(late).count();
+        let missed = admissions.iter().filter(late).filter(|admission| admission.missed).count();
         self.section(
             "order",
-            &self.answer(Rule::Order),
+            &self.rule_heading(Rule::Order),
             html! {
                 p {
-                    (t!(self, "order-text", all = calls.len(), in_turn = calls.len() - later))
+                    (t!(self, "order-text", all = admissions.len(), in_turn = admissions.len() - later))
                     // If the order was broken, absence does not explain every delay.
-                    @if later > 0 && self.held(Rule::Order) {
+                    @if later > 0 && self.rule_holds(Rule::Order) {
                         " " (t!(self, "order-late", away = later - missed, missed = missed))
                     }
                 }
-                (self.scatter("order-chart", &axis, (most, 470), shapes))
-                (self.sampled(drawn))
+                (self.scatter_plot("order-chart", &axis, (max_number, 470), shapes))
+                (self.sampling_note(drawn))
             },
         )
     }
 
-    fn sampled(&self, every: usize) -> Markup {
-        html! { @if every > 1 { p.note { (t!(self, "chart-sampled", n = every)) } } }
+    fn sampling_note(&self, step: usize) -> Markup {
+        html! { @if step > 1 { p.note { (t!(self, "chart-sampled", n = step)) } } }
     }
 
-    pub(super) fn draw(&self) -> Markup {
+    pub(super) fn draw_section(&self) -> Markup {
         let (Some(Event::DrawHeld(draw)), Some(announced)) =
-            (self.history.drawn.as_deref(), self.history.announced())
+            (self.history.drawn.as_deref(), self.history.initial_schedule())
         else {
             return html! {};
         };
-        let answer = match self.held(Rule::Draw) {
+        let answer = match self.rule_holds(Rule::Draw) {
             true if self.figures.totals.drawn == 0 => return html! {},
             true if !self.figures.beacon => t!(self, "draw-without-beacon"),
-            _ => self.answer(Rule::Draw),
+            _ => self.rule_heading(Rule::Draw),
         };
         let visitors: Vec<_> = self.history.visitors.iter().filter(|visitor| visitor.number > 0).collect();
-        let axis = self.axis().until(visitors.iter().map(|visitor| visitor.joined.at));
-        let most = f64::from(visitors.iter().map(|visitor| visitor.number).max().unwrap_or(1));
-        let drawn = every(visitors.len());
-        let some = visitors.iter().step_by(drawn).filter(|visitor| axis.has(visitor.joined.at));
-        let points = some.map(|visitor| (axis.at(visitor.joined.at), most - f64::from(visitor.number)));
+        let axis = self.time_axis().trimmed_to(visitors.iter().map(|visitor| visitor.joined.at));
+        let max_number = f64::from(visitors.iter().map(|visitor| visitor.number).max().unwrap_or(1));
+        let drawn = sampling_step(visitors.len());
+        let some = visitors.iter().step_by(drawn).filter(|visitor| axis.contains(visitor.joined.at));
+        let points =
+            some.map(|visitor| (axis.x_of(visitor.joined.at), max_number - f64::from(visitor.number)));
         self.section(
             "draw",
             &answer,
             html! {
-                p { (t!(self, "draw-text")) @if let Some(chance) = self.by_chance() { " " (chance) } }
-                (self.scatter("draw-chart", &axis, (most, 330), shape("dot fine", &dots(points))))
-                (self.sampled(drawn))
-                (self.published(draw, announced))
+                p { (t!(self, "draw-text")) @if let Some(chance) = self.compare_with_chance() { " " (chance) } }
+                (self.scatter_plot("draw-chart", &axis, (max_number, 330), path_element("dot fine", &dots_path(points))))
+                (self.sampling_note(drawn))
+                (self.draw_values_table(draw, announced))
                 p { (t!(self, "draw-verify")) }
                 pre { code { "usher verify-draw https://.../v1/openings/" (self.figures.opening) } }
             },
@@ -150,8 +169,8 @@ impl Page<'_> {
     }
 
     /// The numbers of the first and the last to join the lobby, compared with pure chance.
-    fn by_chance(&self) -> Option<String> {
-        let lobby = self.history.steps.iter().filter(|step| step.how == How::Drawn);
+    fn compare_with_chance(&self) -> Option<String> {
+        let lobby = self.history.steps.iter().filter(|step| step.how == TransitionCause::Drawn);
         let mut lobby: Vec<_> = lobby.map(|step| &self.history.visitors[step.visitor as usize]).collect();
         lobby.sort_by_key(|visitor| visitor.joined);
         let numbers: Vec<u32> = lobby.iter().map(|visitor| visitor.number).collect();
@@ -166,12 +185,12 @@ impl Page<'_> {
     }
 
     /// The values that decide the draw.
-    fn published(&self, draw: &DrawHeld, announced: &OpeningScheduled) -> Markup {
+    fn draw_values_table(&self, draw: &DrawHeld, announced: &OpeningScheduled) -> Markup {
         let mut rows = vec![(announced.at, t!(self, "draw-commitment"), announced.seed_commitment)];
-        if let Some(lobby) = self.lobby() {
+        if let Some(lobby) = self.lobby_closed_event() {
             rows.push((
                 lobby.at,
-                t!(self, "draw-lobby", tickets = self.n("tickets", lobby.count)),
+                t!(self, "draw-lobby", tickets = self.count_with_unit("tickets", lobby.count)),
                 lobby.cohort_root,
             ));
         }
@@ -182,9 +201,9 @@ impl Page<'_> {
         rows.push((draw.at, t!(self, "draw-seed"), draw.seed));
         let row = |(at, what, value): &(Timestamp, String, Hash)| {
             html! {
-                th scope="row" { (self.time(*at)) } td { (what) } td { (code(value)) }
+                th scope="row" { (self.time(*at)) } td { (what) } td { (hash_markup(value)) }
             }
         };
-        self.table("rows", &["when", "event", "value"], ROWS, rows.iter(), row)
+        self.table("rows", &["when", "event", "value"], MAX_TABLE_ROWS, rows.iter(), row)
     }
 }

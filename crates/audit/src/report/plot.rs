@@ -4,42 +4,42 @@
 use maud::{Markup, html};
 use usher_events::time::Timestamp;
 
-use crate::words::Clock;
+use crate::formatting::TimeFormatter;
 
 /// A number with as many digits as can be seen.
-pub(super) fn number(value: f64) -> String {
+pub(super) fn format_coordinate(value: f64) -> String {
     let text = format!("{value:.1}");
     text.strip_suffix(".0").map(ToOwned::to_owned).unwrap_or(text)
 }
 
 /// What is drawn from left to right: hundredths of a second from the opening.
 #[derive(Debug, Clone, Copy)]
-pub(super) struct Axis {
+pub(super) struct TimeAxis {
     pub(super) from: f64,
     pub(super) to: f64,
     opened: Timestamp,
 }
 
 /// The steps that people read times in, in seconds.
-const STEPS: [i64; 17] =
+const TICK_STEPS_S: [i64; 17] =
     [1, 2, 5, 10, 30, 60, 120, 300, 600, 1_800, 3_600, 7_200, 21_600, 43_200, 86_400, 604_800, 2_592_000];
 const DAY_S: i64 = 86_400;
 /// Ten seconds.
-const SHORTEST: f64 = 1_000.0;
+const MIN_AXIS_WIDTH: f64 = 1_000.0;
 
-impl Axis {
+impl TimeAxis {
     pub(super) fn new(opened: Timestamp, from: Timestamp, to: Timestamp) -> Self {
-        let (from, to) = (hundredths(from.ms_since(opened)), hundredths(to.ms_since(opened)));
-        Self { from, to: to.max(from + SHORTEST), opened }
+        let (from, to) = (ms_to_centiseconds(from.ms_since(opened)), ms_to_centiseconds(to.ms_since(opened)));
+        Self { from, to: to.max(from + MIN_AXIS_WIDTH), opened }
     }
 
     /// The same, but no longer than nearly all of these times take.
-    pub(super) fn until(self, times: impl Iterator<Item = Timestamp>) -> Self {
+    pub(super) fn trimmed_to(self, times: impl Iterator<Item = Timestamp>) -> Self {
         let mut times: Vec<Timestamp> = times.collect();
         times.sort_unstable();
-        let last = times.get(times.len() * 99 / 100).map_or(self.to, |last| self.at(*last));
-        let to =
-            (last + (last - self.from) / 20.0).clamp(self.from + SHORTEST, self.to.max(self.from + SHORTEST));
+        let last = times.get(times.len() * 99 / 100).map_or(self.to, |last| self.x_of(*last));
+        let to = (last + (last - self.from) / 20.0)
+            .clamp(self.from + MIN_AXIS_WIDTH, self.to.max(self.from + MIN_AXIS_WIDTH));
         Self { to, ..self }
     }
 
@@ -48,73 +48,73 @@ impl Axis {
     }
 
     /// Where a time is in the drawing.
-    pub(super) fn at(&self, time: Timestamp) -> f64 {
-        hundredths(time.ms_since(self.opened))
+    pub(super) fn x_of(&self, time: Timestamp) -> f64 {
+        ms_to_centiseconds(time.ms_since(self.opened))
     }
 
     /// The time at the right end.
     pub(super) fn end(&self) -> Timestamp {
-        Timestamp(self.opened.0 + milliseconds(self.to))
+        Timestamp(self.opened.0 + centiseconds_to_ms(self.to))
     }
 
-    pub(super) fn has(&self, time: Timestamp) -> bool {
-        (self.from..=self.to).contains(&self.at(time))
+    pub(super) fn contains(&self, time: Timestamp) -> bool {
+        (self.from..=self.to).contains(&self.x_of(time))
     }
 
     /// The position of a time, from 0 at the left edge to 1 at the right edge.
-    pub(super) fn share(&self, time: Timestamp) -> f64 {
-        (self.at(time) - self.from) / self.width()
+    pub(super) fn fraction_of(&self, time: Timestamp) -> f64 {
+        (self.x_of(time) - self.from) / self.width()
     }
 
     /// An inner drawing that starts at `top`, in which `high` is the greatest count.
-    pub(super) fn inner(&self, top: u32, height: u32, high: f64, shapes: Markup) -> Markup {
-        stretched(top, height, [self.from, self.width(), high.max(1.0)], shapes)
+    pub(super) fn plot_area(&self, top: u32, height: u32, high: f64, shapes: Markup) -> Markup {
+        stretched_svg(top, height, [self.from, self.width(), high.max(1.0)], shapes)
     }
 
     /// The time axis below a chart.
-    pub(super) fn times(&self, y: u32, clock: &Clock) -> Markup {
-        let width = milliseconds(self.width()) / 1_000;
+    pub(super) fn tick_labels(&self, y: u32, clock: &TimeFormatter) -> Markup {
+        let width = centiseconds_to_ms(self.width()) / 1_000;
         // Longer labels need more room: `20:27:26`, `20:27` and `2026-12-15`.
-        let most = |step: i64| match step {
+        let max_ticks = |step: i64| match step {
             ..60 => 7,
             60..DAY_S => 9,
             _ => 4,
         };
-        let step = STEPS.into_iter().find(|step| width / step <= most(*step));
+        let step = TICK_STEPS_S.into_iter().find(|step| width / step <= max_ticks(*step));
         let step = step.unwrap_or((width / DAY_S / 4 + 1) * DAY_S);
-        let begin = self.opened.0 + milliseconds(self.from);
+        let begin = self.opened.0 + centiseconds_to_ms(self.from);
         let zone = clock.offset_s(self.opened) * 1_000;
         let first = (begin + zone).div_euclid(step * 1_000) * step * 1_000 - zone;
-        let ticks = (0..=most(step) + 1).map(|nth| Timestamp(first + nth * step * 1_000));
+        let ticks = (0..=max_ticks(step) + 1).map(|nth| Timestamp(first + nth * step * 1_000));
         let tick = |nth: usize, at: Timestamp| {
             let text = match step {
                 ..60 => clock.time(at),
                 60..DAY_S => clock.minute(at),
                 _ => clock.day(at),
             };
-            let anchor = match self.share(at) {
+            let anchor = match self.fraction_of(at) {
                 ..0.05 => "start",
                 0.95.. => "end",
                 _ => "middle",
             };
             // Phones show every third label.
             let class = if nth.is_multiple_of(3) { "soft" } else { "soft wide" };
-            label(self.share(at), y + 20, class, anchor, &text)
+            label(self.fraction_of(at), y + 20, class, anchor, &text)
         };
         html! {
             line.base x1="0" x2="100%" y1=(y) y2=(y) {}
-            @for (nth, at) in ticks.filter(|at| self.has(*at)).enumerate() { (tick(nth, at)) }
+            @for (nth, at) in ticks.filter(|at| self.contains(*at)).enumerate() { (tick(nth, at)) }
         }
     }
 }
 
 #[allow(clippy::cast_precision_loss, reason = "years in milliseconds")]
-fn hundredths(ms: i64) -> f64 {
+fn ms_to_centiseconds(ms: i64) -> f64 {
     (ms / 10) as f64
 }
 
 #[allow(clippy::cast_possible_truncation, reason = "years in milliseconds")]
-fn milliseconds(hundredths: f64) -> i64 {
+fn centiseconds_to_ms(hundredths: f64) -> i64 {
     hundredths as i64 * 10
 }
 
@@ -123,10 +123,10 @@ pub(super) fn percent(share: f64) -> String {
 }
 
 /// Shapes in their own units, stretched to the chart's width.
-pub(super) fn stretched(top: u32, height: u32, [left, width, high]: [f64; 3], shapes: Markup) -> Markup {
+pub(super) fn stretched_svg(top: u32, height: u32, [left, width, high]: [f64; 3], shapes: Markup) -> Markup {
     html! {
         svg y=(top) width="100%" height=(height) preserveAspectRatio="none"
-            viewBox={ (number(left)) " 0 " (number(width)) " " (number(high)) } { (shapes) }
+            viewBox={ (format_coordinate(left)) " 0 " (format_coordinate(width)) " " (format_coordinate(high)) } { (shapes) }
     }
 }
 
@@ -141,40 +141,41 @@ pub(super) fn label(share: f64, y: u32, class: &str, anchor: &str, says: &str) -
 }
 
 /// A line in steps: a count keeps its value until the next point.
-pub(super) fn line(points: impl IntoIterator<Item = (f64, f64)>) -> String {
+pub(super) fn step_line_path(points: impl IntoIterator<Item = (f64, f64)>) -> String {
     let mut path = String::new();
     for (x, y) in points {
         let (across, down) = if path.is_empty() { ('M', ' ') } else { ('H', 'V') };
-        path.push_str(&format!("{across}{}{down}{}", number(x), number(y)));
+        path.push_str(&format!("{across}{}{down}{}", format_coordinate(x), format_coordinate(y)));
     }
     path
 }
 
 /// The area between a line and `floor`.
-pub(super) fn area(points: &[(f64, f64)], floor: f64) -> String {
+pub(super) fn area_path(points: &[(f64, f64)], floor: f64) -> String {
     let (Some(first), Some(last)) = (points.first(), points.last()) else { return String::new() };
     let around = [(first.0, floor)].into_iter().chain(points.iter().copied()).chain([(last.0, floor)]);
-    line(around) + "z"
+    step_line_path(around) + "z"
 }
 
 /// A dot for each point.
-pub(super) fn dots(points: impl IntoIterator<Item = (f64, f64)>) -> String {
+pub(super) fn dots_path(points: impl IntoIterator<Item = (f64, f64)>) -> String {
     let mut path = String::new();
     for (x, y) in points {
-        path.push_str(&format!("M{} {}h.1", number(x), number(y)));
+        path.push_str(&format!("M{} {}h.1", format_coordinate(x), format_coordinate(y)));
     }
     path
 }
 
 /// A shape of a class; none if there is nothing to draw.
-pub(super) fn shape(class: &str, path: &str) -> Markup {
+pub(super) fn path_element(class: &str, path: &str) -> Markup {
     html! { @if !path.is_empty() { path class=(class) d=(path) {} } }
 }
 
 /// The counts that a chart has lines for.
-pub(super) fn rules(most: f64) -> Vec<f64> {
-    let magnitude = 10_f64.powf((most.max(1.0) / 4.0).log10().floor());
-    let step = [1.0, 2.0, 5.0, 10.0].into_iter().map(|by| by * magnitude).find(|step| most / step <= 4.5);
-    let step = step.unwrap_or(most).max(1.0);
-    (1..5).map(|nth| f64::from(nth) * step).filter(|at| *at < most).collect()
+pub(super) fn grid_line_values(max_value: f64) -> Vec<f64> {
+    let magnitude = 10_f64.powf((max_value.max(1.0) / 4.0).log10().floor());
+    let step =
+        [1.0, 2.0, 5.0, 10.0].into_iter().map(|by| by * magnitude).find(|step| max_value / step <= 4.5);
+    let step = step.unwrap_or(max_value).max(1.0);
+    (1..5).map(|nth| f64::from(nth) * step).filter(|at| *at < max_value).collect()
 }

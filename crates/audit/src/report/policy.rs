@@ -7,11 +7,11 @@ use usher_events::event::{Event, OpeningScheduled, PolicyChanged};
 use usher_events::policy::Policy;
 use usher_log::record::Offset;
 
-use crate::history::{Act, History};
+use crate::history::{History, OpeningEvent};
 
 /// One setting that one event changed. A setting that is switched off is null.
-pub(super) struct Change<'a> {
-    pub(super) act: &'a Act,
+pub(super) struct SettingChange<'a> {
+    pub(super) act: &'a OpeningEvent,
     pub(super) setting: String,
     pub(super) from: Value,
     pub(super) to: Value,
@@ -62,19 +62,19 @@ pub(super) fn settings(policy: &Policy) -> BTreeMap<String, Value> {
 
 /// The position at which the opening time came. With a beacon, admissions start later.
 pub(super) fn opening_position(history: &History) -> Offset {
-    let opens = |act: &&Act| matches!(*act.event, Event::LobbyClosed(_) | Event::OpeningOpened(_));
+    let opens = |act: &&OpeningEvent| matches!(*act.event, Event::LobbyClosed(_) | Event::OpeningOpened(_));
     history.acts.iter().find(opens).map_or(Offset::MAX, |act| act.when.offset)
 }
 
 /// The policy at opening time, or the latest one if that has not come.
-pub(super) fn promised(history: &History) -> Policy {
+pub(super) fn policy_at_opening(history: &History) -> Policy {
     let opening = opening_position(history);
     let before = history.policies().take_while(|(when, _)| when.offset < opening);
     before.last().map(|(_, policy)| policy.clone()).unwrap_or_default()
 }
 
 /// Every change since the opening was scheduled, in order.
-pub(super) fn changes(history: &History) -> Vec<Change<'_>> {
+pub(super) fn setting_changes(history: &History) -> Vec<SettingChange<'_>> {
     let (mut changes, mut current) = (Vec::new(), None);
     for act in &history.acts {
         let (Event::OpeningScheduled(OpeningScheduled { policy, .. })
@@ -87,7 +87,7 @@ pub(super) fn changes(history: &History) -> Vec<Change<'_>> {
         for setting in before.keys().chain(after.keys()).collect::<BTreeSet<_>>() {
             let [from, to] = [&before, &after].map(|all| all.get(setting).cloned().unwrap_or_default());
             if from != to {
-                changes.push(Change { act, setting: setting.clone(), from, to });
+                changes.push(SettingChange { act, setting: setting.clone(), from, to });
             }
         }
     }

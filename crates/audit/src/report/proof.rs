@@ -2,11 +2,11 @@
 
 use maud::{Markup, html};
 
-use super::{Figures, Page, code};
+use super::{ReportFigures, ReportPage, hash_markup};
 
-impl Page<'_> {
-    pub(super) fn proof(&self) -> Markup {
-        let Figures { opening, as_of, evidence, reasons_omitted, records, .. } = &self.figures;
+impl ReportPage<'_> {
+    pub(super) fn proof_section(&self) -> Markup {
+        let ReportFigures { opening, as_of, evidence, reasons_omitted, records, .. } = &self.figures;
         let (first, last) = (self.history.first, self.history.last);
         let log = t!(
             self,
@@ -25,7 +25,7 @@ impl Page<'_> {
             }
             pre { code {
                 "usher audit report --log " (opening) ".usher --opening " (opening) " --as-of " (as_of)
-                " --lang " (t!(self, "language")) " --time-zone " (self.clock.name())
+                " --lang " (t!(self, "language")) " --time-zone " (self.clock.zone_name())
                 @if evidence.checkpoints > 0 { " --published DIR" }
                 @for _ in &evidence.witnesses { " --witness-key KEY" }
                 @if evidence.receipts > 0 { " --receipts FILE" }
@@ -35,7 +35,7 @@ impl Page<'_> {
             table.rows { tbody {
                 tr { th scope="row" { (t!(self, "proof-log")) } td { (log) } }
                 @for (id, (when, chain)) in [("proof-first", first), ("proof-last", last)] {
-                    tr { th scope="row" { (t!(self, id)) } td { (self.time(when.at)) " " (code(&chain)) } }
+                    tr { th scope="row" { (t!(self, id)) } td { (self.time(when.at)) " " (hash_markup(&chain)) } }
                 }
                 tr { th scope="row" { (t!(self, "proof-version")) } td { "usher " (self.report.version) } }
             } }

@@ -6,12 +6,12 @@ use usher_events::event::{Event, SourceRule};
 use usher_events::ids::Source;
 use usher_events::time::{Timestamp, rfc3339};
 
-use super::{Page, ROWS, code, who};
+use super::{MAX_TABLE_ROWS, ReportPage, actor_without_reason, hash_markup};
+use crate::formatting::api_name;
 use crate::history::History;
-use crate::words::name;
 
 /// The page lists this many runs of numbers for each removal. The figures have all numbers.
-const RUNS: usize = 100;
+const MAX_LISTED_RUNS: usize = 100;
 
 /// One removal of tickets.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
@@ -55,7 +55,7 @@ pub(super) fn removals(history: &History) -> Vec<Removal> {
         numbers.sort_unstable();
         removals.push(Removal {
             at: event.at,
-            actor: who(&act.actor),
+            actor: actor_without_reason(&act.actor),
             reason: event.reason.clone(),
             source: event.source,
             tickets: event.visits.len(),
@@ -70,14 +70,19 @@ pub(super) fn removals(history: &History) -> Vec<Removal> {
 pub(super) fn source_rules(history: &History) -> Vec<SourceRuling> {
     let rulings = history.acts.iter().filter_map(|act| {
         let Event::SourceRuled(event) = &*act.event else { return None };
-        Some(SourceRuling { at: event.at, actor: who(&act.actor), source: event.source, rule: event.rule })
+        Some(SourceRuling {
+            at: event.at,
+            actor: actor_without_reason(&act.actor),
+            source: event.source,
+            rule: event.rule,
+        })
     });
     rulings.collect()
 }
 
-impl Page<'_> {
+impl ReportPage<'_> {
     /// Empty for an opening that neither limited sources nor removed anybody.
-    pub(super) fn removals(&self) -> Markup {
+    pub(super) fn removals_section(&self) -> Markup {
         let (removals, rulings) = (&self.figures.removals, &self.figures.source_rules);
         let has_limit = self.history.policies().any(|(_, policy)| policy.max_per_source.is_some());
         if removals.is_empty() && !has_limit {
@@ -87,7 +92,7 @@ impl Page<'_> {
         let early: usize = removals.iter().filter(|it| it.before_lobby_closed).map(|it| it.tickets).sum();
         let answer = match all {
             0 => t!(self, "removals-none"),
-            _ => t!(self, "removals-answer", tickets = self.n("tickets", all), early = early),
+            _ => t!(self, "removals-answer", tickets = self.count_with_unit("tickets", all), early = early),
         };
         let ruling = |ruling: &SourceRuling| {
             html! {
@@ -97,16 +102,16 @@ impl Page<'_> {
             }
         };
         self.section("removals", &answer, html! {
-            (self.table("rows", &["when", "who", "removed"], ROWS, removals.iter(), |it| self.removal(it)))
+            (self.table("rows", &["when", "who", "removed"], MAX_TABLE_ROWS, removals.iter(), |it| self.removal_row(it)))
             @if early > 0 { p.note { (t!(self, "removals-note")) } }
             @if has_limit {
                 p { (t!(self, "removals-sources", joins = self.figures.joins_without_source)) }
-                (self.table("rows", &["when", "who", "what"], ROWS, rulings.iter(), ruling))
+                (self.table("rows", &["when", "who", "what"], MAX_TABLE_ROWS, rulings.iter(), ruling))
             }
         })
     }
 
-    fn removal(&self, removal: &Removal) -> Markup {
+    fn removal_row(&self, removal: &Removal) -> Markup {
         let stage = match (removal.before_lobby_closed, removal.before_draw) {
             (true, _) => "removal-in-lobby",
             (false, true) => "removal-before-draw",
@@ -116,8 +121,8 @@ impl Page<'_> {
             th scope="row" { (self.time(removal.at)) br; small { (t!(self, stage)) } }
             td { (self.actor(&removal.actor)) (self.quote(Some(&removal.reason))) }
             td {
-                (self.n("tickets", removal.tickets))
-                @if let Some(source) = &removal.source { " (" (t!(self, "source")) " " (code(source)) ")" }
+                (self.count_with_unit("tickets", removal.tickets))
+                @if let Some(source) = &removal.source { " (" (t!(self, "source")) " " (hash_markup(source)) ")" }
                 br; small { (self.queue_numbers(&removal.numbers)) }
             }
         }
@@ -126,7 +131,7 @@ impl Page<'_> {
     /// `Numbers: 3, 7–12`.
     fn queue_numbers(&self, numbers: &[u32]) -> String {
         let mut runs = numbers.chunk_by(|one, next| next - one == 1);
-        let listed = runs.by_ref().take(RUNS).map(|run| match run {
+        let listed = runs.by_ref().take(MAX_LISTED_RUNS).map(|run| match run {
             [first, .., last] => format!("{first}–{last}"),
             _ => run.iter().map(ToString::to_string).collect(),
         });
@@ -138,6 +143,6 @@ impl Page<'_> {
     }
 
     pub(super) fn source_rule(&self, source: Source, rule: SourceRule) -> String {
-        t!(self, &format!("source-{}", name(&rule)), source = source.to_string())
+        t!(self, &format!("source-{}", api_name(&rule)), source = source.to_string())
     }
 }

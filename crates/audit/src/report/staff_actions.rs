@@ -5,33 +5,34 @@ use std::collections::BTreeSet;
 use maud::{Markup, html};
 use serde_json::{Value, json};
 use usher_events::event::{Event, OpeningRescheduled, OpeningScheduled, ShowingChanged};
-use usher_events::ids::{ActedBy, SeatId, ShowingId};
+use usher_events::ids::{ActorHeader, SeatId, ShowingId};
 use usher_events::plan::Showing;
 use usher_events::time::Timestamp;
 use usher_events::{queue_events, sale_events, writer_events};
 
-use super::Page;
-use super::benefit_tables::shortened;
+use super::ReportPage;
+use super::benefit_tables::truncate_chars;
 use super::benefits::find_seats;
-use super::policy::{self, Change};
-use crate::history::{Act, History};
+use super::policy::{self, SettingChange};
+use crate::history::{History, OpeningEvent};
 
 /// The most actions that are listed.
-const ACTS: usize = 500;
+const MAX_LISTED_ACTIONS: usize = 500;
 /// Lists of phases and groups are cut to this many characters.
-const VALUE_CHARS: usize = 200;
+const MAX_VALUE_CHARS: usize = 200;
 
 /// Actions of staff and the shop, except for scheduling the opening.
-pub(super) fn by_staff(history: &History) -> impl Iterator<Item = &Act> {
-    history.acts.iter().filter(|act| act.is_by_hand() && !matches!(*act.event, Event::OpeningScheduled(_)))
+pub(super) fn staff_events(history: &History) -> impl Iterator<Item = &OpeningEvent> {
+    history.acts.iter().filter(|act| act.is_by_staff() && !matches!(*act.event, Event::OpeningScheduled(_)))
 }
 
-impl Page<'_> {
-    pub(super) fn staff_actions(&self) -> Markup {
-        let (acts, changes) = (Vec::from_iter(by_staff(self.history)), policy::changes(self.history));
-        let row = |(nth, act): (usize, &&Act)| {
-            let (says, text) = self.act(act, &changes);
-            let reason = ActedBy::read(&act.actor).reason.filter(|reason| Some(*reason) != text);
+impl ReportPage<'_> {
+    pub(super) fn staff_actions_section(&self) -> Markup {
+        let (acts, changes) =
+            (Vec::from_iter(staff_events(self.history)), policy::setting_changes(self.history));
+        let row = |(nth, act): (usize, &&OpeningEvent)| {
+            let (says, text) = self.describe_action(act, &changes);
+            let reason = ActorHeader::parse(&act.actor).reason.filter(|reason| Some(*reason) != text);
             html! {
                 th scope="row" { b.badge { (nth + 1) } }
                 td { (self.time(act.when.at)) }
@@ -40,22 +41,35 @@ impl Page<'_> {
             }
         };
         self.section("hand", &t!(self, "hand-answer", n = acts.len()), html! {
-            (self.table("rows hand", &["number", "when", "who", "what"], ACTS, acts.iter().enumerate(), row))
+            (self.table("rows hand", &["number", "when", "who", "what"], MAX_LISTED_ACTIONS, acts.iter().enumerate(), row))
             p.note { (t!(self, "hand-note")) }
         })
     }
 
     /// The value of a setting.
-    pub(super) fn value(&self, value: &Value) -> String {
-        if value.is_null() { t!(self, "setting-off") } else { shortened(value.to_string(), VALUE_CHARS) }
+    pub(super) fn format_setting_value(&self, value: &Value) -> String {
+        if value.is_null() {
+            t!(self, "setting-off")
+        } else {
+            truncate_chars(value.to_string(), MAX_VALUE_CHARS)
+        }
     }
 
-    pub(super) fn change(&self, Change { setting, from, to, .. }: &Change<'_>) -> String {
-        t!(self, "setting-changed", setting = setting.as_str(), from = self.value(from), to = self.value(to))
+    pub(super) fn describe_change(
+        &self,
+        SettingChange { setting, from, to, .. }: &SettingChange<'_>,
+    ) -> String {
+        t!(
+            self,
+            "setting-changed",
+            setting = setting.as_str(),
+            from = self.format_setting_value(from),
+            to = self.format_setting_value(to)
+        )
     }
 
     /// The fields that differ between two versions of an opening or a showing.
-    fn differences(&self, before: &Value, after: &Value) -> String {
+    fn describe_differences(&self, before: &Value, after: &Value) -> String {
         let fields =
             [before, after].into_iter().filter_map(Value::as_object).flat_map(|fields| fields.keys());
         let changed =
@@ -63,7 +77,7 @@ impl Page<'_> {
         let changes = changed.into_iter().map(|field| {
             let [from, to] = [&before[field], &after[field]].map(|value| match value.as_i64() {
                 Some(ms) if field.ends_with("_at") => self.date_time(Timestamp(ms)),
-                _ => self.value(value),
+                _ => self.format_setting_value(value),
             });
             t!(self, "setting-changed", setting = field.as_str(), from = from, to = to)
         });
@@ -71,13 +85,17 @@ impl Page<'_> {
     }
 
     /// What was done, and the free text that the event carries.
-    fn act<'e>(&self, act: &'e Act, changes: &[Change<'_>]) -> (String, Option<&'e str>) {
+    fn describe_action<'e>(
+        &self,
+        act: &'e OpeningEvent,
+        changes: &[SettingChange<'_>],
+    ) -> (String, Option<&'e str>) {
         let named = |showing: &ShowingId, seats: &[SeatId]| {
             let found = find_seats(self.history, showing, seats);
-            found.map(|(showing, seats)| self.seats_at(showing, &seats)).unwrap_or_default()
+            found.map(|(showing, seats)| self.seats_with_showing(showing, &seats)).unwrap_or_default()
         };
         let on_seats = |id: &str, showing: &ShowingId, seats: &[SeatId]| {
-            t!(self, id, count = self.n("seats", seats.len()), seats = named(showing, seats))
+            t!(self, id, count = self.count_with_unit("seats", seats.len()), seats = named(showing, seats))
         };
         let on_showing = |id: &str, showing: &Showing| {
             t!(self, id, title = showing.title.as_str(), time = self.date_time(showing.starts_at))
@@ -97,7 +115,7 @@ impl Page<'_> {
                     .or_else(|| {
                         let OpeningScheduled {
                             title, titles, opens_at, drains_at, closes_at, poster, ..
-                        } = self.history.announced()?.clone();
+                        } = self.history.initial_schedule()?.clone();
                         Some(json!(OpeningRescheduled {
                             at: event.at,
                             title,
@@ -111,7 +129,7 @@ impl Page<'_> {
                 t!(
                     self,
                     "act-rescheduled",
-                    list = self.differences(&before.unwrap_or_default(), &json!(event))
+                    list = self.describe_differences(&before.unwrap_or_default(), &json!(event))
                 )
             }
             Event::PolicyChanged(_) => {
@@ -119,7 +137,7 @@ impl Page<'_> {
                 t!(
                     self,
                     "act-policy",
-                    list = own.map(|change| self.change(change)).collect::<Vec<_>>().join(", ")
+                    list = own.map(|change| self.describe_change(change)).collect::<Vec<_>>().join(", ")
                 )
             }
             Event::PlanAdded(event) => t!(self, "act-plan", name = event.name.to_string()),
@@ -135,7 +153,7 @@ impl Page<'_> {
                     .take_while(|(earlier, _)| earlier.when < act.when)
                     .last()
                     .map_or(showing, |(_, it)| it);
-                let list = self.differences(
+                let list = self.describe_differences(
                     &json!(Showing { cancelled: showing.cancelled, ..before.clone() }),
                     &json!(showing),
                 );
@@ -174,8 +192,10 @@ impl Page<'_> {
                 let held = on_seats("act-held", &event.showing, &event.seats);
                 match self.history.sales.hold(&event.hold).filter(|hold| hold.spans.len() > 1) {
                     Some(hold) => {
-                        let (count, seats) =
-                            (self.n("seats", hold.seats().len()), self.seats_at(hold.showing, hold.seats()));
+                        let (count, seats) = (
+                            self.count_with_unit("seats", hold.seats().len()),
+                            self.seats_with_showing(hold.showing, hold.seats()),
+                        );
                         t!(self, "act-swapped", held = held, count = count, seats = seats)
                     }
                     None => held,
@@ -191,11 +211,11 @@ impl Page<'_> {
             Event::OpeningClosed(_) => t!(self, "act-closed"),
             Event::DrawHeld(_) => t!(self, "act-draw"),
             Event::VisitorsAdmitted(event) => {
-                t!(self, "act-admitted", visitors = self.n("visitors", event.admitted.len()))
+                t!(self, "act-admitted", visitors = self.count_with_unit("visitors", event.admitted.len()))
             }
             Event::TicketsRemoved(event) => {
                 text = Some(event.reason.as_str());
-                t!(self, "act-removed", tickets = self.n("tickets", event.visits.len()))
+                t!(self, "act-removed", tickets = self.count_with_unit("tickets", event.visits.len()))
             }
             Event::SourceRuled(event) => self.source_rule(event.source, event.rule),
             other @ (Event::OpeningScheduled(_)

@@ -6,75 +6,76 @@ use maud::{Markup, html};
 use usher_events::event::TicketState;
 use usher_events::time::Timestamp;
 
-use super::drawing::Drawing;
-use super::plot::{Axis, area, label, line, percent, plot, shape};
-use super::staff_actions::by_staff;
-use super::{Page, figure};
-use crate::history::{Act, Booking, How, Moment, Stock};
+use super::drawing::HallDrawing;
+use super::plot::{TimeAxis, area_path, label, path_element, percent, plot, step_line_path};
+use super::staff_actions::staff_events;
+use super::{ReportPage, figure};
+use crate::history::{Booking, EventTime, OpeningEvent, SeatCounts, TransitionCause};
 
 /// Staff actions share one badge for each of this many equal parts of the axis. A badge fits its part even on
 /// a phone, and the words are in a legend, so labels cannot overlap.
-const SLOTS: u32 = 8;
+const BADGE_SLOTS: u32 = 8;
 /// The most vertical lines for staff actions.
-const LINES: f64 = 200.0;
+const MAX_MARKER_LINES: f64 = 200.0;
 /// As many points as a line has at most.
-const POINTS: usize = 240;
+const MAX_LINE_POINTS: usize = 240;
 /// So many pictures of one hall.
-const FRAMES: i64 = 6;
+const SNAPSHOT_COUNT: i64 = 6;
 /// A hall with more seats is too large for a small picture.
-const SMALL: usize = 3_000;
+const MAX_SNAPSHOT_SEATS: usize = 3_000;
 
 /// How many people were what, from a moment on.
 #[derive(Debug, Clone, Copy, Default)]
-struct People {
-    came: u32,
+struct VisitorCounts {
+    joined: u32,
     /// Gave up, or had their turn without coming in.
-    went: u32,
+    dropped_out: u32,
     /// Were called at least once.
-    called: u32,
+    admitted: u32,
     /// Are called or inside.
-    choosing: u32,
+    in_window: u32,
 }
 
 #[allow(clippy::cast_precision_loss, reason = "millions")]
-fn float(count: i64) -> f64 {
+fn to_f64(count: i64) -> f64 {
     count as f64
 }
 
 /// Some of many points, with the first and the last one.
-fn some<T: Copy>(all: &[T]) -> Vec<T> {
-    let every = all.len().div_ceil(POINTS).max(1);
+fn downsample<T: Copy>(all: &[T]) -> Vec<T> {
+    let every = all.len().div_ceil(MAX_LINE_POINTS).max(1);
     let mut some: Vec<T> = all.iter().copied().step_by(every).collect();
     some.extend(all.last().copied().filter(|_| !(all.len() - 1).is_multiple_of(every)));
     some
 }
 
-impl Page<'_> {
+impl ReportPage<'_> {
     /// When nearly everything happened: a few who came days before are not drawn.
-    pub(super) fn axis(&self) -> Axis {
+    pub(super) fn time_axis(&self) -> TimeAxis {
         let steps = &self.history.steps;
         let at = |part: usize| steps.get((steps.len() * part / 1_000).min(steps.len().saturating_sub(1)));
         let (Some(first), Some(last)) = (at(3), at(997)) else {
-            return Axis::new(self.opened, self.opened, self.history.last.0.at);
+            return TimeAxis::new(self.opened, self.opened, self.history.last.0.at);
         };
         let from = first.when.at.min(self.opened);
         let last = last.when.at.max(self.figures.sold_out_at.unwrap_or_default());
         let margin = last.ms_since(from) / 30;
-        Axis::new(self.opened, from, Timestamp(last.0 + margin))
+        TimeAxis::new(self.opened, from, Timestamp(last.0 + margin))
     }
 
-    fn people(&self) -> Vec<(Timestamp, People)> {
+    fn visitor_counts(&self) -> Vec<(Timestamp, VisitorCounts)> {
         let mut states = vec![(TicketState::Lobby, false); self.history.visitors.len()];
-        let (mut now, mut series): (People, Vec<(Timestamp, People)>) = (People::default(), Vec::new());
+        let (mut now, mut series): (VisitorCounts, Vec<(Timestamp, VisitorCounts)>) =
+            (VisitorCounts::default(), Vec::new());
         for step in &self.history.steps {
             let (before, called) = &mut states[step.visitor as usize];
             let chooses = |state: TicketState| matches!(state, TicketState::Admitted | TicketState::Inside);
-            now.came += u32::from(step.how == How::Joined);
-            if step.how == How::Admitted && !std::mem::replace(called, true) {
-                now.called += 1;
+            now.joined += u32::from(step.how == TransitionCause::Joined);
+            if step.how == TransitionCause::Admitted && !std::mem::replace(called, true) {
+                now.admitted += 1;
             }
-            now.went += u32::from(step.became.is_final() && !before.is_final() && !*called);
-            now.choosing = now.choosing + u32::from(chooses(step.became)) - u32::from(chooses(*before));
+            now.dropped_out += u32::from(step.became.is_final() && !before.is_final() && !*called);
+            now.in_window = now.in_window + u32::from(chooses(step.became)) - u32::from(chooses(*before));
             *before = step.became;
             match series.last_mut().filter(|(at, _)| *at == step.when.at) {
                 Some((_, last)) => *last = now,
@@ -84,30 +85,30 @@ impl Page<'_> {
         series
     }
 
-    pub(super) fn timeline(&self) -> Markup {
+    pub(super) fn timeline_section(&self) -> Markup {
         if self.history.visitors.is_empty() {
             return html! {};
         }
-        let axis = self.axis();
-        let mut people: Vec<(Timestamp, People)> =
-            self.people().into_iter().filter(|(at, _)| axis.has(*at)).collect();
+        let axis = self.time_axis();
+        let mut people: Vec<(Timestamp, VisitorCounts)> =
+            self.visitor_counts().into_iter().filter(|(at, _)| axis.contains(*at)).collect();
         people.extend(people.last().map(|(_, last)| (axis.end(), *last)));
-        let all = f64::from(people.last().map_or(0, |(_, now)| now.came));
-        let line_of = |of: &dyn Fn(&People) -> u32| -> Vec<(f64, f64)> {
-            some(&people).iter().map(|(at, now)| (axis.at(*at), all - f64::from(of(now)))).collect()
+        let all = f64::from(people.last().map_or(0, |(_, now)| now.joined));
+        let line_of = |of: &dyn Fn(&VisitorCounts) -> u32| -> Vec<(f64, f64)> {
+            downsample(&people).iter().map(|(at, now)| (axis.x_of(*at), all - f64::from(of(now)))).collect()
         };
         let bottom = if self.has_seats() { 498 } else { 348 };
-        let (marks, legend) = self.marks(&axis, bottom);
+        let (marks, legend) = self.staff_markers(&axis, bottom);
         let (came, called) = (self.figures.came, self.figures.called);
         let chart = html! {
-            (axis.inner(62, 190, all, html! {
-                (shape("went", &area(&line_of(&|now| now.came), all)))
-                (shape("wait", &area(&line_of(&|now| now.came.saturating_sub(now.went)), all)))
-                (shape("in", &area(&line_of(&|now| now.called), all)))
-                (shape("line", &line(line_of(&|now| now.came))))
+            (axis.plot_area(62, 190, all, html! {
+                (path_element("went", &area_path(&line_of(&|now| now.joined), all)))
+                (path_element("wait", &area_path(&line_of(&|now| now.joined.saturating_sub(now.dropped_out)), all)))
+                (path_element("in", &area_path(&line_of(&|now| now.admitted), all)))
+                (path_element("line", &step_line_path(line_of(&|now| now.joined))))
             }))
-            (self.inside(&axis, &people))
-            @if self.has_seats() { (self.sold(&axis)) }
+            (self.occupancy_chart(&axis, &people))
+            @if self.has_seats() { (self.sales_chart(&axis)) }
             (marks)
             (label(0.0, 56, "strong halo", "start", &t!(self, "chart-visitors")))
             (label(1.0, 56, "strong halo", "end", &t!(self, "chart-joined", came = came, called = called)))
@@ -119,9 +120,10 @@ impl Page<'_> {
                 (label(1.0, 382, "strong halo", "end",
                     &t!(self, "chart-sold", sold = self.figures.sold, seats = self.figures.seats)))
             }
-            (axis.times(bottom, self.clock))
+            (axis.tick_labels(bottom, self.clock))
         };
-        let answer = t!(self, "evening-answer", came = self.n("visitors", came), called = called);
+        let answer =
+            t!(self, "evening-answer", came = self.count_with_unit("visitors", came), called = called);
         self.section(
             "evening",
             &answer,
@@ -129,24 +131,26 @@ impl Page<'_> {
                 (plot(bottom + 24, &t!(self, "evening-chart"), chart))
                 (legend)
                 p.note { (t!(self, "evening-note")) }
-                (self.film())
+                (self.hall_snapshots())
             },
         )
     }
 
     /// The marks of staff actions, and their legend.
-    fn marks(&self, axis: &Axis, bottom: u32) -> (Markup, Markup) {
-        let acts: Vec<(usize, &Act)> =
-            (1..).zip(by_staff(self.history)).filter(|(_, act)| axis.has(act.when.at)).collect();
-        let slots = f64::from(SLOTS);
-        let slot = |act: &Act| (axis.share(act.when.at) * slots).floor().min(slots - 1.0);
+    fn staff_markers(&self, axis: &TimeAxis, bottom: u32) -> (Markup, Markup) {
+        let acts: Vec<(usize, &OpeningEvent)> =
+            (1..).zip(staff_events(self.history)).filter(|(_, act)| axis.contains(act.when.at)).collect();
+        let slots = f64::from(BADGE_SLOTS);
+        let slot = |act: &OpeningEvent| (axis.fraction_of(act.when.at) * slots).floor().min(slots - 1.0);
         let (mut marks, mut legend) = (Vec::new(), Vec::new());
         for group in acts.chunk_by(|one, next| slot(one.1) == slot(next.1)) {
             let (first, last) = (group[0].0, group[group.len() - 1].0);
             let x = percent((slot(group[0].1) + 0.5) / slots);
             let mut lines: Vec<_> = group
                 .iter()
-                .map(|(_, act)| percent((axis.share(act.when.at) * LINES).round() / LINES))
+                .map(|(_, act)| {
+                    percent((axis.fraction_of(act.when.at) * MAX_MARKER_LINES).round() / MAX_MARKER_LINES)
+                })
                 .collect();
             lines.dedup();
             marks.push(html! {
@@ -173,72 +177,82 @@ impl Page<'_> {
     }
 
     /// How many were admitted or inside, under the capacity.
-    fn inside(&self, axis: &Axis, people: &[(Timestamp, People)]) -> Markup {
+    fn occupancy_chart(&self, axis: &TimeAxis, people: &[(Timestamp, VisitorCounts)]) -> Markup {
         let limits: Vec<(Timestamp, u32)> =
             self.history.policies().map(|(from, policy)| (from.at, policy.capacity)).collect();
-        let most = people.iter().map(|(_, now)| now.choosing).max().unwrap_or(0);
+        let peak = people.iter().map(|(_, now)| now.in_window).max().unwrap_or(0);
         // A capacity far above the actual numbers would flatten the chart.
-        let near = limits.iter().map(|(_, limit)| *limit).filter(|limit| *limit <= most * 4).max();
-        let high = f64::from(near.unwrap_or(0).max(most).max(1));
-        let inside: Vec<(f64, f64)> =
-            some(people).iter().map(|(at, now)| (axis.at(*at), high - f64::from(now.choosing))).collect();
+        let near = limits.iter().map(|(_, limit)| *limit).filter(|limit| *limit <= peak * 4).max();
+        let high = f64::from(near.unwrap_or(0).max(peak).max(1));
+        let inside: Vec<(f64, f64)> = downsample(people)
+            .iter()
+            .map(|(at, now)| (axis.x_of(*at), high - f64::from(now.in_window)))
+            .collect();
         let mut limit = String::new();
         for (at, (from, capacity)) in limits.iter().enumerate() {
-            let until = limits.get(at + 1).map_or(axis.to, |(next, _)| axis.at(*next)).min(axis.to);
-            let (from, y) = (axis.at(*from).max(axis.from), high - f64::from(*capacity));
+            let until = limits.get(at + 1).map_or(axis.to, |(next, _)| axis.x_of(*next)).min(axis.to);
+            let (from, y) = (axis.x_of(*from).max(axis.from), high - f64::from(*capacity));
             if from < until && y >= 0.0 {
-                limit += &line([(from, y), (until, y)]);
+                limit += &step_line_path([(from, y), (until, y)]);
             }
         }
-        axis.inner(288, 60, high, html! { (shape("wait", &area(&inside, high))) (shape("limit", &limit)) })
+        axis.plot_area(
+            288,
+            60,
+            high,
+            html! { (path_element("wait", &area_path(&inside, high))) (path_element("limit", &limit)) },
+        )
     }
 
     /// Seats that were held and sold.
-    fn sold(&self, axis: &Axis) -> Markup {
-        let mut stock: Vec<Stock> =
-            self.history.stock(None).into_iter().filter(|stock| axis.has(stock.when.at)).collect();
-        let end = Moment { at: axis.end(), offset: 0 };
-        stock.extend(stock.last().map(|last| Stock { when: end, ..*last }));
-        let high = float(stock.iter().map(|stock| stock.for_sale).max().unwrap_or(1).max(1));
-        let points = |of: &dyn Fn(&Stock) -> i64| -> Vec<(f64, f64)> {
-            some(&stock).iter().map(|now| (axis.at(now.when.at), high - float(of(now)))).collect()
+    fn sales_chart(&self, axis: &TimeAxis) -> Markup {
+        let mut stock: Vec<SeatCounts> =
+            self.history.seat_counts(None).into_iter().filter(|stock| axis.contains(stock.when.at)).collect();
+        let end = EventTime { at: axis.end(), offset: 0 };
+        stock.extend(stock.last().map(|last| SeatCounts { when: end, ..*last }));
+        let high = to_f64(stock.iter().map(|stock| stock.for_sale).max().unwrap_or(1).max(1));
+        let points = |of: &dyn Fn(&SeatCounts) -> i64| -> Vec<(f64, f64)> {
+            downsample(&stock).iter().map(|now| (axis.x_of(now.when.at), high - to_f64(of(now)))).collect()
         };
-        axis.inner(
+        axis.plot_area(
             388,
             110,
             high,
             html! {
-                (shape("wait", &area(&points(&|now| now.sold + now.held), high)))
-                (shape("in", &area(&points(&|now| now.sold), high)))
+                (path_element("wait", &area_path(&points(&|now| now.sold + now.held), high)))
+                (path_element("in", &area_path(&points(&|now| now.sold), high)))
             },
         )
     }
 
     /// How the largest hall that fits a small picture filled.
-    fn film(&self) -> Markup {
+    fn hall_snapshots(&self) -> Markup {
         let sales = &self.history.sales;
-        let small =
-            (0_u32..).zip(&self.history.halls.showings).filter(|(_, shown)| shown.hall.seats.len() <= SMALL);
+        let small = (0_u32..)
+            .zip(&self.history.halls.showings)
+            .filter(|(_, shown)| shown.hall.seats.len() <= MAX_SNAPSHOT_SEATS);
         let Some((at, shown)) =
             small.max_by_key(|(at, shown)| (shown.hall.seats.len(), std::cmp::Reverse(*at)))
         else {
             return html! {};
         };
-        let stands = |it: &&Booking| sales.hold_of(it.hold).showing == at && it.kept().next().is_some();
-        let bookings: Vec<&Booking> = sales.bookings.iter().filter(stands).collect();
+        let is_active =
+            |it: &&Booking| sales.hold_by_index(it.hold).showing == at && it.booked_seats().next().is_some();
+        let bookings: Vec<&Booking> = sales.bookings.iter().filter(is_active).collect();
         let [first, .., last] = bookings[..] else { return html! {} };
-        let drawing = Drawing::of(&shown.hall);
+        let drawing = HallDrawing::new(&shown.hall);
         let mut free = String::new();
-        (0..).take(shown.hall.seats.len()).for_each(|seat| drawing.bars(&[seat], &mut free));
+        (0..).take(shown.hall.seats.len()).for_each(|seat| drawing.append_bars(&[seat], &mut free));
         let (mut booked, mut next) = (0, bookings.iter().peekable());
-        let frames = (1..=FRAMES).map(|frame| {
-            let until = Timestamp(first.when.at.0 + last.when.at.ms_since(first.when.at) * frame / FRAMES);
+        let frames = (1..=SNAPSHOT_COUNT).map(|frame| {
+            let until =
+                Timestamp(first.when.at.0 + last.when.at.ms_since(first.when.at) * frame / SNAPSHOT_COUNT);
             let mut path = String::new();
             while let Some(booking) = next.next_if(|booking| booking.when.at <= until) {
-                booked += booking.kept().count();
-                booking.kept().for_each(|seat| drawing.bars(&[seat], &mut path));
+                booked += booking.booked_seats().count();
+                booking.booked_seats().for_each(|seat| drawing.append_bars(&[seat], &mut path));
             }
-            let says = self.n("seats", booked);
+            let says = self.count_with_unit("seats", booked);
             // Later frames reuse the shapes of earlier ones.
             let shapes = html! {
                 @if frame == 1 { path id="free" class="free" d=(free) {} } @else { use href="#free" {} }
@@ -247,7 +261,11 @@ impl Page<'_> {
             };
             html! { li { (drawing.svg(&says, shapes)) b { (self.clock.time(until)) } " " small { (says) } } }
         });
-        let title = t!(self, "film-title", showing = self.showing(at));
-        figure(&title, &t!(self, "film-caption"), html! { ol.film { @for frame in frames { (frame) } } })
+        let title = t!(self, "film-title", showing = self.showing_name(at));
+        figure(
+            &title,
+            &t!(self, "film-caption"),
+            html! { ol.hall_snapshots { @for frame in frames { (frame) } } },
+        )
     }
 }

@@ -2,10 +2,10 @@
 
 use maud::{Markup, html};
 
-use super::Page;
+use super::ReportPage;
 
-impl Page<'_> {
-    pub(super) fn verdict(&self) -> Markup {
+impl ReportPage<'_> {
+    pub(super) fn verdict_header(&self) -> Markup {
         let rules = self.figures.rules.len();
         let broken = self.figures.rules.iter().filter(|finding| finding.broken > 0).count();
         let last = self.history.last.0.at;
@@ -13,7 +13,7 @@ impl Page<'_> {
             header {
                 p {
                     b { (t!(self, "report")) } " " span { (self.history.title()) } " "
-                    small { (t!(self, "as-of", time = self.date_time(last), zone = self.clock.name())) }
+                    small { (t!(self, "as-of", time = self.date_time(last), zone = self.clock.zone_name())) }
                 }
                 h1 {
                     @if broken > 0 {
@@ -23,11 +23,11 @@ impl Page<'_> {
                         span { (t!(self, "verdict-unprovable", n = self.figures.unprovable.len())) }
                     }
                 }
-                p.lead { (self.lead().join(" ")) }
+                p.summary_sentences { (self.summary_sentences().join(" ")) }
                 @if let Some(warning) = self.draw_warning() {
                     p.notice { b { (t!(self, "notice-draw")) } " " (t!(self, warning)) }
                 }
-                p.notice { b { (t!(self, "notice-evidence")) } " " (self.evidence()) }
+                p.notice { b { (t!(self, "notice-evidence")) } " " (self.evidence_summary()) }
                 @let excluded = &self.figures.evidence.excluded;
                 @if !excluded.is_empty() { p.notice { b { (t!(self, "notice-excluded", positions = excluded.join(", "))) } } }
                 @let legacy = self.figures.evidence.legacy_records;
@@ -40,20 +40,27 @@ impl Page<'_> {
         }
     }
 
-    fn lead(&self) -> Vec<String> {
+    fn summary_sentences(&self) -> Vec<String> {
         let figures = &self.figures;
         let (date, time) =
             (self.clock.date(self.opened, self.report.language), self.clock.minute(self.opened));
-        let (is_open, is_closed) =
-            (self.first_act("OpeningOpened").is_some(), self.first_act("OpeningClosed").is_some());
+        let (is_open, is_closed) = (
+            self.first_event_of_kind("OpeningOpened").is_some(),
+            self.first_event_of_kind("OpeningClosed").is_some(),
+        );
         let mut lead = vec![
             t!(self, if is_open { "lead-opened" } else { "lead-scheduled" }, date = date, time = time),
-            t!(self, "lead-joined", visitors = self.n("visitors", figures.came)),
+            t!(self, "lead-joined", visitors = self.count_with_unit("visitors", figures.came)),
         ];
         if !self.has_seats() {
             lead.push(t!(self, "lead-no-showings"));
         } else if is_open && figures.seats > 0 {
-            lead.push(t!(self, "lead-sold", sold = figures.sold, seats = self.n("seats", figures.seats)));
+            lead.push(t!(
+                self,
+                "lead-sold",
+                sold = figures.sold,
+                seats = self.count_with_unit("seats", figures.seats)
+            ));
         }
         lead.extend(figures.sold_out_at.map(|at| t!(self, "lead-sold-out", time = self.date_time(at))));
         let cancelled = self.history.halls.showings.iter().filter(|shown| shown.showing.cancelled).count();
@@ -64,7 +71,7 @@ impl Page<'_> {
 
     /// Why the organiser could have steered the draw, if so.
     fn draw_warning(&self) -> Option<&'static str> {
-        match (self.history.announced()?.beacon.as_ref(), self.lobby()) {
+        match (self.history.initial_schedule()?.beacon.as_ref(), self.lobby_closed_event()) {
             (_, Some(lobby)) if lobby.count == 0 => None,
             (None, _) => Some("notice-no-beacon"),
             (Some(beacon), Some(lobby)) if lobby.at >= beacon.round_at => Some("notice-late-lobby"),
@@ -73,7 +80,7 @@ impl Page<'_> {
     }
 
     /// What the log was compared with.
-    fn evidence(&self) -> String {
+    fn evidence_summary(&self) -> String {
         let evidence = &self.figures.evidence;
         if evidence.checkpoints + evidence.receipts == 0 {
             return t!(self, "evidence-none");
@@ -81,8 +88,8 @@ impl Page<'_> {
         t!(
             self,
             "evidence",
-            checkpoints = self.n("checkpoints", evidence.checkpoints),
-            receipts = self.n("receipts", evidence.receipts),
+            checkpoints = self.count_with_unit("checkpoints", evidence.checkpoints),
+            receipts = self.count_with_unit("receipts", evidence.receipts),
             covered = evidence.records,
             records = self.history.records,
             witnesses = evidence.witnesses.len(),

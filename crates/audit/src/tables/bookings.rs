@@ -7,45 +7,45 @@ use usher_events::plan::Money;
 use usher_events::states::SeatState;
 use usher_events::time::Timestamp;
 
-use super::Kind::{List, Text, Time, Whole, Yes};
-use super::notes::{CheckIn, Reason};
-use super::{Cell, Recorded, Row, Table};
-use crate::halls::Shown;
+use super::ColumnType::{List, Text, Time, Whole, Yes};
+use super::ledger_details::{CheckIn, RefundCause};
+use super::{Cell, Row, Table, TableSource};
+use crate::formatting::api_name;
+use crate::halls::ShowingState;
 use crate::history::{Booking, History, Hold};
-use crate::words::name;
 
 /// The start of year 1. The SQL views have no earlier times, and old logs may.
-const EARLIEST: Timestamp = Timestamp(-62_135_596_800_000);
+const MIN_SQL_TIME: Timestamp = Timestamp(-62_135_596_800_000);
 
 /// The columns `showing`, `hold` and `ticket`.
-fn origin(history: &History, hold: &Hold) -> Row {
+fn hold_cells(history: &History, hold: &Hold) -> Row {
     let visitor = hold.visitor.and_then(|at| history.visitors.get(at as usize));
     vec![
-        history.halls.shown(hold.showing).map(|shown| shown.showing.showing.as_str()).into(),
+        history.halls.showing_at(hold.showing).map(|shown| shown.showing.showing.as_str()).into(),
         hold.id.to_string().into(),
         visitor.map(|visitor| visitor.ticket.to_string()).into(),
     ]
 }
 
 /// The columns `currency` and `amount`.
-fn money(money: Option<Money>) -> [Cell; 2] {
+fn money_cells(money: Option<Money>) -> [Cell; 2] {
     let amount = money.as_ref().map(|money| i64::try_from(money.amount).unwrap_or(i64::MAX));
     [money.map(|money| money.currency).into(), amount.into()]
 }
 
 /// Booked seats of one showing.
 #[derive(Debug, Clone, Copy, Default)]
-struct Guests {
+struct GuestCounts {
     sold: usize,
     house_booked: usize,
     checked_in: usize,
 }
 
-impl Recorded {
+impl TableSource {
     /// The seats that a booking has now, in the order of their ids.
     fn seats_of(&self, booking: &Booking) -> Vec<SeatId> {
-        let showing = self.history.sales.hold_of(booking.hold).showing;
-        let seats = booking.kept().filter_map(|seat| self.history.halls.seat(showing, seat));
+        let showing = self.history.sales.hold_by_index(booking.hold).showing;
+        let seats = booking.booked_seats().filter_map(|seat| self.history.halls.seat(showing, seat));
         let mut seats: Vec<SeatId> = seats.cloned().collect();
         seats.sort_unstable();
         seats
@@ -56,7 +56,7 @@ impl Recorded {
     }
 
     /// How many of a booking's `seats` are checked in.
-    fn checked_in(&self, booking: &Booking, seats: &[SeatId]) -> usize {
+    fn checked_in_count(&self, booking: &Booking, seats: &[SeatId]) -> usize {
         let is_in = |seat: &&SeatId| {
             self.valid_check_ins(booking).any(|it| it.seats.is_empty() || it.seats.contains(seat))
         };
@@ -64,25 +64,25 @@ impl Recorded {
     }
 
     /// By the showing's index.
-    fn guests(&self) -> Vec<Guests> {
-        let mut all = vec![Guests::default(); self.history.halls.showings.len()];
+    fn guest_counts(&self) -> Vec<GuestCounts> {
+        let mut all = vec![GuestCounts::default(); self.history.halls.showings.len()];
         for booking in &self.history.sales.bookings {
-            let (hold, seats) = (self.history.sales.hold_of(booking.hold), self.seats_of(booking));
+            let (hold, seats) = (self.history.sales.hold_by_index(booking.hold), self.seats_of(booking));
             let guests = &mut all[hold.showing as usize];
             *if hold.visitor.is_some() { &mut guests.sold } else { &mut guests.house_booked } += seats.len();
-            guests.checked_in += self.checked_in(booking, &seats);
+            guests.checked_in += self.checked_in_count(booking, &seats);
         }
         all
     }
 }
 
-pub(super) fn bookings(recorded: &Recorded) -> Table<'_> {
-    let (history, guests) = (&recorded.history, recorded.guests());
+pub(super) fn bookings_table(source: &TableSource) -> Table<'_> {
+    let (history, guests) = (&source.history, source.guest_counts());
     let row = move |booking: &Booking| {
-        let (hold, seats) = (history.sales.hold_of(booking.hold), recorded.seats_of(booking));
-        let checked_in = recorded.checked_in(booking, &seats);
-        let in_plan = |seat: &SeatId| history.halls.shown(hold.showing)?.hall.plan_price(seat);
-        let mut row = origin(history, hold);
+        let (hold, seats) = (history.sales.hold_by_index(booking.hold), source.seats_of(booking));
+        let checked_in = source.checked_in_count(booking, &seats);
+        let in_plan = |seat: &SeatId| history.halls.showing_at(hold.showing)?.hall.plan_price(seat);
+        let mut row = hold_cells(history, hold);
         row.extend([
             booking.id.to_string().into(),
             booking.when.at.into(),
@@ -91,10 +91,10 @@ pub(super) fn bookings(recorded: &Recorded) -> Table<'_> {
             seats.len().into(),
             booking.seats.len().saturating_sub(seats.len()).into(),
         ]);
-        row.extend(money(booking.fares.total(&seats, in_plan)));
+        row.extend(money_cells(booking.fares.total(&seats, in_plan)));
         row.extend([
             checked_in.into(),
-            recorded.valid_check_ins(booking).map(|check_in| check_in.entered_at).min().into(),
+            source.valid_check_ins(booking).map(|check_in| check_in.entered_at).min().into(),
             (guests[hold.showing as usize].checked_in > 0).then(|| seats.len() - checked_in).into(),
         ]);
         row
@@ -115,27 +115,29 @@ pub(super) fn bookings(recorded: &Recorded) -> Table<'_> {
         ("checked_in_at", Time),
         ("no_shows", Whole),
     ];
-    Table::of(history, "bookings_v1", columns, history.sales.bookings.iter().map(row))
+    Table::new(history, "bookings_v1", columns, history.sales.bookings.iter().map(row))
 }
 
-pub(super) fn refunds(recorded: &Recorded) -> Table<'_> {
-    let Recorded { history, notes } = recorded;
+pub(super) fn refunds_table(source: &TableSource) -> Table<'_> {
+    let TableSource { history, notes } = source;
     let cancelled = history.sales.bookings.iter().filter(|booking| !booking.cancelled.is_empty());
     let holds: HashMap<BookingId, u32> = cancelled.map(|booking| (booking.id, booking.hold)).collect();
-    let row = move |(refund, due_at, reason): &(RefundId, Timestamp, Reason)| {
-        let booked = || holds.get(&refund.booking).map(|hold| history.sales.hold_of(*hold));
+    let row = move |(refund, due_at, reason): &(RefundId, Timestamp, RefundCause)| {
+        let booked = || holds.get(&refund.booking).map(|hold| history.sales.hold_by_index(*hold));
         let (hold, booking, reason) = match reason {
-            Reason::Cancelled => (booked()?, Some(refund.booking), "cancelled".to_owned()),
-            Reason::ShowingCancelled => (booked()?, Some(refund.booking), "showing-cancelled".to_owned()),
-            Reason::Unbooked(hold, reason) => (
+            RefundCause::Cancelled => (booked()?, Some(refund.booking), "cancelled".to_owned()),
+            RefundCause::ShowingCancelled => {
+                (booked()?, Some(refund.booking), "showing-cancelled".to_owned())
+            }
+            RefundCause::Unbooked(hold, reason) => (
                 history.sales.hold(hold)?,
                 None,
-                reason.as_ref().map_or_else(|| "showing-cancelled".to_owned(), name),
+                reason.as_ref().map_or_else(|| "showing-cancelled".to_owned(), api_name),
             ),
         };
-        let mut row = origin(history, hold);
+        let mut row = hold_cells(history, hold);
         row.extend([booking.map(|id| id.to_string()).into(), refund.to_string().into(), reason.into()]);
-        row.extend(money(history.sales.owed.get(refund).and_then(|owed| owed.amount.clone())));
+        row.extend(money_cells(history.sales.owed.get(refund).and_then(|owed| owed.amount.clone())));
         row.extend([(*due_at).into(), notes.paid_at.get(refund).copied().into()]);
         Some(row)
     };
@@ -151,13 +153,13 @@ pub(super) fn refunds(recorded: &Recorded) -> Table<'_> {
         ("due_at", Time),
         ("paid_at", Time),
     ];
-    Table::of(history, "refunds_v1", columns, notes.refunds.iter().filter_map(row))
+    Table::new(history, "refunds_v1", columns, notes.refunds.iter().filter_map(row))
 }
 
-fn check_in(history: &History, booking: &Booking, check_in: &CheckIn) -> Row {
+fn check_in_row(history: &History, booking: &Booking, check_in: &CheckIn) -> Row {
     let earlier = booking.cancelled.iter().filter(|it| it.when.offset < check_in.recorded.offset);
     let booked = booking.seats.len().saturating_sub(earlier.map(|cancelled| cancelled.seats.len()).sum());
-    let mut row = origin(history, history.sales.hold_of(booking.hold));
+    let mut row = hold_cells(history, history.sales.hold_by_index(booking.hold));
     row.extend([
         booking.id.to_string().into(),
         check_in.id.to_string().into(),
@@ -170,10 +172,10 @@ fn check_in(history: &History, booking: &Booking, check_in: &CheckIn) -> Row {
     row
 }
 
-pub(super) fn check_ins(recorded: &Recorded) -> Table<'_> {
-    let Recorded { history, notes } = recorded;
+pub(super) fn check_ins_table(source: &TableSource) -> Table<'_> {
+    let TableSource { history, notes } = source;
     let rows = history.sales.bookings.iter().flat_map(move |booking| {
-        notes.check_ins_of(&booking.id).iter().map(move |known| check_in(history, booking, known))
+        notes.check_ins_of(&booking.id).iter().map(move |known| check_in_row(history, booking, known))
     });
     let columns = &[
         ("showing", Text),
@@ -187,12 +189,12 @@ pub(super) fn check_ins(recorded: &Recorded) -> Table<'_> {
         ("recorded_at", Time),
         ("undone_at", Time),
     ];
-    Table::of(history, "check_ins_v1", columns, rows)
+    Table::new(history, "check_ins_v1", columns, rows)
 }
 
-pub(super) fn showings(recorded: &Recorded) -> Table<'_> {
-    let Recorded { history, notes } = recorded;
-    let row = move |((at, Shown { showing, .. }), guests): ((u32, &Shown), Guests)| {
+pub(super) fn showings_table(source: &TableSource) -> Table<'_> {
+    let TableSource { history, notes } = source;
+    let row = move |((at, ShowingState { showing, .. }), guests): ((u32, &ShowingState), GuestCounts)| {
         let states = history.seats_at(at, history.last.0.offset + 1);
         let count = |wanted| states.iter().filter(|state| **state == wanted).count();
         let withheld = notes.withheld.get(&showing.showing).map_or(0, |seats| seats.len());
@@ -200,7 +202,7 @@ pub(super) fn showings(recorded: &Recorded) -> Table<'_> {
         let row: Row = vec![
             showing.showing.as_str().into(),
             showing.title.as_str().into(),
-            Some(showing.starts_at).filter(|at| *at >= EARLIEST).into(),
+            Some(showing.starts_at).filter(|at| *at >= MIN_SQL_TIME).into(),
             showing.time_zone.clone().into(),
             showing.venue.clone().into(),
             showing.region.clone().into(),
@@ -237,6 +239,6 @@ pub(super) fn showings(recorded: &Recorded) -> Table<'_> {
         ("checked_in", Whole),
         ("no_shows", Whole),
     ];
-    let rows = (0..).zip(&history.halls.showings).zip(recorded.guests()).map(row);
-    Table::of(history, "showings_v1", columns, rows)
+    let rows = (0..).zip(&history.halls.showings).zip(source.guest_counts()).map(row);
+    Table::new(history, "showings_v1", columns, rows)
 }

@@ -5,24 +5,24 @@ use std::collections::BTreeMap;
 use usher_events::event::Event;
 use usher_events::time::Timestamp;
 
-use super::Kind::{Decimal, Text, Time, Whole};
+use super::ColumnType::{Decimal, Text, Time, Whole};
 use super::times::{MINUTE_MS, percentile};
-use super::{Cell, Row, Table, json, seats, seconds};
+use super::{Cell, Row, Table, json_cell, seats, seconds};
 use crate::history::History;
 
 /// Calls are counted in pieces so long, of the last five minutes.
-const BUCKET_MS: i64 = 10_000;
-const WINDOW_MS: i64 = 300_000;
+const RATE_BUCKET_MS: i64 = 10_000;
+const RATE_WINDOW_MS: i64 = 300_000;
 
 /// A showing, a category and a minute, with the seats that were booked and cancelled.
-type Minutes = BTreeMap<(u32, String, i64), (i64, i64)>;
+type SalesByMinute = BTreeMap<(u32, String, i64), (i64, i64)>;
 
 /// Seats that visitors booked or had cancelled, each with when and how many more are
 /// sold for it.
-fn sold(history: &History) -> Vec<(crate::history::Moment, u32, u32, i64)> {
+fn sold_seat_changes(history: &History) -> Vec<(crate::history::EventTime, u32, u32, i64)> {
     let mut sold = Vec::new();
     for booking in &history.sales.bookings {
-        let hold = history.sales.hold_of(booking.hold);
+        let hold = history.sales.hold_by_index(booking.hold);
         if hold.visitor.is_none() {
             continue;
         }
@@ -36,17 +36,19 @@ fn sold(history: &History) -> Vec<(crate::history::Moment, u32, u32, i64)> {
 }
 
 /// How many more are sold of a category in a minute since bookings were moved there.
-fn moved(history: &History) -> BTreeMap<(u32, String, i64), i64> {
+fn net_moves_by_minute(history: &History) -> BTreeMap<(u32, String, i64), i64> {
     let mut moved = BTreeMap::new();
     for booking in &history.sales.bookings {
-        let hold = history.sales.hold_of(booking.hold);
+        let hold = history.sales.hold_by_index(booking.hold);
         for stay in booking.stays.iter().filter(|_| hold.visitor.is_some()) {
             let came = (stay.from != booking.when).then_some((stay.from, 1));
-            let went =
-                stay.until.filter(|(_, how)| *how == crate::history::Lost::Moved).map(|(when, _)| (when, -1));
+            let went = stay
+                .until
+                .filter(|(_, how)| *how == crate::history::SeatLossReason::Moved)
+                .map(|(when, _)| (when, -1));
             for (when, more) in came.into_iter().chain(went) {
                 let (category, minute) = (
-                    seats::category(history, hold.showing, stay.seat),
+                    seats::seat_category(history, hold.showing, stay.seat),
                     when.at.0.div_euclid(MINUTE_MS) * MINUTE_MS,
                 );
                 *moved.entry((hold.showing, category, minute)).or_default() += more;
@@ -57,20 +59,20 @@ fn moved(history: &History) -> BTreeMap<(u32, String, i64), i64> {
     moved
 }
 
-pub(super) fn sell_through(history: &History) -> Table<'_> {
-    let mut minutes = Minutes::new();
-    for (when, showing, seat, change) in sold(history) {
+pub(super) fn sell_through_table(history: &History) -> Table<'_> {
+    let mut minutes = SalesByMinute::new();
+    for (when, showing, seat, change) in sold_seat_changes(history) {
         let minute = when.at.0.div_euclid(MINUTE_MS) * MINUTE_MS;
         let (booked, cancelled) =
-            minutes.entry((showing, seats::category(history, showing, seat), minute)).or_default();
+            minutes.entry((showing, seats::seat_category(history, showing, seat), minute)).or_default();
         *if change > 0 { booked } else { cancelled } += 1;
     }
-    let moved = moved(history);
+    let moved = net_moves_by_minute(history);
     for key in moved.keys() {
         minutes.entry(key.clone()).or_default();
     }
     let mut for_sale: BTreeMap<(u32, String), i64> = BTreeMap::new();
-    for ((showing, category, _), (seats, ..)) in seats::counts(history) {
+    for ((showing, category, _), (seats, ..)) in seats::sales_by_category(history) {
         *for_sale.entry((showing, category)).or_default() += seats;
     }
     let mut total: BTreeMap<(u32, String), i64> = BTreeMap::new();
@@ -79,7 +81,7 @@ pub(super) fn sell_through(history: &History) -> Table<'_> {
         let sold = total.entry(kind.clone()).or_default();
         *sold += booked - cancelled + moved.get(&(at, kind.1.clone(), minute)).unwrap_or(&0);
         let row: Row = vec![
-            history.halls.shown(at).map(|shown| shown.showing.showing.as_str()).into(),
+            history.halls.showing_at(at).map(|shown| shown.showing.showing.as_str()).into(),
             kind.1.clone().into(),
             Timestamp(minute).into(),
             booked.into(),
@@ -98,7 +100,7 @@ pub(super) fn sell_through(history: &History) -> Table<'_> {
         ("sold", Whole),
         ("seats", Whole),
     ];
-    Table::of(history, "sell_through_v2", columns, minutes.into_iter().map(row))
+    Table::new(history, "sell_through_v2", columns, minutes.into_iter().map(row))
 }
 
 /// For how long staff had paused it, and how often the rules changed.
@@ -118,43 +120,43 @@ fn interruptions(history: &History) -> (i64, usize) {
 }
 
 /// When it was opened; none if it was not yet.
-fn opened(history: &History) -> Option<Timestamp> {
+fn opened_at(history: &History) -> Option<Timestamp> {
     let opened = history.acts.iter().find(|act| matches!(&*act.event, Event::OpeningOpened(_)));
     opened.map(|act| act.when.at)
 }
 
-pub(super) fn openings(history: &History) -> Table<'_> {
-    let mut waits: Vec<f64> = history.waits().into_iter().flatten().map(seconds).collect();
+pub(super) fn opening_summary_table(history: &History) -> Table<'_> {
+    let mut waits: Vec<f64> = history.admission_waits_ms().into_iter().flatten().map(seconds).collect();
     waits.sort_by(f64::total_cmp);
     let (mut seats, mut booked) = (0, 0);
-    for (for_sale, sold, _) in seats::counts(history).into_values() {
+    for (for_sale, sold, _) in seats::sales_by_category(history).into_values() {
         (seats, booked) = (seats + for_sale, booked + sold);
     }
     let (mut so_far, mut mostly) = (0, None);
-    let sold = sold(history);
-    for together in sold.chunk_by(|one, next| one.0 == next.0) {
-        so_far += together.iter().map(|(.., change)| change).sum::<i64>();
+    let sold = sold_seat_changes(history);
+    for same_event in sold.chunk_by(|one, next| one.0 == next.0) {
+        so_far += same_event.iter().map(|(.., change)| change).sum::<i64>();
         if mostly.is_none() && so_far * 20 >= seats * 19 {
-            mostly = together.first().map(|(when, ..)| when.at);
+            mostly = same_event.first().map(|(when, ..)| when.at);
         }
     }
     let (paused, changes) = interruptions(history);
     let (came, called) = (history.visitors.len(), waits.len());
-    let after = mostly.zip(opened(history)).map(|(at, opened)| seconds(at.ms_since(opened)));
+    let after = mostly.zip(opened_at(history)).map(|(at, opened)| seconds(at.ms_since(opened)));
     let row: Row = vec![
-        opened(history).into(),
+        opened_at(history).into(),
         came.into(),
         called.into(),
         (came - called).into(),
         percentile(&waits, 0.5).into(),
         percentile(&waits, 0.95).into(),
-        history.buyers().into(),
+        history.buyer_count().into(),
         seats.into(),
         booked.into(),
         after.into(),
         seconds(paused).into(),
         changes.into(),
-        history.policies().last().map_or(Cell::None, |(_, policy)| json(policy)),
+        history.policies().last().map_or(Cell::None, |(_, policy)| json_cell(policy)),
     ];
     let columns = &[
         ("opened_at", Time),
@@ -171,45 +173,52 @@ pub(super) fn openings(history: &History) -> Table<'_> {
         ("rules_changed", Whole),
         ("rules", Text),
     ];
-    Table::of(history, "evenings_v1", columns, std::iter::once(row))
+    Table::new(history, "evenings_v1", columns, std::iter::once(row))
 }
 
 /// The pace of first calls before `minute`: how many in how many milliseconds.
-fn pace(history: &History, calls: &[i64], minute: i64) -> Option<(i64, i64)> {
+fn recent_admission_rate(history: &History, admission_times: &[i64], minute: i64) -> Option<(i64, i64)> {
     let began = history.acts.iter().filter(|act| {
         act.when.at.0 < minute && matches!(&*act.event, Event::OpeningOpened(_) | Event::OpeningResumed(_))
     });
-    let began = began.map(|act| act.when.at.0.div_euclid(BUCKET_MS) * BUCKET_MS).max()?;
-    let before = &calls[..calls.partition_point(|call| *call < minute)];
-    let first = before[before.partition_point(|call| *call < began.max(minute - WINDOW_MS))..].first()?;
-    let from = first.div_euclid(BUCKET_MS) * BUCKET_MS + BUCKET_MS;
-    let called = before.len() - before.partition_point(|call| *call < from);
+    let began = began.map(|act| act.when.at.0.div_euclid(RATE_BUCKET_MS) * RATE_BUCKET_MS).max()?;
+    let before = &admission_times[..admission_times.partition_point(|admitted_at| *admitted_at < minute)];
+    let first = before
+        [before.partition_point(|admitted_at| *admitted_at < began.max(minute - RATE_WINDOW_MS))..]
+        .first()?;
+    let from = first.div_euclid(RATE_BUCKET_MS) * RATE_BUCKET_MS + RATE_BUCKET_MS;
+    let called = before.len() - before.partition_point(|admitted_at| *admitted_at < from);
     (called > 0).then_some((i64::try_from(called).ok()?, minute - from))
 }
 
-pub(super) fn estimates(history: &History) -> Table<'_> {
+pub(super) fn estimates_table(history: &History) -> Table<'_> {
     let opened = history.began_at();
     let called = |(visitor, waited): (&crate::history::Visitor, Option<i64>)| {
         Some((visitor.joined.at.0, visitor.joined.at.max(opened).0 + waited?))
     };
     let mut visitors: Vec<(i64, i64)> =
-        history.visitors.iter().zip(history.waits()).filter_map(called).collect();
-    visitors.sort_unstable_by_key(|(_, call)| *call);
-    let calls: Vec<i64> = visitors.iter().map(|(_, call)| *call).collect();
+        history.visitors.iter().zip(history.admission_waits_ms()).filter_map(called).collect();
+    visitors.sort_unstable_by_key(|(_, admitted_at)| *admitted_at);
+    let admission_times: Vec<i64> = visitors.iter().map(|(_, admitted_at)| *admitted_at).collect();
     let first = opened.0.div_euclid(MINUTE_MS) * MINUTE_MS + MINUTE_MS;
-    let last =
-        if self::opened(history).is_some() { calls.last().copied().unwrap_or(i64::MIN) } else { i64::MIN };
+    let last = if self::opened_at(history).is_some() {
+        admission_times.last().copied().unwrap_or(i64::MIN)
+    } else {
+        i64::MIN
+    };
     let mut rows: Vec<Row> = Vec::new();
     for minute in (first..=last).step_by(MINUTE_MS as usize) {
-        let Some((called, ms)) = pace(history, &calls, minute) else { continue };
-        let waiting: Vec<i64> = visitors[calls.partition_point(|call| *call < minute)..]
+        let Some((called, ms)) = recent_admission_rate(history, &admission_times, minute) else { continue };
+        let waiting: Vec<i64> = visitors
+            [admission_times.partition_point(|admitted_at| *admitted_at < minute)..]
             .iter()
             .filter(|(joined, _)| *joined < minute)
-            .map(|(_, call)| *call)
+            .map(|(_, admitted_at)| *admitted_at)
             .collect();
-        let mut asked: Vec<usize> = (1..=3).map(|part| (waiting.len() * part).div_ceil(4)).collect();
-        asked.dedup();
-        for nth in asked.into_iter().filter(|nth| *nth > 0) {
+        let mut sampled_positions: Vec<usize> =
+            (1..=3).map(|part| (waiting.len() * part).div_ceil(4)).collect();
+        sampled_positions.dedup();
+        for nth in sampled_positions.into_iter().filter(|nth| *nth > 0) {
             #[allow(clippy::cast_precision_loss, reason = "millions")]
             let expected = (nth as i64 * ms) as f64 / 1_000.0 / called as f64;
             let waited = seconds(waiting[nth - 1] - minute);
@@ -217,5 +226,5 @@ pub(super) fn estimates(history: &History) -> Table<'_> {
         }
     }
     let columns = &[("minute", Time), ("ahead", Whole), ("expected_s", Decimal), ("waited_s", Decimal)];
-    Table::of(history, "estimates_v1", columns, rows.into_iter())
+    Table::new(history, "estimates_v1", columns, rows.into_iter())
 }

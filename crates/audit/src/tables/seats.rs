@@ -4,36 +4,37 @@ use std::collections::BTreeMap;
 
 use usher_events::time::Timestamp;
 
-use super::Kind::{Decimal, List, Text, Time, Whole};
+use super::ColumnType::{Decimal, List, Text, Time, Whole};
 use super::{Cell, Row, Table, seconds};
-use crate::history::{Booking, End, History};
-use crate::words::name;
+use crate::formatting::api_name;
+use crate::history::{Booking, History, HoldEnd};
 
-pub(super) fn holds(history: &History) -> Table<'_> {
+pub(super) fn holds_table(history: &History) -> Table<'_> {
     // A hold is booked once.
     let bookings: BTreeMap<u32, &Booking> =
         history.sales.bookings.iter().map(|booking| (booking.hold, booking)).collect();
     // Of several reasons, the SQL view has the first by name.
     let mut refunds: Vec<_> =
-        history.sales.refunds.iter().map(|refund| (refund.hold, name(&refund.reason))).collect();
+        history.sales.refunds.iter().map(|refund| (refund.hold, api_name(&refund.reason))).collect();
     refunds.sort_unstable_by(|one, other| other.cmp(one));
     let refunds: BTreeMap<u32, String> = refunds.into_iter().collect();
     let row = move |(at, hold): (u32, &crate::history::Hold)| {
         let booking = bookings.get(&at);
         let outcome = match (booking, hold.ended) {
             (Some(booking), _) if booking.late => "booked_late",
-            (Some(_), _) | (_, Some((_, End::Booked))) => "booked",
-            (_, Some((_, End::Expired))) => "expired",
-            (_, Some((_, End::Released))) => "released",
+            (Some(_), _) | (_, Some((_, HoldEnd::Booked))) => "booked",
+            (_, Some((_, HoldEnd::Expired))) => "expired",
+            (_, Some((_, HoldEnd::Released))) => "released",
             (_, None) => "live",
         };
-        let kept = booking.map_or(0, |booking| booking.kept().count());
+        let kept = booking.map_or(0, |booking| booking.booked_seats().count());
         let seats = booking.map_or_else(|| hold.seats(), |booking| &booking.seats);
         let ended = booking.map(|booking| booking.when.at).or(hold.ended.map(|(moment, _)| moment.at));
-        let names = history.halls.ids(hold.showing, seats).into_iter().map(ToString::to_string).collect();
+        let names =
+            history.halls.seat_ids(hold.showing, seats).into_iter().map(ToString::to_string).collect();
         let ticket = hold.visitor.and_then(|at| history.visitors.get(at as usize));
         let row: Row = vec![
-            history.halls.shown(hold.showing).map(|shown| shown.showing.showing.as_str()).into(),
+            history.halls.showing_at(hold.showing).map(|shown| shown.showing.showing.as_str()).into(),
             hold.id.to_string().into(),
             ticket.map(|visitor| visitor.ticket.to_string()).into(),
             Cell::List(names),
@@ -41,10 +42,10 @@ pub(super) fn holds(history: &History) -> Table<'_> {
             kept.into(),
             booking.map_or(0, |booking| booking.seats.len().saturating_sub(kept)).into(),
             refunds.get(&at).cloned().into(),
-            hold.began().at.into(),
+            hold.created_at().at.into(),
             hold.paid_since.map(|moment| moment.at).into(),
             ended.into(),
-            ended.map(|ended| seconds(ended.ms_since(hold.began().at))).into(),
+            ended.map(|ended| seconds(ended.ms_since(hold.created_at().at))).into(),
         ];
         row
     };
@@ -62,12 +63,12 @@ pub(super) fn holds(history: &History) -> Table<'_> {
         ("ended_at", Time),
         ("duration_s", Decimal),
     ];
-    Table::of(history, "holds_v2", columns, (0..).zip(&history.sales.holds).map(row))
+    Table::new(history, "holds_v2", columns, (0..).zip(&history.sales.holds).map(row))
 }
 
-pub(super) fn wanted(history: &History) -> Table<'_> {
+pub(super) fn demand_table(history: &History) -> Table<'_> {
     let showings = (0_u32..).zip(&history.halls.showings);
-    let of_showing = move |(at, shown): (u32, &'_ crate::halls::Shown)| {
+    let of_showing = move |(at, shown): (u32, &'_ crate::halls::ShowingState)| {
         let mut refusals: BTreeMap<u32, u64> = BTreeMap::new();
         for (_, counted) in &history.refusals {
             let of = counted.by_seat.iter().filter(|refused| refused.showing == shown.showing.showing);
@@ -115,27 +116,28 @@ pub(super) fn wanted(history: &History) -> Table<'_> {
         ("refusals", Whole),
         ("taken_after_s", Decimal),
     ];
-    Table::of(history, "wanted_v1", columns, showings.flat_map(of_showing))
+    Table::new(history, "wanted_v1", columns, showings.flat_map(of_showing))
 }
 
 /// The place of a showing, its category and currency.
-pub(super) type Priced = (u32, String, Option<String>);
+pub(super) type CategoryKey = (u32, String, Option<String>);
 /// Seats, those sold, and their price.
-pub(super) type Counts = (i64, i64, i64);
+pub(super) type CategorySales = (i64, i64, i64);
 
 /// The price category of a seat.
-pub(super) fn category(history: &History, showing: u32, seat: u32) -> String {
-    let category = history.halls.shown(showing).and_then(|shown| shown.hall.categories().get(seat as usize));
+pub(super) fn seat_category(history: &History, showing: u32, seat: u32) -> String {
+    let category =
+        history.halls.showing_at(showing).and_then(|shown| shown.hall.categories().get(seat as usize));
     category.map(ToString::to_string).unwrap_or_default()
 }
 
 /// What is for sale and sold of each showing and category.
-pub(super) fn counts(history: &History) -> BTreeMap<Priced, Counts> {
-    let mut counts: BTreeMap<Priced, Counts> = BTreeMap::new();
+pub(super) fn sales_by_category(history: &History) -> BTreeMap<CategoryKey, CategorySales> {
+    let mut counts: BTreeMap<CategoryKey, CategorySales> = BTreeMap::new();
     let mut sold = BTreeMap::new();
     for booking in &history.sales.bookings {
-        let hold = history.sales.hold_of(booking.hold);
-        let paid = history.paid(booking).into_iter().filter(|_| hold.visitor.is_some());
+        let hold = history.sales.hold_by_index(booking.hold);
+        let paid = history.paid_per_seat(booking).into_iter().filter(|_| hold.visitor.is_some());
         sold.extend(paid.map(|(seat, paid)| ((hold.showing, seat), paid)));
     }
     for (at, shown) in (0_u32..).zip(&history.halls.showings) {
@@ -144,7 +146,7 @@ pub(super) fn counts(history: &History) -> BTreeMap<Priced, Counts> {
             let currency =
                 paid.cloned().flatten().or_else(|| history.price(at, seat)).map(|price| price.currency);
             let (seats, sold, revenue) =
-                counts.entry((at, category(history, at, seat), currency)).or_default();
+                counts.entry((at, seat_category(history, at, seat), currency)).or_default();
             *seats +=
                 i64::from(state != usher_events::states::SeatState::Blocked && !shown.showing.cancelled);
             *sold += i64::from(paid.is_some());
@@ -155,10 +157,10 @@ pub(super) fn counts(history: &History) -> BTreeMap<Priced, Counts> {
     counts
 }
 
-pub(super) fn sales(history: &History) -> Table<'_> {
-    let row = move |(kind, counts): (Priced, Counts)| {
+pub(super) fn sales_table(history: &History) -> Table<'_> {
+    let row = move |(kind, counts): (CategoryKey, CategorySales)| {
         let ((at, category, currency), (seats, sold, revenue)) = (kind, counts);
-        let showing = history.halls.shown(at).map(|shown| shown.showing.showing.as_str());
+        let showing = history.halls.showing_at(at).map(|shown| shown.showing.showing.as_str());
         let row: Row =
             vec![showing.into(), category.into(), currency.into(), seats.into(), sold.into(), revenue.into()];
         row
@@ -171,5 +173,5 @@ pub(super) fn sales(history: &History) -> Table<'_> {
         ("sold", Whole),
         ("revenue", Whole),
     ];
-    Table::of(history, "sales_v1", columns, counts(history).into_iter().map(row))
+    Table::new(history, "sales_v1", columns, sales_by_category(history).into_iter().map(row))
 }

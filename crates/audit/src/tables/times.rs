@@ -6,21 +6,21 @@ use serde_json::{Value, json as value};
 use usher_events::event::Event;
 use usher_events::time::Timestamp;
 
-use super::Kind::{Decimal, Text, Time, Whole, Yes};
-use super::{Cell, Row, Table, json, seconds};
+use super::ColumnType::{Decimal, Text, Time, Whole, Yes};
+use super::{Cell, Row, Table, json_cell, seconds};
 use crate::history::History;
 
 pub(super) const MINUTE_MS: i64 = 60_000;
 
-pub(super) fn openings(history: &History) -> Table<'_> {
+pub(super) fn openings_table(history: &History) -> Table<'_> {
     let opened = history.acts.iter().find(|act| matches!(&*act.event, Event::OpeningOpened(_)));
-    let announced = history.announced();
+    let announced = history.initial_schedule();
     let row: Row = vec![
-        history.name().into(),
+        history.opening_name().into(),
         announced.map(|event| event.title.as_str()).into(),
         history.is_rehearsal().into(),
         opened.map(|act| act.when.at).into(),
-        history.policies().last().map_or(Cell::None, |(_, policy)| json(policy)),
+        history.policies().last().map_or(Cell::None, |(_, policy)| json_cell(policy)),
         history.as_of().into(),
     ];
     let columns = vec![
@@ -35,7 +35,7 @@ pub(super) fn openings(history: &History) -> Table<'_> {
 }
 
 /// What is so from a change on.
-fn details(event: &Event) -> Option<Value> {
+fn change_details(event: &Event) -> Option<Value> {
     Some(match event {
         Event::OpeningScheduled(event) => value!({
             "title": event.title, "opens_at": event.opens_at, "drains_at": event.drains_at,
@@ -60,29 +60,29 @@ fn details(event: &Event) -> Option<Value> {
     })
 }
 
-pub(super) fn changes(history: &History) -> Table<'_> {
-    let row = move |act: &crate::history::Act| {
-        let details = details(&act.event)?;
-        let row: Row = vec![act.when.at.into(), act.event.kind().into(), json(&details)];
+pub(super) fn changes_table(history: &History) -> Table<'_> {
+    let row = move |act: &crate::history::OpeningEvent| {
+        let details = change_details(&act.event)?;
+        let row: Row = vec![act.when.at.into(), act.event.kind().into(), json_cell(&details)];
         Some(row)
     };
     let columns = &[("at", Time), ("what", Text), ("details", Text)];
-    Table::of(history, "changes_v1", columns, history.acts.iter().filter_map(row))
+    Table::new(history, "changes_v1", columns, history.acts.iter().filter_map(row))
 }
 
 /// The value at a part of the sorted ones, between two where it falls between, as
 /// `percentile_cont` has it.
-pub(super) fn percentile(sorted: &[f64], part: f64) -> Option<f64> {
+pub(super) fn percentile(sorted: &[f64], fraction: f64) -> Option<f64> {
     #[allow(clippy::cast_precision_loss, reason = "millions")]
-    let place = part * sorted.len().checked_sub(1)? as f64;
+    let rank = fraction * sorted.len().checked_sub(1)? as f64;
     #[allow(clippy::cast_possible_truncation, clippy::cast_sign_loss, reason = "a place of the list")]
-    let (low, high) = (place.floor() as usize, place.ceil() as usize);
-    Some(sorted[low] + (sorted[high] - sorted[low]) * place.fract())
+    let (low, high) = (rank.floor() as usize, rank.ceil() as usize);
+    Some(sorted[low] + (sorted[high] - sorted[low]) * rank.fract())
 }
 
-pub(super) fn waiting(history: &History) -> Table<'_> {
+pub(super) fn waiting_table(history: &History) -> Table<'_> {
     let mut minutes: BTreeMap<i64, (usize, Vec<f64>)> = BTreeMap::new();
-    for (visitor, waited) in history.visitors.iter().zip(history.waits()) {
+    for (visitor, waited) in history.visitors.iter().zip(history.admission_waits_ms()) {
         let minute = visitor.joined.at.0.div_euclid(MINUTE_MS) * MINUTE_MS;
         let (came, waits) = minutes.entry(minute).or_default();
         *came += 1;
@@ -110,5 +110,5 @@ pub(super) fn waiting(history: &History) -> Table<'_> {
         ("p95_s", Decimal),
         ("p99_s", Decimal),
     ];
-    Table::of(history, "waiting_v1", columns, minutes.into_iter().map(row))
+    Table::new(history, "waiting_v1", columns, minutes.into_iter().map(row))
 }

@@ -3,9 +3,9 @@
 use usher_events::event::TicketState;
 use usher_events::time::Timestamp;
 
-use super::Kind::{Decimal, Text, Time};
+use super::ColumnType::{Decimal, Text, Time};
 use super::{Cell, Row, Table, seconds};
-use crate::history::{History, How, Step, Visitor};
+use crate::history::{History, TicketTransition, TransitionCause, Visitor};
 
 const STAGES: [&str; 6] = ["joined", "admitted", "entered", "held", "paying", "booked"];
 const ADMITTED: usize = 1;
@@ -15,11 +15,11 @@ const PAYING: usize = 4;
 const BOOKED: usize = 5;
 
 /// When a visitor first reached each of the stages.
-type Reached = [Option<Timestamp>; STAGES.len()];
+type StageTimes = [Option<Timestamp>; STAGES.len()];
 
-fn reached(history: &History) -> Vec<Reached> {
+fn stage_times(history: &History) -> Vec<StageTimes> {
     let joined = |visitor: &Visitor| [Some(visitor.joined.at), None, None, None, None, None];
-    let mut all: Vec<Reached> = history.visitors.iter().map(joined).collect();
+    let mut all: Vec<StageTimes> = history.visitors.iter().map(joined).collect();
     let mut reach = |visitor: Option<u32>, stage: usize, at: Timestamp| {
         if let Some(first) = visitor.map(|visitor| &mut all[visitor as usize][stage]) {
             *first = Some(first.map_or(at, |first| first.min(at)));
@@ -27,28 +27,28 @@ fn reached(history: &History) -> Vec<Reached> {
     };
     for step in &history.steps {
         match step.how {
-            How::Admitted => reach(Some(step.visitor), ADMITTED, step.when.at),
-            How::Entered => reach(Some(step.visitor), ENTERED, step.when.at),
+            TransitionCause::Admitted => reach(Some(step.visitor), ADMITTED, step.when.at),
+            TransitionCause::Entered => reach(Some(step.visitor), ENTERED, step.when.at),
             _ => {}
         }
     }
     for hold in &history.sales.holds {
-        reach(hold.visitor, HELD, hold.began().at);
+        reach(hold.visitor, HELD, hold.created_at().at);
         if let Some(since) = hold.paid_since {
             reach(hold.visitor, PAYING, since.at);
         }
     }
     for booking in &history.sales.bookings {
-        reach(history.sales.hold_of(booking.hold).visitor, BOOKED, booking.when.at);
+        reach(history.sales.hold_by_index(booking.hold).visitor, BOOKED, booking.when.at);
     }
     all
 }
 
-fn status(step: &Step) -> &'static str {
+fn status_name(step: &TicketTransition) -> &'static str {
     match (step.how, step.became) {
-        (How::Removed, _) => "removed",
-        (How::Missed, _) => "missed",
-        (How::Waitlisted, _) => "waitlisted",
+        (TransitionCause::Removed, _) => "removed",
+        (TransitionCause::Missed, _) => "missed",
+        (TransitionCause::Waitlisted, _) => "waitlisted",
         (_, TicketState::Lobby | TicketState::Waiting) => "waiting",
         (_, TicketState::Away) => "away",
         (_, TicketState::Admitted) => "admitted",
@@ -59,17 +59,17 @@ fn status(step: &Step) -> &'static str {
     }
 }
 
-pub(super) fn visitors(history: &History) -> Table<'_> {
-    let mut last: Vec<Option<&Step>> = vec![None; history.visitors.len()];
-    for step in history.steps.iter().filter(|step| step.how != How::Drawn) {
+pub(super) fn visitors_table(history: &History) -> Table<'_> {
+    let mut last: Vec<Option<&TicketTransition>> = vec![None; history.visitors.len()];
+    for step in history.steps.iter().filter(|step| step.how != TransitionCause::Drawn) {
         last[step.visitor as usize] = Some(step);
     }
     let began = history.began_at();
-    let row = move |((visitor, reached), last): ((&Visitor, Reached), Option<&Step>)| {
+    let row = move |((visitor, reached), last): ((&Visitor, StageTimes), Option<&TicketTransition>)| {
         let mut row: Row = vec![
             visitor.ticket.to_string().into(),
             reached.iter().rposition(Option::is_some).map(|stage| STAGES[stage]).into(),
-            last.map(status).into(),
+            last.map(status_name).into(),
             last.map(|step| step.when.at).into(),
         ];
         row.extend(reached.map(Cell::from));
@@ -89,6 +89,6 @@ pub(super) fn visitors(history: &History) -> Table<'_> {
         ("booked_at", Time),
         ("waited_s", Decimal),
     ];
-    let rows = history.visitors.iter().zip(reached(history)).zip(last).map(row);
-    Table::of(history, "visitors_v1", columns, rows)
+    let rows = history.visitors.iter().zip(stage_times(history)).zip(last).map(row);
+    Table::new(history, "visitors_v1", columns, rows)
 }

@@ -8,22 +8,22 @@ use usher_events::ids::BookingId;
 use usher_events::policy::Policy;
 use usher_events::reference::BookingReference;
 
-use super::{Narrator, Statement, Story, Unknown, sentences, statement};
-use crate::history::{Booking, Cancelled, Exception, Later, Refund, Stay};
+use super::{ExplainError, Explanation, LocalizedExplainer, Statement, join_sentences, statement};
+use crate::history::{BookedSeatPeriod, Booking, BookingFollowUp, Cancellation, Refund, RelaxedRule};
 use crate::messages::say;
 
 /// How many bookings an ambiguous name lists.
-const MATCHES: usize = 10;
+const MAX_LISTED_MATCHES: usize = 10;
 
-impl Narrator<'_> {
+impl LocalizedExplainer<'_> {
     /// The payment that `name` means: by booking reference, by booking id, or by the shop's payment reference.
-    pub fn booking(&self, name: &str) -> Result<Story, Unknown> {
+    pub fn booking(&self, name: &str) -> Result<Explanation, ExplainError> {
         let sales = &self.history.sales;
         let reference = name.parse::<BookingReference>().map(|reference| reference.to_string()).ok();
-        let is_it = |booking: &&Booking| {
+        let is_match = |booking: &&Booking| {
             booking.reference.is_some() && booking.reference == reference
                 || sales.later.get(&booking.id).into_iter().flatten().any(|(.., later)| {
-                    matches!(later, Later::CodeReplaced(new) if reference.as_deref() == Some(new))
+                    matches!(later, BookingFollowUp::CodeReplaced(new) if reference.as_deref() == Some(new))
                 })
                 || booking.id.to_string() == name.to_lowercase()
                 || booking.payment.as_str() == name
@@ -31,20 +31,21 @@ impl Narrator<'_> {
         let refunded = |refund: &&Refund| {
             refund.payment.as_str() == name || refund.booking.to_string() == name.to_lowercase()
         };
-        let booked = sales.bookings.iter().filter(is_it).map(|booking| (booking.hold, booking.id));
+        let booked = sales.bookings.iter().filter(is_match).map(|booking| (booking.hold, booking.id));
         let refunded = sales.refunds.iter().filter(refunded).map(|refund| (refund.hold, refund.booking));
         let holds: BTreeMap<u32, BookingId> = refunded.chain(booked).collect();
         if holds.len() > 1 {
-            let ids = Vec::from_iter(holds.values().take(MATCHES).map(ToString::to_string)).join(", ");
-            return Err(Unknown::Ambiguous(
+            let ids =
+                Vec::from_iter(holds.values().take(MAX_LISTED_MATCHES).map(ToString::to_string)).join(", ");
+            return Err(ExplainError::Ambiguous(
                 name.to_owned(),
-                if holds.len() > MATCHES { ids + ", ..." } else { ids },
+                if holds.len() > MAX_LISTED_MATCHES { ids + ", ..." } else { ids },
             ));
         }
-        let hold = *holds.keys().next().ok_or_else(|| Unknown::Booking(name.to_owned()))?;
-        let mut told = self.hold(hold);
+        let hold = *holds.keys().next().ok_or_else(|| ExplainError::Booking(name.to_owned()))?;
+        let mut told = self.explain_hold(hold);
         told.sort_by_key(|told| told.when);
-        let visitor = sales.hold_of(hold).visitor;
+        let visitor = sales.hold_by_index(hold).visitor;
         let ends = visitor.and_then(|at| self.history.visitors.get(at as usize)).map(|visitor| {
             let (intro, opening) = (say!(self.language, "why-booking-more"), self.opening());
             format!("{intro}\n  usher audit why --opening {opening} --ticket {}", visitor.ticket)
@@ -54,61 +55,68 @@ impl Narrator<'_> {
             "why-booking-title",
             name = name,
             opening = self.opening(),
-            who = self.visitor(visitor)
+            who = self.visitor_name(visitor)
         );
-        Ok(Story { title, told, ends: ends.into_iter().collect() })
+        Ok(Explanation { title, told, ends: ends.into_iter().collect() })
     }
 
     /// The booking and the refunds of a hold.
-    pub(super) fn payments(&self, hold: u32) -> Vec<Statement> {
+    pub(super) fn explain_payments(&self, hold: u32) -> Vec<Statement> {
         let sales = &self.history.sales;
-        let (showing, mut told) = (sales.hold_of(hold).showing, Vec::new());
+        let (showing, mut told) = (sales.hold_by_index(hold).showing, Vec::new());
         for booking in sales.bookings.iter().filter(|booking| booking.hold == hold) {
             let booked = say!(
                 self.language,
                 "why-booked",
-                seats = self.seats(showing, &booking.seats),
-                actor = self.actor(&booking.actor)
+                seats = self.seat_labels(showing, &booking.seats),
+                actor = self.actor_name(&booking.actor)
             );
             let reference =
                 booking.reference.as_deref().map(|it| say!(self.language, "why-reference", reference = it));
             let payment = say!(self.language, "why-payment-reference", payment = booking.payment.as_str());
-            told.push(self.confirmed(booking, sentences([Some(booked), reference, Some(payment)])));
-            told.extend(self.later(booking.id, showing, &booking.stays));
+            told.push(
+                self.explain_confirmation(booking, join_sentences([Some(booked), reference, Some(payment)])),
+            );
+            told.extend(self.explain_follow_ups(booking.id, showing, &booking.stays));
             for cancelled in &booking.cancelled {
                 let refund = cancelled.refund.map(|_| say!(self.language, "why-cancelled-refund"));
-                let says = sentences([Some(self.cancelled(showing, cancelled)), refund]);
+                let says = join_sentences([Some(self.explain_cancellation(showing, cancelled)), refund]);
                 told.push(statement(cancelled.when, "BookingCancelled", says));
             }
         }
         for refund in sales.refunds.iter().filter(|refund| refund.hold == hold) {
             let due = say!(self.language, "why-refund-due", payment = refund.payment.as_str());
-            let says = sentences([Some(due), Some(say!(self.language, self.refund_cause(refund)))]);
+            let says = join_sentences([Some(due), Some(say!(self.language, self.refund_cause(refund)))]);
             told.push(statement(refund.when, "RefundDue", says));
-            told.extend(self.later(refund.booking, showing, &[]));
+            told.extend(self.explain_follow_ups(refund.booking, showing, &[]));
         }
         told
     }
 
     /// Adds to `says` what was unusual about a booking.
-    pub(super) fn confirmed(&self, booking: &Booking, says: String) -> Statement {
+    pub(super) fn explain_confirmation(&self, booking: &Booking, says: String) -> Statement {
         let late = booking.late.then(|| say!(self.language, "why-booked-late"));
-        let exceptions = self.history.exceptions(booking).into_iter().map(|it| self.exception(&it));
-        let says = sentences(
-            [Some(self.with_reason(says, &booking.actor)), late, self.changed_price(booking)]
+        let exceptions =
+            self.history.relaxed_rules(booking).into_iter().map(|it| self.explain_relaxed_rule(&it));
+        let says = join_sentences(
+            [Some(self.with_reason(says, &booking.actor)), late, self.explain_changed_price(booking)]
                 .into_iter()
                 .chain(exceptions),
         );
         statement(booking.when, "BookingConfirmed", says)
     }
 
-    fn changed_price(&self, booking: &Booking) -> Option<String> {
-        let hold = self.history.sales.hold_of(booking.hold);
+    fn explain_changed_price(&self, booking: &Booking) -> Option<String> {
+        let hold = self.history.sales.hold_by_index(booking.hold);
         let (chosen, changes) = (hold.spans.last()?.from, self.history.price_changes(hold.showing));
         let (earlier, later) = changes.split_at(changes.partition_point(|(act, ..)| act.when < chosen));
         let (set, ..) = earlier.last().filter(|(.., is_announced)| !is_announced)?;
-        let time = self.dated(self.clock.exactly(set.when.at), set.when.at, booking.when.at);
-        let says = say!(self.language, "why-changed-price", actor = self.actor(&set.actor), time = time);
+        let time = self.with_date_if_different(
+            self.clock.time_with_millis(set.when.at),
+            set.when.at,
+            booking.when.at,
+        );
+        let says = say!(self.language, "why-changed-price", actor = self.actor_name(&set.actor), time = time);
         let undone = later.first().map(|(act, ..)| {
             say!(
                 self.language,
@@ -116,10 +124,10 @@ impl Narrator<'_> {
                 duration = self.duration(act.when.at.ms_since(set.when.at))
             )
         });
-        Some(sentences([Some(says), undone]))
+        Some(join_sentences([Some(says), undone]))
     }
 
-    fn exception(&self, &Exception { rule, when }: &Exception) -> Option<String> {
+    fn explain_relaxed_rule(&self, &RelaxedRule { rule, when }: &RelaxedRule) -> Option<String> {
         let value = |policy: &Policy| match rule {
             // Serialisation omits these at their defaults.
             "join" => json!(policy.join),
@@ -143,28 +151,32 @@ impl Narrator<'_> {
             rule = rule,
             promised = promised.to_string(),
             used = used.to_string(),
-            actor = self.actor(&self.history.policy_author(self.act_at(set)?).actor),
-            time = self.dated(self.clock.exactly(set.at), set.at, when.at),
+            actor = self.actor_name(&self.history.policy_author(self.event_at(set)?).actor),
+            time = self.with_date_if_different(self.clock.time_with_millis(set.at), set.at, when.at),
         );
-        Some(sentences([Some(says), undone]))
+        Some(join_sentences([Some(says), undone]))
     }
 
     /// The only timer that cancels bookings is the one for a cancelled showing.
-    pub(super) fn cancelled(&self, showing: u32, Cancelled { actor, seats, .. }: &Cancelled) -> String {
+    pub(super) fn explain_cancellation(
+        &self,
+        showing: u32,
+        Cancellation { actor, seats, .. }: &Cancellation,
+    ) -> String {
         let id = if actor.starts_with("timer:") { "why-cancelled-with-showing" } else { "why-cancelled" };
         self.with_reason(
-            say!(self.language, id, seats = self.seats(showing, seats), actor = self.actor(actor)),
+            say!(self.language, id, seats = self.seat_labels(showing, seats), actor = self.actor_name(actor)),
             actor,
         )
     }
 
     /// The log says `too-late` also where the venue cancelled the showing or changed its hall.
     fn refund_cause(&self, refund: &Refund) -> &'static str {
-        let (history, hold) = (self.history, self.history.sales.hold_of(refund.hold));
+        let (history, hold) = (self.history, self.history.sales.hold_by_index(refund.hold));
         let is_cancelled = history.showing_at(hold.showing, refund.when).is_some_and(|it| it.cancelled);
         let has_new_hall = history.showing_versions(hold.showing).any(|(act, _)| {
             matches!(*act.event, Event::HallChanged(HallChanged { fresh: true, .. }))
-                && (hold.began()..refund.when).contains(&act.when)
+                && (hold.created_at()..refund.when).contains(&act.when)
         });
         match refund.reason {
             RefundReason::TooLate if is_cancelled || self.ended_with_showing(hold) => {
@@ -182,30 +194,35 @@ impl Narrator<'_> {
     }
 
     /// What happened to a payment after it was settled.
-    fn later(&self, booking: BookingId, showing: u32, stays: &[Stay]) -> Vec<Statement> {
+    fn explain_follow_ups(
+        &self,
+        booking: BookingId,
+        showing: u32,
+        stays: &[BookedSeatPeriod],
+    ) -> Vec<Statement> {
         let later = self.history.sales.later.get(&booking).into_iter().flatten();
         let told = later.map(|(when, by, what)| {
-            let (language, actor) = (self.language, self.actor(by));
+            let (language, actor) = (self.language, self.actor_name(by));
             let (event, says) = match what {
-                Later::Moved => {
+                BookingFollowUp::Moved => {
                     let taken: Vec<u32> =
                         stays.iter().filter(|stay| stay.from == *when).map(|stay| stay.seat).collect();
                     (
                         "BookingMoved",
-                        say!(language, "why-moved", actor = actor, seats = self.seats(showing, &taken)),
+                        say!(language, "why-moved", actor = actor, seats = self.seat_labels(showing, &taken)),
                     )
                 }
-                Later::CameIn(door, at) => (
+                BookingFollowUp::CameIn(door, at) => (
                     "CheckedIn",
                     say!(language, "why-checked-in", door = &**door, time = self.time(*at, when.at)),
                 ),
-                Later::CheckInUndone(door) => {
+                BookingFollowUp::CheckInUndone(door) => {
                     ("CheckInUndone", say!(language, "why-check-in-undone", actor = actor, door = &**door))
                 }
-                Later::CodeReplaced(new) => {
+                BookingFollowUp::CodeReplaced(new) => {
                     ("CodeReplaced", say!(language, "why-code-replaced", actor = actor, reference = &**new))
                 }
-                Later::PaidBack => ("RefundPaid", say!(language, "why-refund-paid", actor = actor)),
+                BookingFollowUp::PaidBack => ("RefundPaid", say!(language, "why-refund-paid", actor = actor)),
             };
             statement(*when, event, self.with_reason(says, by))
         });

@@ -1,26 +1,27 @@
 //! What happened to a hold, and why it ended.
 
 use usher_events::event::Event;
-use usher_events::ids::ActedBy;
+use usher_events::ids::ActorHeader;
 
-use super::{Narrator, Statement, sentences, statement};
-use crate::history::{End, Hold, HoldChange, HoldRecord, Moment};
+use super::{LocalizedExplainer, Statement, join_sentences, statement};
+use crate::history::{EventTime, Hold, HoldChange, HoldEnd, HoldRecord};
 use crate::messages::say;
 
-impl Narrator<'_> {
+impl LocalizedExplainer<'_> {
     /// A hold with its payments.
-    pub(super) fn hold(&self, at: u32) -> Vec<Statement> {
-        let hold = self.history.sales.hold_of(at);
-        let changes = self.history.hold_records(hold).filter_map(|record| self.hold_change(hold, record));
-        changes.chain(self.hold_end(hold)).chain(self.payments(at)).collect()
+    pub(super) fn explain_hold(&self, at: u32) -> Vec<Statement> {
+        let hold = self.history.sales.hold_by_index(at);
+        let changes =
+            self.history.hold_records(hold).filter_map(|record| self.explain_hold_change(hold, record));
+        changes.chain(self.explain_hold_end(hold)).chain(self.explain_payments(at)).collect()
     }
 
-    pub(super) fn hold_change(&self, hold: &Hold, record: &HoldRecord) -> Option<Statement> {
+    pub(super) fn explain_hold_change(&self, hold: &Hold, record: &HoldRecord) -> Option<Statement> {
         let mut seats = String::new();
         let (event, id) = match (&record.change, record.deadline) {
-            (HoldChange::Chosen(hall, chosen), _) => {
-                seats = self.seats_in(hall, hold.showing, chosen);
-                match (record.when == hold.began(), hold.visitor) {
+            (HoldChange::SeatsChosen(hall, chosen), _) => {
+                seats = self.seat_labels_in_hall(hall, hold.showing, chosen);
+                match (record.when == hold.created_at(), hold.visitor) {
                     (true, Some(_)) => ("SeatsHeld", "why-held"),
                     (true, None) => ("SeatsHeld", "why-held-by-staff"),
                     (false, _) => ("HoldSwapped", "why-swapped"),
@@ -37,30 +38,31 @@ impl Narrator<'_> {
             (HoldChange::Released, _) => return None,
         };
         let until = record.deadline.map(|until| self.time(until, record.when.at)).unwrap_or_default();
-        let says = say!(self.language, id, seats = seats, until = until, actor = self.actor(&record.actor));
+        let says =
+            say!(self.language, id, seats = seats, until = until, actor = self.actor_name(&record.actor));
         Some(statement(record.when, event, self.with_reason(says, &record.actor)))
     }
 
     /// The actor who released a hold; empty if that was its visitor, or nobody.
-    pub(super) fn releaser(&self, hold: &Hold) -> &str {
+    pub(super) fn released_by(&self, hold: &Hold) -> &str {
         let released = self.history.hold_records(hold).find(|it| matches!(it.change, HoldChange::Released));
         released.map_or("", |record| &record.actor)
     }
 
     /// Whether the hold ended because the venue cancelled its showing. The log records that as an expiry.
     pub(super) fn ended_with_showing(&self, hold: &Hold) -> bool {
-        matches!(hold.ended, Some((when, End::Expired)) if self.history.was_cancelled_between(hold.showing, hold.began(), when))
+        matches!(hold.ended, Some((when, HoldEnd::Expired)) if self.history.was_cancelled_between(hold.showing, hold.created_at(), when))
     }
 
     /// Why a hold ended without a booking.
-    pub(super) fn hold_end(&self, hold: &Hold) -> Option<Statement> {
+    pub(super) fn explain_hold_end(&self, hold: &Hold) -> Option<Statement> {
         let (when, end) = hold.ended?;
         let says = match end {
-            End::Booked => return None,
-            End::Expired if self.ended_with_showing(hold) => {
+            HoldEnd::Booked => return None,
+            HoldEnd::Expired if self.ended_with_showing(hold) => {
                 say!(self.language, "why-hold-showing-cancelled")
             }
-            End::Expired => {
+            HoldEnd::Expired => {
                 let last = self.history.last_deadline(hold)?;
                 let id = match last.change {
                     HoldChange::PaymentStarted => "why-hold-slow-payment-overdue",
@@ -71,19 +73,19 @@ impl Narrator<'_> {
                 };
                 say!(self.language, id, until = self.time(hold.expires_at, when.at))
             }
-            End::Released if hold.ended_by == "TicketsRemoved" => {
-                sentences([self.removal(when), Some(say!(self.language, "why-hold-ended"))])
+            HoldEnd::Released if hold.ended_by == "TicketsRemoved" => {
+                join_sentences([self.explain_removal(when), Some(say!(self.language, "why-hold-ended"))])
             }
-            End::Released => {
-                let actor = self.releaser(hold);
-                let id = match (hold.ended_by, ActedBy::read(actor).kind) {
+            HoldEnd::Released => {
+                let actor = self.released_by(hold);
+                let id = match (hold.ended_by, ActorHeader::parse(actor).kind) {
                     ("HoldReleased", _) => "why-hold-released",
                     ("VisitorLeft", _) => "why-left",
                     (_, "timer") => "why-visit-over",
                     _ => "why-left-window",
                 };
-                let cause = self.with_reason(say!(self.language, id, actor = self.actor(actor)), actor);
-                sentences([
+                let cause = self.with_reason(say!(self.language, id, actor = self.actor_name(actor)), actor);
+                join_sentences([
                     Some(cause),
                     (hold.ended_by != "HoldReleased").then(|| say!(self.language, "why-hold-ended")),
                 ])
@@ -93,8 +95,8 @@ impl Narrator<'_> {
     }
 
     /// Who removed queue tickets at a moment, and why.
-    pub(super) fn removal(&self, when: Moment) -> Option<String> {
-        let act = self.act_at(when)?;
+    pub(super) fn explain_removal(&self, when: EventTime) -> Option<String> {
+        let act = self.event_at(when)?;
         let Event::TicketsRemoved(event) = &*act.event else { return None };
         let source = event.source.map(|source| {
             say!(
@@ -104,8 +106,8 @@ impl Narrator<'_> {
                 source = source.to_string()
             )
         });
-        Some(sentences([
-            Some(say!(self.language, "why-removed", actor = self.actor(&act.actor))),
+        Some(join_sentences([
+            Some(say!(self.language, "why-removed", actor = self.actor_name(&act.actor))),
             Some(say!(self.language, "why-reason", reason = event.reason.as_str())),
             source,
         ]))

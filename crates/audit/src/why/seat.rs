@@ -2,29 +2,29 @@
 
 use usher_events::time::Timestamp;
 
-use super::availability::Availability;
-use super::{Narrator, Statement, Story, Unknown, sentences, statement};
-use crate::history::{Booking, HoldChange, Holder, Later, Lost, Moment};
+use super::availability::AvailabilityHistory;
+use super::{ExplainError, Explanation, LocalizedExplainer, Statement, join_sentences, statement};
+use crate::history::{Booking, BookingFollowUp, EventTime, HoldChange, SeatHolder, SeatLossReason};
 use crate::messages::say;
 
-impl Narrator<'_> {
+impl LocalizedExplainer<'_> {
     /// Everybody who had the seat that `name` means, and who had it at `at`.
-    pub fn seat(&self, name: &str, at: Option<Timestamp>) -> Result<Story, Unknown> {
+    pub fn seat(&self, name: &str, at: Option<Timestamp>) -> Result<Explanation, ExplainError> {
         let (showing, seat) = self.find_seat(name)?;
         let holders = self.history.holders(showing, seat);
-        let label = self.seats(showing, &[seat]);
-        let mut availability = Availability::default();
+        let label = self.seat_labels(showing, &[seat]);
+        let mut availability = AvailabilityHistory::default();
         let mut told = Vec::new();
         for holder in &holders {
-            told.extend(self.taken(holder));
-            if let Some((lost, actor)) = self.lost(holder) {
-                availability.freed_by(lost.when, actor);
+            told.extend(self.explain_acquisition(holder));
+            if let Some((lost, actor)) = self.explain_loss(holder) {
+                availability.record_freed_by(lost.when, actor);
                 told.push(lost);
             }
         }
-        self.availability(showing, seat, &mut availability);
-        told.append(&mut availability.told);
-        told.extend(self.refused(showing, seat));
+        self.explain_availability(showing, seat, &mut availability);
+        told.append(&mut availability.statements);
+        told.extend(self.explain_refusals(showing, seat));
         told.sort_by_key(|told| told.when);
         // One event can both free and block the seat.
         told.dedup_by(|later, earlier| {
@@ -35,19 +35,19 @@ impl Narrator<'_> {
             is_same
         });
         let title = say!(self.language, "why-seat-title", seat = label.as_str(), holders = holders.len());
-        let mut ends = self.beneficiaries(&holders, &mut availability);
-        ends.extend(at.map(|at| self.at(showing, seat, &holders, at)));
-        Ok(Story { title, told, ends })
+        let mut ends = self.explain_beneficiaries(&holders, &mut availability);
+        ends.extend(at.map(|at| self.explain_state_at(showing, seat, &holders, at)));
+        Ok(Explanation { title, told, ends })
     }
 
-    fn find_seat(&self, name: &str) -> Result<(u32, u32), Unknown> {
+    fn find_seat(&self, name: &str) -> Result<(u32, u32), ExplainError> {
         let (only, seat) = name.split_once('/').map_or((None, name), |(showing, seat)| (Some(showing), seat));
         let showings = (0..).zip(&self.history.halls.showings);
         let meant = showings
             .clone()
             .filter(|(_, shown)| only.is_none_or(|only| shown.showing.showing.as_str() == only));
         let found: Vec<(u32, u32)> = meant
-            .flat_map(|(at, shown)| shown.hall.named(seat).into_iter().map(move |seat| (at, seat)))
+            .flat_map(|(at, shown)| shown.hall.seats_named(seat).into_iter().map(move |seat| (at, seat)))
             .collect();
         match found[..] {
             [one] => Ok(one),
@@ -55,7 +55,7 @@ impl Narrator<'_> {
                 let example = self.history.halls.showings.first().and_then(|shown| {
                     Some(format!("{}/{}", shown.showing.showing, shown.hall.labels().first()?))
                 });
-                Err(Unknown::Seat(name.to_owned(), example.unwrap_or_else(|| "evening/G7".to_owned())))
+                Err(ExplainError::Seat(name.to_owned(), example.unwrap_or_else(|| "evening/G7".to_owned())))
             }
             _ => {
                 let each = |(at, seat): &(u32, u32)| {
@@ -63,80 +63,89 @@ impl Narrator<'_> {
                     format!("{}/{}", shown.showing.showing, shown.hall.seats[*seat as usize])
                 };
                 let all: Vec<String> = found.iter().take(10).map(each).collect();
-                Err(Unknown::Ambiguous(name.to_owned(), all.join(", ")))
+                Err(ExplainError::Ambiguous(name.to_owned(), all.join(", ")))
             }
         }
     }
 
-    fn booking_of(&self, holder: &Holder) -> Option<&Booking> {
+    fn booking_of(&self, holder: &SeatHolder) -> Option<&Booking> {
         holder.booked.and_then(|_| self.history.sales.bookings.iter().find(|it| it.hold == holder.hold))
     }
 
     /// The actor who moved a booking at a moment.
-    fn mover(&self, booking: &Booking, when: Moment) -> Option<&str> {
+    fn moved_by(&self, booking: &Booking, when: EventTime) -> Option<&str> {
         let mut later = self.history.sales.later.get(&booking.id)?.iter();
-        later.find(|(at, _, what)| *at == when && matches!(what, Later::Moved)).map(|(_, actor, _)| &**actor)
+        later
+            .find(|(at, _, what)| *at == when && matches!(what, BookingFollowUp::Moved))
+            .map(|(_, actor, _)| &**actor)
     }
 
     /// How a holder got the seat, and booked it.
-    fn taken(&self, holder: &Holder) -> Vec<Statement> {
-        let (hold, booking) = (self.history.sales.hold_of(holder.hold), self.booking_of(holder));
-        let who = || self.visitor(hold.visitor);
-        if let Some(actor) = booking.and_then(|booking| self.mover(booking, holder.from)) {
-            let says = say!(self.language, "why-seat-moved-in", who = who(), actor = self.actor(actor));
+    fn explain_acquisition(&self, holder: &SeatHolder) -> Vec<Statement> {
+        let (hold, booking) = (self.history.sales.hold_by_index(holder.hold), self.booking_of(holder));
+        let who = || self.visitor_name(hold.visitor);
+        if let Some(actor) = booking.and_then(|booking| self.moved_by(booking, holder.from)) {
+            let says = say!(self.language, "why-seat-moved-in", who = who(), actor = self.actor_name(actor));
             return vec![statement(holder.from, "BookingMoved", self.with_reason(says, actor))];
         }
         let mut told = Vec::new();
         let during = |when| holder.from <= when && holder.until.is_none_or(|until| when < until);
         for record in self.history.hold_records(hold).filter(|record| during(record.when)) {
             if record.when == holder.from {
-                let event = if record.when == hold.began() { "SeatsHeld" } else { "HoldSwapped" };
+                let event = if record.when == hold.created_at() { "SeatsHeld" } else { "HoldSwapped" };
                 let id = if hold.visitor.is_some() { "why-seat-held" } else { "why-seat-held-by-staff" };
-                let says = say!(self.language, id, who = who(), actor = self.actor(&record.actor));
+                let says = say!(self.language, id, who = who(), actor = self.actor_name(&record.actor));
                 told.push(statement(record.when, event, self.with_reason(says, &record.actor)));
-            } else if record.deadline.is_some() && !matches!(record.change, HoldChange::Chosen(..)) {
-                told.extend(self.hold_change(hold, record));
+            } else if record.deadline.is_some() && !matches!(record.change, HoldChange::SeatsChosen(..)) {
+                told.extend(self.explain_hold_change(hold, record));
             }
         }
         if let Some(booking) = booking {
             let id = if hold.visitor.is_some() { "why-seat-booked" } else { "why-seat-booked-by-staff" };
-            let says = say!(self.language, id, who = who(), actor = self.actor(&booking.actor));
-            told.push(self.confirmed(booking, says));
+            let says = say!(self.language, id, who = who(), actor = self.actor_name(&booking.actor));
+            told.push(self.explain_confirmation(booking, says));
         }
         told
     }
 
     /// How a holder lost the seat, and the actor who caused that.
-    fn lost(&self, holder: &Holder) -> Option<(Statement, &str)> {
-        let (hold, until) = (self.history.sales.hold_of(holder.hold), holder.until?);
+    fn explain_loss(&self, holder: &SeatHolder) -> Option<(Statement, &str)> {
+        let (hold, until) = (self.history.sales.hold_by_index(holder.hold), holder.until?);
         let (event, cause, actor) = match holder.how {
-            Lost::NotYet => return None,
-            Lost::RanOut | Lost::GaveBack => (hold.ended_by, self.hold_end(hold)?.says, self.releaser(hold)),
-            Lost::Swapped => {
+            SeatLossReason::NotYet => return None,
+            SeatLossReason::RanOut | SeatLossReason::GaveBack => {
+                (hold.ended_by, self.explain_hold_end(hold)?.says, self.released_by(hold))
+            }
+            SeatLossReason::Swapped => {
                 let record = self.history.hold_records(hold).find(|record| record.when == until)?;
-                let says = say!(self.language, "why-seat-swapped", actor = self.actor(&record.actor));
+                let says = say!(self.language, "why-seat-swapped", actor = self.actor_name(&record.actor));
                 ("HoldSwapped", says, &*record.actor)
             }
-            Lost::Cancelled => {
+            SeatLossReason::Cancelled => {
                 let cancelled = self.booking_of(holder)?.cancelled.iter().find(|it| it.when == until)?;
-                ("BookingCancelled", self.cancelled(hold.showing, cancelled), &*cancelled.actor)
+                ("BookingCancelled", self.explain_cancellation(hold.showing, cancelled), &*cancelled.actor)
             }
-            Lost::Moved => {
-                let actor = self.mover(self.booking_of(holder)?, until)?;
-                let says = say!(self.language, "why-seat-moved-out", actor = self.actor(actor));
+            SeatLossReason::Moved => {
+                let actor = self.moved_by(self.booking_of(holder)?, until)?;
+                let says = say!(self.language, "why-seat-moved-out", actor = self.actor_name(actor));
                 ("BookingMoved", self.with_reason(says, actor), actor)
             }
         };
         let duration = self.duration(until.at.ms_since(holder.from.at));
-        let had = say!(self.language, "why-seat-had", who = self.visitor(hold.visitor), duration = duration);
-        Some((statement(until, event, sentences([Some(cause), Some(had)])), actor))
+        let had =
+            say!(self.language, "why-seat-had", who = self.visitor_name(hold.visitor), duration = duration);
+        Some((statement(until, event, join_sentences([Some(cause), Some(had)])), actor))
     }
 
     /// Who took the seat after staff had freed it, unless it was taken off sale in between.
-    fn beneficiaries(&self, holders: &[Holder], availability: &mut Availability<'_>) -> Vec<String> {
+    fn explain_beneficiaries(
+        &self,
+        holders: &[SeatHolder],
+        availability: &mut AvailabilityHistory<'_>,
+    ) -> Vec<String> {
         availability.freed.sort_unstable();
-        let Availability { freed, blocked, .. } = availability;
-        let benefit = |(when, actor): &(Moment, &str)| {
+        let AvailabilityHistory { freed, blocked, .. } = availability;
+        let benefit = |(when, actor): &(EventTime, &str)| {
             let next = holders.iter().find(|holder| holder.from > *when)?;
             if blocked.iter().any(|blocked| (*when..next.from).contains(blocked)) {
                 return None;
@@ -144,19 +153,23 @@ impl Narrator<'_> {
             let says = say!(
                 self.language,
                 if next.booked.is_some() { "why-benefit-booked" } else { "why-benefit-held" },
-                actor = self.actor(actor),
-                time = self.dated(self.clock.exactly(when.at), when.at, self.history.began_at()),
-                who = self.visitor(self.history.sales.hold_of(next.hold).visitor),
+                actor = self.actor_name(actor),
+                time = self.with_date_if_different(
+                    self.clock.time_with_millis(when.at),
+                    when.at,
+                    self.history.began_at()
+                ),
+                who = self.visitor_name(self.history.sales.hold_by_index(next.hold).visitor),
                 duration = self.duration(next.from.at.ms_since(when.at)),
             );
-            Some(sentences([Some(says)]))
+            Some(join_sentences([Some(says)]))
         };
         freed.iter().filter_map(benefit).collect()
     }
 
     /// Refusals are not events of their own: they are counted about once a minute.
-    fn refused(&self, showing: u32, seat: u32) -> Vec<Statement> {
-        let Some(shown) = self.history.halls.shown(showing) else { return Vec::new() };
+    fn explain_refusals(&self, showing: u32, seat: u32) -> Vec<Statement> {
+        let Some(shown) = self.history.halls.showing_at(showing) else { return Vec::new() };
         let id = &shown.hall.seats[seat as usize];
         let counts = self.history.refusals.iter().filter_map(|(when, counted)| {
             let found =
@@ -168,13 +181,14 @@ impl Narrator<'_> {
         counts.collect()
     }
 
-    fn at(&self, showing: u32, seat: u32, holders: &[Holder], at: Timestamp) -> String {
-        let time = self.dated(self.clock.exactly(at), at, self.history.began_at());
-        let exactly = |when: Moment| self.dated(self.clock.exactly(when.at), when.at, at);
-        let has = |it: &&Holder| it.from.at <= at && it.until.is_none_or(|until| until.at > at);
-        let describe = |holder: &Holder| {
+    fn explain_state_at(&self, showing: u32, seat: u32, holders: &[SeatHolder], at: Timestamp) -> String {
+        let time = self.with_date_if_different(self.clock.time_with_millis(at), at, self.history.began_at());
+        let exactly =
+            |when: EventTime| self.with_date_if_different(self.clock.time_with_millis(when.at), when.at, at);
+        let has = |it: &&SeatHolder| it.from.at <= at && it.until.is_none_or(|until| until.at > at);
+        let describe = |holder: &SeatHolder| {
             let is_booked = holder.booked.is_some_and(|booked| booked.at <= at);
-            let who = self.visitor(self.history.sales.hold_of(holder.hold).visitor);
+            let who = self.visitor_name(self.history.sales.hold_by_index(holder.hold).visitor);
             let id = if is_booked { "why-at-booked" } else { "why-at-held" };
             let span = match holder.until {
                 Some(until) => {
@@ -185,11 +199,11 @@ impl Narrator<'_> {
             [Some(say!(self.language, id, time = time.as_str(), who = who)), Some(span)]
         };
         // A log that breaks the rules can have several.
-        let says = sentences(holders.iter().filter(has).flat_map(describe));
+        let says = join_sentences(holders.iter().filter(has).flat_map(describe));
         if says.is_empty() {
             say!(
                 self.language,
-                self.unheld_state(showing, seat, Moment { at, offset: u64::MAX }),
+                self.unheld_message_id(showing, seat, EventTime { at, offset: u64::MAX }),
                 time = time
             )
         } else {

@@ -5,44 +5,52 @@ use std::collections::HashSet;
 use usher_events::event::{Event, TicketState};
 use usher_events::time::Timestamp;
 
-use super::{Narrator, sentences};
-use crate::history::{How, Moment, Step};
+use super::{LocalizedExplainer, join_sentences};
+use crate::history::{EventTime, TicketTransition, TransitionCause};
 use crate::messages::say;
 
 /// Shorter times need no explanation.
-const NOTICEABLE_MS: i64 = 1_000;
+const MIN_EXPLAINED_DELAY_MS: i64 = 1_000;
 
 /// The steps of a visitor's last wait: since they got their number, or returned after a missed admission.
-fn last_wait(steps: &[Step]) -> &[Step] {
-    let admitted = steps.iter().rposition(|step| step.how == How::Admitted).map_or(0, |at| at + 1);
+fn last_wait(steps: &[TicketTransition]) -> &[TicketTransition] {
+    let admitted =
+        steps.iter().rposition(|step| step.how == TransitionCause::Admitted).map_or(0, |at| at + 1);
     let steps = &steps[admitted..];
-    let begins = |step: &Step| step.became == TicketState::Waiting || step.how == How::Drawn;
+    let begins =
+        |step: &TicketTransition| step.became == TicketState::Waiting || step.how == TransitionCause::Drawn;
     steps.iter().position(begins).map_or(&[], |at| &steps[at..])
 }
 
-impl Narrator<'_> {
+impl LocalizedExplainer<'_> {
     /// Explains a wait that ended with an admission.
-    pub(super) fn finished_wait(&self, steps: &[Step], number: u32, admitted: Moment) -> Option<String> {
+    pub(super) fn explain_finished_wait(
+        &self,
+        steps: &[TicketTransition],
+        number: u32,
+        admitted: EventTime,
+    ) -> Option<String> {
         let wait = last_wait(steps);
         let since = wait.first()?.when;
         let waited = admitted.at.ms_since(since.at.max(self.history.opened_at()));
-        (waited >= NOTICEABLE_MS).then(|| {
+        (waited >= MIN_EXPLAINED_DELAY_MS).then(|| {
             let says = say!(self.language, "why-waited", duration = self.duration(waited));
-            sentences([Some(says), Some(self.delays(wait, number, since, admitted))])
+            join_sentences([Some(says), Some(self.explain_delays(wait, number, since, admitted))])
         })
     }
 
     /// Explains a wait that no admission ended.
-    pub(super) fn unfinished_wait(&self, steps: &[Step], number: u32) -> Option<String> {
+    pub(super) fn explain_unfinished_wait(&self, steps: &[TicketTransition], number: u32) -> Option<String> {
         let wait = last_wait(steps);
         let since = wait.first()?.when;
         let gone = wait.iter().find(|step| step.became.is_final());
         let gone = gone.map(|step| {
-            (step.when, if step.how == How::Removed { "why-end-removed" } else { "why-end-left" })
+            (step.when, if step.how == TransitionCause::Removed { "why-end-removed" } else { "why-end-left" })
         });
         let closed = self.history.closed().map(|when| (when, "why-end-closed"));
         let ended = gone.into_iter().chain(closed).min();
-        let outcome = match (steps.iter().any(|step| step.how == How::Admitted), ended.is_some()) {
+        let outcome = match (steps.iter().any(|step| step.how == TransitionCause::Admitted), ended.is_some())
+        {
             (false, true) => "why-never-admitted",
             (false, false) => "why-not-admitted-yet",
             (true, true) => "why-never-readmitted",
@@ -50,19 +58,25 @@ impl Narrator<'_> {
         };
         let (end, id) = ended.unwrap_or((self.history.last.0, "why-end-of-log"));
         let sold_out = self.history.sold_out_at().filter(|sold_out| *sold_out <= end);
-        Some(sentences([
+        Some(join_sentences([
             Some(say!(self.language, outcome)),
             Some(say!(self.language, id, time = self.time(end.at, since.at))),
-            Some(say!(self.language, "why-still-ahead", ahead = self.ahead(number, end))),
-            Some(self.delays(wait, number, since, end)),
+            Some(say!(self.language, "why-still-ahead", ahead = self.count_ahead(number, end))),
+            Some(self.explain_delays(wait, number, since, end)),
             sold_out.map(|it| say!(self.language, "why-sold-out", time = self.time(it.at, since.at))),
         ]))
     }
 
     /// What held a visitor up between two moments.
-    fn delays(&self, wait: &[Step], number: u32, since: Moment, until: Moment) -> String {
+    fn explain_delays(
+        &self,
+        wait: &[TicketTransition],
+        number: u32,
+        since: EventTime,
+        until: EventTime,
+    ) -> String {
         let (language, from) = (self.language, since.at.max(self.history.opened_at()));
-        let first = self.admitted_ahead(number, since, until);
+        let first = self.count_admitted_ahead(number, since, until);
         let policy = self.history.policy_in_force(until);
         let limits = policy.filter(|_| first > 0).map(|policy| match policy.admissions_per_minute {
             Some(rate) => say!(language, "why-capacity-and-rate", capacity = policy.capacity, rate = rate),
@@ -78,8 +92,8 @@ impl Narrator<'_> {
         });
         let absences = wait.iter().map(|step| (step.when.at, step.became == TicketState::Away));
         let lasting =
-            |id, ms| (ms >= NOTICEABLE_MS).then(|| say!(language, id, duration = self.duration(ms)));
-        sentences([
+            |id, ms| (ms >= MIN_EXPLAINED_DELAY_MS).then(|| say!(language, id, duration = self.duration(ms)));
+        join_sentences([
             (first > 0).then(|| say!(language, "why-admitted-ahead", visitors = first)),
             limits,
             policy
@@ -91,7 +105,7 @@ impl Narrator<'_> {
     }
 
     /// How many with lower numbers were present and waiting, right after `when`.
-    pub(super) fn ahead(&self, number: u32, when: Moment) -> usize {
+    pub(super) fn count_ahead(&self, number: u32, when: EventTime) -> usize {
         let mut waits = vec![false; self.history.visitors.len()];
         for step in self.history.steps.iter().take_while(|step| step.when <= when) {
             // While the draw is pending, the whole lobby is ahead of those who join.
@@ -102,9 +116,9 @@ impl Narrator<'_> {
     }
 
     /// How many with lower numbers were admitted between two moments.
-    fn admitted_ahead(&self, number: u32, from: Moment, until: Moment) -> usize {
+    fn count_admitted_ahead(&self, number: u32, from: EventTime, until: EventTime) -> usize {
         let admitted = self.history.steps.iter().filter(|step| {
-            step.how == How::Admitted
+            step.how == TransitionCause::Admitted
                 && (from..=until).contains(&step.when)
                 && self.history.visitors[step.visitor as usize].number < number
         });

@@ -1,67 +1,74 @@
 //! Two openings that sell the same performance.
 
-use usher_audit::referee::{Duplicate, Fact, Referee};
+use usher_audit::rule_checker::{DuplicateShowings, RecordedEvent, RuleChecker};
 use usher_events::ids::{OpeningId, Ticket};
 use usher_opening::{Command, ShowingPatch};
-use usher_testing::sale::{OPENS, ScriptedSale, evening, shop, staff};
+use usher_testing::simulated_sale::{OPENS_AT, ScriptedSale, evening_showing, shop, staff};
 
-fn identify(house: &mut ScriptedSale, id: &str) {
+fn set_external_id(sim: &mut ScriptedSale, id: &str) {
     let patch = ShowingPatch { external_id: Some(Some(id.to_owned())), ..ShowingPatch::default() };
-    house.submit(staff(), Command::ChangeShowing { showing: evening(), patch });
+    sim.submit(staff(), Command::ChangeShowing { showing: evening_showing(), patch });
 }
 
 /// Books `seats` at `from`, gets its external id only then, and cancels them at `until`.
-fn sale(id: &str, seats: &str, from: i64, until: Option<i64>) -> ScriptedSale {
-    let mut house = ScriptedSale::new(serde_json::json!({}));
-    house.advance_to(from);
-    let hold = house.hold(Ticket::HOUSE, seats);
-    let booking = house.pay(hold, "p-1");
-    identify(&mut house, id);
+fn sale_with_external_id(id: &str, seats: &str, from: i64, until: Option<i64>) -> ScriptedSale {
+    let mut sim = ScriptedSale::new(serde_json::json!({}));
+    sim.advance_to(from);
+    let hold = sim.hold(Ticket::HOUSE, seats);
+    let booking = sim.pay(hold, "p-1");
+    set_external_id(&mut sim, id);
     if let Some(until) = until {
-        house.advance_to(until);
-        house.submit(shop(), Command::Cancel { booking, seat: None });
+        sim.advance_to(until);
+        sim.submit(shop(), Command::Cancel { booking, seat: None });
     }
-    house
+    sim
 }
 
 /// Each opening is in a partition of its own, which is read to its end before the next.
-fn duplicates(openings: [(&str, &ScriptedSale); 2]) -> Vec<Duplicate> {
-    let mut referee = Referee::default();
-    for (partition, (opening, house)) in (0..).zip(openings) {
+fn find_duplicates(openings: [(&str, &ScriptedSale); 2]) -> Vec<DuplicateShowings> {
+    let mut checker = RuleChecker::default();
+    for (partition, (opening, sim)) in (0..).zip(openings) {
         let opening = OpeningId::new(opening).unwrap();
-        for stored in &house.log[1..] {
+        for stored in &sim.log[1..] {
             let (actor, event) = (&stored.record.headers.actor, stored.record.event().unwrap());
-            referee.see(Fact { partition, offset: stored.offset, opening: &opening, actor, event: &event });
+            checker.check_event(RecordedEvent {
+                partition,
+                offset: stored.offset,
+                opening: &opening,
+                actor,
+                event: &event,
+            });
         }
     }
-    referee.duplicates()
+    checker.duplicates()
 }
 
 #[test]
 fn a_shared_id_is_reported_and_a_seat_counts_as_sold_twice_only_while_both_have_it() {
-    let first = sale("x", "A1 A2", 10, Some(30));
-    let mut second = sale("x", "A1", 20, None);
+    let first = sale_with_external_id("x", "A1 A2", 10, Some(30));
+    let mut second = sale_with_external_id("x", "A1", 20, None);
     second.advance_to(30);
     let hold = second.hold(Ticket::HOUSE, "A2");
     second.pay(hold, "p-2");
     let showings =
         ["one", "two"].map(|opening| serde_json::json!({"opening": opening, "showing": "evening"}));
     let twice =
-        serde_json::json!({"seat": "A1", "since": OPENS.plus_s(20).to_rfc3339(), "showings": showings});
+        serde_json::json!({"seat": "A1", "since": OPENS_AT.plus_s(20).to_rfc3339(), "showings": showings});
     let expected =
         serde_json::json!([{"external_id": "x", "showings": showings, "double_bookings": [twice]}]);
-    assert_eq!(serde_json::json!(duplicates([("two", &second), ("one", &first)])), expected);
-    assert_eq!(duplicates([("one", &first), ("rehearsal-1", &second)]), []);
-    identify(&mut second, "y");
-    assert_eq!(duplicates([("one", &first), ("two", &second)]), [], "the id was corrected");
+    assert_eq!(serde_json::json!(find_duplicates([("two", &second), ("one", &first)])), expected);
+    assert_eq!(find_duplicates([("one", &first), ("rehearsal-1", &second)]), []);
+    set_external_id(&mut second, "y");
+    assert_eq!(find_duplicates([("one", &first), ("two", &second)]), [], "the id was corrected");
 }
 
 #[test]
 fn a_cancelled_showing_may_be_replaced() {
-    let (mut first, second) = (sale("x", "A1", 10, None), sale("x", "A2", 10, None));
-    let found = duplicates([("one", &first), ("two", &second)]);
+    let (mut first, second) =
+        (sale_with_external_id("x", "A1", 10, None), sale_with_external_id("x", "A2", 10, None));
+    let found = find_duplicates([("one", &first), ("two", &second)]);
     assert_eq!(found.iter().map(|it| it.double_bookings.len()).collect::<Vec<_>>(), [0]);
     let patch = ShowingPatch { cancelled: Some(true), ..ShowingPatch::default() };
-    first.submit(staff(), Command::ChangeShowing { showing: evening(), patch });
-    assert_eq!(duplicates([("one", &first), ("two", &second)]), []);
+    first.submit(staff(), Command::ChangeShowing { showing: evening_showing(), patch });
+    assert_eq!(find_duplicates([("one", &first), ("two", &second)]), []);
 }

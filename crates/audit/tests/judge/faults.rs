@@ -1,18 +1,23 @@
 //! For each rule a log with that one fault: it is found, and named.
 
 use serde_json::{Value, json};
-use usher_audit::judge::{Fault, Judge};
-use usher_audit::referee::Rule;
-use usher_audit::told::Head;
+use usher_audit::rule_checker::Rule;
+use usher_audit::told::ChainHead;
+use usher_audit::validation::{LogValidationError, LogValidator};
 use usher_log::record::StoredRecord;
-use usher_log::tenure::named;
-use usher_testing::sale::{OPENS, ScriptedSale, rechain};
+use usher_log::tenure::tenure_id;
+use usher_testing::simulated_sale::{OPENS_AT, ScriptedSale, rechain};
 use usher_testing::small_sale::small_sale;
 
-use crate::{broken, judged};
+use crate::{validate_log, violated_rules};
 
 /// Changes the event of this type that comes `nth`, from 0, and says so to nobody.
-pub(crate) fn change(log: &mut [StoredRecord], kind: &str, nth: usize, change: impl FnOnce(&mut Value)) {
+pub(crate) fn tamper_event(
+    log: &mut [StoredRecord],
+    kind: &str,
+    nth: usize,
+    change: impl FnOnce(&mut Value),
+) {
     let head = format!(r#"{{"type":"{kind}","#);
     let mut found = log.iter_mut().filter(|stored| stored.record.value.starts_with(head.as_bytes()));
     let stored = found.nth(nth).unwrap_or_else(|| panic!("no {kind} {nth}"));
@@ -28,71 +33,71 @@ pub(crate) fn change(log: &mut [StoredRecord], kind: &str, nth: usize, change: i
 }
 
 /// What is found when one event says something else, and the log was chained anew.
-fn rewritten(kind: &str, nth: usize, how: impl FnOnce(&mut Value)) -> (Vec<Rule>, String) {
+fn violations_after_rewrite(kind: &str, nth: usize, edit: impl FnOnce(&mut Value)) -> (Vec<Rule>, String) {
     let mut log = small_sale().log;
-    change(&mut log, kind, nth, how);
+    tamper_event(&mut log, kind, nth, edit);
     rechain(&mut log);
-    broken(&log)
+    violated_rules(&log)
 }
 
 #[test]
 fn the_opening_as_it_was_keeps_every_rule() {
-    assert_eq!(broken(&small_sale().log), (vec![], String::new()));
+    assert_eq!(violated_rules(&small_sale().log), (vec![], String::new()));
 }
 
 #[test]
 fn a_changed_byte_is_found_where_it_stands() {
     let mut log = small_sale().log;
-    change(&mut log, "BookingConfirmed", 0, |event| event["payment_reference"] = json!("p-9"));
-    let (rules, said) = broken(&log);
+    tamper_event(&mut log, "BookingConfirmed", 0, |event| event["payment_reference"] = json!("p-9"));
+    let (rules, message) = violated_rules(&log);
     assert_eq!(rules, [Rule::Unchanged]);
-    assert!(said.contains("does not follow from the previous record"), "{said}");
+    assert!(message.contains("does not follow from the previous record"), "{message}");
 }
 
 #[test]
 fn a_removed_record_is_found_whether_or_not_the_others_close_ranks() {
     let mut log = small_sale().log;
     let removed = log.remove(9);
-    let missing = judged(&log).err().unwrap();
-    assert!(matches!(missing, Fault::Missing { from: 9, .. }), "{missing}");
+    let missing = validate_log(&log).err().unwrap();
+    assert!(matches!(missing, LogValidationError::Missing { from: 9, .. }), "{missing}");
     for stored in &mut log[9..] {
         stored.offset -= 1;
         stored.record.headers.n -= 1;
     }
-    let (rules, said) = broken(&log);
+    let (rules, message) = violated_rules(&log);
     assert!(rules.contains(&Rule::Unchanged), "{rules:?} without {removed:?}");
-    assert!(said.contains("records were removed or inserted"), "{said}");
+    assert!(message.contains("records were removed or inserted"), "{message}");
 }
 
 #[test]
 fn a_log_that_is_rewritten_or_cut_off_after_somebody_was_told_of_it_is_found_out() {
     let log = small_sale().log;
-    let told: Vec<Head> = judged(&log[..log.len() - 4]).unwrap().heads().collect();
-    let judged_again = |log: &[StoredRecord]| {
-        let mut judge = Judge::new(None, Vec::new());
-        told.iter().cloned().for_each(|head| judge.told(head));
-        log.iter().for_each(|stored| drop(judge.see(0, stored).unwrap()));
-        judge.end();
-        judge.referee.violations().first().map(ToString::to_string)
+    let published_heads: Vec<ChainHead> = validate_log(&log[..log.len() - 4]).unwrap().heads().collect();
+    let validate_with_heads = |log: &[StoredRecord]| {
+        let mut validator = LogValidator::new(None, Vec::new());
+        published_heads.iter().cloned().for_each(|head| validator.add_published_head(head));
+        log.iter().for_each(|stored| drop(validator.validate(0, stored).unwrap()));
+        validator.finish();
+        validator.referee.violations().first().map(ToString::to_string)
     };
-    assert_eq!(judged_again(&log), None);
+    assert_eq!(validate_with_heads(&log), None);
     let mut other = log.clone();
-    change(&mut other, "BookingConfirmed", 0, |event| event["payment_reference"] = json!("p-9"));
+    tamper_event(&mut other, "BookingConfirmed", 0, |event| event["payment_reference"] = json!("p-9"));
     rechain(&mut other);
-    assert_eq!(broken(&other), (vec![], String::new()), "the log alone does not show it");
-    assert!(judged_again(&other).unwrap().ends_with("the log was rewritten"));
-    let cut_off = judged_again(&log[..log.len() - 9]).unwrap();
+    assert_eq!(violated_rules(&other), (vec![], String::new()), "the log alone does not show it");
+    assert!(validate_with_heads(&other).unwrap().ends_with("the log was rewritten"));
+    let cut_off = validate_with_heads(&log[..log.len() - 9]).unwrap();
     assert!(cut_off.ends_with("the log ends earlier"), "{cut_off}");
 }
 
 #[test]
 fn a_replaced_writer_that_is_obeyed_is_found_and_named() {
-    let mut house = ScriptedSale::new(json!({}));
-    house.advance_to(-60);
-    for who in 1..=3 {
-        house.join(who);
+    let mut sim = ScriptedSale::new(json!({}));
+    sim.advance_to(-60);
+    for visitor in 1..=3 {
+        sim.join(visitor);
     }
-    let mut log = house.log;
+    let mut log = sim.log;
     // Between the first and the second of them another writer took over: what the
     // first writer sent then must not count, but the third one follows from it.
     let takeover = log.len() - 2;
@@ -101,37 +106,38 @@ fn a_replaced_writer_that_is_obeyed_is_found_and_named() {
     log.insert(takeover, second);
     (0..).zip(&mut log).for_each(|(offset, stored)| stored.offset = offset);
     let obeys = &mut log.last_mut().unwrap().record.headers;
-    (obeys.tenure, obeys.n) = (named(5_000, takeover as u64), 1);
+    (obeys.tenure, obeys.n) = (tenure_id(5_000, takeover as u64), 1);
     // It needs a new takeover to count at all.
     let late = log.remove(takeover + 1);
     log.insert(takeover, late);
     (0..).zip(&mut log).for_each(|(offset, stored)| stored.offset = offset);
     log[takeover].record.headers.n = 9;
-    log[takeover + 2].record.headers.tenure = named(5_000, takeover as u64 + 1);
-    let (rules, said) = broken(&log);
-    assert_eq!(rules, [Rule::Unchanged], "{said}");
-    assert!(said.contains(&format!("at offset {takeover}, which a replaced writer wrote")), "{said}");
+    log[takeover + 2].record.headers.tenure = tenure_id(5_000, takeover as u64 + 1);
+    let (rules, message) = violated_rules(&log);
+    assert_eq!(rules, [Rule::Unchanged], "{message}");
+    assert!(message.contains(&format!("at offset {takeover}, which a replaced writer wrote")), "{message}");
 }
 
 #[test]
 fn a_draw_with_another_seed_is_found() {
-    let (rules, said) = rewritten("DrawHeld", 0, |event| event["seed"] = json!("07".repeat(32)));
+    let (rules, message) =
+        violations_after_rewrite("DrawHeld", 0, |event| event["seed"] = json!("07".repeat(32)));
     assert!(rules.contains(&Rule::Draw), "{rules:?}");
-    assert!(said.contains("the seed is not the one that was promised"), "{said}");
+    assert!(message.contains("the seed is not the one that was promised"), "{message}");
 }
 
 #[test]
 fn a_lobby_that_somebody_was_left_out_of_is_found() {
-    let (rules, said) = rewritten("LobbyClosed", 0, |event| event["count"] = json!(3));
-    assert_eq!(rules, [Rule::Draw], "{said}");
+    let (rules, message) = violations_after_rewrite("LobbyClosed", 0, |event| event["count"] = json!(3));
+    assert_eq!(rules, [Rule::Draw], "{message}");
 }
 
 #[test]
 fn a_number_out_of_turn_is_found() {
-    let (rules, said) = rewritten("VisitorJoined", 4, |event| event["number"] = json!(9));
+    let (rules, message) = violations_after_rewrite("VisitorJoined", 4, |event| event["number"] = json!(9));
     assert!(
-        rules.contains(&Rule::Numbers) && said.contains("got number 9, but the next number was 5"),
-        "{said}"
+        rules.contains(&Rule::Numbers) && message.contains("got number 9, but the next number was 5"),
+        "{message}"
     );
 }
 
@@ -139,63 +145,75 @@ fn a_number_out_of_turn_is_found() {
 fn an_overtaking_is_found() {
     let mut log = small_sale().log;
     let tickets = small_sale().tickets;
-    change(&mut log, "VisitorsAdmitted", 0, |event| {
+    tamper_event(&mut log, "VisitorsAdmitted", 0, |event| {
         event["admitted"] = json!([{"ticket": tickets[3], "number": 4}, {"ticket": tickets[0], "number": 1}]);
     });
     rechain(&mut log);
-    let (rules, said) = broken(&log);
-    assert!(rules.contains(&Rule::Order) && said.contains("number 4 was admitted before 1"), "{said}");
+    let (rules, message) = violated_rules(&log);
+    assert!(rules.contains(&Rule::Order) && message.contains("number 4 was admitted before 1"), "{message}");
 }
 
 #[test]
 fn one_too_many_in_the_seat_window_is_found() {
-    let (rules, said) = rewritten("OpeningScheduled", 0, |event| event["policy"]["capacity"] = json!(1));
-    assert_eq!(rules, [Rule::Capacity], "{said}");
+    let (rules, message) =
+        violations_after_rewrite("OpeningScheduled", 0, |event| event["policy"]["capacity"] = json!(1));
+    assert_eq!(rules, [Rule::Capacity], "{message}");
 }
 
 #[test]
 fn who_comes_in_uncalled_is_found() {
     let tickets = small_sale().tickets;
-    let (rules, said) = rewritten("VisitorEntered", 0, |event| event["ticket"] = json!(tickets[3]));
-    assert!(rules.contains(&Rule::Entry) && said.contains("entered while it was waiting"), "{said}");
+    let (rules, message) =
+        violations_after_rewrite("VisitorEntered", 0, |event| event["ticket"] = json!(tickets[3]));
+    assert!(rules.contains(&Rule::Entry) && message.contains("entered while it was waiting"), "{message}");
 }
 
 #[test]
 fn a_second_holder_is_found() {
-    let (rules, said) = rewritten("SeatsHeld", 2, |event| event["seats"] = json!(["A3"]));
-    assert!(rules.contains(&Rule::Seats) && said.contains("seat A3 of evening was given to hold"), "{said}");
+    let (rules, message) = violations_after_rewrite("SeatsHeld", 2, |event| event["seats"] = json!(["A3"]));
+    assert!(
+        rules.contains(&Rule::Seats) && message.contains("seat A3 of evening was given to hold"),
+        "{message}"
+    );
 }
 
 #[test]
 fn one_seat_too_many_is_found() {
-    let (rules, said) = rewritten("OpeningScheduled", 0, |event| event["policy"]["max_seats"] = json!(1));
-    assert_eq!(rules, [Rule::Shares, Rule::Events], "{said}");
-    assert!(said.ends_with("SeatsHeld was not possible: it requires room under `max_seats`"), "{said}");
+    let (rules, message) =
+        violations_after_rewrite("OpeningScheduled", 0, |event| event["policy"]["max_seats"] = json!(1));
+    assert_eq!(rules, [Rule::Shares, Rule::Events], "{message}");
+    assert!(message.ends_with("SeatsHeld was not possible: it requires room under `max_seats`"), "{message}");
 }
 
 #[test]
 fn a_payment_that_is_settled_twice_is_found() {
-    let (rules, said) = rewritten("RefundDue", 0, |event| event["payment_reference"] = json!("p-2"));
-    assert_eq!(rules, [Rule::Payments], "{said}");
-    let (rules, said) = rewritten("RefundDue", 0, |event| event["reason"] = json!("seats-taken"));
-    assert_eq!(rules, [Rule::Payments], "{said}");
+    let (rules, message) =
+        violations_after_rewrite("RefundDue", 0, |event| event["payment_reference"] = json!("p-2"));
+    assert_eq!(rules, [Rule::Payments], "{message}");
+    let (rules, message) =
+        violations_after_rewrite("RefundDue", 0, |event| event["reason"] = json!("seats-taken"));
+    assert_eq!(rules, [Rule::Payments], "{message}");
 }
 
 #[test]
 fn a_hold_that_ends_too_early_is_found() {
-    let later = OPENS.plus_s(101).0;
-    let (rules, said) = rewritten("SeatsHeld", 1, |event| event["expires_at"] = json!(later));
-    assert_eq!(rules, [Rule::Deadlines, Rule::Events], "{said}");
-    assert!(said.contains("SeatsHeld has `expires_at` \"2026-12-15T11:01:41Z\", but it must be"), "{said}");
+    let later = OPENS_AT.plus_s(101).0;
+    let (rules, message) =
+        violations_after_rewrite("SeatsHeld", 1, |event| event["expires_at"] = json!(later));
+    assert_eq!(rules, [Rule::Deadlines, Rule::Events], "{message}");
+    assert!(
+        message.contains("SeatsHeld has `expires_at` \"2026-12-15T11:01:41Z\", but it must be"),
+        "{message}"
+    );
 }
 
 #[test]
 fn a_log_without_its_beginning_and_one_of_a_newer_usher_are_told_of() {
     let log = small_sale().log;
-    let fault = judged(&log[3..]).err().unwrap();
-    assert!(matches!(fault, Fault::NoBeginning { offset: 3, .. }), "{fault}");
+    let error = validate_log(&log[3..]).err().unwrap();
+    assert!(matches!(error, LogValidationError::NoBeginning { offset: 3, .. }), "{error}");
     let mut newer = log;
-    change(&mut newer, "OpeningOpened", 0, |event| event["v"] = json!(9));
-    let fault = judged(&newer).err().unwrap().to_string();
-    assert!(fault.contains("a newer usher wrote this record, OpeningOpened of version 9"), "{fault}");
+    tamper_event(&mut newer, "OpeningOpened", 0, |event| event["v"] = json!(9));
+    let error = validate_log(&newer).err().unwrap().to_string();
+    assert!(error.contains("a newer usher wrote this record, OpeningOpened of version 9"), "{error}");
 }

@@ -15,35 +15,36 @@ mod stories;
 mod what_if;
 
 use usher_audit::history::History;
-use usher_audit::judge::{Fault, Judge, Seen};
-use usher_audit::referee::Rule;
+use usher_audit::rule_checker::Rule;
+use usher_audit::validation::{LogValidationError, LogValidator, RecordClass};
 use usher_log::record::StoredRecord;
 
-fn judged(log: &[StoredRecord]) -> Result<Judge, Fault> {
-    let mut judge = Judge::new(None, Vec::new());
+fn validate_log(log: &[StoredRecord]) -> Result<LogValidator, LogValidationError> {
+    let mut validator = LogValidator::new(None, Vec::new());
     for stored in log {
-        judge.see(0, stored)?;
+        validator.validate(0, stored)?;
     }
-    Ok(judge)
+    Ok(validator)
 }
 
 /// What the log says, which must keep every rule.
-fn history(log: &[StoredRecord]) -> History {
-    let (mut judge, mut history) = (Judge::new(None, Vec::new()), History::default());
+fn valid_history(log: &[StoredRecord]) -> History {
+    let (mut validator, mut history) = (LogValidator::new(None, Vec::new()), History::default());
     for stored in log {
-        match judge.see(0, stored).unwrap() {
-            Seen::Counted(counted) => history.see(&counted),
-            Seen::Takeover => history.taken_over(),
-            Seen::Void | Seen::Nothing => {}
+        match validator.validate(0, stored).unwrap() {
+            RecordClass::Counted(valid_record) => history.apply(&valid_record),
+            RecordClass::Takeover => history.record_takeover(),
+            RecordClass::Void | RecordClass::Nothing => {}
         }
     }
-    assert_eq!(judge.referee.violations(), []);
+    assert_eq!(validator.referee.violations(), []);
     history
 }
 
 /// The rules that broke, each once, and what was said first.
-fn broken(log: &[StoredRecord]) -> (Vec<Rule>, String) {
-    let judge = judged(log).unwrap();
-    let rules = Rule::ALL.into_iter().filter(|rule| judge.referee.broken_of(*rule) > 0).collect();
-    (rules, judge.referee.violations().first().map(ToString::to_string).unwrap_or_default())
+fn violated_rules(log: &[StoredRecord]) -> (Vec<Rule>, String) {
+    let validator = validate_log(log).unwrap();
+    let rules =
+        Rule::ALL.into_iter().filter(|rule| validator.referee.violations_of_rule(*rule) > 0).collect();
+    (rules, validator.referee.violations().first().map(ToString::to_string).unwrap_or_default())
 }

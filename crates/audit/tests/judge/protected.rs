@@ -1,33 +1,33 @@
 //! A sale with a presale, source limits, removals, withheld returns and a waitlist; and the same log falsified.
 
 use serde_json::{Value, json};
+use usher_audit::formatting::{Language, TimeFormatter, api_name};
 use usher_audit::report::Report;
-use usher_audit::what_if::{Outcome, Rules};
+use usher_audit::what_if::{RuleOverrides, SaleOutcome};
 use usher_audit::why::Explainer;
-use usher_audit::words::{Clock, Language, name};
 use usher_events::event::{Event, SourceRule, VisitorsWentAway};
 use usher_events::ids::{Actor, Hash, Source, Ticket};
 use usher_log::record::{StoredRecord, encode};
 use usher_opening::{Command, Joiner, Pseudonyms, ShowingPatch};
-use usher_testing::sale::{OPENS, ScriptedSale, evening, rechain, seats, shop, staff};
+use usher_testing::simulated_sale::{OPENS_AT, ScriptedSale, evening_showing, rechain, seats, shop, staff};
 
-use crate::faults::change;
-use crate::{history, judged};
+use crate::faults::tamper_event;
+use crate::{valid_history, validate_log};
 
-const SCRIPT: Source = Source([1; 8]);
-const SCHOOL: Source = Source([2; 8]);
+const BOT_SOURCE: Source = Source([1; 8]);
+const SCHOOL_SOURCE: Source = Source([2; 8]);
 const ANN: Hash = Hash([1; 32]);
 const BEN: Hash = Hash([2; 32]);
 
-fn ticket(who: u8) -> Ticket {
-    Ticket([who; 32])
+fn ticket(visitor: u8) -> Ticket {
+    Ticket([visitor; 32])
 }
 
-fn join(house: &mut ScriptedSale, who: u8, subject: Option<Hash>, source: Option<Source>) -> Ticket {
+fn join(sim: &mut ScriptedSale, visitor: u8, subject: Option<Hash>, source: Option<Source>) -> Ticket {
     let joiner =
         Joiner { groups: subject.map(|_| Vec::new()), pseudonyms: Some(Pseudonyms { subject, source }) };
-    house.submit(Actor::Visitor(ticket(who)), Command::JoinWith { ticket: ticket(who), joiner });
-    ticket(who)
+    sim.submit(Actor::Visitor(ticket(visitor)), Command::JoinWith { ticket: ticket(visitor), joiner });
+    ticket(visitor)
 }
 
 /// | After | What happens |
@@ -41,86 +41,86 @@ fn join(house: &mut ScriptedSale, who: u8, subject: Option<Hash>, source: Option
 /// | 5:00 | 7 books A3, the last seat. The school (8, 9, 10) joins with an exemption |
 /// | 5:10 | A1 is cancelled and blocked. A2 is cancelled and withheld, and then staff keep it |
 /// | 10:00 | the close; the box office then sells A1 |
-fn played() -> Vec<StoredRecord> {
-    let phase = json!({"starts_at": OPENS.plus_s(100).to_rfc3339(), "join": "anyone", "max_seats": 5});
-    let mut house = ScriptedSale::new(
+fn protected_sale_log() -> Vec<StoredRecord> {
+    let phase = json!({"starts_at": OPENS_AT.plus_s(100).to_rfc3339(), "join": "anyone", "max_seats": 5});
+    let mut sim = ScriptedSale::new(
         json!({"capacity": 2, "stay_for_s": 120, "hold_for_s": 60, "max_seats": 4,
         "max_per_source": 1, "max_per_source_after_draw": 2, "only_while_seats_last": true, "return_within_s": 50,
         "waitlist_enter_within_s": 900, "rejoin": true, "phases": [phase]}),
     );
-    let ann = join(&mut house, 1, Some(ANN), Some(SCRIPT));
-    let early = join(&mut house, 2, None, Some(SCRIPT));
-    house.submit(staff(), Command::Remove { ticket: early, reason: "<b>a bot</b>".to_owned() });
-    house.advance_to(10);
-    house.enter(ann);
-    let hold = house.hold(ann, "A1 A2");
-    let first = house.pay(hold, "p-1");
-    let ann = join(&mut house, 3, Some(ANN), None);
-    let [script, _] = [4, 5].map(|who| join(&mut house, who, None, Some(SCRIPT)));
-    join(&mut house, 6, Some(BEN), Some(SCRIPT));
-    let fan = join(&mut house, 7, None, None);
-    house.advance_to(20);
-    [ann, script].into_iter().for_each(|ticket| house.enter(ticket));
-    house.hold(script, "A3");
-    let hold = house.hold(ann, "A4 A5");
-    house.submit(Actor::Visitor(fan), Command::JoinWaitlist { ticket: fan });
-    house.submit(staff(), Command::RuleSource { source: SCRIPT, rule: SourceRule::Blocked });
-    house.submit(
+    let ann = join(&mut sim, 1, Some(ANN), Some(BOT_SOURCE));
+    let early = join(&mut sim, 2, None, Some(BOT_SOURCE));
+    sim.submit(staff(), Command::Remove { ticket: early, reason: "<b>a bot</b>".to_owned() });
+    sim.advance_to(10);
+    sim.enter(ann);
+    let hold = sim.hold(ann, "A1 A2");
+    let first = sim.pay(hold, "p-1");
+    let ann = join(&mut sim, 3, Some(ANN), None);
+    let [script, _] = [4, 5].map(|visitor| join(&mut sim, visitor, None, Some(BOT_SOURCE)));
+    join(&mut sim, 6, Some(BEN), Some(BOT_SOURCE));
+    let fan = join(&mut sim, 7, None, None);
+    sim.advance_to(20);
+    [ann, script].into_iter().for_each(|ticket| sim.enter(ticket));
+    sim.hold(script, "A3");
+    let hold = sim.hold(ann, "A4 A5");
+    sim.submit(Actor::Visitor(fan), Command::JoinWaitlist { ticket: fan });
+    sim.submit(staff(), Command::RuleSource { source: BOT_SOURCE, rule: SourceRule::Blocked });
+    sim.submit(
         staff(),
-        Command::RemoveSource { source: SCRIPT, signed_in: true, reason: "a script".to_owned() },
+        Command::RemoveSource { source: BOT_SOURCE, signed_in: true, reason: "a script".to_owned() },
     );
-    house.advance_to(30);
-    house.pay(hold, "p-2");
-    house.advance_to(300);
-    house.enter(fan);
-    let hold = house.hold(fan, "A3");
-    house.pay(hold, "p-3");
-    for who in [8, 9] {
-        join(&mut house, who, None, Some(SCHOOL));
+    sim.advance_to(30);
+    sim.pay(hold, "p-2");
+    sim.advance_to(300);
+    sim.enter(fan);
+    let hold = sim.hold(fan, "A3");
+    sim.pay(hold, "p-3");
+    for visitor in [8, 9] {
+        join(&mut sim, visitor, None, Some(SCHOOL_SOURCE));
     }
-    house.submit(staff(), Command::RuleSource { source: SCHOOL, rule: SourceRule::Exempt });
-    join(&mut house, 10, None, Some(SCHOOL));
-    house.advance_to(310);
+    sim.submit(staff(), Command::RuleSource { source: SCHOOL_SOURCE, rule: SourceRule::Exempt });
+    join(&mut sim, 10, None, Some(SCHOOL_SOURCE));
+    sim.advance_to(310);
     let reason = "resold".to_owned();
-    house.submit(
+    sim.submit(
         staff(),
         Command::CancelAndBlock { booking: first, seat: seats("A1").pop(), reason: reason.clone() },
     );
-    house.submit(shop(), Command::Cancel { booking: first, seat: None });
-    house.advance_to(311);
-    house.submit(staff(), Command::BlockSeats { showing: evening(), seats: seats("A2"), reason });
-    house.advance_to(600);
-    house.submit(staff(), Command::Close);
-    house.submit(staff(), Command::UnblockSeats { showing: evening(), seats: seats("A1") });
-    let hold = house.hold(Ticket::HOUSE, "A1");
-    house.pay(hold, "p-4");
-    house.log
+    sim.submit(shop(), Command::Cancel { booking: first, seat: None });
+    sim.advance_to(311);
+    sim.submit(staff(), Command::BlockSeats { showing: evening_showing(), seats: seats("A2"), reason });
+    sim.advance_to(600);
+    sim.submit(staff(), Command::Close);
+    sim.submit(staff(), Command::UnblockSeats { showing: evening_showing(), seats: seats("A1") });
+    let hold = sim.hold(Ticket::HOUSE, "A1");
+    sim.pay(hold, "p-4");
+    sim.log
 }
 
-fn position(log: &[StoredRecord], kind: &str, nth: usize) -> usize {
+fn event_offset(log: &[StoredRecord], kind: &str, nth: usize) -> usize {
     let mut found = (0..log.len()).filter(|at| log[*at].record.event().unwrap().kind() == kind);
     found.nth(nth).unwrap_or_else(|| panic!("no {kind} {nth}"))
 }
 
 /// The kinds of violations in a falsified log.
-fn found(mut log: Vec<StoredRecord>) -> Vec<String> {
+fn violation_kinds(mut log: Vec<StoredRecord>) -> Vec<String> {
     rechain(&mut log);
-    let judge = judged(&log).unwrap();
-    let what = judge.referee.violations().iter().map(|it| name(&json!(it.broken)["what"]));
+    let validator = validate_log(&log).unwrap();
+    let what = validator.referee.violations().iter().map(|it| api_name(&json!(it.broken)["what"]));
     what.collect()
 }
 
 #[test]
 fn a_falsified_field_is_found() {
-    let log = played();
-    assert_eq!(found(log.clone()), [""; 0]);
-    let after = |seconds| OPENS.plus_s(seconds).0;
-    let phase = |seconds| json!([{"starts_at": OPENS.plus_s(seconds).to_rfc3339(), "join": "anyone", "max_seats": 5}]);
+    let log = protected_sale_log();
+    assert_eq!(violation_kinds(log.clone()), [""; 0]);
+    let after = |seconds| OPENS_AT.plus_s(seconds).0;
+    let phase = |seconds| json!([{"starts_at": OPENS_AT.plus_s(seconds).to_rfc3339(), "join": "anyone", "max_seats": 5}]);
     let cases: [(&str, &str, usize, &str, Value); 25] = [
         ("source-limit", "OpeningScheduled", 0, "/policy/max_per_source_after_draw", json!(1)),
         ("source-limit", "VisitorJoined", 0, "/subject", Value::Null),
         ("source-limit", "SourceRuled", 1, "/rule", json!("limited")),
-        ("source-blocked", "VisitorJoined", 7, "/source", json!(SCRIPT)),
+        ("source-blocked", "VisitorJoined", 7, "/source", json!(BOT_SOURCE)),
         ("no-claim", "OpeningScheduled", 0, "/policy/join", json!("claim")),
         ("joined-again", "OpeningScheduled", 0, "/policy/rejoin", json!(false)),
         ("joined-again", "OpeningScheduled", 0, "/policy/max_seats", json!(2)),
@@ -130,7 +130,7 @@ fn a_falsified_field_is_found() {
         ("removed-without-reason", "TicketsRemoved", 0, "/reason", json!(" ")),
         ("removed-as", "TicketsRemoved", 1, "/visits/2/state", json!("left")),
         ("removed-with-hold", "TicketsRemoved", 1, "/visits/0/released", json!([])),
-        ("removed-from-other-source", "TicketsRemoved", 1, "/source", json!(SCHOOL)),
+        ("removed-from-other-source", "TicketsRemoved", 1, "/source", json!(SCHOOL_SOURCE)),
         ("no-waitlist", "VisitorWaitlisted", 0, "/ticket", json!(ticket(3))),
         ("waitlist-admission", "VisitorsAdmitted", 2, "/enter_by", json!(after(400))),
         ("waitlist-admission", "VisitorsAdmitted", 2, "/waitlist", json!(false)),
@@ -145,11 +145,11 @@ fn a_falsified_field_is_found() {
     ];
     for (what, kind, nth, pointer, value) in cases {
         let mut log = log.clone();
-        change(&mut log, kind, nth, |event| {
+        tamper_event(&mut log, kind, nth, |event| {
             let (parent, field) = pointer.rsplit_once('/').unwrap();
             event.pointer_mut(parent).unwrap()[field] = value;
         });
-        let found = found(log);
+        let found = violation_kinds(log);
         assert!(
             found.iter().any(|found| found == what),
             "{kind} {nth} {pointer}: {what} is not in {found:?}"
@@ -164,32 +164,36 @@ fn an_event_of_the_wrong_actor_is_found() {
         ("source-ruled-by", "SourceRuled", 0, "timer:script"),
         ("unblocked-early", "SeatsUnblocked", 1, "timer:open-seats"),
     ] {
-        let mut log = played();
-        let at = position(&log, kind, nth);
+        let mut log = protected_sale_log();
+        let at = event_offset(&log, kind, nth);
         log[at].record.headers.actor = actor.into();
-        assert_eq!(found(log), [what]);
+        assert_eq!(violation_kinds(log), [what]);
     }
-    let mut log = played();
-    let at = position(&log, "SeatsUnblocked", 1);
+    let mut log = protected_sale_log();
+    let at = event_offset(&log, "SeatsUnblocked", 1);
     log[at].record.headers.actor = "timer:open-seats".into();
-    change(&mut log, "SeatsUnblocked", 1, |event| event["seats"] = json!(["A2"]));
-    assert_eq!(found(log[..=at].to_vec()), ["unblocked-early"], "staff kept A2 while it was withheld");
+    tamper_event(&mut log, "SeatsUnblocked", 1, |event| event["seats"] = json!(["A2"]));
+    assert_eq!(
+        violation_kinds(log[..=at].to_vec()),
+        ["unblocked-early"],
+        "staff kept A2 while it was withheld"
+    );
 }
 
 #[test]
 fn skipping_the_waitlist_selling_a_return_at_once_and_selling_after_the_close_are_found() {
-    let log = played();
+    let log = protected_sale_log();
     // The log ends with another event in place of this one.
     let replaced = |kind, nth, event: &dyn Fn(&Event) -> Event| {
-        let at = position(&log, kind, nth);
+        let at = event_offset(&log, kind, nth);
         let mut log = log[..=at].to_vec();
         log[at].record.value = encode(&event(&log[at].record.event().unwrap())).unwrap().into();
         log
     };
     let away = |event: &Event| VisitorsWentAway { at: event.at(), tickets: vec![ticket(7)] }.into();
-    assert_eq!(found(replaced("SourceRuled", 0, &away)), ["waitlist-skipped"]);
+    assert_eq!(violation_kinds(replaced("SourceRuled", 0, &away)), ["waitlist-skipped"]);
 
-    let house_hold = log[position(&log, "SeatsHeld", 4)].record.event().unwrap();
+    let house_hold = log[event_offset(&log, "SeatsHeld", 4)].record.event().unwrap();
     let Event::SeatsHeld(house_hold) = &*house_hold else { unreachable!() };
     let grab = |event: &Event| {
         let Event::SeatsBlocked(blocked) = event else { unreachable!() };
@@ -199,65 +203,70 @@ fn skipping_the_waitlist_selling_a_return_at_once_and_selling_after_the_close_ar
             ..house_hold.clone()
         })
     };
-    assert_eq!(found(replaced("SeatsBlocked", 0, &grab)), ["not-withheld"], "a hold in a sold-out showing");
-    assert_eq!(found(replaced("SeatsBlocked", 1, &grab)), ["not-withheld"], "a cancelled seat");
+    assert_eq!(
+        violation_kinds(replaced("SeatsBlocked", 0, &grab)),
+        ["not-withheld"],
+        "a hold in a sold-out showing"
+    );
+    assert_eq!(violation_kinds(replaced("SeatsBlocked", 1, &grab)), ["not-withheld"], "a cancelled seat");
 
     let mut early = log.clone();
-    let at = position(&log, "VisitorEntered", 2);
+    let at = event_offset(&log, "VisitorEntered", 2);
     early[at].record.value =
-        encode(&usher_events::event::OpeningClosed { at: OPENS.plus_s(20) }.into()).unwrap().into();
-    assert!(found(early).contains(&"held-after-close".to_owned()));
+        encode(&usher_events::event::OpeningClosed { at: OPENS_AT.plus_s(20) }.into()).unwrap().into();
+    assert!(violation_kinds(early).contains(&"held-after-close".to_owned()));
 }
 
 #[test]
 fn a_person_whose_showing_was_cancelled_may_rejoin_without_the_policy() {
-    let mut house = ScriptedSale::new(json!({"join": "claim"}));
-    let ann = join(&mut house, 1, Some(ANN), None);
-    house.advance_to(10);
-    house.enter(ann);
-    let hold = house.hold(ann, "A1");
-    house.pay(hold, "p-1");
+    let mut sim = ScriptedSale::new(json!({"join": "claim"}));
+    let ann = join(&mut sim, 1, Some(ANN), None);
+    sim.advance_to(10);
+    sim.enter(ann);
+    let hold = sim.hold(ann, "A1");
+    sim.pay(hold, "p-1");
     let patch = ShowingPatch { cancelled: Some(true), ..ShowingPatch::default() };
-    house.submit(staff(), Command::ChangeShowing { showing: evening(), patch });
-    house.advance_to(20);
-    join(&mut house, 2, Some(ANN), None);
-    assert_eq!(found(house.log.clone()), [""; 0]);
-    change(&mut house.log, "ShowingChanged", 0, |event| event["showing"]["cancelled"] = json!(false));
-    assert_eq!(found(house.log), ["precondition", "precondition", "joined-again"]);
+    sim.submit(staff(), Command::ChangeShowing { showing: evening_showing(), patch });
+    sim.advance_to(20);
+    join(&mut sim, 2, Some(ANN), None);
+    assert_eq!(violation_kinds(sim.log.clone()), [""; 0]);
+    tamper_event(&mut sim.log, "ShowingChanged", 0, |event| event["showing"]["cancelled"] = json!(false));
+    assert_eq!(violation_kinds(sim.log), ["precondition", "precondition", "joined-again"]);
 }
 
 #[test]
 fn the_report_lists_removals_and_source_rules_and_counts_withheld_seats_as_for_sale() {
-    let log = played();
-    let (history, judge, clock) = (history(&log), judged(&log).unwrap(), Clock::new("Asia/Seoul").unwrap());
+    let log = protected_sale_log();
+    let (history, validator, clock) =
+        (valid_history(&log), validate_log(&log).unwrap(), TimeFormatter::new("Asia/Seoul").unwrap());
     let report =
-        |language| Report { history: &history, judge: &judge, clock: &clock, language, version: "1" };
+        |language| Report { history: &history, judge: &validator, clock: &clock, language, version: "1" };
     let figures = report(Language::English).figures();
     assert_eq!(
         json!(figures.removals),
         json!([
             {"at": "2026-12-15T10:00:00Z", "actor": "operator:kim", "reason": "<b>a bot</b>", "source": null,
              "tickets": 1, "before_lobby_closed": true, "before_draw": true, "numbers": []},
-            {"at": "2026-12-15T11:00:20Z", "actor": "operator:kim", "reason": "a script", "source": SCRIPT,
+            {"at": "2026-12-15T11:00:20Z", "actor": "operator:kim", "reason": "a script", "source": BOT_SOURCE,
              "tickets": 3, "before_lobby_closed": false, "before_draw": false, "numbers": [3, 4, 5]},
         ])
     );
     let rules: Vec<_> = figures.source_rules.iter().map(|ruling| (ruling.source, ruling.rule)).collect();
-    assert_eq!(rules, [(SCRIPT, SourceRule::Blocked), (SCHOOL, SourceRule::Exempt)]);
+    assert_eq!(rules, [(BOT_SOURCE, SourceRule::Blocked), (SCHOOL_SOURCE, SourceRule::Exempt)]);
     assert_eq!(figures.joins_without_source, 1);
-    assert_eq!(figures.sold_out_at, Some(OPENS.plus_s(300)), "not while A3 was withheld");
-    let mut for_sale: Vec<_> = history.stock(None).iter().map(|stock| stock.for_sale).collect();
+    assert_eq!(figures.sold_out_at, Some(OPENS_AT.plus_s(300)), "not while A3 was withheld");
+    let mut for_sale: Vec<_> = history.seat_counts(None).iter().map(|stock| stock.for_sale).collect();
     for_sale.dedup();
     assert_eq!(for_sale, [5, 4, 3, 4, 3], "only staff change it");
 
     let [english, korean] = [Language::English, Language::Korean].map(|language| report(language).html());
-    for says in [
+    for expected_text in [
         "removed 4 queue tickets, 1 of them before",
         "Numbers: 3–5",
         "&lt;b&gt;a bot",
         "Cancelled and blocked 1 seat",
     ] {
-        assert!(english.contains(says), "{says}");
+        assert!(english.contains(expected_text), "{expected_text}");
     }
     assert!(korean.contains("대기표 4장을 제거했으며") && !korean.contains("<b>a bot"));
     assert!(
@@ -268,27 +277,35 @@ fn the_report_lists_removals_and_source_rules_and_counts_withheld_seats_as_for_s
 
 #[test]
 fn the_report_shows_a_rule_that_staff_switch_off_and_keeps_group_names_as_text() {
-    let mut house = ScriptedSale::new(json!({"max_per_source": 3}));
+    let mut sim = ScriptedSale::new(json!({"max_per_source": 3}));
     let patch = json!({"max_per_source": null, "join": "claim", "groups": ["<i>"]});
-    house.submit(staff(), Command::ChangePolicy { patch });
-    let (history, judge, clock) = (history(&house.log), judged(&house.log).unwrap(), Clock::default());
-    let page =
-        Report { history: &history, judge: &judge, clock: &clock, language: Language::English, version: "1" }
-            .html();
+    sim.submit(staff(), Command::ChangePolicy { patch });
+    let (history, validator, clock) =
+        (valid_history(&sim.log), validate_log(&sim.log).unwrap(), TimeFormatter::default());
+    let page = Report {
+        history: &history,
+        judge: &validator,
+        clock: &clock,
+        language: Language::English,
+        version: "1",
+    }
+    .html();
     assert!(page.contains("max_per_source from 3 to off") && page.contains("&lt;i&gt;"));
 }
 
 #[test]
 fn removed_and_waitlisted_visitors_are_told_what_happened() {
-    let (history, clock) = (history(&played()), Clock::new("Asia/Seoul").unwrap());
+    let (history, clock) = (valid_history(&protected_sale_log()), TimeFormatter::new("Asia/Seoul").unwrap());
     let explainer = Explainer { history: &history, clock: &clock };
-    let stories = [explainer.ticket(&ticket(4)), explainer.ticket(&ticket(7)), explainer.seat("A3", None)];
-    insta::assert_snapshot!(stories.map(|story| story.unwrap().text(&clock, 0)).join("\n"));
+    let explanations =
+        [explainer.ticket(&ticket(4)), explainer.ticket(&ticket(7)), explainer.seat("A3", None)];
+    insta::assert_snapshot!(explanations.map(|explanation| explanation.unwrap().text(&clock, 0)).join("\n"));
 }
 
 #[test]
 fn what_if_keeps_waitlisted_visitors_in_the_queue() {
-    let history = history(&played());
-    let (was, again) = (Outcome::of(&history), Outcome::under(&history, &Rules::default()));
-    assert_eq!((was.buyers, again.buyers), (3, 3));
+    let history = valid_history(&protected_sale_log());
+    let (actual, simulated) =
+        (SaleOutcome::actual(&history), SaleOutcome::simulate(&history, &RuleOverrides::default()));
+    assert_eq!((actual.buyers, simulated.buyers), (3, 3));
 }

@@ -1,37 +1,37 @@
 //! Admissions that stop early, as those of release 0.3.0 did at a quiet visitor.
 
 use serde_json::json;
-use usher_audit::referee::Rule;
+use usher_audit::rule_checker::Rule;
 use usher_events::ids::{Actor, Ticket};
 use usher_log::record::StoredRecord;
 use usher_opening::Command;
-use usher_testing::sale::{ScriptedSale, rechain};
+use usher_testing::simulated_sale::{ScriptedSale, rechain};
 
-use crate::faults::change;
-use crate::report_statements::{page, says};
-use crate::{broken, judged};
+use crate::faults::tamper_event;
+use crate::report_statements::{assert_contains_all, english_report};
+use crate::{validate_log, violated_rules};
 
 /// A lobby of 600 with a slot for each, of whom only the first `admitted` are admitted. Writers of
 /// the given `versions` take over in turn before the draw.
 fn log_admitting(admitted: usize, versions: &[&str]) -> Vec<StoredRecord> {
-    let mut house = ScriptedSale::new(json!({"capacity": 600}));
+    let mut sim = ScriptedSale::new(json!({"capacity": 600}));
     for visitor in 0..600_u16 {
-        let ticket = Ticket::of_secret(&std::array::from_fn(|at| visitor.to_le_bytes()[at % 2]));
-        house.submit(Actor::Visitor(ticket), Command::Join { ticket });
+        let ticket = Ticket::from_secret(&std::array::from_fn(|at| visitor.to_le_bytes()[at % 2]));
+        sim.submit(Actor::Visitor(ticket), Command::Join { ticket });
     }
-    versions.iter().for_each(|version| house.take_over_as(version));
-    house.advance_to(10);
-    change(&mut house.log, "VisitorsAdmitted", 0, |event| {
+    versions.iter().for_each(|version| sim.take_over_as(version));
+    sim.advance_to(10);
+    tamper_event(&mut sim.log, "VisitorsAdmitted", 0, |event| {
         event["admitted"].as_array_mut().unwrap().truncate(admitted);
         event["serving_number"] = json!(admitted);
     });
-    rechain(&mut house.log);
-    house.log
+    rechain(&mut sim.log);
+    sim.log
 }
 
 #[track_caller]
 fn assert_stopped_too_early(admitted: usize, versions: &[&str]) {
-    let (rules, message) = broken(&log_admitting(admitted, versions));
+    let (rules, message) = violated_rules(&log_admitting(admitted, versions));
     assert_eq!(rules, [Rule::Events], "{versions:?}");
     assert!(message.contains("everybody whose turn it is"), "{versions:?}: {message}");
 }
@@ -52,24 +52,24 @@ fn an_unparsable_version_gets_the_strict_rule() {
 
 #[test]
 fn an_admission_of_0_3_0_may_stop_only_after_the_first_five_hundred() {
-    assert_eq!(broken(&log_admitting(500, &["0.3.0"])), (vec![], String::new()));
+    assert_eq!(violated_rules(&log_admitting(500, &["0.3.0"])), (vec![], String::new()));
     assert_stopped_too_early(499, &["0.3.0"]);
 }
 
 #[test]
 fn the_rule_follows_the_tenure_through_an_upgrade_and_a_rollback() {
     assert_stopped_too_early(500, &["0.3.0", "0.4.0"]);
-    assert_eq!(broken(&log_admitting(500, &["0.4.0", "0.3.0"])), (vec![], String::new()));
+    assert_eq!(violated_rules(&log_admitting(500, &["0.4.0", "0.3.0"])), (vec![], String::new()));
 }
 
 #[test]
 fn the_report_states_how_many_admissions_needed_the_allowance() {
-    let short = page(&log_admitting(500, &["0.3.0"]));
+    let short = english_report(&log_admitting(500, &["0.3.0"]));
     let (header, body) = short.split_once("</header>").unwrap();
-    says(header, &["usher 0.3 or older left slots free", "Admissions that stopped early: 1."]);
-    says(body, &["Did admissions stop early for a good reason?"]);
+    assert_contains_all(header, &["usher 0.3 or older left slots free", "Admissions that stopped early: 1."]);
+    assert_contains_all(body, &["Did admissions stop early for a good reason?"]);
 
     let whole = log_admitting(600, &["0.3.0"]);
-    assert_eq!(judged(&whole).unwrap().referee.short_admissions(), 0);
-    assert!(!page(&whole).contains("stopped early"));
+    assert_eq!(validate_log(&whole).unwrap().referee.short_admissions(), 0);
+    assert!(!english_report(&whole).contains("stopped early"));
 }

@@ -1,28 +1,28 @@
 //! The page that is handed over.
 
-use usher_audit::judge::Judge;
+use usher_audit::formatting::{Language, TimeFormatter};
 use usher_audit::report::Report;
-use usher_audit::words::{Clock, Language};
+use usher_audit::validation::LogValidator;
 use usher_log::record::StoredRecord;
-use usher_testing::sale::{OPENS, ScriptedSale, rechain, staff};
+use usher_testing::simulated_sale::{OPENS_AT, ScriptedSale, rechain, staff};
 use usher_testing::small_sale::small_sale;
 
-use crate::{history, judged};
+use crate::{valid_history, validate_log};
 
-fn page(log: &[StoredRecord], judge: &Judge, language: Language) -> String {
-    let (history, clock) = (history(log), Clock::new("Asia/Seoul").unwrap());
-    let report = Report { history: &history, judge, clock: &clock, language, version: "1.0.0" };
+fn render_report(log: &[StoredRecord], validator: &LogValidator, language: Language) -> String {
+    let (history, clock) = (valid_history(log), TimeFormatter::new("Asia/Seoul").unwrap());
+    let report = Report { history: &history, judge: validator, clock: &clock, language, version: "1.0.0" };
     report.html()
 }
 
 #[test]
 fn every_figure_is_that_of_the_evening() {
     let log = small_sale().log;
-    let judge = judged(&log).unwrap();
-    let (history, clock) = (history(&log), Clock::new("Asia/Seoul").unwrap());
+    let validator = validate_log(&log).unwrap();
+    let (history, clock) = (valid_history(&log), TimeFormatter::new("Asia/Seoul").unwrap());
     let report = Report {
         history: &history,
-        judge: &judge,
+        judge: &validator,
         clock: &clock,
 
         language: Language::English,
@@ -31,7 +31,7 @@ fn every_figure_is_that_of_the_evening() {
     let figures = report.figures();
     assert_eq!((figures.came, figures.called, figures.entered), (6, 6, 5));
     assert_eq!((figures.seats, figures.sold), (5, 4), "A5 was cancelled");
-    assert_eq!(figures.sold_out_at, Some(OPENS.plus_s(120)));
+    assert_eq!(figures.sold_out_at, Some(OPENS_AT.plus_s(120)));
     assert_eq!((figures.payments.count, figures.payments.amounts["KRW"]), (4, 66_000));
     assert_eq!((figures.kept.count, figures.kept.amounts["KRW"]), (3, 44_000));
     assert_eq!((figures.back.count, figures.back.amounts["KRW"]), (2, 22_000), "A5 had no price");
@@ -41,10 +41,10 @@ fn every_figure_is_that_of_the_evening() {
 #[test]
 fn the_same_log_and_language_give_the_same_page_which_needs_nothing_else() {
     let log = small_sale().log;
-    let judge = judged(&log).unwrap();
+    let validator = validate_log(&log).unwrap();
     let [english, korean] =
-        [Language::English, Language::Korean].map(|language| page(&log, &judge, language));
-    assert_eq!(english, page(&log, &judge, Language::English));
+        [Language::English, Language::Korean].map(|language| render_report(&log, &validator, language));
+    assert_eq!(english, render_report(&log, &validator, Language::English));
     assert!(english.contains("All 15 rules held.") && korean.contains("규칙 15개가 모두 지켜졌습니다."));
     for page in [english, korean] {
         assert!(!page.contains("class=\"alarm\"") && !page.contains("id=\"broken\""));
@@ -59,9 +59,11 @@ fn the_same_log_and_language_give_the_same_page_which_needs_nothing_else() {
 fn a_broken_rule_is_told_first_with_where_the_log_says_so() {
     let log = small_sale().log;
     let mut rewritten = log.clone();
-    crate::faults::change(&mut rewritten, "SeatsHeld", 2, |event| event["seats"] = serde_json::json!(["A3"]));
+    crate::faults::tamper_event(&mut rewritten, "SeatsHeld", 2, |event| {
+        event["seats"] = serde_json::json!(["A3"])
+    });
     rechain(&mut rewritten);
-    let page = page(&log, &judged(&rewritten).unwrap(), Language::English);
+    let page = render_report(&log, &validate_log(&rewritten).unwrap(), Language::English);
     let (verdict, rest) = page.split_once("</h1>").unwrap();
     assert!(verdict.contains(" of 15 rules w"), "{verdict}");
     assert!(rest.find("id=\"broken\"") < rest.find("id=\"checks\""));
@@ -71,11 +73,11 @@ fn a_broken_rule_is_told_first_with_where_the_log_says_so() {
 
 #[test]
 fn users_text_stays_text() {
-    let mut house = ScriptedSale::new(serde_json::json!({}));
+    let mut sim = ScriptedSale::new(serde_json::json!({}));
     let message = Some("<script>alert(1)</script> & \"all\"".to_owned());
-    house.submit(staff(), usher_opening::Command::SetMessage { message });
-    house.advance_to(1);
-    let page = page(&house.log, &judged(&house.log).unwrap(), Language::English);
+    sim.submit(staff(), usher_opening::Command::SetMessage { message });
+    sim.advance_to(1);
+    let page = render_report(&sim.log, &validate_log(&sim.log).unwrap(), Language::English);
     assert!(page.contains("&lt;script&gt;alert(1)&lt;/script&gt; &amp; &quot;all&quot;"));
     assert!(!page.contains("<script"));
 }

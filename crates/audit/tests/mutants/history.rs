@@ -6,21 +6,21 @@ use std::sync::Arc;
 use usher_events::event::Event;
 use usher_events::ids::{CommandId, Hash, OpeningId};
 use usher_log::record::{Headers, Record, StoredRecord, Value, chain};
-use usher_log::tenure::{Stamp, named};
+use usher_log::tenure::{FencingToken, tenure_id};
 use uuid::Uuid;
 
 /// An event with its actor, or a takeover.
 #[derive(Debug, Clone)]
-pub(crate) struct Step {
+pub(crate) struct HistoryStep {
     pub(crate) actor: Box<str>,
     pub(crate) event: Arc<Event>,
     value: Value,
 }
 
-impl Step {
+impl HistoryStep {
     pub(crate) fn new(actor: &str, event: Event) -> Self {
         let event = Arc::new(event);
-        Self { actor: actor.into(), value: Value::of(Arc::clone(&event)).unwrap(), event }
+        Self { actor: actor.into(), value: Value::from_event(Arc::clone(&event)).unwrap(), event }
     }
 
     pub(crate) fn is_takeover(&self) -> bool {
@@ -28,20 +28,20 @@ impl Step {
     }
 }
 
-impl fmt::Display for Step {
+impl fmt::Display for HistoryStep {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{} {:.700}", self.actor, String::from_utf8_lossy(&self.value))
     }
 }
 
 /// Each step's offset is its index.
-pub(crate) fn sealed(steps: &[Step]) -> impl Iterator<Item = StoredRecord> {
+pub(crate) fn to_log_records(steps: &[HistoryStep]) -> impl Iterator<Item = StoredRecord> {
     let opening = OpeningId::new("sale").unwrap();
     let (mut tenure, mut n, mut seq, mut before) = (0, 0, 0, Hash::default());
     (0..).zip(steps).map(move |(offset, step)| {
         let record = if step.is_takeover() {
-            (tenure, n) = (named(7, offset), 0);
-            Record::of_writer(Stamp { tenure: 7, n }, &step.event).unwrap()
+            (tenure, n) = (tenure_id(7, offset), 0);
+            Record::for_writer(FencingToken { tenure: 7, n }, &step.event).unwrap()
         } else {
             (n, seq) = (n + 1, seq + 1);
             let (command_id, digest, actor) = (CommandId(Uuid::nil()), Hash::default(), step.actor.clone());

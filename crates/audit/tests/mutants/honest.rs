@@ -12,20 +12,22 @@ use usher_events::ids::{
     RefundId, SeatId, ShowingId, Source, Ticket,
 };
 use usher_events::time::Timestamp;
-use usher_opening::{Arrival, Best, Command, Due, Joiner, Pseudonyms, Relax, ShowingPatch};
+use usher_opening::{
+    Arrival, BestSeatsRequest, Command, DueTimer, Joiner, Pseudonyms, Relaxation, ShowingPatch,
+};
 use uuid::Uuid;
 
-use crate::history::Step;
+use crate::history::HistoryStep;
 use crate::oracle::{Oracle, may_send};
 use crate::venue::{self, PLANS, SEATS, SEED, SHOWINGS};
 
 const ROUNDS: usize = 450;
 
-struct Play {
+struct HistoryGenerator {
     rng: StdRng,
     oracle: Oracle,
     now: Timestamp,
-    steps: Vec<Step>,
+    steps: Vec<HistoryStep>,
     holds: Vec<(HoldId, Ticket)>,
     payments: Vec<(HoldId, PaymentId)>,
     bookings: Vec<(BookingId, Ticket, usize)>,
@@ -33,11 +35,11 @@ struct Play {
     check_ins: Vec<CheckInId>,
 }
 
-pub(crate) fn history(seed: u64) -> Vec<Step> {
-    let mut play = Play {
+pub(crate) fn generate_history(seed: u64) -> Vec<HistoryStep> {
+    let mut generator = HistoryGenerator {
         rng: StdRng::seed_from_u64(seed),
         oracle: Oracle::default(),
-        now: venue::at(0),
+        now: venue::time_at(0),
         steps: Vec::new(),
         holds: Vec::new(),
         payments: Vec::new(),
@@ -45,44 +47,46 @@ pub(crate) fn history(seed: u64) -> Vec<Step> {
         refunds: Vec::new(),
         check_ins: Vec::new(),
     };
-    play.take_over();
-    let schedule = Command::Schedule(Box::new(venue::schedule(&mut play.rng)));
-    assert!(play.ask(Ticket::HOUSE, &schedule), "seed {seed} has an invalid schedule");
+    generator.take_over();
+    let schedule = Command::Schedule(Box::new(venue::random_schedule(&mut generator.rng)));
+    assert!(generator.send_as_any_actor(Ticket::HOUSE, &schedule), "seed {seed} has an invalid schedule");
     for round in 0..ROUNDS {
-        play.pass_time();
-        let asked = match play.rng.random_range(0..100) {
-            0..24 => play.queueing(),
-            24..64 => play.choosing(),
-            64..80 => play.after_sale(),
-            _ => play.managing(round > ROUNDS * 4 / 5).map(|command| (Ticket::HOUSE, command)),
+        generator.pass_time();
+        let next_command = match generator.rng.random_range(0..100) {
+            0..24 => generator.random_queue_command(),
+            24..64 => generator.random_seat_command(),
+            64..80 => generator.random_booking_command(),
+            _ => {
+                generator.random_staff_command(round > ROUNDS * 4 / 5).map(|command| (Ticket::HOUSE, command))
+            }
         };
-        if let Some((ticket, command)) = asked {
-            play.ask(ticket, &command);
+        if let Some((ticket, command)) = next_command {
+            generator.send_as_any_actor(ticket, &command);
         }
     }
-    play.steps
+    generator.steps
 }
 
 /// One of the last few, mostly.
-fn recent<T: Copy>(rng: &mut StdRng, items: &[T]) -> Option<T> {
+fn pick_recent<T: Copy>(rng: &mut StdRng, items: &[T]) -> Option<T> {
     let among = *[1, 1, 2, 3, 8].choose(rng)?;
     items[items.len().saturating_sub(among)..].choose(rng).copied()
 }
 
-impl Play {
+impl HistoryGenerator {
     fn take_over(&mut self) {
         // The new writer's clock may be behind.
         let at = Timestamp(self.now.0 - self.rng.random_range(0..2_000));
         let claim = WriterClaimed { at, address: String::new(), version: "1".to_owned(), partitions: 1 };
-        self.steps.push(Step::new("", claim.into()));
-        self.oracle.produces(self.steps.last().unwrap());
+        self.steps.push(HistoryStep::new("", claim.into()));
+        self.oracle.can_produce(self.steps.last().unwrap());
     }
 
     /// Timers run on time, or late and in batches, and always before the next command, as in the writer.
     fn pass_time(&mut self) {
-        let most_ms = *[1, 1, 1, 50, 300, 1_000, 1_000, 3_000].choose(&mut self.rng).unwrap();
-        let most_ms = if self.rng.random_bool(0.02) { 40_000 } else { most_ms };
-        let until = Timestamp(self.now.0 + self.rng.random_range(0..most_ms));
+        let max_ms = *[1, 1, 1, 50, 300, 1_000, 1_000, 3_000].choose(&mut self.rng).unwrap();
+        let max_ms = if self.rng.random_bool(0.02) { 40_000 } else { max_ms };
+        let until = Timestamp(self.now.0 + self.rng.random_range(0..max_ms));
         if self.rng.random_bool(0.01) {
             self.now = until;
             self.take_over();
@@ -101,16 +105,16 @@ impl Play {
     fn run_timers(&mut self) {
         while let Some(due) = self.oracle.opening.due(self.now) {
             let command = match due {
-                Due::Decide(command) => command,
-                Due::Random(command) => command(self.rng.random()),
-                Due::Hash(job) => job.run(Some(SEED)),
+                DueTimer::Decide(command) => command,
+                DueTimer::Random(command) => command(self.rng.random()),
+                DueTimer::Hash(job) => job.run(Some(SEED)),
             };
             assert!(self.submit(&Actor::Timer(command.name()), &command), "{command:?} is due");
         }
     }
 
     /// Sends a command as any of those who may.
-    fn ask(&mut self, ticket: Ticket, command: &Command) -> bool {
+    fn send_as_any_actor(&mut self, ticket: Ticket, command: &Command) -> bool {
         let (staff, shop) = (Actor::Operator("kim".into()), Actor::Merchant("shop".into()));
         let mut actors = [Actor::Visitor(ticket), staff, shop, Actor::Timer(command.name())];
         actors.shuffle(&mut self.rng);
@@ -128,44 +132,44 @@ impl Play {
             Event::CheckedIn(event) => self.check_ins.push(event.check_in),
             other => self.refunds.extend(other.refund()),
         }
-        let step = Step::new(&actor.header(), event);
+        let step = HistoryStep::new(&actor.header(), event);
         self.oracle.apply(actor, command, &step.event);
         self.steps.push(step);
         true
     }
 
-    fn id(&mut self) -> Uuid {
+    fn random_id(&mut self) -> Uuid {
         Uuid::from_u128(self.rng.random())
     }
 
-    fn ticket_in(&mut self, states: &[TicketState]) -> Option<Ticket> {
-        let all = self.oracle.opening.queue().all_now().filter(|it| states.contains(&it.state));
+    fn random_ticket_in(&mut self, states: &[TicketState]) -> Option<Ticket> {
+        let all = self.oracle.opening.queue().all_statuses().filter(|it| states.contains(&it.state));
         all.map(|it| it.ticket).collect::<Vec<_>>().choose(&mut self.rng).copied()
     }
 
-    fn seats(&mut self, count: usize) -> Vec<SeatId> {
+    fn random_seats(&mut self, count: usize) -> Vec<SeatId> {
         let among = *[5, 7, SEATS].choose(&mut self.rng).unwrap();
         let all: Vec<_> = (0..among).collect();
         all.choose_multiple(&mut self.rng, count).map(|at| venue::seat(*at)).collect()
     }
 
-    fn some_seats(&mut self) -> Vec<SeatId> {
+    fn random_selection(&mut self) -> Vec<SeatId> {
         let count = *[1, 1, 2, 2, 3].choose(&mut self.rng).unwrap();
-        self.seats(count)
+        self.random_seats(count)
     }
 
-    fn showing(&mut self) -> ShowingId {
+    fn random_showing(&mut self) -> ShowingId {
         SHOWINGS[*[0, 0, 0, 1, 1, 2].choose(&mut self.rng).unwrap()].parse().unwrap()
     }
 
-    fn source(&mut self) -> Source {
+    fn random_source(&mut self) -> Source {
         Source([self.rng.random_range(0..3); 8])
     }
 
-    fn queueing(&mut self) -> Option<(Ticket, Command)> {
+    fn random_queue_command(&mut self) -> Option<(Ticket, Command)> {
         use TicketState::{Admitted, Away, Inside, Lobby, Waiting};
         let mut about = |states: &[TicketState], command: fn(Ticket) -> Command| {
-            self.ticket_in(states).map(|ticket| (ticket, command(ticket)))
+            self.random_ticket_in(states).map(|ticket| (ticket, command(ticket)))
         };
         let choices = [
             about(&[Admitted], |ticket| Command::Enter { ticket }),
@@ -185,7 +189,7 @@ impl Play {
             13..16 => Some((Ticket::HOUSE, Command::Return { indexes })),
             _ => {
                 let subject = self.rng.random_bool(0.7).then(|| Hash([self.rng.random_range(0..9); 32]));
-                let source = self.rng.random_bool(0.9).then(|| self.source());
+                let source = self.rng.random_bool(0.9).then(|| self.random_source());
                 let (ticket, pseudonyms) = (Ticket(self.rng.random()), Some(Pseudonyms { subject, source }));
                 let joiner = Joiner { groups: subject.map(|_| Vec::new()), pseudonyms };
                 Some((ticket, Command::JoinWith { ticket, joiner }))
@@ -193,17 +197,23 @@ impl Play {
         }
     }
 
-    fn choosing(&mut self) -> Option<(Ticket, Command)> {
-        let (id, seats, wheelchair) = (self.id(), self.some_seats(), self.rng.random_bool(0.3));
+    fn random_seat_command(&mut self) -> Option<(Ticket, Command)> {
+        let (id, seats, wheelchair) = (self.random_id(), self.random_selection(), self.rng.random_bool(0.3));
         let kind = *["Youth", "Adult"].choose(&mut self.rng)?;
         let typed = seats.iter().filter(|_| self.rng.random_bool(0.15));
         let ticket_types: BTreeMap<_, _> = typed.map(|seat| (seat.clone(), kind.to_owned())).collect();
         if self.rng.random_bool(0.4) {
             let house = self.rng.random_bool(0.1).then_some(Ticket::HOUSE);
-            let ticket = house.or_else(|| self.ticket_in(&[TicketState::Inside]))?;
-            let (hold, showing) = (HoldId(id), self.showing());
-            let relax = *[Relax::Nothing, Relax::Single, Relax::Split].choose(&mut self.rng)?;
-            let best = Best { count: u32::try_from(seats.len()).unwrap(), category: None, relax, wheelchair };
+            let ticket = house.or_else(|| self.random_ticket_in(&[TicketState::Inside]))?;
+            let (hold, showing) = (HoldId(id), self.random_showing());
+            let relax =
+                *[Relaxation::Nothing, Relaxation::Single, Relaxation::Split].choose(&mut self.rng)?;
+            let best = BestSeatsRequest {
+                count: u32::try_from(seats.len()).unwrap(),
+                category: None,
+                relax,
+                wheelchair,
+            };
             return Some(match self.rng.random_bool(0.5) {
                 true => (ticket, Command::Hold { hold, ticket, showing, seats, wheelchair, ticket_types }),
                 false => {
@@ -211,7 +221,7 @@ impl Play {
                 }
             });
         }
-        let (hold, ticket) = recent(&mut self.rng, &self.holds)?;
+        let (hold, ticket) = pick_recent(&mut self.rng, &self.holds)?;
         let held = self.oracle.held[&hold].clone();
         let command = match self.rng.random_range(0..20) {
             0..4 => Command::Swap { hold, ticket, seats, wheelchair, ticket_types },
@@ -226,14 +236,14 @@ impl Play {
                 Command::StartPayment { hold, payment: PaymentId(id), pay_by }
             }
             13..16 => {
-                let (hold, payment) = recent(&mut self.rng, &self.payments)?;
+                let (hold, payment) = pick_recent(&mut self.rng, &self.payments)?;
                 Command::EndPayment { hold, payment }
             }
             _ => {
                 let seats =
                     [None, Some(held.clone()), Some(held), Some(seats)].choose(&mut self.rng)?.clone();
                 let amount =
-                    serde_json::from_value(venue::won(*[0, 7_000, 8_000].choose(&mut self.rng)?)).ok();
+                    serde_json::from_value(venue::krw(*[0, 7_000, 8_000].choose(&mut self.rng)?)).ok();
                 let amount = amount.filter(|_| self.rng.random_bool(0.3));
                 let paid =
                     seats.iter().flatten().filter_map(|seat| Some((seat.clone(), amount.clone()?))).collect();
@@ -245,37 +255,40 @@ impl Play {
         Some((ticket, command))
     }
 
-    fn after_sale(&mut self) -> Option<(Ticket, Command)> {
-        let (booking, mut ticket, count) = recent(&mut self.rng, &self.bookings)?;
+    fn random_booking_command(&mut self) -> Option<(Ticket, Command)> {
+        let (booking, mut ticket, count) = pick_recent(&mut self.rng, &self.bookings)?;
         if self.rng.random_bool(0.3) {
             // It may be a later ticket of the same person.
-            ticket = self.ticket_in(&[TicketState::Waiting, TicketState::Inside]).unwrap_or(ticket);
+            ticket = self.random_ticket_in(&[TicketState::Waiting, TicketState::Inside]).unwrap_or(ticket);
         }
-        let (seat, reason) = (self.seats(1).pop().filter(|_| self.rng.random_bool(0.6)), "resold".to_owned());
+        let (seat, reason) =
+            (self.random_seats(1).pop().filter(|_| self.rng.random_bool(0.6)), "resold".to_owned());
         let command = match self.rng.random_range(0..20) {
             0..4 => Command::Cancel { booking, seat },
             4 => Command::CancelAndBlock { booking, seat, reason },
             5..12 => {
                 let block = self.rng.random_bool(0.2).then_some(reason);
-                Command::Move { booking, seats: self.seats(count), block }
+                Command::Move { booking, seats: self.random_seats(count), block }
             }
             12..15 => {
                 let entered_at = self.rng.random_bool(0.4).then_some(Timestamp(self.now.0 - 5_000));
-                let (reference, seats) = (self.oracle.reference(booking)?, seat.into_iter().collect());
+                let (reference, seats) =
+                    (self.oracle.booking_reference(booking)?, seat.into_iter().collect());
                 let arrival =
                     Arrival { reference, showing: None, door: "north".to_owned(), seats, entered_at };
-                Command::CheckIn { check_in: CheckInId(self.id()), arrival }
+                Command::CheckIn { check_in: CheckInId(self.random_id()), arrival }
             }
-            15 => Command::UndoCheckIn { check_in: recent(&mut self.rng, &self.check_ins)? },
+            15 => Command::UndoCheckIn { check_in: pick_recent(&mut self.rng, &self.check_ins)? },
             16 => Command::ReplaceCode { booking },
-            _ => Command::PayBack { refund: recent(&mut self.rng, &self.refunds)? },
+            _ => Command::PayBack { refund: pick_recent(&mut self.rng, &self.refunds)? },
         };
         Some((ticket, command))
     }
 
-    fn managing(&mut self, may_end: bool) -> Option<Command> {
-        let (showing, seats, reason) = (self.showing(), self.some_seats(), "a script".to_owned());
-        let (source, plan) = (self.source(), *PLANS.choose(&mut self.rng)?);
+    fn random_staff_command(&mut self, may_end: bool) -> Option<Command> {
+        let (showing, seats, reason) =
+            (self.random_showing(), self.random_selection(), "a script".to_owned());
+        let (source, plan) = (self.random_source(), *PLANS.choose(&mut self.rng)?);
         let changed = |patch| Command::ChangeShowing { showing: showing.clone(), patch };
         let (rng, no_patch) = (&mut self.rng, ShowingPatch::default());
         Some(match rng.random_range(0..48) {
@@ -283,11 +296,12 @@ impl Play {
             1..7 => Command::Resume,
             7..10 if may_end => Command::Drain,
             10..13 if may_end => Command::Close,
-            13..16 => {
-                Command::AdmitByHand { count: rng.random_range(1..4), admission: AdmissionId(self.id()) }
-            }
+            13..16 => Command::AdmitByHand {
+                count: rng.random_range(1..4),
+                admission: AdmissionId(self.random_id()),
+            },
             16..20 => {
-                let mut patch = venue::policy(rng, self.now);
+                let mut patch = venue::random_policy(rng, self.now);
                 patch.as_object_mut()?.retain(|_, _| rng.random_bool(0.15));
                 Command::ChangePolicy { patch }
             }
@@ -296,23 +310,26 @@ impl Play {
                 title: rng.random_bool(0.5).then_some(reason),
                 titles: None,
                 poster: None,
-                opens_at: rng.random_bool(0.3).then(|| venue::at(rng.random_range(0..24))),
+                opens_at: rng.random_bool(0.3).then(|| venue::time_at(rng.random_range(0..24))),
                 drains_at: rng.random_bool(0.3).then(|| Some(self.now.plus_s(200))),
                 closes_at: rng.random_bool(0.5).then(|| self.now.plus_s(400)),
             },
-            22 => Command::AddPlan { name: plan.parse().ok()?, plan: Box::new(venue::plan(rng, SEATS)) },
-            23..25 => Command::AddShowing { showing: venue::showing(rng, showing.as_str(), plan) },
+            22 => {
+                Command::AddPlan { name: plan.parse().ok()?, plan: Box::new(venue::random_plan(rng, SEATS)) }
+            }
+            23..25 => Command::AddShowing { showing: venue::random_showing(rng, showing.as_str(), plan) },
             25 => changed(ShowingPatch { plan: plan.parse().ok(), ..no_patch }),
-            26 => changed(ShowingPatch { prices: Some(venue::prices(rng)), ..no_patch }),
+            26 => changed(ShowingPatch { prices: Some(venue::random_prices(rng)), ..no_patch }),
             27 => changed(ShowingPatch { cancelled: Some(true), ..no_patch }),
             28..32 => changed(ShowingPatch { cancelled: Some(false), ..no_patch }),
-            32 => {
-                changed(ShowingPatch { starts_at: Some(venue::at(rng.random_range(900..1_100))), ..no_patch })
-            }
+            32 => changed(ShowingPatch {
+                starts_at: Some(venue::time_at(rng.random_range(900..1_100))),
+                ..no_patch
+            }),
             33..35 => Command::BlockSeats { showing, seats, reason },
             35..39 => Command::UnblockSeats { showing, seats },
             39 => Command::Remove {
-                ticket: self.ticket_in(&[TicketState::Waiting, TicketState::Inside])?,
+                ticket: self.random_ticket_in(&[TicketState::Waiting, TicketState::Inside])?,
                 reason,
             },
             40 => Command::RemoveSource { source, signed_in: rng.random(), reason },
@@ -324,7 +341,7 @@ impl Play {
                 let by_reason = serde_json::from_value(json!({"seats-taken": 2})).ok()?;
                 Command::CountRefusals { since: self.now, by_reason, by_seat: Vec::new() }
             }
-            _ => self.oracle.opening.draw_job(Some(venue::round()))?.run(Some(SEED)),
+            _ => self.oracle.opening.draw_job(Some(venue::beacon_round()))?.run(Some(SEED)),
         })
     }
 }

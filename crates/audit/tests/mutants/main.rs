@@ -15,16 +15,16 @@ use std::ops::Range;
 use rand::SeedableRng;
 use rand::rngs::StdRng;
 use rand::seq::IndexedRandom;
-use usher_audit::judge::Judge;
-use usher_audit::referee::{Broken, Violation};
+use usher_audit::rule_checker::{Violation, ViolationKind};
+use usher_audit::validation::LogValidator;
 use usher_events::event::{Event, MessageChanged};
 
-use crate::history::{Step, sealed};
+use crate::history::{HistoryStep, to_log_records};
 use crate::mutate::Mutator;
 use crate::oracle::Oracle;
 
 #[derive(Debug, Default)]
-struct Row {
+struct MutantCounts {
     rejected: usize,
     producible: usize,
     /// Impossible only because of `no_single_seat`, which the referee does not check.
@@ -33,48 +33,57 @@ struct Row {
     false_alarms: usize,
 }
 
-fn first_violation(steps: &[Step]) -> Option<Violation> {
-    let mut judge = Judge::default();
-    sealed(steps).find_map(|stored| {
-        judge.see(0, &stored).unwrap();
-        judge.referee.violations().first().cloned()
+fn first_violation(steps: &[HistoryStep]) -> Option<Violation> {
+    let mut validator = LogValidator::default();
+    to_log_records(steps).find_map(|stored| {
+        validator.validate(0, &stored).unwrap();
+        validator.referee.violations().first().cloned()
     })
 }
 
-fn assert_honest(seed: u64, steps: &[Step]) {
+fn assert_no_violation(seed: u64, steps: &[HistoryStep]) {
     if let Some(violation) = first_violation(steps) {
         panic!("seed {seed}: {violation}\n{}", steps[violation.offset as usize]);
     }
 }
 
 /// The oracle before each step, and after the last.
-fn replayed(seed: u64, steps: &[Step]) -> Vec<Oracle> {
+fn oracle_states(seed: u64, steps: &[HistoryStep]) -> Vec<Oracle> {
     let mut states = vec![Oracle::default()];
     for step in steps {
         let mut oracle = states.last().unwrap().clone();
-        assert!(oracle.produces(step), "seed {seed}: the oracle cannot reproduce {step}");
+        assert!(oracle.can_produce(step), "seed {seed}: the oracle cannot reproduce {step}");
         states.push(oracle);
     }
     states
 }
 
 /// Whether a violation is about a missing timer event, and the aggregate agrees that one was due.
-fn skips_timer(found: &Violation, mutant: &[Step], from: usize, states: &[Oracle]) -> bool {
+fn skips_timer(found: &Violation, mutant: &[HistoryStep], from: usize, states: &[Oracle]) -> bool {
     let (mut oracle, at) = (states[from].clone(), usize::try_from(found.offset).unwrap());
     matches!(
         found.broken,
-        Broken::PhaseLate { .. } | Broken::NotWithheld { .. } | Broken::TimerSkipped { .. }
-    ) && mutant[from..at].iter().all(|step| oracle.produces(step))
+        ViolationKind::PhaseLate { .. }
+            | ViolationKind::NotWithheld { .. }
+            | ViolationKind::TimerSkipped { .. }
+    ) && mutant[from..at].iter().all(|step| oracle.can_produce(step))
         && oracle.opening.due(mutant[at].event.at()).is_some()
 }
 
 /// Judges a mutant that differs from its history from `from` on. It is cut off after its first impossible event,
 /// so that later events cannot give it away.
-fn judge(row: &mut Row, mutant: &[Step], from: usize, states: &[Oracle]) -> Result<(), String> {
+fn classify_mutant(
+    row: &mut MutantCounts,
+    mutant: &[HistoryStep],
+    from: usize,
+    states: &[Oracle],
+) -> Result<(), String> {
     let mut oracle = states[from].clone();
-    let impossible = (from..mutant.len()).find(|at| !oracle.produces(&mutant[*at]));
+    let impossible = (from..mutant.len()).find(|at| !oracle.can_produce(&mutant[*at]));
     match (impossible, first_violation(&mutant[..impossible.map_or(mutant.len(), |at| at + 1)])) {
-        (None, None) if oracle.single_seats > states.last().unwrap().single_seats => row.single_seat += 1,
+        (None, None) if oracle.single_seat_exceptions > states.last().unwrap().single_seat_exceptions => {
+            row.single_seat += 1
+        }
         (None, None) => row.producible += 1,
         (Some(at), None) => {
             row.unexplained += 1;
@@ -92,39 +101,41 @@ fn judge(row: &mut Row, mutant: &[Step], from: usize, states: &[Oracle]) -> Resu
 }
 
 /// Makes `each` mutants of every event type in every history, prints the table, and returns how many there were.
-fn prove(seeds: Range<u64>, each: usize) -> usize {
+fn run_mutants(seeds: Range<u64>, per_type: usize) -> usize {
     let of_openings =
         Event::TYPES.iter().filter(|(kind, _)| !kind.starts_with("Writer") && *kind != "KeysChanged");
-    let mut table: BTreeMap<&str, Row> = of_openings.map(|(kind, _)| (*kind, Row::default())).collect();
+    let mut table: BTreeMap<&str, MutantCounts> =
+        of_openings.map(|(kind, _)| (*kind, MutantCounts::default())).collect();
     let (mut mutator, mut failures) = (Mutator::default(), Vec::new());
     for seed in seeds {
-        let (steps, mut rng) = (honest::history(seed), StdRng::seed_from_u64(seed));
-        assert_honest(seed, &steps);
-        let states = replayed(seed, &steps);
+        let (steps, mut rng) = (honest::generate_history(seed), StdRng::seed_from_u64(seed));
+        assert_no_violation(seed, &steps);
+        let states = oracle_states(seed, &steps);
         mutator.learn(&steps);
         for (kind, row) in &mut table {
-            let places: Vec<usize> = (0..steps.len()).filter(|at| steps[*at].event.kind() == *kind).collect();
-            for _ in 0..each {
-                let Some(at) = places.choose(&mut rng) else { break };
-                let (mutant, from, how) = mutator.mutant(&mut rng, &steps, *at);
-                if let Err(failure) = judge(row, &mutant, from, &states) {
-                    failures.push(format!("seed {seed}, {kind} at {at}, {how}: {failure}"));
+            let indexes: Vec<usize> =
+                (0..steps.len()).filter(|at| steps[*at].event.kind() == *kind).collect();
+            for _ in 0..per_type {
+                let Some(at) = indexes.choose(&mut rng) else { break };
+                let (mutant, from, mutation) = mutator.mutant(&mut rng, &steps, *at);
+                if let Err(failure) = classify_mutant(row, &mutant, from, &states) {
+                    failures.push(format!("seed {seed}, {kind} at {at}, {mutation}: {failure}"));
                 }
             }
         }
     }
-    let cells = |row: &Row| {
+    let cells = |row: &MutantCounts| {
         let cells = [row.rejected, row.producible, row.single_seat, row.unexplained, row.false_alarms];
         [cells.iter().sum()].into_iter().chain(cells).collect::<Vec<usize>>()
     };
     let print = |name: &str, cells: &[usize]| {
         println!("{name:<20}{}", cells.iter().map(|cell| format!("{cell:>13}")).collect::<String>());
     };
-    let heads = ["mutants", "rejected", "producible", "single seat", "unexplained", "false alarms"];
-    println!("{:<20}{}", "event type", heads.map(|head| format!("{head:>13}")).concat());
+    let headings = ["mutants", "rejected", "producible", "single seat", "unexplained", "false alarms"];
+    println!("{:<20}{}", "event type", headings.map(|head| format!("{head:>13}")).concat());
     table.iter().for_each(|(kind, row)| print(kind, &cells(row)));
     let totals: Vec<usize> =
-        (0..heads.len()).map(|at| table.values().map(|row| cells(row)[at]).sum()).collect();
+        (0..headings.len()).map(|at| table.values().map(|row| cells(row)[at]).sum()).collect();
     print("all", &totals);
     assert!(failures.is_empty(), "{}", failures[..failures.len().min(30)].join("\n"));
     let unproven: Vec<_> = table.iter().filter(|(_, row)| row.rejected == 0).map(|(kind, _)| kind).collect();
@@ -134,7 +145,7 @@ fn prove(seeds: Range<u64>, each: usize) -> usize {
 
 #[test]
 fn every_mutant_is_rejected_or_producible() {
-    prove(0..24, 1);
+    run_mutants(0..24, 1);
 }
 
 #[test]
@@ -151,16 +162,16 @@ fn a_log_without_a_due_timer_event_is_rejected_by_the_next_command() {
         "VisitsEnded",
     ];
     let mut found = BTreeSet::new();
-    for steps in (0..24).map(honest::history) {
-        let is_timer = |step: &Step| step.actor.starts_with("timer:");
+    for steps in (0..24).map(honest::generate_history) {
+        let is_timer = |step: &HistoryStep| step.actor.starts_with("timer:");
         for (at, step) in steps.iter().enumerate().filter(|(_, step)| is_timer(step)) {
             if found.contains(step.event.kind()) || !kinds.contains(&step.event.kind()) {
                 continue;
             }
             // A new message depends on nothing, so only the omission can give it away.
             let message = MessageChanged { at: step.event.at(), message: Some("A new message".to_owned()) };
-            let mutant = [&steps[..at], &[Step::new("operator:kim", message.into())]].concat();
-            if let Some(Violation { broken: Broken::TimerSkipped { missing, .. }, .. }) =
+            let mutant = [&steps[..at], &[HistoryStep::new("operator:kim", message.into())]].concat();
+            if let Some(Violation { broken: ViolationKind::TimerSkipped { missing, .. }, .. }) =
                 first_violation(&mutant)
             {
                 found.insert(missing);
@@ -173,34 +184,38 @@ fn a_log_without_a_due_timer_event_is_rejected_by_the_next_command() {
 #[test]
 #[ignore = "takes minutes"]
 fn every_one_of_ten_thousand_mutants_is_rejected_or_producible() {
-    assert!(prove(100..175, 4) >= 10_000);
+    assert!(run_mutants(100..175, 4) >= 10_000);
 }
 
 #[test]
 #[ignore = "takes minutes"]
 fn thousands_of_honest_histories_raise_no_alarm() {
-    (1_000..3_000).for_each(|seed| assert_honest(seed, &honest::history(seed)));
+    (1_000..3_000).for_each(|seed| assert_no_violation(seed, &honest::generate_history(seed)));
 }
 
 #[test]
 fn judging_with_threads_finds_what_judging_without_finds() {
-    let mut steps = honest::history(0);
+    let mut steps = honest::generate_history(0);
     // A second helping of the same events breaks many rules, and fills several chunks.
     steps = steps.iter().cycle().take(1_500).cloned().collect();
-    let mut log: Vec<_> = sealed(&steps).collect();
+    let mut log: Vec<_> = to_log_records(&steps).collect();
     for at in [3, 255, 256, 700, 1_499] {
         log[at].record.headers.actor = "operator:changed".into();
     }
-    let (mut alone, mut threaded) = (Judge::default(), Judge::default());
-    let expected: Vec<_> = log.iter().map(|stored| format!("{:?}", alone.see(0, stored).unwrap())).collect();
+    let (mut sequential, mut threaded) = (LogValidator::default(), LogValidator::default());
+    let expected: Vec<_> =
+        log.iter().map(|stored| format!("{:?}", sequential.validate(0, stored).unwrap())).collect();
     let mut seen = Vec::new();
-    threaded.see_all(0, &log, |one| seen.push(format!("{one:?}"))).unwrap();
+    threaded.validate_batch(0, &log, |one| seen.push(format!("{one:?}"))).unwrap();
     assert!(seen == expected);
-    assert_eq!(threaded.referee.violations(), alone.referee.violations());
-    let unchanged = usher_audit::referee::Rule::Unchanged;
-    assert_eq!(threaded.referee.broken_of(unchanged), alone.referee.broken_of(unchanged));
+    assert_eq!(threaded.referee.violations(), sequential.referee.violations());
+    let unchanged = usher_audit::rule_checker::Rule::Unchanged;
+    assert_eq!(
+        threaded.referee.violations_of_rule(unchanged),
+        sequential.referee.violations_of_rule(unchanged)
+    );
 
     log[600].record.value = "{".into();
-    let fault = Judge::default().see_all(0, &log, |_| {}).unwrap_err().to_string();
-    assert!(fault.starts_with("record 600 of partition 0"), "{fault}");
+    let error = LogValidator::default().validate_batch(0, &log, |_| {}).unwrap_err().to_string();
+    assert!(error.starts_with("record 600 of partition 0"), "{error}");
 }

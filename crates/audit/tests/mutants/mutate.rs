@@ -9,7 +9,7 @@ use serde_json::{Map, Value, json};
 use usher_events::event::Event;
 use usher_events::time::Timestamp;
 
-use crate::history::Step;
+use crate::history::HistoryStep;
 
 /// Takes new values from the history itself, because those are the most likely to pass.
 #[derive(Default)]
@@ -21,7 +21,7 @@ pub(crate) struct Mutator {
     fields: BTreeMap<String, Map<String, Value>>,
 }
 
-fn body(event: &Event) -> Value {
+fn event_body(event: &Event) -> Value {
     let mut body = json!(event);
     body.as_object_mut().unwrap().retain(|field, _| field != "type" && field != "v");
     body
@@ -34,37 +34,44 @@ fn with_body(event: &Event, body: &Value) -> Option<Event> {
     serde_json::from_str(&text).ok()
 }
 
-fn at_time(step: &Step, at: Timestamp) -> Step {
-    let mut body = body(&step.event);
+fn at_time(step: &HistoryStep, at: Timestamp) -> HistoryStep {
+    let mut body = event_body(&step.event);
     body["at"] = json!(at);
-    Step::new(&step.actor, with_body(&step.event, &body).unwrap())
+    HistoryStep::new(&step.actor, with_body(&step.event, &body).unwrap())
 }
 
 impl Mutator {
-    pub(crate) fn learn(&mut self, steps: &[Step]) {
+    pub(crate) fn learn(&mut self, steps: &[HistoryStep]) {
         (self.values, self.texts) = Default::default();
         for step in steps.iter().filter(|step| !step.is_takeover()) {
-            self.note(step.event.kind(), "", &body(&step.event));
+            self.collect_values(step.event.kind(), "", &event_body(&step.event));
         }
     }
 
-    fn note(&mut self, kind: &str, name: &str, value: &Value) {
+    fn collect_values(&mut self, kind: &str, name: &str, value: &Value) {
         self.values.entry(name.to_owned()).or_default().push(value.clone());
         match value {
             Value::String(text) => self.texts.entry(text.len()).or_default().push(value.clone()),
-            Value::Array(items) => items.iter().for_each(|item| self.note(kind, &format!("{name}[]"), item)),
+            Value::Array(items) => {
+                items.iter().for_each(|item| self.collect_values(kind, &format!("{name}[]"), item))
+            }
             Value::Object(fields) => {
                 self.fields.entry(format!("{kind}.{name}")).or_default().extend(fields.clone());
-                fields.iter().for_each(|(name, value)| self.note(kind, name, value));
+                fields.iter().for_each(|(name, value)| self.collect_values(kind, name, value));
             }
             _ => {}
         }
     }
 
     /// A history in which the event at `at` is falsified, where it first differs, and how.
-    pub(crate) fn mutant(&self, rng: &mut StdRng, steps: &[Step], at: usize) -> (Vec<Step>, usize, String) {
+    pub(crate) fn mutant(
+        &self,
+        rng: &mut StdRng,
+        steps: &[HistoryStep],
+        at: usize,
+    ) -> (Vec<HistoryStep>, usize, String) {
         let (step, mut mutant) = (&steps[at], steps.to_vec());
-        let (from, how) = loop {
+        let (from, description) = loop {
             match rng.random_range(0..20) {
                 0 => {
                     mutant.remove(at);
@@ -87,10 +94,10 @@ impl Mutator {
                 }
                 4..7 => {
                     let reach = *[6, 30, steps.len()].choose(rng).unwrap();
-                    let place =
+                    let target_index =
                         rng.random_range(at.saturating_sub(reach).max(1)..=(at + reach).min(steps.len()));
-                    mutant.insert(place, at_time(step, steps[place - 1].event.at()));
-                    break (place, format!("inserted at {place}"));
+                    mutant.insert(target_index, at_time(step, steps[target_index - 1].event.at()));
+                    break (target_index, format!("inserted at {target_index}"));
                 }
                 7 | 8 => {
                     let actor = &steps.choose(rng).unwrap().actor;
@@ -99,26 +106,26 @@ impl Mutator {
                         break (at, format!("by {actor}"));
                     }
                 }
-                _ => break (at, self.change_field(rng, &mut mutant[at])),
+                _ => break (at, self.mutate_field(rng, &mut mutant[at])),
             }
         };
-        (mutant, from, how)
+        (mutant, from, description)
     }
 
-    fn change_field(&self, rng: &mut StdRng, step: &mut Step) -> String {
+    fn mutate_field(&self, rng: &mut StdRng, step: &mut HistoryStep) -> String {
         loop {
-            let mut body = body(&step.event);
-            let path = self.change(rng, step.event.kind(), "", &mut body);
+            let mut body = event_body(&step.event);
+            let path = self.mutate_value(rng, step.event.kind(), "", &mut body);
             let changed = with_body(&step.event, &body).filter(|event| *event != *step.event);
             if let Some((path, event)) = path.zip(changed) {
-                *step = Step::new(&step.actor, event);
+                *step = HistoryStep::new(&step.actor, event);
                 return format!("changed{path}");
             }
         }
     }
 
     /// Changes `value` or something in it, and returns the path to that.
-    fn change(&self, rng: &mut StdRng, kind: &str, name: &str, value: &mut Value) -> Option<String> {
+    fn mutate_value(&self, rng: &mut StdRng, kind: &str, name: &str, value: &mut Value) -> Option<String> {
         let other = |rng: &mut StdRng, name: &str| self.values.get(name)?.choose(rng).cloned();
         match (&mut *value, rng.random_range(0..10)) {
             (Value::Object(fields), 0) => drop(fields.remove(&fields.keys().choose(rng)?.clone())),
@@ -130,7 +137,7 @@ impl Mutator {
             }
             (Value::Object(fields), _) => {
                 let (field, inner) = fields.iter_mut().choose(rng)?;
-                return Some(format!(" {field}{}", self.change(rng, kind, field, inner)?));
+                return Some(format!(" {field}{}", self.mutate_value(rng, kind, field, inner)?));
             }
             (_, 0..3) => *value = other(rng, name)?,
             (Value::Array(items), 3) => drop(items.remove((0..items.len()).choose(rng)?)),
@@ -139,7 +146,7 @@ impl Mutator {
             (Value::Array(items), 6) => items.push(other(rng, &format!("{name}[]"))?),
             (Value::Array(items), _) => {
                 let item = items.iter_mut().choose(rng)?;
-                return self.change(rng, kind, &format!("{name}[]"), item);
+                return self.mutate_value(rng, kind, &format!("{name}[]"), item);
             }
             (Value::Bool(flag), _) => *flag = !*flag,
             (Value::Number(number), _) => {

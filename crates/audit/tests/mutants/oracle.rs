@@ -16,23 +16,23 @@ use usher_events::policy::Policy;
 use usher_events::prices::Fares;
 use usher_events::time::Timestamp;
 use usher_opening::{
-    Arrival, Command, Decision, Fact, Joiner, Opening, PlaceRule, Pseudonyms, Refusal, Request, Resource,
-    Schedule, ShowingPatch,
+    Arrival, Command, CommandResult, Decision, EventEnvelope, Joiner, Opening, Pseudonyms, Refusal, Request,
+    Schedule, SeatRule, ShowingPatch,
 };
 use uuid::Uuid;
 
-use crate::history::Step;
+use crate::history::HistoryStep;
 use crate::venue;
 
 #[derive(Debug, Clone, Default)]
 pub(crate) struct Oracle {
     pub(crate) opening: Opening,
     /// How many events were possible only without the rule `no_single_seat`.
-    pub(crate) single_seats: usize,
+    pub(crate) single_seat_exceptions: usize,
     /// The last seats of each hold, and the released house seats of each showing, for deriving commands.
     pub(crate) held: BTreeMap<HoldId, Vec<SeatId>>,
     released: BTreeMap<ShowingId, BTreeSet<SeatId>>,
-    events: u128,
+    event_count: u128,
     last_at: Timestamp,
     taken_over_at: Timestamp,
 }
@@ -54,7 +54,7 @@ pub(crate) fn may_send(actor: &Actor, command: &Command) -> bool {
         }
         EndPayment { .. } | PayBack { .. } | ReplaceCode { .. } => staff || shop,
         // The API verifies the round's signature.
-        BringBeacon { beacon, .. } => (staff || timer) && *beacon == venue::round(),
+        BringBeacon { beacon, .. } => (staff || timer) && *beacon == venue::beacon_round(),
         CloseLobby { .. } | HoldDraw(_) | Open | AdmitNext | ExpireAdmissions | EndVisits | ExpireHolds => {
             timer
         }
@@ -67,8 +67,8 @@ pub(crate) fn may_send(actor: &Actor, command: &Command) -> bool {
 impl Oracle {
     /// The id that the client chose, or a new one.
     fn request(&self, actor: &Actor, command: &Command, now: Timestamp) -> Request {
-        let digest = Hash(std::array::from_fn(|at| self.events.to_le_bytes()[at % 16]));
-        let id = command.own_id(&digest).unwrap_or(CommandId(Uuid::from_u128(self.events)));
+        let digest = Hash(std::array::from_fn(|at| self.event_count.to_le_bytes()[at % 16]));
+        let id = command.own_id(&digest).unwrap_or(CommandId(Uuid::from_u128(self.event_count)));
         Request { id, digest, actor: actor.clone(), now, command: command.clone() }
     }
 
@@ -88,9 +88,15 @@ impl Oracle {
         let Request { id: command_id, digest, .. } = self.request(actor, command, event.at());
         let by_visitor = matches!(actor, Actor::Visitor(_));
         self.opening
-            .fold(&Fact { command_id, digest, event: Arc::clone(event), by_visitor, numbering: None })
+            .fold(&EventEnvelope {
+                command_id,
+                digest,
+                event: Arc::clone(event),
+                by_visitor,
+                numbering: None,
+            })
             .unwrap();
-        (self.events, self.last_at) = (self.events + 1, event.at());
+        (self.event_count, self.last_at) = (self.event_count + 1, event.at());
         let mut showings = Vec::new();
         match &**event {
             Event::SeatsHeld(event) => drop(self.held.insert(event.hold, event.seats.clone())),
@@ -105,19 +111,20 @@ impl Oracle {
     }
 
     /// Whether some command of the step's actor leads to exactly its event, which is then applied.
-    pub(crate) fn produces(&mut self, step: &Step) -> bool {
+    pub(crate) fn can_produce(&mut self, step: &HistoryStep) -> bool {
         let now = step.event.at();
         if step.is_takeover() {
             self.taken_over_at = self.taken_over_at.max(now);
-            self.opening.new_writer(self.taken_over_at);
+            self.opening.apply_takeover(self.taken_over_at);
             return true;
         }
         // The writer's clock never goes back within an opening.
-        let Some(actor) = self.actor(step).filter(|_| now >= self.last_at) else { return false };
-        for command in self.commands(&step.event).iter().filter(|command| may_send(&actor, command)) {
+        let Some(actor) = self.parse_actor(step).filter(|_| now >= self.last_at) else { return false };
+        for command in self.candidate_commands(&step.event).iter().filter(|command| may_send(&actor, command))
+        {
             let mut decided = self.decide(&actor, command, now);
             let leaves_single =
-                matches!(decided, Err(Refusal::PlaceRule { rule: PlaceRule::NoSingleSeat, .. }));
+                matches!(decided, Err(Refusal::PlaceRule { rule: SeatRule::NoSingleSeat, .. }));
             if leaves_single {
                 let (mut relaxed, policy) = (self.clone(), self.opening.policy().clone());
                 let policy = Policy { no_single_seat: false, ..policy };
@@ -125,8 +132,8 @@ impl Oracle {
                 relaxed.apply(&actor, &Command::Pause, &Arc::new(change.into()));
                 decided = relaxed.decide(&actor, command, now);
             }
-            if decided.is_ok_and(|event| event.is_some_and(|event| is_same(event, &step.event))) {
-                self.single_seats += usize::from(leaves_single);
+            if decided.is_ok_and(|event| event.is_some_and(|event| is_same_event(event, &step.event))) {
+                self.single_seat_exceptions += usize::from(leaves_single);
                 self.apply(&actor, command, &step.event);
                 return true;
             }
@@ -134,7 +141,7 @@ impl Oracle {
         false
     }
 
-    fn actor(&self, step: &Step) -> Option<Actor> {
+    fn parse_actor(&self, step: &HistoryStep) -> Option<Actor> {
         match step.actor.split_once(':')? {
             ("operator", name) => Some(Actor::Operator(name.into())),
             ("merchant", name) => Some(Actor::Merchant(name.into())),
@@ -142,14 +149,16 @@ impl Oracle {
             _ => {
                 let mut tickets = Vec::new();
                 step.event.tickets(|ticket| tickets.push(*ticket));
-                let tickets = tickets.into_iter().chain(self.opening.queue().all_now().map(|it| it.ticket));
+                let tickets =
+                    tickets.into_iter().chain(self.opening.queue().all_statuses().map(|it| it.ticket));
                 tickets.map(Actor::Visitor).find(|visitor| visitor.header() == step.actor)
             }
         }
     }
 
-    pub(crate) fn reference(&self, booking: BookingId) -> Option<String> {
-        let Resource::Booking { reference, .. } = self.opening.resource(&Command::AskBooking { booking })
+    pub(crate) fn booking_reference(&self, booking: BookingId) -> Option<String> {
+        let CommandResult::Booking { reference, .. } =
+            self.opening.resource(&Command::AskBooking { booking })
         else {
             return None;
         };
@@ -157,7 +166,7 @@ impl Oracle {
     }
 
     /// The commands that could have led to an event.
-    fn commands(&self, event: &Event) -> Vec<Command> {
+    fn candidate_commands(&self, event: &Event) -> Vec<Command> {
         use Command as C;
         let queue = self.opening.queue();
         let indexes =
@@ -192,8 +201,10 @@ impl Oracle {
             }],
             Event::PlanAdded(e) => vec![C::AddPlan { name: e.name, plan: Box::new(e.plan) }],
             Event::ShowingAdded(e) => vec![C::AddShowing { showing: e.showing }],
-            Event::ShowingChanged(e) => vec![change_to(e.showing)],
-            Event::HallChanged(e) => vec![change_to(e.showing.clone()), C::AddShowing { showing: e.showing }],
+            Event::ShowingChanged(e) => vec![change_showing_command(e.showing)],
+            Event::HallChanged(e) => {
+                vec![change_showing_command(e.showing.clone()), C::AddShowing { showing: e.showing }]
+            }
             Event::HouseSeatsReleased(e) => {
                 let before = self.released.get(&e.showing.showing).cloned().unwrap_or_default();
                 let more = e.showing.released.difference(&before).filter(|seat| !e.unblocked.contains(seat));
@@ -201,7 +212,7 @@ impl Oracle {
                 vec![C::UnblockSeats { showing: e.showing.showing.clone(), seats }]
             }
             Event::SeatsBlocked(e) => match e.until {
-                Some(until) => self.withholding(e.at, until).into_iter().collect(),
+                Some(until) => self.withhold_command(e.at, until).into_iter().collect(),
                 None => vec![C::BlockSeats {
                     showing: e.showing,
                     seats: [e.seats, e.kept].concat(),
@@ -232,7 +243,7 @@ impl Oracle {
             Event::VisitorLeft(e) => vec![C::Leave { ticket: e.ticket }],
             Event::LobbyClosed(e) => {
                 let mut cohort: Vec<_> =
-                    queue.all_now().filter(|it| !it.state.is_final()).map(|it| it.ticket).collect();
+                    queue.all_statuses().filter(|it| !it.state.is_final()).map(|it| it.ticket).collect();
                 cohort.sort_unstable();
                 vec![C::CloseLobby { cohort_root: merkle_root(&cohort), count: e.count }]
             }
@@ -266,7 +277,7 @@ impl Oracle {
             },
             Event::SourceRuled(e) => vec![C::RuleSource { source: e.source, rule: e.rule }],
             Event::SeatsHeld(e) => {
-                let (hold, ticket, ticket_types) = (e.hold, e.ticket, types(&e.fares, &e.seats));
+                let (hold, ticket, ticket_types) = (e.hold, e.ticket, ticket_types_of(&e.fares, &e.seats));
                 vec![C::Hold {
                     hold,
                     ticket,
@@ -277,7 +288,7 @@ impl Oracle {
                 }]
             }
             Event::HoldSwapped(e) => {
-                let ticket_types = types(&e.fares, &e.seats);
+                let ticket_types = ticket_types_of(&e.fares, &e.seats);
                 vec![C::Swap {
                     hold: e.hold,
                     ticket: e.ticket,
@@ -292,8 +303,8 @@ impl Oracle {
             ],
             Event::PaymentStarted(e) => {
                 // An earlier deadline than the hold's leaves it as it is.
-                let asked = [e.pay_by, Some(Timestamp(e.at.0 + 1))];
-                asked.map(|pay_by| C::StartPayment { hold: e.hold, payment: e.payment, pay_by }).into()
+                let candidates = [e.pay_by, Some(Timestamp(e.at.0 + 1))];
+                candidates.map(|pay_by| C::StartPayment { hold: e.hold, payment: e.payment, pay_by }).into()
             }
             Event::PaymentEnded(e) => vec![C::EndPayment { hold: e.hold, payment: e.payment }],
             Event::HoldReleased(e) => {
@@ -301,10 +312,10 @@ impl Oracle {
             }
             Event::HoldsExpired(_) => vec![C::ExpireHolds],
             Event::BookingConfirmed(e) => {
-                self.confirming(e.booking, e.hold, &e.payment_reference, None, &e.fares)
+                self.confirm_commands(e.booking, e.hold, &e.payment_reference, None, &e.fares)
             }
             Event::RefundDue(e) => {
-                self.confirming(e.booking, e.hold, &e.payment_reference, e.seats, &e.fares)
+                self.confirm_commands(e.booking, e.hold, &e.payment_reference, e.seats, &e.fares)
             }
             Event::BookingCancelled(e) => {
                 let cancel = |seat| match e.blocked.clone() {
@@ -316,12 +327,13 @@ impl Oracle {
             Event::BookingMoved(e) => vec![C::Move { booking: e.booking, seats: e.seats, block: e.blocked }],
             Event::CheckedIn(e) => {
                 // An offline door may name a seat from before a move.
-                let asked = [e.seats].into_iter().chain((0..venue::SEATS).map(|at| vec![venue::seat(at)]));
+                let candidates =
+                    [e.seats].into_iter().chain((0..venue::SEATS).map(|at| vec![venue::seat(at)]));
                 let arrival = |seats| {
-                    let (reference, door) = (self.reference(e.booking)?, e.door.clone());
+                    let (reference, door) = (self.booking_reference(e.booking)?, e.door.clone());
                     Some(Arrival { reference, showing: None, door, seats, entered_at: Some(e.entered_at) })
                 };
-                asked
+                candidates
                     .filter_map(arrival)
                     .map(|arrival| C::CheckIn { check_in: e.check_in, arrival })
                     .collect()
@@ -334,7 +346,7 @@ impl Oracle {
     }
 
     /// The command with the random number that leads to `until`, found by bisection.
-    fn withholding(&self, now: Timestamp, until: Timestamp) -> Option<Command> {
+    fn withhold_command(&self, now: Timestamp, until: Timestamp) -> Option<Command> {
         let (mut low, mut high) = (0, u32::MAX);
         while low < high {
             let random = low.midpoint(high);
@@ -346,7 +358,7 @@ impl Oracle {
     }
 
     /// A payment may name its seats or not, and state amounts or not.
-    fn confirming(
+    fn confirm_commands(
         &self,
         booking: BookingId,
         hold: HoldId,
@@ -370,7 +382,7 @@ impl Oracle {
 }
 
 /// The order of a policy's changed fields is that of the request's JSON.
-fn is_same(decided: Event, recorded: &Event) -> bool {
+fn is_same_event(decided: Event, recorded: &Event) -> bool {
     let sorted = |mut change: PolicyChanged| {
         change.changed.sort_unstable();
         change
@@ -381,11 +393,16 @@ fn is_same(decided: Event, recorded: &Event) -> bool {
     }
 }
 
-fn types(fares: &Fares, seats: &[SeatId]) -> BTreeMap<SeatId, String> {
-    fares.only(seats).0.into_iter().filter_map(|(seat, fare)| Some((seat, fare.ticket_type?))).collect()
+fn ticket_types_of(fares: &Fares, seats: &[SeatId]) -> BTreeMap<SeatId, String> {
+    fares
+        .restricted_to(seats)
+        .0
+        .into_iter()
+        .filter_map(|(seat, fare)| Some((seat, fare.ticket_type?)))
+        .collect()
 }
 
-fn change_to(showing: Showing) -> Command {
+fn change_showing_command(showing: Showing) -> Command {
     let patch = ShowingPatch {
         title: Some(showing.title),
         titles: Some(showing.titles),

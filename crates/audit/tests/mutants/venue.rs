@@ -19,12 +19,12 @@ pub(crate) const SHOWINGS: [&str; 3] = ["evening", "matinee", "midnight"];
 pub(crate) const PLANS: [&str; 3] = ["hall", "larger", "roof"];
 
 /// So many seconds after a history begins, which is shortly before round 1,000 of drand's quicknet.
-pub(crate) fn at(seconds: i64) -> Timestamp {
+pub(crate) fn time_at(seconds: i64) -> Timestamp {
     Timestamp(quicknet::time_of(1_000).unwrap().0 + (seconds - 25) * 1_000)
 }
 
 /// That round, as its relays publish it.
-pub(crate) fn round() -> BeaconValue {
+pub(crate) fn beacon_round() -> BeaconValue {
     let signature =
         "b44679b9a59af2ec876b1a6b1ad52ea9b1615fc3982b19576350f93447cb1125e342b73a8dd2bacbe47e4b6b63ed5e39";
     let bytes: Vec<u8> =
@@ -42,44 +42,44 @@ pub(crate) fn seat(index: usize) -> SeatId {
     SeatId::new(&format!("A{}", index + 1)).unwrap()
 }
 
-pub(crate) fn won(amount: u64) -> Value {
+pub(crate) fn krw(amount: u64) -> Value {
     json!({"amount": amount, "currency": "KRW"})
 }
 
-fn maybe(rng: &mut StdRng, odds: f64, range: std::ops::Range<i64>) -> Option<i64> {
+fn maybe_in_range(rng: &mut StdRng, odds: f64, range: std::ops::Range<i64>) -> Option<i64> {
     rng.random_bool(odds).then(|| rng.random_range(range))
 }
 
 /// A whole policy whose phases start after `now`.
-pub(crate) fn policy(rng: &mut StdRng, now: Timestamp) -> Value {
-    let (last, per_source) = (rng.random_bool(0.6), maybe(rng, 0.5, 2..6));
+pub(crate) fn random_policy(rng: &mut StdRng, now: Timestamp) -> Value {
+    let (last, per_source) = (rng.random_bool(0.6), maybe_in_range(rng, 0.5, 2..6));
     let (join, odds_if_last) = (["anyone", "anyone", "claim"], if last { 0.8 } else { 0.0 });
     let phase = json!({"starts_at": now.plus_s(rng.random_range(1..120)).to_rfc3339(),
-        "join": join.choose(rng), "max_seats": maybe(rng, 0.5, 1..6)});
+        "join": join.choose(rng), "max_seats": maybe_in_range(rng, 0.5, 1..6)});
     json!({
-        "capacity": rng.random_range(1..6), "admissions_per_minute": maybe(rng, 0.4, 5..300),
+        "capacity": rng.random_range(1..6), "admissions_per_minute": maybe_in_range(rng, 0.4, 5..300),
         "enter_within_s": rng.random_range(5..30), "stay_for_s": rng.random_range(15..90),
         "hold_for_s": rng.random_range(5..40), "max_extensions": rng.random_range(0..3),
         "max_seats": rng.random_range(2..6), "payment": (["merchant", "none"].choose(rng)),
         "late_payment_grace_s": rng.random_range(0..60), "misses": rng.random_range(0..3),
         "max_tickets": rng.random_range(5..30), "no_single_seat": rng.random_bool(0.2),
-        "wheelchair_until_s": maybe(rng, 0.4, 700..1_000), "companion_with_wheelchair": rng.random_bool(0.4),
+        "wheelchair_until_s": maybe_in_range(rng, 0.4, 700..1_000), "companion_with_wheelchair": rng.random_bool(0.4),
         "join": join.choose(rng), "booking_names_seats": rng.random_bool(0.2),
-        "sold_until_s": maybe(rng, 0.15, -850..-600).unwrap_or(0), "only_while_seats_last": last,
-        "books_again": rng.random_bool(0.5), "cancel_until_s": maybe(rng, 0.7, 0..900),
-        "max_payment_s": maybe(rng, 0.7, 20..200), "max_per_source": per_source,
-        "max_per_source_after_draw": per_source.and_then(|most| maybe(rng, 0.5, most..9)),
-        "return_within_s": maybe(rng, odds_if_last, 1..30), "waitlist_enter_within_s": maybe(rng, odds_if_last, 5..60),
+        "sold_until_s": maybe_in_range(rng, 0.15, -850..-600).unwrap_or(0), "only_while_seats_last": last,
+        "books_again": rng.random_bool(0.5), "cancel_until_s": maybe_in_range(rng, 0.7, 0..900),
+        "max_payment_s": maybe_in_range(rng, 0.7, 20..200), "max_per_source": per_source,
+        "max_per_source_after_draw": per_source.and_then(|most| maybe_in_range(rng, 0.5, most..9)),
+        "return_within_s": maybe_in_range(rng, odds_if_last, 1..30), "waitlist_enter_within_s": maybe_in_range(rng, odds_if_last, 5..60),
         "rejoin": rng.random_bool(0.5), "phases": if rng.random_bool(0.3) { vec![phase] } else { vec![] },
     })
 }
 
-fn youth() -> Value {
-    json!([{"name": "Adult"}, {"name": "Youth", "category_prices": {"Floor": won(5_000)}}])
+fn youth_ticket_types() -> Value {
+    json!([{"name": "Adult"}, {"name": "Youth", "category_prices": {"Floor": krw(5_000)}}])
 }
 
 /// One row, possibly with an aisle. The last two of `SEATS` are in another category.
-pub(crate) fn plan(rng: &mut StdRng, count: usize) -> Plan {
+pub(crate) fn random_plan(rng: &mut StdRng, count: usize) -> Plan {
     let aisle = rng.random_range(1..12);
     let seats = (0..count).map(|at| {
         json!({"seat_guid": seat(at), "seat_number": (at + 1).to_string(), "category": if at < 7 { "Floor" } else { "Box" },
@@ -90,56 +90,59 @@ pub(crate) fn plan(rng: &mut StdRng, count: usize) -> Plan {
         (0.5, "kinds", "A1", json!("wheelchair")),
         (0.5, "kinds", "A2", json!("companion")),
         (0.3, "blocked", "A5", json!("a pillar")),
-        (0.5, "opens_at", "A4", json!(at(rng.random_range(0..200)).to_rfc3339())),
+        (0.5, "opens_at", "A4", json!(time_at(rng.random_range(0..200)).to_rfc3339())),
     ] {
         if rng.random_bool(odds) {
             details[field][key] = value;
         }
     }
     if rng.random_bool(0.8) {
-        details["category_prices"] = json!({"Floor": won(9_000), "Box": won(0)});
-        details["ticket_types"] = if rng.random_bool(0.5) { youth() } else { json!([]) };
+        details["category_prices"] = json!({"Floor": krw(9_000), "Box": krw(0)});
+        details["ticket_types"] = if rng.random_bool(0.5) { youth_ticket_types() } else { json!([]) };
     }
     let seating = json!({"name": "Hall", "categories": [{"name": "Floor"}, {"name": "Box"}],
         "zones": [{"rows": [{"row_number": "A", "seats": seats.collect::<Vec<_>>()}]}]});
     serde_json::from_value(json!({"seating": seating, "details": details})).unwrap()
 }
 
-pub(crate) fn prices(rng: &mut StdRng) -> Prices {
+pub(crate) fn random_prices(rng: &mut StdRng) -> Prices {
     let choices = [
         json!({}),
-        json!({"category_prices": {"Floor": won(12_000)}}),
-        json!({"seat_prices": {"A3": won(20_000)}, "ticket_types": youth()}),
+        json!({"category_prices": {"Floor": krw(12_000)}}),
+        json!({"seat_prices": {"A3": krw(20_000)}, "ticket_types": youth_ticket_types()}),
     ];
     serde_json::from_value(choices.choose(rng).unwrap().clone()).unwrap()
 }
 
-pub(crate) fn showing(rng: &mut StdRng, id: &str, plan: &str) -> Showing {
-    let mut showing = json!({"showing": id, "title": "Tonight", "starts_at": at(1_000), "plan": plan});
+pub(crate) fn random_showing(rng: &mut StdRng, id: &str, plan: &str) -> Showing {
+    let mut showing = json!({"showing": id, "title": "Tonight", "starts_at": time_at(1_000), "plan": plan});
     if rng.random_bool(0.3) {
-        showing["prices"] = json!(prices(rng));
-        (showing["time_zone"], showing["ends_at"]) = (json!("Asia/Seoul"), json!(at(5_000)));
+        showing["prices"] = json!(random_prices(rng));
+        (showing["time_zone"], showing["ends_at"]) = (json!("Asia/Seoul"), json!(time_at(5_000)));
         (showing["titles"], showing["venue"]) = (json!({"ko": "오늘 밤"}), json!("Lumière"));
     }
     serde_json::from_value(showing).unwrap()
 }
 
-pub(crate) fn schedule(rng: &mut StdRng) -> Schedule {
-    let larger = plan(rng, SEATS);
+pub(crate) fn random_schedule(rng: &mut StdRng) -> Schedule {
+    let larger = random_plan(rng, SEATS);
     let mut hall = larger.clone();
     hall.seating.zones[0].rows[0].seats.truncate(rng.random_range(5..SEATS));
-    let beacon = Beacon { source: quicknet::SOURCE.to_owned(), round: 1_000, round_at: at(25) };
+    let beacon = Beacon { source: quicknet::SOURCE.to_owned(), round: 1_000, round_at: time_at(25) };
     let mut schedule = Schedule {
         title: "Tonight".to_owned(),
         titles: Default::default(),
         poster: rng.random_bool(0.3).then(|| "https://example.com/poster.jpg".to_owned()),
-        opens_at: at(rng.random_range(0..20)),
-        drains_at: maybe(rng, 0.3, 200..300).map(at),
-        closes_at: at(rng.random_range(300..700)),
-        policy: serde_json::from_value(policy(rng, at(0))).unwrap(),
+        opens_at: time_at(rng.random_range(0..20)),
+        drains_at: maybe_in_range(rng, 0.3, 200..300).map(time_at),
+        closes_at: time_at(rng.random_range(300..700)),
+        policy: serde_json::from_value(random_policy(rng, time_at(0))).unwrap(),
         beacon: rng.random_bool(0.1).then_some(beacon),
         plans: [("hall".parse().unwrap(), hall), ("larger".parse().unwrap(), larger)].into(),
-        showings: SHOWINGS[..rng.random_range(1..3)].iter().map(|id| showing(rng, id, "hall")).collect(),
+        showings: SHOWINGS[..rng.random_range(1..3)]
+            .iter()
+            .map(|id| random_showing(rng, id, "hall"))
+            .collect(),
         seed_commitment: commitment(&SEED),
         draw_key_id: "a".to_owned(),
     };

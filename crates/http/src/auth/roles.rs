@@ -81,7 +81,7 @@ impl Right {
     }
 
     /// What is said to whoever has it not.
-    pub(super) fn needs(self) -> &'static str {
+    pub(super) fn denial_message(self) -> &'static str {
         match self {
             Self::See => "an operator, box-office or reader key is required",
             Self::Guests => "a staff or merchant key is required",

@@ -13,7 +13,8 @@ fn headers(authorization: &str) -> HeaderMap {
 }
 
 fn keys() -> Keys {
-    let hashed = |name, kind, key: &str| Keys::hashed(name, kind, &SecretString::from(key)).unwrap();
+    let hashed =
+        |name, kind, key: &str| Keys::config_from_plaintext(name, kind, &SecretString::from(key)).unwrap();
     let operator = KeyConfig {
         prefixes: vec!["concert-".to_owned()],
         ..hashed("box-office", KeyKind::Operator, OPERATOR)
@@ -36,23 +37,23 @@ fn status(result: Result<Actor, Problem>) -> u16 {
 
 #[test]
 fn a_secret_is_43_characters_of_base64url() {
-    assert!(secret(&mint()).is_some());
+    assert!(decode_secret(&generate_secret()).is_some());
     for bad in ["", "short", &"=".repeat(43), &"a".repeat(42), &"a".repeat(44), &"+".repeat(43)] {
-        assert!(secret(bad).is_none(), "{bad}");
+        assert!(decode_secret(bad).is_none(), "{bad}");
     }
 }
 
 proptest! {
     #[test]
     fn a_secret_has_one_way_to_be_written(text in "[A-Za-z0-9_-]{43}") {
-        if let Some(bytes) = secret(&text) {
+        if let Some(bytes) = decode_secret(&text) {
             prop_assert_eq!(URL_SAFE_NO_PAD.encode(bytes), text);
         }
     }
 
     #[test]
     fn any_32_bytes_are_a_secret(bytes: [u8; 32]) {
-        prop_assert_eq!(secret(&URL_SAFE_NO_PAD.encode(bytes)), Some(bytes));
+        prop_assert_eq!(decode_secret(&URL_SAFE_NO_PAD.encode(bytes)), Some(bytes));
     }
 
     #[test]
@@ -69,14 +70,14 @@ proptest! {
 
 #[test]
 fn a_visitor_is_known_by_the_hash_of_their_secret() {
-    let text = mint();
-    let ticket = Ticket::of_secret(&secret(&text).unwrap());
+    let text = generate_secret();
+    let ticket = Ticket::from_secret(&decode_secret(&text).unwrap());
     let caller = caller(&text);
     assert_eq!(caller, Caller::Visitor(ticket));
     assert_eq!(status(caller.visitor_of(&ticket)), 200);
     assert_eq!(status(caller.visitor_of(&Ticket([0; 32]))), 403);
-    assert!(caller.may_read(&opening("a"), &ticket));
-    assert!(!caller.may_read(&opening("a"), &Ticket([0; 32])));
+    assert!(caller.can_read(&opening("a"), &ticket));
+    assert!(!caller.can_read(&opening("a"), &Ticket([0; 32])));
 }
 
 #[test]
@@ -85,8 +86,8 @@ fn an_operators_key_covers_its_openings_only() {
     assert_eq!(caller.operator(&opening("concert-1")), Ok(Actor::Operator("box-office".into())));
     assert_eq!(status(caller.operator(&opening("play-1"))), 403);
     assert_eq!(status(caller.merchant(&opening("concert-1"))), 403);
-    assert!(caller.may_read(&opening("concert-1"), &Ticket([0; 32])));
-    assert!(!caller.may_read(&opening("play-1"), &Ticket([0; 32])));
+    assert!(caller.can_read(&opening("concert-1"), &Ticket([0; 32])));
+    assert!(!caller.can_read(&opening("play-1"), &Ticket([0; 32])));
 }
 
 #[test]
@@ -100,7 +101,7 @@ fn a_merchants_key_settles_and_manages_nothing() {
 #[test]
 fn a_key_that_only_reads_gives_no_commands() {
     let caller = caller(READER);
-    assert!(caller.may_read(&opening("a"), &Ticket([0; 32])));
+    assert!(caller.can_read(&opening("a"), &Ticket([0; 32])));
     assert_eq!(status(caller.operator(&opening("a"))), 403);
 }
 
@@ -113,7 +114,7 @@ fn who_is_not_known_is_401_and_nobody_is_anonymous() {
     assert_eq!(status(Caller::Anonymous.operator(&opening("a"))), 401);
     assert_eq!(status(Caller::Anonymous.merchant(&opening("a"))), 401);
     assert_eq!(status(Caller::Anonymous.visitor_of(&Ticket([0; 32]))), 401);
-    assert!(!Caller::Anonymous.may_read(&opening("a"), &Ticket([0; 32])));
+    assert!(!Caller::Anonymous.can_read(&opening("a"), &Ticket([0; 32])));
 }
 
 #[test]
@@ -124,7 +125,7 @@ fn the_scheme_may_be_in_any_case() {
 
 #[test]
 fn a_key_that_was_made_works_and_is_no_visitors_secret() {
-    let (key, config) = mint_key("till", KeyKind::Merchant);
+    let (key, config) = generate_key("till", KeyKind::Merchant);
     let made = Keys::new(vec![config]).unwrap();
     let headers = headers(&format!("Bearer {}", key.expose_secret()));
     assert!(matches!(made.caller(&headers), Ok(Caller::Merchant(_))));
@@ -133,8 +134,8 @@ fn a_key_that_was_made_works_and_is_no_visitors_secret() {
 
 #[test]
 fn keys_that_cannot_be_used_are_refused() {
-    assert!(Keys::hashed("x", KeyKind::Operator, &SecretString::from("short")).is_err());
-    let key = |name: &str| KeyConfig { name: name.to_owned(), ..mint_key("x", KeyKind::Operator).1 };
+    assert!(Keys::config_from_plaintext("x", KeyKind::Operator, &SecretString::from("short")).is_err());
+    let key = |name: &str| KeyConfig { name: name.to_owned(), ..generate_key("x", KeyKind::Operator).1 };
     assert_eq!(Keys::new(vec![key("Box")]).unwrap_err(), KeyError::BadName("Box".to_owned()));
     let same = vec![key("a"), KeyConfig { name: "b".to_owned(), ..key("a") }];
     assert!(Keys::new(same.clone()).is_ok());
@@ -144,34 +145,39 @@ fn keys_that_cannot_be_used_are_refused() {
 
 #[test]
 fn each_role_may_its_own_work_in_its_own_openings_and_no_other() {
-    let tried = |kind, scopes: &[Scope], prefixes: &[&str]| {
-        let (key, config) = mint_key("somebody", kind);
+    let allowed_actions = |kind, scopes: &[Scope], prefixes: &[&str]| {
+        let (key, config) = generate_key("somebody", kind);
         let prefixes = prefixes.iter().map(ToString::to_string).collect();
         let keys = Keys::new(vec![KeyConfig { scopes: scopes.to_vec(), prefixes, ..config }]).unwrap();
         let caller = keys.caller(&headers(&format!("Bearer {}", key.expose_secret()))).unwrap();
         let at = opening("concert");
-        let deeds = [
-            ("figures", caller.reading_operator(Some(&at)).is_ok()),
-            ("histories", caller.may_read(&at, &Ticket([0; 32]))),
-            ("guests", caller.reading_guests(&at).is_ok()),
+        let actions = [
+            ("figures", caller.authorize_staff_read(Some(&at)).is_ok()),
+            ("histories", caller.can_read(&at, &Ticket([0; 32]))),
+            ("guests", caller.authorize_guest_list_read(&at).is_ok()),
             ("sell", caller.box_office(&at).is_ok()),
             ("door", caller.door(&at).is_ok()),
             ("manage", caller.operator(&at).is_ok()),
-            ("keys", caller.with(Right::Keys, None).is_ok()),
+            ("keys", caller.authorize(Right::Keys, None).is_ok()),
             ("settle", caller.merchant(&at).is_ok()),
         ];
-        deeds.iter().filter(|(_, may)| *may).map(|(deed, _)| *deed).collect::<Vec<_>>().join(" ")
+        actions
+            .iter()
+            .filter(|(_, allowed)| *allowed)
+            .map(|(action, _)| *action)
+            .collect::<Vec<_>>()
+            .join(" ")
     };
-    for (kind, may) in [
+    for (kind, allowed) in [
         (KeyKind::Operator, "figures histories guests sell door manage keys"),
         (KeyKind::BoxOffice, "figures histories guests sell"),
         (KeyKind::Door, "guests door"),
         (KeyKind::Reader, "figures histories guests"),
         (KeyKind::Merchant, "histories guests settle"),
     ] {
-        assert_eq!(tried(kind, &[], &[]), may);
-        assert_eq!(tried(kind, &[], &["play-"]), "");
+        assert_eq!(allowed_actions(kind, &[], &[]), allowed);
+        assert_eq!(allowed_actions(kind, &[], &["play-"]), "");
     }
-    assert_eq!(tried(KeyKind::Operator, &[Scope::Write], &[]), "sell door manage");
-    assert_eq!(tried(KeyKind::Door, &[Scope::Read], &[]), "guests");
+    assert_eq!(allowed_actions(KeyKind::Operator, &[Scope::Write], &[]), "sell door manage");
+    assert_eq!(allowed_actions(KeyKind::Door, &[Scope::Read], &[]), "guests");
 }

@@ -11,13 +11,13 @@ use serde::de::{DeserializeOwned, DeserializeSeed, Deserializer, IntoDeserialize
 use serde_json::{Error, Value};
 use serde_path_to_error::{Path, Segment};
 
-type Located = serde_path_to_error::Error<Error>;
+type ErrorWithPath = serde_path_to_error::Error<Error>;
 
 /// The fields that refused null, each with the name of its struct.
-type Omitted<'a> = RefCell<Vec<(&'static str, &'a str)>>;
+type OmittedFields<'a> = RefCell<Vec<(&'static str, &'a str)>>;
 
 /// Whether `body` has null at `path`.
-pub(super) fn is_at(body: &Value, path: &Path) -> bool {
+pub(super) fn is_null_at(body: &Value, path: &Path) -> bool {
     let found = path.iter().try_fold(body, |value, segment| match segment {
         Segment::Seq { index } => value.get(index),
         Segment::Map { key } | Segment::Enum { variant: key } => value.get(key),
@@ -27,23 +27,26 @@ pub(super) fn is_at(body: &Value, path: &Path) -> bool {
 }
 
 /// Reads `body`. Null remains an error in a required field, a list and a map.
-pub(super) fn read_as_omitted<T: DeserializeOwned>(body: &Value) -> Result<T, Located> {
-    let omitted = Omitted::default();
+pub(super) fn read_as_omitted<T: DeserializeOwned>(body: &Value) -> Result<T, ErrorWithPath> {
+    let omitted = OmittedFields::default();
     let mut refusals = Vec::new();
     loop {
-        match serde_path_to_error::deserialize(Reader { value: body, omitted: &omitted }) {
+        match serde_path_to_error::deserialize(NullSkippingDeserializer { value: body, omitted: &omitted }) {
             Ok(read) => return Ok(read),
             Err(refusal) if omitted.borrow().len() > refusals.len() => refusals.push(refusal),
             Err(error) => {
-                return Err(refusals.into_iter().find(|null| explains(null, &error)).unwrap_or(error));
+                return Err(refusals
+                    .into_iter()
+                    .find(|null| is_caused_by_omission(null, &error))
+                    .unwrap_or(error));
             }
         }
     }
 }
 
 /// Whether `error` only misses the field that refused `null`. The refusal then names the field more precisely.
-fn explains(null: &Located, error: &Located) -> bool {
-    let segments = |error: &Located| error.path().iter().map(Segment::to_string).collect::<Vec<_>>();
+fn is_caused_by_omission(null: &ErrorWithPath, error: &ErrorWithPath) -> bool {
+    let segments = |error: &ErrorWithPath| error.path().iter().map(Segment::to_string).collect::<Vec<_>>();
     segments(null).split_last().is_some_and(|(field, parent)| {
         parent == segments(error) && error.inner().to_string() == format!("missing field `{field}`")
     })
@@ -51,12 +54,12 @@ fn explains(null: &Located, error: &Located) -> bool {
 
 /// Reads a value without the null fields that are in `omitted`.
 #[derive(Clone, Copy)]
-struct Reader<'de, 'a> {
+struct NullSkippingDeserializer<'de, 'a> {
     value: &'de Value,
-    omitted: &'a Omitted<'de>,
+    omitted: &'a OmittedFields<'de>,
 }
 
-impl<'de> Reader<'de, '_> {
+impl<'de> NullSkippingDeserializer<'de, '_> {
     /// `owner` names the struct that is being read, if it is one.
     fn visit<V: Visitor<'de>>(self, owner: Option<&'static str>, visitor: V) -> Result<V::Value, Error> {
         let Self { value, omitted } = self;
@@ -71,7 +74,7 @@ impl<'de> Reader<'de, '_> {
     }
 }
 
-impl<'de> IntoDeserializer<'de, Error> for Reader<'de, '_> {
+impl<'de> IntoDeserializer<'de, Error> for NullSkippingDeserializer<'de, '_> {
     type Deserializer = Self;
 
     fn into_deserializer(self) -> Self {
@@ -79,7 +82,7 @@ impl<'de> IntoDeserializer<'de, Error> for Reader<'de, '_> {
     }
 }
 
-impl<'de> Deserializer<'de> for Reader<'de, '_> {
+impl<'de> Deserializer<'de> for NullSkippingDeserializer<'de, '_> {
     type Error = Error;
 
     fn deserialize_any<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, Error> {
@@ -128,7 +131,7 @@ struct Entries<'de, 'a> {
     rest: serde_json::map::Iter<'de>,
     current: Option<(&'de String, &'de Value)>,
     owner: Option<&'static str>,
-    omitted: &'a Omitted<'de>,
+    omitted: &'a OmittedFields<'de>,
 }
 
 impl<'de> MapAccess<'de> for Entries<'de, '_> {
@@ -144,7 +147,7 @@ impl<'de> MapAccess<'de> for Entries<'de, '_> {
     fn next_value_seed<V: DeserializeSeed<'de>>(&mut self, seed: V) -> Result<V::Value, Error> {
         let (key, value) =
             self.current.take().ok_or_else(|| serde::de::Error::custom("value without a key"))?;
-        seed.deserialize(Reader { value, omitted: self.omitted }).inspect_err(|_| {
+        seed.deserialize(NullSkippingDeserializer { value, omitted: self.omitted }).inspect_err(|_| {
             if let Some(owner) = self.owner.filter(|_| value.is_null()) {
                 self.omitted.borrow_mut().push((owner, key));
             }

@@ -9,6 +9,7 @@ use serde_json::Value;
 use usher_events::time::Timestamp;
 use utoipa::openapi::OpenApi;
 
+pub use crate::deprecated::openapi_check::*;
 use crate::problem::TYPE_PREFIX;
 
 /// How a response differs from the OpenAPI document.
@@ -39,7 +40,7 @@ pub type Route<'a> = (&'a str, &'a str, &'a Value);
 
 /// An answer that somebody got.
 #[derive(Debug, Clone, Copy)]
-pub struct Answered<'a> {
+pub struct AnsweredRequest<'a> {
     /// The request's method.
     pub method: &'a str,
     /// The request's path, without the query.
@@ -65,7 +66,8 @@ impl ApiSpec {
 
     /// Every route.
     pub fn operations(&self) -> Vec<Route<'_>> {
-        let of_path = |(path, methods)| entries(methods).map(move |(method, said)| (path, method, said));
+        let of_path =
+            |(path, methods)| entries(methods).map(move |(method, spec_entry)| (path, method, spec_entry));
         entries(&self.document["paths"]).flat_map(of_path).collect()
     }
 
@@ -77,35 +79,37 @@ impl ApiSpec {
 
     /// Says what is not as its route announces. An answer of a route that is
     /// not described, e.g. a 404 for that, is fine.
-    pub fn check(&self, answered: &Answered<'_>) -> Result<(), String> {
-        let method = answered.method.to_lowercase();
-        let is_it = |(path, of, _): &Route<'_>| *of == method && leads(path, answered.path);
-        let Some((_, _, operation)) = self.operations().into_iter().find(is_it) else { return Ok(()) };
-        self.check_operation(operation, answered).map_err(|fault| format!("{fault}: {answered:?}"))
+    pub fn check(&self, exchange: &AnsweredRequest<'_>) -> Result<(), String> {
+        let method = exchange.method.to_lowercase();
+        let is_match = |(path, route_method, _): &Route<'_>| {
+            *route_method == method && matches_template(path, exchange.path)
+        };
+        let Some((_, _, operation)) = self.operations().into_iter().find(is_match) else { return Ok(()) };
+        self.check_operation(operation, exchange).map_err(|fault| format!("{fault}: {exchange:?}"))
     }
 
-    fn check_operation(&self, operation: &Value, answered: &Answered<'_>) -> Result<(), SpecError> {
-        let said = &operation["responses"][answered.status.to_string()];
-        let description = said["description"].as_str().ok_or(SpecError::Status)?;
-        if answered.media_type.is_empty() {
-            let none = said.get("content").is_none();
+    fn check_operation(&self, operation: &Value, exchange: &AnsweredRequest<'_>) -> Result<(), SpecError> {
+        let spec_entry = &operation["responses"][exchange.status.to_string()];
+        let description = spec_entry["description"].as_str().ok_or(SpecError::Status)?;
+        if exchange.media_type.is_empty() {
+            let none = spec_entry.get("content").is_none();
             return if none { Ok(()) } else { Err(SpecError::MissingBody) };
         }
-        let content = said["content"].get(answered.media_type).ok_or(SpecError::MediaType)?;
-        if answered.status >= 400 {
-            let kind = answered.body["type"].as_str().unwrap_or_default().trim_start_matches(TYPE_PREFIX);
+        let content = spec_entry["content"].get(exchange.media_type).ok_or(SpecError::MediaType)?;
+        if exchange.status >= 400 {
+            let kind = exchange.body["type"].as_str().unwrap_or_default().trim_start_matches(TYPE_PREFIX);
             if !description.contains(&format!("`{kind}`")) {
                 return Err(SpecError::ProblemType(description.to_owned(), kind.to_owned()));
             }
         }
-        if !answered.media_type.ends_with("json") {
+        if !exchange.media_type.ends_with("json") {
             return Ok(());
         }
-        self.fits(&content["schema"], answered.body).map_err(|(at, fault)| SpecError::Body(at, fault))
+        self.validate(&content["schema"], exchange.body).map_err(|(at, fault)| SpecError::Body(at, fault))
     }
 
     /// Validates `value` against `schema`. An error has a JSON pointer and a reason.
-    pub fn fits(&self, schema: &Value, value: &Value) -> Result<(), (String, String)> {
+    pub fn validate(&self, schema: &Value, value: &Value) -> Result<(), (String, String)> {
         let explain = |error: ValidationError<'_>| (error.instance_path().to_string(), error.to_string());
         self.validator(schema).map_err(explain)?.validate(value).map_err(explain)
     }
@@ -121,13 +125,13 @@ impl ApiSpec {
             .should_validate_formats(true)
             .with_format("date-time", |text| Timestamp::parse_rfc3339(text).is_ok())
             .with_keyword(NO_FLOAT, |_, _, _| Ok(Box::new(NoFloat)))
-            .build(&self.strict(schema, true))?;
+            .build(&self.strict_schema(schema, true))?;
         Ok(Arc::clone(validators.entry(key).or_insert(Arc::new(validator))))
     }
 
     /// Inlines references, and rejects two things that JSON Schema allows: undocumented fields, and
     /// `1.0` as an integer. A part of an `allOf` is not `whole`, so it allows the other parts' fields.
-    fn strict(&self, schema: &Value, whole: bool) -> Value {
+    fn strict_schema(&self, schema: &Value, whole: bool) -> Value {
         let mut schema = self.schema(schema).clone();
         let Some(keywords) = schema.as_object_mut() else { return schema };
         for (keyword, value) in keywords.iter_mut() {
@@ -140,7 +144,7 @@ impl ApiSpec {
                 _ => continue,
             };
             for subschema in subschemas {
-                *subschema = self.strict(subschema, whole);
+                *subschema = self.strict_schema(subschema, whole);
             }
         }
         let has_fields = keywords.contains_key("properties") || keywords.contains_key("allOf");
@@ -177,7 +181,7 @@ fn entries(object: &Value) -> impl Iterator<Item = (&str, &Value)> {
 }
 
 /// Whether a path is one of a template.
-fn leads(template: &str, path: &str) -> bool {
+fn matches_template(template: &str, path: &str) -> bool {
     let (template, path) = (template.split('/'), path.split('/'));
     template.clone().count() == path.clone().count()
         && template.zip(path).all(|(expected, part)| expected.starts_with('{') || expected == part)
@@ -214,7 +218,7 @@ mod tests {
     }
 
     fn get(status: u16, media_type: &str, body: &Value) -> Result<(), String> {
-        spec().check(&Answered { method: "GET", path: "/v1/things/7", status, media_type, body })
+        spec().check(&AnsweredRequest { method: "GET", path: "/v1/things/7", status, media_type, body })
     }
 
     #[test]

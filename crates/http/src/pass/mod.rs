@@ -20,11 +20,12 @@ use usher_events::ids::{OpeningId, Ticket};
 use usher_events::time::Timestamp;
 use uuid::Uuid;
 
+pub use crate::deprecated::pass::*;
 use crate::key_ring::{KeyRing, KeyRingError};
 use crate::problem::Problem;
 
 /// The longest that a pass is good for, in seconds.
-pub const LASTS_S: i64 = 60;
+pub const MAX_LIFETIME_S: i64 = 60;
 /// The longest text that is looked at as a pass, in bytes; ours are a quarter
 /// of it.
 const MAX_BYTES: usize = 2_048;
@@ -37,7 +38,7 @@ pub struct PassKeys {
 
 /// What a pass says.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Claims {
+pub struct PassClaims {
     /// The deployment that let the visitor in.
     pub iss: String,
     /// The opening.
@@ -91,56 +92,56 @@ impl PassKeys {
     /// A pass for `visit`, good for [`LASTS_S`] from `now` and never beyond
     /// the visit.
     pub fn sign(&self, visit: Visit<'_>, now: Timestamp) -> Result<String, Problem> {
-        let iat = seconds(now);
-        let claims = Claims {
+        let iat = unix_seconds(now);
+        let claims = PassClaims {
             iss: self.issuer.as_ref().to_owned(),
             aud: visit.opening.clone(),
             sub: visit.ticket,
             max_seats: visit.max_seats,
             iat,
-            exp: seconds(visit.leave_by).min(iat + LASTS_S),
+            exp: unix_seconds(visit.leave_by).min(iat + MAX_LIFETIME_S),
             jti: Uuid::new_v4(),
         };
         self.keys.sign("JWT", &claims)
     }
 
     /// What `pass` says, if it is one of ours for `opening` and not over.
-    pub fn verify(&self, pass: &str, opening: &OpeningId, now: Timestamp) -> Result<Claims, PassRefused> {
+    pub fn verify(&self, pass: &str, opening: &OpeningId, now: Timestamp) -> Result<PassClaims, PassError> {
         if pass.len() > MAX_BYTES {
-            return Err(PassRefused::Malformed);
+            return Err(PassError::Malformed);
         }
-        let header = jsonwebtoken::decode_header(pass).map_err(|_| PassRefused::Malformed)?;
+        let header = jsonwebtoken::decode_header(pass).map_err(|_| PassError::Malformed)?;
         if header.alg != Algorithm::EdDSA {
-            return Err(PassRefused::Algorithm);
+            return Err(PassError::Algorithm);
         }
-        let kid = header.kid.ok_or(PassRefused::UnknownKey)?;
-        let key = self.keys.verifying(&kid).ok_or(PassRefused::UnknownKey)?;
+        let kid = header.kid.ok_or(PassError::UnknownKey)?;
+        let key = self.keys.verifying_key(&kid).ok_or(PassError::UnknownKey)?;
         let mut validation = Validation::new(Algorithm::EdDSA);
         validation.set_required_spec_claims(&["exp", "iss", "aud", "sub"]);
         validation.set_issuer(&[&self.issuer]);
         validation.set_audience(&[opening]);
         // By the caller's clock, below.
         validation.validate_exp = false;
-        let claims = jsonwebtoken::decode::<Claims>(pass, &key, &validation)?.claims;
-        if claims.exp <= seconds(now) {
-            return Err(PassRefused::Expired);
+        let claims = jsonwebtoken::decode::<PassClaims>(pass, &key, &validation)?.claims;
+        if claims.exp <= unix_seconds(now) {
+            return Err(PassError::Expired);
         }
         Ok(claims)
     }
 }
 
-pub(crate) fn seconds(at: Timestamp) -> i64 {
+pub(crate) fn unix_seconds(at: Timestamp) -> i64 {
     at.0.div_euclid(1_000)
 }
 
 /// Whether a credential is meant as a pass: three parts, which no secret has.
-pub fn is_meant(credential: &str) -> bool {
+pub fn looks_like_pass(credential: &str) -> bool {
     credential.bytes().filter(|b| *b == b'.').count() == 2
 }
 
 /// Why a pass is not taken.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
-pub enum PassRefused {
+pub enum PassError {
     /// It is no pass at all.
     #[error("malformed")]
     Malformed,
@@ -164,7 +165,7 @@ pub enum PassRefused {
     Expired,
 }
 
-impl From<jsonwebtoken::errors::Error> for PassRefused {
+impl From<jsonwebtoken::errors::Error> for PassError {
     fn from(error: jsonwebtoken::errors::Error) -> Self {
         use jsonwebtoken::errors::ErrorKind;
         match error.kind() {
@@ -177,8 +178,8 @@ impl From<jsonwebtoken::errors::Error> for PassRefused {
     }
 }
 
-impl From<PassRefused> for Problem {
-    fn from(refused: PassRefused) -> Self {
+impl From<PassError> for Problem {
+    fn from(refused: PassError) -> Self {
         Problem::new(StatusCode::UNAUTHORIZED, "pass-refused", "Pass rejected")
             .detail("a visitor in the seat window can get a new pass with `PUT .../entry`")
             .with("reason", refused.to_string())

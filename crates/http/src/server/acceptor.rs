@@ -9,24 +9,25 @@ use axum::response::IntoResponse;
 use axum::serve::Listener;
 use tokio::net::{TcpListener, TcpStream};
 
-use super::connection_limit::{ConnectionLimit, Crowd, Stay};
+use super::connection_limit::{ConnectionAllowance, ConnectionLimit, OverloadState};
+use crate::idle_timeout::IdleTimeoutStream;
 use crate::operations::Readiness;
 use crate::problem::Problem;
-use crate::stall::Impatient;
 
 /// How long to wait when the system gives no connection though somebody came.
-const PAUSE: Duration = Duration::from_millis(100);
+const ACCEPT_RETRY_DELAY: Duration = Duration::from_millis(100);
 /// When who was sent away may come again.
-const COME_AGAIN: Duration = Duration::from_secs(10);
+const RETRY_AFTER: Duration = Duration::from_secs(10);
 
-const FULL: &str = "the open file limit is reached; raise it (`ulimit -Hn`, or LimitNOFILE in systemd)";
+const FILE_LIMIT_MESSAGE: &str =
+    "the open file limit is reached; raise it (`ulimit -Hn`, or LimitNOFILE in systemd)";
 
 /// Takes connections as long as there is room for them.
 #[derive(Debug)]
 pub(super) struct Acceptor {
     listener: TcpListener,
     connection_limit: ConnectionLimit,
-    crowd: Crowd,
+    overload: OverloadState,
 }
 
 impl Acceptor {
@@ -35,49 +36,49 @@ impl Acceptor {
         connection_limit: ConnectionLimit,
         readiness: Readiness,
     ) -> Self {
-        Self { listener, connection_limit, crowd: Crowd::new(readiness) }
+        Self { listener, connection_limit, overload: OverloadState::new(readiness) }
     }
 
     /// Takes this one, unless there is no room for it.
-    fn take(&mut self, stream: TcpStream) -> Option<Impatient<TcpStream>> {
-        let stay = self.connection_limit.stay(&stream);
-        if stay != Stay::Long {
-            self.crowd.has_come(FULL);
+    fn admit_connection(&mut self, stream: TcpStream) -> Option<IdleTimeoutStream<TcpStream>> {
+        let allowance = self.connection_limit.allowance(&stream);
+        if allowance != ConnectionAllowance::Long {
+            self.overload.record_rejection(FILE_LIMIT_MESSAGE);
         }
-        if stay == Stay::None {
+        if allowance == ConnectionAllowance::None {
             // Whether they hear it is up to them.
-            send_away(stream).ok();
+            reject_connection(stream).ok();
             return None;
         }
         // Small answers go out at once.
         stream.set_nodelay(true).ok();
-        Some(Impatient::new(stream, stay == Stay::Short))
+        Some(IdleTimeoutStream::new(stream, allowance == ConnectionAllowance::Short))
     }
 }
 
 impl Listener for Acceptor {
-    type Io = Impatient<TcpStream>;
+    type Io = IdleTimeoutStream<TcpStream>;
     type Addr = SocketAddr;
 
     async fn accept(&mut self) -> (Self::Io, Self::Addr) {
         loop {
             let accepted = tokio::select! {
                 accepted = self.listener.accept() => accepted,
-                () = self.crowd.may_be_over() => {
-                    self.crowd.look(self.connection_limit, &self.listener);
+                () = self.overload.wait_for_recheck() => {
+                    self.overload.check_recovery(self.connection_limit, &self.listener);
                     continue;
                 }
             };
             match accepted {
                 Ok((stream, address)) => {
-                    if let Some(taken) = self.take(stream) {
+                    if let Some(taken) = self.admit_connection(stream) {
                         return (taken, address);
                     }
                 }
-                Err(error) if has_gone(&error) => {}
+                Err(error) if is_connection_error(&error) => {}
                 Err(error) => {
-                    self.crowd.has_come(&format!("accept failed: {error}"));
-                    tokio::time::sleep(PAUSE).await;
+                    self.overload.record_rejection(&format!("accept failed: {error}"));
+                    tokio::time::sleep(ACCEPT_RETRY_DELAY).await;
                 }
             }
         }
@@ -89,7 +90,7 @@ impl Listener for Acceptor {
 }
 
 /// Whether it is the connection that failed, before it was taken.
-fn has_gone(error: &io::Error) -> bool {
+fn is_connection_error(error: &io::Error) -> bool {
     use ErrorKind::{ConnectionAborted, ConnectionRefused, ConnectionReset};
     matches!(error.kind(), ConnectionAborted | ConnectionRefused | ConnectionReset)
 }
@@ -97,17 +98,17 @@ fn has_gone(error: &io::Error) -> bool {
 /// What is said where there is no room.
 pub(super) fn too_many_connections() -> Problem {
     metrics::counter!("usher_connections_refused_total").increment(1);
-    Problem::unavailable("too-many-connections", "too many connections; retry later").retry_after(COME_AGAIN)
+    Problem::unavailable("too-many-connections", "too many connections; retry later").retry_after(RETRY_AFTER)
 }
 
 /// Answers without having heard what is wanted, and ends the connection.
-fn send_away(stream: TcpStream) -> io::Result<()> {
+fn reject_connection(stream: TcpStream) -> io::Result<()> {
     let problem = too_many_connections();
     let body = serde_json::to_string(&problem)?;
-    let answer = problem.into_response();
+    let response = problem.into_response();
     let mut text =
-        format!("HTTP/1.1 {}\r\nconnection: close\r\ncontent-length: {}\r\n", answer.status(), body.len());
-    for (name, value) in answer.headers() {
+        format!("HTTP/1.1 {}\r\nconnection: close\r\ncontent-length: {}\r\n", response.status(), body.len());
+    for (name, value) in response.headers() {
         write!(text, "{name}: {}\r\n", value.to_str().unwrap_or_default()).ok();
     }
     text += "\r\n";

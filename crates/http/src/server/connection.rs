@@ -14,10 +14,10 @@ use futures::future::{BoxFuture, Either};
 use tower::Service;
 
 use super::acceptor::{Acceptor, too_many_connections};
+use crate::idle_timeout::PendingRequestFlag;
 use crate::middleware::{REQUEST_ID, request_id};
 use crate::operations::Readiness;
 use crate::peer::Peer;
-use crate::stall::Asked;
 
 /// Makes a [`Connection`] of each connection.
 pub(super) struct MakeConnection {
@@ -46,9 +46,9 @@ impl Service<IncomingStream<'_, Acceptor>> for MakeConnection {
         ready(Ok(Connection {
             router: self.router.clone(),
             readiness: self.readiness.clone(),
-            peer: Peer::at(*stream.remote_addr()),
-            asked: connection.asked().clone(),
-            short: connection.is_hurried(),
+            peer: Peer::from_socket_addr(*stream.remote_addr()),
+            pending_request: connection.pending_request().clone(),
+            is_short_lived: connection.is_short_lived(),
         }))
     }
 }
@@ -59,9 +59,9 @@ pub(super) struct Connection {
     router: Router,
     readiness: Readiness,
     peer: Peer,
-    asked: Asked,
+    pending_request: PendingRequestFlag,
     /// Whether there is room for something short only.
-    short: bool,
+    is_short_lived: bool,
 }
 
 impl Service<Request> for Connection {
@@ -74,41 +74,41 @@ impl Service<Request> for Connection {
     }
 
     fn call(&mut self, mut request: Request) -> Self::Future {
-        self.asked.note(true);
+        self.pending_request.set(true);
         request.extensions_mut().insert(ConnectInfo(self.peer));
         // Who is told that the connection ends sends nothing more over it, while
         // another request is already on its way when it ends without a word.
-        if self.short || self.readiness.is_leaving() {
-            let is_let_in = !self.short || is_short(&request);
-            return Either::Right(Box::pin(answer_last(self.router.clone(), request, is_let_in)));
+        if self.is_short_lived || self.readiness.is_shutting_down() {
+            let is_allowed = !self.is_short_lived || is_essential(&request);
+            return Either::Right(Box::pin(respond_and_close(self.router.clone(), request, is_allowed)));
         }
         Either::Left(self.router.call(request))
     }
 }
 
 /// Answers who is let in, and refuses who is not; then the connection ends.
-async fn answer_last(
+async fn respond_and_close(
     mut router: Router,
     mut request: Request,
-    is_let_in: bool,
+    is_allowed: bool,
 ) -> Result<Response, Infallible> {
     // Other instances send commands over HTTP/2, many over one connection.
-    let ends = request.version() < Version::HTTP_2;
-    let mut response = if is_let_in {
+    let closes = request.version() < Version::HTTP_2;
+    let mut response = if is_allowed {
         router.call(request).await?
     } else {
         let id = request_id(request.headers_mut());
         ([(REQUEST_ID, id)], too_many_connections()).into_response()
     };
-    if ends {
+    if closes {
         response.headers_mut().insert(header::CONNECTION, HeaderValue::from_static("close"));
     }
     Ok(response)
 }
 
 /// Commands, and what tells operators how it is here.
-fn is_short(request: &Request) -> bool {
+fn is_essential(request: &Request) -> bool {
     let path = request.uri().path();
-    let asks = matches!(*request.method(), Method::GET | Method::HEAD);
-    !asks || path.starts_with("/health/") || path == "/metrics"
+    let is_read = matches!(*request.method(), Method::GET | Method::HEAD);
+    !is_read || path.starts_with("/health/") || path == "/metrics"
 }

@@ -11,20 +11,20 @@ use crate::problem::Problem;
 /// finished: views that are half read would answer wrongly. And later, while
 /// what is answered could not be kept.
 #[derive(Debug, Clone)]
-pub struct Gate(Arc<State>);
+pub struct ApiGate(Arc<ApiGateState>);
 
 #[derive(Debug)]
-struct State {
+struct ApiGateState {
     is_open: AtomicBool,
     /// The kind of problem that it is closed for, and what callers are told.
-    why: RwLock<(&'static str, &'static str)>,
+    closed_reason: RwLock<(&'static str, &'static str)>,
 }
 
-impl Gate {
+impl ApiGate {
     /// One that is open from the start, or not.
     pub fn new(is_open: bool) -> Self {
         let why = RwLock::new(("starting", "the log is being replayed; retry later"));
-        Self(Arc::new(State { is_open: AtomicBool::new(is_open), why }))
+        Self(Arc::new(ApiGateState { is_open: AtomicBool::new(is_open), closed_reason: why }))
     }
 
     /// Opens it.
@@ -34,7 +34,7 @@ impl Gate {
 
     /// Closes it: who comes is told a problem of this kind, at once.
     pub fn close(&self, kind: &'static str, detail: &'static str) {
-        *self.0.why.write() = (kind, detail);
+        *self.0.closed_reason.write() = (kind, detail);
         self.0.is_open.store(false, Ordering::Release);
     }
 
@@ -43,7 +43,7 @@ impl Gate {
         if self.0.is_open.load(Ordering::Acquire) || !path.starts_with("/v1/") {
             return None;
         }
-        let (kind, detail) = *self.0.why.read();
+        let (kind, detail) = *self.0.closed_reason.read();
         Some(Problem::unavailable(kind, detail))
     }
 }

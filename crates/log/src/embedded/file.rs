@@ -13,20 +13,20 @@ use serde::{Deserialize, Serialize};
 use tokio::sync::watch;
 use usher_events::time::Timestamp;
 
-use super::frame::{self, Head};
+use super::frame::{self, FrameHeader};
 use super::frames::Appended;
 use super::index::Index;
-use super::recent::Recent;
-use super::storage::{BLOCK, KEPT, Storage};
-use super::window::Window;
+use super::recent::RecentRecords;
+use super::storage::{BLOCK_BYTES, MAX_RETAINED_BUFFER_BYTES, Storage};
+use super::window::FileWindow;
 use crate::Partition;
 use crate::record::{Offset, Record, StoredRecord};
 
 /// What the file begins with.
-pub(super) const TITLE: &[u8; 16] = b"usher log, 1    ";
+pub(super) const FILE_MAGIC: &[u8; 16] = b"usher log, 1    ";
 /// Up to which size frames of one partition that stand side by side are a
 /// run, which is what a reader takes at once.
-const RUN: u64 = 1024 * 1024;
+const MAX_RUN_BYTES: u64 = 1024 * 1024;
 
 /// Frames of one partition that stand side by side.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
@@ -39,30 +39,30 @@ pub(super) struct Run {
 
 /// One partition's records in the file.
 #[derive(Debug, Default)]
-struct Written {
+struct PartitionIndex {
     runs: RwLock<Vec<Run>>,
-    recent: Recent,
+    recent: RecentRecords,
     /// The offset after the last record.
     end: watch::Sender<Offset>,
 }
 
-impl Written {
+impl PartitionIndex {
     /// All that an earlier start found.
-    fn begin_with(&self, runs: Vec<Run>, end: Offset) {
+    fn load(&self, runs: Vec<Run>, end: Offset) {
         *self.runs.write() = runs;
         self.end.send_replace(end);
     }
 
-    fn so_far(&self) -> (Vec<Run>, Offset) {
+    fn snapshot(&self) -> (Vec<Run>, Offset) {
         (self.runs.read().clone(), *self.end.borrow())
     }
 
     /// Tells readers of the durable frame at `begin`.
-    fn add(&self, begin: u64, head: &Head) {
+    fn add(&self, begin: u64, head: &FrameHeader) {
         let end = begin + head.frame_size() as u64;
         let mut runs = self.runs.write();
         match runs.last_mut() {
-            Some(run) if run.end == begin && run.end - run.begin < RUN => run.end = end,
+            Some(run) if run.end == begin && run.end - run.begin < MAX_RUN_BYTES => run.end = end,
             _ => runs.push(Run { first: head.first, begin, end }),
         }
         drop(runs);
@@ -74,12 +74,12 @@ impl Written {
 #[derive(Debug)]
 pub(super) struct LogFile {
     storage: Arc<dyn Storage>,
-    partitions: Vec<Written>,
+    partitions: Vec<PartitionIndex>,
 }
 
 /// Where the next frame goes; its owner is the one who writes.
 #[derive(Debug)]
-pub(super) struct Pen {
+pub(super) struct WriteCursor {
     /// Where the block begins that the next frame begins in.
     position: u64,
     /// What stands in that block already, and is written again with the frame.
@@ -94,48 +94,48 @@ impl LogFile {
         storage: Arc<dyn Storage>,
         partitions: u32,
         index: Option<&Path>,
-    ) -> io::Result<(Self, Pen)> {
-        let partitions = std::iter::repeat_with(Written::default).take(partitions as usize).collect();
+    ) -> io::Result<(Self, WriteCursor)> {
+        let partitions = std::iter::repeat_with(PartitionIndex::default).take(partitions as usize).collect();
         let file = Self { storage, partitions };
         let size = file.storage.size()?;
         let position = if size == 0 { 0 } else { file.recover(size, index)? };
         // What is read from now on must not vanish by a power cut.
         file.storage.cut(position)?;
         if position == 0 {
-            let mut title = TITLE.to_vec();
-            title.resize(BLOCK, 0);
+            let mut title = FILE_MAGIC.to_vec();
+            title.resize(BLOCK_BYTES, 0);
             file.storage.write(0, &title)?;
         }
-        let end = position.max(TITLE.len() as u64);
-        let position = end - end % BLOCK as u64;
+        let end = position.max(FILE_MAGIC.len() as u64);
+        let position = end - end % BLOCK_BYTES as u64;
         let blocks = file.read(position, end)?.into();
-        Ok((file, Pen { position, blocks }))
+        Ok((file, WriteCursor { position, blocks }))
     }
 
     /// Finds all frames; where they end.
     fn recover(&self, size: u64, index: Option<&Path>) -> io::Result<u64> {
-        let mut window = Window::over(Arc::clone(&self.storage), size);
-        if window.get(0, TITLE.len())?.is_none_or(|title| title != TITLE[..]) {
+        let mut window = FileWindow::new(Arc::clone(&self.storage), size);
+        if window.get(0, FILE_MAGIC.len())?.is_none_or(|title| title != FILE_MAGIC[..]) {
             // The very first write, a block with the title, may not have come to be.
-            let begun = self.read(0, size.min(BLOCK as u64 + 1))?;
-            return if begun.len() <= BLOCK && begun.iter().all(|byte| *byte == 0) {
+            let begun = self.read(0, size.min(BLOCK_BYTES as u64 + 1))?;
+            return if begun.len() <= BLOCK_BYTES && begun.iter().all(|byte| *byte == 0) {
                 Ok(0)
             } else {
-                Err(fault("not an usher log, or an unsupported version"))
+                Err(invalid_data("not an usher log, or an unsupported version"))
             };
         }
         let found = index.and_then(|path| Index::read(path, &mut window, self.partitions.len()));
-        let mut position = found.as_ref().map_or(TITLE.len() as u64, |index| index.position);
+        let mut position = found.as_ref().map_or(FILE_MAGIC.len() as u64, |index| index.position);
         let (known, mut last) = (position, None);
-        for (written, (runs, end)) in
+        for (partition_index, (runs, end)) in
             self.partitions.iter().zip(found.into_iter().flat_map(|index| index.partitions))
         {
-            written.begin_with(runs, end);
+            partition_index.load(runs, end);
         }
         while let Some(head) = window.frame(position)? {
             last = Some((position, head));
-            if let Some(written) = self.partitions.get(head.partition as usize) {
-                written.add(position, &head);
+            if let Some(partition_index) = self.partitions.get(head.partition as usize) {
+                partition_index.add(position, &head);
             }
             position += head.frame_size() as u64;
         }
@@ -144,12 +144,12 @@ impl LogFile {
         match window.find_frame(position)? {
             None => {
                 if let (Some(path), Some(last)) = (index, last) {
-                    let partitions = self.partitions.iter().map(Written::so_far).collect();
-                    Index { position, last, partitions }.keep(path, known);
+                    let partitions = self.partitions.iter().map(PartitionIndex::snapshot).collect();
+                    Index { position, last, partitions }.save_if_grown(path, known);
                 }
                 Ok(position)
             }
-            Some(later) => Err(fault(&format!(
+            Some(later) => Err(invalid_data(&format!(
                 "damaged at byte {position}: byte {later} was written later; `usher log copy --up-to-tear` \
                  recovers the records before the damage"
             ))),
@@ -160,53 +160,54 @@ impl LogFile {
     /// first one.
     pub(super) fn append(
         &self,
-        pen: &mut Pen,
+        cursor: &mut WriteCursor,
         partition: Partition,
         records: Vec<Record>,
     ) -> io::Result<Offset> {
-        let written = self.partitions.get(partition as usize);
-        let written = written.ok_or_else(|| fault(&format!("there is no partition {partition}")))?;
-        let (begin, first) = (pen.position + pen.blocks.len() as u64, *written.end.borrow());
+        let partition_index = self.partitions.get(partition as usize);
+        let partition_index =
+            partition_index.ok_or_else(|| invalid_data(&format!("there is no partition {partition}")))?;
+        let (begin, first) = (cursor.position + cursor.blocks.len() as u64, *partition_index.end.borrow());
         let at = Timestamp::now();
-        let head = frame::write(partition, first, at, records.iter(), &mut pen.blocks)?;
-        pen.write(&*self.storage)?;
+        let head = frame::write(partition, first, at, records.iter(), &mut cursor.blocks)?;
+        cursor.write(&*self.storage)?;
         let stored = |(offset, record)| StoredRecord { offset, appended_at: at, record };
-        written.recent.add((first..).zip(records).map(stored).collect());
-        written.add(begin, &head);
+        partition_index.recent.add((first..).zip(records).map(stored).collect());
+        partition_index.add(begin, &head);
         Ok(first)
     }
 
     /// Makes appends of another log durable, all by one write, as they are
     /// there: with their times.
-    pub(super) fn restore(&self, pen: &mut Pen, appends: &[Appended]) -> io::Result<()> {
+    pub(super) fn restore(&self, cursor: &mut WriteCursor, appends: &[Appended]) -> io::Result<()> {
         let mut heads = Vec::new();
         for Appended { partition, records } in appends {
             for records in records.chunk_by(|one, next| one.appended_at == next.appended_at) {
-                let begin = pen.position + pen.blocks.len() as u64;
+                let begin = cursor.position + cursor.blocks.len() as u64;
                 let [StoredRecord { offset, appended_at, .. }, ..] = records else { continue };
                 let records = records.iter().map(|stored| &stored.record);
-                let head = frame::write(*partition, *offset, *appended_at, records, &mut pen.blocks)?;
+                let head = frame::write(*partition, *offset, *appended_at, records, &mut cursor.blocks)?;
                 heads.push((begin, head));
             }
         }
-        pen.write(&*self.storage)?;
+        cursor.write(&*self.storage)?;
         for (begin, head) in heads {
-            if let Some(written) = self.partitions.get(head.partition as usize) {
-                written.add(begin, &head);
+            if let Some(partition_index) = self.partitions.get(head.partition as usize) {
+                partition_index.add(begin, &head);
             }
         }
         Ok(())
     }
 
-    pub(super) fn trim(&self, pen: &Pen) -> io::Result<()> {
-        self.storage.cut(pen.position + pen.blocks.len() as u64)
+    pub(super) fn trim(&self, cursor: &WriteCursor) -> io::Result<()> {
+        self.storage.cut(cursor.position + cursor.blocks.len() as u64)
     }
 
     /// The first partition that does not begin with its first record, and
     /// where it begins.
-    pub(super) fn begins_late(&self) -> Option<(Partition, Offset)> {
-        let first = |written: &Written| {
-            let runs = written.runs.read();
+    pub(super) fn first_incomplete_partition(&self) -> Option<(Partition, Offset)> {
+        let first = |partition_index: &PartitionIndex| {
+            let runs = partition_index.runs.read();
             runs.first().map_or(0, |run| run.first)
         };
         (0..).zip(self.partitions.iter().map(first)).find(|(_, first)| *first > 0)
@@ -214,11 +215,11 @@ impl LogFile {
 
     /// The offset after the last record of `partition`, now and later.
     pub(super) fn end(&self, partition: Partition) -> Option<watch::Receiver<Offset>> {
-        self.partitions.get(partition as usize).map(|written| written.end.subscribe())
+        self.partitions.get(partition as usize).map(|partition_index| partition_index.end.subscribe())
     }
 
     /// The run that the record at `offset` stands in.
-    pub(super) fn run_of(&self, partition: Partition, offset: Offset) -> Option<Run> {
+    pub(super) fn run_containing(&self, partition: Partition, offset: Offset) -> Option<Run> {
         let runs = self.partitions.get(partition as usize)?.runs.read();
         let after = runs.partition_point(|run| run.first <= offset);
         runs.get(after.checked_sub(1)?).copied()
@@ -235,21 +236,21 @@ impl LogFile {
     }
 }
 
-impl Pen {
+impl WriteCursor {
     /// Writes what is new in the blocks.
     fn write(&mut self, storage: &dyn Storage) -> io::Result<()> {
         let size = self.blocks.len();
-        self.blocks.resize(size.next_multiple_of(BLOCK), 0);
+        self.blocks.resize(size.next_multiple_of(BLOCK_BYTES), 0);
         storage.write(self.position, &self.blocks)?;
-        let whole = size - size % BLOCK;
+        let whole = size - size % BLOCK_BYTES;
         self.blocks.truncate(size);
         self.blocks.drain(..whole);
-        self.blocks.shrink_to(KEPT);
+        self.blocks.shrink_to(MAX_RETAINED_BUFFER_BYTES);
         self.position += whole as u64;
         Ok(())
     }
 }
 
-fn fault(what: &str) -> io::Error {
+fn invalid_data(what: &str) -> io::Error {
     io::Error::new(io::ErrorKind::InvalidData, what)
 }

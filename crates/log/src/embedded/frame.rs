@@ -21,15 +21,15 @@ use crate::wire;
 use crate::{Partition, ReadError};
 
 /// What each frame begins with.
-pub(super) const MARK: [u8; 4] = *b"ushr";
+pub(super) const FRAME_MAGIC: [u8; 4] = *b"ushr";
 /// The size of a head, in bytes.
-pub(super) const HEAD: usize = 40;
+pub(super) const FRAME_HEADER_BYTES: usize = 40;
 /// Where the part begins that `check` covers.
-const CHECKED: usize = 16;
+const CHECKSUMMED_FROM: usize = 16;
 
 /// What a frame says before its records.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
-pub(super) struct Head {
+pub(super) struct FrameHeader {
     /// Of the records, in bytes.
     size: u32,
     check: [u8; 8],
@@ -39,10 +39,10 @@ pub(super) struct Head {
     appended_at: Timestamp,
 }
 
-impl Head {
+impl FrameHeader {
     /// The head that `bytes` begin with, if they do.
     pub(super) fn read(bytes: &[u8]) -> Option<Self> {
-        let mut rest = bytes.get(..HEAD)?.strip_prefix(&MARK)?;
+        let mut rest = bytes.get(..FRAME_HEADER_BYTES)?.strip_prefix(&FRAME_MAGIC)?;
         let size = u32::from_be_bytes(take(&mut rest)?);
         let check = take(&mut rest)?;
         let partition = u32::from_be_bytes(take(&mut rest)?);
@@ -54,12 +54,12 @@ impl Head {
 
     /// The size of the whole frame, in bytes.
     pub(super) fn frame_size(&self) -> usize {
-        HEAD + self.size as usize
+        FRAME_HEADER_BYTES + self.size as usize
     }
 
     /// Whether `frame`, all of it, is what was written.
-    pub(super) fn is_of(&self, frame: &[u8]) -> bool {
-        frame.len() == self.frame_size() && check(&frame[CHECKED..]) == self.check
+    pub(super) fn matches_frame(&self, frame: &[u8]) -> bool {
+        frame.len() == self.frame_size() && check(&frame[CHECKSUMMED_FROM..]) == self.check
     }
 }
 
@@ -82,29 +82,29 @@ pub(super) fn write<'a>(
     at: Timestamp,
     records: impl ExactSizeIterator<Item = &'a Record>,
     out: &mut Vec<u8>,
-) -> io::Result<Head> {
+) -> io::Result<FrameHeader> {
     let begin = out.len();
-    out.extend_from_slice(&MARK);
-    out.extend_from_slice(&[0; CHECKED - MARK.len()]);
+    out.extend_from_slice(&FRAME_MAGIC);
+    out.extend_from_slice(&[0; CHECKSUMMED_FROM - FRAME_MAGIC.len()]);
     out.extend_from_slice(&partition.to_be_bytes());
-    out.extend_from_slice(&length(records.len())?);
+    out.extend_from_slice(&encode_length(records.len())?);
     out.extend_from_slice(&first.to_be_bytes());
     out.extend_from_slice(&at.0.to_be_bytes());
     for record in records {
         let start = out.len();
         out.extend_from_slice(&[0; 4]);
         wire::write(record, out);
-        let size = length(out.len() - start - 4)?;
+        let size = encode_length(out.len() - start - 4)?;
         out[start..start + 4].copy_from_slice(&size);
     }
     let frame = &mut out[begin..];
-    let (size, check) = (length(frame.len() - HEAD)?, check(&frame[CHECKED..]));
+    let (size, check) = (encode_length(frame.len() - FRAME_HEADER_BYTES)?, check(&frame[CHECKSUMMED_FROM..]));
     frame[4..8].copy_from_slice(&size);
-    frame[8..CHECKED].copy_from_slice(&check);
-    Head::read(frame).ok_or_else(|| io::Error::other("a frame is truncated"))
+    frame[8..CHECKSUMMED_FROM].copy_from_slice(&check);
+    FrameHeader::read(frame).ok_or_else(|| io::Error::other("a frame is truncated"))
 }
 
-fn length(of: usize) -> io::Result<[u8; 4]> {
+fn encode_length(of: usize) -> io::Result<[u8; 4]> {
     u32::try_from(of).map(u32::to_be_bytes).map_err(io::Error::other)
 }
 
@@ -113,20 +113,21 @@ fn length(of: usize) -> io::Result<[u8; 4]> {
 pub(super) fn read(frames: &Bytes, from: Offset, records: &mut Vec<StoredRecord>) -> Result<(), ReadError> {
     let mut rest = &frames[..];
     while !rest.is_empty() {
-        let head = Head::read(rest).filter(|head| {
+        let head = FrameHeader::read(rest).filter(|head| {
             let frame = rest.get(..head.frame_size());
-            frame.is_some_and(|frame| head.is_of(frame))
+            frame.is_some_and(|frame| head.matches_frame(frame))
         });
         let head = head.ok_or_else(|| ReadError::Terminal(format!("the file is damaged near {from}")))?;
         let (frame, after) = rest.split_at(head.frame_size());
         rest = after;
         records.reserve(head.count as usize);
-        for (offset, blob) in (head.first..).zip(blobs(&frame[HEAD..])).filter(|(offset, _)| *offset >= from)
+        for (offset, blob) in
+            (head.first..).zip(blobs(&frame[FRAME_HEADER_BYTES..])).filter(|(offset, _)| *offset >= from)
         {
             // The records of a frame are mostly of one opening.
-            let like = records.last().and_then(|last| last.record.key.as_ref());
-            let record = wire::read(&frames.slice_ref(blob), like);
-            let record = record.map_err(|fault| ReadError::Terminal(format!("record {offset}: {fault}")))?;
+            let key_hint = records.last().and_then(|last| last.record.key.as_ref());
+            let record = wire::read(&frames.slice_ref(blob), key_hint);
+            let record = record.map_err(|error| ReadError::Terminal(format!("record {offset}: {error}")))?;
             records.push(StoredRecord { offset, appended_at: head.appended_at, record });
         }
     }

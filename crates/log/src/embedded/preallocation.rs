@@ -11,21 +11,21 @@ use std::thread::{self, JoinHandle};
 use parking_lot::Mutex;
 use tracing::warn;
 
-use super::storage::{Aligned, BLOCK};
+use super::storage::{AlignedBuffer, BLOCK_BYTES};
 
 /// Differs from the module path because operators' log filters match on it.
 const LOG_TARGET: &str = "usher_log::embedded::room";
 
 /// How much room there is when nothing is written, in bytes.
-const AHEAD: u64 = 4 * 1024 * 1024;
+const PREALLOCATED_BYTES: u64 = 4 * 1024 * 1024;
 /// How much is made at once, in bytes: the disk has other writes to do.
-const PIECE: usize = 256 * 1024;
+const PREALLOCATION_STEP_BYTES: usize = 256 * 1024;
 
 /// A file that is longer than what is written in it: zeros stand behind.
 #[derive(Debug)]
 pub(super) struct PreallocatedFile {
     shared: Arc<Shared>,
-    maker: Option<JoinHandle<()>>,
+    preallocator: Option<JoinHandle<()>>,
 }
 
 #[derive(Debug)]
@@ -35,7 +35,7 @@ struct Shared {
     end: AtomicU64,
     /// Whoever moves its end holds this, or room would be made over what was
     /// just written.
-    moving: Mutex<()>,
+    resize_lock: Mutex<()>,
     /// Up to where something is written; 0 before the first write.
     written: AtomicU64,
     ended: AtomicBool,
@@ -47,13 +47,15 @@ impl PreallocatedFile {
         let shared = Arc::new(Shared {
             file,
             end: AtomicU64::new(0),
-            moving: Mutex::default(),
+            resize_lock: Mutex::default(),
             written: AtomicU64::new(0),
             ended: AtomicBool::new(false),
         });
         let making = Arc::clone(&shared);
-        let maker = thread::Builder::new().name("usher-log-room".to_owned()).spawn(move || making.make())?;
-        Ok(Self { shared, maker: Some(maker) })
+        let maker = thread::Builder::new()
+            .name("usher-log-room".to_owned())
+            .spawn(move || making.preallocate_until_closed())?;
+        Ok(Self { shared, preallocator: Some(maker) })
     }
 
     pub(super) fn file(&self) -> &File {
@@ -65,30 +67,30 @@ impl PreallocatedFile {
         let shared = &self.shared;
         let end = position + blocks.len() as u64;
         let grows = end > shared.end.load(Ordering::Acquire);
-        let moving = grows.then(|| shared.moving.lock());
+        let moving = grows.then(|| shared.resize_lock.lock());
         shared.file.write_all_at(blocks, position)?;
         let file_end = shared.end.fetch_max(end, Ordering::Release);
         drop(moving);
         shared.written.store(end, Ordering::Release);
-        if file_end < end + AHEAD / 2 {
-            self.wake_maker();
+        if file_end < end + PREALLOCATED_BYTES / 2 {
+            self.wake_preallocator();
         }
         Ok(())
     }
 
     /// Forgets everything from `size` on.
-    pub(super) fn cut(&self, size: u64) -> io::Result<()> {
-        let _moving = self.shared.moving.lock();
+    pub(super) fn truncate(&self, size: u64) -> io::Result<()> {
+        let _moving = self.shared.resize_lock.lock();
         self.shared.written.store(0, Ordering::Release);
         self.shared.file.set_len(size)?;
         self.shared.file.sync_data()?;
         // The block that the end is in is written again as a whole.
-        self.shared.end.store(size.next_multiple_of(BLOCK as u64), Ordering::Release);
+        self.shared.end.store(size.next_multiple_of(BLOCK_BYTES as u64), Ordering::Release);
         Ok(())
     }
 
-    fn wake_maker(&self) {
-        if let Some(maker) = &self.maker {
+    fn wake_preallocator(&self) {
+        if let Some(maker) = &self.preallocator {
             maker.thread().unpark();
         }
     }
@@ -97,9 +99,9 @@ impl PreallocatedFile {
 impl Drop for PreallocatedFile {
     fn drop(&mut self) {
         self.shared.ended.store(true, Ordering::Release);
-        self.wake_maker();
+        self.wake_preallocator();
         // The file is closed when both have let go of it.
-        if let Some(maker) = self.maker.take() {
+        if let Some(maker) = self.preallocator.take() {
             drop(maker.join());
         }
     }
@@ -107,15 +109,15 @@ impl Drop for PreallocatedFile {
 
 impl Shared {
     /// Makes room until the file is closed.
-    fn make(&self) {
-        let mut zeros = Aligned::new(PIECE);
+    fn preallocate_until_closed(&self) {
+        let mut zeros = AlignedBuffer::new(PREALLOCATION_STEP_BYTES);
         while !self.ended.load(Ordering::Acquire) {
             let written = self.written.load(Ordering::Acquire);
-            if written == 0 || self.end.load(Ordering::Acquire) >= written + AHEAD {
+            if written == 0 || self.end.load(Ordering::Acquire) >= written + PREALLOCATED_BYTES {
                 thread::park();
                 continue;
             }
-            let _moving = self.moving.lock();
+            let _moving = self.resize_lock.lock();
             // The file was cut meanwhile.
             if self.written.load(Ordering::Acquire) == 0 {
                 continue;
@@ -128,7 +130,7 @@ impl Shared {
                 );
                 return;
             }
-            self.end.store(position + PIECE as u64, Ordering::Release);
+            self.end.store(position + PREALLOCATION_STEP_BYTES as u64, Ordering::Release);
         }
     }
 }
@@ -140,19 +142,19 @@ mod tests {
     #[test]
     fn room_is_made_before_it_is_needed_and_never_over_what_is_written() {
         const BLOCKS: u64 = 4_000;
-        let (file, size) = (tempfile::tempfile().unwrap(), BLOCK as u64);
+        let (file, size) = (tempfile::tempfile().unwrap(), BLOCK_BYTES as u64);
         let preallocated = PreallocatedFile::new(file.try_clone().unwrap()).unwrap();
-        preallocated.cut(0).unwrap();
-        let of = |block: u64| vec![u8::try_from(block % 255 + 1).unwrap(); BLOCK];
+        preallocated.truncate(0).unwrap();
+        let of = |block: u64| vec![u8::try_from(block % 255 + 1).unwrap(); BLOCK_BYTES];
         for block in 0..BLOCKS {
             preallocated.write(block * size, &of(block)).unwrap();
         }
-        while preallocated.shared.end.load(Ordering::Acquire) < BLOCKS * size + AHEAD / 2 {
+        while preallocated.shared.end.load(Ordering::Acquire) < BLOCKS * size + PREALLOCATED_BYTES / 2 {
             thread::yield_now();
         }
         drop(preallocated);
-        assert!(file.metadata().unwrap().len() >= BLOCKS * size + AHEAD / 2);
-        let mut read = vec![0; BLOCK];
+        assert!(file.metadata().unwrap().len() >= BLOCKS * size + PREALLOCATED_BYTES / 2);
+        let mut read = vec![0; BLOCK_BYTES];
         for block in 0..BLOCKS {
             file.read_exact_at(&mut read, block * size).unwrap();
             assert!(read == of(block), "block {block} of {BLOCKS}");

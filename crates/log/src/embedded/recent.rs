@@ -11,11 +11,11 @@ use usher_events::event::Event;
 use crate::record::{Offset, StoredRecord};
 
 /// How much is kept, in bytes.
-const KEPT: usize = 4 * 1024 * 1024;
+const MAX_CACHED_BYTES: usize = 4 * 1024 * 1024;
 
 /// What the last appends wrote.
 #[derive(Debug, Default)]
-pub(super) struct Recent(Mutex<Appends>);
+pub(super) struct RecentRecords(Mutex<Appends>);
 
 #[derive(Debug, Default)]
 struct Appends {
@@ -23,16 +23,16 @@ struct Appends {
     bytes: usize,
 }
 
-impl Recent {
+impl RecentRecords {
     /// Adds an append's records, which follow the last ones.
     pub(super) fn add(&self, records: Vec<StoredRecord>) {
         let mut recent = self.0.lock();
-        recent.bytes += size_of_all(&records);
+        recent.bytes += memory_size(&records);
         recent.appends.push_back(records.into());
-        while recent.bytes > KEPT
+        while recent.bytes > MAX_CACHED_BYTES
             && let Some(oldest) = recent.appends.pop_front()
         {
-            recent.bytes -= size_of_all(&oldest);
+            recent.bytes -= memory_size(&oldest);
         }
     }
 
@@ -49,7 +49,7 @@ impl Recent {
     }
 }
 
-fn size_of_all(records: &[StoredRecord]) -> usize {
+fn memory_size(records: &[StoredRecord]) -> usize {
     // Each has its event beside the JSON.
     let of_one = size_of::<StoredRecord>() + size_of::<Event>();
     records.iter().map(|stored| of_one + stored.record.value.len()).sum()
@@ -65,7 +65,7 @@ mod tests {
 
     /// Records of a quarter of what is kept, each.
     fn records(offsets: std::ops::Range<Offset>) -> Vec<StoredRecord> {
-        let value = Bytes::from_static(&[0; KEPT / 4]);
+        let value = Bytes::from_static(&[0; MAX_CACHED_BYTES / 4]);
         let headers = Headers {
             tenure: 0,
             n: 0,
@@ -82,7 +82,7 @@ mod tests {
 
     #[test]
     fn the_newest_are_there_from_any_of_them_on_and_older_ones_are_not() {
-        let recent = Recent::default();
+        let recent = RecentRecords::default();
         let since = |next| {
             let found = recent.since(next)?;
             Some(found.iter().map(|stored| stored.offset).collect::<Vec<_>>())

@@ -14,9 +14,9 @@ use super::preallocation::PreallocatedFile;
 
 /// What is written begins and ends at multiples of this, in bytes: the largest
 /// that disks ask for.
-pub const BLOCK: usize = 4096;
+pub const BLOCK_BYTES: usize = 4096;
 /// How much memory is kept between two writes, in bytes.
-pub(super) const KEPT: usize = 4 * 1024 * 1024;
+pub(super) const MAX_RETAINED_BUFFER_BYTES: usize = 4 * 1024 * 1024;
 
 /// Bytes that are durable once written: a file, or in tests a disk that fails.
 pub trait Storage: Debug + Send + Sync + 'static {
@@ -39,7 +39,7 @@ pub trait Storage: Debug + Send + Sync + 'static {
 pub(super) struct DirectFile {
     file: PreallocatedFile,
     /// What was written last: memory for the next write.
-    written: Mutex<Aligned>,
+    write_buffer: Mutex<AlignedBuffer>,
 }
 
 impl DirectFile {
@@ -56,10 +56,10 @@ impl DirectFile {
     fn open_as(path: &Path, options: &OpenOptions) -> io::Result<Self> {
         let open = |flags: OFlags| options.clone().custom_flags(flags.bits().cast_signed()).open(path);
         let file = match open(OFlags::DSYNC | OFlags::DIRECT) {
-            Err(fault) if fault.kind() == ErrorKind::InvalidInput => open(OFlags::DSYNC),
+            Err(error) if error.kind() == ErrorKind::InvalidInput => open(OFlags::DSYNC),
             opened => opened,
         };
-        Ok(Self { file: PreallocatedFile::new(file?)?, written: Mutex::new(Aligned::new(0)) })
+        Ok(Self { file: PreallocatedFile::new(file?)?, write_buffer: Mutex::new(AlignedBuffer::new(0)) })
     }
 
     pub(super) fn file(&self) -> &File {
@@ -73,16 +73,16 @@ impl Storage for DirectFile {
     }
 
     fn read(&self, position: u64, size: usize) -> io::Result<Bytes> {
-        let before = usize::try_from(position % BLOCK as u64).map_err(io::Error::other)?;
-        let mut memory = Aligned::new((before + size).next_multiple_of(BLOCK));
+        let before = usize::try_from(position % BLOCK_BYTES as u64).map_err(io::Error::other)?;
+        let mut memory = AlignedBuffer::new((before + size).next_multiple_of(BLOCK_BYTES));
         let blocks = memory.bytes();
-        let mut there = 0;
-        while there < before + size {
-            match self.file().read_at(&mut blocks[there..], position - before as u64 + there as u64) {
+        let mut filled = 0;
+        while filled < before + size {
+            match self.file().read_at(&mut blocks[filled..], position - before as u64 + filled as u64) {
                 Ok(0) => return Err(ErrorKind::UnexpectedEof.into()),
-                Ok(more) => there += more,
-                Err(fault) if fault.kind() == ErrorKind::Interrupted => {}
-                Err(fault) => return Err(fault),
+                Ok(more) => filled += more,
+                Err(error) if error.kind() == ErrorKind::Interrupted => {}
+                Err(error) => return Err(error),
             }
         }
         let begin = memory.start + before;
@@ -90,9 +90,9 @@ impl Storage for DirectFile {
     }
 
     fn write(&self, position: u64, blocks: &[u8]) -> io::Result<()> {
-        let mut written = self.written.lock();
-        if written.bytes().len() < blocks.len() || written.bytes().len() > KEPT {
-            *written = Aligned::new(blocks.len());
+        let mut written = self.write_buffer.lock();
+        if written.bytes().len() < blocks.len() || written.bytes().len() > MAX_RETAINED_BUFFER_BYTES {
+            *written = AlignedBuffer::new(blocks.len());
         }
         let memory = &mut written.bytes()[..blocks.len()];
         memory.copy_from_slice(blocks);
@@ -100,22 +100,22 @@ impl Storage for DirectFile {
     }
 
     fn cut(&self, size: u64) -> io::Result<()> {
-        self.file.cut(size)
+        self.file.truncate(size)
     }
 }
 
 /// Memory whose address is a multiple of a block.
 #[derive(Debug)]
-pub(super) struct Aligned {
+pub(super) struct AlignedBuffer {
     memory: Vec<u8>,
     start: usize,
 }
 
-impl Aligned {
+impl AlignedBuffer {
     /// So many zeros.
     pub(super) fn new(size: usize) -> Self {
-        let mut memory = vec![0; size + BLOCK];
-        let start = memory.as_ptr().align_offset(BLOCK).min(BLOCK);
+        let mut memory = vec![0; size + BLOCK_BYTES];
+        let start = memory.as_ptr().align_offset(BLOCK_BYTES).min(BLOCK_BYTES);
         memory.truncate(start + size);
         Self { memory, start }
     }

@@ -5,15 +5,15 @@ use std::sync::Arc;
 
 use bytes::Bytes;
 
-use super::frame::{HEAD, Head, MARK};
+use super::frame::{FRAME_HEADER_BYTES, FRAME_MAGIC, FrameHeader};
 use super::storage::Storage;
 
 /// How much is read at once, in bytes.
-const PIECE: u64 = 1024 * 1024;
+const READ_CHUNK_BYTES: u64 = 1024 * 1024;
 
 /// The piece of a file that was read last.
 #[derive(Debug)]
-pub(super) struct Window {
+pub(super) struct FileWindow {
     storage: Arc<dyn Storage>,
     /// Of the file, in bytes.
     size: u64,
@@ -21,8 +21,8 @@ pub(super) struct Window {
     piece: Bytes,
 }
 
-impl Window {
-    pub(super) fn over(storage: Arc<dyn Storage>, size: u64) -> Self {
+impl FileWindow {
+    pub(super) fn new(storage: Arc<dyn Storage>, size: u64) -> Self {
         Self { storage, size, begin: 0, piece: Bytes::new() }
     }
 
@@ -32,7 +32,7 @@ impl Window {
     }
 
     /// Forgets what was read, and looks how long the file is now.
-    pub(super) fn renew(&mut self) -> io::Result<()> {
+    pub(super) fn refresh(&mut self) -> io::Result<()> {
         self.size = self.storage.size()?;
         self.piece = Bytes::new();
         Ok(())
@@ -45,7 +45,7 @@ impl Window {
             return Ok(None);
         }
         if position < self.begin || end > self.begin + self.piece.len() as u64 {
-            let piece = PIECE.max(length as u64).min(self.size - position);
+            let piece = READ_CHUNK_BYTES.max(length as u64).min(self.size - position);
             self.piece = self.storage.read(position, usize::try_from(piece).map_err(io::Error::other)?)?;
             self.begin = position;
         }
@@ -54,25 +54,27 @@ impl Window {
     }
 
     /// The head of the frame at `position`, if a whole one stands there.
-    pub(super) fn frame(&mut self, position: u64) -> io::Result<Option<Head>> {
-        let head = self.get(position, HEAD)?;
-        let Some(head) = head.and_then(|bytes| Head::read(&bytes)) else { return Ok(None) };
+    pub(super) fn frame(&mut self, position: u64) -> io::Result<Option<FrameHeader>> {
+        let head = self.get(position, FRAME_HEADER_BYTES)?;
+        let Some(head) = head.and_then(|bytes| FrameHeader::read(&bytes)) else { return Ok(None) };
         let whole = self.get(position, head.frame_size())?;
-        Ok(whole.is_some_and(|frame| head.is_of(&frame)).then_some(head))
+        Ok(whole.is_some_and(|frame| head.matches_frame(&frame)).then_some(head))
     }
 
     /// Where the next whole frame begins, from `position` on.
     pub(super) fn find_frame(&mut self, mut position: u64) -> io::Result<Option<u64>> {
         while position < self.size {
-            let length = (self.size - position).min(PIECE + MARK.len() as u64 - 1);
+            let length = (self.size - position).min(READ_CHUNK_BYTES + FRAME_MAGIC.len() as u64 - 1);
             let piece = self.get(position, usize::try_from(length).map_err(io::Error::other)?)?;
             let piece = piece.unwrap_or_default();
-            for (at, _) in (position..).zip(piece.windows(MARK.len())).filter(|(_, bytes)| *bytes == MARK) {
+            for (at, _) in
+                (position..).zip(piece.windows(FRAME_MAGIC.len())).filter(|(_, bytes)| *bytes == FRAME_MAGIC)
+            {
                 if self.frame(at)?.is_some() {
                     return Ok(Some(at));
                 }
             }
-            position += PIECE;
+            position += READ_CHUNK_BYTES;
         }
         Ok(None)
     }

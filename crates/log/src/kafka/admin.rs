@@ -12,29 +12,29 @@ use rdkafka::metadata::Metadata;
 use rdkafka::types::RDKafkaRespErr;
 use tracing::{info, warn};
 
-use super::contact::{self, Contact};
+use super::health::{self, BrokerHealth};
 use super::security::CachedClient;
 use super::topic::{
-    Layout, MESSAGE_LIMITS, Setting, Settings, Severity, TopicFacts, TopicFault, facts, find_faults, needed,
-    record_limit,
+    MESSAGE_LIMITS, Setting, Settings, Severity, TopicInfo, TopicLayout, TopicProblem, find_problems,
+    record_limit, required_settings, topic_info,
 };
-use super::{ConfigFault, KafkaConfig, MIN_MESSAGE_BYTES};
+use super::{KafkaConfig, KafkaConfigError, MIN_MESSAGE_BYTES};
 
 /// How long one answer of a broker is waited for.
-const ANSWER: Duration = Duration::from_secs(15);
+const RESPONSE_TIMEOUT: Duration = Duration::from_secs(15);
 /// How often, while nobody answers, it is looked whether a reason is known.
-const REASON_WITHIN: Duration = Duration::from_secs(1);
+const METADATA_ATTEMPT_TIMEOUT: Duration = Duration::from_secs(1);
 /// How long a change may take until all brokers know it: a new topic's
 /// leaders, or other settings.
-const KNOWN_WITHIN: Duration = Duration::from_secs(30);
+const PROPAGATION_TIMEOUT: Duration = Duration::from_secs(30);
 /// How often that is looked at.
-const LOOK_EVERY: Duration = Duration::from_millis(100);
+const POLL_INTERVAL: Duration = Duration::from_millis(100);
 /// A message limit that is not in force after this long counts as refused.
-const LIMIT_APPLIED_WITHIN: Duration = Duration::from_secs(10);
+const LIMIT_CHANGE_TIMEOUT: Duration = Duration::from_secs(10);
 
 /// Why the topics could not be made, or are not fit for the log.
 #[derive(Debug, thiserror::Error)]
-pub enum AdminFault {
+pub enum TopicAdminError {
     /// The brokers could not be asked.
     #[error("cannot fetch topic metadata from Kafka: {0}")]
     Unreachable(String),
@@ -60,38 +60,38 @@ pub enum AdminFault {
         reason: String,
     },
     /// The topic is not fit for the log; warnings are among the faults too.
-    #[error("topic `{topic}` is misconfigured for the log: {}", refused(faults))]
+    #[error("topic `{topic}` is misconfigured for the log: {}", describe_fatal_problems(faults))]
     Unfit {
         /// Which topic.
         topic: String,
         /// All that is wrong with it.
-        faults: Vec<TopicFault>,
+        faults: Vec<TopicProblem>,
     },
 }
 
-impl AdminFault {
+impl TopicAdminError {
     /// The largest record value that the topic accepts, if its limit is among the faults.
     pub fn max_record_bytes(&self) -> Option<usize> {
         let Self::Unfit { faults, .. } = self else { return None };
-        let fault = faults.iter().find(|fault| fault.setting == Setting::MaxMessageBytes)?;
-        fault.actual.parse().ok().map(record_limit)
+        let error = faults.iter().find(|error| error.setting == Setting::MaxMessageBytes)?;
+        error.actual.parse().ok().map(record_limit)
     }
 
     /// Whether the log is gone, or brokers delete of it what they may.
     pub fn loses_the_log(&self) -> bool {
         match self {
             Self::Missing(_) => true,
-            Self::Unfit { faults, .. } => faults.iter().any(|fault| fault.setting.deletes()),
+            Self::Unfit { faults, .. } => faults.iter().any(|error| error.setting.can_delete_records()),
             Self::Unreachable(_) | Self::NotMade { .. } | Self::NotMended { .. } => false,
         }
     }
 }
 
 /// What a start is refused for, and what to do about it.
-fn refused(faults: &[TopicFault]) -> String {
-    let refused: Vec<_> = faults.iter().filter(|fault| fault.severity == Severity::Refuse).collect();
+fn describe_fatal_problems(faults: &[TopicProblem]) -> String {
+    let refused: Vec<_> = faults.iter().filter(|error| error.severity == Severity::Refuse).collect();
     let named: Vec<String> = refused.iter().map(ToString::to_string).collect();
-    let remedy = match refused.iter().all(|fault| fault.setting == Setting::Partitions) {
+    let remedy = match refused.iter().all(|error| error.setting == Setting::Partitions) {
         true => "`log.partitions` must match the number that the log was created with",
         false => "`usher migrate --repair` fixes the settings",
     };
@@ -100,31 +100,31 @@ fn refused(faults: &[TopicFault]) -> String {
 
 /// Makes the log's topic and the one for dead letters, where they are missing,
 /// then checks the log's. Topics that exist are never changed.
-pub async fn ensure_topics(config: &KafkaConfig) -> Result<TopicFacts, AdminFault> {
+pub async fn ensure_topics(config: &KafkaConfig) -> Result<TopicInfo, TopicAdminError> {
     let admin = TopicClient::connect(config)?;
     let brokers = admin.layout(&config.topic).await?.brokers;
     let replicas = config.replicas.unwrap_or_else(|| brokers.clamp(1, 3));
-    admin.make(&config.topic, config.partitions, replicas).await?;
-    admin.make(&config.dead_letter_topic, 1, replicas).await?;
+    admin.create_if_missing(&config.topic, config.partitions, replicas).await?;
+    admin.create_if_missing(&config.dead_letter_topic, 1, replicas).await?;
     let begun = Instant::now();
     loop {
         match admin.check().await {
             // Not every broker knows at once of what another has made.
-            Err(AdminFault::Missing(_)) if begun.elapsed() < KNOWN_WITHIN => {
-                tokio::time::sleep(LOOK_EVERY).await;
+            Err(TopicAdminError::Missing(_)) if begun.elapsed() < PROPAGATION_TIMEOUT => {
+                tokio::time::sleep(POLL_INTERVAL).await;
             }
-            checked => return warned(config, checked?),
+            checked => return log_warnings(config, checked?),
         }
     }
 }
 
 /// Checks at a start that the log's topic is as the log needs it. All faults
 /// are found, not just the first; warnings come with the facts.
-pub async fn check_topic(config: &KafkaConfig) -> Result<TopicFacts, AdminFault> {
+pub async fn check_topic(config: &KafkaConfig) -> Result<TopicInfo, TopicAdminError> {
     TopicClient::connect(config)?.check_at_start().await
 }
 
-fn warned(config: &KafkaConfig, facts: TopicFacts) -> Result<TopicFacts, AdminFault> {
+fn log_warnings(config: &KafkaConfig, facts: TopicInfo) -> Result<TopicInfo, TopicAdminError> {
     for warning in &facts.warnings {
         warn!(topic = config.topic, %warning, "the log's topic is misconfigured");
     }
@@ -134,7 +134,7 @@ fn warned(config: &KafkaConfig, facts: TopicFacts) -> Result<TopicFacts, AdminFa
 /// Sets what is wrong with the settings of the log's topic to what the log
 /// needs, and returns what was wrong. Everything else that was set for the
 /// topic stays as it is. A topic that is not there has nothing wrong with it.
-pub async fn repair_topic(config: &KafkaConfig) -> Result<Vec<TopicFault>, AdminFault> {
+pub async fn repair_topic(config: &KafkaConfig) -> Result<Vec<TopicProblem>, TopicAdminError> {
     TopicClient::connect(config)?.repair().await
 }
 
@@ -142,85 +142,92 @@ pub async fn repair_topic(config: &KafkaConfig) -> Result<Vec<TopicFault>, Admin
 /// again and again.
 pub struct TopicClient {
     /// Changes and describes topics.
-    admin: CachedClient<AdminClient<Contact>>,
+    admin: CachedClient<AdminClient<BrokerHealth>>,
     /// Knows where they are, and says why brokers cannot be reached.
-    consumer: Arc<CachedClient<BaseConsumer<Contact>>>,
-    contact: Contact,
+    consumer: Arc<CachedClient<BaseConsumer<BrokerHealth>>>,
+    contact: BrokerHealth,
     config: KafkaConfig,
 }
 
 impl TopicClient {
     /// A client that is not connected yet; it connects when it is used.
-    pub fn connect(config: &KafkaConfig) -> Result<Self, AdminFault> {
-        config.check(&config.client()).map_err(no_client)?;
-        Ok(Self::sharing(config, Contact::new(&config.security), Arc::default()))
+    pub fn connect(config: &KafkaConfig) -> Result<Self, TopicAdminError> {
+        config.check(&config.client()).map_err(client_error)?;
+        Ok(Self::sharing(config, BrokerHealth::new(&config.security), Arc::default()))
     }
 
     pub(super) fn sharing(
         config: &KafkaConfig,
-        contact: Contact,
-        consumer: Arc<CachedClient<BaseConsumer<Contact>>>,
+        contact: BrokerHealth,
+        consumer: Arc<CachedClient<BaseConsumer<BrokerHealth>>>,
     ) -> Self {
         Self { admin: CachedClient::default(), consumer, contact, config: config.clone() }
     }
 
     /// The same as [`check`](Self::check), which tells the operator of warnings.
-    pub async fn check_at_start(&self) -> Result<TopicFacts, AdminFault> {
-        warned(&self.config, self.check().await?)
+    pub async fn check_at_start(&self) -> Result<TopicInfo, TopicAdminError> {
+        log_warnings(&self.config, self.check().await?)
     }
 
     /// Compares the topic with what the log needs. All faults are found, not
     /// just the first; warnings come with the facts.
-    pub async fn check(&self) -> Result<TopicFacts, AdminFault> {
+    pub async fn check(&self) -> Result<TopicInfo, TopicAdminError> {
         let (layout, settings) = self.describe().await?;
-        let faults = find_faults(&self.config, &layout, &settings);
-        if faults.iter().any(|fault| fault.severity == Severity::Refuse) {
-            return Err(AdminFault::Unfit { topic: self.config.topic.clone(), faults });
+        let faults = find_problems(&self.config, &layout, &settings);
+        if faults.iter().any(|error| error.severity == Severity::Refuse) {
+            return Err(TopicAdminError::Unfit { topic: self.config.topic.clone(), faults });
         }
-        Ok(facts(&layout, &settings, faults))
+        Ok(topic_info(&layout, &settings, faults))
     }
 
-    fn admin(&self) -> Result<Arc<AdminClient<Contact>>, AdminFault> {
+    fn admin(&self) -> Result<Arc<AdminClient<BrokerHealth>>, TopicAdminError> {
         let mut client = self.config.client();
         // Nobody takes its log lines, and they would pile up; what is wrong
         // comes with the answers too.
         client.set_log_level(RDKafkaLogLevel::Emerg);
-        let make = || self.config.make(&client, self.contact.clone());
-        self.admin.get(&self.config.security, make).map_err(no_client)
+        let make = || self.config.create_client(&client, self.contact.clone());
+        self.admin.get(&self.config.security, make).map_err(client_error)
     }
 
-    fn consumer(&self) -> Result<Arc<BaseConsumer<Contact>>, AdminFault> {
-        let make = || self.config.make(&self.config.metadata_client(), self.contact.clone());
-        self.consumer.get(&self.config.security, make).map_err(no_client)
+    fn consumer(&self) -> Result<Arc<BaseConsumer<BrokerHealth>>, TopicAdminError> {
+        let make = || self.config.create_client(&self.config.metadata_client(), self.contact.clone());
+        self.consumer.get(&self.config.security, make).map_err(client_error)
     }
 
-    fn unreachable(&self, fault: &KafkaError) -> AdminFault {
-        AdminFault::Unreachable(self.contact.explain(fault))
+    fn unreachable(&self, error: &KafkaError) -> TopicAdminError {
+        TopicAdminError::Unreachable(self.contact.explain(error))
     }
 
     /// Creates a missing topic with the best settings that the brokers accept.
-    async fn make(&self, topic: &str, partitions: u32, replicas: u32) -> Result<(), AdminFault> {
+    async fn create_if_missing(
+        &self,
+        topic: &str,
+        partitions: u32,
+        replicas: u32,
+    ) -> Result<(), TopicAdminError> {
         // An existing topic needs no permission to create one.
         if self.layout(topic).await?.partitions > 0 {
             return self.await_leaders(topic).await;
         }
         let count = |n: u32| i32::try_from(n).unwrap_or(i32::MAX);
-        let not_made = |reason| AdminFault::NotMade { topic: topic.to_owned(), reason };
-        let options = AdminOptions::new().request_timeout(Some(ANSWER)).operation_timeout(Some(ANSWER));
+        let not_made = |reason| TopicAdminError::NotMade { topic: topic.to_owned(), reason };
+        let options = AdminOptions::new()
+            .request_timeout(Some(RESPONSE_TIMEOUT))
+            .operation_timeout(Some(RESPONSE_TIMEOUT));
         // What is left to the brokers is still checked afterwards.
         for leave_managed in [false, true] {
             for max_message_bytes in MESSAGE_LIMITS {
-                let mut settings = needed(replicas, max_message_bytes);
+                let mut settings = required_settings(replicas, max_message_bytes);
                 settings.retain(|(setting, _)| !(leave_managed && setting.may_be_managed()));
                 let new = NewTopic::new(topic, count(partitions), TopicReplication::Fixed(count(replicas)));
                 let new = settings.iter().fold(new, |new, (setting, value)| new.set(setting.name(), value));
-                let made = self.admin()?.create_topics([&new], &options).await;
-                match made.map_err(|fault| self.unreachable(&fault))?.into_iter().next() {
+                let created = self.admin()?.create_topics([&new], &options).await;
+                match created.map_err(|error| self.unreachable(&error))?.into_iter().next() {
                     Some(Ok(_)) => info!(topic, partitions, replicas, max_message_bytes, "created the topic"),
                     Some(Err((_, RDKafkaErrorCode::TopicAlreadyExists))) => {}
                     Some(Err((_, code))) if rejects_settings(code) => continue,
                     Some(Err((_, code))) => return Err(not_made(code.to_string())),
-                    None => return Err(no_answer()),
+                    None => return Err(no_response_error()),
                 }
                 return self.await_leaders(topic).await;
             }
@@ -228,82 +235,86 @@ impl TopicClient {
         Err(not_made(format!(
             "the brokers reject its settings; have their administrator create it with {partitions} partitions \
              and {}",
-            listed(&needed(replicas, MIN_MESSAGE_BYTES))
+            format_settings(&required_settings(replicas, MIN_MESSAGE_BYTES))
         )))
     }
 
-    async fn await_leaders(&self, topic: &str) -> Result<(), AdminFault> {
+    async fn await_leaders(&self, topic: &str) -> Result<(), TopicAdminError> {
         let start = Instant::now();
-        while !self.layout(topic).await?.led {
-            if start.elapsed() > KNOWN_WITHIN {
+        while !self.layout(topic).await?.has_leaders {
+            if start.elapsed() > PROPAGATION_TIMEOUT {
                 let reason = "some partition has no leader".to_owned();
-                return Err(AdminFault::NotMade { topic: topic.to_owned(), reason });
+                return Err(TopicAdminError::NotMade { topic: topic.to_owned(), reason });
             }
-            tokio::time::sleep(LOOK_EVERY).await;
+            tokio::time::sleep(POLL_INTERVAL).await;
         }
         Ok(())
     }
 
-    async fn repair(&self) -> Result<Vec<TopicFault>, AdminFault> {
+    async fn repair(&self) -> Result<Vec<TopicProblem>, TopicAdminError> {
         let found = match self.describe().await {
-            Err(AdminFault::Missing(_)) => return Ok(Vec::new()),
+            Err(TopicAdminError::Missing(_)) => return Ok(Vec::new()),
             found => found?,
         };
-        let (wrong, values) = self.to_mend(&found, MIN_MESSAGE_BYTES);
+        let (wrong, values) = self.plan_repair(&found, MIN_MESSAGE_BYTES);
         if wrong.is_empty() {
             return Ok(wrong);
         }
         // Only a change of the message limit has alternatives.
-        let has_limit = wrong.iter().any(|fault| fault.setting == Setting::MaxMessageBytes);
+        let has_limit = wrong.iter().any(|error| error.setting == Setting::MaxMessageBytes);
         let limits = if has_limit { &MESSAGE_LIMITS[..] } else { &MESSAGE_LIMITS[..1] };
-        let timeout = if has_limit { LIMIT_APPLIED_WITHIN } else { KNOWN_WITHIN };
+        let timeout = if has_limit { LIMIT_CHANGE_TIMEOUT } else { PROPAGATION_TIMEOUT };
         for limit in limits {
-            self.alter(&found.1, &self.to_mend(&found, *limit).1).await?;
+            self.alter(&found.1, &self.plan_repair(&found, *limit).1).await?;
             // The client library hides a refusal, so the settings are read back.
             let start = Instant::now();
             while start.elapsed() < timeout {
-                if self.to_mend(&self.describe().await?, *limit).0.is_empty() {
+                if self.plan_repair(&self.describe().await?, *limit).0.is_empty() {
                     return Ok(wrong);
                 }
-                tokio::time::sleep(LOOK_EVERY).await;
+                tokio::time::sleep(POLL_INTERVAL).await;
             }
         }
         let reason = "the brokers did not apply the change (it needs AlterConfigs on the topic)".to_owned();
-        Err(AdminFault::NotMended { topic: self.config.topic.clone(), settings: listed(&values), reason })
+        Err(TopicAdminError::NotMended {
+            topic: self.config.topic.clone(),
+            settings: format_settings(&values),
+            reason,
+        })
     }
 
     /// Asks the brokers to change settings of the log's topic.
-    async fn alter(&self, current: &Settings, values: &[(Setting, String)]) -> Result<(), AdminFault> {
+    async fn alter(&self, current: &Settings, values: &[(Setting, String)]) -> Result<(), TopicAdminError> {
         let changed = values.iter().map(|(setting, value)| (setting.name(), value.as_str()));
         let change = AlterConfig::new(ResourceSpecifier::Topic(&self.config.topic));
         // The brokers take all that is set for a topic at once, or forget the rest.
         let change =
-            current.of_its_own().chain(changed).fold(change, |change, (name, value)| change.set(name, value));
-        let options = AdminOptions::new().request_timeout(Some(ANSWER));
+            current.overrides().chain(changed).fold(change, |change, (name, value)| change.set(name, value));
+        let options = AdminOptions::new().request_timeout(Some(RESPONSE_TIMEOUT));
         let altered = self.admin()?.alter_configs([&change], &options).await;
-        altered.map(drop).map_err(|fault| self.unreachable(&fault))
+        altered.map(drop).map_err(|error| self.unreachable(&error))
     }
 
     /// What is wrong with a topic and is mended by settings, and by which.
-    fn to_mend(
+    fn plan_repair(
         &self,
-        (layout, settings): &(Layout, Settings),
+        (layout, settings): &(TopicLayout, Settings),
         message_limit: usize,
-    ) -> (Vec<TopicFault>, Vec<(Setting, String)>) {
-        let mut values = needed(layout.replicas, message_limit);
-        let mut faults = find_faults(&self.config, layout, settings);
-        faults.retain(|fault| values.iter().any(|(setting, _)| *setting == fault.setting));
-        values.retain(|(setting, _)| faults.iter().any(|fault| fault.setting == *setting));
+    ) -> (Vec<TopicProblem>, Vec<(Setting, String)>) {
+        let mut values = required_settings(layout.replicas, message_limit);
+        let mut faults = find_problems(&self.config, layout, settings);
+        faults.retain(|error| values.iter().any(|(setting, _)| *setting == error.setting));
+        values.retain(|(setting, _)| faults.iter().any(|error| error.setting == *setting));
         (faults, values)
     }
 
     /// A missing topic has no partitions.
-    async fn layout(&self, topic: &str) -> Result<Layout, AdminFault> {
-        self.config.security.token_is_known(ANSWER).await;
+    async fn layout(&self, topic: &str) -> Result<TopicLayout, TopicAdminError> {
+        self.config.security.wait_for_token(RESPONSE_TIMEOUT).await;
         let (client, topic) = (self.consumer()?, topic.to_owned());
         let contact = self.contact.clone();
-        let asked = tokio::task::spawn_blocking(move || {
-            let metadata = metadata(&client, &topic, &contact).map_err(|fault| contact.explain(&fault))?;
+        let response = tokio::task::spawn_blocking(move || {
+            let metadata = metadata(&client, &topic, &contact).map_err(|error| contact.explain(&error))?;
             let found = metadata.topics().iter().find(|found| found.name() == topic);
             let denied = RDKafkaRespErr::RD_KAFKA_RESP_ERR_TOPIC_AUTHORIZATION_FAILED;
             if found.is_some_and(|found| found.error() == Some(denied)) {
@@ -313,50 +324,54 @@ impl TopicClient {
             }
             let partitions = found.map_or(&[][..], |found| found.partitions());
             let count = |n: usize| u32::try_from(n).unwrap_or(u32::MAX);
-            Ok(Layout {
+            Ok(TopicLayout {
                 brokers: count(metadata.brokers().len()),
                 partitions: count(partitions.len()),
                 replicas: count(partitions.iter().map(|p| p.replicas().len()).min().unwrap_or(0)),
-                led: !partitions.is_empty() && partitions.iter().all(|p| p.leader() >= 0),
+                has_leaders: !partitions.is_empty() && partitions.iter().all(|p| p.leader() >= 0),
             })
         });
-        match asked.await {
-            Ok(layout) => layout.map_err(AdminFault::Unreachable),
-            Err(fault) => Err(AdminFault::Unreachable(fault.to_string())),
+        match response.await {
+            Ok(layout) => layout.map_err(TopicAdminError::Unreachable),
+            Err(error) => Err(TopicAdminError::Unreachable(error.to_string())),
         }
     }
 
-    async fn describe(&self) -> Result<(Layout, Settings), AdminFault> {
+    async fn describe(&self) -> Result<(TopicLayout, Settings), TopicAdminError> {
         let topic = self.config.topic.as_str();
         let layout = self.layout(topic).await?;
         // The brokers describe a missing topic as one without settings.
         if layout.partitions == 0 {
-            return Err(AdminFault::Missing(topic.to_owned()));
+            return Err(TopicAdminError::Missing(topic.to_owned()));
         }
-        let options = AdminOptions::new().request_timeout(Some(ANSWER));
-        let asked = self.admin()?.describe_configs([&ResourceSpecifier::Topic(topic)], &options).await;
-        match asked.map_err(|fault| self.unreachable(&fault))?.into_iter().next() {
-            Some(Ok(settings)) if settings.entries.is_empty() => Err(AdminFault::Unreachable(format!(
+        let options = AdminOptions::new().request_timeout(Some(RESPONSE_TIMEOUT));
+        let response = self.admin()?.describe_configs([&ResourceSpecifier::Topic(topic)], &options).await;
+        match response.map_err(|error| self.unreachable(&error))?.into_iter().next() {
+            Some(Ok(settings)) if settings.entries.is_empty() => Err(TopicAdminError::Unreachable(format!(
                 "the settings of `{topic}` are not visible: allow DescribeConfigs on the topic"
             ))),
             Some(Ok(settings)) => Ok((layout, Settings(settings))),
-            Some(Err(code)) => Err(AdminFault::Unreachable(code.to_string())),
-            None => Err(no_answer()),
+            Some(Err(code)) => Err(TopicAdminError::Unreachable(code.to_string())),
+            None => Err(no_response_error()),
         }
     }
 }
 
 /// Asks about one topic. Where a broker says no, it is not asked on and on.
-fn metadata(client: &BaseConsumer<Contact>, topic: &str, contact: &Contact) -> KafkaResult<Metadata> {
+fn metadata(
+    client: &BaseConsumer<BrokerHealth>,
+    topic: &str,
+    contact: &BrokerHealth,
+) -> KafkaResult<Metadata> {
     let begun = Instant::now();
     loop {
-        contact::serve(client);
-        let asked = client.fetch_metadata(Some(topic), REASON_WITHIN);
-        if asked.is_err() {
-            contact::serve(client);
+        health::drain_events(client);
+        let response = client.fetch_metadata(Some(topic), METADATA_ATTEMPT_TIMEOUT);
+        if response.is_err() {
+            health::drain_events(client);
         }
-        if asked.is_ok() || contact.knows_why() || begun.elapsed() > ANSWER {
-            return asked;
+        if response.is_ok() || contact.has_recent_cause() || begun.elapsed() > RESPONSE_TIMEOUT {
+            return response;
         }
     }
 }
@@ -368,15 +383,15 @@ fn rejects_settings(code: RDKafkaErrorCode) -> bool {
 }
 
 /// Settings as Kafka's own tools take them.
-fn listed(settings: &[(Setting, String)]) -> String {
+fn format_settings(settings: &[(Setting, String)]) -> String {
     let pairs: Vec<_> = settings.iter().map(|(setting, value)| format!("{setting}={value}")).collect();
     pairs.join(",")
 }
 
-fn no_client(fault: ConfigFault) -> AdminFault {
-    AdminFault::Unreachable(fault.to_string())
+fn client_error(error: KafkaConfigError) -> TopicAdminError {
+    TopicAdminError::Unreachable(error.to_string())
 }
 
-fn no_answer() -> AdminFault {
-    AdminFault::Unreachable("no answer".to_owned())
+fn no_response_error() -> TopicAdminError {
+    TopicAdminError::Unreachable("no answer".to_owned())
 }

@@ -12,9 +12,9 @@ use rdkafka::topic_partition_list::{Offset as At, TopicPartitionList};
 use rdkafka::util::Timeout;
 use usher_events::time::Timestamp;
 
-use super::contact::{self, Contact};
+use super::health::{self, BrokerHealth};
 use super::security::CachedClient;
-use super::{ConfigFault, KafkaConfig, headers, producer, reader};
+use super::{KafkaConfig, KafkaConfigError, headers, producer, reader};
 use crate::Partition;
 use crate::record::{Offset, Record};
 
@@ -23,11 +23,11 @@ const PARTITION: i32 = 0;
 /// The longest that listing takes.
 const LIST_TIMEOUT: Duration = Duration::from_secs(15);
 /// How long one answer of a broker is waited for.
-const ANSWER: Duration = Duration::from_secs(5);
+const RESPONSE_TIMEOUT: Duration = Duration::from_secs(5);
 /// The longest reason that is kept, in bytes.
-const MAX_REASON: usize = 4_096;
+const MAX_REASON_BYTES: usize = 4_096;
 /// How much of a value is kept when the topic refuses all of it, in bytes.
-const TRUNCATED_VALUE: usize = 16 * 1024;
+const TRUNCATED_VALUE_BYTES: usize = 16 * 1024;
 
 /// A record that a projection could not apply.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -47,13 +47,13 @@ pub struct DeadLetter {
 /// Why a dead letter could not be written or read.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 #[error("dead letters: {0}")]
-pub struct DeadLetterFault(String);
+pub struct DeadLetterError(String);
 
 /// The dead-letter topic.
 pub struct DeadLetters {
     config: Arc<KafkaConfig>,
-    contact: Contact,
-    producer: CachedClient<FutureProducer<Contact>>,
+    contact: BrokerHealth,
+    producer: CachedClient<FutureProducer<BrokerHealth>>,
 }
 
 impl std::fmt::Debug for DeadLetters {
@@ -64,34 +64,34 @@ impl std::fmt::Debug for DeadLetters {
 
 impl DeadLetters {
     /// Connects when it is first used.
-    pub fn new(config: KafkaConfig) -> Result<Self, ConfigFault> {
+    pub fn new(config: KafkaConfig) -> Result<Self, KafkaConfigError> {
         config.check(&producer::config(&config))?;
-        let contact = Contact::new(&config.security);
+        let contact = BrokerHealth::new(&config.security);
         Ok(Self { config: Arc::new(config), contact, producer: CachedClient::default() })
     }
 
     /// Keeps a copy of a record, durably; the offset it has in the topic. A value
     /// that is too large for the topic is truncated: the log still has all of it.
-    pub async fn append(&self, letter: &DeadLetter) -> Result<Offset, DeadLetterFault> {
-        let make = || self.config.make(&producer::config(&self.config), self.contact.clone());
+    pub async fn append(&self, letter: &DeadLetter) -> Result<Offset, DeadLetterError> {
+        let make = || self.config.create_client(&producer::config(&self.config), self.contact.clone());
         let producer = self.producer.get(&self.config.security, make);
-        let producer = producer.map_err(|fault| DeadLetterFault(fault.to_string()))?;
-        let reason = &letter.reason[..letter.reason.floor_char_boundary(MAX_REASON)];
+        let producer = producer.map_err(|error| DeadLetterError(error.to_string()))?;
+        let reason = &letter.reason[..letter.reason.floor_char_boundary(MAX_REASON_BYTES)];
         let value = &*letter.record.value;
         let sent = match self.send(&producer, letter, reason, value).await {
-            Err(fault) if fault.rdkafka_error_code() == Some(RDKafkaErrorCode::MessageSizeTooLarge) => {
+            Err(error) if error.rdkafka_error_code() == Some(RDKafkaErrorCode::MessageSizeTooLarge) => {
                 let reason = format!("{reason} (value truncated from {} bytes)", value.len());
-                self.send(&producer, letter, &reason, &value[..value.len().min(TRUNCATED_VALUE)]).await
+                self.send(&producer, letter, &reason, &value[..value.len().min(TRUNCATED_VALUE_BYTES)]).await
             }
             sent => sent,
         };
-        let offset = sent.map_err(|fault| DeadLetterFault(self.contact.explain(&fault)))?;
-        Offset::try_from(offset).map_err(|_| DeadLetterFault("the broker returned no offset".to_owned()))
+        let offset = sent.map_err(|error| DeadLetterError(self.contact.explain(&error)))?;
+        Offset::try_from(offset).map_err(|_| DeadLetterError("the broker returned no offset".to_owned()))
     }
 
     async fn send(
         &self,
-        producer: &FutureProducer<Contact>,
+        producer: &FutureProducer<BrokerHealth>,
         letter: &DeadLetter,
         reason: &str,
         value: &[u8],
@@ -107,66 +107,66 @@ impl DeadLetters {
             .headers(headers);
         message.key = letter.record.key.as_ref().map(|key| key.as_str().as_bytes());
         let sent = producer.send(message, Timeout::After(self.config.message_timeout)).await;
-        sent.map(|delivered| delivered.offset).map_err(|(fault, _)| fault)
+        sent.map(|delivered| delivered.offset).map_err(|(error, _)| error)
     }
 
     /// The newest dead letters, at most `limit`, oldest first, each with its
     /// offset in the topic and when it was kept.
-    pub async fn list(&self, limit: u32) -> Result<Vec<(Offset, Timestamp, DeadLetter)>, DeadLetterFault> {
+    pub async fn list(&self, limit: u32) -> Result<Vec<(Offset, Timestamp, DeadLetter)>, DeadLetterError> {
         let (config, contact) = (Arc::clone(&self.config), self.contact.clone());
-        let listed = tokio::task::spawn_blocking(move || newest(&config, contact, limit));
-        listed.await.map_err(|fault| DeadLetterFault(fault.to_string()))?
+        let listed = tokio::task::spawn_blocking(move || read_newest(&config, contact, limit));
+        listed.await.map_err(|error| DeadLetterError(error.to_string()))?
     }
 }
 
-fn refused(fault: &KafkaError) -> DeadLetterFault {
-    DeadLetterFault(fault.to_string())
+fn dead_letter_error(error: &KafkaError) -> DeadLetterError {
+    DeadLetterError(error.to_string())
 }
 
-fn newest(
+fn read_newest(
     config: &KafkaConfig,
-    contact: Contact,
+    contact: BrokerHealth,
     limit: u32,
-) -> Result<Vec<(Offset, Timestamp, DeadLetter)>, DeadLetterFault> {
-    let consumer: Arc<BaseConsumer<Contact>> = config
-        .make(&reader::config(config), contact.clone())
-        .map_err(|fault| DeadLetterFault(fault.to_string()))?;
-    contact::serve(&consumer);
+) -> Result<Vec<(Offset, Timestamp, DeadLetter)>, DeadLetterError> {
+    let consumer: Arc<BaseConsumer<BrokerHealth>> = config
+        .create_client(&reader::config(config), contact.clone())
+        .map_err(|error| DeadLetterError(error.to_string()))?;
+    health::drain_events(&consumer);
     let topic = config.dead_letter_topic.as_str();
-    let marks = consumer.fetch_watermarks(topic, PARTITION, ANSWER);
-    let (low, high) = marks.map_err(|fault| refused(&fault))?;
+    let marks = consumer.fetch_watermarks(topic, PARTITION, RESPONSE_TIMEOUT);
+    let (low, high) = marks.map_err(|error| dead_letter_error(&error))?;
     let from = low.max(high - i64::from(limit));
     let mut places = TopicPartitionList::new();
     let added = places.add_partition_offset(topic, PARTITION, At::Offset(from));
-    added.and_then(|()| consumer.assign(&places)).map_err(|fault| refused(&fault))?;
+    added.and_then(|()| consumer.assign(&places)).map_err(|error| dead_letter_error(&error))?;
     let (start, mut letters, mut next) = (Instant::now(), Vec::new(), from);
     while next < high {
         let left = LIST_TIMEOUT.saturating_sub(start.elapsed());
         if left.is_zero() {
-            return Err(DeadLetterFault("reading them timed out".to_owned()));
+            return Err(DeadLetterError("reading them timed out".to_owned()));
         }
         match consumer.poll(left) {
             None => {}
             Some(Ok(message)) => {
                 next = message.offset() + 1;
-                let (stored, _) = headers::stored(&message);
-                letters.push((stored.offset, stored.appended_at, letter(&message, stored.record)));
+                let (stored, _) = headers::to_stored_record(&message);
+                letters.push((stored.offset, stored.appended_at, parse_dead_letter(&message, stored.record)));
             }
-            Some(Err(fault)) if passes(&fault) => {}
-            Some(Err(fault)) => return Err(refused(&fault)),
+            Some(Err(error)) if is_transient(&error) => {}
+            Some(Err(error)) => return Err(dead_letter_error(&error)),
         }
     }
     Ok(letters)
 }
 
 /// Whether librdkafka goes on by itself.
-fn passes(fault: &KafkaError) -> bool {
+fn is_transient(error: &KafkaError) -> bool {
     use RDKafkaErrorCode::{AllBrokersDown, Authentication, BrokerTransportFailure, SSL};
-    let code = fault.rdkafka_error_code();
+    let code = error.rdkafka_error_code();
     matches!(code, Some(AllBrokersDown | Authentication | BrokerTransportFailure | SSL))
 }
 
-fn letter<M: Message>(message: &M, record: Record) -> DeadLetter {
+fn parse_dead_letter<M: Message>(message: &M, record: Record) -> DeadLetter {
     let field = |name: &str| {
         let headers = message.headers()?;
         (0..headers.count()).filter_map(|i| headers.try_get(i)).find(|header| header.key == name)?.value

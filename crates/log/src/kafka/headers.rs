@@ -13,23 +13,23 @@ use usher_events::time::Timestamp;
 use uuid::Uuid;
 
 use crate::record::{DecodeError, Headers, Record, StoredRecord};
-use crate::tenure::Stamp;
+use crate::tenure::FencingToken;
 use crate::wire;
 
 /// The header with the record's head; see [`wire`].
-const HEAD: &str = "usher";
+const HEADER_NAME: &str = "usher";
 /// How long a head is, with the longest usual actor.
 const HEAD_BYTES: usize = 192;
 
 /// What a message that is not ours is read as: void for every reader, because
 /// no reign has this rank.
-pub(super) const FOREIGN: Stamp = Stamp { tenure: 0, n: u64::MAX };
+pub(super) const FOREIGN_TOKEN: FencingToken = FencingToken { tenure: 0, n: u64::MAX };
 
 /// The headers of a message that carries `headers`, with room for `more`.
 pub(super) fn encode(headers: &Headers, more: usize) -> OwnedHeaders {
     let mut head = Vec::with_capacity(HEAD_BYTES);
     wire::write_head(headers, &mut head);
-    OwnedHeaders::new_with_capacity(1 + more).insert(header(HEAD, &head))
+    OwnedHeaders::new_with_capacity(1 + more).insert(header(HEADER_NAME, &head))
 }
 
 /// One header.
@@ -43,16 +43,16 @@ pub(super) fn decode<M: Message>(message: &M) -> Result<Record, DecodeError> {
         let headers = message.headers().into_iter().flat_map(|headers| headers.iter());
         headers.filter(|header| header.key == name).find_map(|header| header.value)
     };
-    let headers = match named(HEAD) {
+    let headers = match named(HEADER_NAME) {
         Some(mut head) => wire::read_head(&mut head)?,
-        None => separate(|name| named(name).ok_or(DecodeError::Header(name)))?,
+        None => decode_legacy_headers(|name| named(name).ok_or(DecodeError::Header(name)))?,
     };
     let key = message.key().map(wire::opening).transpose()?;
     Ok(Record { key, value: Bytes::copy_from_slice(message.payload().unwrap_or_default()).into(), headers })
 }
 
 /// The fields of a record that has a header for each.
-fn separate<'a>(
+fn decode_legacy_headers<'a>(
     named: impl Fn(&'static str) -> Result<&'a [u8], DecodeError>,
 ) -> Result<Headers, DecodeError> {
     Ok(Headers {
@@ -68,20 +68,20 @@ fn separate<'a>(
 
 /// A message as it stands in the log; one that is not ours as a void record,
 /// with what is wrong with it.
-pub(super) fn stored(message: &BorrowedMessage<'_>) -> (StoredRecord, Option<DecodeError>) {
+pub(super) fn to_stored_record(message: &BorrowedMessage<'_>) -> (StoredRecord, Option<DecodeError>) {
     let (record, foreign) = match decode(message) {
         Ok(record) => (record, None),
-        Err(fault) => (foreign(message.payload().unwrap_or_default()), Some(fault)),
+        Err(fault) => (foreign_record(message.payload().unwrap_or_default()), Some(fault)),
     };
     let offset = message.offset().max(0).cast_unsigned();
     let appended_at = Timestamp(message.timestamp().to_millis().unwrap_or_default());
     (StoredRecord { offset, appended_at, record }, foreign)
 }
 
-fn foreign(value: &[u8]) -> Record {
+fn foreign_record(value: &[u8]) -> Record {
     let headers = Headers {
-        tenure: FOREIGN.tenure,
-        n: FOREIGN.n,
+        tenure: FOREIGN_TOKEN.tenure,
+        n: FOREIGN_TOKEN.n,
         seq: 0,
         command_id: CommandId(Uuid::nil()),
         digest: Hash::default(),
@@ -124,7 +124,7 @@ mod tests {
     }
 
     /// As records were written before they had one header.
-    fn separate_headers() -> Vec<(&'static str, Vec<u8>)> {
+    fn legacy_headers() -> Vec<(&'static str, Vec<u8>)> {
         vec![
             ("tenure", vec![1, 2, 3, 4, 5, 6, 7, 8]),
             ("n", (0x11..0x19).collect()),
@@ -136,7 +136,7 @@ mod tests {
         ]
     }
 
-    fn with(headers: &[(&'static str, Vec<u8>)]) -> OwnedMessage {
+    fn message_with_headers(headers: &[(&'static str, Vec<u8>)]) -> OwnedMessage {
         let add =
             |all: OwnedHeaders, (name, value): &(&'static str, Vec<u8>)| all.insert(header(name, value));
         message(headers.iter().fold(OwnedHeaders::new(), add))
@@ -167,11 +167,11 @@ mod tests {
         let mut head = Vec::new();
         wire::write_head(&record().headers, &mut head);
         let trace = ("trace", b"x".to_vec());
-        assert_eq!(decode(&with(&[trace.clone(), (HEAD, head)])).unwrap(), record());
-        let mut separate = separate_headers();
+        assert_eq!(decode(&message_with_headers(&[trace.clone(), (HEADER_NAME, head)])).unwrap(), record());
+        let mut separate = legacy_headers();
         separate.push(trace);
         separate.reverse();
-        assert_eq!(decode(&with(&separate)).unwrap(), record());
+        assert_eq!(decode(&message_with_headers(&separate)).unwrap(), record());
     }
 
     #[test]
@@ -179,13 +179,13 @@ mod tests {
         let mut head = Vec::new();
         wire::write_head(&record().headers, &mut head);
         head.pop();
-        assert!(decode(&with(&[(HEAD, head)])).is_err());
-        for left_out in 0..separate_headers().len() {
-            let (mut without, mut short) = (separate_headers(), separate_headers());
+        assert!(decode(&message_with_headers(&[(HEADER_NAME, head)])).is_err());
+        for left_out in 0..legacy_headers().len() {
+            let (mut without, mut short) = (legacy_headers(), legacy_headers());
             let (name, _) = without.remove(left_out);
-            assert!(decode(&with(&without)).is_err(), "{name}");
+            assert!(decode(&message_with_headers(&without)).is_err(), "{name}");
             short[left_out].1 = b"short".to_vec();
-            assert!(name == "actor" || decode(&with(&short)).is_err(), "{name}");
+            assert!(name == "actor" || decode(&message_with_headers(&short)).is_err(), "{name}");
         }
     }
 }

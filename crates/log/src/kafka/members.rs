@@ -11,10 +11,10 @@ use rdkafka::error::KafkaError;
 use usher_events::formats;
 
 /// How long the brokers may take to tell.
-const TOLD_WITHIN: Duration = Duration::from_secs(3);
+const LIST_MEMBERS_TIMEOUT: Duration = Duration::from_secs(3);
 /// What the id of an instance begins with; its format follows. Those of a9d1706
 /// have no format in it.
-const CLIENT: &str = "usher-";
+const CLIENT_ID_PREFIX: &str = "usher-";
 
 /// The members of the group of owners.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -29,26 +29,26 @@ pub struct Members {
 
 /// What this instance calls itself in the group.
 pub(super) fn client_id() -> String {
-    format!("{CLIENT}{}", formats::NEWEST)
+    format!("{CLIENT_ID_PREFIX}{}", formats::NEWEST)
 }
 
 /// The newest format that whoever calls itself so reads.
 fn format_of(client_id: &str) -> u32 {
-    client_id.strip_prefix(CLIENT).and_then(|format| format.parse().ok()).unwrap_or(1)
+    client_id.strip_prefix(CLIENT_ID_PREFIX).and_then(|format| format.parse().ok()).unwrap_or(1)
 }
 
 impl Members {
     /// Asks for those of `group`.
-    pub(super) fn of<C: ConsumerContext>(
+    pub(super) fn fetch<C: ConsumerContext>(
         consumer: &BaseConsumer<C>,
         group: &str,
     ) -> Result<Self, KafkaError> {
-        let groups = consumer.fetch_group_list(Some(group), TOLD_WITHIN)?;
+        let groups = consumer.fetch_group_list(Some(group), LIST_MEMBERS_TIMEOUT)?;
         let members = groups.groups().iter().flat_map(|group| group.members());
-        Ok(Self::that_are(members.map(|member| (member.client_id(), member.client_host()))))
+        Ok(Self::from_clients(members.map(|member| (member.client_id(), member.client_host()))))
     }
 
-    fn that_are<'a>(members: impl Iterator<Item = (&'a str, &'a str)>) -> Self {
+    fn from_clients<'a>(members: impl Iterator<Item = (&'a str, &'a str)>) -> Self {
         let members: Vec<(u32, &str)> = members.map(|(client, host)| (format_of(client), host)).collect();
         // What is newer than this build it cannot write.
         let format = members.iter().map(|(format, _)| *format).min().unwrap_or(1).min(formats::NEWEST);
@@ -70,7 +70,7 @@ mod tests {
     #[test]
     fn what_all_read_is_what_the_oldest_reads() {
         let own = client_id();
-        let members = |clients: &[(&str, &str)]| Members::that_are(clients.iter().copied());
+        let members = |clients: &[(&str, &str)]| Members::from_clients(clients.iter().copied());
         let mixed = members(&[(&own, "/10.0.0.1"), ("usher", "/10.0.0.3"), ("usher", "/10.0.0.2")]);
         assert_eq!((mixed.count, mixed.format), (3, 1));
         assert_eq!(mixed.oldest, ["10.0.0.2", "10.0.0.3"]);

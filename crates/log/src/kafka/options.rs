@@ -1,7 +1,7 @@
 //! Options of librdkafka that are not a deployment's to choose.
 
 /// Their names, and why.
-const OURS: [(&str, &str); 33] = [
+const RESERVED_OPTIONS: [(&str, &str); 33] = [
     ("acks", "all in-sync replicas must acknowledge a record"),
     ("allow.auto.create.topics", "`usher migrate` creates the topics"),
     ("auto.offset.reset", "usher tracks its own offsets"),
@@ -39,7 +39,7 @@ const OURS: [(&str, &str); 33] = [
 
 /// Why an option of librdkafka cannot be set, if it cannot.
 pub fn refused_option(name: &str) -> Option<&'static str> {
-    OURS.iter().find(|(ours, _)| *ours == name).map(|(_, why)| *why)
+    RESERVED_OPTIONS.iter().find(|(ours, _)| *ours == name).map(|(_, why)| *why)
 }
 
 #[cfg(test)]

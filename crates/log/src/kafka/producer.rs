@@ -29,16 +29,16 @@ use rdkafka::producer::{BaseProducer, BaseRecord, DeliveryResult, ProducerContex
 use tracing::error;
 
 use self::backlog::{Backlog, Message, Reports};
-use super::contact::Contact;
-use super::{ConfigFault, KafkaConfig, signed};
+use super::health::BrokerHealth;
+use super::{KafkaConfig, KafkaConfigError, kafka_partition};
 use crate::record::{Offset, Record};
 use crate::{AppendError, Partition, ReportSink};
 
 /// The most records, and bytes, that wait in one producer.
-const QUEUE_RECORDS: usize = 100_000;
-const QUEUE_BYTES: usize = 256 * 1024 * 1024;
+const MAX_QUEUED_RECORDS: usize = 100_000;
+const MAX_QUEUED_BYTES: usize = 256 * 1024 * 1024;
 /// How often the poller checks for expired records and for shutdown.
-const POLL: Duration = Duration::from_millis(250);
+const POLL_INTERVAL: Duration = Duration::from_millis(250);
 
 /// How a producer must be configured for the protocol.
 pub(super) fn config(config: &KafkaConfig) -> ClientConfig {
@@ -59,7 +59,7 @@ pub(super) fn config(config: &KafkaConfig) -> ClientConfig {
 /// One producer with the thread that reports what becomes of its records.
 pub(super) struct PartitionProducer {
     /// The certificates that it began with.
-    certificates: u64,
+    certificate_generation: u64,
     producer: Option<Arc<BaseProducer<Deliveries>>>,
     shared: Arc<Shared>,
     poller: Option<JoinHandle<()>>,
@@ -67,32 +67,37 @@ pub(super) struct PartitionProducer {
 
 impl PartitionProducer {
     /// Makes the producer and starts its thread; it connects by itself.
-    pub(super) fn start(config: &KafkaConfig, contact: Contact) -> Result<Self, ConfigFault> {
+    pub(super) fn start(config: &KafkaConfig, contact: BrokerHealth) -> Result<Self, KafkaConfigError> {
         let shared = Arc::new(Shared { topic: config.topic.clone(), ..Shared::default() });
         let context = Deliveries { contact, shared: Arc::clone(&shared) };
-        let certificates = config.security.certificates();
-        let producer: Arc<BaseProducer<Deliveries>> = config.make(&self::config(config), context)?;
+        let certificates = config.security.certificate_generation();
+        let producer: Arc<BaseProducer<Deliveries>> = config.create_client(&self::config(config), context)?;
         shared.producer.get_or_init(|| Arc::downgrade(&producer));
         let (polled, state, timeout) = (Arc::clone(&producer), Arc::clone(&shared), config.message_timeout);
         let poller = std::thread::Builder::new().name("usher-poller".to_owned()).spawn(move || {
             while !state.stopping.load(Ordering::Relaxed) {
-                polled.poll(POLL);
+                polled.poll(POLL_INTERVAL);
                 // As in librdkafka, zero means no timeout.
                 if !timeout.is_zero() {
                     state.expire(timeout);
                 }
             }
         });
-        let poller = poller.map_err(|error| ConfigFault(format!("cannot start a thread: {error}")))?;
-        Ok(Self { certificates, producer: Some(producer), shared, poller: Some(poller) })
+        let poller = poller.map_err(|error| KafkaConfigError(format!("cannot start a thread: {error}")))?;
+        Ok(Self {
+            certificate_generation: certificates,
+            producer: Some(producer),
+            shared,
+            poller: Some(poller),
+        })
     }
 
     /// Whether another is to take its place: librdkafka takes nothing any more,
     /// since it gave up the idempotent session; or there are other certificates,
     /// and no record is in flight that a newer one could overtake.
-    pub(super) fn is_over(&self, certificates: u64) -> bool {
+    pub(super) fn needs_replacement(&self, certificates: u64) -> bool {
         let idle = || self.shared.backlogs.lock().values().all(|backlog| backlog.records() == 0);
-        self.shared.failed.load(Ordering::Relaxed) || (self.certificates != certificates && idle())
+        self.shared.failed.load(Ordering::Relaxed) || (self.certificate_generation != certificates && idle())
     }
 
     /// Queues `records` in their order, and returns the reports of those that are refused at once. The first that
@@ -100,7 +105,7 @@ impl PartitionProducer {
     pub(super) fn send(&self, partition: Partition, records: Vec<Record>, sink: &ReportSink) -> Reports {
         let mut messages: Vec<_> = records.into_iter().map(Message::new).collect();
         let (mut backlogs, mut reports) = (self.shared.backlogs.lock(), Reports::default());
-        let refused = messages.split_off(room_for(&messages, &backlogs));
+        let refused = messages.split_off(count_fitting(&messages, &backlogs));
         let backlog = backlogs.entry(partition).or_insert_with(|| Backlog::new(partition));
         backlog.push(messages, sink, Instant::now());
         self.shared.dispatch(partition, backlog, &mut reports);
@@ -113,14 +118,14 @@ impl PartitionProducer {
 }
 
 /// How many of `messages` fit into the producer's queue.
-fn room_for(messages: &[Message], backlogs: &BTreeMap<Partition, Backlog>) -> usize {
+fn count_fitting(messages: &[Message], backlogs: &BTreeMap<Partition, Backlog>) -> usize {
     let records: usize = backlogs.values().map(Backlog::records).sum();
     let mut bytes: usize = backlogs.values().map(Backlog::queued_bytes).sum();
     let fits = |message: &&Message| {
         bytes += message.bytes();
-        bytes <= QUEUE_BYTES
+        bytes <= MAX_QUEUED_BYTES
     };
-    messages.iter().take(QUEUE_RECORDS.saturating_sub(records)).take_while(fits).count()
+    messages.iter().take(MAX_QUEUED_RECORDS.saturating_sub(records)).take_while(fits).count()
 }
 
 impl Drop for PartitionProducer {
@@ -155,7 +160,7 @@ impl Shared {
             let closed = || AppendError::Retryable("the producer was closed".to_owned());
             let message = BaseRecord::<[u8], [u8], _> {
                 topic: &self.topic,
-                partition: Some(signed(partition)),
+                partition: Some(kafka_partition(partition)),
                 payload: Some(&record.value),
                 key: record.key.as_ref().map(|key| key.as_str().as_bytes()),
                 timestamp: None,
@@ -166,7 +171,7 @@ impl Shared {
                 if error.rdkafka_error_code() == Some(RDKafkaErrorCode::Fatal) {
                     self.failed.store(true, Ordering::Relaxed);
                 }
-                not_sent(&error)
+                enqueue_error(&error)
             })
         });
     }
@@ -192,7 +197,7 @@ impl Shared {
 
 /// Takes delivery reports from librdkafka.
 struct Deliveries {
-    contact: Contact,
+    contact: BrokerHealth,
     shared: Arc<Shared>,
 }
 
@@ -207,11 +212,11 @@ impl ClientContext for Deliveries {
         self.contact.log(level, facility, line);
     }
 
-    fn error(&self, fault: KafkaError, reason: &str) {
-        if fault.rdkafka_error_code() == Some(RDKafkaErrorCode::Fatal) {
+    fn error(&self, error: KafkaError, reason: &str) {
+        if error.rdkafka_error_code() == Some(RDKafkaErrorCode::Fatal) {
             self.shared.failed.store(true, Ordering::Relaxed);
         }
-        self.contact.error(fault, reason);
+        self.contact.error(error, reason);
     }
 }
 
@@ -222,10 +227,10 @@ impl ProducerContext for Deliveries {
     fn delivery(&self, result: &DeliveryResult<'_>, index: usize) {
         let (message, outcome) = match result {
             Ok(message) => {
-                self.contact.reached();
-                (message, landed(message.offset()))
+                self.contact.mark_reachable();
+                (message, delivered_offset(message.offset()))
             }
-            Err((fault, message)) => (message, Err(not_landed(fault))),
+            Err((error, message)) => (message, Err(delivery_error(error))),
         };
         let partition = Partition::try_from(message.partition()).unwrap_or(Partition::MAX);
         self.shared.settle(partition, index, outcome);
@@ -234,30 +239,30 @@ impl ProducerContext for Deliveries {
 
 /// An offset as librdkafka tells it: a batch that it found to be a duplicate
 /// is told at -1, 0, 1, ...; the caller sees that those are not in place.
-fn landed(offset: i64) -> Result<Offset, AppendError> {
+fn delivered_offset(offset: i64) -> Result<Offset, AppendError> {
     let unplaced =
         || AppendError::Unknown("the record was written, but the broker returned no offset".to_owned());
     Offset::try_from(offset).map_err(|_| unplaced())
 }
 
 /// Why a record was not taken into the queue.
-fn not_sent(fault: &KafkaError) -> AppendError {
+fn enqueue_error(error: &KafkaError) -> AppendError {
     use RDKafkaErrorCode as Code;
-    match fault.rdkafka_error_code() {
+    match error.rdkafka_error_code() {
         Some(Code::MessageSizeTooLarge | Code::UnknownPartition | Code::UnknownTopic) => {
-            AppendError::Terminal(fault.to_string())
+            AppendError::Terminal(error.to_string())
         }
-        _ => AppendError::Retryable(fault.to_string()),
+        _ => AppendError::Retryable(error.to_string()),
     }
 }
 
 /// What is known of a record that was taken but not confirmed.
-fn not_landed(fault: &KafkaError) -> AppendError {
+fn delivery_error(error: &KafkaError) -> AppendError {
     use RDKafkaErrorCode as Code;
-    match fault.rdkafka_error_code() {
-        Some(Code::PurgeQueue) => AppendError::Retryable(fault.to_string()),
+    match error.rdkafka_error_code() {
+        Some(Code::PurgeQueue) => AppendError::Retryable(error.to_string()),
         Some(Code::MessageSizeTooLarge) => {
-            AppendError::Terminal(format!("{fault}: raise the topic's `max.message.bytes`"))
+            AppendError::Terminal(format!("{error}: raise the topic's `max.message.bytes`"))
         }
         Some(
             Code::InvalidMessageSize
@@ -265,9 +270,9 @@ fn not_landed(fault: &KafkaError) -> AppendError {
             | Code::UnknownTopic
             | Code::TopicAuthorizationFailed
             | Code::ClusterAuthorizationFailed,
-        ) => AppendError::Terminal(fault.to_string()),
+        ) => AppendError::Terminal(error.to_string()),
         // A time-out too: librdkafka does not tell whether it was ever sent.
-        _ => AppendError::Unknown(fault.to_string()),
+        _ => AppendError::Unknown(error.to_string()),
     }
 }
 
@@ -277,20 +282,20 @@ mod tests {
 
     #[test]
     fn the_offsets_of_a_duplicate_are_passed_on_for_the_caller_to_judge() {
-        assert!(matches!(landed(-1), Err(AppendError::Unknown(_))));
-        assert_eq!(landed(0), Ok(0));
-        assert_eq!(landed(1), Ok(1));
+        assert!(matches!(delivered_offset(-1), Err(AppendError::Unknown(_))));
+        assert_eq!(delivered_offset(0), Ok(0));
+        assert_eq!(delivered_offset(1), Ok(1));
     }
 
     #[test]
     fn a_time_out_says_nothing_about_whether_the_record_landed() {
-        let fault = KafkaError::MessageProduction(RDKafkaErrorCode::MessageTimedOut);
-        assert!(matches!(not_landed(&fault), AppendError::Unknown(_)));
+        let error = KafkaError::MessageProduction(RDKafkaErrorCode::MessageTimedOut);
+        assert!(matches!(delivery_error(&error), AppendError::Unknown(_)));
     }
 
     #[test]
     fn a_full_queue_is_worth_another_try() {
-        let fault = KafkaError::MessageProduction(RDKafkaErrorCode::QueueFull);
-        assert!(matches!(not_sent(&fault), AppendError::Retryable(_)));
+        let error = KafkaError::MessageProduction(RDKafkaErrorCode::QueueFull);
+        assert!(matches!(enqueue_error(&error), AppendError::Retryable(_)));
     }
 }

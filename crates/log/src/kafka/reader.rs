@@ -22,14 +22,14 @@ use tokio::sync::oneshot;
 
 use self::dispatcher::{Handle, Request, Response};
 use super::KafkaConfig;
-use super::contact::{self, Contact};
+use super::health::{self, BrokerHealth};
 use crate::record::{Offset, StoredRecord};
 use crate::{LogReader, Partition, ReadError};
 
 /// The most records that one call returns.
-const BATCH_RECORDS: usize = 1_024;
+const MAX_BATCH_RECORDS: usize = 1_024;
 /// How long to wait for the first login token.
-const TOKEN_WITHIN: Duration = Duration::from_secs(5);
+const TOKEN_TIMEOUT: Duration = Duration::from_secs(5);
 
 /// The settings of a consumer whose partitions are assigned by hand.
 pub(super) fn config(config: &KafkaConfig) -> ClientConfig {
@@ -58,12 +58,12 @@ pub(super) fn config(config: &KafkaConfig) -> ClientConfig {
 /// What the readers of one log share. Connects at the first read.
 pub(super) struct Readers {
     config: Arc<KafkaConfig>,
-    contact: Contact,
+    contact: BrokerHealth,
     dispatcher: OnceLock<Handle>,
 }
 
 impl Readers {
-    pub(super) fn new(config: Arc<KafkaConfig>, contact: Contact) -> Arc<Self> {
+    pub(super) fn new(config: Arc<KafkaConfig>, contact: BrokerHealth) -> Arc<Self> {
         Arc::new(Self { config, contact, dispatcher: OnceLock::new() })
     }
 
@@ -83,7 +83,7 @@ impl Readers {
         if let Some(running) = self.dispatcher.get() {
             return Ok(running);
         }
-        self.config.security.token_is_known(TOKEN_WITHIN).await;
+        self.config.security.wait_for_token(TOKEN_TIMEOUT).await;
         let started = Handle::start(Arc::clone(&self.config), self.contact.clone())
             .map_err(|error| ReadError::Retryable(format!("cannot start the reader thread: {error}")))?;
         Ok(self.dispatcher.get_or_init(|| started))
@@ -93,7 +93,7 @@ impl Readers {
 impl Drop for Readers {
     fn drop(&mut self) {
         if let Some(dispatcher) = self.dispatcher.take() {
-            contact::drop_elsewhere(dispatcher);
+            health::drop_in_background(dispatcher);
         }
     }
 }
@@ -129,12 +129,12 @@ impl KafkaReader {
 #[async_trait]
 impl LogReader for KafkaReader {
     async fn next(&mut self) -> Result<Vec<StoredRecord>, ReadError> {
-        self.shared.config.has_partition(self.partition)?;
+        self.shared.config.check_partition(self.partition)?;
         if self.fetched.as_slice().is_empty() {
             let records = self.fetch().await?;
             self.next = records.last().map_or(self.next, |last| last.offset + 1);
             self.fetched = records.into_iter();
         }
-        Ok(self.fetched.by_ref().take(BATCH_RECORDS).collect())
+        Ok(self.fetched.by_ref().take(MAX_BATCH_RECORDS).collect())
     }
 }

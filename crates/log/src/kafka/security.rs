@@ -20,7 +20,7 @@ use secrecy::{ExposeSecret, SecretString};
 use tokio::sync::Notify;
 use tracing::warn;
 
-use super::{ConfigFault, KafkaConfig, contact};
+use super::{KafkaConfig, KafkaConfigError, health};
 
 /// Whether this build speaks TLS with brokers, and can log in there.
 pub const HAS_TLS: bool = cfg!(feature = "kafka-tls");
@@ -71,7 +71,7 @@ pub struct Token {
 }
 
 /// Gives a client another password or token; false when the client is gone.
-type Follower = Box<dyn Fn(&State) -> bool + Send>;
+type CredentialUpdater = Box<dyn Fn(&State) -> bool + Send>;
 
 /// How all clients of a log reach the brokers. Cheap to clone.
 #[derive(Clone, Default)]
@@ -80,12 +80,12 @@ pub struct Security(Arc<Shared>);
 #[derive(Default)]
 struct Shared {
     state: Mutex<State>,
-    followers: Mutex<Vec<Follower>>,
+    updaters: Mutex<Vec<CredentialUpdater>>,
     /// Counts the certificates: a client keeps those that it began with.
-    certificates: AtomicU64,
+    certificate_generation: AtomicU64,
     /// Rings when a token was shown, or why there is none.
-    shown: Notify,
-    when_refused: Option<Box<dyn Fn() + Send + Sync>>,
+    token_changed: Notify,
+    on_rejected: Option<Box<dyn Fn() + Send + Sync>>,
 }
 
 /// What clients go on with.
@@ -94,7 +94,7 @@ pub(super) struct State {
     access: Access,
     token: Option<Token>,
     /// Why there is no token.
-    no_token: Option<String>,
+    token_error: Option<String>,
 }
 
 impl fmt::Debug for Security {
@@ -108,39 +108,39 @@ impl Security {
     /// it, maybe often.
     pub fn new(access: Access, when_refused: impl Fn() + Send + Sync + 'static) -> Self {
         let state = Mutex::new(State { access, ..State::default() });
-        Self(Arc::new(Shared { state, when_refused: Some(Box::new(when_refused)), ..Shared::default() }))
+        Self(Arc::new(Shared { state, on_rejected: Some(Box::new(when_refused)), ..Shared::default() }))
     }
 
     /// From now on the brokers are reached so. Connections that there are stay.
     pub fn replace(&self, access: Access) {
         let mut state = self.state();
-        if Tls::parts(&state.access) != Tls::parts(&access) {
-            self.0.certificates.fetch_add(1, Ordering::Relaxed);
+        if Tls::comparable_parts(&state.access) != Tls::comparable_parts(&access) {
+            self.0.certificate_generation.fetch_add(1, Ordering::Relaxed);
         }
         state.access = access;
         drop(state);
-        self.tell();
+        self.update_clients();
     }
 
     /// From now on this token is shown; or why there is no new one.
-    pub fn show(&self, token: Result<Token, String>) {
+    pub fn set_token(&self, token: Result<Token, String>) {
         let mut state = self.state();
         match token {
-            Ok(token) => (state.token, state.no_token) = (Some(token), None),
-            Err(why) => state.no_token = Some(why),
+            Ok(token) => (state.token, state.token_error) = (Some(token), None),
+            Err(why) => state.token_error = Some(why),
         }
         drop(state);
-        self.0.shown.notify_waiters();
-        self.tell();
+        self.0.token_changed.notify_waiters();
+        self.update_clients();
     }
 
     /// Waits until there is a token, if one is needed, or it is known why there
     /// is none.
-    pub(super) async fn token_is_known(&self, within: Duration) {
+    pub(super) async fn wait_for_token(&self, within: Duration) {
         let waiting = async {
             loop {
-                let shown = self.0.shown.notified();
-                if self.state().knows_of_token() {
+                let shown = self.0.token_changed.notified();
+                if self.state().is_token_settled() {
                     return;
                 }
                 shown.await;
@@ -151,20 +151,20 @@ impl Security {
     }
 
     /// How many times certificates were replaced.
-    pub(super) fn certificates(&self) -> u64 {
-        self.0.certificates.load(Ordering::Relaxed)
+    pub(super) fn certificate_generation(&self) -> u64 {
+        self.0.certificate_generation.load(Ordering::Relaxed)
     }
 
     /// Brokers do not take what was shown.
-    pub(super) fn refused(&self) {
-        if let Some(when_refused) = &self.0.when_refused {
+    pub(super) fn notify_rejected(&self) {
+        if let Some(when_refused) = &self.0.on_rejected {
             when_refused();
         }
     }
 
     /// What a client of librdkafka shows that asks for a token.
     pub(super) fn token(&self) -> Result<OAuthToken, Box<dyn std::error::Error>> {
-        Ok(self.state().good_token()?)
+        Ok(self.state().valid_token()?)
     }
 
     fn state(&self) -> MutexGuard<'_, State> {
@@ -172,22 +172,22 @@ impl Security {
     }
 
     /// Has all clients go on with what is there now.
-    fn tell(&self) {
-        let mut followers = self.0.followers.lock();
+    fn update_clients(&self) {
+        let mut followers = self.0.updaters.lock();
         let state = self.state();
         followers.retain(|follower| follower(&state));
     }
 
-    fn follow<T: Replaceable>(&self, client: &Arc<T>) {
+    fn register_client<T: UpdateCredentials>(&self, client: &Arc<T>) {
         let client = Arc::downgrade(client);
-        let follower: Follower = Box::new(move |state| match client.upgrade() {
+        let follower: CredentialUpdater = Box::new(move |state| match client.upgrade() {
             Some(client) => {
-                client.take(state);
+                client.update_credentials(state);
                 true
             }
             None => false,
         });
-        let mut followers = self.0.followers.lock();
+        let mut followers = self.0.updaters.lock();
         // Something may have been replaced since the client was made.
         follower(&self.state());
         followers.push(follower);
@@ -196,7 +196,7 @@ impl Security {
 
 impl Tls {
     /// To be compared: what a client has from its beginning.
-    fn parts(access: &Access) -> Option<(&str, Option<(&str, &str)>)> {
+    fn comparable_parts(access: &Access) -> Option<(&str, Option<(&str, &str)>)> {
         let Self { authorities, identity } = access.tls.as_ref()?;
         let identity =
             identity.as_ref().map(|(certificate, key)| (certificate.as_str(), key.expose_secret()));
@@ -209,13 +209,13 @@ impl Tls {
 struct NoTokenError(String);
 
 impl State {
-    fn knows_of_token(&self) -> bool {
+    fn is_token_settled(&self) -> bool {
         let is_needed = matches!(self.access.login, Some(Login::Token));
-        !is_needed || self.token.is_some() || self.no_token.is_some()
+        !is_needed || self.token.is_some() || self.token_error.is_some()
     }
 
-    fn good_token(&self) -> Result<OAuthToken, NoTokenError> {
-        let why = || self.no_token.clone().unwrap_or_else(|| "none has been fetched yet".to_owned());
+    fn valid_token(&self) -> Result<OAuthToken, NoTokenError> {
+        let why = || self.token_error.clone().unwrap_or_else(|| "none has been fetched yet".to_owned());
         let token = self.token.as_ref().filter(|token| token.expires_at > SystemTime::now());
         let token = token.ok_or_else(|| NoTokenError(why()))?;
         let lifetime = token.expires_at.duration_since(SystemTime::UNIX_EPOCH).unwrap_or(Duration::ZERO);
@@ -227,7 +227,7 @@ impl State {
     }
 
     /// Sets how a new client reaches the brokers.
-    fn set(&self, client: &mut ClientConfig) -> Result<(), NoTokenError> {
+    fn configure(&self, client: &mut ClientConfig) -> Result<(), NoTokenError> {
         let Access { tls, login } = &self.access;
         client.set(
             "security.protocol",
@@ -253,7 +253,7 @@ impl State {
             }
             Some(Login::Token) => {
                 // librdkafka waits for ten seconds after it got none.
-                self.good_token()?;
+                self.valid_token()?;
                 client.set("sasl.mechanism", "OAUTHBEARER");
             }
             None => {}
@@ -263,12 +263,12 @@ impl State {
 }
 
 /// A client whose login can be replaced.
-pub(super) trait Replaceable: Send + Sync + 'static {
-    fn take(&self, state: &State);
+pub(super) trait UpdateCredentials: Send + Sync + 'static {
+    fn update_credentials(&self, state: &State);
 }
 
 /// Clients ask for tokens by themselves.
-fn take_password<C: ClientContext>(client: &Client<C>, state: &State) {
+fn update_password<C: ClientContext>(client: &Client<C>, state: &State) {
     if let Some(Login::Password { username, password, .. }) = &state.access.login
         && let Err(fault) = client.sasl_set_credentials(username.expose_secret(), password.expose_secret())
     {
@@ -276,35 +276,35 @@ fn take_password<C: ClientContext>(client: &Client<C>, state: &State) {
     }
 }
 
-impl<C: ConsumerContext + 'static> Replaceable for BaseConsumer<C> {
-    fn take(&self, state: &State) {
-        take_password(self.client(), state);
+impl<C: ConsumerContext + 'static> UpdateCredentials for BaseConsumer<C> {
+    fn update_credentials(&self, state: &State) {
+        update_password(self.client(), state);
     }
 }
 
-impl<C: ConsumerContext + 'static> Replaceable for StreamConsumer<C> {
-    fn take(&self, state: &State) {
-        take_password(self.client(), state);
+impl<C: ConsumerContext + 'static> UpdateCredentials for StreamConsumer<C> {
+    fn update_credentials(&self, state: &State) {
+        update_password(self.client(), state);
     }
 }
 
-impl<C: ProducerContext + 'static> Replaceable for BaseProducer<C> {
-    fn take(&self, state: &State) {
-        take_password(self.client(), state);
+impl<C: ProducerContext + 'static> UpdateCredentials for BaseProducer<C> {
+    fn update_credentials(&self, state: &State) {
+        update_password(self.client(), state);
     }
 }
 
-impl<C: ClientContext + 'static> Replaceable for FutureProducer<C> {
-    fn take(&self, state: &State) {
-        take_password(self.client(), state);
+impl<C: ClientContext + 'static> UpdateCredentials for FutureProducer<C> {
+    fn update_credentials(&self, state: &State) {
+        update_password(self.client(), state);
     }
 }
 
-impl<C: ClientContext + 'static> Replaceable for AdminClient<C> {
-    fn take(&self, state: &State) {
-        take_password(self.inner(), state);
-        if let (Some(Login::Token), Ok(token)) = (&state.access.login, state.good_token())
-            && let Err(fault) = usher_log_token::give(self.inner(), &token)
+impl<C: ClientContext + 'static> UpdateCredentials for AdminClient<C> {
+    fn update_credentials(&self, state: &State) {
+        update_password(self.inner(), state);
+        if let (Some(Login::Token), Ok(token)) = (&state.access.login, state.valid_token())
+            && let Err(fault) = usher_log_token::set_oauth_token(self.inner(), &token)
         {
             warn!(fault, "failed to update a Kafka client's token");
         }
@@ -313,32 +313,39 @@ impl<C: ClientContext + 'static> Replaceable for AdminClient<C> {
 
 impl KafkaConfig {
     /// Makes a client with `settings`, which reaches the brokers as all others.
-    pub(super) fn make<C, T>(&self, settings: &ClientConfig, context: C) -> Result<Arc<T>, ConfigFault>
+    pub(super) fn create_client<C, T>(
+        &self,
+        settings: &ClientConfig,
+        context: C,
+    ) -> Result<Arc<T>, KafkaConfigError>
     where
         C: ClientContext,
-        T: FromClientConfigAndContext<C> + Replaceable,
+        T: FromClientConfigAndContext<C> + UpdateCredentials,
     {
-        let client = self.secured(settings)?.create_with_context(context);
-        let client = Arc::new(client.map_err(|fault| ConfigFault::of(&fault))?);
-        self.security.follow(&client);
+        let client = self.with_security(settings)?.create_with_context(context);
+        let client = Arc::new(client.map_err(|fault| KafkaConfigError::from_kafka(&fault))?);
+        self.security.register_client(&client);
         Ok(client)
     }
 
     /// Whether a client can be made with `settings`, some day.
-    pub(super) fn check(&self, settings: &ClientConfig) -> Result<(), ConfigFault> {
+    pub(super) fn check(&self, settings: &ClientConfig) -> Result<(), KafkaConfigError> {
         let mut settings = settings.clone();
-        settings.extend(self.chosen());
-        settings.create_native_config().map(drop).map_err(|fault| ConfigFault::of(&fault))
+        settings.extend(self.user_options());
+        settings.create_native_config().map(drop).map_err(|fault| KafkaConfigError::from_kafka(&fault))
     }
 
-    fn secured(&self, settings: &ClientConfig) -> Result<ClientConfig, ConfigFault> {
+    fn with_security(&self, settings: &ClientConfig) -> Result<ClientConfig, KafkaConfigError> {
         let mut settings = settings.clone();
-        self.security.state().set(&mut settings).map_err(|error| ConfigFault(error.to_string()))?;
-        settings.extend(self.chosen());
+        self.security
+            .state()
+            .configure(&mut settings)
+            .map_err(|error| KafkaConfigError(error.to_string()))?;
+        settings.extend(self.user_options());
         Ok(settings)
     }
 
-    fn chosen(&self) -> impl Iterator<Item = (String, String)> {
+    fn user_options(&self) -> impl Iterator<Item = (String, String)> {
         self.options.iter().map(|(name, value)| (name.clone(), value.expose_secret().to_owned()))
     }
 }
@@ -358,18 +365,18 @@ impl<T: Send + Sync + 'static> CachedClient<T> {
     pub(super) fn get(
         &self,
         security: &Security,
-        make: impl FnOnce() -> Result<Arc<T>, ConfigFault>,
-    ) -> Result<Arc<T>, ConfigFault> {
-        let mut kept = self.0.lock();
-        let certificates = security.certificates();
-        if let Some((began_with, client)) = &*kept
-            && *began_with == certificates
+        make: impl FnOnce() -> Result<Arc<T>, KafkaConfigError>,
+    ) -> Result<Arc<T>, KafkaConfigError> {
+        let mut cached = self.0.lock();
+        let certificates = security.certificate_generation();
+        if let Some((generation, client)) = &*cached
+            && *generation == certificates
         {
             return Ok(Arc::clone(client));
         }
         let client = make()?;
-        if let Some(old) = kept.replace((certificates, Arc::clone(&client))) {
-            contact::drop_elsewhere(old);
+        if let Some(old) = cached.replace((certificates, Arc::clone(&client))) {
+            health::drop_in_background(old);
         }
         Ok(client)
     }
@@ -377,16 +384,16 @@ impl<T: Send + Sync + 'static> CachedClient<T> {
 
 impl<T: Send + Sync + 'static> Drop for CachedClient<T> {
     fn drop(&mut self) {
-        let kept = self.0.get_mut();
-        if let Some(client) = kept.take() {
-            contact::drop_elsewhere(client);
+        let cached = self.0.get_mut();
+        if let Some(client) = cached.take() {
+            health::drop_in_background(client);
         }
     }
 }
 
-impl ConfigFault {
+impl KafkaConfigError {
     /// Without the value, which may be a secret.
-    pub(super) fn of(fault: &KafkaError) -> Self {
+    pub(super) fn from_kafka(fault: &KafkaError) -> Self {
         match fault {
             KafkaError::ClientConfig(_, why, name, _) => Self(format!("{name}: {why}")),
             fault => Self(fault.to_string()),
@@ -416,7 +423,7 @@ mod tests {
         let mut config = config(&Security::default());
         config.options = vec![("linger.ms".to_owned(), "5".into())];
         let mut client = ClientConfig::new();
-        let client = config.secured(client.set("linger.ms", "0")).unwrap();
+        let client = config.with_security(client.set("linger.ms", "0")).unwrap();
         assert_eq!(client.get("linger.ms"), Some("5"));
         config.options = vec![("linger.ms".to_owned(), "a-secret".into())];
         let fault = config.check(&ClientConfig::new()).unwrap_err().to_string();
@@ -427,10 +434,10 @@ mod tests {
     fn clients_that_are_made_later_have_the_new_password() {
         let security = Security::new(password("old"), || {});
         security.replace(password("new"));
-        let client = config(&security).secured(&ClientConfig::new()).unwrap();
+        let client = config(&security).with_security(&ClientConfig::new()).unwrap();
         assert_eq!(client.get("sasl.password"), Some("new"));
         assert_eq!(client.get("security.protocol"), Some("sasl_plaintext"));
-        assert_eq!(security.certificates(), 0, "no client has to be made anew for it");
+        assert_eq!(security.certificate_generation(), 0, "no client has to be made anew for it");
     }
 
     #[test]
@@ -440,8 +447,8 @@ mod tests {
             login: None,
         };
         let security = Security::new(tls("one"), || {});
-        let kept = CachedClient::default();
-        let client = |made: u32| kept.get(&security, || Ok(Arc::new(made))).unwrap();
+        let cached = CachedClient::default();
+        let client = |made: u32| cached.get(&security, || Ok(Arc::new(made))).unwrap();
         assert_eq!(*client(1), 1);
         security.replace(tls("one"));
         assert_eq!(*client(2), 1);
@@ -453,17 +460,18 @@ mod tests {
     fn no_client_is_made_before_there_is_a_token_and_it_is_said_why() {
         let access = Access { tls: None, login: Some(Login::Token) };
         let security = Security::new(access, || {});
-        let made =
-            || config(&security).secured(&ClientConfig::new()).map(drop).map_err(|fault| fault.to_string());
+        let made = || {
+            config(&security).with_security(&ClientConfig::new()).map(drop).map_err(|fault| fault.to_string())
+        };
         assert!(made().unwrap_err().contains("none has been fetched yet"));
-        security.show(Err("the client is unknown".to_owned()));
+        security.set_token(Err("the client is unknown".to_owned()));
         assert!(made().unwrap_err().contains("the client is unknown"));
         let token = |expires_at| Token { value: "a".into(), principal: "usher".to_owned(), expires_at };
-        security.show(Ok(token(SystemTime::now() + Duration::from_secs(60))));
+        security.set_token(Ok(token(SystemTime::now() + Duration::from_secs(60))));
         assert!(made().is_ok());
-        security.show(Err("the provider is away".to_owned()));
+        security.set_token(Err("the provider is away".to_owned()));
         assert!(made().is_ok(), "the old one is still good");
-        security.show(Ok(token(SystemTime::now())));
+        security.set_token(Ok(token(SystemTime::now())));
         assert!(made().is_err());
     }
 }

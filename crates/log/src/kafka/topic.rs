@@ -58,7 +58,7 @@ impl Setting {
 
     /// Whether brokers delete records by themselves when it is another than
     /// the log needs.
-    pub fn deletes(self) -> bool {
+    pub fn can_delete_records(self) -> bool {
         matches!(self, Self::CleanupPolicy | Self::RetentionMs | Self::RetentionBytes)
     }
 
@@ -76,7 +76,7 @@ impl fmt::Display for Setting {
 
 /// What the log's topic is made with, where `replicas` brokers keep each
 /// record; and what it is mended to.
-pub(super) fn needed(replicas: u32, message_limit: usize) -> Vec<(Setting, String)> {
+pub(super) fn required_settings(replicas: u32, message_limit: usize) -> Vec<(Setting, String)> {
     let in_sync = if replicas >= 3 { "2" } else { "1" };
     vec![
         (Setting::CleanupPolicy, "delete".to_owned()),
@@ -102,7 +102,7 @@ pub enum Severity {
 /// A setting of the topic that is not what the log needs.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 #[error("{setting} is {actual}, expected {expected}: {why}")]
-pub struct TopicFault {
+pub struct TopicProblem {
     /// Which.
     pub setting: Setting,
     /// What it should be.
@@ -117,7 +117,7 @@ pub struct TopicFault {
 
 /// What the topic is like.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct TopicFacts {
+pub struct TopicInfo {
     /// How many partitions it has.
     pub partitions: u32,
     /// How many brokers keep each record; the least of all partitions.
@@ -127,10 +127,10 @@ pub struct TopicFacts {
     /// The largest batch of records, in bytes.
     pub max_message_bytes: u64,
     /// What is to be told to the operator; none of it forbids the start.
-    pub warnings: Vec<TopicFault>,
+    pub warnings: Vec<TopicProblem>,
 }
 
-impl TopicFacts {
+impl TopicInfo {
     /// The largest record value that the topic accepts, in bytes.
     pub fn max_record_bytes(&self) -> usize {
         record_limit(self.max_message_bytes)
@@ -143,13 +143,13 @@ pub(super) fn record_limit(max_message_bytes: u64) -> usize {
 }
 
 /// How a topic lies on the brokers.
-pub(super) struct Layout {
+pub(super) struct TopicLayout {
     pub(super) brokers: u32,
     pub(super) partitions: u32,
     /// The least of all partitions.
     pub(super) replicas: u32,
     /// Whether every partition has a leader.
-    pub(super) led: bool,
+    pub(super) has_leaders: bool,
 }
 
 /// The topic's settings, as the brokers describe them.
@@ -166,15 +166,19 @@ impl Settings {
     }
 
     /// Those that were set for this topic, by whomever.
-    pub(super) fn of_its_own(&self) -> impl Iterator<Item = (&str, &str)> {
+    pub(super) fn overrides(&self) -> impl Iterator<Item = (&str, &str)> {
         let own = self.0.entries.iter().filter(|entry| entry.source == ConfigSource::DynamicTopic);
         own.filter_map(|entry| Some((entry.name.as_str(), entry.value.as_deref()?)))
     }
 }
 
 /// What a topic with such faults is like.
-pub(super) fn facts(layout: &Layout, settings: &Settings, warnings: Vec<TopicFault>) -> TopicFacts {
-    TopicFacts {
+pub(super) fn topic_info(
+    layout: &TopicLayout,
+    settings: &Settings,
+    warnings: Vec<TopicProblem>,
+) -> TopicInfo {
+    TopicInfo {
         partitions: layout.partitions,
         replicas: layout.replicas,
         min_insync_replicas: u32::try_from(settings.number(Setting::MinInsyncReplicas)).unwrap_or(0),
@@ -184,16 +188,20 @@ pub(super) fn facts(layout: &Layout, settings: &Settings, warnings: Vec<TopicFau
 }
 
 /// Compares the topic with what the log needs: all that is wrong with it.
-pub(super) fn find_faults(config: &KafkaConfig, layout: &Layout, settings: &Settings) -> Vec<TopicFault> {
+pub(super) fn find_problems(
+    config: &KafkaConfig,
+    layout: &TopicLayout,
+    settings: &Settings,
+) -> Vec<TopicProblem> {
     use Setting::{
         CleanupPolicy, CompressionType, MaxMessageBytes, MinInsyncReplicas, Partitions, Replicas,
         RetentionBytes, RetentionMs, TimestampType, UncleanLeaderElection,
     };
-    let mut faults = Vec::new();
+    let mut problems = Vec::new();
     let mut need = |holds: bool, setting, expected: &str, actual: &str, severity, why| {
         if !holds {
             let (expected, actual) = (expected.to_owned(), actual.to_owned());
-            faults.push(TopicFault { setting, expected, actual, why, severity });
+            problems.push(TopicProblem { setting, expected, actual, why, severity });
         }
     };
     let (partitions, actual) = (config.partitions.to_string(), layout.partitions.to_string());
@@ -209,11 +217,11 @@ pub(super) fn find_faults(config: &KafkaConfig, layout: &Layout, settings: &Sett
         let actual = settings.text(setting);
         need(actual == expected, setting, expected, actual, Severity::Refuse, why);
     }
-    let least = format!("at least {MIN_MESSAGE_BYTES}");
+    let minimum = format!("at least {MIN_MESSAGE_BYTES}");
     let fits = usize::try_from(settings.number(MaxMessageBytes)).is_ok_and(|max| max >= MIN_MESSAGE_BYTES);
     let actual = settings.text(MaxMessageBytes);
     let why = "the largest timer event would not fit";
-    need(fits, MaxMessageBytes, &least, actual, Severity::Refuse, why);
+    need(fits, MaxMessageBytes, &minimum, actual, Severity::Refuse, why);
     let (replicas, in_sync) = (i64::from(layout.replicas), settings.number(MinInsyncReplicas));
     let (actual, count) = (settings.text(MinInsyncReplicas), layout.replicas.to_string());
     let why = "losing one broker could lose acknowledged records";
@@ -225,5 +233,5 @@ pub(super) fn find_faults(config: &KafkaConfig, layout: &Layout, settings: &Sett
     let actual = settings.text(CompressionType);
     let why = "the brokers recompress every record";
     need(actual == "producer", CompressionType, "producer", actual, Severity::Warn, why);
-    faults
+    problems
 }

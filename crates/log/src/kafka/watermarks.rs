@@ -13,9 +13,9 @@ use rdkafka::consumer::{BaseConsumer, Consumer};
 use rdkafka::topic_partition_list::{Offset as At, TopicPartitionList};
 use tokio::sync::oneshot;
 
-use super::contact::{self, Contact};
+use super::health::{self, BrokerHealth};
 use super::security::CachedClient;
-use super::{ConfigFault, KafkaConfig, signed};
+use super::{KafkaConfig, KafkaConfigError, kafka_partition};
 use crate::Partition;
 
 /// The timeout of a batch, after which its partitions are looked up one by one.
@@ -24,13 +24,13 @@ const BATCH_TIMEOUT: Duration = Duration::from_secs(1);
 const TIMEOUT: Duration = Duration::from_secs(5);
 
 /// A partition's first offset, and the offset after its last record.
-type Marks = (i64, i64);
+type OffsetRange = (i64, i64);
 
 /// Why a partition's watermarks could not be fetched.
 #[derive(Debug, thiserror::Error)]
 pub(super) enum WatermarkError {
     #[error(transparent)]
-    Client(#[from] ConfigFault),
+    Client(#[from] KafkaConfigError),
     #[error(transparent)]
     Task(#[from] tokio::task::JoinError),
     #[error("{0}")]
@@ -39,9 +39,9 @@ pub(super) enum WatermarkError {
 
 pub(super) struct Watermarks {
     config: Arc<KafkaConfig>,
-    contact: Contact,
-    client: Arc<CachedClient<BaseConsumer<Contact>>>,
-    pending: Mutex<Vec<(Partition, oneshot::Sender<Marks>)>>,
+    contact: BrokerHealth,
+    client: Arc<CachedClient<BaseConsumer<BrokerHealth>>>,
+    pending: Mutex<Vec<(Partition, oneshot::Sender<OffsetRange>)>>,
     /// Held while a batch is in flight; the next one fills meanwhile.
     in_flight: Mutex<()>,
     /// Kept out of batches: one partition without a leader fails a whole batch.
@@ -51,15 +51,15 @@ pub(super) struct Watermarks {
 impl Watermarks {
     pub(super) fn new(
         config: Arc<KafkaConfig>,
-        contact: Contact,
-        client: Arc<CachedClient<BaseConsumer<Contact>>>,
+        contact: BrokerHealth,
+        client: Arc<CachedClient<BaseConsumer<BrokerHealth>>>,
     ) -> Arc<Self> {
         let (pending, in_flight, failing) = Default::default();
         Arc::new(Self { config, contact, client, pending, in_flight, failing })
     }
 
     /// The marks of `partition`, or why the brokers do not give them now.
-    pub(super) async fn of(self: &Arc<Self>, partition: Partition) -> Result<Marks, WatermarkError> {
+    pub(super) async fn fetch(self: &Arc<Self>, partition: Partition) -> Result<OffsetRange, WatermarkError> {
         let is_failing = self.failing.lock().contains(&partition);
         if !is_failing && let Ok(marks) = self.enqueue(partition).await {
             return Ok(marks);
@@ -73,7 +73,7 @@ impl Watermarks {
     }
 
     /// Adds `partition` to the next batch. The sender is dropped if that fails.
-    fn enqueue(self: &Arc<Self>, partition: Partition) -> oneshot::Receiver<Marks> {
+    fn enqueue(self: &Arc<Self>, partition: Partition) -> oneshot::Receiver<OffsetRange> {
         let (reply, response) = oneshot::channel();
         let mut pending = self.pending.lock();
         pending.push((partition, reply));
@@ -84,11 +84,11 @@ impl Watermarks {
         response
     }
 
-    fn client(&self) -> Result<Arc<BaseConsumer<Contact>>, WatermarkError> {
-        let make = || self.config.make(&self.config.metadata_client(), self.contact.clone());
+    fn client(&self) -> Result<Arc<BaseConsumer<BrokerHealth>>, WatermarkError> {
+        let make = || self.config.create_client(&self.config.metadata_client(), self.contact.clone());
         let client = self.client.get(&self.config.security, make)?;
         // It may need a token before it can ask.
-        contact::serve(&client);
+        health::drain_events(&client);
         Ok(client)
     }
 
@@ -97,11 +97,13 @@ impl Watermarks {
         let client = self.client();
         let batch = std::mem::take(&mut *self.pending.lock());
         let Ok(client) = client else { return };
-        let partitions = batch.iter().map(|(partition, _)| signed(*partition)).collect();
+        let partitions = batch.iter().map(|(partition, _)| kafka_partition(*partition)).collect();
         let Some(lows) = self.list_offsets(&client, &partitions, At::Beginning) else { return };
         let Some(highs) = self.list_offsets(&client, &partitions, At::End) else { return };
         for (partition, reply) in batch {
-            if let Some((low, high)) = lows.get(&signed(partition)).zip(highs.get(&signed(partition))) {
+            if let Some((low, high)) =
+                lows.get(&kafka_partition(partition)).zip(highs.get(&kafka_partition(partition)))
+            {
                 reply.send((*low, *high)).ok();
             }
         }
@@ -110,7 +112,7 @@ impl Watermarks {
     /// Sends one request to each leader. Kafka takes both ends as special timestamps.
     fn list_offsets(
         &self,
-        client: &BaseConsumer<Contact>,
+        client: &BaseConsumer<BrokerHealth>,
         partitions: &BTreeSet<i32>,
         which: At,
     ) -> Option<BTreeMap<i32, i64>> {
@@ -126,13 +128,13 @@ impl Watermarks {
         Some(found.collect())
     }
 
-    fn fetch_one(&self, partition: Partition) -> Result<Marks, WatermarkError> {
+    fn fetch_one(&self, partition: Partition) -> Result<OffsetRange, WatermarkError> {
         let (client, topic) = (self.client()?, &self.config.topic);
-        client.fetch_watermarks(topic, signed(partition), TIMEOUT).map_err(|error| {
+        client.fetch_watermarks(topic, kafka_partition(partition), TIMEOUT).map_err(|error| {
             // librdkafka goes on asking a leader that died until it
             // refreshes what it knows of the topic, every five minutes.
             drop(client.fetch_metadata(Some(topic), TIMEOUT));
-            contact::serve(&client);
+            health::drain_events(&client);
             WatermarkError::Broker(self.contact.explain(&error))
         })
     }

@@ -19,8 +19,8 @@ use rdkafka::types::RDKafkaRespErr;
 use tokio::sync::watch;
 use tracing::warn;
 
-use super::contact::{self, Contact};
-use super::{ConfigFault, KafkaConfig, suggest};
+use super::health::{self, BrokerHealth};
+use super::{KafkaConfig, KafkaConfigError, owner_group};
 use crate::Partition;
 
 /// A member that stops polling is expelled after its session timeout plus this.
@@ -46,16 +46,16 @@ pub struct WorkGroup {
 
 impl WorkGroup {
     /// Starts to join `group`, in the current tokio runtime.
-    pub fn join(config: &KafkaConfig, group: &str) -> Result<Self, ConfigFault> {
-        let mut settings = suggest::config(config);
+    pub fn join(config: &KafkaConfig, group: &str) -> Result<Self, KafkaConfigError> {
+        let mut settings = owner_group::config(config);
         settings
             .set("group.id", group)
             .set("partition.assignment.strategy", "roundrobin")
             .set("max.poll.interval.ms", (config.owners_session + POLL_GRACE).as_millis().to_string());
         let (sender, assignment) = watch::channel(Assignment::Unknown);
-        let listener = Listener { contact: Contact::new(&config.security), assignment: sender };
-        let consumer: Arc<StreamConsumer<Listener>> = config.make(&settings, listener)?;
-        consumer.subscribe(&[&config.topic]).map_err(|error| ConfigFault::of(&error))?;
+        let listener = Listener { contact: BrokerHealth::new(&config.security), assignment: sender };
+        let consumer: Arc<StreamConsumer<Listener>> = config.create_client(&settings, listener)?;
+        consumer.subscribe(&[&config.topic]).map_err(|error| KafkaConfigError::from_kafka(&error))?;
         Ok(Self { consumer: Some(consumer), assignment })
     }
 
@@ -75,12 +75,12 @@ impl WorkGroup {
 
 impl Drop for WorkGroup {
     fn drop(&mut self) {
-        contact::drop_elsewhere(self.consumer.take());
+        health::drop_in_background(self.consumer.take());
     }
 }
 
 struct Listener {
-    contact: Contact,
+    contact: BrokerHealth,
     assignment: watch::Sender<Assignment>,
 }
 

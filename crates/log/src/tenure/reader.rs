@@ -14,20 +14,20 @@ use serde::{Deserialize, Serialize};
 use crate::record::Offset;
 
 /// The tenure that begins with a takeover that drew `drawn` and stands at `offset`.
-pub fn named(drawn: u64, offset: Offset) -> u64 {
-    drawn.wrapping_add(offset)
+pub fn tenure_id(nonce: u64, offset: Offset) -> u64 {
+    nonce.wrapping_add(offset)
 }
 
 /// Where a record says it belongs.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize)]
-pub struct Stamp {
+pub struct FencingToken {
     /// The tenure in which it was written; of a takeover, what it drew.
     pub tenure: u64,
     /// Its rank since the takeover; a takeover, and only a takeover, has 0.
     pub n: u64,
 }
 
-impl Stamp {
+impl FencingToken {
     /// Whether this is a takeover's.
     pub fn is_takeover(self) -> bool {
         self.n == 0
@@ -91,15 +91,15 @@ impl Cursor {
     }
 
     /// Judges the next record of the partition, at `offset`, and moves on.
-    pub fn judge(&mut self, offset: Offset, stamp: Stamp) -> Verdict {
+    pub fn advance(&mut self, offset: Offset, stamp: FencingToken) -> Verdict {
         let rules = self.rules;
         if stamp.is_takeover() && (rules.takeover_wins || !self.open) {
-            *self = Self { tenure: named(stamp.tenure, offset), n: 0, open: true, rules };
+            *self = Self { tenure: tenure_id(stamp.tenure, offset), n: 0, open: true, rules };
             return Verdict::Takeover;
         }
-        let of_this_tenure = stamp.tenure == self.tenure || !rules.tenure;
+        let is_current_tenure = stamp.tenure == self.tenure || !rules.tenure;
         let next_rank = self.n.checked_add(1) == Some(stamp.n) || !rules.rank;
-        if !stamp.is_takeover() && (self.open || !rules.closes) && of_this_tenure && next_rank {
+        if !stamp.is_takeover() && (self.open || !rules.closes) && is_current_tenure && next_rank {
             self.n = stamp.n;
             return Verdict::Valid;
         }
@@ -114,62 +114,65 @@ mod tests {
     use super::*;
 
     /// What becomes of the first records of a log, with these stamps.
-    fn judged<const N: usize>(stamps: [(u64, u64); N]) -> [Verdict; N] {
+    fn verdicts_for<const N: usize>(stamps: [(u64, u64); N]) -> [Verdict; N] {
         let (mut cursor, mut offsets) = (Cursor::default(), 0..);
-        stamps.map(|(tenure, n)| cursor.judge(offsets.next().unwrap(), Stamp { tenure, n }))
+        stamps.map(|(tenure, n)| cursor.advance(offsets.next().unwrap(), FencingToken { tenure, n }))
     }
 
     #[test]
     fn records_count_in_their_order_after_the_takeover() {
-        assert_eq!(judged([(7, 0), (7, 1), (7, 2)]), [Takeover, Valid, Valid]);
+        assert_eq!(verdicts_for([(7, 0), (7, 1), (7, 2)]), [Takeover, Valid, Valid]);
     }
 
     #[test]
     fn without_a_takeover_nothing_counts() {
-        assert_eq!(judged([(0, 1), (7, 1)]), [Void, Void]);
+        assert_eq!(verdicts_for([(0, 1), (7, 1)]), [Void, Void]);
     }
 
     #[test]
     fn nothing_counts_after_a_gap_until_the_next_takeover() {
-        let stamps = [(7, 0), (7, 2), (7, 1), (7, 3), (8, 0), (named(8, 4), 1)];
-        assert_eq!(judged(stamps), [Takeover, Void, Void, Void, Takeover, Valid]);
+        let stamps = [(7, 0), (7, 2), (7, 1), (7, 3), (8, 0), (tenure_id(8, 4), 1)];
+        assert_eq!(verdicts_for(stamps), [Takeover, Void, Void, Void, Takeover, Valid]);
     }
 
     #[test]
     fn a_record_that_comes_again_ends_what_counts() {
-        assert_eq!(judged([(7, 0), (7, 1), (7, 1), (7, 2)]), [Takeover, Valid, Void, Void]);
+        assert_eq!(verdicts_for([(7, 0), (7, 1), (7, 1), (7, 2)]), [Takeover, Valid, Void, Void]);
     }
 
     #[test]
     fn a_record_of_an_earlier_reign_ends_the_newer_one_too() {
-        assert_eq!(judged([(7, 0), (20, 0), (7, 1), (named(20, 1), 1)]), [Takeover, Takeover, Void, Void]);
+        assert_eq!(
+            verdicts_for([(7, 0), (20, 0), (7, 1), (tenure_id(20, 1), 1)]),
+            [Takeover, Takeover, Void, Void]
+        );
     }
 
     #[test]
     fn a_takeover_wins_where_it_lands_also_when_it_was_sent_earlier() {
-        let stamps = [(8, 0), (8, 1), (7, 0), (8, 2), (named(7, 2), 1)];
-        assert_eq!(judged(stamps), [Takeover, Valid, Takeover, Void, Void]);
+        let stamps = [(8, 0), (8, 1), (7, 0), (8, 2), (tenure_id(7, 2), 1)];
+        assert_eq!(verdicts_for(stamps), [Takeover, Valid, Takeover, Void, Void]);
     }
 
     #[test]
     fn records_do_not_follow_their_takeover_where_it_landed_again() {
-        let stamps = [(7, 0), (20, 0), (named(20, 1), 1), (7, 0), (7, 1), (7, 2)];
-        assert_eq!(judged(stamps), [Takeover, Takeover, Valid, Takeover, Void, Void]);
+        let stamps = [(7, 0), (20, 0), (tenure_id(20, 1), 1), (7, 0), (7, 1), (7, 2)];
+        assert_eq!(verdicts_for(stamps), [Takeover, Takeover, Valid, Takeover, Void, Void]);
     }
 
     #[test]
     fn a_reader_goes_on_from_what_it_kept() {
         let mut cursor = Cursor { tenure: 7, n: 41, open: true, ..Cursor::default() };
-        assert_eq!(cursor.judge(99, Stamp { tenure: 7, n: 42 }), Valid);
+        assert_eq!(cursor.advance(99, FencingToken { tenure: 7, n: 42 }), Valid);
         let mut closed = Cursor { open: false, ..cursor };
-        assert_eq!(closed.judge(100, Stamp { tenure: 7, n: 43 }), Void);
+        assert_eq!(closed.advance(100, FencingToken { tenure: 7, n: 43 }), Void);
     }
 
     #[test]
     fn the_greatest_rank_and_tenure_do_not_overflow() {
         let mut cursor = Cursor { tenure: 7, n: u64::MAX, open: true, ..Cursor::default() };
-        assert_eq!(cursor.judge(9, Stamp { tenure: 7, n: 1 }), Void);
-        assert_eq!(cursor.judge(10, Stamp { tenure: u64::MAX, n: 0 }), Takeover);
-        assert_eq!(cursor.judge(11, Stamp { tenure: 9, n: 1 }), Valid);
+        assert_eq!(cursor.advance(9, FencingToken { tenure: 7, n: 1 }), Void);
+        assert_eq!(cursor.advance(10, FencingToken { tenure: u64::MAX, n: 0 }), Takeover);
+        assert_eq!(cursor.advance(11, FencingToken { tenure: 9, n: 1 }), Valid);
     }
 }

@@ -12,12 +12,12 @@ use std::collections::BTreeSet;
 use serde::{Deserialize, Serialize};
 
 use crate::record::Offset;
-use crate::tenure::{self, Cursor, Stamp};
+use crate::tenure::{self, Cursor, FencingToken};
 
 /// The protocol's rules that a checker may take away one by one, to show that
 /// each is needed. All hold in production.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize)]
-pub struct Rules {
+pub struct WriterRules {
     /// The first failure ends the tenure; later reports are ignored.
     pub latch: bool,
     /// A success counts only at the takeover's offset plus the record's rank.
@@ -28,7 +28,7 @@ pub struct Rules {
     pub fold_first: bool,
 }
 
-impl Default for Rules {
+impl Default for WriterRules {
     fn default() -> Self {
         Self { latch: true, in_place: true, no_gap: true, fold_first: true }
     }
@@ -71,40 +71,40 @@ pub enum Progress {
 
 /// One instance's attempts to reign over one partition.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Default)]
-pub struct Reign {
-    rules: Rules,
+pub struct TenureState {
+    rules: WriterRules,
     phase: Phase,
     /// What the takeover drew.
-    drawn: u64,
+    nonce: u64,
     /// Where the takeover stands.
     epoch: Offset,
     sent: u64,
     confirmed: u64,
     /// Ranks reported well before an earlier one was.
-    early: BTreeSet<u64>,
+    acked_out_of_order: BTreeSet<u64>,
 }
 
-impl Reign {
+impl TenureState {
     /// Nobody's reign yet.
     pub fn new() -> Self {
         Self::default()
     }
 
     /// One with some rules taken away, for checkers.
-    pub fn with_rules(rules: Rules) -> Self {
+    pub fn with_rules(rules: WriterRules) -> Self {
         Self { rules, ..Self::default() }
     }
 
     /// Begins an attempt with a new random number: send the takeover, alone.
-    pub fn take_over(&mut self, drawn: u64) -> Stamp {
-        *self = Self { phase: Phase::TakingOver, drawn, ..Self::with_rules(self.rules) };
-        Stamp { tenure: drawn, n: 0 }
+    pub fn take_over(&mut self, nonce: u64) -> FencingToken {
+        *self = Self { phase: Phase::TakingOver, nonce, ..Self::with_rules(self.rules) };
+        FencingToken { tenure: nonce, n: 0 }
     }
 
     /// Takes the report of an own record: the offset where it is durable, or
     /// that it is not known to be.
-    pub fn reported(&mut self, tenure: u64, n: u64, outcome: Result<Offset, ()>) -> Progress {
-        let own = if n == 0 { self.drawn } else { self.tenure() };
+    pub fn on_report(&mut self, tenure: u64, n: u64, outcome: Result<Offset, ()>) -> Progress {
+        let own = if n == 0 { self.nonce } else { self.tenure() };
         if tenure != own || matches!(self.phase, Phase::Idle | Phase::Over) {
             return Progress::Ignored;
         }
@@ -114,12 +114,12 @@ impl Reign {
                 self.epoch = offset;
                 Progress::TakenOver { offset }
             }
-            (Phase::Serving, 1.., Ok(offset)) if self.is_in_place(n, offset) => self.confirm(n),
+            (Phase::Serving, 1.., Ok(offset)) if self.is_at_expected_offset(n, offset) => self.confirm(n),
             _ => self.fail(),
         }
     }
 
-    fn is_in_place(&self, n: u64, offset: Offset) -> bool {
+    fn is_at_expected_offset(&self, n: u64, offset: Offset) -> bool {
         n <= self.sent && (!self.rules.in_place || offset == self.epoch + n)
     }
 
@@ -128,15 +128,15 @@ impl Reign {
             self.confirmed = self.confirmed.max(n);
             return Progress::Confirmed { through: self.confirmed };
         }
-        if n == self.confirmed + 1 && self.early.is_empty() {
+        if n == self.confirmed + 1 && self.acked_out_of_order.is_empty() {
             self.confirmed = n;
             return Progress::Confirmed { through: n };
         }
         // Twice the same report is not what the log promises.
-        if n <= self.confirmed || !self.early.insert(n) {
+        if n <= self.confirmed || !self.acked_out_of_order.insert(n) {
             return self.fail();
         }
-        while self.early.remove(&(self.confirmed + 1)) {
+        while self.acked_out_of_order.remove(&(self.confirmed + 1)) {
             self.confirmed += 1;
         }
         Progress::Confirmed { through: self.confirmed }
@@ -155,7 +155,7 @@ impl Reign {
     ///
     /// A takeover that stands elsewhere than its report said ends the attempt:
     /// every place of the tenure is counted from there.
-    pub fn folded(&mut self, position: Offset, cursor: &Cursor) -> bool {
+    pub fn on_folded(&mut self, position: Offset, cursor: &Cursor) -> bool {
         if self.phase != Phase::Folding || (self.rules.fold_first && position <= self.epoch) {
             return false;
         }
@@ -176,21 +176,21 @@ impl Reign {
     }
 
     /// The stamp of the next record; none unless serving.
-    pub fn next_stamp(&mut self) -> Option<Stamp> {
+    pub fn next_token(&mut self) -> Option<FencingToken> {
         if self.phase != Phase::Serving {
             return None;
         }
         self.sent += 1;
-        Some(Stamp { tenure: self.tenure(), n: self.sent })
+        Some(FencingToken { tenure: self.tenure(), n: self.sent })
     }
 
     /// Whether commands may be decided.
-    pub fn serving(&self) -> bool {
+    pub fn is_serving(&self) -> bool {
         self.phase == Phase::Serving
     }
 
     /// Whether an attempt is under way or serving.
-    pub fn active(&self) -> bool {
+    pub fn is_active(&self) -> bool {
         matches!(self.phase, Phase::TakingOver | Phase::Folding | Phase::Serving)
     }
 
@@ -205,13 +205,13 @@ impl Reign {
     }
 
     /// What this attempt's takeover drew; 0 before the first.
-    pub fn drawn(&self) -> u64 {
-        self.drawn
+    pub fn nonce(&self) -> u64 {
+        self.nonce
     }
 
     /// The tenure of this attempt; it has none before its takeover has landed.
     fn tenure(&self) -> u64 {
-        tenure::named(self.drawn, self.epoch)
+        tenure::tenure_id(self.nonce, self.epoch)
     }
 
     /// Where the takeover stands, once it is known.
@@ -231,95 +231,95 @@ mod tests {
     const TENURE: u64 = 17;
 
     /// What a follower knows that has just folded a takeover.
-    fn after_takeover(drawn: u64, offset: Offset) -> Cursor {
-        Cursor { tenure: tenure::named(drawn, offset), n: 0, open: true, ..Cursor::default() }
+    fn after_takeover(nonce: u64, offset: Offset) -> Cursor {
+        Cursor { tenure: tenure::tenure_id(nonce, offset), n: 0, open: true, ..Cursor::default() }
     }
 
-    fn taken_over() -> Reign {
-        let mut reign = Reign::new();
-        reign.take_over(7);
-        assert_eq!(reign.reported(7, 0, Ok(EPOCH)), Progress::TakenOver { offset: EPOCH });
-        reign
+    fn taken_over() -> TenureState {
+        let mut state = TenureState::new();
+        state.take_over(7);
+        assert_eq!(state.on_report(7, 0, Ok(EPOCH)), Progress::TakenOver { offset: EPOCH });
+        state
     }
 
     /// Serves, and has sent records that belong at 11, 12, ...
-    fn serving(sent: u64) -> Reign {
-        let mut reign = taken_over();
-        assert!(reign.folded(EPOCH + 1, &after_takeover(7, EPOCH)));
+    fn serving(sent: u64) -> TenureState {
+        let mut state = taken_over();
+        assert!(state.on_folded(EPOCH + 1, &after_takeover(7, EPOCH)));
         for n in 1..=sent {
-            assert_eq!(reign.next_stamp(), Some(Stamp { tenure: TENURE, n }));
+            assert_eq!(state.next_token(), Some(FencingToken { tenure: TENURE, n }));
         }
-        reign
+        state
     }
 
     #[test]
     fn a_record_is_confirmed_only_with_every_earlier_one() {
-        let mut reign = serving(3);
-        assert_eq!(reign.reported(TENURE, 2, Ok(12)), Progress::Confirmed { through: 0 });
-        assert_eq!(reign.reported(TENURE, 1, Ok(11)), Progress::Confirmed { through: 2 });
-        assert_eq!(reign.reported(TENURE, 3, Ok(13)), Progress::Confirmed { through: 3 });
+        let mut state = serving(3);
+        assert_eq!(state.on_report(TENURE, 2, Ok(12)), Progress::Confirmed { through: 0 });
+        assert_eq!(state.on_report(TENURE, 1, Ok(11)), Progress::Confirmed { through: 2 });
+        assert_eq!(state.on_report(TENURE, 3, Ok(13)), Progress::Confirmed { through: 3 });
     }
 
     #[test]
     fn a_success_out_of_its_place_ends_the_tenure() {
-        for elsewhere in [0, 1, 10, 12, u64::MAX] {
-            let mut reign = serving(2);
-            assert_eq!(reign.reported(TENURE, 1, Ok(elsewhere)), Progress::Over);
-            assert_eq!(reign.reported(TENURE, 2, Ok(12)), Progress::Ignored, "nothing counts after the end");
-            assert_eq!((reign.next_stamp(), reign.confirmed()), (None, 0));
+        for wrong_offset in [0, 1, 10, 12, u64::MAX] {
+            let mut state = serving(2);
+            assert_eq!(state.on_report(TENURE, 1, Ok(wrong_offset)), Progress::Over);
+            assert_eq!(state.on_report(TENURE, 2, Ok(12)), Progress::Ignored, "nothing counts after the end");
+            assert_eq!((state.next_token(), state.confirmed()), (None, 0));
         }
     }
 
     #[test]
     fn an_unknown_outcome_ends_the_tenure_and_keeps_what_was_confirmed() {
-        let mut reign = serving(3);
-        reign.reported(TENURE, 1, Ok(11));
-        assert_eq!(reign.reported(TENURE, 2, Err(())), Progress::Over);
-        assert_eq!(reign.reported(TENURE, 3, Ok(13)), Progress::Ignored);
-        assert_eq!((reign.confirmed(), reign.serving()), (1, false));
+        let mut state = serving(3);
+        state.on_report(TENURE, 1, Ok(11));
+        assert_eq!(state.on_report(TENURE, 2, Err(())), Progress::Over);
+        assert_eq!(state.on_report(TENURE, 3, Ok(13)), Progress::Ignored);
+        assert_eq!((state.confirmed(), state.is_serving()), (1, false));
     }
 
     #[test]
     fn a_report_that_comes_again_or_of_what_was_never_sent_ends_the_tenure() {
-        let mut reign = serving(2);
-        reign.reported(TENURE, 1, Ok(11));
-        assert_eq!(reign.reported(TENURE, 1, Ok(11)), Progress::Over);
-        assert_eq!(serving(2).reported(TENURE, 3, Ok(13)), Progress::Over);
-        assert_eq!(serving(2).reported(7, 0, Ok(10)), Progress::Over);
+        let mut state = serving(2);
+        state.on_report(TENURE, 1, Ok(11));
+        assert_eq!(state.on_report(TENURE, 1, Ok(11)), Progress::Over);
+        assert_eq!(serving(2).on_report(TENURE, 3, Ok(13)), Progress::Over);
+        assert_eq!(serving(2).on_report(7, 0, Ok(10)), Progress::Over);
     }
 
     #[test]
     fn reports_of_another_tenure_change_nothing() {
-        let mut reign = serving(1);
-        assert_eq!(reign.reported(7, 1, Err(())), Progress::Ignored, "its takeover had landed elsewhere");
-        assert_eq!(reign.reported(6, 0, Err(())), Progress::Ignored);
-        assert_eq!(reign.reported(TENURE, 1, Ok(11)), Progress::Confirmed { through: 1 });
+        let mut state = serving(1);
+        assert_eq!(state.on_report(7, 1, Err(())), Progress::Ignored, "its takeover had landed elsewhere");
+        assert_eq!(state.on_report(6, 0, Err(())), Progress::Ignored);
+        assert_eq!(state.on_report(TENURE, 1, Ok(11)), Progress::Confirmed { through: 1 });
     }
 
     #[test]
     fn a_takeover_of_unknown_outcome_is_given_up() {
-        let mut reign = Reign::new();
-        reign.take_over(7);
-        assert_eq!(reign.reported(7, 0, Err(())), Progress::Over);
-        assert_eq!(reign.take_over(8), Stamp { tenure: 8, n: 0 });
-        assert_eq!(reign.reported(7, 0, Ok(3)), Progress::Ignored, "the first takeover's late report");
+        let mut state = TenureState::new();
+        state.take_over(7);
+        assert_eq!(state.on_report(7, 0, Err(())), Progress::Over);
+        assert_eq!(state.take_over(8), FencingToken { tenure: 8, n: 0 });
+        assert_eq!(state.on_report(7, 0, Ok(3)), Progress::Ignored, "the first takeover's late report");
     }
 
     #[test]
     fn nothing_is_served_before_the_own_takeover_is_folded() {
-        let mut reign = taken_over();
-        assert!(!reign.folded(EPOCH, &Cursor::default()));
-        assert_eq!(reign.next_stamp(), None);
-        assert!(reign.active(), "it goes on folding");
+        let mut state = taken_over();
+        assert!(!state.on_folded(EPOCH, &Cursor::default()));
+        assert_eq!(state.next_token(), None);
+        assert!(state.is_active(), "it goes on folding");
     }
 
     #[test]
     fn a_takeover_that_stands_elsewhere_than_reported_ends_the_attempt() {
-        let mut reign = Reign::new();
-        reign.take_over(7);
-        reign.reported(7, 0, Ok(0));
-        assert!(!reign.folded(EPOCH + 1, &after_takeover(7, EPOCH)));
-        assert!(!reign.active());
+        let mut state = TenureState::new();
+        state.take_over(7);
+        state.on_report(7, 0, Ok(0));
+        assert!(!state.on_folded(EPOCH + 1, &after_takeover(7, EPOCH)));
+        assert!(!state.is_active());
     }
 
     #[test]
@@ -327,19 +327,19 @@ mod tests {
         let closed = Cursor { open: false, ..after_takeover(7, EPOCH) };
         let went_on = Cursor { n: 1, ..after_takeover(7, EPOCH) };
         for cursor in [after_takeover(9, 11), after_takeover(7, 11), closed, went_on] {
-            let mut reign = taken_over();
-            assert!(!reign.folded(12, &cursor));
-            assert!(!reign.active());
+            let mut state = taken_over();
+            assert!(!state.on_folded(12, &cursor));
+            assert!(!state.is_active());
         }
     }
 
     #[test]
     fn a_new_attempt_forgets_the_one_before() {
-        let mut reign = serving(2);
-        reign.reported(TENURE, 2, Ok(12));
-        assert_eq!(reign.take_over(8), Stamp { tenure: 8, n: 0 });
-        assert_eq!((reign.epoch(), reign.serving(), reign.active()), (None, false, true));
-        assert_eq!(reign.reported(TENURE, 1, Ok(11)), Progress::Ignored);
-        assert_eq!((reign.sent(), reign.confirmed()), (0, 0));
+        let mut state = serving(2);
+        state.on_report(TENURE, 2, Ok(12));
+        assert_eq!(state.take_over(8), FencingToken { tenure: 8, n: 0 });
+        assert_eq!((state.epoch(), state.is_serving(), state.is_active()), (None, false, true));
+        assert_eq!(state.on_report(TENURE, 1, Ok(11)), Progress::Ignored);
+        assert_eq!((state.sent(), state.confirmed()), (0, 0));
     }
 }

@@ -8,10 +8,10 @@ use usher_log::copy::{Copier, CopyError, FileSource, LogSource, Source, Target};
 use usher_log::embedded::{Appended, EmbeddedLog, Frames, OpenError};
 use usher_log::record::{Offset, StoredRecord};
 use usher_log::simulated::SimulatedLog;
-use usher_log::tenure::{Cursor, Verdict, named};
+use usher_log::tenure::{Cursor, Verdict, tenure_id};
 use usher_log::{Log, Partition};
 
-use crate::contract::{Sink, burst, read, takeover};
+use crate::contract::{ReportCollector, burst, read, takeover};
 
 const PARTITIONS: u32 = 2;
 
@@ -20,17 +20,17 @@ fn open(path: &Path) -> Arc<EmbeddedLog> {
 }
 
 /// A tenure of so many records in each partition.
-async fn reign(log: &dyn Log, drawn: u64, records: u64) {
-    let mut sink = Sink::new();
+async fn append_tenure(log: &dyn Log, nonce: u64, records: u64) {
+    let mut sink = ReportCollector::new();
     for partition in 0..PARTITIONS {
         let at = log.end(partition).await.unwrap();
-        log.append(partition, vec![takeover(drawn)], &sink.sink);
-        log.append(partition, burst(named(drawn, at), 1..records + 1), &sink.sink);
+        log.append(partition, vec![takeover(nonce)], &sink.sink);
+        log.append(partition, burst(tenure_id(nonce, at), 1..records + 1), &sink.sink);
         sink.take(usize::try_from(records).unwrap() + 1).await;
     }
 }
 
-async fn all(log: &dyn Log, partition: Partition) -> Vec<StoredRecord> {
+async fn read_partition(log: &dyn Log, partition: Partition) -> Vec<StoredRecord> {
     let end = log.end(partition).await.unwrap();
     read(&mut *log.read(partition, 0), usize::try_from(end).unwrap()).await
 }
@@ -41,7 +41,7 @@ async fn copier(target: Target) -> Copier {
 
 fn verdicts(records: &[StoredRecord]) -> Vec<Verdict> {
     let mut cursor = Cursor::default();
-    records.iter().map(|stored| cursor.judge(stored.offset, stored.record.stamp())).collect()
+    records.iter().map(|stored| cursor.advance(stored.offset, stored.record.stamp())).collect()
 }
 
 #[tokio::test]
@@ -49,21 +49,21 @@ async fn a_copy_has_every_record_where_it_was_and_goes_on_where_it_ended() {
     let dir = tempfile::tempdir().unwrap();
     let (first, second) = (dir.path().join("first.usher"), dir.path().join("second.usher"));
     let log = open(&first);
-    reign(&*log, 7, 20).await;
+    append_tenure(&*log, 7, 20).await;
     let mut copy = copier(Target::File(open(&second))).await;
     let mut source = FileSource::new(Frames::open(&first).unwrap());
     copy.copy(&mut source).await.unwrap();
-    reign(&*log, 9, 5).await;
+    append_tenure(&*log, 9, 5).await;
     copy.copy(&mut source).await.unwrap();
     assert_eq!(copy.summary().records, 54);
     drop(copy);
-    reign(&*log, 11, 3).await;
+    append_tenure(&*log, 11, 3).await;
     let again = open(&second);
     let mut copy = copier(Target::File(Arc::clone(&again))).await;
     copy.copy(&mut FileSource::new(Frames::open(&first).unwrap())).await.unwrap();
     assert_eq!(copy.summary().records, 8, "only the rest");
     for partition in 0..PARTITIONS {
-        assert_eq!(all(&*again, partition).await, all(&*log, partition).await);
+        assert_eq!(read_partition(&*again, partition).await, read_partition(&*log, partition).await);
     }
 }
 
@@ -73,24 +73,24 @@ async fn a_copy_goes_through_a_log_of_another_kind_and_back() {
     let dir = tempfile::tempdir().unwrap();
     let (first, second) = (dir.path().join("first.usher"), dir.path().join("second.usher"));
     let (log, between) = (open(&first), Arc::new(SimulatedLog::new(PARTITIONS).node(0)) as Arc<dyn Log>);
-    reign(&*log, 7, 2_000).await;
+    append_tenure(&*log, 7, 2_000).await;
     let mut copy = copier(Target::Log(Arc::clone(&between))).await;
     copy.copy(&mut FileSource::new(Frames::open(&first).unwrap())).await.unwrap();
     let back = open(&second);
     let mut copy = copier(Target::File(Arc::clone(&back))).await;
-    copy.copy(&mut LogSource::new(between, (0..).zip(copy.from()))).await.unwrap();
+    copy.copy(&mut LogSource::new(between, (0..).zip(copy.source_offsets()))).await.unwrap();
     for partition in 0..PARTITIONS {
-        let (was, is) = (all(&*log, partition).await, all(&*back, partition).await);
+        let (was, is) = (read_partition(&*log, partition).await, read_partition(&*back, partition).await);
         assert!(was.iter().zip(&is).all(|(was, is)| was.record == is.record && was.offset == is.offset));
         assert_eq!(was.len(), is.len());
     }
 }
 
 /// Records of one partition, given at once.
-struct Given(Option<Vec<StoredRecord>>);
+struct FixedSource(Option<Vec<StoredRecord>>);
 
 #[async_trait]
-impl Source for Given {
+impl Source for FixedSource {
     async fn more(&mut self) -> Result<Option<Appended>, CopyError> {
         Ok(self.0.take().map(|records| Appended { partition: 0, records }))
     }
@@ -107,7 +107,7 @@ impl Source for Given {
 #[tokio::test]
 async fn records_that_move_count_as_they_did() {
     let offsets: [Offset; 9] = [0, 1, 2, 5, 6, 7, 8, 12, 13];
-    let (old, new) = (named(7, 0), named(9, 5));
+    let (old, new) = (tenure_id(7, 0), tenure_id(9, 5));
     let mut records = vec![takeover(7)];
     records.extend(burst(old, 1..3));
     records.push(takeover(9));
@@ -121,14 +121,14 @@ async fn records_that_move_count_as_they_did() {
     let expected = verdicts(&records);
     let target: Arc<dyn Log> = Arc::new(SimulatedLog::new(1).node(0));
     let mut copy = Copier::new(Target::Log(Arc::clone(&target)), &[0]).await.unwrap();
-    copy.copy(&mut Given(Some(records))).await.unwrap();
-    let moved = all_of_one(&*target).await;
+    copy.copy(&mut FixedSource(Some(records))).await.unwrap();
+    let moved = read_partition_zero(&*target).await;
     assert_eq!(moved.iter().map(|stored| stored.offset).collect::<Vec<_>>(), (0..9).collect::<Vec<_>>());
     assert_eq!(verdicts(&moved), expected);
     assert_eq!([0, 2, 5, 8, 12, 13].map(|offset| copy.moved(0, offset)), [0, 2, 3, 6, 7, 8]);
 }
 
-async fn all_of_one(log: &dyn Log) -> Vec<StoredRecord> {
+async fn read_partition_zero(log: &dyn Log) -> Vec<StoredRecord> {
     read(&mut *log.read(0, 0), usize::try_from(log.end(0).await.unwrap()).unwrap()).await
 }
 
@@ -136,9 +136,9 @@ async fn all_of_one(log: &dyn Log) -> Vec<StoredRecord> {
 async fn a_place_where_somebody_else_wrote_takes_no_copy() {
     let dir = tempfile::tempdir().unwrap();
     let (first, second) = (dir.path().join("first.usher"), dir.path().join("second.usher"));
-    reign(&*open(&first), 7, 20).await;
+    append_tenure(&*open(&first), 7, 20).await;
     let other = open(&second);
-    reign(&*other, 8, 3).await;
+    append_tenure(&*other, 8, 3).await;
     let mut copy = copier(Target::File(other)).await;
     let copied = copy.copy(&mut FileSource::new(Frames::open(&first).unwrap())).await;
     assert!(matches!(copied, Err(CopyError::Another { partition: 0, offset: 3 })), "{copied:?}");
@@ -149,10 +149,10 @@ async fn what_followed_a_copy_has_a_file_of_its_own_that_is_no_log_without_it() 
     let dir = tempfile::tempdir().unwrap();
     let [first, rest, whole] = ["first", "rest", "whole"].map(|name| dir.path().join(name));
     let log = open(&first);
-    reign(&*log, 7, 20).await;
+    append_tenure(&*log, 7, 20).await;
     let since = [21, 21];
-    reign(&*log, 9, 5).await;
-    let part = Arc::new(EmbeddedLog::open_part(&rest, PARTITIONS).unwrap());
+    append_tenure(&*log, 9, 5).await;
+    let part = Arc::new(EmbeddedLog::open_partial(&rest, PARTITIONS).unwrap());
     let mut copy = Copier::new(Target::File(part), &since).await.unwrap();
     copy.copy(&mut FileSource::new(Frames::open(&first).unwrap())).await.unwrap();
     assert_eq!(copy.summary().records, 12);

@@ -3,13 +3,13 @@
 use std::sync::Arc;
 
 use usher_log::Log;
-use usher_log::embedded::{EmbeddedLog, Frames, FramesError, Stretch};
+use usher_log::embedded::{EmbeddedLog, Frames, FramesError, RecordRange};
 use usher_log::record::{Offset, StoredRecord};
 
-use crate::contract::{Sink, burst};
-use crate::disk::Disk;
+use crate::contract::{ReportCollector, burst};
+use crate::disk::FaultyDisk;
 
-fn all(frames: &mut Frames) -> Vec<StoredRecord> {
+fn read_all_frames(frames: &mut Frames) -> Vec<StoredRecord> {
     std::iter::from_fn(|| frames.next_append().unwrap()).flat_map(|appended| appended.records).collect()
 }
 
@@ -20,25 +20,25 @@ fn offsets(records: &[StoredRecord]) -> Vec<Offset> {
 #[tokio::test]
 async fn whoever_only_reads_sees_what_was_written_and_what_is_written_meanwhile() {
     let dir = tempfile::tempdir().unwrap();
-    let (file, mut sink) = (dir.path().join("log.usher"), Sink::new());
+    let (file, mut sink) = (dir.path().join("log.usher"), ReportCollector::new());
     let log = EmbeddedLog::open(&file, 2).unwrap();
     let mut frames = Frames::open(&file).unwrap();
-    assert_eq!(all(&mut frames), []);
+    assert_eq!(read_all_frames(&mut frames), []);
     log.append(0, burst(1, 0..3), &sink.sink);
     log.append(1, burst(1, 0..2), &sink.sink);
     sink.take(5).await;
-    let read = all(&mut frames);
+    let read = read_all_frames(&mut frames);
     assert_eq!(offsets(&read), [0, 1, 2, 0, 1]);
     assert_eq!(read[..3], log.read(0, 0).next().await.unwrap());
     log.append(0, burst(1, 3..4), &sink.sink);
     sink.take(1).await;
-    assert_eq!(offsets(&all(&mut frames)), [3]);
+    assert_eq!(offsets(&read_all_frames(&mut frames)), [3]);
 }
 
 #[tokio::test]
 async fn a_reader_goes_on_when_the_writer_removes_the_unused_end_of_the_file() {
     let dir = tempfile::tempdir().unwrap();
-    let (path, mut sink) = (dir.path().join("log.usher"), Sink::new());
+    let (path, mut sink) = (dir.path().join("log.usher"), ReportCollector::new());
     let log = EmbeddedLog::open(&path, 1).unwrap();
     // More than a reader takes in at once.
     let mut records = burst(1, 0..4);
@@ -53,14 +53,14 @@ async fn a_reader_goes_on_when_the_writer_removes_the_unused_end_of_the_file() {
     std::fs::write(&copy, bytes).unwrap();
     let mut frames = Frames::open(&copy).unwrap();
     std::fs::File::options().write(true).open(&copy).unwrap().set_len(1_700_000).unwrap();
-    assert_eq!(offsets(&all(&mut frames)), [0, 1, 2, 3]);
+    assert_eq!(offsets(&read_all_frames(&mut frames)), [0, 1, 2, 3]);
 }
 
 /// Copied from its beginning to its end while it was written: a later part is
 /// there, and an earlier one is not.
 #[tokio::test]
 async fn a_torn_copy_is_read_up_to_the_tear_and_tells_what_is_behind_it() {
-    let (disk, mut sink) = (Disk::default(), Sink::new());
+    let (disk, mut sink) = (FaultyDisk::default(), ReportCollector::new());
     let log = EmbeddedLog::open_on(disk.clone(), 2).unwrap();
     log.append(0, burst(1, 0..2), &sink.sink);
     sink.take(2).await;
@@ -71,12 +71,12 @@ async fn a_torn_copy_is_read_up_to_the_tear_and_tells_what_is_behind_it() {
     }
     let mut torn = disk.bytes();
     torn[before + 50..before + 90].fill(0);
-    let mut frames = Frames::over(Arc::new(Disk::of(torn))).unwrap();
+    let mut frames = Frames::from_storage(Arc::new(FaultyDisk::from_bytes(torn))).unwrap();
     assert_eq!(offsets(&frames.next_append().unwrap().unwrap().records), [0, 1]);
     let Err(FramesError::Torn { at, later }) = frames.next_append() else { panic!("it is torn") };
     assert_eq!(at, before as u64);
-    let lost = |first| Stretch { partition: 1, first, count: 5 };
-    assert_eq!(frames.behind(later).unwrap(), [lost(5), lost(10)]);
+    let lost = |first| RecordRange { partition: 1, first, count: 5 };
+    assert_eq!(frames.scan_after_tear(later).unwrap(), [lost(5), lost(10)]);
 }
 
 #[test]
@@ -84,7 +84,7 @@ fn a_file_of_something_else_is_no_log() {
     for bytes in
         [&b""[..], b"usher log", b"usher log, 2    ", &[0; 5_000], b"PK\x03\x04 and more than a title"]
     {
-        let opened = Frames::over(Arc::new(Disk::of(bytes.to_vec())));
+        let opened = Frames::from_storage(Arc::new(FaultyDisk::from_bytes(bytes.to_vec())));
         assert!(matches!(opened, Err(FramesError::Foreign)), "{bytes:?}");
     }
 }

@@ -6,11 +6,11 @@ use futures::FutureExt;
 use rand::SeedableRng;
 use rand::rngs::StdRng;
 use usher_log::embedded::{EmbeddedLog, OpenError};
-use usher_log::simulated::{Faults, SimulatedLog};
+use usher_log::simulated::{FaultRates, SimulatedLog};
 use usher_log::{AppendError, Log};
 
-use crate::contract::{self, Sink, burst, takeover};
-use crate::disk::Disk;
+use crate::contract::{self, ReportCollector, burst, takeover};
+use crate::disk::FaultyDisk;
 
 #[tokio::test]
 async fn the_simulated_log_keeps_the_contract() {
@@ -46,7 +46,7 @@ async fn when_the_disk_fails_the_outcome_is_unknown_and_nothing_lands_behind_it(
     const APPENDS: u64 = 4;
     const RECORDS: u64 = 3;
     for succeeding in 0.. {
-        let (disk, mut sink) = (Disk::default(), Sink::new());
+        let (disk, mut sink) = (FaultyDisk::default(), ReportCollector::new());
         let log = EmbeddedLog::open_on(disk.clone(), 1).unwrap();
         log.append(0, vec![takeover(1)], &sink.sink);
         sink.take(1).await;
@@ -67,7 +67,7 @@ async fn when_the_disk_fails_the_outcome_is_unknown_and_nothing_lands_behind_it(
         assert!(log.failed().now_or_never().is_some(), "whoever runs it is told");
         let acknowledged = acknowledged as u64 + 1;
         assert_eq!(log.end(0).await.unwrap(), acknowledged, "nobody reads what may not be there");
-        for left in disk.left() {
+        for left in disk.crash_states() {
             let log = EmbeddedLog::open_on(left, 1).unwrap();
             let end = log.end(0).await.unwrap();
             let whole = [acknowledged, acknowledged + RECORDS];
@@ -86,7 +86,7 @@ async fn when_the_disk_fails_the_outcome_is_unknown_and_nothing_lands_behind_it(
 /// A log of three appends of two records each, and how long it is without the
 /// last one.
 async fn three_appends() -> (Vec<u8>, usize) {
-    let (disk, mut sink) = (Disk::default(), Sink::new());
+    let (disk, mut sink) = (FaultyDisk::default(), ReportCollector::new());
     let log = EmbeddedLog::open_on(disk.clone(), 1).unwrap();
     let mut sizes = Vec::new();
     for append in 0..3 {
@@ -107,7 +107,7 @@ async fn a_log_that_is_damaged_is_not_opened_and_not_changed() {
     for position in 0..last {
         let mut damaged = whole.clone();
         damaged[position] ^= 0x20;
-        let disk = Disk::of(damaged.clone());
+        let disk = FaultyDisk::from_bytes(damaged.clone());
         let opened = EmbeddedLog::open_on(disk.clone(), 1);
         assert!(matches!(opened, Err(OpenError::Storage { .. })), "damaged at {position}");
         assert_eq!(disk.bytes(), damaged);
@@ -118,7 +118,7 @@ async fn a_log_that_is_damaged_is_not_opened_and_not_changed() {
 async fn of_a_last_append_that_was_cut_short_nothing_is_read() {
     let (whole, last) = three_appends().await;
     for size in last..whole.len() {
-        let log = EmbeddedLog::open_on(Disk::of(whole[..size].to_vec()), 1).unwrap();
+        let log = EmbeddedLog::open_on(FaultyDisk::from_bytes(whole[..size].to_vec()), 1).unwrap();
         assert_eq!(log.end(0).await.unwrap(), 4, "cut to {size} bytes of {}", whole.len());
     }
 }
@@ -128,7 +128,7 @@ fn an_append_of_unknown_outcome_may_have_landed_or_land_later() {
     let mut landed_anyway = 0;
     for seed in 0..100 {
         let (log, mut random) = (SimulatedLog::new(1), StdRng::seed_from_u64(seed));
-        let lossy = Faults { lost_acknowledgement: 0.5, late: 0.5, ..Faults::NONE };
+        let lossy = FaultRates { lost_acknowledgement: 0.5, late: 0.5, ..FaultRates::NONE };
         log.submit(0, 0, vec![contract::any_record()]);
         let (_, report) = log.step(&lossy, &mut random).unwrap();
         for _ in 0..50 {

@@ -29,7 +29,7 @@ fn record() -> Record {
 }
 
 /// A fixture's bytes: hexadecimal digits, and what follows `#` is a remark.
-fn bytes(fixture: &str) -> Vec<u8> {
+fn hex_fixture(fixture: &str) -> Vec<u8> {
     let text =
         fs::read_to_string(Path::new(env!("CARGO_MANIFEST_DIR")).join("fixtures").join(fixture)).unwrap();
     let digits: String = text
@@ -42,7 +42,7 @@ fn bytes(fixture: &str) -> Vec<u8> {
 
 #[test]
 fn a_record_of_an_opening_is_stored_in_these_bytes() {
-    let (mut blob, expected) = (Vec::new(), bytes("record/v1.hex"));
+    let (mut blob, expected) = (Vec::new(), hex_fixture("record/v1.hex"));
     wire::write(&record(), &mut blob);
     assert_eq!(const_hex::encode(blob), const_hex::encode(&expected));
     assert_eq!(wire::read(&expected.into(), None).unwrap(), record());
@@ -51,7 +51,7 @@ fn a_record_of_an_opening_is_stored_in_these_bytes() {
 #[test]
 fn a_record_of_the_writer_is_stored_in_these_bytes() {
     let record = Record { key: None, ..record() };
-    let (mut blob, expected) = (Vec::new(), bytes("record/v1-without-key.hex"));
+    let (mut blob, expected) = (Vec::new(), hex_fixture("record/v1-without-key.hex"));
     wire::write(&record, &mut blob);
     assert_eq!(const_hex::encode(blob), const_hex::encode(&expected));
     assert_eq!(wire::read(&expected.into(), None).unwrap(), record);
@@ -59,7 +59,7 @@ fn a_record_of_the_writer_is_stored_in_these_bytes() {
 
 #[test]
 fn a_blob_of_another_version_is_refused() {
-    let mut blob = bytes("record/v1.hex");
+    let mut blob = hex_fixture("record/v1.hex");
     for version in [0, 2, 255] {
         blob[0] = version;
         assert!(wire::read(&blob.clone().into(), None).is_err(), "{version}");
@@ -87,13 +87,13 @@ fn an_event_of_a_newer_build_is_told_from_one_that_is_damaged() {
 }
 
 /// Computed apart from this code, by the definition in `chain`'s documentation.
-const CHAINED: &str = "75457efa04b4be782bb4c973cc1f9b274f5ba2f4ada19efc91f74e12946cd9f6";
+const EXPECTED_CHAIN_VALUE: &str = "75457efa04b4be782bb4c973cc1f9b274f5ba2f4ada19efc91f74e12946cd9f6";
 
 #[test]
 fn the_chain_value_of_a_record_is_this() {
     let Record { key, value, headers } = record();
     let (key, previous) = (key.unwrap(), Hash([0xaa; 32]));
-    assert_eq!(chain(&previous, &key, &value, &headers).to_string(), CHAINED);
+    assert_eq!(chain(&previous, &key, &value, &headers).to_string(), EXPECTED_CHAIN_VALUE);
 }
 
 #[test]

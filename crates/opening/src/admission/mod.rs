@@ -9,7 +9,7 @@ use usher_events::ids::AdmissionId;
 use usher_events::states::OpeningState;
 use usher_events::time::Timestamp;
 
-pub(crate) use self::seat_window::members;
+pub(crate) use self::seat_window::visit_item_count;
 pub(crate) use self::state::Admissions;
 pub(crate) use self::visits::Visits;
 use crate::{ApplyError, Decision, MAX_MEMBERS, Opening, Refusal};
@@ -21,13 +21,13 @@ impl Opening {
 
     /// How many more visitors, up to `most`, would each find a seat. Everyone who is admitted or inside without a
     /// hold may still take one. Returns `most` if the policy ignores seats, or the opening sells none.
-    pub(crate) fn seats_for(&self, most: u32, now: Timestamp) -> u32 {
+    pub(crate) fn admissible_by_seats(&self, max: u32, now: Timestamp) -> u32 {
         if !self.policy.only_while_seats_last || self.inventory.is_empty() {
-            return most;
+            return max;
         }
         let choosing = self.queue.admitted_or_inside().saturating_sub(self.customers.holding()) as usize;
-        let available = self.inventory.available_up_to(choosing + most as usize, now, &self.policy);
-        u32::try_from(available.saturating_sub(choosing)).unwrap_or(most)
+        let available = self.inventory.available_up_to(choosing + max as usize, now, &self.policy);
+        u32::try_from(available.saturating_sub(choosing)).unwrap_or(max)
     }
 
     /// When the next automatic admission is due. `None` while nobody can be admitted or would find a seat.
@@ -35,23 +35,26 @@ impl Opening {
         if !self.lifecycle.admits() || self.free_slots() == 0 || self.queue.present() == 0 {
             return None;
         }
-        if self.seats_for(1, now) == 0 {
+        if self.admissible_by_seats(1, now) == 0 {
             return self.inventory.next_wheelchair_release(now, &self.policy);
         }
-        Some(self.admissions.earliest(&self.policy))
+        Some(self.admissions.next_automatic_at(&self.policy))
     }
 
     pub(crate) fn admit_next(&self, now: Timestamp) -> Result<Decision, Refusal> {
         if self.admission_due(now).is_none_or(|due| due > now) {
             return Err(Refusal::NotDue);
         }
-        let count = self.seats_for(self.admissions.allowed(now, &self.policy).min(self.free_slots()), now);
+        let count = self.admissible_by_seats(
+            self.admissions.allowed_by_rate(now, &self.policy).min(self.free_slots()),
+            now,
+        );
         let admitted = self.admissions.admit(now, None, count, &self.queue, &self.policy);
         Ok(Decision::Accepted(admitted.ok_or(Refusal::NotDue)?.into()))
     }
 
     /// Admits up to `count` visitors regardless of the rate, a pause and the seats left, but within the capacity.
-    pub(crate) fn admit_by_hand(
+    pub(crate) fn admit_manually(
         &self,
         now: Timestamp,
         admission: AdmissionId,
@@ -87,12 +90,12 @@ impl Opening {
 
     pub(crate) fn admissions_started(&mut self, state: OpeningState, at: Timestamp) {
         self.lifecycle.state_changed(state, at);
-        self.admissions.started(at);
+        self.admissions.apply_started(at);
     }
 
-    pub(crate) fn admitted(&mut self, event: &VisitorsAdmitted) -> Result<(), ApplyError> {
-        self.queue.admitted(event)?;
-        self.admissions.admitted(event);
+    pub(crate) fn apply_admitted(&mut self, event: &VisitorsAdmitted) -> Result<(), ApplyError> {
+        self.queue.apply_admitted(event)?;
+        self.admissions.apply_admitted(event);
         Ok(())
     }
 }

@@ -6,7 +6,7 @@ use usher_events::states::HoldState;
 use usher_events::time::Timestamp;
 
 use crate::queue::Entry;
-use crate::{ApplyError, Decision, Opening, Refusal, as_many_as_fit};
+use crate::{ApplyError, Decision, Opening, Refusal, take_within_event_limit};
 
 impl Opening {
     /// Enters the seat window. A refusal reports the ticket's position and the serving number.
@@ -20,11 +20,11 @@ impl Opening {
                 let leave_by = now.plus_s(self.policy.stay_for_s);
                 Ok(Decision::Accepted(VisitorEntered { at: now, ticket, leave_by }.into()))
             }
-            _ => Err(self.not_their_turn(entry)),
+            _ => Err(self.not_your_turn_refusal(entry)),
         }
     }
 
-    fn not_their_turn(&self, entry: Entry) -> Refusal {
+    fn not_your_turn_refusal(&self, entry: Entry) -> Refusal {
         let drawn = self.draw.is_held();
         let number = (entry.number > 0).then_some(entry.number);
         Refusal::NotYourTurn {
@@ -61,7 +61,7 @@ impl Opening {
     /// Ends the visits whose time is over. A ticket is then done if its person has booked, and otherwise spent.
     pub(crate) fn end_visits(&self, now: Timestamp) -> Result<Decision, Refusal> {
         let ended = self.queue.expired_visits(now).map(|ticket| self.ended_visit(ticket, TicketState::Spent));
-        let visits = as_many_as_fit(ended, members);
+        let visits = take_within_event_limit(ended, visit_item_count);
         if visits.is_empty() {
             return Err(Refusal::NotDue);
         }
@@ -71,15 +71,15 @@ impl Opening {
     pub(crate) fn ended_visit(&self, ticket: Ticket, without_booking: TicketState) -> EndedVisit {
         let booked = self.booked_seats(&ticket) > 0;
         let holds = self.holds.get_all(self.customers.visit_holds(self.person(&ticket)));
-        let released = holds.map(|(id, hold)| hold.released(id, &self.inventory)).collect();
+        let released = holds.map(|(id, hold)| hold.to_released(id, &self.inventory)).collect();
         EndedVisit { ticket, state: if booked { TicketState::Done } else { without_booking }, released }
     }
 
     // --- fold -------------------------------------------------------------
 
-    pub(crate) fn entered(&mut self, event: &VisitorEntered) -> Result<(), ApplyError> {
-        self.visits.entered(event);
-        self.queue.entered(event.ticket, event.leave_by)
+    pub(crate) fn apply_entered(&mut self, event: &VisitorEntered) -> Result<(), ApplyError> {
+        self.visits.apply_entered(event);
+        self.queue.apply_entered(event.ticket, event.leave_by)
     }
 
     pub(crate) fn visit_ended(
@@ -91,12 +91,12 @@ impl Opening {
         for hold in released {
             self.hold_ended(hold, HoldState::Released)?;
         }
-        self.visits.ended(&ticket);
+        self.visits.apply_ended(&ticket);
         self.queue.set_state_of(&ticket, state)
     }
 }
 
 /// How much a visit counts towards an event's limit of members.
-pub(crate) fn members(visit: &EndedVisit) -> usize {
+pub(crate) fn visit_item_count(visit: &EndedVisit) -> usize {
     1 + visit.released.iter().map(|released| 1 + released.seats.len()).sum::<usize>()
 }

@@ -7,7 +7,7 @@ use usher_events::ids::AdmissionId;
 use usher_events::policy::Policy;
 use usher_events::time::Timestamp;
 
-use crate::{Queue, Resource};
+use crate::{CommandResult, Queue};
 
 /// The shortest interval between automatic admissions, so that under load one event admits many visitors.
 const BATCH_MS: i64 = 100;
@@ -33,13 +33,13 @@ impl Admissions {
     }
 
     /// The earliest time for the next automatic admission.
-    pub(super) fn earliest(&self, policy: &Policy) -> Timestamp {
+    pub(super) fn next_automatic_at(&self, policy: &Policy) -> Timestamp {
         let spaced = self.last_automatic_at.map_or(Timestamp::default(), |at| Timestamp(at.0 + BATCH_MS));
         if policy.admissions_per_minute.is_some() { spaced.max(self.next_at) } else { spaced }
     }
 
     /// How many admissions the rate allows at `now`.
-    pub(super) fn allowed(&self, now: Timestamp, policy: &Policy) -> u32 {
+    pub(super) fn allowed_by_rate(&self, now: Timestamp, policy: &Policy) -> u32 {
         let Some(per_minute) = policy.admissions_per_minute else { return u32::MAX };
         if now < self.next_at {
             return 0;
@@ -49,7 +49,7 @@ impl Admissions {
     }
 
     /// When the rate allows another admission, after `count` at `now`.
-    fn next_after(&self, now: Timestamp, count: u32, policy: &Policy) -> Timestamp {
+    fn next_allowed_after(&self, now: Timestamp, count: u32, policy: &Policy) -> Timestamp {
         let Some(per_minute) = policy.admissions_per_minute else { return now };
         let used = (i64::from(count) * MINUTE_MS).div_euclid(i64::from(per_minute));
         let exact = used * i64::from(per_minute) == i64::from(count) * MINUTE_MS;
@@ -58,8 +58,8 @@ impl Admissions {
 
     /// The start of the unused time. It is at most one burst ago, less the admission that is due anyway.
     fn unused_since(&self, now: Timestamp, per_minute: u32) -> Timestamp {
-        let most = (BURST_MS - interval_ms(per_minute)).max(BATCH_MS);
-        self.next_at.max(Timestamp(now.0 - most))
+        let max_credit_ms = (BURST_MS - interval_ms(per_minute)).max(BATCH_MS);
+        self.next_at.max(Timestamp(now.0 - max_credit_ms))
     }
 
     /// The event that admits up to `count` visitors, or `None` if that is nobody.
@@ -81,22 +81,22 @@ impl Admissions {
             serving_number: self.serving_number.max(admitted.last()?.number),
             next_admission_at: match manual {
                 Some(_) => self.next_at,
-                None => self.next_after(now, count_of(&admitted), policy),
+                None => self.next_allowed_after(now, admitted_count(&admitted), policy),
             },
             admitted,
             waitlist,
         })
     }
 
-    pub(crate) fn resource(&self, admission: AdmissionId) -> Resource {
+    pub(crate) fn resource(&self, admission: AdmissionId) -> CommandResult {
         let count = self.manual.get(&admission).copied().unwrap_or(0);
-        Resource::Admission { admission, count, serving_number: self.serving_number }
+        CommandResult::Admission { admission, count, serving_number: self.serving_number }
     }
 
     // --- fold -------------------------------------------------------------
 
     /// The opening opens, resumes or drains. The time before `at` is not caught up on.
-    pub(super) fn started(&mut self, at: Timestamp) {
+    pub(super) fn apply_started(&mut self, at: Timestamp) {
         self.next_at = self.next_at.max(at);
     }
 
@@ -107,17 +107,17 @@ impl Admissions {
         }
     }
 
-    pub(super) fn admitted(&mut self, event: &VisitorsAdmitted) {
+    pub(super) fn apply_admitted(&mut self, event: &VisitorsAdmitted) {
         self.serving_number = event.serving_number;
         self.next_at = event.next_admission_at;
         match event.admission {
-            Some(admission) => drop(self.manual.insert(admission, count_of(&event.admitted))),
+            Some(admission) => drop(self.manual.insert(admission, admitted_count(&event.admitted))),
             None => self.last_automatic_at = Some(event.at),
         }
     }
 }
 
-fn count_of(admitted: &[Admitted]) -> u32 {
+fn admitted_count(admitted: &[Admitted]) -> u32 {
     u32::try_from(admitted.len()).unwrap_or(u32::MAX)
 }
 

@@ -11,7 +11,7 @@ use crate::Refusal;
 
 /// How often one visit may hold seats, swap them or start a payment. Far more than anyone needs, but it bounds
 /// what one visitor adds to the log.
-const MAX_CHOICES: u32 = 200;
+const MAX_SELECTIONS_PER_VISIT: u32 = 200;
 
 /// The visitors inside the seat window. Their limits apply to the whole visit, so a new hold resets none of them.
 #[derive(Debug, Clone, Default, Serialize, Deserialize)]
@@ -46,7 +46,11 @@ impl Visits {
 
     pub(crate) fn check_choices(&self, ticket: &Ticket) -> Result<(), Refusal> {
         let chosen = self.0.get(ticket).map_or(0, |visit| visit.choices);
-        if chosen >= MAX_CHOICES { Err(Refusal::TooManyChoices { max_choices: MAX_CHOICES }) } else { Ok(()) }
+        if chosen >= MAX_SELECTIONS_PER_VISIT {
+            Err(Refusal::TooManyChoices { max_choices: MAX_SELECTIONS_PER_VISIT })
+        } else {
+            Ok(())
+        }
     }
 
     /// How often `ticket` may still extend a hold. `None` for the house, which has no limit.
@@ -57,7 +61,7 @@ impl Visits {
 
     // --- fold -------------------------------------------------------------
 
-    pub(super) fn entered(&mut self, event: &VisitorEntered) {
+    pub(super) fn apply_entered(&mut self, event: &VisitorEntered) {
         self.0.insert(event.ticket, Visit { ends_at: event.leave_by, choices: 0, extensions: 0 });
     }
 
@@ -73,7 +77,7 @@ impl Visits {
         }
     }
 
-    pub(super) fn ended(&mut self, ticket: &Ticket) {
+    pub(super) fn apply_ended(&mut self, ticket: &Ticket) {
         self.0.remove(ticket);
     }
 

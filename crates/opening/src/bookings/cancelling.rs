@@ -49,7 +49,7 @@ impl Bookings {
         let (freed, remaining): (Vec<_>, _) =
             booked.into_iter().partition(|booked| seat.is_none_or(|seat| seat == booked));
         if matches!(actor, Actor::Visitor(_)) {
-            found.check_not_in(booking, &freed)?;
+            found.check_not_checked_in(booking, &freed)?;
         }
         let total = holds.get(found.hold).and_then(|hold| hold.total(&freed, &found.fares, inventory));
         let cancelled = BookingCancelled {
@@ -74,14 +74,14 @@ impl Bookings {
 
     // --- fold -------------------------------------------------------------
 
-    pub(crate) fn cancelled(
+    pub(crate) fn apply_cancelled(
         &mut self,
         event: &BookingCancelled,
         freed: &[SeatIndex],
     ) -> Result<(), ApplyError> {
-        let booking = self.known(event.booking)?;
+        let booking = self.require_mut(event.booking)?;
         booking.seats.retain(|seat| !freed.contains(seat));
-        booking.fares = event.fares.only(&event.remaining);
+        booking.fares = event.fares.restricted_to(&event.remaining);
         booking.cancelled_seats.extend_from_slice(&event.freed);
         if booking.seats.is_empty() {
             self.to_cancel.remove(&event.booking);

@@ -6,16 +6,16 @@ use usher_events::ids::{BookingId, CheckInId, SeatId, ShowingId};
 use usher_events::time::{Timestamp, rfc3339};
 
 use super::{Booking, Bookings};
-use crate::holds::{MAX_SEATS_OF_HOLD, check_size};
+use crate::holds::{MAX_SEATS_PER_HOLD, check_size};
 use crate::inventory::Inventory;
 use crate::schedule::checks::{check_text, check_time};
-use crate::{ApplyError, Decision, Refusal, Resource};
+use crate::{ApplyError, CommandResult, Decision, Refusal};
 
 /// The most check-ins stored for a booking, plus one for each further seat. More would add nothing to the evidence
 /// of a copied ticket.
 const MAX_CHECK_INS: usize = 16;
 /// The longest name of a door, in characters.
-const MAX_DOOR: usize = 60;
+const MAX_DOOR_NAME_CHARS: usize = 60;
 
 /// Guests at a door.
 #[derive(Debug, Clone, PartialEq, Serialize)]
@@ -69,7 +69,7 @@ impl Booking {
     }
 
     /// Refuses if any of `seats` is checked in.
-    pub(super) fn check_not_in(&self, id: BookingId, seats: &[SeatId]) -> Result<(), Refusal> {
+    pub(super) fn check_not_checked_in(&self, id: BookingId, seats: &[SeatId]) -> Result<(), Refusal> {
         let earlier = self.check_ins.iter().filter(|known| seats.iter().any(|seat| known.covers(seat)));
         earlier.min_by_key(|known| known.at).map_or(Ok(()), |first| {
             let reference = self.reference.clone().unwrap_or_else(|| id.to_string());
@@ -89,8 +89,8 @@ impl Bookings {
         inventory: &Inventory,
     ) -> Result<Decision, Refusal> {
         let Arrival { reference, showing: expected, door, seats, entered_at } = arrival;
-        if door.chars().count() > MAX_DOOR {
-            return Err(Refusal::invalid("door", format!("longer than {MAX_DOOR} characters")));
+        if door.chars().count() > MAX_DOOR_NAME_CHARS {
+            return Err(Refusal::invalid("door", format!("longer than {MAX_DOOR_NAME_CHARS} characters")));
         }
         check_text("door", door)?;
         entered_at.map_or(Ok(()), |at| check_time("at", at.min(now)))?;
@@ -105,7 +105,7 @@ impl Bookings {
         }
         let booked = inventory.seat_ids(found.showing, &found.seats);
         if !seats.is_empty() {
-            check_size("seats", seats.len(), MAX_SEATS_OF_HOLD)?;
+            check_size("seats", seats.len(), MAX_SEATS_PER_HOLD)?;
             inventory.require_seats(&showing, seats)?;
         }
         let mut seats = seats.clone();
@@ -125,7 +125,7 @@ impl Bookings {
                         .cloned(),
                 );
             }
-            found.check_not_in(booking, if seats.is_empty() { &booked } else { &seats })?;
+            found.check_not_checked_in(booking, if seats.is_empty() { &booked } else { &seats })?;
         } else if let Some(first) = found.check_ins.iter().min_by_key(|known| known.at)
             && found.check_ins.len()
                 >= MAX_CHECK_INS + booked.len().saturating_sub(1) * usize::from(!seats.is_empty())
@@ -162,10 +162,14 @@ impl Bookings {
         ))
     }
 
-    pub(crate) fn guests_resource(&self, check_in: CheckInId, inventory: &Inventory) -> Option<Resource> {
+    pub(crate) fn guests_resource(
+        &self,
+        check_in: CheckInId,
+        inventory: &Inventory,
+    ) -> Option<CommandResult> {
         let booking = *self.by_check_in.get(&check_in)?;
         let found = self.by_id.get(&booking)?;
-        Some(Resource::Guests {
+        Some(CommandResult::Guests {
             booking,
             reference: found.reference.clone(),
             showing: inventory.showing_id(found.showing),
@@ -177,8 +181,8 @@ impl Bookings {
 
     // --- fold -------------------------------------------------------------
 
-    pub(crate) fn checked_in(&mut self, event: &CheckedIn) -> Result<(), ApplyError> {
-        let booking = self.known(event.booking)?;
+    pub(crate) fn apply_checked_in(&mut self, event: &CheckedIn) -> Result<(), ApplyError> {
+        let booking = self.require_mut(event.booking)?;
         let (door, seats) = (event.door.clone(), event.seats.clone());
         booking.check_ins.push(CheckIn { at: event.entered_at, door, check_in: event.check_in, seats });
         self.by_check_in.insert(event.check_in, event.booking);
@@ -186,7 +190,7 @@ impl Bookings {
     }
 
     pub(crate) fn check_in_undone(&mut self, event: &CheckInUndone) -> Result<(), ApplyError> {
-        let booking = self.known(event.booking)?;
+        let booking = self.require_mut(event.booking)?;
         booking.check_ins.retain(|known| known.check_in != event.check_in);
         Ok(())
     }

@@ -21,7 +21,7 @@ use crate::draw::Draw;
 use crate::holds::{Hold, Holds};
 use crate::indexes::{SeatIndex, ShowingIndex};
 use crate::inventory::{Inventory, Reseating};
-use crate::{ApplyError, Decision, Refusal, Resource};
+use crate::{ApplyError, CommandResult, Decision, Refusal};
 
 /// All bookings, including cancelled ones. References are never forgotten, so none is issued twice.
 #[derive(Debug, Clone, Default, Serialize, Deserialize)]
@@ -81,7 +81,7 @@ impl Bookings {
     }
 
     /// Whether the showing has ever had a booking.
-    pub(crate) fn any_in(&self, showing: ShowingIndex) -> bool {
+    pub(crate) fn has_booking_in(&self, showing: ShowingIndex) -> bool {
         self.by_id.values().any(|booking| booking.showing == showing)
     }
 
@@ -115,9 +115,9 @@ impl Bookings {
         booking: BookingId,
         inventory: &Inventory,
         holds: &Holds,
-    ) -> Option<Resource> {
+    ) -> Option<CommandResult> {
         let found = self.by_id.get(&booking)?;
-        Some(Resource::Booking {
+        Some(CommandResult::Booking {
             booking,
             state: if found.seats.is_empty() { BookingState::Cancelled } else { BookingState::Booked },
             hold: found.hold,
@@ -133,11 +133,11 @@ impl Bookings {
 
     // --- fold -------------------------------------------------------------
 
-    fn known(&mut self, id: BookingId) -> Result<&mut Booking, ApplyError> {
+    fn require_mut(&mut self, id: BookingId) -> Result<&mut Booking, ApplyError> {
         self.by_id.get_mut(&id).ok_or(ApplyError::Booking(id))
     }
 
-    pub(crate) fn confirmed(&mut self, event: &BookingConfirmed, hold: &Hold, by_visitor: bool) {
+    pub(crate) fn apply_confirmed(&mut self, event: &BookingConfirmed, hold: &Hold, by_visitor: bool) {
         let booking = Booking {
             ticket: event.ticket,
             hold: event.hold,
@@ -158,7 +158,7 @@ impl Bookings {
     }
 
     pub(crate) fn code_replaced(&mut self, event: &CodeReplaced) -> Result<(), ApplyError> {
-        self.known(event.booking)?.reference = Some(event.reference.clone());
+        self.require_mut(event.booking)?.reference = Some(event.reference.clone());
         self.by_reference.insert(event.reference.clone(), event.booking);
         Ok(())
     }

@@ -6,8 +6,8 @@ use usher_events::plan::SeatLabel;
 use usher_events::time::Timestamp;
 
 use super::Bookings;
-use crate::choosing::PlaceRules;
-use crate::holds::without;
+use crate::choosing::SeatRules;
+use crate::holds::seats_except;
 use crate::indexes::SeatIndex;
 use crate::inventory::Inventory;
 use crate::schedule::checks::check_text;
@@ -35,7 +35,7 @@ impl Bookings {
         }
         let showing = inventory.showing_id(found.showing);
         let (at, wanted) = inventory.require_seats(&showing, seats)?;
-        let (left, taken) = (without(&found.seats, &wanted), without(&wanted, &found.seats));
+        let (left, taken) = (seats_except(&found.seats, &wanted), seats_except(&wanted, &found.seats));
         if taken.is_empty() {
             return Ok(Decision::Already);
         }
@@ -46,11 +46,13 @@ impl Bookings {
                 format!("`{seat}` was cancelled from this booking; make a new booking for it"),
             ));
         }
-        inventory.check_seats(at, PlaceRules::of_the_house(), &found.seats, &wanted, false)?;
+        inventory.check_seats(at, SeatRules::unrestricted(), &found.seats, &wanted, false)?;
         let hall = inventory.hall_of(at).ok_or(Refusal::UnknownPlan)?;
         let by_price = |seats: Vec<SeatIndex>| {
-            let prices =
-                hall.offered(seats.iter().copied(), &inventory.showing(at).prices).into_iter().map(price);
+            let prices = hall
+                .labels_with_prices(seats.iter().copied(), &inventory.showing(at).prices)
+                .into_iter()
+                .map(price);
             let mut priced: Vec<_> = prices.zip(seats).collect();
             priced.sort_by(|one, other| one.0.cmp(&other.0));
             priced.into_iter().unzip::<_, _, Vec<_>, Vec<_>>()
@@ -62,7 +64,7 @@ impl Bookings {
         }
         let mut fares = found.fares.clone();
         for (old, new) in hall.labels(left.iter().copied()).iter().zip(hall.labels(taken.iter().copied())) {
-            fares.set(&new, found.fares.of(old));
+            fares.set(&new, found.fares.fare_for(old));
         }
         let moved = BookingMoved {
             at: now,
@@ -81,9 +83,13 @@ impl Bookings {
 
     // --- fold -------------------------------------------------------------
 
-    pub(crate) fn moved(&mut self, event: &BookingMoved, seats: Vec<SeatIndex>) -> Result<(), ApplyError> {
-        let booking = self.known(event.booking)?;
-        (booking.seats, booking.fares) = (seats, event.fares.only(&event.seats));
+    pub(crate) fn apply_moved(
+        &mut self,
+        event: &BookingMoved,
+        seats: Vec<SeatIndex>,
+    ) -> Result<(), ApplyError> {
+        let booking = self.require_mut(event.booking)?;
+        (booking.seats, booking.fares) = (seats, event.fares.restricted_to(&event.seats));
         booking.moved.extend(event.left.iter().map(|seat| (seat.clone(), seat.clone())));
         let checked_in = booking.check_ins.iter_mut().flat_map(|check_in| &mut check_in.seats);
         for seat in checked_in.chain(booking.moved.values_mut()) {

@@ -5,12 +5,12 @@ use usher_events::plan::{SeatKind, Showing};
 use usher_events::policy::Policy;
 use usher_events::time::Timestamp;
 
-use super::{Floor, Seat, Vacancy};
+use super::{Seat, SeatGeometry, Vacancy};
 
 /// A rule about seats that an opening's policy switches on.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize)]
 #[serde(rename_all = "snake_case")]
-pub enum PlaceRule {
+pub enum SeatRule {
     /// No single free seat is left while another choice of the same size
     /// leaves none.
     NoSingleSeat,
@@ -22,9 +22,9 @@ pub enum PlaceRule {
     HouseKept,
 }
 
-impl PlaceRule {
+impl SeatRule {
     /// The rule as people read it.
-    pub(crate) fn says(self) -> &'static str {
+    pub(crate) fn message(self) -> &'static str {
         match self {
             Self::NoSingleSeat => "the selection leaves a single free seat, and another selection would not",
             Self::WheelchairKept => "wheelchair places are reserved for visitors who need them",
@@ -38,52 +38,52 @@ impl PlaceRule {
 
 /// The rules that are in force for one showing at one time.
 #[derive(Debug, Clone, Copy, Default)]
-pub(crate) struct PlaceRules {
+pub(crate) struct SeatRules {
     pub(crate) no_single_seat: bool,
-    pub(super) wheelchair_kept: bool,
+    pub(super) wheelchair_reserved: bool,
     pub(super) companion_with_wheelchair: bool,
-    pub(super) house_kept: bool,
+    pub(super) house_reserved: bool,
 }
 
-impl PlaceRules {
+impl SeatRules {
     /// What `policy` says `now`. Once wheelchair places are for everybody, the
     /// places beside them are.
     pub(crate) fn in_force(policy: &Policy, showing: &Showing, now: Timestamp) -> Self {
-        let kept = policy.wheelchair_until(showing.starts_at).map(|until| now < until);
+        let reserved = policy.wheelchair_until(showing.starts_at).map(|until| now < until);
         Self {
             no_single_seat: policy.no_single_seat,
-            wheelchair_kept: kept == Some(true),
-            companion_with_wheelchair: policy.companion_with_wheelchair && kept != Some(false),
-            house_kept: true,
+            wheelchair_reserved: reserved == Some(true),
+            companion_with_wheelchair: policy.companion_with_wheelchair && reserved != Some(false),
+            house_reserved: true,
         }
     }
 
     /// The house makes the rules; there is none for it.
-    pub(crate) fn of_the_house() -> Self {
+    pub(crate) fn unrestricted() -> Self {
         Self::default()
     }
 
     /// Which of `seats` are not for who asks for all of them, and by which rule.
-    pub(crate) fn not_for_you<S: Seat>(
+    pub(crate) fn violations<S: Seat>(
         &self,
-        floor: &Floor,
+        floor: &SeatGeometry,
         vacancy: &Vacancy,
         seats: &[S],
         wheelchair: bool,
-    ) -> Vec<(S, PlaceRule)> {
+    ) -> Vec<(S, SeatRule)> {
         let broken = |seat: &S| match floor.kind(seat.position()) {
-            Some(SeatKind::Wheelchair) if self.wheelchair_kept && !wheelchair => {
-                Some((*seat, PlaceRule::WheelchairKept))
+            Some(SeatKind::Wheelchair) if self.wheelchair_reserved && !wheelchair => {
+                Some((*seat, SeatRule::WheelchairKept))
             }
             Some(SeatKind::Companion) if self.companion_with_wheelchair => {
-                let party = floor.party(seat.position());
+                let party = floor.accessible_group(seat.position());
                 let mut places = party.filter(|place| floor.is_wheelchair_place(*place)).peekable();
                 let is_chosen = |place: usize| seats.iter().any(|seat| seat.position() == place);
                 let alone = places.peek().is_some() && !places.any(is_chosen);
-                alone.then_some((*seat, PlaceRule::CompanionWithWheelchair))
+                alone.then_some((*seat, SeatRule::CompanionWithWheelchair))
             }
-            Some(SeatKind::House) if self.house_kept && !vacancy.released.contains(&seat.position()) => {
-                Some((*seat, PlaceRule::HouseKept))
+            Some(SeatKind::House) if self.house_reserved && !vacancy.released.contains(&seat.position()) => {
+                Some((*seat, SeatRule::HouseKept))
             }
             _ => None,
         };
@@ -91,7 +91,7 @@ impl PlaceRules {
     }
 
     /// Whether whoever wants to may have a seat, and no other with it.
-    pub(super) fn let_anybody(&self, floor: &Floor, vacancy: &Vacancy, seat: usize) -> bool {
-        u32::try_from(seat).is_ok_and(|seat| self.not_for_you(floor, vacancy, &[seat], false).is_empty())
+    pub(super) fn is_open_to_anyone(&self, floor: &SeatGeometry, vacancy: &Vacancy, seat: usize) -> bool {
+        u32::try_from(seat).is_ok_and(|seat| self.violations(floor, vacancy, &[seat], false).is_empty())
     }
 }

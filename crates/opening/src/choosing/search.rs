@@ -7,13 +7,13 @@
 
 use std::ops::Range;
 
-use super::{Floor, Relax, Seat};
+use super::{Relaxation, Seat, SeatGeometry};
 use crate::indexes::SeatIndex;
 
 #[cfg(test)]
 thread_local! {
     /// How many seats this thread's searches looked at.
-    pub(crate) static LOOKED_AT: std::cell::Cell<usize> = const { std::cell::Cell::new(0) };
+    pub(crate) static SEATS_SCANNED: std::cell::Cell<usize> = const { std::cell::Cell::new(0) };
 }
 
 /// What tells one choice from a better one, the most important first; the
@@ -21,25 +21,25 @@ thread_local! {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) struct Score {
     /// What had to be relaxed.
-    pub(super) relaxed: Relax,
+    pub(super) relaxed: Relaxation,
     /// Who would sit alone in a row.
-    pub(super) alone: u32,
+    pub(super) lone_guests: u32,
     /// The single free seats that are left beside them.
     pub(super) singles: u32,
     /// The sum of the distances.
-    pub(super) far: u32,
+    pub(super) distance: u32,
 }
 
 /// Some free seats.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) struct Choice {
+pub(crate) struct SeatChoice {
     pub(crate) score: Score,
     pub(crate) seats: Vec<u32>,
 }
 
-impl Choice {
+impl SeatChoice {
     /// What had to be relaxed for it.
-    pub(crate) fn relaxed(&self) -> Relax {
+    pub(crate) fn relaxed(&self) -> Relaxation {
         self.score.relaxed
     }
 
@@ -49,28 +49,28 @@ impl Choice {
 }
 
 /// The free seats of a showing, as one who may hold them sees them.
-pub(super) struct Survey<'a> {
-    floor: &'a Floor,
+pub(super) struct SeatSearch<'a> {
+    floor: &'a SeatGeometry,
     /// The seats that were looked at.
     seats: Range<usize>,
     /// The free ones of them, side by side.
     runs: Vec<Range<usize>>,
     /// Of those before each: how far they are together.
-    far: Vec<u32>,
+    distance_sums: Vec<u32>,
     /// Of those before each: how many are not of the asked category.
-    unwanted: Vec<u32>,
+    mismatch_sums: Vec<u32>,
     /// The seat that must be among those that are chosen, if one must.
-    with: Option<usize>,
+    required_seat: Option<usize>,
     /// Where a part of each choice is: in that seat's run, or anywhere.
-    home: Range<usize>,
+    anchor_range: Range<usize>,
 }
 
 /// Some seats side by side in one number, of which the least is the best: the
 /// single seats left beside them, how far they are together, where they begin.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-struct Part(u64);
+struct SeatBlock(u64);
 
-impl Part {
+impl SeatBlock {
     const NONE: Self = Self(u64::MAX);
 
     fn new(singles: u32, far: u32, start: usize) -> Self {
@@ -81,7 +81,7 @@ impl Part {
         (self.0 >> 60) as u32
     }
 
-    fn far(self) -> u32 {
+    fn distance(self) -> u32 {
         (self.0 >> 32) as u32 & 0x0fff_ffff
     }
 
@@ -91,51 +91,59 @@ impl Part {
     }
 }
 
-impl<'a> Survey<'a> {
+impl<'a> SeatSearch<'a> {
     /// Looks around `seat`, which is free, for choices with it among them.
     pub(super) fn around(
         seat: usize,
-        floor: &'a Floor,
+        floor: &'a SeatGeometry,
         category: Option<u16>,
-        how_far: impl Fn(usize) -> u16,
+        distance_of: impl Fn(usize) -> u16,
         is_free: impl Fn(usize) -> bool,
     ) -> Self {
-        let survey = Self::of(floor, floor.around(seat), category, how_far, is_free);
-        let home = survey.run_with(seat).cloned().unwrap_or_default();
-        Self { with: Some(seat), home, ..survey }
+        let survey = Self::over_range(floor, floor.nearby_rows(seat), category, distance_of, is_free);
+        let home = survey.run_containing(seat).cloned().unwrap_or_default();
+        Self { required_seat: Some(seat), anchor_range: home, ..survey }
     }
 
     /// Looks at those of `seats` for which `is_free`, to choose from `category`
     /// the ones that are the least far.
-    pub(super) fn of(
-        floor: &'a Floor,
+    pub(super) fn over_range(
+        floor: &'a SeatGeometry,
         seats: Range<usize>,
         category: Option<u16>,
-        how_far: impl Fn(usize) -> u16,
+        distance_of: impl Fn(usize) -> u16,
         is_free: impl Fn(usize) -> bool,
     ) -> Self {
         #[cfg(test)]
-        LOOKED_AT.with(|count| count.set(count.get() + seats.len()));
+        SEATS_SCANNED.with(|count| count.set(count.get() + seats.len()));
         let sums = || Vec::with_capacity(seats.len() + 1);
         let (mut all_far, mut all_unwanted) = (sums(), sums());
         let (mut far, mut unwanted) = (0, 0);
         for seat in seats.clone() {
             all_far.push(far);
             all_unwanted.push(unwanted);
-            far += u32::from(how_far(seat));
-            unwanted += u32::from(category.is_some_and(|asked| asked != floor.category_of(seat)));
+            far += u32::from(distance_of(seat));
+            unwanted += u32::from(category.is_some_and(|wanted| wanted != floor.category_of(seat)));
         }
         all_far.push(far);
         all_unwanted.push(unwanted);
-        let (runs, home) = (floor.runs(seats.clone(), is_free), seats.clone());
-        Self { floor, seats, runs, far: all_far, unwanted: all_unwanted, with: None, home }
+        let (runs, home) = (floor.free_runs(seats.clone(), is_free), seats.clone());
+        Self {
+            floor,
+            seats,
+            runs,
+            distance_sums: all_far,
+            mismatch_sums: all_unwanted,
+            required_seat: None,
+            anchor_range: home,
+        }
     }
 
     /// The best `count` seats with no more relaxed than `relax`. Of equal
     /// choices it is the one that comes first in the plan.
-    pub(super) fn best(&self, count: usize, relax: Relax) -> Option<Choice> {
-        let together = self.together(count).filter(|choice| choice.score.relaxed <= relax);
-        together.or_else(|| if relax >= Relax::Split { self.split(count) } else { None })
+    pub(super) fn best(&self, count: usize, relax: Relaxation) -> Option<SeatChoice> {
+        let together = self.best_in_one_row(count).filter(|choice| choice.score.relaxed <= relax);
+        together.or_else(|| if relax >= Relaxation::Split { self.split(count) } else { None })
     }
 
     /// The free seats that would be without a free neighbour if `seats` were
@@ -146,7 +154,7 @@ impl<'a> Survey<'a> {
         };
         let mut singles = Vec::new();
         for seat in seats.iter().map(|seat| seat.position()) {
-            let Some(run) = self.run_with(seat) else { continue };
+            let Some(run) = self.run_containing(seat) else { continue };
             let left = seat.checked_sub(1).filter(|left| !stays(left.wrapping_sub(1), run));
             let right = Some(seat + 1).filter(|right| !stays(right + 1, run));
             singles.extend(indexes([left, right].into_iter().flatten().filter(|single| stays(*single, run))));
@@ -157,81 +165,81 @@ impl<'a> Survey<'a> {
     }
 
     /// The free seats side by side of which `seat` is one.
-    fn run_with(&self, seat: usize) -> Option<&Range<usize>> {
+    fn run_containing(&self, seat: usize) -> Option<&Range<usize>> {
         let next = self.runs.partition_point(|run| run.end <= seat);
         self.runs.get(next).filter(|run| run.contains(&seat))
     }
 
     /// Every `count` free seats side by side that may be chosen.
-    fn parts(&self, count: usize) -> impl Iterator<Item = Part> {
+    fn blocks(&self, count: usize) -> impl Iterator<Item = SeatBlock> {
         let long = self.runs.iter().filter(move |run| run.len() >= count);
         let parts = long.flat_map(move |run| {
-            (run.start..=run.end - count).map(move |start| self.part(run, start..start + count))
+            (run.start..=run.end - count).map(move |start| self.block(run, start..start + count))
         });
-        parts.filter(|part| *part != Part::NONE)
+        parts.filter(|part| *part != SeatBlock::NONE)
     }
 
     /// Some seats of a run; none if one of them is not of the asked category,
     /// or the one is missing that must be among them.
-    fn part(&self, run: &Range<usize>, seats: Range<usize>) -> Part {
+    fn block(&self, run: &Range<usize>, seats: Range<usize>) -> SeatBlock {
         let of = |sums: &[u32]| sums[seats.end - self.seats.start] - sums[seats.start - self.seats.start];
-        let misses = self.with.is_some_and(|seat| run.contains(&seat) && !seats.contains(&seat));
-        if misses || of(&self.unwanted) > 0 {
-            return Part::NONE;
+        let misses = self.required_seat.is_some_and(|seat| run.contains(&seat) && !seats.contains(&seat));
+        if misses || of(&self.mismatch_sums) > 0 {
+            return SeatBlock::NONE;
         }
         let singles = u32::from(seats.start - run.start == 1) + u32::from(run.end - seats.end == 1);
-        Part::new(singles, of(&self.far), seats.start)
+        SeatBlock::new(singles, of(&self.distance_sums), seats.start)
     }
 
     /// The best `count` seats in one row.
-    pub(super) fn together(&self, count: usize) -> Option<Choice> {
-        let at_home = |part: &Part| self.home.contains(&part.seats(count).start);
-        let best = self.parts(count).filter(at_home).min()?;
-        let relaxed = if best.singles() == 0 { Relax::Nothing } else { Relax::Single };
-        let score = Score { relaxed, alone: 0, singles: best.singles(), far: best.far() };
-        Some(Choice { score, seats: indexes(best.seats(count)).collect() })
+    pub(super) fn best_in_one_row(&self, count: usize) -> Option<SeatChoice> {
+        let at_home = |part: &SeatBlock| self.anchor_range.contains(&part.seats(count).start);
+        let best = self.blocks(count).filter(at_home).min()?;
+        let relaxed = if best.singles() == 0 { Relaxation::Nothing } else { Relaxation::Single };
+        let score = Score { relaxed, lone_guests: 0, singles: best.singles(), distance: best.distance() };
+        Some(SeatChoice { score, seats: indexes(best.seats(count)).collect() })
     }
 
     /// The best `count` seats in two rows.
-    pub(super) fn split(&self, count: usize) -> Option<Choice> {
+    pub(super) fn split(&self, count: usize) -> Option<SeatChoice> {
         let longest = self.runs.iter().map(ExactSizeIterator::len).max().unwrap_or(0);
         let fits = |front: &usize| *front <= longest && count - front <= longest;
-        (1..count).filter(fits).filter_map(|front| self.parted(front, count - front)).min()
+        (1..count).filter(fits).filter_map(|front| self.best_split_into(front, count - front)).min()
     }
 
     /// The best `front` seats with `back` ones of which one is behind one of
     /// them.
-    fn parted(&self, front: usize, back: usize) -> Option<Choice> {
+    fn best_split_into(&self, front: usize, back: usize) -> Option<SeatChoice> {
         let first = self.seats.start;
         // Each part is noted at its last seat: the least from a seat on is then
         // the best part that the seat is in.
-        let mut parts = vec![Part::NONE; self.seats.len()];
-        for part in self.parts(back) {
+        let mut parts = vec![SeatBlock::NONE; self.seats.len()];
+        for part in self.blocks(back) {
             parts[part.seats(back).end - 1 - first] = part;
         }
-        least_of_next(back, &mut parts);
+        sliding_minimum(back, &mut parts);
         let behind = |seat: usize| {
             let other = self.floor.behind(seat).filter(|other| self.seats.contains(other))?;
-            let at_home = self.home.contains(&seat) || self.home.contains(&other);
+            let at_home = self.anchor_range.contains(&seat) || self.anchor_range.contains(&other);
             at_home.then(|| parts[other - first])
         };
-        let mut behind: Vec<Part> =
-            self.seats.clone().map(|seat| behind(seat).unwrap_or(Part::NONE)).collect();
-        least_of_next(front, &mut behind);
-        let pairs = self.parts(front).map(|part| (part, behind[part.seats(front).start - first]));
-        let scored = pairs.filter(|(_, other)| *other != Part::NONE).map(|(part, other)| {
-            let (singles, far) = (part.singles() + other.singles(), part.far() + other.far());
+        let mut behind: Vec<SeatBlock> =
+            self.seats.clone().map(|seat| behind(seat).unwrap_or(SeatBlock::NONE)).collect();
+        sliding_minimum(front, &mut behind);
+        let pairs = self.blocks(front).map(|part| (part, behind[part.seats(front).start - first]));
+        let scored = pairs.filter(|(_, other)| *other != SeatBlock::NONE).map(|(part, other)| {
+            let (singles, far) = (part.singles() + other.singles(), part.distance() + other.distance());
             let alone = u32::from(front == 1) + u32::from(back == 1);
-            (Score { relaxed: Relax::Split, alone, singles, far }, part, other)
+            (Score { relaxed: Relaxation::Split, lone_guests: alone, singles, distance: far }, part, other)
         });
         let (score, part, other) = scored.min_by_key(|(score, part, _)| (*score, part.seats(front).start))?;
-        Some(Choice { score, seats: indexes(part.seats(front).chain(other.seats(back))).collect() })
+        Some(SeatChoice { score, seats: indexes(part.seats(front).chain(other.seats(back))).collect() })
     }
 }
 
 /// Makes each part the least of the `count` that begin with it, in as many
 /// passes as `count` has binary digits.
-fn least_of_next(count: usize, parts: &mut [Part]) {
+fn sliding_minimum(count: usize, parts: &mut [SeatBlock]) {
     let mut seen = 1;
     while seen < count {
         let step = seen.min(count - seen);

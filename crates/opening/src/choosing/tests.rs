@@ -8,13 +8,13 @@ use proptest::collection::vec;
 use proptest::prelude::*;
 use usher_events::plan::{Plan, SeatKind};
 
-use super::floor::FARTHEST;
-use super::search::{Score, Survey};
-use super::{Floor, FreeSeats, PlaceRule, PlaceRules, Relax, Vacancy};
+use super::geometry::MAX_DISTANCE;
+use super::search::{Score, SeatSearch};
+use super::{FreeSeats, Relaxation, SeatGeometry, SeatRule, SeatRules, Vacancy};
 
 /// A seat of a random hall.
 #[derive(Debug, Clone, Copy)]
-struct Sketch {
+struct SeatSpec {
     taken: bool,
     aisle_before: bool,
     prime: bool,
@@ -23,7 +23,7 @@ struct Sketch {
 
 #[derive(Debug, Clone)]
 struct Hall {
-    rows: Vec<Vec<Sketch>>,
+    rows: Vec<Vec<SeatSpec>>,
     /// How far each row is set off to the right, in steps by which no seat
     /// comes to be as near to one of the next row as to another.
     offsets: Vec<u8>,
@@ -31,7 +31,7 @@ struct Hall {
     screen_below: bool,
 }
 
-fn sketch() -> impl Strategy<Value = Sketch> {
+fn any_seat_spec() -> impl Strategy<Value = SeatSpec> {
     let kind = prop_oneof![
         12 => Just(None),
         1 => Just(Some(SeatKind::Wheelchair)),
@@ -40,12 +40,12 @@ fn sketch() -> impl Strategy<Value = Sketch> {
         1 => Just(Some(SeatKind::House)),
     ];
     (any::<bool>(), prop::bool::weighted(0.15), any::<bool>(), kind)
-        .prop_map(|(taken, aisle_before, prime, kind)| Sketch { taken, aisle_before, prime, kind })
+        .prop_map(|(taken, aisle_before, prime, kind)| SeatSpec { taken, aisle_before, prime, kind })
 }
 
-fn hall() -> impl Strategy<Value = Hall> {
+fn any_small_hall() -> impl Strategy<Value = Hall> {
     // Taken one by one or hardly ever: full of holes, or almost empty.
-    let rows = vec(vec(sketch(), 1..=5), 1..=3);
+    let rows = vec(vec(any_seat_spec(), 1..=5), 1..=3);
     (rows, vec(0u8..8, 3), any::<[bool; 2]>()).prop_map(|(mut rows, offsets, [early, screen_below])| {
         for seat in rows.iter_mut().flatten() {
             seat.taken &= !early || seat.prime;
@@ -55,22 +55,22 @@ fn hall() -> impl Strategy<Value = Hall> {
 }
 
 /// A seat as whoever looks at the drawing sees it.
-struct Seen {
+struct PlacedSeat {
     row: usize,
     x: f64,
     y: f64,
-    sketch: Sketch,
+    any_seat_spec: SeatSpec,
 }
 
 impl Hall {
-    fn seats(&self) -> Vec<Seen> {
+    fn seats(&self) -> Vec<PlacedSeat> {
         let mut seen = Vec::new();
         for (row, sketches) in self.rows.iter().enumerate() {
             let mut x = f64::from(self.offsets[row]) * 4.0;
             for (i, sketch) in sketches.iter().enumerate() {
                 x += if i == 0 { 0.0 } else { 25.0 } + if sketch.aisle_before && i > 0 { 25.0 } else { 0.0 };
                 let down = if self.screen_below { self.rows.len() - 1 - row } else { row };
-                seen.push(Seen { row, x, y: down as f64 * 30.0, sketch: *sketch });
+                seen.push(PlacedSeat { row, x, y: down as f64 * 30.0, any_seat_spec: *sketch });
             }
         }
         seen
@@ -81,10 +81,10 @@ impl Hall {
         let mut rows: Vec<Vec<serde_json::Value>> = vec![vec![]; self.rows.len()];
         for (i, seat) in self.seats().iter().enumerate() {
             let guid = format!("s{i}");
-            if let Some(kind) = seat.sketch.kind {
+            if let Some(kind) = seat.any_seat_spec.kind {
                 kinds.insert(guid.clone(), serde_json::to_value(kind).unwrap());
             }
-            let category = if seat.sketch.prime { "Prime" } else { "Rest" };
+            let category = if seat.any_seat_spec.prime { "Prime" } else { "Rest" };
             let position = serde_json::json!({"x": seat.x, "y": seat.y});
             rows[seat.row]
                 .push(serde_json::json!({"seat_guid": guid, "position": position, "category": category}));
@@ -98,51 +98,51 @@ impl Hall {
     }
 }
 
-fn is_open(sketch: &Sketch) -> bool {
+fn is_open(sketch: &SeatSpec) -> bool {
     let for_all = matches!(sketch.kind, None | Some(SeatKind::RestrictedView));
     !sketch.taken && for_all
 }
 
-fn apart(a: &Seen, b: &Seen) -> f64 {
+fn seat_distance(a: &PlacedSeat, b: &PlacedSeat) -> f64 {
     (a.x - b.x).hypot(a.y - b.y)
 }
 
 /// Every set of free seats, with its score if it is one that may be chosen.
-struct Exhaustive {
-    seats: Vec<Seen>,
+struct BruteForce {
+    seats: Vec<PlacedSeat>,
     /// Which are free for who asks.
     open: Vec<bool>,
     usual_gap: f64,
     far: Vec<u32>,
 }
 
-impl Exhaustive {
+impl BruteForce {
     fn new(hall: &Hall) -> Self {
         let seats = hall.seats();
         let pairs = seats.windows(2).filter(|pair| pair[0].row == pair[1].row);
-        let mut gaps: Vec<f64> = pairs.map(|pair| apart(&pair[0], &pair[1])).collect();
+        let mut gaps: Vec<f64> = pairs.map(|pair| seat_distance(&pair[0], &pair[1])).collect();
         gaps.sort_by(f64::total_cmp);
         let usual_gap = if gaps.is_empty() { 0.0 } else { gaps[(gaps.len() - 1) / 2] };
-        let most = |of: fn(&Seen) -> f64| seats.iter().map(of).fold(f64::MIN, f64::max);
-        let least = |of: fn(&Seen) -> f64| seats.iter().map(of).fold(f64::MAX, f64::min);
+        let max = |of: fn(&PlacedSeat) -> f64| seats.iter().map(of).fold(f64::MIN, f64::max);
+        let min = |of: fn(&PlacedSeat) -> f64| seats.iter().map(of).fold(f64::MAX, f64::min);
         let (front, back) = (seats[0].y, seats[seats.len() - 1].y);
-        let (x, y) = ((least(|s| s.x) + most(|s| s.x)) / 2.0, front + (back - front) * 2.0 / 3.0);
+        let (x, y) = ((min(|s| s.x) + max(|s| s.x)) / 2.0, front + (back - front) * 2.0 / 3.0);
         let from_focal: Vec<f64> =
             seats.iter().map(|s| ((s.x - x) * (s.x - x) + (s.y - y) * (s.y - y)).sqrt()).collect();
         let farthest = from_focal.iter().copied().fold(f64::MIN_POSITIVE, f64::max);
-        let far = |(seat, far): (&Seen, &f64)| match seat.sketch.kind {
+        let far = |(seat, far): (&PlacedSeat, &f64)| match seat.any_seat_spec.kind {
             Some(SeatKind::RestrictedView) => 10_000,
             _ => (far / farthest * 10_000.0).round() as u32,
         };
         let far = seats.iter().zip(&from_focal).map(far).collect();
-        let open = seats.iter().map(|seat| is_open(&seat.sketch)).collect();
+        let open = seats.iter().map(|seat| is_open(&seat.any_seat_spec)).collect();
         Self { seats, open, usual_gap, far }
     }
 
     fn neighbours(&self, a: usize, b: usize) -> bool {
         let (a, b) = (a.min(b), a.max(b));
         let (left, right) = (&self.seats[a], &self.seats[b]);
-        a + 1 == b && left.row == right.row && apart(left, right) <= 1.5 * self.usual_gap
+        a + 1 == b && left.row == right.row && seat_distance(left, right) <= 1.5 * self.usual_gap
     }
 
     /// Whether `back` is the seat behind `front`.
@@ -150,11 +150,11 @@ impl Exhaustive {
         let seats = &self.seats;
         let in_next = |of: usize| (0..seats.len()).filter(move |s| seats[*s].row == seats[of].row + 1);
         let to_nearest =
-            |of: usize| in_next(of).map(|s| apart(&seats[of], &seats[s])).fold(f64::MAX, f64::min);
+            |of: usize| in_next(of).map(|s| seat_distance(&seats[of], &seats[s])).fold(f64::MAX, f64::min);
         let same_row = (0..seats.len()).filter(|s| seats[*s].row == seats[front].row);
         let rows_apart = same_row.map(to_nearest).fold(f64::MAX, f64::min);
         let nearest = to_nearest(front);
-        in_next(front).find(|s| apart(&seats[front], &seats[*s]) == nearest) == Some(back)
+        in_next(front).find(|s| seat_distance(&seats[front], &seats[*s]) == nearest) == Some(back)
             && nearest <= 1.25 * rows_apart
     }
 
@@ -170,10 +170,12 @@ impl Exhaustive {
         let alone = parts.iter().filter(|part| part.len() == 1).count() as u32;
         let far = chosen.iter().map(|seat| self.far[*seat]).sum();
         match parts.as_slice() {
-            [_] if singles == 0 => Some(Score { relaxed: Relax::Nothing, alone: 0, singles, far }),
-            [_] => Some(Score { relaxed: Relax::Single, alone: 0, singles, far }),
+            [_] if singles == 0 => {
+                Some(Score { relaxed: Relaxation::Nothing, lone_guests: 0, singles, distance: far })
+            }
+            [_] => Some(Score { relaxed: Relaxation::Single, lone_guests: 0, singles, distance: far }),
             [front, back] if front.iter().any(|f| back.iter().any(|b| self.is_behind(*f, *b))) => {
-                Some(Score { relaxed: Relax::Split, alone, singles, far })
+                Some(Score { relaxed: Relaxation::Split, lone_guests: alone, singles, distance: far })
             }
             _ => None,
         }
@@ -186,7 +188,7 @@ impl Exhaustive {
     }
 
     /// The least score of all sets of `count` seats.
-    fn best(&self, count: usize, prime: bool, relax: Relax) -> Option<Score> {
+    fn best(&self, count: usize, prime: bool, relax: Relaxation) -> Option<Score> {
         self.best_with(count, prime, relax, |_| true)
     }
 
@@ -195,12 +197,12 @@ impl Exhaustive {
         &self,
         count: usize,
         prime: bool,
-        relax: Relax,
+        relax: Relaxation,
         may: impl Fn(&[usize]) -> bool,
     ) -> Option<Score> {
-        let wanted = |s: &usize| self.open[*s] && (!prime || self.seats[*s].sketch.prime);
+        let wanted = |s: &usize| self.open[*s] && (!prime || self.seats[*s].any_seat_spec.prime);
         let candidates: Vec<usize> = (0..self.seats.len()).filter(wanted).collect();
-        sets(&candidates, count)
+        combinations(&candidates, count)
             .iter()
             .filter(|chosen| may(chosen))
             .filter_map(|chosen| self.score(chosen))
@@ -210,31 +212,36 @@ impl Exhaustive {
 }
 
 /// Every set of `count` of the items, in their order.
-fn sets(items: &[usize], count: usize) -> Vec<Vec<usize>> {
+fn combinations(items: &[usize], count: usize) -> Vec<Vec<usize>> {
     match (count, items) {
         (0, _) => vec![vec![]],
         (_, []) => vec![],
         (_, [first, rest @ ..]) => {
-            let with = sets(rest, count - 1).into_iter().map(|set| [vec![*first], set].concat());
-            with.chain(sets(rest, count)).collect()
+            let with = combinations(rest, count - 1).into_iter().map(|set| [vec![*first], set].concat());
+            with.chain(combinations(rest, count)).collect()
         }
     }
 }
 
-fn vacancy(floor: &Floor, hall: &Exhaustive) -> Vacancy {
+fn vacancy(floor: &SeatGeometry, hall: &BruteForce) -> Vacancy {
     let taken: Vec<u32> =
-        (0..).zip(&hall.seats).filter(|(_, seat)| seat.sketch.taken).map(|(at, _)| at).collect();
+        (0..).zip(&hall.seats).filter(|(_, seat)| seat.any_seat_spec.taken).map(|(at, _)| at).collect();
     Vacancy::new(floor, &taken)
 }
 
-fn rules() -> impl Strategy<Value = PlaceRules> {
+fn any_rules() -> impl Strategy<Value = SeatRules> {
     any::<[bool; 4]>().prop_map(|[no_single_seat, wheelchair_kept, companion_with_wheelchair, house_kept]| {
-        PlaceRules { no_single_seat, wheelchair_kept, companion_with_wheelchair, house_kept }
+        SeatRules {
+            no_single_seat,
+            wheelchair_reserved: wheelchair_kept,
+            companion_with_wheelchair,
+            house_reserved: house_kept,
+        }
     })
 }
 
-fn relax() -> impl Strategy<Value = Relax> {
-    prop_oneof![1 => Just(Relax::Nothing), 1 => Just(Relax::Single), 2 => Just(Relax::Split)]
+fn any_relaxation() -> impl Strategy<Value = Relaxation> {
+    prop_oneof![1 => Just(Relaxation::Nothing), 1 => Just(Relaxation::Single), 2 => Just(Relaxation::Split)]
 }
 
 proptest! {
@@ -242,10 +249,10 @@ proptest! {
 
     #[test]
     fn the_best_seats_are_as_good_as_any_set_of_seats_and_special_ones_come_last(
-        hall in hall(), count in 1usize..=4, prime in any::<bool>(), relax in relax(), rules in rules(),
+        hall in any_small_hall(), count in 1usize..=4, prime in any::<bool>(), relax in any_relaxation(), rules in any_rules(),
     ) {
-        let mut exhaustive = Exhaustive::new(&hall);
-        let floor = Floor::new(&hall.plan());
+        let mut exhaustive = BruteForce::new(&hall);
+        let floor = SeatGeometry::new(&hall.plan());
         let vacancy = vacancy(&floor, &exhaustive);
         let category = prime.then(|| floor.category("Prime").unwrap());
         let seats = FreeSeats { floor: &floor, rules, vacancy: &vacancy, wheelchair: false };
@@ -253,8 +260,8 @@ proptest! {
         let mut best = exhaustive.best(count, prime, relax);
         if best.is_none() {
             for seat in 0..exhaustive.seats.len() {
-                let Sketch { taken, .. } = exhaustive.seats[seat].sketch;
-                if !taken && !exhaustive.open[seat] && kept_from(&exhaustive, rules, &[seat], false).is_empty() {
+                let SeatSpec { taken, .. } = exhaustive.seats[seat].any_seat_spec;
+                if !taken && !exhaustive.open[seat] && expected_violations(&exhaustive, rules, &[seat], false).is_empty() {
                     exhaustive.open[seat] = true;
                     exhaustive.far[seat] = 10_000;
                 }
@@ -272,8 +279,8 @@ proptest! {
 
 /// The seats that go with a wheelchair place, by the drawing: side by side with
 /// it, with nothing but such places between.
-fn companions_of(hall: &Exhaustive, place: usize) -> Vec<usize> {
-    let kind = |s: usize| hall.seats[s].sketch.kind;
+fn companions_of(hall: &BruteForce, place: usize) -> Vec<usize> {
+    let kind = |s: usize| hall.seats[s].any_seat_spec.kind;
     let special = |s: usize| matches!(kind(s), Some(SeatKind::Wheelchair | SeatKind::Companion));
     let linked = |a: usize, b: usize| {
         let (a, b) = (a.min(b), a.max(b));
@@ -288,22 +295,22 @@ proptest! {
 
     #[test]
     fn the_best_seats_with_a_wheelchair_place_are_as_good_as_any_set_with_one(
-        hall in hall(), count in 1usize..=4, prime in any::<bool>(), relax in relax(),
+        hall in any_small_hall(), count in 1usize..=4, prime in any::<bool>(), relax in any_relaxation(),
     ) {
-        let floor = Floor::new(&hall.plan());
-        let vacancy = vacancy(&floor, &Exhaustive::new(&hall));
+        let floor = SeatGeometry::new(&hall.plan());
+        let vacancy = vacancy(&floor, &BruteForce::new(&hall));
         let category = prime.then(|| floor.category("Prime").unwrap());
-        let rules = PlaceRules::default();
+        let rules = SeatRules::default();
         let seats = FreeSeats { floor: &floor, rules, vacancy: &vacancy, wheelchair: true };
         let found = seats.best(count, category, relax);
         let mut best = None;
         for place in floor.wheelchair_places() {
-            let mut exhaustive = Exhaustive::new(&hall);
-            if exhaustive.seats[place].sketch.taken {
+            let mut exhaustive = BruteForce::new(&hall);
+            if exhaustive.seats[place].any_seat_spec.taken {
                 continue;
             }
             for s in companions_of(&exhaustive, place).into_iter().chain([place]) {
-                exhaustive.open[s] = !exhaustive.seats[s].sketch.taken;
+                exhaustive.open[s] = !exhaustive.seats[s].any_seat_spec.taken;
             }
             let score = exhaustive.best_with(count, prime, relax, |chosen| chosen.contains(&place));
             best = best.into_iter().chain(score).min();
@@ -317,13 +324,13 @@ proptest! {
 }
 
 /// The rules by the drawing: which seats of `chosen` are not for who asks.
-fn kept_from(
-    hall: &Exhaustive,
-    rules: PlaceRules,
+fn expected_violations(
+    hall: &BruteForce,
+    rules: SeatRules,
     chosen: &[usize],
     wheelchair: bool,
-) -> Vec<(u32, PlaceRule)> {
-    let kind = |s: usize| hall.seats[s].sketch.kind;
+) -> Vec<(u32, SeatRule)> {
+    let kind = |s: usize| hall.seats[s].any_seat_spec.kind;
     let special = |s: usize| matches!(kind(s), Some(SeatKind::Wheelchair | SeatKind::Companion));
     // Side by side with nothing but special places between.
     let linked = |a: usize, b: usize| {
@@ -336,17 +343,17 @@ fn kept_from(
     };
     let mut broken = Vec::new();
     for seat in chosen {
-        if kind(*seat) == Some(SeatKind::Wheelchair) && rules.wheelchair_kept && !wheelchair {
-            broken.push((*seat as u32, PlaceRule::WheelchairKept));
+        if kind(*seat) == Some(SeatKind::Wheelchair) && rules.wheelchair_reserved && !wheelchair {
+            broken.push((*seat as u32, SeatRule::WheelchairKept));
         }
         if kind(*seat) == Some(SeatKind::Companion) && rules.companion_with_wheelchair {
             let places = its_places(*seat);
             if !places.is_empty() && !places.iter().any(|place| chosen.contains(place)) {
-                broken.push((*seat as u32, PlaceRule::CompanionWithWheelchair));
+                broken.push((*seat as u32, SeatRule::CompanionWithWheelchair));
             }
         }
-        if kind(*seat) == Some(SeatKind::House) && rules.house_kept {
-            broken.push((*seat as u32, PlaceRule::HouseKept));
+        if kind(*seat) == Some(SeatKind::House) && rules.house_reserved {
+            broken.push((*seat as u32, SeatRule::HouseKept));
         }
     }
     broken
@@ -357,22 +364,22 @@ proptest! {
 
     #[test]
     fn the_rules_about_seats_are_as_whoever_looks_at_the_hall_sees_them(
-        hall in hall(), picks in vec(any::<prop::sample::Index>(), 1..=4), rules in rules(), wheelchair in any::<bool>(),
+        hall in any_small_hall(), picks in vec(any::<prop::sample::Index>(), 1..=4), rules in any_rules(), wheelchair in any::<bool>(),
     ) {
-        let exhaustive = Exhaustive::new(&hall);
-        let floor = Floor::new(&hall.plan());
+        let exhaustive = BruteForce::new(&hall);
+        let floor = SeatGeometry::new(&hall.plan());
         let mut chosen: Vec<usize> = picks.iter().map(|pick| pick.index(exhaustive.seats.len())).collect();
         chosen.sort_unstable();
         chosen.dedup();
         let seats: Vec<u32> = chosen.iter().map(|seat| *seat as u32).collect();
         prop_assert_eq!(
-            rules.not_for_you(&floor, &Vacancy::new(&floor, &[]), &seats, wheelchair),
-            kept_from(&exhaustive, rules, &chosen, wheelchair)
+            rules.violations(&floor, &Vacancy::new(&floor, &[]), &seats, wheelchair),
+            expected_violations(&exhaustive, rules, &chosen, wheelchair)
         );
 
         let free: Vec<usize> =
-            chosen.iter().copied().filter(|seat| !exhaustive.seats[*seat].sketch.taken).collect();
-        let prime: Vec<bool> = free.iter().map(|seat| exhaustive.seats[*seat].sketch.prime).collect();
+            chosen.iter().copied().filter(|seat| !exhaustive.seats[*seat].any_seat_spec.taken).collect();
+        let prime: Vec<bool> = free.iter().map(|seat| exhaustive.seats[*seat].any_seat_spec.prime).collect();
         let category = match prime.as_slice() {
             [] => return Ok(()),
             all if all.iter().all(|prime| *prime) => Some("Prime"),
@@ -381,30 +388,30 @@ proptest! {
         };
         let seats: Vec<u32> = free.iter().map(|seat| *seat as u32).collect();
         prop_assert_eq!(floor.common_category(&seats), category.map(|name| floor.category(name).unwrap()));
-        let is_free = |seat: usize| is_open(&exhaustive.seats[seat].sketch);
+        let is_free = |seat: usize| is_open(&exhaustive.seats[seat].any_seat_spec);
         let all = 0..exhaustive.seats.len();
         let candidates: Vec<usize> = all
             .clone()
             .filter(|s| is_free(*s))
-            .filter(|s| category.is_none_or(|name| (name == "Prime") == exhaustive.seats[*s].sketch.prime))
+            .filter(|s| category.is_none_or(|name| (name == "Prime") == exhaustive.seats[*s].any_seat_spec.prime))
             .collect();
         let clean = |set: &Vec<usize>| {
-            exhaustive.score(set).is_some_and(|score| score.relaxed == Relax::Nothing)
+            exhaustive.score(set).is_some_and(|score| score.relaxed == Relaxation::Nothing)
         };
-        let another = sets(&candidates, free.len()).iter().any(clean);
+        let another = combinations(&candidates, free.len()).iter().any(clean);
         // Only seats for everybody have neighbours that anybody could take.
         let taken_now: Vec<usize> = free.iter().copied().filter(|seat| is_free(*seat)).collect();
         let left = all.filter(|s| exhaustive.is_left_single(*s, &taken_now)).map(|s| s as u32);
         let expected: Vec<u32> = if rules.no_single_seat && another { left.collect() } else { vec![] };
         let vacancy = vacancy(&floor, &exhaustive);
         let free = FreeSeats { floor: &floor, rules, vacancy: &vacancy, wheelchair: false };
-        prop_assert_eq!(free.singles_left(&seats), expected);
+        prop_assert_eq!(free.forbidden_single_seats(&seats), expected);
     }
 }
 
 /// A hall that is too large to look at every set of seats in it.
-fn large_hall() -> impl Strategy<Value = Hall> {
-    let row = prop_oneof![20 => vec(sketch(), 1..=40), 1 => vec(sketch(), 257..=300)];
+fn any_large_hall() -> impl Strategy<Value = Hall> {
+    let row = prop_oneof![20 => vec(any_seat_spec(), 1..=40), 1 => vec(any_seat_spec(), 257..=300)];
     let rows = vec(row, 1..=12);
     (rows, vec(0u8..8, 12), any::<bool>()).prop_map(|(rows, offsets, screen_below)| Hall {
         rows,
@@ -418,27 +425,27 @@ proptest! {
 
     #[test]
     fn a_look_at_some_rows_finds_the_seats_that_a_look_at_the_whole_hall_does(
-        hall in large_hall(), count in 1usize..=12, prime in any::<bool>(), relax in relax(), rules in rules(),
+        hall in any_large_hall(), count in 1usize..=12, prime in any::<bool>(), relax in any_relaxation(), rules in any_rules(),
     ) {
-        let floor = Floor::new(&hall.plan());
-        let vacancy = vacancy(&floor, &Exhaustive::new(&hall));
+        let floor = SeatGeometry::new(&hall.plan());
+        let vacancy = vacancy(&floor, &BruteForce::new(&hall));
         let category = prime.then(|| floor.category("Prime").unwrap());
         let free = FreeSeats { floor: &floor, rules, vacancy: &vacancy, wheelchair: false };
-        let far = |seat| if floor.is_for_all(seat) { floor.far()[seat] } else { FARTHEST };
+        let far = |seat| if floor.is_ordinary(seat) { floor.far()[seat] } else { MAX_DISTANCE };
         let whole = |opened: bool, relax| {
-            let is_free = |seat| free.is_usual(seat) || opened && free.is_opened(seat);
-            Survey::of(&floor, 0..floor.len(), category, far, is_free).best(count, relax)
+            let is_free = |seat| free.is_free_ordinary(seat) || opened && free.is_unrestricted_special(seat);
+            SeatSearch::over_range(&floor, 0..floor.len(), category, far, is_free).best(count, relax)
         };
         let expected = |relax| whole(false, relax).or_else(|| whole(true, relax));
         prop_assert_eq!(free.best(count, category, relax), expected(relax));
-        prop_assert_eq!(free.would_do(count, category), expected(Relax::Split).map(|choice| choice.relaxed()));
+        prop_assert_eq!(free.required_relaxation(count, category), expected(Relaxation::Split).map(|choice| choice.relaxed()));
     }
 
     #[test]
     fn what_a_hall_has_room_for_is_known_as_seats_are_taken_and_come_free(
-        hall in large_hall(), changes in vec((vec(any::<prop::sample::Index>(), 1..=4), any::<bool>()), 1..=8),
+        hall in any_large_hall(), changes in vec((vec(any::<prop::sample::Index>(), 1..=4), any::<bool>()), 1..=8),
     ) {
-        let floor = Floor::new(&hall.plan());
+        let floor = SeatGeometry::new(&hall.plan());
         let mut taken = BTreeSet::new();
         let mut vacancy = Arc::new(Vacancy::new(&floor, &[]));
         for (picks, free) in changes {

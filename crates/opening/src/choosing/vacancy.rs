@@ -9,20 +9,20 @@ use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 
-use super::floor::FARTHEST;
-use super::{Floor, PlaceRules, Relax, Seat};
+use super::geometry::MAX_DISTANCE;
+use super::{Relaxation, Seat, SeatGeometry, SeatRules};
 
 /// So many free seats side by side are told from more.
-const LONG: usize = 31;
+const MAX_TRACKED_RUN: usize = 31;
 /// Of longer rows, like the places to stand, nothing is kept: it would cost a
 /// look at the whole row for each hold. They are looked at by whoever asks.
-const LONGEST_ROW: usize = 256;
+const MAX_INDEXED_ROW_SEATS: usize = 256;
 
 /// The free seats of a showing: a bit for each, and 18 bytes for each row.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 pub(crate) struct Vacancy {
     free: Vec<u64>,
-    rows: Vec<Row>,
+    rows: Vec<RowSummary>,
     /// How far the nearest free seat for everybody of each row is from the
     /// focal point.
     near: Vec<u16>,
@@ -35,14 +35,14 @@ pub(crate) struct Vacancy {
 
 /// How far seats are from a point, up to [`FARTHEST`].
 #[derive(Debug, Clone, Copy)]
-pub(super) struct Far<'a> {
+pub(super) struct Distances<'a> {
     pub(super) seats: &'a [u16],
     /// The nearest free seat for everybody of each row.
     pub(super) rows: &'a [u16],
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Serialize, Deserialize)]
-struct Row {
+struct RowSummary {
     /// Among the seats for everybody.
     for_all: RowCapacity,
     /// Among all seats.
@@ -62,7 +62,7 @@ pub(super) struct RowCapacity {
 
 impl Vacancy {
     /// A hall of which only some seats are taken.
-    pub(crate) fn new(floor: &Floor, taken: &[u32]) -> Self {
+    pub(crate) fn new(floor: &SeatGeometry, taken: &[u32]) -> Self {
         let mut free = vec![u64::MAX; floor.len().div_ceil(64)];
         for seat in taken {
             free[*seat as usize / 64] &= !(1 << (seat % 64));
@@ -71,32 +71,32 @@ impl Vacancy {
         let mut vacancy =
             Self { free, rows: Vec::new(), near: Vec::new(), by_category, released: BTreeSet::new() };
         for seat in 0..floor.len() {
-            if vacancy.is_free_for_all(floor, seat) {
-                *vacancy.count_like(floor, seat) += 1;
+            if vacancy.is_free_ordinary(floor, seat) {
+                *vacancy.category_count_mut(floor, seat) += 1;
             }
         }
-        vacancy.rows = (0..floor.rows()).map(|row| vacancy.look_at(floor, row)).collect();
-        vacancy.near = vacancy.nearest_of_rows(floor, floor.far());
+        vacancy.rows = (0..floor.rows()).map(|row| vacancy.summarize_row(floor, row)).collect();
+        vacancy.near = vacancy.nearest_per_row(floor, floor.far());
         vacancy
     }
 
     /// Some seats become free, or taken. Others may go on looking at what was
     /// free before.
-    pub(crate) fn set(shared: &mut Arc<Self>, floor: &Floor, seats: &[impl Seat], free: bool) {
+    pub(crate) fn set(shared: &mut Arc<Self>, floor: &SeatGeometry, seats: &[impl Seat], free: bool) {
         if seats.iter().any(|seat| shared.is_free(seat.position()) != free) {
             Arc::make_mut(shared).change(floor, seats, free);
         }
     }
 
-    fn change(&mut self, floor: &Floor, seats: &[impl Seat], free: bool) {
+    fn change(&mut self, floor: &SeatGeometry, seats: &[impl Seat], free: bool) {
         let mut rows = Vec::new();
         for seat in seats.iter().map(|seat| seat.position()) {
             if self.is_free(seat) == free {
                 continue;
             }
             self.free[seat / 64] ^= 1 << (seat % 64);
-            if floor.is_for_all(seat) {
-                let count = self.count_like(floor, seat);
+            if floor.is_ordinary(seat) {
+                let count = self.category_count_mut(floor, seat);
                 *count = if free { *count + 1 } else { *count - 1 };
             }
             let row = floor.row_of(seat);
@@ -106,32 +106,32 @@ impl Vacancy {
         rows.sort_unstable();
         rows.dedup();
         for row in rows {
-            self.rows[row] = self.look_at(floor, row);
-            self.near[row] = self.nearest_of(floor, row, floor.far());
+            self.rows[row] = self.summarize_row(floor, row);
+            self.near[row] = self.nearest_in_row(floor, row, floor.far());
         }
     }
 
-    fn look_at(&self, floor: &Floor, row: usize) -> Row {
-        Row {
-            for_all: RowCapacity::new(floor, row, |seat| self.is_free_for_all(floor, seat)),
+    fn summarize_row(&self, floor: &SeatGeometry, row: usize) -> RowSummary {
+        RowSummary {
+            for_all: RowCapacity::new(floor, row, |seat| self.is_free_ordinary(floor, seat)),
             for_any: RowCapacity::new(floor, row, |seat| self.is_free(seat)),
         }
     }
 
     /// How far the nearest free seat for everybody of each row is.
-    pub(super) fn nearest_of_rows(&self, floor: &Floor, far: &[u16]) -> Vec<u16> {
-        (0..floor.rows()).map(|row| self.nearest_of(floor, row, far)).collect()
+    pub(super) fn nearest_per_row(&self, floor: &SeatGeometry, far: &[u16]) -> Vec<u16> {
+        (0..floor.rows()).map(|row| self.nearest_in_row(floor, row, far)).collect()
     }
 
-    fn nearest_of(&self, floor: &Floor, row: usize, far: &[u16]) -> u16 {
-        if is_long(floor, row) {
+    fn nearest_in_row(&self, floor: &SeatGeometry, row: usize, far: &[u16]) -> u16 {
+        if is_unindexed_row(floor, row) {
             return 0;
         }
-        let free = floor.row(row).filter(|seat| self.is_free_for_all(floor, *seat));
-        free.map(|seat| far[seat]).min().unwrap_or(FARTHEST)
+        let free = floor.row(row).filter(|seat| self.is_free_ordinary(floor, *seat));
+        free.map(|seat| far[seat]).min().unwrap_or(MAX_DISTANCE)
     }
 
-    fn count_like(&mut self, floor: &Floor, seat: usize) -> &mut u32 {
+    fn category_count_mut(&mut self, floor: &SeatGeometry, seat: usize) -> &mut u32 {
         let last = self.by_category.len() - 1;
         &mut self.by_category[last.min(usize::from(floor.category_of(seat)))]
     }
@@ -140,8 +140,8 @@ impl Vacancy {
         self.free[seat / 64] >> (seat % 64) & 1 == 1
     }
 
-    pub(super) fn is_free_for_all(&self, floor: &Floor, seat: usize) -> bool {
-        self.is_free(seat) && floor.is_for_all(seat)
+    pub(super) fn is_free_ordinary(&self, floor: &SeatGeometry, seat: usize) -> bool {
+        self.is_free(seat) && floor.is_ordinary(seat)
     }
 
     /// How many seats for everybody are free, of one category or of all.
@@ -153,14 +153,14 @@ impl Vacancy {
     }
 
     /// How many are free of the seats that whoever wants to may have.
-    pub(crate) fn left(&self, floor: &Floor, rules: PlaceRules) -> usize {
+    pub(crate) fn available_count(&self, floor: &SeatGeometry, rules: SeatRules) -> usize {
         let free = floor.reserved().iter().filter(|seat| self.is_free(**seat));
-        self.count(None) as usize + free.filter(|seat| rules.let_anybody(floor, self, **seat)).count()
+        self.count(None) as usize + free.filter(|seat| rules.is_open_to_anyone(floor, self, **seat)).count()
     }
 
     /// Whether [`Self::left`] is above zero.
-    pub(crate) fn has_left(&self, floor: &Floor, rules: PlaceRules) -> bool {
-        self.count(None) > 0 || self.left(floor, rules) > 0
+    pub(crate) fn has_available(&self, floor: &SeatGeometry, rules: SeatRules) -> bool {
+        self.count(None) > 0 || self.available_count(floor, rules) > 0
     }
 
     /// What a row has room for, with the seats that are reserved or without.
@@ -169,22 +169,22 @@ impl Vacancy {
     }
 
     /// How far all is from the focal point.
-    pub(super) fn far<'a>(&'a self, floor: &'a Floor) -> Far<'a> {
-        Far { seats: floor.far(), rows: &self.near }
+    pub(super) fn distances<'a>(&'a self, floor: &'a SeatGeometry) -> Distances<'a> {
+        Distances { seats: floor.far(), rows: &self.near }
     }
 }
 
 impl RowCapacity {
-    fn new(floor: &Floor, row: usize, is_free: impl Fn(usize) -> bool) -> Self {
+    fn new(floor: &SeatGeometry, row: usize, is_free: impl Fn(usize) -> bool) -> Self {
         let has_next = row + 1 < floor.rows();
-        if is_long(floor, row) || has_next && is_long(floor, row + 1) {
+        if is_unindexed_row(floor, row) || has_next && is_unindexed_row(floor, row + 1) {
             return Self { together: u32::MAX, parted: if has_next { u8::MAX } else { 0 } };
         }
-        let runs = floor.runs(floor.row(row), &is_free);
+        let runs = floor.free_runs(floor.row(row), &is_free);
         if runs.is_empty() {
             return Self::default();
         }
-        let behind = if has_next { floor.runs(floor.row(row + 1), &is_free) } else { vec![] };
+        let behind = if has_next { floor.free_runs(floor.row(row + 1), &is_free) } else { vec![] };
         let behind = |seat: usize| {
             let seat = floor.behind(seat)?;
             let run = behind.get(behind.partition_point(|run| run.end <= seat))?;
@@ -192,22 +192,24 @@ impl RowCapacity {
         };
         let parted = |run: &Range<usize>| run.clone().filter_map(behind).max().map(|other| run.len() + other);
         let parted = runs.iter().filter_map(parted).max().unwrap_or(0);
-        let together = runs.iter().fold(0, |lengths, run| lengths | 1 << run.len().min(LONG));
+        let together = runs.iter().fold(0, |lengths, run| lengths | 1 << run.len().min(MAX_TRACKED_RUN));
         Self { together, parted: u8::try_from(parted).unwrap_or(u8::MAX) }
     }
 
     /// Whether `count` seats may be had here with this relaxed. Where the
     /// category does not matter, and none is longer than is told apart, they may.
-    pub(super) fn may_have(self, count: usize, relaxed: Relax) -> bool {
-        let as_many = 1 << count.min(LONG);
+    pub(super) fn may_fit(self, count: usize, relaxed: Relaxation) -> bool {
+        let as_many = 1 << count.min(MAX_TRACKED_RUN);
         match relaxed {
-            Relax::Nothing => self.together & (as_many | u32::MAX << (count + 2).min(LONG)) != 0,
-            Relax::Single => self.together >= as_many,
-            Relax::Split => usize::from(self.parted) >= count.min(usize::from(u8::MAX)),
+            Relaxation::Nothing => {
+                self.together & (as_many | u32::MAX << (count + 2).min(MAX_TRACKED_RUN)) != 0
+            }
+            Relaxation::Single => self.together >= as_many,
+            Relaxation::Split => usize::from(self.parted) >= count.min(usize::from(u8::MAX)),
         }
     }
 }
 
-fn is_long(floor: &Floor, row: usize) -> bool {
-    floor.row(row).len() > LONGEST_ROW
+fn is_unindexed_row(floor: &SeatGeometry, row: usize) -> bool {
+    floor.row(row).len() > MAX_INDEXED_ROW_SEATS
 }

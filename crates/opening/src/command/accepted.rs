@@ -8,7 +8,7 @@ use usher_events::event::{
 use usher_events::ids::{Actor, CommandId, Hash, Ticket};
 
 use crate::indexes::TicketIndex;
-use crate::{Command, Decision, Fact, Queue, Refusal, Request};
+use crate::{Command, Decision, EventEnvelope, Queue, Refusal, Request};
 
 /// The accepted commands whose retries cannot be recognised from other state. The first use of an id wins.
 #[derive(Debug, Clone, Default, Serialize, Deserialize)]
@@ -43,8 +43,8 @@ impl AcceptedCommands {
         self.0.get(&request.id).is_some_and(|earlier| earlier.digest == request.digest)
     }
 
-    pub(crate) fn record(&mut self, fact: &Fact, queue: &Queue) {
-        if Command::is_remembered(&fact.event) {
+    pub(crate) fn record(&mut self, fact: &EventEnvelope, queue: &Queue) {
+        if Command::needs_deduplication(&fact.event) {
             let visitor = visitor_of(&fact.event).and_then(|ticket| queue.find(ticket));
             self.0.entry(fact.command_id).or_insert(AcceptedCommand { digest: fact.digest, visitor });
         }

@@ -7,28 +7,28 @@ use uuid::Uuid;
 use super::Command;
 
 /// Where a command's id comes from.
-enum IdFrom {
+enum IdSource {
     /// It is that of what the client named.
     Resource(Uuid),
     /// The sender chose it: an `Idempotency-Key`.
     Sender,
     /// It is made from what is asked.
-    WhatIsAsked,
+    Digest,
     /// It is made from the opening's id, by [`schedule_id`].
     Opening,
 }
 
 impl Command {
     /// Where its id comes from.
-    fn id_from(&self) -> IdFrom {
+    fn id_source(&self) -> IdSource {
         match self {
-            Self::Schedule(_) => IdFrom::Opening,
-            Self::AdmitByHand { admission, .. } => IdFrom::Resource(admission.0),
-            Self::Hold { hold, .. } | Self::HoldBest { hold, .. } => IdFrom::Resource(hold.0),
-            Self::Extend { extension, .. } => IdFrom::Resource(extension.0),
-            Self::StartPayment { payment, .. } => IdFrom::Resource(payment.0),
-            Self::Confirm { booking, .. } => IdFrom::Resource(booking.0),
-            Self::CheckIn { check_in, .. } => IdFrom::Resource(check_in.0),
+            Self::Schedule(_) => IdSource::Opening,
+            Self::AdmitByHand { admission, .. } => IdSource::Resource(admission.0),
+            Self::Hold { hold, .. } | Self::HoldBest { hold, .. } => IdSource::Resource(hold.0),
+            Self::Extend { extension, .. } => IdSource::Resource(extension.0),
+            Self::StartPayment { payment, .. } => IdSource::Resource(payment.0),
+            Self::Confirm { booking, .. } => IdSource::Resource(booking.0),
+            Self::CheckIn { check_in, .. } => IdSource::Resource(check_in.0),
             Self::Reschedule { .. }
             | Self::ChangeShowing { .. }
             | Self::BlockSeats { .. }
@@ -41,7 +41,7 @@ impl Command {
             | Self::Pause
             | Self::Resume
             | Self::Drain
-            | Self::Close => IdFrom::Sender,
+            | Self::Close => IdSource::Sender,
             Self::AddPlan { .. }
             | Self::AddShowing { .. }
             | Self::CallOff { .. }
@@ -84,17 +84,17 @@ impl Command {
             | Self::Return { .. }
             | Self::DrainOnTime
             | Self::CloseOnTime
-            | Self::CountRefusals { .. } => IdFrom::WhatIsAsked,
+            | Self::CountRefusals { .. } => IdSource::Digest,
         }
     }
 
     /// The id of a command whose resource the client named, or that can
     /// happen only once to it; none where an `Idempotency-Key` is needed.
     pub fn own_id(&self, digest: &Hash) -> Option<CommandId> {
-        match self.id_from() {
-            IdFrom::Resource(id) => Some(CommandId(id)),
-            IdFrom::WhatIsAsked => Some(derived_id(digest)),
-            IdFrom::Sender | IdFrom::Opening => None,
+        match self.id_source() {
+            IdSource::Resource(id) => Some(CommandId(id)),
+            IdSource::Digest => Some(derived_id(digest)),
+            IdSource::Sender | IdSource::Opening => None,
         }
     }
 
@@ -102,7 +102,7 @@ impl Command {
     /// whatever else comes with it. Ids that are made from what is asked can
     /// be foreseen: who takes one of them first must be in nobody's way.
     pub(crate) fn has_chosen_id(&self) -> bool {
-        matches!(self.id_from(), IdFrom::Resource(_) | IdFrom::Sender)
+        matches!(self.id_source(), IdSource::Resource(_) | IdSource::Sender)
     }
 
     /// A timer's id: made from what is due and when.
@@ -193,7 +193,7 @@ impl Command {
 
     /// Whether an accepted one is remembered by its id. What a ticket's own
     /// state tells, and what timers do, need not be.
-    pub(crate) fn is_remembered(event: &usher_events::event::Event) -> bool {
+    pub(crate) fn needs_deduplication(event: &usher_events::event::Event) -> bool {
         use usher_events::event::Event::*;
         !matches!(
             event,

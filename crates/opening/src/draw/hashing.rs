@@ -2,17 +2,17 @@
 
 use std::sync::Arc;
 
-use usher_events::background::{giving_way, sort_spread};
+use usher_events::background::{sort_in_buckets, yield_periodically};
 use usher_events::draw::{drawn_indices, merkle_root};
 use usher_events::event::BeaconValue;
 use usher_events::ids::{CommandId, Hash, Ticket};
 
 use crate::queue::Cohort;
-use crate::{Command, Drawn, Numbering};
+use crate::{Command, DrawResult, Numbering};
 
 /// The inputs from which a seed is derived.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct SeedNeeded {
+pub struct SeedInputs {
     /// The key's id in the key ring.
     pub draw_key_id: String,
     /// The command that scheduled the opening.
@@ -29,7 +29,7 @@ pub struct HashJob {
 
 #[derive(Debug)]
 struct DrawJob {
-    needed: SeedNeeded,
+    needed: SeedInputs,
     cohort_root: Hash,
     beacon: Option<BeaconValue>,
 }
@@ -41,7 +41,7 @@ impl HashJob {
 
     pub(super) fn draw(
         cohort: Cohort,
-        needed: SeedNeeded,
+        needed: SeedInputs,
         cohort_root: Hash,
         beacon: Option<BeaconValue>,
     ) -> Self {
@@ -59,7 +59,7 @@ impl HashJob {
     }
 
     /// The inputs of the seed, if this job is the draw.
-    pub fn needs_seed(&self) -> Option<&SeedNeeded> {
+    pub fn needs_seed(&self) -> Option<&SeedInputs> {
         self.draw.as_ref().map(|draw| &draw.needed)
     }
 
@@ -69,7 +69,7 @@ impl HashJob {
             (Some(draw), Some(seed)) => draw.run(seed, &self.cohort),
             _ => {
                 let (_, mut tickets) = self.cohort.list();
-                sort_spread(&mut tickets, |ticket| ticket.0[0]);
+                sort_in_buckets(&mut tickets, |ticket| ticket.0[0]);
                 Command::CloseLobby { cohort_root: merkle_root(&tickets), count: self.cohort.len() }
             }
         }
@@ -82,10 +82,10 @@ impl DrawJob {
         let (indexes, tickets) = cohort.list();
         let randomness = beacon.as_ref().map(|value| &value.randomness);
         let shuffled = drawn_indices(&seed, &cohort_root, randomness, &tickets);
-        let order: Vec<Ticket> = giving_way(&shuffled).map(|at| tickets[*at as usize]).collect();
+        let order: Vec<Ticket> = yield_periodically(&shuffled).map(|at| tickets[*at as usize]).collect();
         let order_root = merkle_root(&order);
-        let indexes = giving_way(shuffled).map(|at| indexes[at as usize]).collect();
-        let drawn = Drawn { seed, order_root, numbering: Arc::new(Numbering::new(indexes)) };
+        let indexes = yield_periodically(shuffled).map(|at| indexes[at as usize]).collect();
+        let drawn = DrawResult { seed, order_root, numbering: Arc::new(Numbering::new(indexes)) };
         match beacon {
             Some(beacon) => Command::BringBeacon { beacon, drawn: Some(drawn) },
             None => Command::HoldDraw(drawn),

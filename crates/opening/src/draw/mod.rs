@@ -9,13 +9,13 @@ use usher_events::ids::{CommandId, Hash};
 use usher_events::states::OpeningState;
 use usher_events::time::Timestamp;
 
-pub use self::hashing::{HashJob, SeedNeeded};
+pub use self::hashing::{HashJob, SeedInputs};
 pub(crate) use self::state::Draw;
 use crate::{Command, Decision, Numbering, Opening, Refusal};
 
 /// A draw that has not been held yet.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Undrawn {
+pub struct PendingDraw {
     /// The key's id in the key ring.
     pub draw_key_id: String,
     /// The command that scheduled the opening.
@@ -26,7 +26,7 @@ pub struct Undrawn {
 
 impl Opening {
     /// The pending draw, if there is one.
-    pub fn undrawn(&self) -> Option<Undrawn> {
+    pub fn pending_draw(&self) -> Option<PendingDraw> {
         self.draw.pending(&self.lifecycle)
     }
 
@@ -80,12 +80,12 @@ impl Opening {
     }
 
     pub(crate) fn draw_held(&mut self, event: &DrawHeld, numbering: Option<&Numbering>) {
-        self.draw.held(event);
+        self.draw.apply_held(event);
         match numbering {
-            Some(numbering) => self.queue.drawn(numbering),
+            Some(numbering) => self.queue.apply_draw(numbering),
             None => {
                 let numbering = self.draw.numbering(event, &self.queue.cohort());
-                self.queue.drawn(&numbering);
+                self.queue.apply_draw(&numbering);
             }
         }
     }

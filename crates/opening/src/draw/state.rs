@@ -7,10 +7,10 @@ use usher_events::ids::{CommandId, Hash};
 use usher_events::states::OpeningState;
 use usher_events::time::Timestamp;
 
-use super::{HashJob, SeedNeeded, Undrawn};
+use super::{HashJob, PendingDraw, SeedInputs};
 use crate::queue::Cohort;
 use crate::schedule::Lifecycle;
-use crate::{Decision, Drawn, Numbering, Queue, Refusal};
+use crate::{Decision, DrawResult, Numbering, Queue, Refusal};
 
 /// The draw is held once, after the lobby has closed, with the committed seed and the announced beacon round.
 #[derive(Debug, Clone, Default, Serialize, Deserialize)]
@@ -43,9 +43,9 @@ impl Draw {
         &self.seed_commitment
     }
 
-    pub(super) fn pending(&self, lifecycle: &Lifecycle) -> Option<Undrawn> {
+    pub(super) fn pending(&self, lifecycle: &Lifecycle) -> Option<PendingDraw> {
         let scheduled_by = lifecycle.scheduled_by()?;
-        (!self.is_held() && !lifecycle.is_closed()).then(|| Undrawn {
+        (!self.is_held() && !lifecycle.is_closed()).then(|| PendingDraw {
             draw_key_id: self.key_id.clone(),
             scheduled_by,
             seed_commitment: self.seed_commitment,
@@ -57,7 +57,7 @@ impl Draw {
     }
 
     /// When a timer holds the draw. A draw with a beacon waits for a command instead.
-    pub(crate) fn due(&self, lifecycle: &Lifecycle) -> Option<Timestamp> {
+    pub(crate) fn due_at(&self, lifecycle: &Lifecycle) -> Option<Timestamp> {
         let is_next = lifecycle.state() == OpeningState::Drawing && !self.is_held();
         (is_next && self.beacon.is_none()).then_some(lifecycle.opens_at())
     }
@@ -70,7 +70,7 @@ impl Draw {
         beacon: Option<BeaconValue>,
     ) -> Option<HashJob> {
         let cohort_root = self.cohort_root?;
-        let needed = SeedNeeded { draw_key_id: self.key_id.clone(), scheduled_by };
+        let needed = SeedInputs { draw_key_id: self.key_id.clone(), scheduled_by };
         Some(HashJob::draw(queue.cohort(), needed, cohort_root, beacon))
     }
 
@@ -89,10 +89,10 @@ impl Draw {
     pub(crate) fn hold(
         &self,
         now: Timestamp,
-        drawn: &Drawn,
+        drawn: &DrawResult,
         lifecycle: &Lifecycle,
     ) -> Result<Decision, Refusal> {
-        self.due(lifecycle).ok_or(Refusal::NotDue)?;
+        self.due_at(lifecycle).ok_or(Refusal::NotDue)?;
         self.reveal(now, drawn, None)
     }
 
@@ -103,7 +103,7 @@ impl Draw {
         &self,
         now: Timestamp,
         beacon: &BeaconValue,
-        drawn: Option<&Drawn>,
+        drawn: Option<&DrawResult>,
         state: OpeningState,
     ) -> Result<Decision, Refusal> {
         match (self.awaits(beacon, state)?, drawn) {
@@ -130,7 +130,7 @@ impl Draw {
     fn reveal(
         &self,
         now: Timestamp,
-        drawn: &Drawn,
+        drawn: &DrawResult,
         beacon: Option<&BeaconValue>,
     ) -> Result<Decision, Refusal> {
         if commitment(&drawn.seed) != self.seed_commitment {
@@ -146,7 +146,7 @@ impl Draw {
         self.cohort_root = Some(event.cohort_root);
     }
 
-    pub(super) fn held(&mut self, event: &DrawHeld) {
+    pub(super) fn apply_held(&mut self, event: &DrawHeld) {
         self.seed = Some(event.seed);
     }
 

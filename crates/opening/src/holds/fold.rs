@@ -8,7 +8,7 @@ use crate::{ApplyError, Opening};
 
 impl Opening {
     pub(crate) fn seats_held(&mut self, event: &SeatsHeld) -> Result<(), ApplyError> {
-        let (showing, seats) = self.inventory.known_seats(&event.showing, &event.seats)?;
+        let (showing, seats) = self.inventory.resolve_seats(&event.showing, &event.seats)?;
         self.inventory.set_seats(showing, &seats, SeatState::Held, &self.policy);
         self.holds.insert(event.hold, Hold::new(event, showing, seats, &self.policy));
         self.customers.add_visit_hold(self.person(&event.ticket), event.ticket, event.hold);
@@ -18,12 +18,12 @@ impl Opening {
     }
 
     pub(crate) fn hold_swapped(&mut self, event: &HoldSwapped) -> Result<(), ApplyError> {
-        let (showing, seats) = self.inventory.known_seats(&event.showing, &event.seats)?;
-        let (_, freed) = self.inventory.known_seats(&event.showing, &event.freed)?;
+        let (showing, seats) = self.inventory.resolve_seats(&event.showing, &event.seats)?;
+        let (_, freed) = self.inventory.resolve_seats(&event.showing, &event.freed)?;
         self.inventory.set_seats(showing, &freed, SeatState::Free, &self.policy);
         self.returns.seats_released(showing, &freed, event.ticket, &self.policy);
         self.inventory.set_seats(showing, &seats, SeatState::Held, &self.policy);
-        self.holds.swapped(event, seats, &self.inventory, &self.policy)?;
+        self.holds.apply_swapped(event, seats, &self.inventory, &self.policy)?;
         self.visits.count_choice(&event.ticket);
         Ok(())
     }

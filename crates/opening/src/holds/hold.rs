@@ -13,7 +13,7 @@ use super::same_seats;
 use super::slow_payments::SlowPayments;
 use crate::indexes::{SeatIndex, ShowingIndex};
 use crate::inventory::{Inventory, Reseating};
-use crate::{Refusal, Resource};
+use crate::{CommandResult, Refusal};
 
 /// A hold is kept after it ends, because a payment for it can still arrive.
 #[derive(Debug, Clone, Serialize, Deserialize)]
@@ -90,7 +90,7 @@ impl Hold {
         inventory.seat_ids(self.showing, &self.seats)
     }
 
-    pub(crate) fn released(&self, id: HoldId, inventory: &Inventory) -> ReleasedHold {
+    pub(crate) fn to_released(&self, id: HoldId, inventory: &Inventory) -> ReleasedHold {
         ReleasedHold {
             hold: id,
             showing: inventory.showing_id(self.showing),
@@ -145,9 +145,9 @@ impl Hold {
         payment: PaymentId,
         is_inside: bool,
     ) -> Option<PaymentEnded> {
-        let is_there = is_inside || self.ticket == Ticket::HOUSE;
+        let can_keep_hold = is_inside || self.ticket == Ticket::HOUSE;
         let ordinary = self.slow.as_ref().and_then(|slow| slow.deadline_without(payment));
-        let expires_at = ordinary.map(|deadline| if is_there { deadline.max(now) } else { now });
+        let expires_at = ordinary.map(|deadline| if can_keep_hold { deadline.max(now) } else { now });
         let ended = PaymentEnded { at: now, hold: id, ticket: self.ticket, payment, expires_at };
         self.payments.contains(&payment).then_some(ended)
     }
@@ -187,7 +187,7 @@ impl Hold {
 
     /// The seats and fares of a payment that booked nothing. Uncertain amounts are left unknown, because a guess
     /// could exceed what was paid. The seats are omitted if they are the hold's and can no longer change.
-    pub(crate) fn refunded(
+    pub(crate) fn refund_details(
         &self,
         named: Option<Vec<SeatId>>,
         fares: Fares,
@@ -200,7 +200,7 @@ impl Hold {
         let is_certain = has_amounts || are_held && self.repriced <= harmless;
         let seats = named.filter(|_| !are_held).unwrap_or(held);
         let unknown = || Fares(seats.iter().map(|seat| (seat.clone(), Fare::default())).collect());
-        let fares = if is_certain { fares.only(&seats) } else { unknown() };
+        let fares = if is_certain { fares.restricted_to(&seats) } else { unknown() };
         ((!are_held || self.state == HoldState::Live).then_some(seats), fares)
     }
 
@@ -210,9 +210,9 @@ impl Hold {
         extension: Option<ExtensionId>,
         extensions_left: Option<u32>,
         inventory: &Inventory,
-    ) -> Resource {
+    ) -> CommandResult {
         let is_live = self.state == HoldState::Live;
-        Resource::Hold {
+        CommandResult::Hold {
             hold: id,
             state: self.state,
             showing: inventory.showing_id(self.showing),
@@ -262,15 +262,15 @@ impl Hold {
         self.seats = seats;
         self.max_seats = policy.max_seats;
         self.swapped = true;
-        self.fares = event.fares.only(&event.seats);
+        self.fares = event.fares.restricted_to(&event.seats);
     }
 
     /// How a swap that is not yet applied changes the total.
     fn repriced_by(&self, swap: &HoldSwapped, inventory: &Inventory) -> Repriced {
         let total = |seats: &[SeatId], fares: &Fares| self.total(seats, fares, inventory);
         let before = self.seat_ids(inventory);
-        let kept: Vec<SeatId> = before.iter().filter(|seat| swap.seats.contains(seat)).cloned().collect();
-        if total(&kept, &self.fares) != total(&kept, &swap.fares) {
+        let retained: Vec<SeatId> = before.iter().filter(|seat| swap.seats.contains(seat)).cloned().collect();
+        if total(&retained, &self.fares) != total(&retained, &swap.fares) {
             Repriced::ByTicketType
         } else if total(&before, &self.fares) != total(&swap.seats, &swap.fares) {
             Repriced::ByOtherSeats
@@ -305,13 +305,13 @@ impl Hold {
         self.expires_at = expires_at;
     }
 
-    pub(super) fn ended(&mut self, state: HoldState) {
+    pub(super) fn apply_ended(&mut self, state: HoldState) {
         self.state = state;
         self.payments = Vec::new();
     }
 
     pub(super) fn reseat(&mut self, reseating: &Reseating) {
-        if let Some(labels) = reseating.dropped(self.showing, &self.seats) {
+        if let Some(labels) = reseating.dropped_labels(self.showing, &self.seats) {
             self.former_labels = labels.into();
         }
         reseating.apply(self.showing, &mut self.seats);

@@ -20,12 +20,12 @@ use usher_events::time::Timestamp;
 pub(crate) use self::customers::Customers;
 pub(crate) use self::hold::Hold;
 pub(crate) use self::state::Holds;
-use crate::choosing::{Best, MAX_BEST};
+use crate::choosing::{BestSeatsRequest, MAX_BEST_SEATS};
 use crate::indexes::SeatIndex;
-use crate::{Decision, MAX_MEMBERS, Opening, Refusal, Resource, as_many_as_fit};
+use crate::{CommandResult, Decision, MAX_MEMBERS, Opening, Refusal, take_within_event_limit};
 
 /// The most seats in one hold, even the house's. One event can then list both sides of a complete swap.
-pub(crate) const MAX_SEATS_OF_HOLD: usize = MAX_MEMBERS / 2;
+pub(crate) const MAX_SEATS_PER_HOLD: usize = MAX_MEMBERS / 2;
 
 /// The seats that a hold or a swap requests.
 pub(crate) struct Selection<'a> {
@@ -48,8 +48,8 @@ impl Opening {
         &Selection { seats, wheelchair, ticket_types }: &Selection<'_>,
     ) -> Result<Decision, Refusal> {
         self.check_may_hold(now, &ticket)?;
-        check_size("seats", seats.len(), MAX_SEATS_OF_HOLD)?;
-        self.check_limit(&ticket, seats.len(), None)?;
+        check_size("seats", seats.len(), MAX_SEATS_PER_HOLD)?;
+        self.check_seat_limit(&ticket, seats.len(), None)?;
         let (at, indexes) = self.inventory.require_seats(showing, seats)?;
         self.inventory.check_on_sale(at, ticket, now, &self.policy)?;
         let fares = self.inventory.fares(at, &indexes, ticket_types, None)?;
@@ -65,16 +65,16 @@ impl Opening {
         hold: HoldId,
         ticket: Ticket,
         showing: &ShowingId,
-        best: &Best,
+        best: &BestSeatsRequest,
         ticket_types: &[String],
     ) -> Result<Decision, Refusal> {
         self.check_may_hold(now, &ticket)?;
         let count = best.count as usize;
-        check_size("best.count", count, MAX_BEST)?;
+        check_size("best.count", count, MAX_BEST_SEATS)?;
         if !ticket_types.is_empty() && ticket_types.len() != count {
             return Err(Refusal::invalid("best.ticket_types", "expected one type for each seat"));
         }
-        self.check_limit(&ticket, count, None)?;
+        self.check_seat_limit(&ticket, count, None)?;
         let (at, indexes) = self.inventory.choose_best(showing, best, ticket, now, &self.policy)?;
         let seats = self.inventory.seat_ids(at, &indexes);
         let ticket_types = seats.iter().cloned().zip(ticket_types.iter().cloned()).collect();
@@ -127,17 +127,17 @@ impl Opening {
 
     /// Refuses unless the person may have `asked` more seats. All that they hold and have booked count, except for
     /// the hold that is being `replaced`.
-    pub(crate) fn check_limit(
+    pub(crate) fn check_seat_limit(
         &self,
         ticket: &Ticket,
-        asked: usize,
+        requested: usize,
         replaced: Option<HoldId>,
     ) -> Result<(), Refusal> {
         if *ticket == Ticket::HOUSE {
             return Ok(());
         }
         let has = self.held_seats(ticket, replaced) + self.booked_seats(ticket);
-        if has as usize + asked <= self.policy.max_seats as usize {
+        if has as usize + requested <= self.policy.max_seats as usize {
             return Ok(());
         }
         Err(self.too_many_seats(ticket, replaced))
@@ -178,13 +178,13 @@ impl Opening {
         if found.is_paying() {
             return Err(Refusal::PaymentUnderWay { hold });
         }
-        check_size("seats", seats.len(), MAX_SEATS_OF_HOLD)?;
-        self.check_limit(&ticket, seats.len(), Some(hold))?;
+        check_size("seats", seats.len(), MAX_SEATS_PER_HOLD)?;
+        self.check_seat_limit(&ticket, seats.len(), Some(hold))?;
         let (showing, held) = (self.inventory.showing_id(found.showing()), found.seats());
         let (at, indexes) = self.inventory.require_seats(&showing, seats)?;
-        let given_back = without(held, &indexes);
+        let released_seats = seats_except(held, &indexes);
         let fares = self.inventory.fares(at, &indexes, ticket_types, Some((held, found.fares())))?;
-        let has_same_seats = given_back.is_empty() && indexes.len() == held.len();
+        let has_same_seats = released_seats.is_empty() && indexes.len() == held.len();
         if has_same_seats && fares == *found.fares() {
             return Ok(Decision::Already);
         }
@@ -200,7 +200,7 @@ impl Opening {
             let rules = self.inventory.rules_for(at, ticket, now, &self.policy);
             self.inventory.check_seats(at, rules, held, &indexes, wheelchair)?;
         }
-        let freed = self.inventory.seat_ids(at, &given_back);
+        let freed = self.inventory.seat_ids(at, &released_seats);
         let (seats, expires_at) = (seats.to_vec(), found.expires_at());
         Ok(Decision::Accepted(
             HoldSwapped { at: now, hold, ticket, showing, freed, seats, expires_at, fares }.into(),
@@ -256,7 +256,7 @@ impl Opening {
         };
         match self.holds.owned_by(ticket, hold)?.state() {
             HoldState::Live => {
-                let released = found.released(hold, &self.inventory);
+                let released = found.to_released(hold, &self.inventory);
                 Ok(Decision::Accepted(HoldReleased { at: now, ticket, released }.into()))
             }
             HoldState::Booked => Err(Refusal::HoldBooked { hold }),
@@ -268,16 +268,16 @@ impl Opening {
         let due = self.holds.due(now).filter(|(_, hold)| !self.extends_for_payment(hold));
         let expired = due.map(|(id, hold)| ExpiredHold {
             ticket: hold.ticket(),
-            released: hold.released(id, &self.inventory),
+            released: hold.to_released(id, &self.inventory),
         });
-        let holds = as_many_as_fit(expired, |expired| 1 + expired.released.seats.len());
+        let holds = take_within_event_limit(expired, |expired| 1 + expired.released.seats.len());
         if holds.is_empty() {
             return Err(Refusal::NotDue);
         }
         Ok(Decision::Accepted(HoldsExpired { at: now, holds }.into()))
     }
 
-    pub(crate) fn hold_resource(&self, id: HoldId, extension: Option<ExtensionId>) -> Option<Resource> {
+    pub(crate) fn hold_resource(&self, id: HoldId, extension: Option<ExtensionId>) -> Option<CommandResult> {
         let hold = self.holds.get(id)?;
         let extensions_left = self.visits.extensions_left(&hold.ticket(), &self.policy);
         Some(hold.resource(id, extension, extensions_left, &self.inventory))
@@ -285,10 +285,10 @@ impl Opening {
 }
 
 /// Refuses a list of no seats, or of more than `most`.
-pub(crate) fn check_size(field: &str, seats: usize, most: usize) -> Result<(), Refusal> {
+pub(crate) fn check_size(field: &str, seats: usize, max: usize) -> Result<(), Refusal> {
     match seats {
         0 => Err(Refusal::invalid(field, "expected at least one seat")),
-        seats if seats > most => Err(Refusal::invalid(field, format!("expected at most {most} seats"))),
+        seats if seats > max => Err(Refusal::invalid(field, format!("expected at most {max} seats"))),
         _ => Ok(()),
     }
 }
@@ -301,6 +301,6 @@ pub(crate) fn same_seats(one: &[SeatId], other: &[SeatId]) -> bool {
     one == other
 }
 
-pub(crate) fn without(seats: &[SeatIndex], others: &[SeatIndex]) -> Vec<SeatIndex> {
+pub(crate) fn seats_except(seats: &[SeatIndex], others: &[SeatIndex]) -> Vec<SeatIndex> {
     seats.iter().copied().filter(|seat| !others.contains(seat)).collect()
 }

@@ -27,7 +27,8 @@ impl Opening {
         if !found.fits_limit(self.booked_seats(&ticket), &self.policy) {
             return Err(self.too_many_seats(&ticket, Some(hold)));
         }
-        let pay_by = pay_by.map(|asked| found.slow_deadline(now, actor, asked, &self.policy)).transpose()?;
+        let pay_by =
+            pay_by.map(|requested| found.slow_deadline(now, actor, requested, &self.policy)).transpose()?;
         Ok(Decision::Accepted(PaymentStarted { at: now, hold, ticket, payment, pay_by }.into()))
     }
 

@@ -73,7 +73,7 @@ impl Holds {
 
     // --- fold -------------------------------------------------------------
 
-    fn known(&mut self, id: HoldId) -> Result<&mut Hold, ApplyError> {
+    fn require_mut(&mut self, id: HoldId) -> Result<&mut Hold, ApplyError> {
         self.by_id.get_mut(&id).ok_or(ApplyError::Hold(id))
     }
 
@@ -82,14 +82,14 @@ impl Holds {
         self.by_id.insert(id, hold);
     }
 
-    pub(super) fn swapped(
+    pub(super) fn apply_swapped(
         &mut self,
         event: &HoldSwapped,
         seats: Vec<SeatIndex>,
         inventory: &Inventory,
         policy: &Policy,
     ) -> Result<(), ApplyError> {
-        self.known(event.hold).map(|hold| hold.swapped(event, seats, inventory, policy))
+        self.require_mut(event.hold).map(|hold| hold.swapped(event, seats, inventory, policy))
     }
 
     /// Returns the hold's owner.
@@ -103,13 +103,13 @@ impl Holds {
 
     /// Returns the hold's owner if the payment is slow.
     pub(super) fn payment_started(&mut self, event: &PaymentStarted) -> Result<Option<Ticket>, ApplyError> {
-        self.known(event.hold)?.payment_started(event);
+        self.require_mut(event.hold)?.payment_started(event);
         event.pay_by.map(|pay_by| self.move_deadline(event.hold, pay_by)).transpose()
     }
 
     /// Returns the hold's owner if this was its last slow payment.
     pub(super) fn payment_ended(&mut self, event: &PaymentEnded) -> Result<Option<Ticket>, ApplyError> {
-        self.known(event.hold)?.payment_ended(event);
+        self.require_mut(event.hold)?.payment_ended(event);
         event.expires_at.map(|expires_at| self.move_deadline(event.hold, expires_at)).transpose()
     }
 
@@ -117,7 +117,7 @@ impl Holds {
     pub(crate) fn end(&mut self, id: HoldId, state: HoldState) -> Result<&Hold, ApplyError> {
         let hold = self.by_id.get_mut(&id).ok_or(ApplyError::Hold(id))?;
         self.deadlines.remove(&(hold.expires_at(), id));
-        hold.ended(state);
+        hold.apply_ended(state);
         Ok(hold)
     }
 

@@ -11,7 +11,7 @@ use usher_events::plan::SeatLabel;
 use usher_events::prices::Prices;
 
 use super::Hall;
-use crate::choosing::{FreeSeats, PlaceRules, Vacancy};
+use crate::choosing::{FreeSeats, SeatRules, Vacancy};
 use crate::indexes::SeatIndex;
 
 /// The nearest seats that could have been held instead, as many as were requested.
@@ -31,7 +31,7 @@ pub struct Search {
     pub(super) prices: Prices,
     /// The requester's own seats, which count as free.
     pub(super) own: Vec<SeatIndex>,
-    pub(super) rules: PlaceRules,
+    pub(super) rules: SeatRules,
     pub(super) wheelchair: bool,
     /// The refused seats.
     pub(super) seats: Vec<SeatIndex>,
@@ -47,7 +47,7 @@ impl Alternative {
     }
 
     /// A copy that stores the search's result.
-    pub fn with(&self, found: Option<Vec<SeatId>>) -> Self {
+    pub fn with_result(&self, found: Option<Vec<SeatId>>) -> Self {
         Self::Sought(self.search().cloned(), found)
     }
 
@@ -55,7 +55,7 @@ impl Alternative {
     pub fn places<'a>(&'a self, refused: impl IntoIterator<Item = &'a SeatId>) -> Vec<SeatLabel> {
         let Some(Search { hall, prices, .. }) = self.search().map(Arc::as_ref) else { return Vec::new() };
         let found = if let Self::Sought(_, Some(found)) = self { found.as_slice() } else { &[] };
-        hall.offered(refused.into_iter().chain(found).filter_map(|seat| hall.find(seat)), prices)
+        hall.labels_with_prices(refused.into_iter().chain(found).filter_map(|seat| hall.find(seat)), prices)
     }
 
     fn search(&self) -> Option<&Arc<Search>> {

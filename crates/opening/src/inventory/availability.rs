@@ -7,25 +7,25 @@ use usher_events::policy::Policy;
 use usher_events::time::Timestamp;
 
 use super::{Inventory, ShowingSeats};
-use crate::choosing::PlaceRules;
+use crate::choosing::SeatRules;
 use crate::indexes::ShowingIndex;
 
 /// The showings that have available seats, at each of [`EARLY_AND_LATE`]. Availability is checked after every
 /// event, which must not scan thousands of sold-out showings. Built on first use, and not serialised.
 #[derive(Debug, Clone, Default)]
-pub(super) struct AvailableShowings(OnceLock<[ByStart; 2]>);
+pub(super) struct AvailableShowings(OnceLock<[ShowingsByStart; 2]>);
 
-type ByStart = BTreeSet<(Timestamp, ShowingIndex)>;
+type ShowingsByStart = BTreeSet<(Timestamp, ShowingIndex)>;
 
 /// A time before any wheelchair space goes on general sale, and one after all have.
-const EARLY_AND_LATE: [Timestamp; 2] = [Timestamp(i64::MIN), Timestamp::MAX];
+const BEFORE_AND_AFTER_RELEASE: [Timestamp; 2] = [Timestamp(i64::MIN), Timestamp::MAX];
 
 impl Inventory {
     /// The number of available seats in all showings. Stops counting at `limit`.
     pub(crate) fn available_up_to(&self, limit: usize, now: Timestamp, policy: &Policy) -> usize {
         let [early, late] = self.available_showings(policy);
-        let on_sale = after(Timestamp(now.0.saturating_sub(i64::from(policy.sold_until_s) * 1_000)));
-        let reserved = after(now.plus_s(policy.wheelchair_until_s.unwrap_or(0))).max(on_sale);
+        let on_sale = key_after(Timestamp(now.0.saturating_sub(i64::from(policy.sold_until_s) * 1_000)));
+        let reserved = key_after(now.plus_s(policy.wheelchair_until_s.unwrap_or(0))).max(on_sale);
         let mut available = 0;
         for (_, at) in late.range(on_sale..reserved).chain(early.range(reserved..)) {
             available += self.available_in(*at, now, policy);
@@ -52,20 +52,20 @@ impl Inventory {
         if !self.is_on_sale(at, now, policy) {
             return 0;
         }
-        let rules = PlaceRules::in_force(policy, self.showing(at), now);
-        self.hall_of(at).map_or(0, |hall| self.seats(at).vacancy.left(&hall.floor, rules))
+        let rules = SeatRules::in_force(policy, self.showing(at), now);
+        self.hall_of(at).map_or(0, |hall| self.seats(at).vacancy.available_count(&hall.floor, rules))
     }
 
     /// When wheelchair spaces next go on general sale, in a showing that then has available seats.
     pub(crate) fn next_wheelchair_release(&self, now: Timestamp, policy: &Policy) -> Option<Timestamp> {
         let [_, late] = self.available_showings(policy);
-        let (starts_at, _) = late.range(after(now.plus_s(policy.wheelchair_until_s?))..).next()?;
+        let (starts_at, _) = late.range(key_after(now.plus_s(policy.wheelchair_until_s?))..).next()?;
         policy.wheelchair_until(*starts_at)
     }
 
-    fn available_showings(&self, policy: &Policy) -> &[ByStart; 2] {
+    fn available_showings(&self, policy: &Policy) -> &[ShowingsByStart; 2] {
         self.available.0.get_or_init(|| {
-            EARLY_AND_LATE.map(|time| {
+            BEFORE_AND_AFTER_RELEASE.map(|time| {
                 let showings = self.showings.iter().enumerate();
                 let available = showings.filter(|(_, seats)| self.has_available(seats, time, policy));
                 available.map(|(at, seats)| (seats.showing.starts_at, ShowingIndex::new(at))).collect()
@@ -75,9 +75,9 @@ impl Inventory {
 
     /// Whether a showing has a seat that any visitor may hold under the seating rules at `time`.
     fn has_available(&self, seats: &ShowingSeats, time: Timestamp, policy: &Policy) -> bool {
-        let rules = PlaceRules::in_force(policy, &seats.showing, time);
+        let rules = SeatRules::in_force(policy, &seats.showing, time);
         let hall = self.halls.get(&seats.showing.plan).filter(|_| !seats.showing.cancelled);
-        hall.is_some_and(|hall| seats.vacancy.has_left(&hall.floor, rules))
+        hall.is_some_and(|hall| seats.vacancy.has_available(&hall.floor, rules))
     }
 
     // --- fold -------------------------------------------------------------
@@ -92,7 +92,7 @@ impl Inventory {
         let Some(mut available) = self.available.0.take() else { return };
         let seats = self.seats(at);
         let key = (seats.showing.starts_at, at);
-        for (showings, time) in available.iter_mut().zip(EARLY_AND_LATE) {
+        for (showings, time) in available.iter_mut().zip(BEFORE_AND_AFTER_RELEASE) {
             if self.has_available(seats, time, policy) {
                 showings.insert(key);
             } else {
@@ -104,6 +104,6 @@ impl Inventory {
 }
 
 /// A key that sorts after the showings that start at `time` or earlier.
-fn after(time: Timestamp) -> (Timestamp, ShowingIndex) {
+fn key_after(time: Timestamp) -> (Timestamp, ShowingIndex) {
     (time, u32::MAX.into())
 }

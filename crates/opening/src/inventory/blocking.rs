@@ -15,7 +15,8 @@ use crate::holds::check_size;
 use crate::indexes::{SeatIndex, ShowingIndex};
 use crate::schedule::checks::check_text;
 use crate::{
-    Alternative, ApplyError, Decision, MAX_MEMBERS, Refusal, SeatConflict, SeatProblem, as_many_as_fit,
+    Alternative, ApplyError, Decision, MAX_MEMBERS, Refusal, SeatConflict, SeatProblem,
+    take_within_event_limit,
 };
 
 /// When some blocked seats of a showing go on sale.
@@ -48,8 +49,8 @@ impl Inventory {
         }
         let later = self.sold_later.iter().filter(|((_, of), _)| *of == at);
         let later: HashSet<SeatIndex> = later.flat_map(|(_, seats)| seats).copied().collect();
-        let kept = select(seats, &indexes, |seat| later.contains(&seat));
-        let seats = select(seats, &indexes, |seat| self.is_free(at, seat));
+        let kept = filter_by_index(seats, &indexes, |seat| later.contains(&seat));
+        let seats = filter_by_index(seats, &indexes, |seat| self.is_free(at, seat));
         if seats.is_empty() && kept.is_empty() {
             return Ok(Decision::Already);
         }
@@ -69,8 +70,11 @@ impl Inventory {
         let (at, indexes) = self.require_seats(showing, seats)?;
         let before = self.seats(at);
         let mut after = before.showing.clone();
-        after.released.extend(select(seats, &indexes, |seat| hall.floor.is_the_houses(seat.position())));
-        let seats = select(seats, &indexes, |seat| before.states[seat.position()] == SeatState::Blocked);
+        after
+            .released
+            .extend(filter_by_index(seats, &indexes, |seat| hall.floor.is_house_seat(seat.position())));
+        let seats =
+            filter_by_index(seats, &indexes, |seat| before.states[seat.position()] == SeatState::Blocked);
         if after != before.showing {
             if after.released.len() + seats.len() > MAX_MEMBERS {
                 let problem = format!("to release more than {MAX_MEMBERS} house seats, change the plan");
@@ -101,7 +105,7 @@ impl Inventory {
     pub(crate) fn start_sale(&self, now: Timestamp, start: SaleStart) -> Option<SeatsUnblocked> {
         let (time, at) = start;
         let seats = self.sold_later.get(&start).filter(|_| time <= now)?;
-        let seats = self.hall_of(at)?.ids(&as_many_as_fit(seats.iter().copied(), |_| 1));
+        let seats = self.hall_of(at)?.ids(&take_within_event_limit(seats.iter().copied(), |_| 1));
         Some(SeatsUnblocked { at: now, showing: self.showing_id(at), seats, by_hand: false })
     }
 
@@ -120,14 +124,14 @@ impl Inventory {
     }
 
     /// Returns when the seats go on sale again, if the event says.
-    pub(crate) fn blocked(
+    pub(crate) fn apply_blocked(
         &mut self,
         event: &SeatsBlocked,
         policy: &Policy,
     ) -> Result<Option<SaleStart>, ApplyError> {
         self.set_blocked(&event.showing, &[event.seats.as_slice(), &event.kept].concat(), true, policy)?;
         let Some(until) = event.until else { return Ok(None) };
-        let (at, seats) = self.known_seats(&event.showing, &event.seats)?;
+        let (at, seats) = self.resolve_seats(&event.showing, &event.seats)?;
         self.sold_later.entry((until, at)).or_default().extend(seats);
         Ok(Some((until, at)))
     }
@@ -140,7 +144,7 @@ impl Inventory {
         blocked: bool,
         policy: &Policy,
     ) -> Result<(), ApplyError> {
-        let (at, seats) = self.known_seats(showing, seats)?;
+        let (at, seats) = self.resolve_seats(showing, seats)?;
         self.set_seats(at, &seats, if blocked { SeatState::Blocked } else { SeatState::Free }, policy);
         let seats: HashSet<SeatIndex> = seats.into_iter().collect();
         self.sold_later.retain(|(_, of), waiting| {
@@ -164,7 +168,7 @@ impl Inventory {
     /// Copies from `showing` which house seats are on general sale.
     pub(super) fn set_released(&mut self, showing: &Showing, policy: &Policy) -> Result<(), ApplyError> {
         let (at, released) =
-            self.known_seats(&showing.showing, &Vec::from_iter(showing.released.iter().cloned()))?;
+            self.resolve_seats(&showing.showing, &Vec::from_iter(showing.released.iter().cloned()))?;
         let seats = &mut self.showings[at.position()];
         seats.showing.released.clone_from(&showing.released);
         Arc::make_mut(&mut seats.vacancy).released = released.into_iter().map(SeatIndex::position).collect();
@@ -174,6 +178,10 @@ impl Inventory {
 }
 
 /// The `seats` whose index matches. `indexes` has the index of each.
-fn select(seats: &[SeatId], indexes: &[SeatIndex], matches: impl Fn(SeatIndex) -> bool) -> Vec<SeatId> {
+fn filter_by_index(
+    seats: &[SeatId],
+    indexes: &[SeatIndex],
+    matches: impl Fn(SeatIndex) -> bool,
+) -> Vec<SeatId> {
     seats.iter().zip(indexes).filter(|(_, index)| matches(**index)).map(|(seat, _)| seat.clone()).collect()
 }

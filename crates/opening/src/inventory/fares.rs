@@ -33,17 +33,21 @@ impl Inventory {
         }
         let labels = hall.labels(seats.iter().copied());
         for (index, label) in seats.iter().zip(&labels) {
-            let asked = ticket_types.get(&label.seat).map(String::as_str);
-            let kept = held.filter(|(seats, _)| seats.contains(index)).map(|(_, fares)| fares.of(label));
-            if kept.is_some_and(|kept| asked.is_none() || kept.ticket_type.as_deref() == asked) {
+            let requested_type = ticket_types.get(&label.seat).map(String::as_str);
+            let held_fare =
+                held.filter(|(seats, _)| seats.contains(index)).map(|(_, fares)| fares.fare_for(label));
+            if held_fare.is_some_and(|held_fare| {
+                requested_type.is_none() || held_fare.ticket_type.as_deref() == requested_type
+            }) {
                 continue;
             }
-            let unknown =
-                || format!("the ticket type `{}` is not sold for this seat", asked.unwrap_or_default());
-            let fare = prices.fare(&hall.prices, &label.seat, &label.category, asked);
+            let unknown = || {
+                format!("the ticket type `{}` is not sold for this seat", requested_type.unwrap_or_default())
+            };
+            let fare = prices.fare(&hall.prices, &label.seat, &label.category, requested_type);
             fares.set(label, fare.ok_or_else(|| invalid(&label.seat, unknown()))?);
         }
-        let mut currencies = labels.iter().filter_map(|label| Some(fares.of(label).price?.currency));
+        let mut currencies = labels.iter().filter_map(|label| Some(fares.fare_for(label).price?.currency));
         if held.is_some() && currencies.next().is_some_and(|first| currencies.any(|other| other != first)) {
             let problem = "the currency has changed; release this hold and choose again";
             return Err(Refusal::invalid("seats", problem));

@@ -12,7 +12,7 @@ use usher_events::states::SeatState;
 use usher_events::time::Timestamp;
 
 use crate::Refusal;
-use crate::choosing::{Floor, Vacancy};
+use crate::choosing::{SeatGeometry, Vacancy};
 use crate::indexes::SeatIndex;
 
 /// The most seats with a price of their own in a showing. Every waiting page loads these.
@@ -31,7 +31,7 @@ pub struct Hall {
     pub(super) opens: Vec<(Timestamp, SeatIndex)>,
     names: Names,
     pub(super) prices: Prices,
-    pub(super) floor: Floor,
+    pub(super) floor: SeatGeometry,
     /// The free seats of a new showing.
     pub(super) vacancy: Arc<Vacancy>,
 }
@@ -42,13 +42,13 @@ impl Hall {
         let index: HashMap<SeatId, SeatIndex> =
             seats.iter().cloned().zip((0..).map(SeatIndex::new)).collect();
         let find = |seat: &SeatId| index.get(seat).copied();
-        let blocked = plan.details.blocked_at_first().into_iter().filter_map(find);
+        let blocked = plan.details.initially_blocked().into_iter().filter_map(find);
         let mut blocked: Vec<u32> = blocked.map(u32::from).collect();
         // They come as an unordered set, and the same plan must give the same hall on every instance.
         blocked.sort_unstable();
         let opens = plan.details.opens_at.iter();
         let opens = opens.filter_map(|(seat, OpensAt(at))| Some((*at, find(seat)?))).collect();
-        let (names, floor) = (Names::of(plan), Floor::new(plan));
+        let (names, floor) = (Names::from_plan(plan), SeatGeometry::new(plan));
         let vacancy = Arc::new(Vacancy::new(&floor, &blocked));
         let prices = plan.details.prices();
         // The plan was parsed from JSON, so serialising it cannot fail.
@@ -85,16 +85,16 @@ impl Hall {
 
     /// The labels of `seats`, with the plan's prices.
     pub(crate) fn labels(&self, seats: impl IntoIterator<Item = SeatIndex>) -> Vec<SeatLabel> {
-        seats.into_iter().filter_map(|seat| self.names.place(seat.position(), self.id(seat))).collect()
+        seats.into_iter().filter_map(|seat| self.names.label(seat.position(), self.id(seat))).collect()
     }
 
     /// The labels of `seats`, with the standard prices of a showing that has `prices`.
-    pub(crate) fn offered(
+    pub(crate) fn labels_with_prices(
         &self,
         seats: impl IntoIterator<Item = SeatIndex>,
         prices: &Prices,
     ) -> Vec<SeatLabel> {
-        self.labels(seats).into_iter().map(|label| prices.offered(&self.prices, label)).collect()
+        self.labels(seats).into_iter().map(|label| prices.with_standard_price(&self.prices, label)).collect()
     }
 
     /// Refuses a showing whose prices do not fit this hall.
@@ -107,9 +107,9 @@ impl Hall {
             return Err(Refusal::invalid(format!("{field}.seat_prices"), problem));
         }
         let has_category = |name: &str| self.floor.category(name).is_some();
-        let faults = showing.prices.faults(&self.prices, |seat| self.find(seat).is_some(), has_category);
-        let first = faults.into_iter().next().map(|fault| fault.within(field));
-        first.map_or(Ok(()), |fault| Err(Refusal::invalid(fault.path, fault.problem)))
+        let errors = showing.prices.errors(&self.prices, |seat| self.find(seat).is_some(), has_category);
+        let first = errors.into_iter().next().map(|error| error.within(field));
+        first.map_or(Ok(()), |error| Err(Refusal::invalid(error.path, error.problem)))
     }
 }
 

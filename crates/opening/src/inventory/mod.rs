@@ -29,7 +29,7 @@ pub(crate) use self::reseating::Reseating;
 use crate::choosing::Vacancy;
 use crate::indexes::{SeatIndex, ShowingIndex};
 use crate::schedule::checks::{check_plan, check_plans, check_showings};
-use crate::{ApplyError, Decision, Refusal, Resource};
+use crate::{ApplyError, CommandResult, Decision, Refusal};
 
 /// Every seat of every showing is free, held, booked or blocked. All changes go through [`Self::set_seats`], which
 /// keeps the search and availability indexes in step.
@@ -164,13 +164,13 @@ impl Inventory {
         Ok(Decision::Accepted(ShowingAdded { at: now, showing: showing.clone() }.into()))
     }
 
-    pub(crate) fn plan_resource(&self, plan: &PlanName) -> Option<Resource> {
-        Some(Resource::Plan { seats: self.halls.get(plan)?.seats.len(), plan: plan.clone() })
+    pub(crate) fn plan_resource(&self, plan: &PlanName) -> Option<CommandResult> {
+        Some(CommandResult::Plan { seats: self.halls.get(plan)?.seats.len(), plan: plan.clone() })
     }
 
-    pub(crate) fn showing_resource(&self, showing: &ShowingId) -> Option<Resource> {
+    pub(crate) fn showing_resource(&self, showing: &ShowingId) -> Option<CommandResult> {
         let ShowingSeats { showing, states, .. } = self.seats(self.find(showing)?);
-        Some(Resource::Showing {
+        Some(CommandResult::Showing {
             shown: Box::new(showing.into()),
             plan: showing.plan.clone(),
             seats: states.len(),
@@ -205,17 +205,17 @@ impl Inventory {
 
     // --- fold -------------------------------------------------------------
 
-    fn known(&self, showing: &ShowingId) -> Result<ShowingIndex, ApplyError> {
+    fn resolve_showing(&self, showing: &ShowingId) -> Result<ShowingIndex, ApplyError> {
         self.find(showing).ok_or_else(|| ApplyError::Showing(showing.clone()))
     }
 
     /// Resolves the seats of an event. The rules for new commands do not apply to what has already happened.
-    pub(crate) fn known_seats(
+    pub(crate) fn resolve_seats(
         &self,
         showing: &ShowingId,
         seats: &[SeatId],
     ) -> Result<(ShowingIndex, Vec<SeatIndex>), ApplyError> {
-        let at = self.known(showing)?;
+        let at = self.resolve_showing(showing)?;
         let hall = self.hall_of(at).ok_or_else(|| ApplyError::Showing(showing.clone()))?;
         let find = |seat| hall.find(seat).ok_or_else(|| ApplyError::Seat(showing.clone(), seat.clone()));
         Ok((at, seats.iter().map(find).collect::<Result<_, _>>()?))
@@ -237,7 +237,7 @@ impl Inventory {
 
     /// Returns the showing's index if this change cancels it.
     pub(crate) fn showing_changed(&mut self, showing: &Showing) -> Result<Option<ShowingIndex>, ApplyError> {
-        let at = self.known(&showing.showing)?;
+        let at = self.resolve_showing(&showing.showing)?;
         let before = std::mem::replace(&mut self.showings[at.position()].showing, showing.clone());
         self.invalidate_availability();
         Ok((showing.cancelled && !before.cancelled).then_some(at))

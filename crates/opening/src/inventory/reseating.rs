@@ -33,7 +33,11 @@ impl Reseating {
     }
 
     /// The labels of `seats` in the old hall, if [`Self::apply`] is going to drop them.
-    pub(crate) fn dropped(&self, showing: ShowingIndex, seats: &[SeatIndex]) -> Option<Vec<SeatLabel>> {
+    pub(crate) fn dropped_labels(
+        &self,
+        showing: ShowingIndex,
+        seats: &[SeatIndex],
+    ) -> Option<Vec<SeatLabel>> {
         let drops = self.is_fresh && showing == self.showing && !seats.is_empty();
         drops.then(|| self.old_hall.labels(seats.iter().copied()))
     }
@@ -71,7 +75,7 @@ impl Inventory {
         event: &HallChanged,
         policy: &Policy,
     ) -> Result<Reseating, ApplyError> {
-        let (at, plan) = (self.known(&event.showing.showing)?, &event.showing.plan);
+        let (at, plan) = (self.resolve_showing(&event.showing.showing)?, &event.showing.plan);
         let halls = self.hall_of(at).cloned().zip(self.halls.get(plan).map(Arc::clone));
         let (old_hall, new) = halls.ok_or_else(|| ApplyError::Plan(plan.clone()))?;
         let new_indexes = old_hall.seats.iter().map(|seat| new.find(seat).filter(|_| !event.fresh)).collect();

@@ -9,9 +9,9 @@ use usher_events::time::Timestamp;
 
 use super::alternative::Search;
 use super::{Hall, Inventory, ShowingSeats};
-use crate::choosing::{Best, FreeSeats, PlaceRule, PlaceRules, Relax, Vacancy};
+use crate::choosing::{BestSeatsRequest, FreeSeats, Relaxation, SeatRule, SeatRules, Vacancy};
 use crate::indexes::{SeatIndex, ShowingIndex};
-use crate::{Alternative, KeptSeat, Refusal, SeatConflict, SeatProblem};
+use crate::{Alternative, Refusal, RestrictedSeat, SeatConflict, SeatProblem};
 
 impl Inventory {
     /// The seating rules that apply to `ticket` at `now`.
@@ -21,10 +21,10 @@ impl Inventory {
         ticket: Ticket,
         now: Timestamp,
         policy: &Policy,
-    ) -> PlaceRules {
+    ) -> SeatRules {
         match ticket {
-            Ticket::HOUSE => PlaceRules::of_the_house(),
-            _ => PlaceRules::in_force(policy, self.showing(at), now),
+            Ticket::HOUSE => SeatRules::unrestricted(),
+            _ => SeatRules::in_force(policy, self.showing(at), now),
         }
     }
 
@@ -49,14 +49,14 @@ impl Inventory {
     pub(crate) fn check_seats(
         &self,
         at: ShowingIndex,
-        rules: PlaceRules,
+        rules: SeatRules,
         own: &[SeatIndex],
         seats: &[SeatIndex],
         wheelchair: bool,
     ) -> Result<(), Refusal> {
         let Some(hall) = self.hall_of(at) else { return Ok(()) };
         let (ShowingSeats { showing, states, vacancy }, floor) = (self.seats(at), &hall.floor);
-        let reserved = rules.not_for_you(floor, vacancy, seats, wheelchair);
+        let reserved = rules.violations(floor, vacancy, seats, wheelchair);
         let conflicts = conflicts(hall, states, own, seats, &reserved);
         let wheelchair = wheelchair && seats.iter().any(|seat| floor.is_special(seat.position()));
         let id = || showing.showing.clone();
@@ -68,16 +68,20 @@ impl Inventory {
         if conflicts.iter().any(|conflict| conflict.why != SeatProblem::NotForYou) {
             return Err(Refusal::SeatsTaken { showing: id(), conflicts, alternative: alternative() });
         }
-        let violations: Vec<(SeatIndex, PlaceRule)> = if reserved.is_empty() && rules.no_single_seat {
+        let violations: Vec<(SeatIndex, SeatRule)> = if reserved.is_empty() && rules.no_single_seat {
             let mut vacancy = Arc::clone(vacancy);
             Vacancy::set(&mut vacancy, floor, own, true);
             let free = FreeSeats { floor, rules, vacancy: &vacancy, wheelchair };
-            free.singles_left(seats).into_iter().map(|seat| (seat.into(), PlaceRule::NoSingleSeat)).collect()
+            free.forbidden_single_seats(seats)
+                .into_iter()
+                .map(|seat| (seat.into(), SeatRule::NoSingleSeat))
+                .collect()
         } else {
             reserved
         };
         let Some((_, rule)) = violations.first().copied() else { return Ok(()) };
-        let seats = violations.iter().map(|&(seat, rule)| KeptSeat { seat: hall.id(seat), rule }).collect();
+        let seats =
+            violations.iter().map(|&(seat, rule)| RestrictedSeat { seat: hall.id(seat), rule }).collect();
         Err(Refusal::PlaceRule { showing: id(), rule, seats, alternative: alternative() })
     }
 
@@ -85,7 +89,7 @@ impl Inventory {
     pub(crate) fn choose_best(
         &self,
         showing: &ShowingId,
-        best: &Best,
+        best: &BestSeatsRequest,
         ticket: Ticket,
         now: Timestamp,
         policy: &Policy,
@@ -105,7 +109,11 @@ impl Inventory {
                 showing: showing.clone(),
                 count: best.count,
                 free: free.count(category),
-                would_do: if best.relax == Relax::Split { None } else { free.would_do(count, category) },
+                would_do: if best.relax == Relaxation::Split {
+                    None
+                } else {
+                    free.required_relaxation(count, category)
+                },
             }),
         }
     }
@@ -117,7 +125,7 @@ fn conflicts(
     states: &[SeatState],
     own: &[SeatIndex],
     seats: &[SeatIndex],
-    reserved: &[(SeatIndex, PlaceRule)],
+    reserved: &[(SeatIndex, SeatRule)],
 ) -> Vec<SeatConflict> {
     let is_reserved = |seat: SeatIndex| reserved.iter().any(|(other, _)| *other == seat);
     let problem = |seat: SeatIndex| match states[seat.position()] {

@@ -5,7 +5,7 @@ use usher_events::ids::{Hash, Ticket};
 use usher_events::policy::Join;
 use usher_events::time::Timestamp;
 
-use super::subjects::{MAX_TICKETS, Person};
+use super::subjects::{MAX_TICKETS_PER_SUBJECT, Person};
 use crate::indexes::TicketIndex;
 use crate::{Joiner, Opening, Pseudonyms, Refusal};
 
@@ -74,7 +74,7 @@ impl Opening {
                 return Err(Refusal::AlreadyServed { state });
             }
             _ if !may_have_another => {
-                return Err(Refusal::TooManyTickets { max_tickets: MAX_TICKETS.into() });
+                return Err(Refusal::TooManyTickets { max_tickets: MAX_TICKETS_PER_SUBJECT.into() });
             }
             _ if may_rejoin => return Ok(None),
             // Their payment arrived after they had left.

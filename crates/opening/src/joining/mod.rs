@@ -14,7 +14,7 @@ use usher_events::states::OpeningState;
 use usher_events::time::Timestamp;
 
 pub(crate) use self::subjects::{Person, Subjects};
-use crate::{Decision, Opening, Refusal, Resource};
+use crate::{CommandResult, Decision, Opening, Refusal};
 
 /// What is known about a join besides its ticket.
 #[derive(Debug, Clone, Default, PartialEq)]
@@ -46,7 +46,7 @@ impl Joiner {
 
 impl Opening {
     /// Refuses a ticket that is unknown or in a final state.
-    pub(crate) fn ask_ticket(&self, ticket: &Ticket) -> Result<Decision, Refusal> {
+    pub(crate) fn check_ticket_live(&self, ticket: &Ticket) -> Result<Decision, Refusal> {
         match self.queue.require(ticket)?.state {
             state if state.is_final() => Err(Refusal::Gone { state }),
             _ => Ok(Decision::Already),
@@ -83,7 +83,7 @@ impl Opening {
         if let (None, Some(source)) = (subject, &source) {
             self.queue.sources().check_limit(source, &self.policy, self.lifecycle.lobby_closes_at())?;
         }
-        if self.queue.there() >= self.policy.max_tickets as usize {
+        if self.queue.live_count() >= self.policy.max_tickets as usize {
             return Err(Refusal::Full { max_tickets: self.policy.max_tickets });
         }
         Ok(Decision::Accepted(VisitorJoined { at: now, ticket, number, subject, source }.into()))
@@ -99,29 +99,32 @@ impl Opening {
             _ if self.lifecycle.is_closed() => Err(Refusal::WrongState { state: self.state() }),
             _ if self.queue.is_waitlisted_at(at) => Ok(Decision::Repeated),
             _ if self.policy.waitlist_enter_within_s.is_none() => refused("off"),
-            TicketState::Waiting if self.seats_for(1, now) > 0 => refused("seats-left"),
+            TicketState::Waiting if self.admissible_by_seats(1, now) > 0 => refused("seats-left"),
             TicketState::Waiting => Ok(Decision::Accepted(VisitorWaitlisted { at: now, ticket }.into())),
             _ => refused("not-waiting"),
         }
     }
 
     /// Marks the waiting tickets among `indexes` as away.
-    pub(crate) fn go_away(&self, now: Timestamp, indexes: &[u32]) -> Result<Decision, Refusal> {
+    pub(crate) fn mark_away(&self, now: Timestamp, indexes: &[u32]) -> Result<Decision, Refusal> {
         let waits = |state| matches!(state, TicketState::Lobby | TicketState::Waiting);
         let tickets = self.presence_changes(indexes, waits)?;
         Ok(Decision::Accepted(VisitorsWentAway { at: now, tickets }.into()))
     }
 
     /// Returns the away tickets among `indexes` to their places.
-    pub(crate) fn come_back(&self, now: Timestamp, indexes: &[u32]) -> Result<Decision, Refusal> {
+    pub(crate) fn mark_returned(&self, now: Timestamp, indexes: &[u32]) -> Result<Decision, Refusal> {
         let tickets = self.presence_changes(indexes, |state| state == TicketState::Away)?;
         Ok(Decision::Accepted(VisitorsReturned { at: now, tickets }.into()))
     }
 
-    pub(crate) fn source_report(&self) -> Resource {
+    pub(crate) fn source_report(&self) -> CommandResult {
         let holds = self.holds.live().map(|(_, hold)| hold);
         let holds = holds.filter_map(|hold| Some((self.queue.find(&hold.ticket())?, hold.seats().len())));
-        Resource::Sources { tickets: self.queue.there(), sources: self.queue.sources().report(holds) }
+        CommandResult::Sources {
+            tickets: self.queue.live_count(),
+            sources: self.queue.sources().report(holds),
+        }
     }
 
     fn presence_changes(
@@ -129,7 +132,7 @@ impl Opening {
         indexes: &[u32],
         matches: impl Fn(TicketState) -> bool,
     ) -> Result<Vec<Ticket>, Refusal> {
-        let tickets = self.queue.watched(indexes, matches);
+        let tickets = self.queue.select_watched_tickets(indexes, matches);
         // Presence ends with the opening.
         let nothing = tickets.is_empty() || self.lifecycle.is_closed();
         if nothing { Err(Refusal::NotDue) } else { Ok(tickets) }

@@ -6,18 +6,19 @@ use usher_events::ids::Ticket;
 use crate::Opening;
 #[allow(deprecated)]
 pub use crate::deprecated::Outlook;
+pub use crate::deprecated::presence::*;
 
 /// How many intervals may pass in silence.
-pub const MISSED: u32 = 3;
+pub const MAX_MISSED_HEARTBEATS: u32 = 3;
 
 /// The longest time between two signs of life, in seconds.
-pub fn slowest_s(away_after_s: u32) -> u32 {
-    (away_after_s / MISSED).max(1)
+pub fn max_heartbeat_interval_s(away_after_s: u32) -> u32 {
+    (away_after_s / MAX_MISSED_HEARTBEATS).max(1)
 }
 
 /// A ticket as it is now.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct TicketNow {
+pub struct TicketSnapshot {
     /// Where it is in the queue's list of tickets; that never changes.
     pub index: u32,
     /// Which.
@@ -32,7 +33,7 @@ pub struct TicketNow {
 
 /// An opening's rules and state, as far as they say who is watched.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct Rules {
+pub struct PresenceRules {
     /// The longest silence of who is present.
     pub away_after_s: u32,
     /// The greatest number admitted so far.
@@ -43,8 +44,8 @@ pub struct Rules {
 
 impl Opening {
     /// Who is watched.
-    pub fn presence_rules(&self) -> Rules {
-        Rules {
+    pub fn presence_rules(&self) -> PresenceRules {
+        PresenceRules {
             away_after_s: self.policy.away_after_s,
             serving_number: self.admissions.serving_number(),
             over: self.lifecycle.is_closed(),

@@ -4,9 +4,9 @@ use usher_events::event::{EndedVisit, TicketState, TicketsRemoved};
 use usher_events::ids::{Source, Ticket};
 use usher_events::time::Timestamp;
 
-use crate::admission::members;
+use crate::admission::visit_item_count;
 use crate::schedule::checks::check_text;
-use crate::{ApplyError, Decision, Opening, Refusal, as_many_as_fit};
+use crate::{ApplyError, Decision, Opening, Refusal, take_within_event_limit};
 
 impl Opening {
     pub(crate) fn remove(&self, now: Timestamp, ticket: Ticket, reason: &str) -> Result<Decision, Refusal> {
@@ -43,7 +43,8 @@ impl Opening {
         reason: &str,
     ) -> Result<Decision, Refusal> {
         check_text("reason", reason)?;
-        let visits = as_many_as_fit(tickets.map(|ticket| self.removed_visit(ticket)), members);
+        let visits =
+            take_within_event_limit(tickets.map(|ticket| self.removed_visit(ticket)), visit_item_count);
         if visits.is_empty() {
             return Ok(Decision::Already);
         }
@@ -54,7 +55,7 @@ impl Opening {
         let mut visit = self.ended_visit(ticket, TicketState::Spent);
         let slow = self.holds.get_all(self.customers.slow_holds(self.person(&ticket)));
         let slow = slow.filter(|(_, hold)| hold.ticket() == ticket);
-        visit.released.extend(slow.map(|(id, hold)| hold.released(id, &self.inventory)));
+        visit.released.extend(slow.map(|(id, hold)| hold.to_released(id, &self.inventory)));
         visit
     }
 

@@ -8,7 +8,7 @@ use crate::Queue;
 use crate::indexes::TicketIndex;
 
 /// The most tickets of one subject in one opening. Each transfer and each new join adds one, and all are stored.
-pub(super) const MAX_TICKETS: u8 = 16;
+pub(super) const MAX_TICKETS_PER_SUBJECT: u8 = 16;
 
 /// A person, identified by their first ticket. Seats count per person, whichever ticket got them.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize)]
@@ -31,7 +31,7 @@ impl Subjects {
     /// A subject's newest ticket, and whether they may have another.
     pub(super) fn newest_ticket(&self, subject: &Hash) -> Option<(TicketIndex, bool)> {
         let entry = &self.newest.entries[self.newest.find(&truncate(subject))?];
-        Some((entry.at, entry.tickets < MAX_TICKETS))
+        Some((entry.at, entry.tickets < MAX_TICKETS_PER_SUBJECT))
     }
 
     pub(crate) fn person(&self, ticket: &Ticket, queue: &Queue) -> Person {

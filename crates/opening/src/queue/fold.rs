@@ -10,28 +10,28 @@ use crate::ApplyError;
 use crate::indexes::TicketIndex;
 
 impl Queue {
-    pub(crate) fn joined(&mut self, event: &VisitorJoined) {
+    pub(crate) fn apply_joined(&mut self, event: &VisitorJoined) {
         let state = if event.number.is_some() { TicketState::Waiting } else { TicketState::Lobby };
         let at = self.add(event.ticket, event.number.unwrap_or(0), state);
         if let Some(source) = event.source {
-            self.sources.joined(at, source, event.subject.is_some());
+            self.sources.apply_joined(at, source, event.subject.is_some());
         }
     }
 
-    pub(crate) fn waitlisted(&mut self, ticket: &Ticket) -> Result<(), ApplyError> {
-        self.waitlist.insert(self.known(ticket)?.into());
+    pub(crate) fn apply_waitlisted(&mut self, ticket: &Ticket) -> Result<(), ApplyError> {
+        self.waitlist.insert(self.resolve(ticket)?.into());
         Ok(())
     }
 
     pub(crate) fn mark_removed(&mut self, ticket: &Ticket) -> Result<(), ApplyError> {
-        let at = self.known(ticket)?;
+        let at = self.resolve(ticket)?;
         self.removed.insert(at.into());
-        self.sources.removed(at);
+        self.sources.apply_removed(at);
         Ok(())
     }
 
     pub(crate) fn source_ruled(&mut self, event: &SourceRuled) {
-        self.sources.ruled(event);
+        self.sources.apply_rule(event);
     }
 
     fn add(&mut self, ticket: Ticket, number: u32, state: TicketState) -> TicketIndex {
@@ -43,11 +43,11 @@ impl Queue {
             self.cohort.insert(at.into());
         }
         self.counts[state as usize] += 1;
-        self.give_number(at, number);
+        self.assign_number(at, number);
         at
     }
 
-    fn give_number(&mut self, at: TicketIndex, number: u32) {
+    fn assign_number(&mut self, at: TicketIndex, number: u32) {
         if number == 0 {
             return;
         }
@@ -71,7 +71,7 @@ impl Queue {
             self.cohort.remove(at.into());
         }
         if state.is_final() && !old.is_final() {
-            self.sources.ended(at);
+            self.sources.apply_ended(at);
         }
         self.waitlist.remove(at.into());
         match old {
@@ -97,12 +97,12 @@ impl Queue {
         order.insert((deadline, at));
     }
 
-    fn known(&self, ticket: &Ticket) -> Result<TicketIndex, ApplyError> {
+    fn resolve(&self, ticket: &Ticket) -> Result<TicketIndex, ApplyError> {
         self.find(ticket).ok_or(ApplyError::Ticket(*ticket))
     }
 
     pub(crate) fn set_state_of(&mut self, ticket: &Ticket, state: TicketState) -> Result<(), ApplyError> {
-        self.set_state(self.known(ticket)?, state);
+        self.set_state(self.resolve(ticket)?, state);
         Ok(())
     }
 
@@ -113,12 +113,12 @@ impl Queue {
     }
 
     pub(crate) fn moved(&mut self, event: &TicketMoved) -> Result<(), ApplyError> {
-        let from = self.known(&event.from)?;
+        let from = self.resolve(&event.from)?;
         let to = match self.find(&event.to) {
             Some(to) => to,
             None => self.add(event.to, 0, TicketState::Lobby),
         };
-        self.sources.moved(from, to);
+        self.sources.apply_moved(from, to);
         self.set_state(from, TicketState::Left);
         let Entry { number, misses, deadline, .. } = self.entry(from);
         if number == 0 {
@@ -128,7 +128,7 @@ impl Queue {
         self.entries.misses[to.position()] = misses;
         self.set_state(to, event.state);
         self.set_deadline(to, deadline);
-        self.give_number(to, event.number.unwrap_or(0));
+        self.assign_number(to, event.number.unwrap_or(0));
         Ok(())
     }
 
@@ -139,7 +139,7 @@ impl Queue {
     }
 
     /// Assigns the drawn numbers to the cohort.
-    pub(crate) fn drawn(&mut self, drawn: &Numbering) {
+    pub(crate) fn apply_draw(&mut self, drawn: &Numbering) {
         let last = u32::try_from(drawn.order.len()).unwrap_or(u32::MAX);
         self.by_number.draw(drawn);
         let Entries { numbers, states, .. } = &mut self.entries;
@@ -156,40 +156,44 @@ impl Queue {
         self.present.extend_to(last, absent.map(|(drawn, _)| *drawn));
         self.counts[TicketState::Lobby as usize] -= woken;
         self.counts[TicketState::Waiting as usize] += woken;
-        self.number_new_owners();
+        self.number_transferred_tickets();
     }
 
     /// Passes each drawn number on to the ticket that took over its place before the draw.
-    fn number_new_owners(&mut self) {
+    fn number_transferred_tickets(&mut self) {
         let moved = std::mem::take(&mut self.moved);
         for from in moved.keys().copied() {
             let (number, mut owner) = (self.entries.numbers[from.position()], from);
             while let Some(next) = moved.get(&owner) {
                 owner = *next;
             }
-            self.give_number(owner, number);
+            self.assign_number(owner, number);
         }
         self.moved = moved;
     }
 
-    pub(crate) fn admitted(&mut self, event: &VisitorsAdmitted) -> Result<(), ApplyError> {
+    pub(crate) fn apply_admitted(&mut self, event: &VisitorsAdmitted) -> Result<(), ApplyError> {
         for admitted in &event.admitted {
-            let at = self.known(&admitted.ticket)?;
+            let at = self.resolve(&admitted.ticket)?;
             self.set_state(at, TicketState::Admitted);
             self.set_deadline(at, event.enter_by);
         }
         Ok(())
     }
 
-    pub(crate) fn entered(&mut self, ticket: Ticket, leave_by: Timestamp) -> Result<(), ApplyError> {
+    pub(crate) fn apply_entered(&mut self, ticket: Ticket, leave_by: Timestamp) -> Result<(), ApplyError> {
         self.set_state_of(&ticket, TicketState::Inside)?;
         self.set_deadline_of(&ticket, leave_by);
         Ok(())
     }
 
-    pub(crate) fn missed(&mut self, away: &[Ticket], spent: &[Ticket]) -> Result<(), ApplyError> {
+    pub(crate) fn apply_missed_admissions(
+        &mut self,
+        away: &[Ticket],
+        spent: &[Ticket],
+    ) -> Result<(), ApplyError> {
         for ticket in away {
-            let at = self.known(ticket)?;
+            let at = self.resolve(ticket)?;
             self.set_state(at, TicketState::Away);
             let misses = &mut self.entries.misses[at.position()];
             *misses = misses.saturating_add(1);
@@ -197,13 +201,13 @@ impl Queue {
         spent.iter().try_for_each(|ticket| self.set_state_of(ticket, TicketState::Spent))
     }
 
-    pub(crate) fn went_away(&mut self, tickets: &[Ticket]) -> Result<(), ApplyError> {
+    pub(crate) fn apply_went_away(&mut self, tickets: &[Ticket]) -> Result<(), ApplyError> {
         tickets.iter().try_for_each(|ticket| self.set_state_of(ticket, TicketState::Away))
     }
 
-    pub(crate) fn returned(&mut self, tickets: &[Ticket]) -> Result<(), ApplyError> {
+    pub(crate) fn apply_returned(&mut self, tickets: &[Ticket]) -> Result<(), ApplyError> {
         for ticket in tickets {
-            let at = self.known(ticket)?;
+            let at = self.resolve(ticket)?;
             let numbered = self.entries.numbers[at.position()] > 0;
             self.set_state(at, if numbered { TicketState::Waiting } else { TicketState::Lobby });
         }

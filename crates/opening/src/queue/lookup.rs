@@ -23,7 +23,7 @@ struct Slot {
 }
 
 impl TicketLookup {
-    pub(super) fn of(tickets: &Tickets) -> Self {
+    pub(super) fn from_tickets(tickets: &Tickets) -> Self {
         let mut lookup = Self::default();
         for (at, ticket) in tickets.iter().enumerate() {
             lookup.insert(ticket, TicketIndex::new(at));

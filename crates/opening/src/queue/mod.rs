@@ -24,7 +24,7 @@ pub use self::sources::{ReportedSource, SourceFigures};
 pub(crate) use self::tickets::Cohort;
 use self::tickets::{IndexSet, Tickets};
 use crate::indexes::TicketIndex;
-use crate::presence::TicketNow;
+use crate::presence::TicketSnapshot;
 use crate::{MAX_MEMBERS, Refusal};
 
 /// Tickets in the order of their deadlines.
@@ -83,7 +83,7 @@ struct Snapshot {
 impl From<Snapshot> for Queue {
     fn from(snapshot: Snapshot) -> Self {
         Self {
-            lookup: TicketLookup::of(&snapshot.tickets),
+            lookup: TicketLookup::from_tickets(&snapshot.tickets),
             tickets: snapshot.tickets,
             entries: snapshot.entries,
             by_number: snapshot.by_number,
@@ -109,7 +109,7 @@ impl Queue {
     }
 
     /// The number of tickets that are not in a final state, including those that are away.
-    pub fn there(&self) -> usize {
+    pub fn live_count(&self) -> usize {
         let gone = [TicketState::Done, TicketState::Left, TicketState::Spent];
         self.len() - gone.iter().map(|state| self.count(*state) as usize).sum::<usize>()
     }
@@ -141,7 +141,7 @@ impl Queue {
     }
 
     /// A ticket's current status.
-    pub fn ticket_now(&self, ticket: &Ticket) -> Option<TicketNow> {
+    pub fn ticket_status(&self, ticket: &Ticket) -> Option<TicketSnapshot> {
         // The ticket has often just joined, which saves the lookup.
         let at = match self.tickets.last().filter(|last| *last == ticket) {
             Some(_) => TicketIndex::new(self.tickets.len() - 1),
@@ -150,18 +150,24 @@ impl Queue {
         Some(self.status(at, ticket))
     }
 
-    fn status(&self, at: TicketIndex, ticket: &Ticket) -> TicketNow {
+    fn status(&self, at: TicketIndex, ticket: &Ticket) -> TicketSnapshot {
         let Entry { number, state, .. } = self.entry(at);
-        TicketNow { index: at.into(), ticket: *ticket, number, state, waitlisted: self.is_waitlisted_at(at) }
+        TicketSnapshot {
+            index: at.into(),
+            ticket: *ticket,
+            number,
+            state,
+            waitlisted: self.is_waitlisted_at(at),
+        }
     }
 
     /// The current status of every ticket.
-    pub fn all_now(&self) -> impl Iterator<Item = TicketNow> {
+    pub fn all_statuses(&self) -> impl Iterator<Item = TicketSnapshot> {
         (0_u32..).zip(self.tickets.iter()).map(|(at, ticket)| self.status(at.into(), ticket))
     }
 
     /// The tickets that took over another ticket's place before the draw.
-    pub fn new_owners(&self) -> impl Iterator<Item = Ticket> {
+    pub fn transferred_before_draw(&self) -> impl Iterator<Item = Ticket> {
         self.moved.values().map(|to| self.ticket_at(*to))
     }
 
@@ -240,7 +246,11 @@ impl Queue {
 
     /// The tickets at `indexes` whose state matches, each once and as many as one event can list. Unknown indexes
     /// and tickets on the waitlist are skipped.
-    pub(crate) fn watched(&self, indexes: &[u32], matches: impl Fn(TicketState) -> bool) -> Vec<Ticket> {
+    pub(crate) fn select_watched_tickets(
+        &self,
+        indexes: &[u32],
+        matches: impl Fn(TicketState) -> bool,
+    ) -> Vec<Ticket> {
         let indexes: BTreeSet<TicketIndex> = indexes.iter().copied().map(TicketIndex::from).collect();
         let is_wanted = |at: &TicketIndex| {
             self.entries.states.get(at.position()).copied().is_some_and(&matches)

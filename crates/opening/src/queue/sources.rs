@@ -14,7 +14,7 @@ use crate::indexes::TicketIndex;
 use crate::{Decision, Refusal};
 
 /// How many sources a report lists by size, and how many more because they have a rule.
-const REPORTED: usize = 20;
+const MAX_REPORTED_SOURCES: usize = 20;
 
 /// One source's tickets.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -119,10 +119,10 @@ impl Sources {
     /// The largest sources, and then others with a rule, so that an operator can undo it. `holds` has the ticket
     /// and the seat count of each live hold.
     pub(crate) fn report(&self, holds: impl Iterator<Item = (TicketIndex, usize)>) -> Vec<ReportedSource> {
-        let mut smallest_first = BinaryHeap::with_capacity(REPORTED + 1);
+        let mut smallest_first = BinaryHeap::with_capacity(MAX_REPORTED_SOURCES + 1);
         for (index, figures) in self.figures.iter().enumerate() {
             let size = Reverse((figures.tickets + figures.signed_in, Reverse(index)));
-            let is_full = smallest_first.len() == REPORTED;
+            let is_full = smallest_first.len() == MAX_REPORTED_SOURCES;
             if size.0.0 > 0 && (!is_full || smallest_first.peek().is_some_and(|smallest| size < *smallest)) {
                 smallest_first.push(size);
                 if is_full {
@@ -141,58 +141,59 @@ impl Sources {
                 *held.entry(index).or_default() += seats;
             }
         }
-        let reported = largest.iter().copied().chain(ruled.take(REPORTED)).map(|index| ReportedSource {
-            figures: self.figures[index],
-            held_seats: held.get(&index).copied().unwrap_or(0),
-        });
+        let reported =
+            largest.iter().copied().chain(ruled.take(MAX_REPORTED_SOURCES)).map(|index| ReportedSource {
+                figures: self.figures[index],
+                held_seats: held.get(&index).copied().unwrap_or(0),
+            });
         reported.collect()
     }
 
     // --- fold -------------------------------------------------------------
 
-    pub(super) fn joined(&mut self, ticket: TicketIndex, source: Source, has_claim: bool) {
+    pub(super) fn apply_joined(&mut self, ticket: TicketIndex, source: Source, has_claim: bool) {
         let figures = &mut self.figures;
         let index = *self.index.entry(source).or_insert_with(|| {
             figures.push(SourceFigures { source, ..SourceFigures::default() });
             u32::try_from(figures.len() - 1).unwrap_or(0)
         });
-        self.begin(ticket, Origin((index + 1) << 1 | u32::from(has_claim)));
+        self.track_ticket(ticket, Origin((index + 1) << 1 | u32::from(has_claim)));
     }
 
     /// A transferred ticket keeps the source of the original join.
-    pub(super) fn moved(&mut self, from: TicketIndex, to: TicketIndex) {
+    pub(super) fn apply_moved(&mut self, from: TicketIndex, to: TicketIndex) {
         if self.origin(from).index().is_some() {
-            self.begin(to, self.origin(from));
+            self.track_ticket(to, self.origin(from));
         }
     }
 
-    fn begin(&mut self, ticket: TicketIndex, origin: Origin) {
+    fn track_ticket(&mut self, ticket: TicketIndex, origin: Origin) {
         self.origins.resize(self.origins.len().max(ticket.position() + 1), Origin::default());
         self.origins[ticket.position()] = origin;
-        if let Some(live) = self.live(ticket) {
+        if let Some(live) = self.live_count_mut(ticket) {
             *live += 1;
         }
     }
 
-    pub(super) fn ended(&mut self, ticket: TicketIndex) {
-        if let Some(live) = self.live(ticket) {
+    pub(super) fn apply_ended(&mut self, ticket: TicketIndex) {
+        if let Some(live) = self.live_count_mut(ticket) {
             *live = live.saturating_sub(1);
         }
     }
 
-    pub(super) fn removed(&mut self, ticket: TicketIndex) {
+    pub(super) fn apply_removed(&mut self, ticket: TicketIndex) {
         if let Some(index) = self.origin(ticket).index() {
             self.figures[index].removed += 1;
         }
     }
 
-    fn live(&mut self, ticket: TicketIndex) -> Option<&mut u32> {
+    fn live_count_mut(&mut self, ticket: TicketIndex) -> Option<&mut u32> {
         let origin = self.origin(ticket);
         let figures = &mut self.figures[origin.index()?];
         Some(if origin.has_claim() { &mut figures.signed_in } else { &mut figures.tickets })
     }
 
-    pub(super) fn ruled(&mut self, event: &SourceRuled) {
+    pub(super) fn apply_rule(&mut self, event: &SourceRuled) {
         if let Some(index) = self.index.get(&event.source) {
             self.figures[*index as usize].rule = event.rule;
         }

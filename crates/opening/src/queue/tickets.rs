@@ -3,13 +3,13 @@
 use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
-use usher_events::background::giving_way;
+use usher_events::background::yield_periodically;
 use usher_events::ids::Ticket;
 
 use crate::indexes::TicketIndex;
 
 /// Tickets per chunk. Cloning an incomplete chunk takes microseconds.
-const CHUNK: usize = 4_096;
+const TICKETS_PER_CHUNK: usize = 4_096;
 
 /// Tickets in the order in which they were added, which never changes.
 ///
@@ -24,12 +24,12 @@ pub(super) struct Tickets {
 
 impl Tickets {
     pub(super) fn len(&self) -> usize {
-        self.chunks.len() * CHUNK + self.newest.len()
+        self.chunks.len() * TICKETS_PER_CHUNK + self.newest.len()
     }
 
     pub(super) fn push(&mut self, ticket: Ticket) {
         self.newest.push(ticket);
-        if self.newest.len() == CHUNK {
+        if self.newest.len() == TICKETS_PER_CHUNK {
             self.chunks.push(self.newest.as_slice().into());
             self.newest.clear();
         }
@@ -37,7 +37,7 @@ impl Tickets {
 
     /// `index` must be less than the list's length.
     pub(super) fn at(&self, index: u32) -> &Ticket {
-        let (chunk, index) = (index as usize / CHUNK, index as usize % CHUNK);
+        let (chunk, index) = (index as usize / TICKETS_PER_CHUNK, index as usize % TICKETS_PER_CHUNK);
         match self.chunks.get(chunk) {
             Some(chunk) => &chunk[index],
             None => &self.newest[index],
@@ -55,7 +55,7 @@ impl Tickets {
 
 impl From<Vec<Ticket>> for Tickets {
     fn from(tickets: Vec<Ticket>) -> Self {
-        let (chunks, newest) = tickets.as_chunks::<CHUNK>();
+        let (chunks, newest) = tickets.as_chunks::<TICKETS_PER_CHUNK>();
         Self { chunks: chunks.iter().map(|chunk| chunk.as_slice().into()).collect(), newest: newest.to_vec() }
     }
 }
@@ -126,8 +126,9 @@ impl Cohort {
 
     /// The members' indexes and tickets, in joining order.
     pub(crate) fn list(&self) -> (Vec<TicketIndex>, Vec<Ticket>) {
-        let indexes: Vec<TicketIndex> = giving_way(self.members.iter()).map(TicketIndex::from).collect();
-        let tickets = giving_way(&indexes).map(|at| *self.tickets.at((*at).into())).collect();
+        let indexes: Vec<TicketIndex> =
+            yield_periodically(self.members.iter()).map(TicketIndex::from).collect();
+        let tickets = yield_periodically(&indexes).map(|at| *self.tickets.at((*at).into())).collect();
         (indexes, tickets)
     }
 }
@@ -144,7 +145,7 @@ mod tests {
 
     #[test]
     fn the_list_keeps_its_order_over_many_chunks_also_as_a_snapshot() {
-        let count = CHUNK as u32 * 2 + 7;
+        let count = TICKETS_PER_CHUNK as u32 * 2 + 7;
         let mut tickets = Tickets::default();
         for i in 0..count {
             assert_eq!(tickets.len(), i as usize);

@@ -34,7 +34,11 @@ impl Opening {
     }
 
     /// Cancels a booking of a cancelled showing, so that the shop refunds it.
-    pub(crate) fn call_off(&self, now: Timestamp, booking: BookingId) -> Result<Decision, Refusal> {
+    pub(crate) fn cancel_with_showing(
+        &self,
+        now: Timestamp,
+        booking: BookingId,
+    ) -> Result<Decision, Refusal> {
         if self.bookings.next_to_cancel() != Some(booking) {
             return Err(Refusal::NotDue);
         }
@@ -44,20 +48,20 @@ impl Opening {
     // --- fold -------------------------------------------------------------
 
     pub(crate) fn booking_cancelled(&mut self, event: &BookingCancelled) -> Result<(), ApplyError> {
-        let (showing, freed) = self.inventory.known_seats(&event.showing, &event.freed)?;
+        let (showing, freed) = self.inventory.resolve_seats(&event.showing, &event.freed)?;
         let state = if event.blocked.is_some() { SeatState::Blocked } else { SeatState::Free };
         self.inventory.set_seats(showing, &freed, state, &self.policy);
         self.returns.seats_cancelled(showing, &freed);
-        self.bookings.cancelled(event, &freed)?;
+        self.bookings.apply_cancelled(event, &freed)?;
         self.customers.seats_cancelled(self.person(&event.ticket), freed.len());
         self.settlements.booking_cancelled(event);
         Ok(())
     }
 
     pub(crate) fn booking_moved(&mut self, event: &BookingMoved) -> Result<(), ApplyError> {
-        let (showing, seats) = self.inventory.known_seats(&event.showing, &event.seats)?;
+        let (showing, seats) = self.inventory.resolve_seats(&event.showing, &event.seats)?;
         self.inventory.set_blocked(&event.showing, &event.left, event.blocked.is_some(), &self.policy)?;
         self.inventory.set_seats(showing, &seats, SeatState::Booked, &self.policy);
-        self.bookings.moved(event, seats)
+        self.bookings.apply_moved(event, seats)
     }
 }

@@ -14,7 +14,7 @@ use usher_events::states::{HoldState, SeatState};
 use usher_events::time::Timestamp;
 
 pub(crate) use self::settlements::Settlements;
-use crate::holds::{Hold, MAX_SEATS_OF_HOLD, check_size, same_seats};
+use crate::holds::{Hold, MAX_SEATS_PER_HOLD, check_size, same_seats};
 use crate::inventory::Inventory;
 use crate::{ApplyError, Decision, Opening, Refusal};
 
@@ -27,15 +27,15 @@ pub(crate) struct PaymentReport<'a> {
 
 impl PaymentReport<'_> {
     /// The seats that it lists, in `seats` or in `amounts`.
-    fn named(&self) -> Result<Option<Vec<SeatId>>, Refusal> {
+    fn listed_seats(&self) -> Result<Option<Vec<SeatId>>, Refusal> {
         let priced: Vec<SeatId> = self.amounts.keys().cloned().collect();
         let Some(seats) = self.seats else {
             if priced.is_empty() {
                 return Ok(None);
             }
-            return check_size("paid", priced.len(), MAX_SEATS_OF_HOLD).map(|()| Some(priced));
+            return check_size("paid", priced.len(), MAX_SEATS_PER_HOLD).map(|()| Some(priced));
         };
-        check_size("seats", seats.len(), MAX_SEATS_OF_HOLD)?;
+        check_size("seats", seats.len(), MAX_SEATS_PER_HOLD)?;
         if !priced.is_empty() && !same_seats(seats, &priced) {
             return Err(Refusal::invalid("paid", "expected one amount for each of `seats`"));
         }
@@ -45,17 +45,18 @@ impl PaymentReport<'_> {
     /// The hold's fares, overridden by the amounts that the report states.
     fn fares(&self, hold: &Hold, inventory: &Inventory) -> Result<Fares, Refusal> {
         let labels = hold.labels(inventory);
-        let listed = labels.iter().find_map(|label| hold.fares().of(label).price).map(|price| price.currency);
+        let listed =
+            labels.iter().find_map(|label| hold.fares().fare_for(label).price).map(|price| price.currency);
         let listed = listed.as_deref().or(inventory.currency(hold.showing()));
         let currency = listed.or(self.amounts.values().next().map(|price| price.currency.as_str()));
         let mut fares = hold.fares().clone();
         for (seat, amount) in self.amounts {
             // A stored opening may have a currency that is no longer accepted.
             let is_as_listed = listed == Some(amount.currency.as_str());
-            if let Some(fault) =
-                amount.fault(currency).filter(|fault| !is_as_listed || fault.path != "currency")
+            if let Some(error) =
+                amount.validation_error(currency).filter(|error| !is_as_listed || error.path != "currency")
             {
-                return Err(Refusal::invalid(format!("paid.{seat}.{}", fault.path), fault.problem));
+                return Err(Refusal::invalid(format!("paid.{seat}.{}", error.path), error.problem));
             }
             fares.0.entry(seat.clone()).or_default().price = Some(amount.clone());
         }
@@ -73,7 +74,7 @@ impl Opening {
         hold: HoldId,
         payment: &PaymentReport<'_>,
     ) -> Result<Decision, Refusal> {
-        let (payment_reference, named) = (payment.reference, payment.named()?);
+        let (payment_reference, named) = (payment.reference, payment.listed_seats()?);
         let seats = named.as_deref();
         let found = self.holds.visible_to(actor, hold)?;
         if self.settlements.is_settled(hold, payment_reference) {
@@ -110,7 +111,7 @@ impl Opening {
             Ok(late) => late,
             Err(reason) => {
                 let (seats, fares) =
-                    found.refunded(named, fares, !payment.amounts.is_empty(), &self.inventory);
+                    found.refund_details(named, fares, !payment.amounts.is_empty(), &self.inventory);
                 let (ticket, payment_reference) = (found.ticket(), payment_reference.clone());
                 let refund =
                     RefundDue { at: now, booking, hold, ticket, payment_reference, reason, seats, fares };
@@ -122,7 +123,7 @@ impl Opening {
         };
         let others_live =
             self.customers.visit_holds(self.person(&found.ticket())).iter().any(|id| *id != hold);
-        let goes_on = others_live || self.may_book_again(now, found);
+        let visit_continues = others_live || self.may_book_again(now, found);
         let inside = self.queue.get(&found.ticket()).is_some_and(|entry| entry.state == TicketState::Inside);
         Ok(Decision::Accepted(
             BookingConfirmed {
@@ -134,7 +135,7 @@ impl Opening {
                 seats: found.seat_ids(&self.inventory),
                 payment_reference: payment_reference.clone(),
                 late,
-                visit_ended: inside && !goes_on,
+                visit_ended: inside && !visit_continues,
                 reference: Some(self.bookings.next_reference(&self.draw)),
                 fares,
             }
@@ -169,7 +170,7 @@ impl Opening {
     ) -> Result<(), Refusal> {
         match settled {
             Ok(false) => Ok(()),
-            Ok(true) => self.check_limit(&hold.ticket(), hold.seats().len(), None),
+            Ok(true) => self.check_seat_limit(&hold.ticket(), hold.seats().len(), None),
             Err(RefundReason::AlreadyBooked) => Err(Refusal::HoldBooked { hold: id }),
             Err(RefundReason::OtherSeats) => Err(Refusal::invalid("seats", "the hold has different seats")),
             Err(RefundReason::TooManySeats) => Err(self.too_many_seats(&hold.ticket(), Some(id))),
@@ -189,7 +190,7 @@ impl Opening {
         let hold = self.holds.end(event.hold, HoldState::Booked)?;
         let (owner, seats) = (hold.ticket(), hold.seats().len());
         self.inventory.set_seats(hold.showing(), hold.seats(), SeatState::Booked, &self.policy);
-        self.bookings.confirmed(event, hold, by_visitor);
+        self.bookings.apply_confirmed(event, hold, by_visitor);
         self.customers.hold_ended(self.person(&owner), owner, event.hold);
         self.customers.seats_booked(self.person(&event.ticket), seats);
         self.settlements.booking_confirmed(event);

@@ -9,7 +9,7 @@ use usher_events::ids::{BookingId, HoldId, PaymentReference, RefundId, Ticket};
 use usher_events::plan::Money;
 use usher_events::time::Timestamp;
 
-use crate::{ApplyError, Decision, Refusal, Resource};
+use crate::{ApplyError, CommandResult, Decision, Refusal};
 
 /// A payment is settled once, with a booking or a refund, and a refund is paid once.
 #[derive(Debug, Clone, Default, Serialize, Deserialize)]
@@ -40,7 +40,7 @@ impl Settlements {
     }
 
     /// Records that a refund was paid. Later reports change nothing, whoever sends them.
-    pub(crate) fn pay_back(&self, now: Timestamp, refund: RefundId) -> Result<Decision, Refusal> {
+    pub(crate) fn record_refund_paid(&self, now: Timestamp, refund: RefundId) -> Result<Decision, Refusal> {
         let Refund { ticket, payment_reference, paid_at } =
             self.refunds.get(&refund).ok_or(Refusal::UnknownRefund)?.clone();
         Ok(match paid_at {
@@ -54,16 +54,16 @@ impl Settlements {
         &self,
         hold: HoldId,
         payment_reference: &PaymentReference,
-        booking_resource: impl FnOnce(BookingId) -> Option<Resource>,
-    ) -> Option<Resource> {
+        booking_resource: impl FnOnce(BookingId) -> Option<CommandResult>,
+    ) -> Option<CommandResult> {
         let Settlement { booking, refund } = self.payments.get(&(hold, payment_reference.clone()))?.clone();
         let Some((reason, amount)) = refund else { return booking_resource(booking) };
         let (refund, payment_reference) = (RefundId { booking, seats_left: 0 }, payment_reference.clone());
-        Some(Resource::Refund { refund, booking, hold, payment_reference, reason, amount })
+        Some(CommandResult::Refund { refund, booking, hold, payment_reference, reason, amount })
     }
 
-    pub(crate) fn paid_refund_resource(&self, refund: RefundId) -> Option<Resource> {
-        Some(Resource::PaidBack { refund, paid_at: self.refunds.get(&refund)?.paid_at? })
+    pub(crate) fn paid_refund_resource(&self, refund: RefundId) -> Option<CommandResult> {
+        Some(CommandResult::PaidBack { refund, paid_at: self.refunds.get(&refund)?.paid_at? })
     }
 
     // --- fold -------------------------------------------------------------
@@ -76,17 +76,25 @@ impl Settlements {
     pub(super) fn refund_due(&mut self, event: &RefundDue, amount: Option<Money>) {
         let settlement = Settlement { booking: event.booking, refund: Some((event.reason, amount)) };
         self.payments.insert((event.hold, event.payment_reference.clone()), settlement);
-        self.owe(RefundId { booking: event.booking, seats_left: 0 }, event.ticket, &event.payment_reference);
+        self.add_refund(
+            RefundId { booking: event.booking, seats_left: 0 },
+            event.ticket,
+            &event.payment_reference,
+        );
     }
 
     pub(super) fn booking_cancelled(&mut self, event: &BookingCancelled) {
         if !event.unpaid {
             let seats_left = u32::try_from(event.remaining.len()).unwrap_or(u32::MAX);
-            self.owe(RefundId { booking: event.booking, seats_left }, event.ticket, &event.payment_reference);
+            self.add_refund(
+                RefundId { booking: event.booking, seats_left },
+                event.ticket,
+                &event.payment_reference,
+            );
         }
     }
 
-    fn owe(&mut self, id: RefundId, ticket: Ticket, payment_reference: &PaymentReference) {
+    fn add_refund(&mut self, id: RefundId, ticket: Ticket, payment_reference: &PaymentReference) {
         let refund = Refund { ticket, payment_reference: payment_reference.clone(), paid_at: None };
         self.refunds.insert(id, refund);
     }

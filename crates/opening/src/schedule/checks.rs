@@ -15,27 +15,27 @@ const MAX_SHOWINGS: usize = 5_000;
 /// The most plans of one opening: each of its showings may have a hall of its own.
 const MAX_PLANS: usize = MAX_SHOWINGS;
 /// The most seats of all plans of one opening: 150 houses with eight halls each.
-const MAX_SEATS_OF_PLANS: usize = 500_000;
+const MAX_TOTAL_PLAN_SEATS: usize = 500_000;
 /// The most seats of all its showings, each with those of its plan: a season
 /// of a hundred games in the largest stadium. Each takes some ten bytes.
-const MAX_SEATS_OF_SHOWINGS: usize = 10_000_000;
+const MAX_TOTAL_SHOWING_SEATS: usize = 10_000_000;
 /// The most languages that a title is in.
 const MAX_LANGUAGES: usize = 20;
 /// The longest title or message, in characters.
-const MAX_TEXT: usize = 2_000;
+const MAX_TEXT_CHARS: usize = 2_000;
 
 pub(crate) fn check_text(field: &str, text: &str) -> Result<(), Refusal> {
     if text.trim().is_empty() {
         return Err(Refusal::invalid(field, "expected a string"));
     }
-    if text.chars().count() > MAX_TEXT {
-        return Err(Refusal::invalid(field, format!("longer than {MAX_TEXT} characters")));
+    if text.chars().count() > MAX_TEXT_CHARS {
+        return Err(Refusal::invalid(field, format!("longer than {MAX_TEXT_CHARS} characters")));
     }
-    text::fault(text).map_or(Ok(()), |fault| Err(Refusal::invalid(field, fault)))
+    text::validation_error(text).map_or(Ok(()), |problem| Err(Refusal::invalid(field, problem)))
 }
 
 pub(crate) fn check_time(field: &str, time: Timestamp) -> Result<(), Refusal> {
-    time.fault().map_or(Ok(()), |fault| Err(Refusal::invalid(field, fault)))
+    time.validation_error().map_or(Ok(()), |problem| Err(Refusal::invalid(field, problem)))
 }
 
 /// `path` is where the request has the showing's fields.
@@ -73,7 +73,7 @@ pub(crate) fn check_poster(url: Option<&String>) -> Result<(), Refusal> {
 
 /// Each is named by its language, as browsers name them: `ko`, `zh-Hant`.
 pub(crate) fn check_titles(field: &str, titles: &Titles) -> Result<(), Refusal> {
-    check_most(field, titles.len(), "languages", MAX_LANGUAGES)?;
+    check_max(field, titles.len(), "languages", MAX_LANGUAGES)?;
     for (tag, title) in titles {
         let mut parts = tag.split('-');
         let language = parts.next().unwrap_or_default();
@@ -145,24 +145,24 @@ pub(crate) fn check_beacon(
 /// from the seats of its plans and of its showings. Each start needs it again,
 /// so it is bounded where it is asked for; folding takes what there is.
 pub(crate) fn check_plans(field: &str, plans: usize, seats: usize) -> Result<(), Refusal> {
-    check_most(field, plans, "plans", MAX_PLANS)?;
-    check_most(field, seats, "seats in all its plans", MAX_SEATS_OF_PLANS)
+    check_max(field, plans, "plans", MAX_PLANS)?;
+    check_max(field, seats, "seats in all its plans", MAX_TOTAL_PLAN_SEATS)
 }
 
 /// The same of its showings.
 pub(crate) fn check_showings(field: &str, showings: usize, seats: usize) -> Result<(), Refusal> {
-    check_most(field, showings, "showings", MAX_SHOWINGS)?;
-    check_most(field, seats, "seats in all its showings", MAX_SEATS_OF_SHOWINGS)
+    check_max(field, showings, "showings", MAX_SHOWINGS)?;
+    check_max(field, seats, "seats in all its showings", MAX_TOTAL_SHOWING_SEATS)
 }
 
-fn check_most(field: &str, asked: usize, what: &str, most: usize) -> Result<(), Refusal> {
+fn check_max(field: &str, count: usize, what: &str, max: usize) -> Result<(), Refusal> {
     let problem = || {
         format!(
-            "the opening would have {asked} {what}, but the limit is {most}; put the rest into another \
+            "the opening would have {count} {what}, but the limit is {max}; put the rest into another \
              opening"
         )
     };
-    if asked > most { Err(Refusal::invalid(field, problem())) } else { Ok(()) }
+    if count > max { Err(Refusal::invalid(field, problem())) } else { Ok(()) }
 }
 
 /// `seating` and `details` are where the request has the two parts of a plan.

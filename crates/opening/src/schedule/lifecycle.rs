@@ -13,7 +13,7 @@ use usher_events::time::Timestamp;
 
 use super::checks::{check_poster, check_text, check_times, check_titles};
 use crate::draw::Draw;
-use crate::{Decision, Refusal, Resource};
+use crate::{CommandResult, Decision, Refusal};
 
 /// The state machine of an opening. Its times are in order, `opens_at` is fixed once the lobby has closed, and
 /// no command leaves the closed state.
@@ -108,7 +108,9 @@ impl Lifecycle {
             check_titles("titles", titles)?;
         }
         check_poster(poster.and_then(Option::as_ref))?;
-        if opens_at.is_some_and(|asked| asked != self.opens_at) && self.state != OpeningState::Scheduled {
+        if opens_at.is_some_and(|requested| requested != self.opens_at)
+            && self.state != OpeningState::Scheduled
+        {
             return Err(Refusal::LobbyClosed);
         }
         let event = OpeningRescheduled {
@@ -174,8 +176,8 @@ impl Lifecycle {
         }
     }
 
-    pub(crate) fn resource(&self, policy: &Policy) -> Resource {
-        Resource::Opening {
+    pub(crate) fn resource(&self, policy: &Policy) -> CommandResult {
+        CommandResult::Opening {
             opening: None,
             state: self.state,
             title: self.title.clone(),
@@ -191,7 +193,7 @@ impl Lifecycle {
 
     // --- fold -------------------------------------------------------------
 
-    pub(super) fn scheduled(&mut self, command_id: CommandId, event: &OpeningScheduled) {
+    pub(super) fn apply_scheduled(&mut self, command_id: CommandId, event: &OpeningScheduled) {
         self.scheduled_by = Some(command_id);
         self.title.clone_from(&event.title);
         self.titles.clone_from(&event.titles);
@@ -199,7 +201,7 @@ impl Lifecycle {
         (self.opens_at, self.drains_at, self.closes_at) = (event.opens_at, event.drains_at, event.closes_at);
     }
 
-    pub(crate) fn rescheduled(&mut self, event: &OpeningRescheduled) {
+    pub(crate) fn apply_rescheduled(&mut self, event: &OpeningRescheduled) {
         self.title.clone_from(&event.title);
         self.titles.clone_from(&event.titles);
         self.poster.clone_from(&event.poster);

@@ -25,7 +25,7 @@ use crate::{ApplyError, Decision, Hall, Opening, Refusal, Request, Schedule};
 
 impl Opening {
     /// Schedules a new opening. Its id is never reused.
-    pub(crate) fn schedule(&self, request: &Request, asked: &Schedule) -> Result<Decision, Refusal> {
+    pub(crate) fn schedule(&self, request: &Request, schedule: &Schedule) -> Result<Decision, Refusal> {
         if self.exists() {
             return if self.commands.is_retry(request) {
                 Ok(Decision::Repeated)
@@ -34,28 +34,28 @@ impl Opening {
             };
         }
         let now = request.now;
-        check_text("title", &asked.title)?;
-        check_titles("titles", &asked.titles)?;
-        check_poster(asked.poster.as_ref())?;
-        check_times(now, asked.opens_at, asked.drains_at, asked.closes_at)?;
-        check_policy(&asked.policy)?;
-        check_phases(&asked.policy, now)?;
-        if let Some(beacon) = &asked.beacon {
-            check_beacon(beacon, asked.opens_at, asked.closes_at)?;
+        check_text("title", &schedule.title)?;
+        check_titles("titles", &schedule.titles)?;
+        check_poster(schedule.poster.as_ref())?;
+        check_times(now, schedule.opens_at, schedule.drains_at, schedule.closes_at)?;
+        check_policy(&schedule.policy)?;
+        check_phases(&schedule.policy, now)?;
+        if let Some(beacon) = &schedule.beacon {
+            check_beacon(beacon, schedule.opens_at, schedule.closes_at)?;
         }
         let seats = |plan: &Plan| plan.seating.seats().count();
         let seats: BTreeMap<&PlanName, usize> =
-            asked.plans.iter().map(|(name, plan)| (name, seats(plan))).collect();
+            schedule.plans.iter().map(|(name, plan)| (name, seats(plan))).collect();
         check_plans("plans", seats.len(), seats.values().sum())?;
-        for (name, plan) in &asked.plans {
+        for (name, plan) in &schedule.plans {
             check_plan(plan, &format!("plans.{name}."), &format!("details.{name}"))?;
         }
-        let shown = asked.showings.iter().filter_map(|showing| seats.get(&showing.plan));
-        check_showings("showings", asked.showings.len(), shown.sum())?;
+        let seats_per_showing = schedule.showings.iter().filter_map(|showing| seats.get(&showing.plan));
+        check_showings("showings", schedule.showings.len(), seats_per_showing.sum())?;
         let (mut halls, mut ids) = (BTreeMap::new(), HashSet::new());
-        for (i, showing) in asked.showings.iter().enumerate() {
+        for (i, showing) in schedule.showings.iter().enumerate() {
             check_showing(&format!("showings[{i}]."), showing)?;
-            let Some((name, plan)) = asked.plans.get_key_value(&showing.plan) else {
+            let Some((name, plan)) = schedule.plans.get_key_value(&showing.plan) else {
                 return Err(Refusal::invalid(
                     format!("showings[{i}].plan"),
                     format!("no plan `{}`", showing.plan),
@@ -73,18 +73,18 @@ impl Opening {
         Ok(Decision::Accepted(
             OpeningScheduled {
                 at: now,
-                title: asked.title.clone(),
-                titles: asked.titles.clone(),
-                poster: asked.poster.clone(),
-                opens_at: asked.opens_at,
-                drains_at: asked.drains_at,
-                closes_at: asked.closes_at,
-                policy: asked.policy.clone(),
-                seed_commitment: asked.seed_commitment,
-                draw_key_id: asked.draw_key_id.clone(),
-                beacon: asked.beacon.clone(),
-                plans: asked.plans.clone(),
-                showings: asked.showings.clone(),
+                title: schedule.title.clone(),
+                titles: schedule.titles.clone(),
+                poster: schedule.poster.clone(),
+                opens_at: schedule.opens_at,
+                drains_at: schedule.drains_at,
+                closes_at: schedule.closes_at,
+                policy: schedule.policy.clone(),
+                seed_commitment: schedule.seed_commitment,
+                draw_key_id: schedule.draw_key_id.clone(),
+                beacon: schedule.beacon.clone(),
+                plans: schedule.plans.clone(),
+                showings: schedule.showings.clone(),
             }
             .into(),
         ))
@@ -122,12 +122,12 @@ impl Opening {
 
     // --- fold -------------------------------------------------------------
 
-    pub(crate) fn scheduled(
+    pub(crate) fn apply_scheduled(
         &mut self,
         command_id: CommandId,
         event: &OpeningScheduled,
     ) -> Result<(), ApplyError> {
-        self.lifecycle.scheduled(command_id, event);
+        self.lifecycle.apply_scheduled(command_id, event);
         self.policy = event.policy.clone();
         self.draw = Draw::new(event);
         for (name, plan) in &event.plans {

@@ -112,7 +112,7 @@ impl Opening {
 
     /// Whether no seat of a showing is held, and none was ever booked.
     fn is_unsold(&self, at: ShowingIndex) -> bool {
-        !self.inventory.has_held_seats(at) && !self.bookings.any_in(at)
+        !self.inventory.has_held_seats(at) && !self.bookings.has_booking_in(at)
     }
 
     /// When blocked seats next go on sale. After the close only returned seats do, for the box office.
@@ -148,7 +148,7 @@ impl Opening {
     }
 
     pub(crate) fn seats_blocked(&mut self, event: &SeatsBlocked) -> Result<(), ApplyError> {
-        let start = self.inventory.blocked(event, &self.policy)?;
+        let start = self.inventory.apply_blocked(event, &self.policy)?;
         self.returns.seats_blocked(start, &self.inventory);
         Ok(())
     }

@@ -13,10 +13,10 @@ use usher_events::time::Timestamp;
 
 use crate::indexes::{SeatIndex, ShowingIndex};
 use crate::inventory::{Inventory, SaleStart};
-use crate::{Decision, Queue, Refusal, as_many_as_fit};
+use crate::{Decision, Queue, Refusal, take_within_event_limit};
 
 /// The reason that staff see for such seats.
-const REASON: &str = "returned; on sale again after a random delay";
+const WITHHOLD_REASON: &str = "returned; on sale again after a random delay";
 
 /// After each event, the pending seats are free, and in a showing that is on sale.
 #[derive(Debug, Clone, Default, Serialize, Deserialize)]
@@ -54,8 +54,8 @@ impl Returns {
         let withheld = SeatsBlocked {
             at: now,
             showing: inventory.showing_id(*showing),
-            seats: hall.ids(&as_many_as_fit(seats.iter().copied(), |_| 1)),
-            reason: REASON.to_owned(),
+            seats: hall.ids(&take_within_event_limit(seats.iter().copied(), |_| 1)),
+            reason: WITHHOLD_REASON.to_owned(),
             until: Some(Timestamp(from.0 + delay_ms)),
             kept: Vec::new(),
         };
@@ -78,8 +78,8 @@ impl Returns {
         policy: &Policy,
     ) {
         if policy.return_within_s.is_some() {
-            let (of_visitors, freed) = self.released.entry(showing).or_default();
-            of_visitors.extend(seats.iter().filter(|_| owner != Ticket::HOUSE));
+            let (visitor_seats, freed) = self.released.entry(showing).or_default();
+            visitor_seats.extend(seats.iter().filter(|_| owner != Ticket::HOUSE));
             *freed += seats.len();
         }
     }
@@ -96,7 +96,13 @@ impl Returns {
     }
 
     /// After each event, decides which seats are still to be withheld.
-    pub(crate) fn review(&mut self, at: Timestamp, inventory: &Inventory, policy: &Policy, is_closed: bool) {
+    pub(crate) fn update_pending(
+        &mut self,
+        at: Timestamp,
+        inventory: &Inventory,
+        policy: &Policy,
+        is_closed: bool,
+    ) {
         if self.released.is_empty() && self.pending.is_empty() {
             return;
         }

@@ -6,11 +6,11 @@ use usher_events::ids::Ticket;
 use usher_events::plan::{Front, Plan, Point};
 use usher_events::policy::Policy;
 
-use super::facts::*;
-use super::seat_rules::wheelchair_places_kept;
-use super::{Given, Refusal, at, given};
-use crate::choosing::LOOKED_AT;
-use crate::{Best, Command, Relax, Schedule};
+use super::fixtures::*;
+use super::seat_rules::wheelchair_reserved_policy;
+use super::{Refusal, Scenario, at, given};
+use crate::choosing::SEATS_SCANNED;
+use crate::{BestSeatsRequest, Command, Relaxation, Schedule};
 
 /// Five rows of ten, A in front; in each an aisle after seat 5, a wheelchair
 /// place at the end of E. The middle two thirds back are the seats 5 and 6 of
@@ -36,17 +36,17 @@ pub(super) fn cinema() -> Plan {
     .unwrap()
 }
 
-fn cinema_where_ben_has(names: &[&str]) -> Given {
+fn cinema_where_ben_has(names: &[&str]) -> Scenario {
     cinema_with(policy(), names)
 }
 
 /// Ann is inside, and Ben has these seats of the cinema already.
-pub(super) fn cinema_with(policy: Policy, names: &[&str]) -> Given {
+pub(super) fn cinema_with(policy: Policy, names: &[&str]) -> Scenario {
     inside_with(policy, cinema(), names)
 }
 
 /// As in the cinema, in another hall.
-pub(super) fn inside_with(policy: Policy, plan: Plan, names: &[&str]) -> Given {
+pub(super) fn inside_with(policy: Policy, plan: Plan, names: &[&str]) -> Scenario {
     let plans = [(plan_name("hall"), plan)].into();
     let mut events = open_as(Schedule { plans, policy, ..schedule() });
     events.extend([joined(ANN, 1), joined(BEN, 2), admitted(at(1), &[(ANN, 1), (BEN, 2)])]);
@@ -69,13 +69,13 @@ fn the_best_seats_are_those_where_one_sees_the_stage_wherever_it_is_drawn() {
         let mut plan = cinema();
         plan.details.front = Some(front);
         let hall = inside_with(policy(), plan, &[]);
-        let Event::SeatsHeld(held) = hall.when(best(1)).event() else { panic!("seats are held") };
+        let Event::SeatsHeld(held) = hall.when(hold_best(1)).event() else { panic!("seats are held") };
         assert!(middle.contains(&held.seats[0].as_str()), "{front:?}: {}", held.seats[0]);
     }
 }
 
-fn asked(count: u32, category: Option<&str>, relax: Relax) -> Command {
-    let best = Best { count, category: category.map(str::to_owned), relax, wheelchair: false };
+fn hold_best_with(count: u32, category: Option<&str>, relax: Relaxation) -> Command {
+    let best = BestSeatsRequest { count, category: category.map(str::to_owned), relax, wheelchair: false };
     Command::HoldBest {
         hold: hold_id(1),
         ticket: ANN,
@@ -85,20 +85,20 @@ fn asked(count: u32, category: Option<&str>, relax: Relax) -> Command {
     }
 }
 
-fn best(count: u32) -> Command {
-    asked(count, None, Relax::Nothing)
+fn hold_best(count: u32) -> Command {
+    hold_best_with(count, None, Relaxation::Nothing)
 }
 
 fn held_by_ann(names: &[&str]) -> Event {
     held(at(1), 1, ANN, names)
 }
 
-fn only_free(names: &[&str]) -> Given {
+fn only_free(names: &[&str]) -> Scenario {
     only_free_with(policy(), names)
 }
 
 /// Everything is taken but these.
-pub(super) fn only_free_with(policy: Policy, names: &[&str]) -> Given {
+pub(super) fn only_free_with(policy: Policy, names: &[&str]) -> Scenario {
     let taken: Vec<String> = "ABCDE"
         .chars()
         .flat_map(|row| (1..=10).map(move |number| format!("{row}{number}")))
@@ -107,65 +107,77 @@ pub(super) fn only_free_with(policy: Policy, names: &[&str]) -> Given {
     cinema_with(policy, &taken.iter().map(String::as_str).collect::<Vec<_>>())
 }
 
-fn no_such(count: u32, free: u32, would_do: Option<Relax>) -> Refusal {
+fn no_such_choice(count: u32, free: u32, would_do: Option<Relaxation>) -> Refusal {
     Refusal::NoSuchChoice { showing: showing_id(EVENING), count, free, would_do }
 }
 
 #[test]
 fn the_best_seats_are_together_in_the_middle_two_thirds_back() {
-    cinema_where_ben_has(&[]).when(best(2)).then(held_by_ann(&["D4", "D5"]));
-    cinema_where_ben_has(&["D4", "D5"]).when(best(2)).then(held_by_ann(&["D6", "D7"]));
+    cinema_where_ben_has(&[]).when(hold_best(2)).then(held_by_ann(&["D4", "D5"]));
+    cinema_where_ben_has(&["D4", "D5"]).when(hold_best(2)).then(held_by_ann(&["D6", "D7"]));
 }
 
 #[test]
 fn an_aisle_is_between_no_seats_that_are_together() {
-    only_free(&["D5", "D6"]).when(best(2)).then_refused(no_such(2, 2, None));
+    only_free(&["D5", "D6"]).when(hold_best(2)).then_refused(no_such_choice(2, 2, None));
 }
 
 #[test]
 fn the_best_seats_leave_no_single_seat_unless_it_is_allowed() {
-    only_free(&["D1", "D2", "D3", "A1", "A2"]).when(best(2)).then(held_by_ann(&["A1", "A2"]));
+    only_free(&["D1", "D2", "D3", "A1", "A2"]).when(hold_best(2)).then(held_by_ann(&["A1", "A2"]));
     let three_left = only_free(&["D1", "D2", "D3"]);
-    three_left.when(best(2)).then_refused(no_such(2, 3, Some(Relax::Single)));
-    three_left.when(asked(2, None, Relax::Single)).then(held_by_ann(&["D2", "D3"]));
-    three_left.when(best(3)).then(held_by_ann(&["D1", "D2", "D3"]));
+    three_left.when(hold_best(2)).then_refused(no_such_choice(2, 3, Some(Relaxation::Single)));
+    three_left.when(hold_best_with(2, None, Relaxation::Single)).then(held_by_ann(&["D2", "D3"]));
+    three_left.when(hold_best(3)).then(held_by_ann(&["D1", "D2", "D3"]));
 }
 
 #[test]
 fn the_best_seats_are_split_over_two_rows_one_behind_the_other_if_it_is_allowed() {
     let in_pairs = only_free(&["B1", "B2", "C2", "C3", "D9", "D10", "A9", "A10"]);
-    in_pairs.when(asked(4, None, Relax::Single)).then_refused(no_such(4, 8, Some(Relax::Split)));
-    in_pairs.when(asked(4, None, Relax::Split)).then(held_by_ann(&["B1", "B2", "C2", "C3"]));
-    only_free(&["B1", "B2", "D1", "D2"]).when(asked(4, None, Relax::Split)).then_refused(no_such(4, 4, None));
+    in_pairs.when(hold_best_with(4, None, Relaxation::Single)).then_refused(no_such_choice(
+        4,
+        8,
+        Some(Relaxation::Split),
+    ));
+    in_pairs.when(hold_best_with(4, None, Relaxation::Split)).then(held_by_ann(&["B1", "B2", "C2", "C3"]));
+    only_free(&["B1", "B2", "D1", "D2"])
+        .when(hold_best_with(4, None, Relaxation::Split))
+        .then_refused(no_such_choice(4, 4, None));
 }
 
 #[test]
 fn nothing_is_relaxed_that_need_not_be() {
     let some = only_free(&["D1", "D2", "D3", "A1", "A2"]);
-    some.when(asked(2, None, Relax::Split)).then(held_by_ann(&["A1", "A2"]));
+    some.when(hold_best_with(2, None, Relaxation::Split)).then(held_by_ann(&["A1", "A2"]));
 }
 
 #[test]
 fn the_best_seats_are_of_the_category_that_is_asked_for() {
-    let front = || asked(2, Some("Front"), Relax::Nothing);
+    let front = || hold_best_with(2, Some("Front"), Relaxation::Nothing);
     cinema_where_ben_has(&[]).when(front()).then(held_by_ann(&["A4", "A5"]));
-    only_free(&["D1", "D2", "A1"]).when(front()).then_refused(no_such(2, 1, None));
-    cinema_where_ben_has(&[]).when(asked(2, Some("Gold"), Relax::Nothing)).then_invalid("best.category");
+    only_free(&["D1", "D2", "A1"]).when(front()).then_refused(no_such_choice(2, 1, None));
+    cinema_where_ben_has(&[])
+        .when(hold_best_with(2, Some("Gold"), Relaxation::Nothing))
+        .then_invalid("best.category");
 }
 
 #[test]
 fn wheelchair_and_companion_places_that_are_kept_are_nobodys_best_seats() {
-    let kept = Policy { companion_with_wheelchair: true, ..wheelchair_places_kept() };
-    only_free_with(kept.clone(), &["E9", "E10"]).when(best(2)).then_refused(no_such(2, 0, None));
-    let later = only_free_with(kept, &["E9", "E10"]).at(at(100));
-    later.when(best(2)).then(held(at(100), 1, ANN, &["E9", "E10"]));
+    let reserved = Policy { companion_with_wheelchair: true, ..wheelchair_reserved_policy() };
+    only_free_with(reserved.clone(), &["E9", "E10"])
+        .when(hold_best(2))
+        .then_refused(no_such_choice(2, 0, None));
+    let later = only_free_with(reserved, &["E9", "E10"]).at(at(100));
+    later.when(hold_best(2)).then(held(at(100), 1, ANN, &["E9", "E10"]));
 }
 
 #[test]
 fn wheelchair_and_companion_places_that_are_for_everybody_are_the_last_ones_to_be_chosen() {
-    only_free(&["E7", "E8", "E9", "E10"]).when(best(2)).then(held_by_ann(&["E7", "E8"]));
-    only_free(&["E9", "E10", "A1", "B1"]).when(asked(2, None, Relax::Split)).then(held_by_ann(&["A1", "B1"]));
-    only_free(&["E9", "E10", "A1", "B1"]).when(best(2)).then(held_by_ann(&["E9", "E10"]));
+    only_free(&["E7", "E8", "E9", "E10"]).when(hold_best(2)).then(held_by_ann(&["E7", "E8"]));
+    only_free(&["E9", "E10", "A1", "B1"])
+        .when(hold_best_with(2, None, Relaxation::Split))
+        .then(held_by_ann(&["A1", "B1"]));
+    only_free(&["E9", "E10", "A1", "B1"]).when(hold_best(2)).then(held_by_ann(&["E9", "E10"]));
 }
 
 #[test]
@@ -175,7 +187,7 @@ fn a_hall_whose_plan_says_not_where_its_seats_stand_is_set_out_in_straight_rows(
         row.position = Point::default();
         row.seats.iter_mut().for_each(|seat| seat.position = Point::default());
     }
-    inside_with(policy(), undrawn, &[]).when(best(2)).then(held_by_ann(&["D5", "D6"]));
+    inside_with(policy(), undrawn, &[]).when(hold_best(2)).then(held_by_ann(&["D5", "D6"]));
 }
 
 #[test]
@@ -185,13 +197,13 @@ fn the_front_is_where_the_first_row_is_also_when_the_drawing_has_it_below() {
         row.position.y = 120.0 - row.position.y;
     }
     let inside = inside_with(policy(), upside_down, &[]);
-    inside.when(best(2)).then(held_by_ann(&["D4", "D5"]));
+    inside.when(hold_best(2)).then(held_by_ann(&["D4", "D5"]));
 }
 
 #[test]
 fn the_best_seats_with_a_wheelchair_have_one_place_for_it_and_the_others_with_that() {
     let with = |count, relax| {
-        let best = Best { count, category: None, relax, wheelchair: true };
+        let best = BestSeatsRequest { count, category: None, relax, wheelchair: true };
         Command::HoldBest {
             hold: hold_id(1),
             ticket: ANN,
@@ -200,37 +212,38 @@ fn the_best_seats_with_a_wheelchair_have_one_place_for_it_and_the_others_with_th
             ticket_types: Default::default(),
         }
     };
-    let nothing = Relax::Nothing;
-    cinema_where_ben_has(&[]).when(with(1, Relax::Single)).then(held_by_ann(&["E10"]));
+    let nothing = Relaxation::Nothing;
+    cinema_where_ben_has(&[]).when(with(1, Relaxation::Single)).then(held_by_ann(&["E10"]));
     cinema_where_ben_has(&[]).when(with(2, nothing)).then(held_by_ann(&["E9", "E10"]));
     cinema_where_ben_has(&[]).when(with(3, nothing)).then(held_by_ann(&["E8", "E9", "E10"]));
-    only_free(&["E10", "E9", "D9", "D10"]).when(with(3, nothing)).then_refused(no_such(
+    only_free(&["E10", "E9", "D9", "D10"]).when(with(3, nothing)).then_refused(no_such_choice(
         3,
         4,
-        Some(Relax::Split),
+        Some(Relaxation::Split),
     ));
     only_free(&["E10", "E9", "D9", "D10"])
-        .when(with(3, Relax::Split))
+        .when(with(3, Relaxation::Split))
         .then(held_by_ann(&["D9", "E9", "E10"]));
-    cinema_where_ben_has(&["E10"]).when(with(2, Relax::Split)).then_refused(no_such(2, 0, None));
+    cinema_where_ben_has(&["E10"]).when(with(2, Relaxation::Split)).then_refused(no_such_choice(2, 0, None));
 }
 
 #[test]
 fn who_asks_for_the_best_seats_may_hold_as_many_as_anybody() {
-    cinema_where_ben_has(&[]).when(best(0)).then_invalid("best.count");
+    cinema_where_ben_has(&[]).when(hold_best(0)).then_invalid("best.count");
     let refusal = Refusal::TooManySeats { max_seats: 4, held: 0, booked: 0 };
-    cinema_where_ben_has(&[]).when(best(5)).then_refused(refusal.clone());
-    cinema_where_ben_has(&[]).when(best(100)).then_refused(refusal);
+    cinema_where_ben_has(&[]).when(hold_best(5)).then_refused(refusal.clone());
+    cinema_where_ben_has(&[]).when(hold_best(100)).then_refused(refusal);
     for more in [101, u32::MAX] {
-        cinema_where_ben_has(&[]).when(best(more)).then_invalid("best.count");
+        cinema_where_ben_has(&[]).when(hold_best(more)).then_invalid("best.count");
     }
     let showing = showing_id("never");
-    let ask = Best { count: 1, category: None, relax: Relax::Nothing, wheelchair: false };
+    let request =
+        BestSeatsRequest { count: 1, category: None, relax: Relaxation::Nothing, wheelchair: false };
     let command = |ticket: Ticket, showing| Command::HoldBest {
         hold: hold_id(1),
         ticket,
         showing,
-        best: ask.clone(),
+        best: request.clone(),
         ticket_types: Default::default(),
     };
     let inside = cinema_where_ben_has(&[]);
@@ -241,13 +254,13 @@ fn who_asks_for_the_best_seats_may_hold_as_many_as_anybody() {
 #[test]
 fn the_same_ask_again_keeps_no_other_seats() {
     let mut inside = cinema_where_ben_has(&[]);
-    inside.done(best(2));
-    inside.when(best(2)).then_repeated();
-    inside.when(best(1)).then_refused(Refusal::IdReused);
+    inside.execute(hold_best(2));
+    inside.when(hold_best(2)).then_repeated();
+    inside.when(hold_best(1)).then_refused(Refusal::IdReused);
 }
 
 /// A hundred rows of forty, in each second one of which the middle pair is free.
-fn arena() -> Given {
+fn arena() -> Scenario {
     let name = |row: usize, number: usize| format!("{row}-{number}");
     let seat =
         |row, number| json!({"seat_guid": name(row, number), "position": {"x": number * 20, "y": row * 30}});
@@ -262,25 +275,25 @@ fn arena() -> Given {
 }
 
 /// What is decided, and at how many seats one looks for it.
-fn looked_at(given: &Given, command: Command) -> (super::Outcome, usize) {
-    let before = LOOKED_AT.get();
+fn decide_counting_scans(given: &Scenario, command: Command) -> (super::Outcome, usize) {
+    let before = SEATS_SCANNED.get();
     let outcome = given.when(command);
-    (outcome, LOOKED_AT.get() - before)
+    (outcome, SEATS_SCANNED.get() - before)
 }
 
 #[test]
 fn best_seats_that_there_are_not_are_refused_without_a_look_at_the_hall() {
     let arena = arena();
-    for relax in [Relax::Nothing, Relax::Split] {
-        let (refused, seats) = looked_at(&arena, asked(3, None, relax));
-        refused.then_refused(no_such(3, 100, None));
+    for relax in [Relaxation::Nothing, Relaxation::Split] {
+        let (refused, seats) = decide_counting_scans(&arena, hold_best_with(3, None, relax));
+        refused.then_refused(no_such_choice(3, 100, None));
         assert_eq!(seats, 0, "{relax:?}");
     }
 }
 
 #[test]
 fn the_best_seats_are_found_by_a_look_at_the_rows_that_may_have_better_ones() {
-    let (found, seats) = looked_at(&arena(), best(2));
+    let (found, seats) = decide_counting_scans(&arena(), hold_best(2));
     found.then(held_by_ann(&["66-19", "66-20"]));
     assert_eq!(seats, 40, "one row");
 }

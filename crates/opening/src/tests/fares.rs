@@ -9,9 +9,9 @@ use usher_events::plan::{Money, Plan};
 use usher_events::prices::MAX_AMOUNT;
 use usher_events::time::Timestamp;
 
-use super::facts::*;
+use super::fixtures::*;
 use super::staff::move_to;
-use super::{Command, Given, Refusal, Resource, given};
+use super::{Command, CommandResult, Refusal, Scenario, given};
 use crate::ShowingPatch;
 
 fn won(amount: u64) -> Money {
@@ -23,7 +23,7 @@ fn by_seat<T>(pairs: impl IntoIterator<Item = (&'static str, T)>) -> BTreeMap<Se
 }
 
 /// Row A is Prime and row B Standard; only Standard has a youth price.
-fn priced(plan: &mut Plan) {
+fn add_prices(plan: &mut Plan) {
     plan.seating.categories =
         serde_json::from_value(json!([{"name": "Prime"}, {"name": "Standard"}])).unwrap();
     for (row, category) in plan.seating.zones[0].rows.iter_mut().zip(["Prime", "Standard"]) {
@@ -34,21 +34,21 @@ fn priced(plan: &mut Plan) {
     plan.details = serde_json::from_value(json!({"category_prices": prices, "ticket_types": types})).unwrap();
 }
 
-fn on_sale() -> Given {
+fn on_sale() -> Scenario {
     let mut sale = given(ann_and_ben_inside());
-    let change = sale.with_plan("priced", priced);
-    sale.staff(change);
+    let change = sale.prepare_hall_change("priced", add_prices);
+    sale.execute_with_fresh_id(change);
     sale
 }
 
-fn typed(mut command: Command, types: &[(&'static str, &str)]) -> Command {
+fn with_ticket_types(mut command: Command, types: &[(&'static str, &str)]) -> Command {
     if let Command::Hold { ticket_types, .. } | Command::Swap { ticket_types, .. } = &mut command {
         *ticket_types = by_seat(types.iter().map(|(seat, name)| (*seat, (*name).to_owned())));
     }
     command
 }
 
-fn paying(booking: u8, amounts: impl IntoIterator<Item = (&'static str, Money)>) -> Command {
+fn confirm_with_amounts(booking: u8, amounts: impl IntoIterator<Item = (&'static str, Money)>) -> Command {
     let mut command = confirm(booking, 1, &format!("pay-{booking}"));
     if let Command::Confirm { paid, .. } = &mut command {
         *paid = by_seat(amounts);
@@ -64,10 +64,11 @@ fn reprice(prices: Value) -> Command {
     change(ShowingPatch { prices: Some(serde_json::from_value(prices).unwrap()), ..ShowingPatch::default() })
 }
 
-impl Given {
+impl Scenario {
     /// The seats of a command's hold or booking.
-    fn bill(&self, command: &Command) -> String {
-        let (Resource::Hold { places, .. } | Resource::Booking { places, .. }) = self.resource(command)
+    fn describe_fares(&self, command: &Command) -> String {
+        let (CommandResult::Hold { places, .. } | CommandResult::Booking { places, .. }) =
+            self.resource(command)
         else {
             panic!()
         };
@@ -80,8 +81,8 @@ impl Given {
     /// The amount that a payment has to be refunded with.
     #[track_caller]
     fn refund_of(&mut self, command: Command) -> Option<u64> {
-        self.done(command.clone());
-        let Resource::Refund { amount, .. } = self.resource(&command) else { panic!("it was booked") };
+        self.execute(command.clone());
+        let CommandResult::Refund { amount, .. } = self.resource(&command) else { panic!("it was booked") };
         amount.map(|amount| amount.amount)
     }
 }
@@ -90,84 +91,87 @@ impl Given {
 fn a_seat_has_the_chosen_ticket_type_or_the_first_and_none_that_its_category_lacks() {
     let mut sale = on_sale();
     for (seat, name) in [("B1", "Martian"), ("A1", "Youth"), ("B3", "Youth")] {
-        sale.when(typed(hold(1, ANN, &["A1", "B1"]), &[(seat, name)]))
+        sale.when(with_ticket_types(hold(1, ANN, &["A1", "B1"]), &[(seat, name)]))
             .then_invalid(&format!("ticket_types.{seat}"));
     }
-    sale.done(typed(hold(1, ANN, &["A1", "B1"]), &[("B1", "Youth")]));
-    assert_eq!(sale.bill(&release(1, ANN)), "A1 Adult 20000, B1 Youth 8000");
-    sale.staff(typed(swap(1, ANN, &["A1", "B1"]), &[("B1", "Adult")]));
-    assert_eq!(sale.bill(&release(1, ANN)), "A1 Adult 20000, B1 Adult 10000");
+    sale.execute(with_ticket_types(hold(1, ANN, &["A1", "B1"]), &[("B1", "Youth")]));
+    assert_eq!(sale.describe_fares(&release(1, ANN)), "A1 Adult 20000, B1 Youth 8000");
+    sale.execute_with_fresh_id(with_ticket_types(swap(1, ANN, &["A1", "B1"]), &[("B1", "Adult")]));
+    assert_eq!(sale.describe_fares(&release(1, ANN)), "A1 Adult 20000, B1 Adult 10000");
 }
 
 #[test]
 fn holds_and_bookings_keep_their_prices_when_the_showing_gets_others() {
     let mut sale = on_sale();
-    sale.done(hold(1, ANN, &["B1"]));
-    sale.staff(reprice(json!({"category_prices": {"Standard": won(12_000)}})));
-    sale.staff(swap(1, ANN, &["B1", "B2"]));
-    sale.done(confirm(1, 1, "card"));
-    sale.staff(reprice(json!({})));
-    assert_eq!(sale.bill(&cancel(1)), "B1 Adult 10000, B2 Adult 12000");
-    sale.done(hold(2, BEN, &["B3"]));
-    assert_eq!(sale.bill(&release(2, BEN)), "B3 Adult 10000");
+    sale.execute(hold(1, ANN, &["B1"]));
+    sale.execute_with_fresh_id(reprice(json!({"category_prices": {"Standard": won(12_000)}})));
+    sale.execute_with_fresh_id(swap(1, ANN, &["B1", "B2"]));
+    sale.execute(confirm(1, 1, "card"));
+    sale.execute_with_fresh_id(reprice(json!({})));
+    assert_eq!(sale.describe_fares(&cancel(1)), "B1 Adult 10000, B2 Adult 12000");
+    sale.execute(hold(2, BEN, &["B3"]));
+    assert_eq!(sale.describe_fares(&release(2, BEN)), "B3 Adult 10000");
 }
 
 #[test]
 fn stated_amounts_follow_their_guests_through_a_move_and_a_free_seat_is_not_refunded() {
     let mut sale = on_sale();
-    sale.done(typed(hold(1, ANN, &["A1", "B1"]), &[("B1", "Youth")]));
-    sale.done(paying(1, [("A1", won(18_000)), ("B1", won(0))]));
-    sale.staff(move_to(&["B2", "A2"], None));
-    assert_eq!(sale.bill(&cancel(1)), "B2 Youth 0, A2 Adult 18000");
-    assert_eq!(sale.done(cancel_seat(1, "B2")).refund(), None);
-    assert!(sale.done(cancel(1)).refund().is_some());
+    sale.execute(with_ticket_types(hold(1, ANN, &["A1", "B1"]), &[("B1", "Youth")]));
+    sale.execute(confirm_with_amounts(1, [("A1", won(18_000)), ("B1", won(0))]));
+    sale.execute_with_fresh_id(move_to(&["B2", "A2"], None));
+    assert_eq!(sale.describe_fares(&cancel(1)), "B2 Youth 0, A2 Adult 18000");
+    assert_eq!(sale.execute(cancel_seat(1, "B2")).refund(), None);
+    assert!(sale.execute(cancel(1)).refund().is_some());
 }
 
 #[test]
 fn no_refund_is_due_for_what_a_visitor_confirmed_but_for_what_a_shop_did_under_the_same_policy() {
     let mut sale = on_sale();
-    sale.staff(change_policy(json!({"payment": "none"})));
-    sale.done(hold(1, ANN, &["A1"]));
-    sale.done(hold(2, BEN, &["A2"]));
-    sale.when_by(Actor::Visitor(ANN), paying(1, [("A1", won(1))])).then_invalid("paid");
-    sale.done_by(Actor::Visitor(ANN), confirm(1, 1, "typed"));
-    sale.done(confirm(2, 2, "card"));
-    assert_eq!([1, 2].map(|booking| sale.done(cancel(booking)).refund().is_some()), [false, true]);
+    sale.execute_with_fresh_id(change_policy(json!({"payment": "none"})));
+    sale.execute(hold(1, ANN, &["A1"]));
+    sale.execute(hold(2, BEN, &["A2"]));
+    sale.when_by(Actor::Visitor(ANN), confirm_with_amounts(1, [("A1", won(1))])).then_invalid("paid");
+    sale.execute_as(Actor::Visitor(ANN), confirm(1, 1, "typed"));
+    sale.execute(confirm(2, 2, "card"));
+    assert_eq!([1, 2].map(|booking| sale.execute(cancel(booking)).refund().is_some()), [false, true]);
 }
 
 #[test]
 fn a_refund_is_what_was_paid_or_unknown_and_never_the_price_of_other_seats() {
     let mut sale = on_sale();
-    sale.done(hold(1, ANN, &["B1"]));
+    sale.execute(hold(1, ANN, &["B1"]));
     let payment = usher_events::ids::PaymentId(uuid::Uuid::from_u128(0x6000));
-    sale.done(Command::StartPayment { hold: hold_id(1), payment, pay_by: None });
-    sale.done(Command::EndPayment { hold: hold_id(1), payment });
-    sale.staff(swap(1, ANN, &["A1", "A2"]));
-    sale.done(release(1, ANN));
-    let dearer = sale.with_plan("dearer", |plan| {
-        priced(plan);
+    sale.execute(Command::StartPayment { hold: hold_id(1), payment, pay_by: None });
+    sale.execute(Command::EndPayment { hold: hold_id(1), payment });
+    sale.execute_with_fresh_id(swap(1, ANN, &["A1", "A2"]));
+    sale.execute(release(1, ANN));
+    let dearer = sale.prepare_hall_change("dearer", |plan| {
+        add_prices(plan);
         plan.details.category_prices.insert("Prime".to_owned(), won(50_000));
     });
-    sale.staff(dearer);
+    sale.execute_with_fresh_id(dearer);
     assert_eq!(sale.refund_of(confirm(1, 1, "for the old seat or the new ones")), None);
     assert_eq!(sale.refund_of(confirm_for(2, 1, "old", &["B1"])), None);
     assert_eq!(sale.refund_of(confirm_for(3, 1, "new", &["A2", "A1"])), Some(40_000));
-    assert_eq!(sale.refund_of(paying(4, [("B1", won(9_000))])), Some(9_000));
-    assert!(matches!(sale.when(paying(5, [("B1", won(0))])).decided, Err(Refusal::HoldOver { .. })));
+    assert_eq!(sale.refund_of(confirm_with_amounts(4, [("B1", won(9_000))])), Some(9_000));
+    assert!(matches!(
+        sale.when(confirm_with_amounts(5, [("B1", won(0))])).decided,
+        Err(Refusal::HoldOver { .. })
+    ));
 }
 
 #[test]
 fn a_refund_is_unknown_if_a_swap_changed_the_total_even_where_no_payment_was_started() {
     let by_swap = [
-        (typed(swap(1, ANN, &["B2"]), &[("B2", "Youth")]), [Some(8_000), Some(8_000)], "B2"),
+        (with_ticket_types(swap(1, ANN, &["B2"]), &[("B2", "Youth")]), [Some(8_000), Some(8_000)], "B2"),
         (swap(1, ANN, &["A1"]), [None, Some(20_000)], "A1"),
-        (typed(swap(1, ANN, &["B1"]), &[("B1", "Adult")]), [None, None], "B1"),
+        (with_ticket_types(swap(1, ANN, &["B1"]), &[("B1", "Adult")]), [None, None], "B1"),
     ];
     for (swap, expected, seat) in by_swap {
         let mut sale = on_sale();
-        sale.done(typed(hold(1, ANN, &["B1"]), &[("B1", "Youth")]));
-        sale.staff(swap);
-        sale.done(release(1, ANN));
+        sale.execute(with_ticket_types(hold(1, ANN, &["B1"]), &[("B1", "Youth")]));
+        sale.execute_with_fresh_id(swap);
+        sale.execute(release(1, ANN));
         let payments = [confirm(1, 1, "unnamed"), confirm_for(2, 1, "named", &[seat])];
         assert_eq!(payments.map(|payment| sale.refund_of(payment)), expected, "{seat}");
     }
@@ -180,23 +184,24 @@ fn a_hold_never_has_two_currencies() {
         let price = json!({"amount": 2_000, "currency": currency});
         reprice(json!({"seat_prices": {"A1": price, "A2": price}}))
     };
-    sale.staff(in_currency("EUR"));
-    sale.done(hold(1, ANN, &["B1"]));
-    sale.when(paying(1, [("B1", won(1))])).then_invalid("paid.B1.currency");
-    sale.staff(swap(1, ANN, &["A1"]));
-    sale.staff(in_currency("KRW"));
+    sale.execute_with_fresh_id(in_currency("EUR"));
+    sale.execute(hold(1, ANN, &["B1"]));
+    sale.when(confirm_with_amounts(1, [("B1", won(1))])).then_invalid("paid.B1.currency");
+    sale.execute_with_fresh_id(swap(1, ANN, &["A1"]));
+    sale.execute_with_fresh_id(in_currency("KRW"));
     sale.when(swap(1, ANN, &["A1", "A2"])).then_invalid("seats");
 }
 
 #[test]
 fn absurd_amounts_currencies_types_and_dates_are_refused_by_their_field() {
     let mut sale = on_sale();
-    sale.done(hold(1, ANN, &["A1"]));
+    sale.execute(hold(1, ANN, &["A1"]));
     let money = |currency: &str| Money { amount: 1, currency: currency.to_owned() };
     for (amount, field) in
         [(won(MAX_AMOUNT + 1), "amount"), (money("EUR"), "currency"), (money("WON"), "currency")]
     {
-        sale.when(paying(1, [("A1", amount.clone())])).then_invalid(&format!("paid.A1.{field}"));
+        sale.when(confirm_with_amounts(1, [("A1", amount.clone())]))
+            .then_invalid(&format!("paid.A1.{field}"));
         sale.when(reprice(json!({"category_prices": {"Prime": amount}})))
             .then_invalid(&format!("prices.category_prices.Prime.{field}"));
     }
@@ -215,6 +220,6 @@ fn absurd_amounts_currencies_types_and_dates_are_refused_by_their_field() {
 fn a_sale_at_the_prices_of_its_plan_stays_readable_for_the_first_release() {
     let mut sale = given(ann_inside());
     let events = [hold(1, ANN, &["A1"]), confirm(1, 1, "card"), cancel(1), confirm(2, 1, "again")]
-        .map(|it| sale.done(it));
+        .map(|it| sale.execute(it));
     assert_eq!(events.each_ref().map(Event::format), [1; 4]);
 }

@@ -6,12 +6,12 @@ use usher_events::ids::{CommandId, Hash};
 use usher_events::time::Timestamp;
 use uuid::Uuid;
 
-use super::facts::*;
-use super::{at, usual_actor};
-use crate::{Command, Fact, Opening, Refusal, Request};
+use super::fixtures::*;
+use super::{at, default_actor};
+use crate::{Command, EventEnvelope, Opening, Refusal, Request};
 
-fn fact(id: u128, event: Event) -> Fact {
-    Fact {
+fn envelope(id: u128, event: Event) -> EventEnvelope {
+    EventEnvelope {
         command_id: CommandId(Uuid::from_u128(id)),
         digest: Hash::default(),
         event: event.into(),
@@ -24,37 +24,38 @@ fn when(history: Vec<Event>, now: Timestamp, command: Command) -> AggregateResul
     let request = Request {
         id: CommandId(Uuid::nil()),
         digest: Hash::default(),
-        actor: usual_actor(&command),
+        actor: default_actor(&command),
         now,
         command,
     };
     TestFramework::with(())
-        .given((1..).zip(history).map(|(id, event)| fact(id, event)).collect())
+        .given((1..).zip(history).map(|(id, event)| envelope(id, event)).collect())
         .when(request)
 }
 
-fn only(event: impl Into<Event>) -> Vec<Fact> {
-    vec![fact(0, event.into())]
+fn single_event(event: impl Into<Event>) -> Vec<EventEnvelope> {
+    vec![envelope(0, event.into())]
 }
 
 #[test]
 fn a_join_gets_the_next_number_and_a_repeated_join_changes_nothing() {
     let fifth = joined(visitor(5), 5);
-    when(four_in_line(), fifth.at(), Command::Join { ticket: visitor(5) }).then_expect_events(only(fifth));
-    when(four_in_line(), at(1), Command::Join { ticket: ANN }).then_expect_events(vec![]);
+    when(four_queued(), fifth.at(), Command::Join { ticket: visitor(5) })
+        .then_expect_events(single_event(fifth));
+    when(four_queued(), at(1), Command::Join { ticket: ANN }).then_expect_events(vec![]);
 }
 
 #[test]
 fn admission_takes_the_lowest_numbers_and_stops_at_capacity() {
-    when(four_in_line(), at(1), Command::AdmitNext)
-        .then_expect_events(only(admitted(at(1), &[(ANN, 1), (BEN, 2)])));
+    when(four_queued(), at(1), Command::AdmitNext)
+        .then_expect_events(single_event(admitted(at(1), &[(ANN, 1), (BEN, 2)])));
     when(ann_and_ben_inside(), at(2), Command::AdmitNext).then_expect_error(Refusal::NotDue);
 }
 
 #[test]
 fn a_free_seat_is_held_once() {
     let anns = held(at(2), 1, ANN, &["A1"]);
-    when(ann_and_ben_inside(), at(2), hold(1, ANN, &["A1"])).then_expect_events(only(anns.clone()));
+    when(ann_and_ben_inside(), at(2), hold(1, ANN, &["A1"])).then_expect_events(single_event(anns.clone()));
     let bens = when([ann_and_ben_inside(), vec![anns]].concat(), at(3), hold(2, BEN, &["A1"]));
     assert!(matches!(bens.inspect_result(), Err(Refusal::SeatsTaken { .. })));
 }
@@ -62,7 +63,12 @@ fn a_free_seat_is_held_once() {
 #[test]
 fn a_confirmed_hold_becomes_a_booking() {
     let history = [ann_inside(), vec![held(at(2), 1, ANN, &["A1"])]].concat();
-    when(history, at(9), confirm(1, 1, "p-1")).then_expect_events(only(booked(at(9), 1, ANN, &["A1"])));
+    when(history, at(9), confirm(1, 1, "p-1")).then_expect_events(single_event(booked(
+        at(9),
+        1,
+        ANN,
+        &["A1"],
+    )));
 }
 
 #[test]

@@ -6,11 +6,11 @@ use usher_events::policy::Policy;
 use usher_events::states::{HoldState, OpeningState};
 use uuid::Uuid;
 
-use super::facts::*;
-use super::{Refusal, Resource, at, given, just_before};
-use crate::{Best, Command, Relax, SeatConflict, SeatProblem};
+use super::fixtures::*;
+use super::{CommandResult, Refusal, at, given, just_before};
+use crate::{BestSeatsRequest, Command, Relaxation, SeatConflict, SeatProblem};
 
-fn taken(conflicts: &[(&str, SeatProblem)], alternative: Option<&[&str]>) -> Refusal {
+fn seats_taken(conflicts: &[(&str, SeatProblem)], alternative: Option<&[&str]>) -> Refusal {
     let conflict = |(seat, why): &(&str, SeatProblem)| {
         let seat = seats(&[seat]).remove(0);
         SeatConflict { seat, why: *why }
@@ -31,7 +31,7 @@ fn a_hold_of_taken_seats_names_each_seat_and_why() {
         .and(held(at(2), 1, BEN, &["A1", "A2"]))
         .and(held(at(2), 2, BEN, &["B1"]))
         .and(BookingConfirmed { visit_ended: false, ..booked(at(3), 2, BEN, &["B1"]) }.into());
-    let refusal = taken(
+    let refusal = seats_taken(
         &[("A1", SeatProblem::Held), ("B1", SeatProblem::Booked), ("B4", SeatProblem::Blocked)],
         Some(&["A3", "A4", "B2", "B3"]),
     );
@@ -45,8 +45,8 @@ fn a_refused_hold_changes_nothing_and_its_id_may_be_used_again() {
     let mut inside = given(ann_and_ben_inside()).and(held(at(2), 1, BEN, &["A1"]));
     inside
         .when(hold(2, ANN, &["A1", "A2"]))
-        .then_refused(taken(&[("A1", SeatProblem::Held)], Some(&["A2", "A3"])));
-    inside.done(hold(2, ANN, &["A2", "A3"]));
+        .then_refused(seats_taken(&[("A1", SeatProblem::Held)], Some(&["A2", "A3"])));
+    inside.execute(hold(2, ANN, &["A2", "A3"]));
 }
 
 #[test]
@@ -67,10 +67,10 @@ fn the_same_seat_of_another_showing_is_another_seat() {
 
 #[test]
 fn only_visitors_inside_hold_seats() {
-    let line = given(four_in_line()).and(admitted(at(1), &[(ANN, 1)]));
+    let queue = given(four_queued()).and(admitted(at(1), &[(ANN, 1)]));
     let not_inside = |state| Refusal::NotInside { state };
-    line.when(hold(1, ANN, &["A1"])).then_refused(not_inside(TicketState::Admitted));
-    line.when(hold(1, BEN, &["A1"])).then_refused(not_inside(TicketState::Waiting));
+    queue.when(hold(1, ANN, &["A1"])).then_refused(not_inside(TicketState::Admitted));
+    queue.when(hold(1, BEN, &["A1"])).then_refused(not_inside(TicketState::Waiting));
 }
 
 #[test]
@@ -93,7 +93,8 @@ fn a_showing_is_sold_until_the_policy_says_and_by_the_house_after_that() {
         let late = in_time.at(at(until));
         let refusal = || Refusal::SaleOver { showing: showing_id(EVENING), until: at(until) };
         late.when(hold(1, ANN, &["A1"])).then_refused(refusal());
-        let best = Best { count: 1, category: None, relax: Relax::Nothing, wheelchair: false };
+        let best =
+            BestSeatsRequest { count: 1, category: None, relax: Relaxation::Nothing, wheelchair: false };
         let (ticket, showing) = (ANN, showing_id(EVENING));
         late.when(Command::HoldBest {
             hold: hold_id(1),
@@ -176,7 +177,7 @@ fn an_extension_adds_the_policys_time_and_the_visit_lasts_with_it() {
     };
     let mut extended_once = inside.at(at(150));
     extended_once.when(extend(1, ANN, 1)).then(extended.clone());
-    extended_once.happened(extended.into());
+    extended_once.apply_event(extended.into());
     extended_once.when(extend(1, ANN, 2)).then_refused(Refusal::NoMoreExtensions { max_extensions: 1 });
     extended_once.now = just_before(at(700));
     extended_once.when(Command::ExpireHolds).then_refused(Refusal::NotDue);
@@ -188,9 +189,9 @@ fn an_extension_adds_the_policys_time_and_the_visit_lasts_with_it() {
 #[test]
 fn an_extension_that_comes_again_extends_nothing() {
     let mut inside = given(ann_inside()).and(held(at(2), 1, ANN, &["A1"]));
-    inside.done(extend(1, ANN, 1));
+    inside.execute(extend(1, ANN, 1));
     inside.when(extend(1, ANN, 1)).then_repeated();
-    let Resource::Hold { expires_at, extension, .. } = inside.resource(&extend(1, ANN, 1)) else {
+    let CommandResult::Hold { expires_at, extension, .. } = inside.resource(&extend(1, ANN, 1)) else {
         panic!("an extension's resource is its hold");
     };
     assert_eq!((expires_at, extension), (at(602), Some(extension_id(1))));
@@ -205,7 +206,7 @@ fn the_shop_extends_its_customers_hold_within_the_same_bounds() {
     assert!(
         matches!(&event, Event::HoldExtended(event) if event.ticket == ANN && event.expires_at == at(602))
     );
-    inside.happened(event);
+    inside.apply_event(event);
     let refused = Refusal::NoMoreExtensions { max_extensions: 1 };
     inside.when_by(shop(), extend(1, Ticket::HOUSE, 2)).then_refused(refused);
     inside.when_by(shop(), extend(9, Ticket::HOUSE, 3)).then_refused(Refusal::UnknownHold);
@@ -222,27 +223,30 @@ fn a_payment_under_way_is_not_overtaken_by_the_holds_end_while_there_are_extensi
     };
     let mut paying = given(ann_inside()).and(held(at(2), 1, ANN, &["A1"])).and(start.into());
     paying.now = at(302);
-    let happened = paying.timers();
+    let happened = paying.run_due_timers();
     assert!(matches!(&happened[0], Event::HoldExtended(event) if event.expires_at == at(602)));
     paying.now = at(602);
-    assert!(matches!(&paying.timers()[0], Event::HoldsExpired(_)), "no longer than the policy lets anybody");
+    assert!(
+        matches!(&paying.run_due_timers()[0], Event::HoldsExpired(_)),
+        "no longer than the policy lets anybody"
+    );
 }
 
 #[test]
 fn who_releases_and_holds_again_has_no_new_extensions() {
-    let left = |inside: &super::Given, id| match inside.resource(&release(id, ANN)) {
-        Resource::Hold { extensions_left, .. } => extensions_left,
+    let left = |inside: &super::Scenario, id| match inside.resource(&release(id, ANN)) {
+        CommandResult::Hold { extensions_left, .. } => extensions_left,
         other => panic!("{other:?}"),
     };
     let twice = Policy { max_extensions: 2, ..policy() };
     let mut inside = given(ann_inside_with(twice)).and(held(at(2), 1, ANN, &["A1"]));
     assert_eq!(left(&inside, 1), Some(2));
-    inside.done(extend(1, ANN, 1));
-    inside.done(release(1, ANN));
-    inside.done(hold(2, ANN, &["A1"]));
+    inside.execute(extend(1, ANN, 1));
+    inside.execute(release(1, ANN));
+    inside.execute(hold(2, ANN, &["A1"]));
     assert_eq!(left(&inside, 2), Some(1));
-    inside.done(extend(2, ANN, 2));
-    inside.done(hold(3, ANN, &["A2"]));
+    inside.execute(extend(2, ANN, 2));
+    inside.execute(hold(3, ANN, &["A2"]));
     assert_eq!(left(&inside, 3), Some(0));
     inside.when(extend(3, ANN, 3)).then_refused(Refusal::NoMoreExtensions { max_extensions: 2 });
 }
@@ -263,10 +267,10 @@ fn holds_that_are_over_are_not_extended() {
 fn a_released_holds_seats_are_free_again() {
     let mut inside = given(ann_and_ben_inside()).and(held(at(2), 1, ANN, &["A1"]));
     inside.when(release(1, ANN)).then(released(at(2), 1, ANN, &["A1"]));
-    inside.done(release(1, ANN));
-    inside.done(hold(2, BEN, &["A1"]));
+    inside.execute(release(1, ANN));
+    inside.execute(hold(2, BEN, &["A1"]));
     inside.when(release(1, ANN)).then_repeated();
-    inside.when(hold(3, ANN, &["A1"])).then_refused(taken(&[("A1", SeatProblem::Held)], Some(&["A2"])));
+    inside.when(hold(3, ANN, &["A1"])).then_refused(seats_taken(&[("A1", SeatProblem::Held)], Some(&["A2"])));
 }
 
 #[test]
@@ -303,10 +307,10 @@ fn holds_expire_on_time_and_their_seats_are_free_again() {
     inside.when(Command::ExpireHolds).then_refused(Refusal::NotDue);
     inside.now = at(302);
     inside.when(Command::ExpireHolds).then(expired(at(302), 1, ANN, &["A1"]));
-    inside.done(Command::ExpireHolds);
+    inside.execute(Command::ExpireHolds);
     inside.when(hold(3, BEN, &["A1"])).event();
-    inside.when(hold(3, BEN, &["A2"])).then_refused(taken(&[("A2", SeatProblem::Held)], Some(&["A1"])));
-    let Resource::Hold { state, .. } = inside.resource(&release(1, ANN)) else {
+    inside.when(hold(3, BEN, &["A2"])).then_refused(seats_taken(&[("A2", SeatProblem::Held)], Some(&["A1"])));
+    let CommandResult::Hold { state, .. } = inside.resource(&release(1, ANN)) else {
         panic!("a hold is still known after its end");
     };
     assert_eq!(state, HoldState::Expired);
@@ -326,7 +330,7 @@ fn a_swapped_hold_has_the_new_seats_and_keeps_its_end() {
     let swapped = swapped(at(3), 1, ANN, &["A1"], &["A2", "A3"]);
     let mut inside = given(ann_and_ben_inside()).and(held(at(2), 1, ANN, &["A1", "A2"])).and(swapped);
     inside.when(hold(2, BEN, &["A1"])).event();
-    let both = taken(&[("A2", SeatProblem::Held), ("A3", SeatProblem::Held)], Some(&["B2", "B3"]));
+    let both = seats_taken(&[("A2", SeatProblem::Held), ("A3", SeatProblem::Held)], Some(&["B2", "B3"]));
     inside.when(hold(2, BEN, &["A2", "A3"])).then_refused(both);
     inside.now = at(302);
     inside.when(Command::ExpireHolds).then(expired(at(302), 1, ANN, &["A2", "A3"]));
@@ -344,7 +348,9 @@ fn seats_that_are_blocked_later_are_not_held_and_unblocked_ones_are() {
         kept: Vec::new(),
     };
     let inside = given(ann_inside()).and(block.into());
-    inside.when(hold(1, ANN, &["A1"])).then_refused(taken(&[("A1", SeatProblem::Blocked)], Some(&["A2"])));
+    inside
+        .when(hold(1, ANN, &["A1"]))
+        .then_refused(seats_taken(&[("A1", SeatProblem::Blocked)], Some(&["A2"])));
     let repaired = inside.and(SeatsUnblocked { by_hand: false, at: at(3), showing, seats: blocked }.into());
     repaired.when(hold(1, ANN, &["A1"])).event();
 }
@@ -353,25 +359,25 @@ fn seats_that_are_blocked_later_are_not_held_and_unblocked_ones_are() {
 fn an_event_of_expired_holds_lists_at_most_4096_seats_and_holds() {
     let wide = Policy { capacity: 2, max_seats: 100, ..policy() };
     let plan: Vec<_> = (0..10_000).map(|i| serde_json::json!({"seat_guid": format!("S{i}")})).collect();
-    let mut asked = crate::Schedule { policy: wide, ..schedule() };
+    let mut requested = crate::Schedule { policy: wide, ..schedule() };
     let hall = serde_json::json!({"seating": {"name": "Arena", "zones": [{"rows": [{"seats": plan}]}]}});
-    asked.plans.insert(plan_name("hall"), serde_json::from_value(hall).unwrap());
-    let mut arena = given(open_as(asked));
+    requested.plans.insert(plan_name("hall"), serde_json::from_value(hall).unwrap());
+    let mut arena = given(open_as(requested));
     for i in 0..100u32 {
         let ticket = visitor(i + 1);
-        arena.happened(joined(ticket, i + 1));
-        arena.happened(admitted(at(0), &[(ticket, i + 1)]));
-        arena.happened(entered(ticket, at(0)));
+        arena.apply_event(joined(ticket, i + 1));
+        arena.apply_event(admitted(at(0), &[(ticket, i + 1)]));
+        arena.apply_event(entered(ticket, at(0)));
         let names: Vec<String> = (i * 100..(i + 1) * 100).map(|i| format!("S{i}")).collect();
         let names: Vec<&str> = names.iter().map(String::as_str).collect();
-        arena.happened(held(at(0), u8::try_from(i).unwrap(), ticket, &names));
+        arena.apply_event(held(at(0), u8::try_from(i).unwrap(), ticket, &names));
     }
     arena.now = at(300);
-    let sizes: Vec<usize> = arena.timers().iter().map(expired_holds).collect();
+    let sizes: Vec<usize> = arena.run_due_timers().iter().map(expired_hold_count).collect();
     assert_eq!(sizes, [40, 40, 20]);
 }
 
-fn expired_holds(event: &Event) -> usize {
+fn expired_hold_count(event: &Event) -> usize {
     match event {
         Event::HoldsExpired(event) => event.holds.len(),
         other => panic!("no hold expired: {other:?}"),

@@ -6,14 +6,14 @@ use usher_events::event::*;
 use usher_events::ids::{Actor, HoldId, OpeningId, SeatId};
 use uuid::Uuid;
 
-use super::facts::*;
+use super::fixtures::*;
 use super::{Refusal, at, given, opening_id};
 use crate::{Command, schedule_id};
 
 #[test]
 fn an_accepted_command_that_comes_again_has_no_second_effect() {
     let mut inside = given(ann_and_ben_inside());
-    inside.done(hold(1, ANN, &["A1"]));
+    inside.execute(hold(1, ANN, &["A1"]));
     inside.when(hold(1, ANN, &["A1"])).then_repeated();
     let over = inside.and(released(at(3), 1, ANN, &["A1"]));
     over.when(hold(1, ANN, &["A1"])).then_repeated();
@@ -28,8 +28,8 @@ fn an_own_id_with_other_content_is_reused() {
 #[test]
 fn another_visitors_id_is_in_use() {
     let mut inside = given(ann_and_ben_inside()).and(held(at(2), 1, ANN, &["A1"]));
-    inside.done(extend(1, ANN, 1));
-    inside.happened(held(at(3), 2, BEN, &["A2"]));
+    inside.execute(extend(1, ANN, 1));
+    inside.apply_event(held(at(3), 2, BEN, &["A2"]));
     inside.when(hold(1, BEN, &["A3"])).then_refused(Refusal::IdInUse);
     inside.when(extend(2, BEN, 1)).then_refused(Refusal::IdInUse);
 }
@@ -37,7 +37,7 @@ fn another_visitors_id_is_in_use() {
 #[test]
 fn an_operators_id_is_in_use_for_every_visitor() {
     let mut inside = given(ann_inside());
-    inside.done(admit(1, 1));
+    inside.execute(admit(1, 1));
     let id = admission_id(1).0.as_u128();
     inside.when_with_id(id, hold(1, ANN, &["A1"])).then_refused(Refusal::IdInUse);
 }
@@ -56,7 +56,7 @@ fn a_booking_id_is_used_for_one_settlement() {
 fn an_idempotency_key_is_used_for_one_change() {
     let mut open = given(open());
     let raise = change_policy(serde_json::json!({"capacity": 9}));
-    open.done(raise.clone());
+    open.execute(raise.clone());
     open.when(raise).then_repeated();
     open.when(change_policy(serde_json::json!({"capacity": 3}))).then_refused(Refusal::IdReused);
     open.when_with_id(2, change_policy(serde_json::json!({"capacity": 3}))).event();
@@ -65,7 +65,7 @@ fn an_idempotency_key_is_used_for_one_change() {
 #[test]
 fn a_pause_that_comes_again_after_the_resume_pauses_nothing() {
     let mut open = given(open());
-    open.done(Command::Pause);
+    open.execute(Command::Pause);
     let resumed = open.and(resumed(at(5)));
     resumed.when(Command::Pause).then_repeated();
     resumed.when_with_id(2, Command::Pause).event();
@@ -162,7 +162,7 @@ fn a_timers_id_is_made_of_the_opening_what_is_due_and_when() {
 #[test]
 fn a_visitor_who_is_nobodys_does_not_pass_for_the_owner() {
     let mut open = given(open());
-    open.done(Command::Pause);
+    open.execute(Command::Pause);
     let stranger = Actor::Visitor(visitor(99));
     let command = change_policy(serde_json::json!({"capacity": 3}));
     open.when_by(stranger, command).then_refused(Refusal::IdInUse);
@@ -175,7 +175,7 @@ fn whoever_takes_a_timers_id_stops_no_timer() {
         [(Command::ExpireHolds, at(302)), (Command::EndVisits, at(601)), (Command::CloseOnTime, at(36_000))]
     {
         let hold = HoldId(timer.timer_id(&opening_id(), due).0);
-        inside.done(Command::Hold {
+        inside.execute(Command::Hold {
             hold,
             ticket: BEN,
             showing: showing_id(EVENING),
@@ -183,7 +183,7 @@ fn whoever_takes_a_timers_id_stops_no_timer() {
             wheelchair: false,
             ticket_types: Default::default(),
         });
-        inside.done(Command::Release { hold, ticket: BEN });
+        inside.execute(Command::Release { hold, ticket: BEN });
     }
     for (timer, due) in
         [(Command::ExpireHolds, at(302)), (Command::EndVisits, at(601)), (Command::CloseOnTime, at(36_000))]
@@ -191,13 +191,13 @@ fn whoever_takes_a_timers_id_stops_no_timer() {
         inside.now = due;
         let id = timer.timer_id(&opening_id(), due).0.as_u128();
         inside.when_with_id(id, timer.clone()).event();
-        inside.done(timer);
+        inside.execute(timer);
     }
 }
 
 #[test]
 fn whoever_takes_the_id_of_anothers_command_keeps_nobody_out() {
-    let mut line = given(ann_and_ben_inside())
+    let mut queue = given(ann_and_ben_inside())
         .and(held(at(2), 1, ANN, &["A1"]))
         .and(booked(at(3), 1, ANN, &["A1"]).into())
         .and(admitted(at(4), &[(CAT, 3)]));
@@ -211,7 +211,7 @@ fn whoever_takes_the_id_of_anothers_command_keeps_nobody_out() {
         let taken = command.own_id(&command.digest(&opening_id())).unwrap();
         let hold = HoldId(taken.0);
         let seats = seats(&["B1"]);
-        line.done(Command::Hold {
+        queue.execute(Command::Hold {
             hold,
             ticket: BEN,
             showing: showing_id(EVENING),
@@ -219,8 +219,8 @@ fn whoever_takes_the_id_of_anothers_command_keeps_nobody_out() {
             wheelchair: false,
             ticket_types: Default::default(),
         });
-        line.done(Command::Release { hold, ticket: BEN });
-        line.done(command);
+        queue.execute(Command::Release { hold, ticket: BEN });
+        queue.execute(command);
     }
-    line.when(cancel(1)).then_repeated();
+    queue.when(cancel(1)).then_repeated();
 }

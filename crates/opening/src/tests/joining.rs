@@ -4,8 +4,8 @@ use usher_events::event::*;
 use usher_events::policy::Policy;
 use usher_events::states::OpeningState;
 
-use super::facts::*;
-use super::{Refusal, Resource, at, given};
+use super::fixtures::*;
+use super::{CommandResult, Refusal, at, given};
 use crate::{Command, Schedule};
 
 fn join(ticket: usher_events::ids::Ticket) -> Command {
@@ -44,14 +44,14 @@ fn who_joins_after_the_lobby_closed_is_numbered_behind_all_of_it() {
 fn who_joins_an_open_or_paused_opening_is_last_in_line() {
     let fifth =
         |now| VisitorJoined { at: now, ticket: visitor(5), number: Some(5), subject: None, source: None };
-    given(four_in_line()).at(at(1)).when(join(visitor(5))).then(fifth(at(1)));
-    given(four_in_line()).and(paused(at(2))).when(join(visitor(5))).then(fifth(at(2)));
+    given(four_queued()).at(at(1)).when(join(visitor(5))).then(fifth(at(1)));
+    given(four_queued()).and(paused(at(2))).when(join(visitor(5))).then(fifth(at(2)));
 }
 
 #[test]
 fn numbers_of_those_who_left_are_not_given_again() {
-    let line = given(four_in_line()).and(left(at(1), DAN));
-    line.when(join(visitor(5))).then(VisitorJoined {
+    let queue = given(four_queued()).and(left(at(1), DAN));
+    queue.when(join(visitor(5))).then(VisitorJoined {
         at: at(1),
         ticket: visitor(5),
         number: Some(5),
@@ -64,15 +64,15 @@ fn numbers_of_those_who_left_are_not_given_again() {
 fn joining_again_changes_nothing_and_tells_what_the_ticket_is_now() {
     let inside = given(ann_inside());
     inside.when(join(ANN)).then_repeated();
-    let ticket = Resource::Ticket { ticket: ANN, state: TicketState::Inside, number: Some(1) };
+    let ticket = CommandResult::Ticket { ticket: ANN, state: TicketState::Inside, number: Some(1) };
     assert_eq!(inside.resource(&join(ANN)), ticket);
 }
 
 #[test]
 fn who_left_gets_no_new_place_with_the_same_ticket() {
-    let line = given(four_in_line()).and(left(at(1), ANN));
-    line.when(join(ANN)).then_repeated();
-    assert_eq!(line.ticket(ANN), (TicketState::Left, Some(1)));
+    let queue = given(four_queued()).and(left(at(1), ANN));
+    queue.when(join(ANN)).then_repeated();
+    assert_eq!(queue.ticket(ANN), (TicketState::Left, Some(1)));
 }
 
 #[test]
@@ -99,18 +99,18 @@ fn an_opening_takes_no_more_visitors_at_once_than_its_policy_says() {
 fn leaving_gives_the_place_up_for_good() {
     let lobby = given([scheduled(), in_lobby(ANN)]);
     lobby.when(Command::Leave { ticket: ANN }).then(left(at(-60), ANN));
-    let line = given(four_in_line());
-    line.when(Command::Leave { ticket: BEN }).then(left(at(0), BEN));
+    let queue = given(four_queued());
+    queue.when(Command::Leave { ticket: BEN }).then(left(at(0), BEN));
 }
 
 #[test]
 fn leaving_twice_is_leaving_once() {
-    given(four_in_line()).and(left(at(1), ANN)).when(Command::Leave { ticket: ANN }).then_repeated();
+    given(four_queued()).and(left(at(1), ANN)).when(Command::Leave { ticket: ANN }).then_repeated();
 }
 
 #[test]
 fn an_unknown_ticket_can_neither_leave_nor_enter_nor_hold() {
-    let line = given(four_in_line());
+    let queue = given(four_queued());
     let ticket = visitor(99);
     for command in [
         Command::Leave { ticket },
@@ -118,7 +118,7 @@ fn an_unknown_ticket_can_neither_leave_nor_enter_nor_hold() {
         Command::LeaveWindow { ticket },
         hold(1, ticket, &["A1"]),
     ] {
-        line.when(command).then_refused(Refusal::UnknownTicket);
+        queue.when(command).then_refused(Refusal::UnknownTicket);
     }
 }
 
@@ -128,13 +128,13 @@ fn a_place_that_was_taken_over_goes_on_where_it_was() {
         let subject = usher_events::ids::Hash([9; 32]);
         TicketMoved { at: at(2), from: ANN, to: visitor(9), number, state, subject }
     };
-    let waiting = given(four_in_line()).and(moved(Some(1), TicketState::Waiting).into());
+    let waiting = given(four_queued()).and(moved(Some(1), TicketState::Waiting).into());
     assert_eq!(waiting.ticket(ANN), (TicketState::Left, Some(1)));
     assert_eq!(waiting.ticket(visitor(9)), (TicketState::Waiting, Some(1)));
     assert_eq!(waiting.opening.queue().present(), 4);
 
-    let admitted = given(four_in_line()).and(admitted(at(1), &[(ANN, 1)]));
+    let admitted = given(four_queued()).and(admitted(at(1), &[(ANN, 1)]));
     let mut admitted = admitted.and(moved(Some(1), TicketState::Admitted).into()).at(at(121));
     let missed = AdmissionsExpired { at: at(121), away: vec![visitor(9)], spent: vec![] };
-    assert!(admitted.timers().contains(&missed.into()), "the deadline to enter goes along");
+    assert!(admitted.run_due_timers().contains(&missed.into()), "the deadline to enter goes along");
 }

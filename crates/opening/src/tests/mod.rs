@@ -7,8 +7,8 @@ mod best;
 mod claims;
 mod door;
 mod draw;
-mod facts;
 mod fares;
+mod fixtures;
 mod framework;
 mod holds;
 mod house;
@@ -19,9 +19,9 @@ mod presence;
 mod rate;
 mod returns;
 mod schedule;
+mod seat_limits;
 mod seat_rules;
 mod settlement;
-mod shares;
 mod showings;
 mod slow_payments;
 mod sources;
@@ -31,13 +31,15 @@ mod swapping;
 mod timers;
 mod visits;
 
-use facts::{OPENS_AT, command_of, just_before};
+use fixtures::{OPENS_AT, command_for_event, just_before};
 use usher_events::event::Event;
 use usher_events::ids::{Actor, CommandId, Hash, OpeningId};
 use usher_events::time::Timestamp;
 use uuid::Uuid;
 
-use super::{Command, Decision, Due, Fact, Opening, Refusal, Request, Resource, schedule_id};
+use super::{
+    Command, CommandResult, Decision, DueTimer, EventEnvelope, Opening, Refusal, Request, schedule_id,
+};
 
 /// The moment `seconds` after the opening opens.
 fn at(seconds: i64) -> Timestamp {
@@ -54,35 +56,41 @@ fn opening_id() -> OpeningId {
 }
 
 /// An opening with a history, at a moment.
-struct Given {
+struct Scenario {
     opening: Opening,
     now: Timestamp,
     folded: u128,
 }
 
 /// An opening that `events` happened to, at the time of the last one.
-fn given(events: impl IntoIterator<Item = Event>) -> Given {
-    let nothing = Given { opening: Opening::default(), now: at(-3_600), folded: 0 };
-    events.into_iter().fold(nothing, Given::and)
+fn given(events: impl IntoIterator<Item = Event>) -> Scenario {
+    let nothing = Scenario { opening: Opening::default(), now: at(-3_600), folded: 0 };
+    events.into_iter().fold(nothing, Scenario::and)
 }
 
-impl Given {
+impl Scenario {
     /// And then this happened, too.
     fn and(mut self, event: Event) -> Self {
-        self.happened(event);
+        self.apply_event(event);
         self
     }
 
-    fn happened(&mut self, event: Event) {
+    fn apply_event(&mut self, event: Event) {
         self.folded += 1;
         self.now = self.now.max(event.at());
-        let fact = match command_of(&event) {
+        let fact = match command_for_event(&event) {
             Some(command) => {
                 let digest = command.digest(&opening_id());
                 let id = command.own_id(&digest).unwrap_or_else(|| schedule_id(&opening_id()));
-                Fact { command_id: id, digest, event: event.into(), numbering: None, by_visitor: false }
+                EventEnvelope {
+                    command_id: id,
+                    digest,
+                    event: event.into(),
+                    numbering: None,
+                    by_visitor: false,
+                }
             }
-            None => Fact {
+            None => EventEnvelope {
                 command_id: CommandId(Uuid::from_u128(self.folded << 64)),
                 digest: Hash::default(),
                 event: event.into(),
@@ -100,14 +108,14 @@ impl Given {
     }
 
     /// A new writer takes the partition over now.
-    fn taken_over(mut self) -> Self {
-        self.opening.new_writer(self.now);
+    fn after_takeover(mut self) -> Self {
+        self.opening.apply_takeover(self.now);
         self
     }
 
     /// Decides `command`, sent by who may.
     fn when(&self, command: Command) -> Outcome {
-        let actor = usual_actor(&command);
+        let actor = default_actor(&command);
         self.when_by(actor, command)
     }
 
@@ -117,7 +125,7 @@ impl Given {
 
     /// Decides `command` with an `Idempotency-Key` or another id of the client.
     fn when_with_id(&self, id: u128, command: Command) -> Outcome {
-        let request = self.request(usual_actor(&command), command);
+        let request = self.request(default_actor(&command), command);
         self.decide(Request { id: CommandId(Uuid::from_u128(id)), ..request })
     }
 
@@ -136,19 +144,24 @@ impl Given {
     }
 
     /// Decides `command` and lets its event happen.
-    fn done(&mut self, command: Command) -> Event {
-        self.done_by(usual_actor(&command), command)
+    fn execute(&mut self, command: Command) -> Event {
+        self.execute_as(default_actor(&command), command)
     }
 
     #[track_caller]
-    fn done_by(&mut self, actor: Actor, command: Command) -> Event {
+    fn execute_as(&mut self, actor: Actor, command: Command) -> Event {
         let Outcome { request, decided } = self.when_by(actor, command);
         match decided {
             Ok(Decision::Accepted(event)) => {
                 let by_visitor = matches!(request.actor, Actor::Visitor(_));
                 let Request { id: command_id, digest, .. } = request;
-                let fact =
-                    Fact { command_id, digest, event: event.clone().into(), by_visitor, numbering: None };
+                let fact = EventEnvelope {
+                    command_id,
+                    digest,
+                    event: event.clone().into(),
+                    by_visitor,
+                    numbering: None,
+                };
                 self.opening.fold(&fact).unwrap();
                 event
             }
@@ -157,18 +170,18 @@ impl Given {
     }
 
     /// Lets every timer that is due happen, and says what did.
-    fn timers(&mut self) -> Vec<Event> {
+    fn run_due_timers(&mut self) -> Vec<Event> {
         let mut happened = Vec::new();
         while let Some(due) = self.opening.due(self.now) {
             let command = match due {
-                Due::Decide(command) => command,
-                Due::Random(command) => command(u32::MAX / 2),
-                Due::Hash(job) => {
-                    let seed = job.needs_seed().map(|_| facts::SEED);
+                DueTimer::Decide(command) => command,
+                DueTimer::Random(command) => command(u32::MAX / 2),
+                DueTimer::Hash(job) => {
+                    let seed = job.needs_seed().map(|_| fixtures::SEED);
                     job.run(seed)
                 }
             };
-            happened.push(self.done(command));
+            happened.push(self.execute(command));
             assert!(happened.len() < 1_000, "timers that never end: {happened:?}");
         }
         happened
@@ -179,7 +192,7 @@ impl Given {
         self.opening.queue().ticket(&ticket).unwrap()
     }
 
-    fn resource(&self, command: &Command) -> Resource {
+    fn resource(&self, command: &Command) -> CommandResult {
         self.opening.resource(command)
     }
 }
@@ -216,7 +229,7 @@ impl Outcome {
     }
 
     #[track_caller]
-    fn then_already(self) {
+    fn then_already_applied(self) {
         assert_eq!(self.decided, Ok(Decision::Already), "{:?}", self.request.command);
     }
 
@@ -231,7 +244,7 @@ impl Outcome {
 }
 
 /// Who usually sends a command.
-fn usual_actor(command: &Command) -> Actor {
+fn default_actor(command: &Command) -> Actor {
     match command {
         Command::Join { ticket }
         | Command::JoinAs { ticket, .. }

@@ -5,13 +5,13 @@ use usher_events::event::*;
 use usher_events::ids::{Hash, Ticket};
 use usher_events::policy::{Join, Phase, Policy};
 
-use super::facts::*;
-use super::{Given, Refusal, at, given};
+use super::fixtures::*;
+use super::{Refusal, Scenario, at, given};
 use crate::{Command, Joiner, ShowingPatch};
 
 const KIM: Hash = Hash([0x6b; 32]);
 
-fn kim(ticket: Ticket, groups: &[&str]) -> Command {
+fn join_as_kim(ticket: Ticket, groups: &[&str]) -> Command {
     let groups = Some(groups.iter().map(ToString::to_string).collect());
     Command::JoinWith { ticket, joiner: Joiner { groups, ..Joiner::person(KIM) } }
 }
@@ -23,66 +23,66 @@ fn presale() -> Policy {
     Policy { join: Join::Claim, groups, max_seats: 2, phases: vec![general], rejoin: true, ..policy() }
 }
 
-fn enters(sale: &mut Given, ticket: Ticket) {
-    sale.done(kim(ticket, &["press", "members"]));
+fn join_and_enter(sale: &mut Scenario, ticket: Ticket) {
+    sale.execute(join_as_kim(ticket, &["press", "members"]));
     sale.now = sale.now.plus_s(1);
-    sale.timers();
-    sale.done(Command::Enter { ticket });
+    sale.run_due_timers();
+    sale.execute(Command::Enter { ticket });
 }
 
 /// Kim has booked two seats with Ann's ticket.
-fn kim_booked(policy: Policy) -> Given {
+fn kim_booked(policy: Policy) -> Scenario {
     let mut sale = given(open_with(policy));
-    enters(&mut sale, ANN);
-    sale.done(hold(1, ANN, &["A1", "A2"]));
-    sale.done(confirm(1, 1, "p-1"));
+    join_and_enter(&mut sale, ANN);
+    sale.execute(hold(1, ANN, &["A1", "A2"]));
+    sale.execute(confirm(1, 1, "p-1"));
     sale
 }
 
-const SERVED: Refusal = Refusal::AlreadyServed { state: TicketState::Done };
+const ALREADY_SERVED: Refusal = Refusal::AlreadyServed { state: TicketState::Done };
 
 #[test]
 fn a_presale_is_for_its_groups_until_the_next_phase_starts() {
     let sale = given(open_with(presale()));
-    sale.when(kim(ANN, &["press"])).then_refused(Refusal::NotInGroup { retry_at: Some(at(100)) });
+    sale.when(join_as_kim(ANN, &["press"])).then_refused(Refusal::NotInGroup { retry_at: Some(at(100)) });
     sale.when(Command::Join { ticket: BEN }).then_refused(Refusal::ClaimNeeded);
     assert_eq!(sale.opening.next_due(at(0)), Some(at(100)));
     let mut general = sale.at(at(100));
     let changed = ["groups", "join", "max_seats", "phases"].map(ToOwned::to_owned).into();
     let policy = Policy { max_seats: 3, rejoin: true, ..policy() };
-    assert_eq!(general.timers(), [PolicyChanged { at: at(100), policy, changed }.into()]);
-    general.when(kim(ANN, &[])).event();
+    assert_eq!(general.run_due_timers(), [PolicyChanged { at: at(100), policy, changed }.into()]);
+    general.when(join_as_kim(ANN, &[])).event();
 }
 
 #[test]
 fn a_persons_limit_holds_across_phases() {
     let sale = kim_booked(presale());
-    sale.when(kim(BEN, &["members"])).then_refused(SERVED);
+    sale.when(join_as_kim(BEN, &["members"])).then_refused(ALREADY_SERVED);
     let mut general = sale.at(at(100));
-    general.timers();
-    enters(&mut general, BEN);
+    general.run_due_timers();
+    join_and_enter(&mut general, BEN);
     general.when(hold(2, BEN, &["A3", "A4"])).then_refused(Refusal::TooManySeats {
         max_seats: 3,
         held: 0,
         booked: 2,
     });
-    general.done(hold(2, BEN, &["A3"]));
+    general.execute(hold(2, BEN, &["A3"]));
 }
 
 #[test]
 fn a_person_is_still_known_after_the_opening_stops_requiring_claims() {
     let mut sale = kim_booked(Policy { join: Join::Claim, ..policy() });
-    sale.done(change_policy(json!({"join": "anyone"})));
-    sale.when(kim(BEN, &[])).then_refused(SERVED);
+    sale.execute(change_policy(json!({"join": "anyone"})));
+    sale.when(join_as_kim(BEN, &[])).then_refused(ALREADY_SERVED);
 }
 
 #[test]
 fn a_customer_who_cancelled_joins_again_at_the_back_only_if_the_policy_allows_it() {
     let mut sale = kim_booked(Policy { rejoin: false, ..presale() });
-    sale.done(cancel(1));
-    sale.when(kim(BEN, &["members"])).then_refused(SERVED);
-    sale.done(change_policy(json!({"rejoin": true})));
-    sale.done(kim(BEN, &["members"]));
+    sale.execute(cancel(1));
+    sale.when(join_as_kim(BEN, &["members"])).then_refused(ALREADY_SERVED);
+    sale.execute(change_policy(json!({"rejoin": true})));
+    sale.execute(join_as_kim(BEN, &["members"]));
     assert_eq!(sale.ticket(BEN), (TicketState::Waiting, Some(2)));
 }
 
@@ -90,11 +90,11 @@ fn a_customer_who_cancelled_joins_again_at_the_back_only_if_the_policy_allows_it
 fn a_customer_whose_showing_the_venue_cancelled_can_always_book_another() {
     let mut sale = kim_booked(Policy { join: Join::Claim, ..policy() });
     let patch = ShowingPatch { cancelled: Some(true), ..ShowingPatch::default() };
-    sale.done(Command::ChangeShowing { showing: showing_id(EVENING), patch });
-    sale.timers();
-    enters(&mut sale, BEN);
+    sale.execute(Command::ChangeShowing { showing: showing_id(EVENING), patch });
+    sale.run_due_timers();
+    join_and_enter(&mut sale, BEN);
     let (showing, seats, ticket_types) = (showing_id("matinee"), seats(&["A1"]), [].into());
-    sale.done(Command::Hold {
+    sale.execute(Command::Hold {
         hold: hold_id(2),
         ticket: BEN,
         showing,
@@ -102,8 +102,8 @@ fn a_customer_whose_showing_the_venue_cancelled_can_always_book_another() {
         wheelchair: false,
         ticket_types,
     });
-    sale.done(confirm(2, 2, "p-2"));
-    sale.when(kim(CAT, &[])).then_refused(SERVED);
+    sale.execute(confirm(2, 2, "p-2"));
+    sale.when(join_as_kim(CAT, &[])).then_refused(ALREADY_SERVED);
 }
 
 #[test]

@@ -4,14 +4,14 @@ use serde_json::json;
 use usher_events::event::*;
 use usher_events::policy::Policy;
 
-use super::facts::*;
-use super::{Given, Refusal, at, given, ms};
+use super::fixtures::*;
+use super::{Refusal, Scenario, at, given, ms};
 use crate::{Command, Schedule};
 
-const ALL: [&str; 7] = ["A1", "A2", "A3", "A4", "B1", "B2", "B3"];
+const ALL_SEATS: [&str; 7] = ["A1", "A2", "A3", "A4", "B1", "B2", "B3"];
 
 /// One hall. Ann holds these seats, Ben is inside until `at(601)`, and Cat and Dan wait.
-fn ann_holds(names: &[&str]) -> Given {
+fn ann_holds(names: &[&str]) -> Scenario {
     let policy = Policy {
         max_seats: 7,
         only_while_seats_last: true,
@@ -25,13 +25,13 @@ fn ann_holds(names: &[&str]) -> Given {
     given(events).and(held(at(2), 1, ANN, names))
 }
 
-fn sold_out() -> Given {
-    ann_holds(&ALL).and(booked(at(3), 1, ANN, &ALL).into())
+fn sold_out() -> Scenario {
+    ann_holds(&ALL_SEATS).and(booked(at(3), 1, ANN, &ALL_SEATS).into())
 }
 
 /// The seats that the timers withhold now, and until when.
-fn withheld(given: &mut Given) -> Option<(usize, i64)> {
-    given.timers().into_iter().find_map(|event| match event {
+fn withheld(given: &mut Scenario) -> Option<(usize, i64)> {
+    given.run_due_timers().into_iter().find_map(|event| match event {
         Event::SeatsBlocked(event) => Some((event.seats.len(), event.until?.ms_since(at(0)))),
         _ => None,
     })
@@ -40,7 +40,7 @@ fn withheld(given: &mut Given) -> Option<(usize, i64)> {
 #[test]
 fn a_cancelled_seat_goes_to_the_queue_and_not_to_a_partner_who_is_inside() {
     let mut sale = sold_out();
-    sale.done(cancel_seat(1, "A1"));
+    sale.execute(cancel_seat(1, "A1"));
     let [soonest, latest] =
         [0, u32::MAX].map(|random| match sale.when(Command::WithholdSeats { random }).event() {
             Event::SeatsBlocked(event) => event.until.unwrap(),
@@ -50,8 +50,8 @@ fn a_cancelled_seat_goes_to_the_queue_and_not_to_a_partner_who_is_inside() {
     assert_eq!(withheld(&mut sale), Some((1, 651_000)));
     assert!(matches!(sale.when(hold(2, BEN, &["A1"])).decided, Err(Refusal::SeatsTaken { .. })));
     let mut sale = sale.at(at(650));
-    assert!(matches!(sale.timers()[..], [Event::VisitsEnded(_)]));
-    let back = sale.at(at(651)).timers();
+    assert!(matches!(sale.run_due_timers()[..], [Event::VisitsEnded(_)]));
+    let back = sale.at(at(651)).run_due_timers();
     assert!(matches!(back[0], Event::SeatsUnblocked(_)));
     assert_eq!(back[1..], [admitted(at(651), &[(CAT, 3)])]);
 }
@@ -59,15 +59,15 @@ fn a_cancelled_seat_goes_to_the_queue_and_not_to_a_partner_who_is_inside() {
 #[test]
 fn the_seats_of_a_hold_are_withheld_only_in_a_sold_out_showing() {
     for (given_up, count) in
-        [(release(1, ANN), 7), (swap(1, ANN, &ALL[..5]), 2), (Command::Leave { ticket: ANN }, 7)]
+        [(release(1, ANN), 7), (swap(1, ANN, &ALL_SEATS[..5]), 2), (Command::Leave { ticket: ANN }, 7)]
     {
-        let mut sale = ann_holds(&ALL);
-        sale.done(given_up);
+        let mut sale = ann_holds(&ALL_SEATS);
+        sale.execute(given_up);
         assert_eq!(withheld(&mut sale), Some((count, 651_000)));
     }
-    assert_eq!(withheld(&mut ann_holds(&ALL).at(at(302))), Some((7, 651_000)), "expired");
-    let mut one_left = ann_holds(&ALL[..6]);
-    one_left.done(release(1, ANN));
+    assert_eq!(withheld(&mut ann_holds(&ALL_SEATS).at(at(302))), Some((7, 651_000)), "expired");
+    let mut one_left = ann_holds(&ALL_SEATS[..6]);
+    one_left.execute(release(1, ANN));
     assert_eq!(withheld(&mut one_left), None);
 }
 
@@ -75,20 +75,20 @@ fn the_seats_of_a_hold_are_withheld_only_in_a_sold_out_showing() {
 fn nothing_is_withheld_without_the_rule_or_in_a_cancelled_showing() {
     let cancelled = crate::ShowingPatch { cancelled: Some(true), ..Default::default() };
     let mut called_off = sold_out();
-    called_off.done(Command::ChangeShowing { showing: showing_id(EVENING), patch: cancelled });
+    called_off.execute(Command::ChangeShowing { showing: showing_id(EVENING), patch: cancelled });
     assert_eq!(withheld(&mut called_off), None);
     let mut plain = sold_out();
-    plain.done(change_policy(json!({"return_within_s": null})));
-    plain.done(cancel(1));
+    plain.execute(change_policy(json!({"return_within_s": null})));
+    plain.execute(cancel(1));
     assert_eq!(withheld(&mut plain), None);
 }
 
 #[test]
 fn withheld_seats_come_back_for_the_box_office_after_the_close() {
     let mut sale = sold_out();
-    sale.done(cancel(1));
-    sale.timers();
-    let over = sale.and(closed(at(10))).at(at(651)).timers();
+    sale.execute(cancel(1));
+    sale.run_due_timers();
+    let over = sale.and(closed(at(10))).at(at(651)).run_due_timers();
     assert!(matches!(over[..], [Event::SeatsUnblocked(_), Event::VisitsEnded(_)]), "{over:?}");
 }
 
@@ -96,48 +96,48 @@ fn withheld_seats_come_back_for_the_box_office_after_the_close() {
 fn seats_that_staff_block_do_not_come_back() {
     let (mut sale, reason) = (sold_out(), "broken".to_owned());
     let seat = seats(&["A1"]).pop();
-    sale.done(Command::CancelAndBlock { booking: booking_id(1), seat, reason: reason.clone() });
+    sale.execute(Command::CancelAndBlock { booking: booking_id(1), seat, reason: reason.clone() });
     assert_eq!(withheld(&mut sale), None);
-    sale.done(cancel_seat(1, "A2"));
-    sale.timers();
-    sale.done(Command::BlockSeats { showing: showing_id(EVENING), seats: seats(&["A2"]), reason });
-    assert!(matches!(sale.at(at(900)).timers()[..], [Event::VisitsEnded(_)]));
+    sale.execute(cancel_seat(1, "A2"));
+    sale.run_due_timers();
+    sale.execute(Command::BlockSeats { showing: showing_id(EVENING), seats: seats(&["A2"]), reason });
+    assert!(matches!(sale.at(at(900)).run_due_timers()[..], [Event::VisitsEnded(_)]));
 }
 
 #[test]
 fn a_visitor_on_the_waitlist_never_goes_away_and_has_longer_to_enter() {
     let mut sale = sold_out();
-    sale.done(Command::JoinWaitlist { ticket: CAT });
+    sale.execute(Command::JoinWaitlist { ticket: CAT });
     sale.when(Command::JoinWaitlist { ticket: CAT }).then_repeated();
     sale.when(Command::GoAway { indexes: vec![2, 3] }).then(went_away(at(3), &[DAN]));
-    sale.done(Command::Leave { ticket: BEN });
-    sale.done(cancel(1));
-    sale.timers();
+    sale.execute(Command::Leave { ticket: BEN });
+    sale.execute(cancel(1));
+    sale.run_due_timers();
     let mut sale = sale.at(at(100));
-    let Some(Event::VisitorsAdmitted(first)) = sale.timers().pop() else { panic!("Cat is next") };
+    let Some(Event::VisitorsAdmitted(first)) = sale.run_due_timers().pop() else { panic!("Cat is next") };
     assert_eq!((first.admitted.len(), first.waitlist, first.enter_by), (1, true, at(1_900)));
-    assert_eq!(sale.at(at(101)).timers(), [admitted(at(101), &[(DAN, 4)])]);
+    assert_eq!(sale.at(at(101)).run_due_timers(), [admitted(at(101), &[(DAN, 4)])]);
 }
 
 #[test]
 fn the_waitlist_is_for_those_who_wait_while_no_seat_is_left() {
-    let refused = |given: Given, ticket, reason| {
+    let refused = |given: Scenario, ticket, reason| {
         given.when(Command::JoinWaitlist { ticket }).then_refused(Refusal::NoWaitlist { reason });
     };
-    refused(ann_holds(&ALL[..2]), CAT, "seats-left");
+    refused(ann_holds(&ALL_SEATS[..2]), CAT, "seats-left");
     refused(sold_out(), BEN, "not-waiting");
-    refused(given(four_in_line()), CAT, "off");
+    refused(given(four_queued()), CAT, "off");
     given(open()).when(change_policy(json!({"return_within_s": 60}))).then_invalid("policy.return_within_s");
 }
 
 #[test]
 fn a_partner_cannot_extend_a_hold_and_swap_to_a_seat_that_returns_after_their_visit() {
-    let mut sale = ann_holds(&ALL[..6]).and(booked(at(3), 1, ANN, &ALL[..6]).into()).at(at(300));
-    sale.done(hold(2, BEN, &["B3"]));
-    sale.done(cancel_seat(1, "A1"));
+    let mut sale = ann_holds(&ALL_SEATS[..6]).and(booked(at(3), 1, ANN, &ALL_SEATS[..6]).into()).at(at(300));
+    sale.execute(hold(2, BEN, &["B3"]));
+    sale.execute(cancel_seat(1, "A1"));
     assert_eq!(withheld(&mut sale), Some((1, 651_000)));
-    sale.done(extend(2, BEN, 1));
+    sale.execute(extend(2, BEN, 1));
     let mut back = sale.at(at(651));
-    back.timers();
+    back.run_due_timers();
     back.when(swap(2, BEN, &["A1", "B3"])).then_refused(Refusal::TooLateToHold { until: at(601) });
 }

@@ -6,23 +6,23 @@ use usher_events::policy::Policy;
 use usher_events::states::OpeningState;
 use usher_events::time::Timestamp;
 
-use super::facts::*;
-use super::{Given, Refusal, Resource, at, given};
+use super::fixtures::*;
+use super::{CommandResult, Refusal, Scenario, at, given};
 use crate::{Command, Schedule};
 
-fn nothing_yet() -> Given {
+fn unscheduled() -> Scenario {
     given([])
 }
 
-fn ask(change: impl FnOnce(&mut Schedule)) -> Command {
-    let mut asked = schedule();
-    change(&mut asked);
-    Command::Schedule(Box::new(asked))
+fn schedule_command(change: impl FnOnce(&mut Schedule)) -> Command {
+    let mut request = schedule();
+    change(&mut request);
+    Command::Schedule(Box::new(request))
 }
 
 #[test]
 fn an_opening_is_scheduled_with_all_that_was_asked() {
-    nothing_yet().when(ask(|_| {})).then(scheduled());
+    unscheduled().when(schedule_command(|_| {})).then(scheduled());
 }
 
 #[test]
@@ -34,14 +34,14 @@ fn an_opening_that_was_never_scheduled_knows_no_command() {
         confirm(1, 1, "p-1"),
         Command::AdmitNext,
     ] {
-        nothing_yet().when(command).then_refused(Refusal::UnknownOpening);
+        unscheduled().when(command).then_refused(Refusal::UnknownOpening);
     }
 }
 
 #[test]
 fn a_draw_takes_a_round_that_comes_out_while_the_opening_is_open() {
-    let asked = Schedule { beacon: Some(beacon_at(3)), ..schedule() };
-    match nothing_yet().when(Command::Schedule(Box::new(asked))).event() {
+    let request = Schedule { beacon: Some(beacon_at(3)), ..schedule() };
+    match unscheduled().when(Command::Schedule(Box::new(request))).event() {
         Event::OpeningScheduled(event) => assert_eq!(event.beacon, Some(beacon_at(3))),
         other => panic!("{other:?}"),
     }
@@ -50,55 +50,55 @@ fn a_draw_takes_a_round_that_comes_out_while_the_opening_is_open() {
 #[test]
 fn a_schedule_that_cannot_be_is_refused_with_the_field() {
     let refused = |field: &str, change: fn(&mut Schedule)| {
-        nothing_yet().when(ask(change)).then_invalid(field);
+        unscheduled().when(schedule_command(change)).then_invalid(field);
     };
-    refused("title", |asked| asked.title = " ".to_owned());
-    refused("title", |asked| asked.title = "x".repeat(2_001));
-    refused("closes_at", |asked| asked.closes_at = OPENS_AT);
-    refused("closes_at", |asked| {
-        asked.opens_at = at(-9_000);
-        asked.closes_at = at(-8_000);
+    refused("title", |request| request.title = " ".to_owned());
+    refused("title", |request| request.title = "x".repeat(2_001));
+    refused("closes_at", |request| request.closes_at = OPENS_AT);
+    refused("closes_at", |request| {
+        request.opens_at = at(-9_000);
+        request.closes_at = at(-8_000);
     });
-    refused("drains_at", |asked| asked.drains_at = Some(OPENS_AT));
-    refused("drains_at", |asked| asked.drains_at = Some(at(36_001)));
-    refused("policy.capacity", |asked| asked.policy.capacity = 0);
-    refused("beacon.source", |asked| {
-        asked.beacon = Some(Beacon { source: "drand-default".to_owned(), ..beacon_at(60) });
+    refused("drains_at", |request| request.drains_at = Some(OPENS_AT));
+    refused("drains_at", |request| request.drains_at = Some(at(36_001)));
+    refused("policy.capacity", |request| request.policy.capacity = 0);
+    refused("beacon.source", |request| {
+        request.beacon = Some(Beacon { source: "drand-default".to_owned(), ..beacon_at(60) });
     });
-    refused("beacon.round", |asked| asked.beacon = Some(Beacon { round: 0, ..beacon_at(60) }));
-    refused("beacon.round", |asked| asked.beacon = Some(Beacon { round: u64::MAX, ..beacon_at(60) }));
-    refused("beacon.round_at", |asked| {
-        asked.beacon = Some(Beacon { round_at: at(61), ..beacon_at(60) });
+    refused("beacon.round", |request| request.beacon = Some(Beacon { round: 0, ..beacon_at(60) }));
+    refused("beacon.round", |request| request.beacon = Some(Beacon { round: u64::MAX, ..beacon_at(60) }));
+    refused("beacon.round_at", |request| {
+        request.beacon = Some(Beacon { round_at: at(61), ..beacon_at(60) });
     });
-    refused("beacon.round_at", |asked| asked.beacon = Some(beacon_at(0)));
-    refused("beacon.round_at", |asked| asked.beacon = Some(beacon_at(36_000)));
-    refused("plans.hall.zones[0].rows[0].seats[1].seat_guid", |asked| {
-        let plan = asked.plans.get_mut(&plan_name("hall")).unwrap();
+    refused("beacon.round_at", |request| request.beacon = Some(beacon_at(0)));
+    refused("beacon.round_at", |request| request.beacon = Some(beacon_at(36_000)));
+    refused("plans.hall.zones[0].rows[0].seats[1].seat_guid", |request| {
+        let plan = request.plans.get_mut(&plan_name("hall")).unwrap();
         let row = &mut plan.seating.zones[0].rows[0].seats;
         row[1] = row[0].clone();
     });
-    refused("details.hall.blocked", |asked| {
-        let plan = asked.plans.get_mut(&plan_name("hall")).unwrap();
+    refused("details.hall.blocked", |request| {
+        let plan = request.plans.get_mut(&plan_name("hall")).unwrap();
         plan.details.blocked.insert(seats(&["Z9"]).remove(0), "gone".to_owned());
     });
-    refused("showings[1].plan", |asked| asked.showings[1].plan = plan_name("roof"));
-    refused("showings[1].showing", |asked| asked.showings[1].showing = showing_id(EVENING));
-    refused("showings[0].title", |asked| asked.showings[0].title = String::new());
+    refused("showings[1].plan", |request| request.showings[1].plan = plan_name("roof"));
+    refused("showings[1].showing", |request| request.showings[1].showing = showing_id(EVENING));
+    refused("showings[0].title", |request| request.showings[0].title = String::new());
 }
 
 #[test]
 fn an_opening_may_begin_empty_and_at_once() {
-    let command = ask(|asked| {
-        asked.plans.clear();
-        asked.showings.clear();
-        asked.opens_at = at(-3_600);
+    let command = schedule_command(|request| {
+        request.plans.clear();
+        request.showings.clear();
+        request.opens_at = at(-3_600);
     });
-    nothing_yet().when(command).event();
+    unscheduled().when(command).event();
 }
 
 // --- rescheduling -----------------------------------------------------------
 
-fn move_to(opens_at: Option<Timestamp>, closes_at: Option<Timestamp>) -> Command {
+fn reschedule_to(opens_at: Option<Timestamp>, closes_at: Option<Timestamp>) -> Command {
     Command::Reschedule {
         titles: Default::default(),
         title: None,
@@ -126,7 +126,7 @@ fn as_scheduled(now: Timestamp) -> OpeningRescheduled {
 fn what_a_change_does_not_name_stays() {
     let lobby = given([scheduled()]);
     let event = OpeningRescheduled { opens_at: at(60), ..as_scheduled(at(-3_600)) };
-    lobby.when(move_to(Some(at(60)), None)).then(event);
+    lobby.when(reschedule_to(Some(at(60)), None)).then(event);
     let title = Some("Second night".to_owned());
     let command = Command::Reschedule {
         titles: Default::default(),
@@ -159,24 +159,24 @@ fn what_a_change_does_not_name_stays() {
 
 #[test]
 fn a_change_that_changes_nothing_is_so_already() {
-    given([scheduled()]).when(move_to(Some(OPENS_AT), None)).then_already();
+    given([scheduled()]).when(reschedule_to(Some(OPENS_AT), None)).then_already_applied();
 }
 
 #[test]
 fn the_time_of_opening_is_fixed_once_the_lobby_is_closed() {
     let drawing = given([scheduled(), lobby_closed(&[])]);
-    drawing.when(move_to(Some(at(60)), None)).then_refused(Refusal::LobbyClosed);
-    drawing.when(move_to(Some(OPENS_AT), Some(at(40_000)))).event();
+    drawing.when(reschedule_to(Some(at(60)), None)).then_refused(Refusal::LobbyClosed);
+    drawing.when(reschedule_to(Some(OPENS_AT), Some(at(40_000)))).event();
 }
 
 #[test]
 fn a_change_of_times_that_cannot_be_is_refused() {
-    given([scheduled()]).when(move_to(None, Some(at(-60)))).then_invalid("closes_at");
-    given(open()).at(at(500)).when(move_to(None, Some(at(400)))).then_invalid("closes_at");
+    given([scheduled()]).when(reschedule_to(None, Some(at(-60)))).then_invalid("closes_at");
+    given(open()).at(at(500)).when(reschedule_to(None, Some(at(400)))).then_invalid("closes_at");
     let waiting = given([scheduled_as(Schedule { beacon: Some(beacon_at(60)), ..schedule() })]);
-    waiting.when(move_to(Some(at(60)), None)).then_invalid("opens_at");
-    waiting.when(move_to(None, Some(at(60)))).then_invalid("closes_at");
-    waiting.when(move_to(Some(at(59)), Some(at(61)))).event();
+    waiting.when(reschedule_to(Some(at(60)), None)).then_invalid("opens_at");
+    waiting.when(reschedule_to(None, Some(at(60)))).then_invalid("closes_at");
+    waiting.when(reschedule_to(Some(at(59)), Some(at(61)))).event();
 }
 
 #[test]
@@ -197,12 +197,12 @@ fn plans_and_showings_are_added_while_open_and_their_seats_are_sold() {
         name: name.clone(),
         plan: plan.clone(),
     });
-    inside.done(Command::AddPlan { name: name.clone(), plan: Box::new(plan) });
+    inside.execute(Command::AddPlan { name: name.clone(), plan: Box::new(plan) });
     let showing = Showing { plan: name, ..showing("midnight") };
     inside
         .when(Command::AddShowing { showing: showing.clone() })
         .then(ShowingAdded { at: at(1), showing: showing.clone() });
-    inside.done(Command::AddShowing { showing });
+    inside.execute(Command::AddShowing { showing });
     let showing = showing_id("midnight");
     inside
         .when(Command::Hold {
@@ -221,7 +221,7 @@ fn plans_and_showings_are_added_while_open_and_their_seats_are_sold() {
 fn a_plan_or_showing_is_added_once() {
     let mut open = given(open());
     let add = || Command::AddPlan { name: plan_name("roof"), plan: Box::new(hall()) };
-    open.done(add());
+    open.execute(add());
     open.when(add()).then_repeated();
     let Command::AddPlan { name, mut plan } = add() else { panic!("a plan is added") };
     plan.seating.name = "Another".to_owned();
@@ -257,18 +257,18 @@ fn hall_of(seats: usize) -> Plan {
 
 /// An opening with one showing each of so many halls of so many seats, and
 /// `more` of the first.
-fn with_halls(halls: usize, seats: usize, more: usize) -> Command {
+fn schedule_with_halls(halls: usize, seats: usize, more: usize) -> Command {
     let (plan, name) = (hall_of(seats), |i: usize| plan_name(&format!("hall-{i}")));
-    ask(|asked| {
-        asked.plans = (0..halls).map(|i| (name(i), plan.clone())).collect();
+    schedule_command(|request| {
+        request.plans = (0..halls).map(|i| (name(i), plan.clone())).collect();
         let shown = (0..halls).chain(std::iter::repeat_n(0, more)).enumerate();
         let shown = shown.map(|(i, hall)| Showing { plan: name(hall), ..showing(&format!("night-{i}")) });
-        asked.showings = shown.collect();
+        request.showings = shown.collect();
     })
 }
 
 #[track_caller]
-fn refused_with(given: &Given, command: Command, field: &str, problem: &str) {
+fn assert_over_limit(given: &Scenario, command: Command, field: &str, problem: &str) {
     let way_out = "; put the rest into another opening";
     let problem = format!("the opening would have {problem}{way_out}");
     given.when(command).then_refused(Refusal::Invalid { field: field.to_owned(), problem });
@@ -277,18 +277,22 @@ fn refused_with(given: &Given, command: Command, field: &str, problem: &str) {
 #[test]
 fn what_people_bring_is_scheduled() {
     // A chain with halls of its own, and a season in a stadium.
-    nothing_yet().when(with_halls(1_300, 200, 3_700)).event();
-    nothing_yet().when(with_halls(1, 60_000, 80)).event();
+    unscheduled().when(schedule_with_halls(1_300, 200, 3_700)).event();
+    unscheduled().when(schedule_with_halls(1, 60_000, 80)).event();
 }
 
 #[test]
 fn who_asks_for_more_than_an_opening_may_have_is_told_which_limit_it_is_and_what_to_do() {
-    let refused = |command, field, problem| refused_with(&nothing_yet(), command, field, problem);
-    refused(with_halls(5_001, 1, 0), "plans", "5001 plans, but the limit is 5000");
-    refused(with_halls(1, 1, 5_000), "showings", "5001 showings, but the limit is 5000");
-    refused(with_halls(6, 90_000, 0), "plans", "540000 seats in all its plans, but the limit is 500000");
+    let refused = |command, field, problem| assert_over_limit(&unscheduled(), command, field, problem);
+    refused(schedule_with_halls(5_001, 1, 0), "plans", "5001 plans, but the limit is 5000");
+    refused(schedule_with_halls(1, 1, 5_000), "showings", "5001 showings, but the limit is 5000");
+    refused(
+        schedule_with_halls(6, 90_000, 0),
+        "plans",
+        "540000 seats in all its plans, but the limit is 500000",
+    );
     let problem = "10100000 seats in all its showings, but the limit is 10000000";
-    refused(with_halls(1, 100_000, 100), "showings", problem);
+    refused(schedule_with_halls(1, 100_000, 100), "showings", problem);
 }
 
 #[test]
@@ -297,19 +301,19 @@ fn what_is_added_later_counts_with_what_there_is() {
     let midnight =
         |plan| Command::AddShowing { showing: Showing { plan: plan_name(plan), ..showing("midnight") } };
     let scheduled = |command| {
-        let mut given = nothing_yet();
-        given.done(command);
+        let mut given = unscheduled();
+        given.execute(command);
         given
     };
-    let many = scheduled(with_halls(5_000, 1, 0));
-    refused_with(&many, add_plan(hall_of(1)), "plan", "5001 plans, but the limit is 5000");
-    refused_with(&many, midnight("hall-0"), "showing", "5001 showings, but the limit is 5000");
-    let large = scheduled(with_halls(5, 90_000, 106));
+    let many = scheduled(schedule_with_halls(5_000, 1, 0));
+    assert_over_limit(&many, add_plan(hall_of(1)), "plan", "5001 plans, but the limit is 5000");
+    assert_over_limit(&many, midnight("hall-0"), "showing", "5001 showings, but the limit is 5000");
+    let large = scheduled(schedule_with_halls(5, 90_000, 106));
     large.when(add_plan(hall_of(50_000))).event();
     let problem = "500001 seats in all its plans, but the limit is 500000";
-    refused_with(&large, add_plan(hall_of(50_001)), "plan", problem);
+    assert_over_limit(&large, add_plan(hall_of(50_001)), "plan", problem);
     let problem = "10080000 seats in all its showings, but the limit is 10000000";
-    refused_with(&large, midnight("hall-0"), "showing", problem);
+    assert_over_limit(&large, midnight("hall-0"), "showing", problem);
 }
 
 #[test]
@@ -317,8 +321,8 @@ fn an_opening_from_before_the_limits_stays_as_it_is() {
     let mut open = given(open());
     for i in 0..5_100 {
         let name = plan_name(&format!("hall-{i}"));
-        open.happened(PlanAdded { at: at(1), name: name.clone(), plan: hall() }.into());
-        open.happened(
+        open.apply_event(PlanAdded { at: at(1), name: name.clone(), plan: hall() }.into());
+        open.apply_event(
             ShowingAdded { at: at(1), showing: Showing { plan: name, ..showing(&format!("night-{i}")) } }
                 .into(),
         );
@@ -326,7 +330,7 @@ fn an_opening_from_before_the_limits_stays_as_it_is() {
     open.when(Command::SetMessage { message: Some("Welcome".to_owned()) }).event();
     let last =
         Command::AddShowing { showing: Showing { plan: plan_name("hall-5099"), ..showing("night-5099") } };
-    let Resource::Showing { seats, .. } = open.resource(&last) else { panic!("it is there") };
+    let CommandResult::Showing { seats, .. } = open.resource(&last) else { panic!("it is there") };
     assert_eq!(seats, hall().seating.seats().count());
 }
 
@@ -364,7 +368,7 @@ fn a_policy_that_cannot_be_is_refused() {
 #[test]
 fn every_rule_has_its_bounds() {
     let open = given(open());
-    for (field, least, most) in [
+    for (field, min, max) in [
         ("capacity", 1_u64, 1_000_000_u64),
         ("admissions_per_minute", 1, 1_000_000),
         ("enter_within_s", 5, 3_600),
@@ -377,33 +381,33 @@ fn every_rule_has_its_bounds() {
         ("misses", 0, 100),
         ("max_tickets", 1, 2_000_000),
     ] {
-        let ask = |value: u64| open.when(change_policy(serde_json::json!({ field: value })));
-        ask(least).decided.unwrap();
-        ask(most).decided.unwrap();
-        ask(most + 1).then_invalid(&format!("policy.{field}"));
-        if least > 0 {
-            ask(least - 1).then_invalid(&format!("policy.{field}"));
+        let set_field = |value: u64| open.when(change_policy(serde_json::json!({ field: value })));
+        set_field(min).decided.unwrap();
+        set_field(max).decided.unwrap();
+        set_field(max + 1).then_invalid(&format!("policy.{field}"));
+        if min > 0 {
+            set_field(min - 1).then_invalid(&format!("policy.{field}"));
         }
     }
 }
 
 #[test]
 fn a_policy_that_is_in_force_is_so_already() {
-    given(open()).when(change_policy(serde_json::json!({"capacity": 2}))).then_already();
+    given(open()).when(change_policy(serde_json::json!({"capacity": 2}))).then_already_applied();
 }
 
 #[test]
 fn the_word_to_everybody_is_set_and_taken_away() {
-    let said = |message: Option<&str>| Command::SetMessage { message: message.map(str::to_owned) };
+    let set_message = |message: Option<&str>| Command::SetMessage { message: message.map(str::to_owned) };
     let message = Some("Back in five minutes".to_owned());
     let open = given(open());
     let event = MessageChanged { at: at(0), message: message.clone() };
-    open.when(said(Some("Back in five minutes"))).then(event.clone());
-    open.when(said(None)).then_already();
-    open.when(said(Some(""))).then_invalid("message");
+    open.when(set_message(Some("Back in five minutes"))).then(event.clone());
+    open.when(set_message(None)).then_already_applied();
+    open.when(set_message(Some(""))).then_invalid("message");
     let speaking = open.and(event.into());
-    speaking.when(said(None)).then(MessageChanged { at: at(0), message: None });
-    let Resource::Opening { message: shown, .. } = speaking.resource(&said(None)) else {
+    speaking.when(set_message(None)).then(MessageChanged { at: at(0), message: None });
+    let CommandResult::Opening { message: shown, .. } = speaking.resource(&set_message(None)) else {
         panic!("the message is the opening's");
     };
     assert_eq!(shown, message);
@@ -413,7 +417,7 @@ fn the_word_to_everybody_is_set_and_taken_away() {
 fn a_closed_opening_changes_no_more_except_for_its_message() {
     let over = given(open()).and(closed(at(1)));
     let refusal = || Refusal::WrongState { state: OpeningState::Closed };
-    over.when(move_to(None, Some(at(90_000)))).then_refused(refusal());
+    over.when(reschedule_to(None, Some(at(90_000)))).then_refused(refusal());
     over.when(change_policy(serde_json::json!({"capacity": 9}))).then_refused(refusal());
     let plan = Box::new(hall());
     over.when(Command::AddPlan { name: plan_name("roof"), plan }).then_refused(refusal());

@@ -6,17 +6,17 @@ use usher_events::policy::{Payment, Policy};
 use usher_events::reference::BookingReference;
 use usher_events::states::BookingState;
 
-use super::facts::*;
-use super::{Given, Refusal, Resource, at, given, ms};
+use super::fixtures::*;
+use super::{CommandResult, Refusal, Scenario, at, given, ms};
 use crate::{SeatConflict, SeatProblem};
 
 /// Ann, inside, holds A1 and A2 since `at(2)`, until `at(302)`.
-fn ann_holds() -> Given {
+fn ann_holds() -> Scenario {
     given(ann_inside()).and(held(at(2), 1, ANN, &["A1", "A2"]))
 }
 
 /// Her hold expired at `at(302)`.
-fn anns_hold_expired() -> Given {
+fn anns_hold_expired() -> Scenario {
     ann_holds().and(expired(at(302), 1, ANN, &["A1", "A2"]))
 }
 
@@ -25,11 +25,12 @@ fn a_paid_hold_becomes_a_booking_and_the_ticket_is_done() {
     let mut inside = ann_holds().at(at(9));
     let booking = booked(at(9), 1, ANN, &["A1", "A2"]);
     inside.when(confirm(1, 1, "p-1")).then(booking.clone());
-    inside.happened(booking.into());
+    inside.apply_event(booking.into());
     assert_eq!(inside.ticket(ANN).0, TicketState::Done);
     inside.now = at(10_000);
     assert!(inside.opening.due(at(10_000)).is_some_and(|due| !format!("{due:?}").contains("ExpireHolds")));
-    let Resource::Booking { state, seats: booked, late, .. } = inside.resource(&confirm(1, 1, "p-1")) else {
+    let CommandResult::Booking { state, seats: booked, late, .. } = inside.resource(&confirm(1, 1, "p-1"))
+    else {
         panic!("a booking's resource is the booking");
     };
     assert_eq!((state, booked, late), (BookingState::Booked, seats(&["A1", "A2"]), false));
@@ -65,7 +66,7 @@ fn another_payment_of_a_booked_hold_goes_back() {
     let refunded = done.and(refund.into());
     refunded.when(confirm(2, 1, "p-2")).then_repeated();
     refunded.when(confirm(7, 1, "p-2")).then_repeated();
-    let resource = Resource::Refund {
+    let resource = CommandResult::Refund {
         booking: booking_id(2),
         hold: hold_id(1),
         payment_reference: payment("p-2"),
@@ -113,15 +114,15 @@ fn a_payment_after_the_grace_goes_back_though_the_seats_are_free() {
 
 #[test]
 fn a_late_payment_goes_back_when_one_seat_was_taken() {
-    let line = anns_hold_expired().and(admitted(at(303), &[(BEN, 2)])).and(entered(BEN, at(303)));
-    let taken = line.and(held(at(304), 2, BEN, &["A2"]));
+    let queue = anns_hold_expired().and(admitted(at(303), &[(BEN, 2)])).and(entered(BEN, at(303)));
+    let taken = queue.and(held(at(304), 2, BEN, &["A2"]));
     taken.when(confirm(1, 1, "p-1")).then(refund_due(at(304), 1, ANN, RefundReason::SeatsTaken));
 }
 
 #[test]
 fn a_refund_is_final_though_the_seats_come_free_again() {
-    let line = anns_hold_expired().and(admitted(at(303), &[(BEN, 2)])).and(entered(BEN, at(303)));
-    let refunded = line
+    let queue = anns_hold_expired().and(admitted(at(303), &[(BEN, 2)])).and(entered(BEN, at(303)));
+    let refunded = queue
         .and(held(at(304), 2, BEN, &["A2"]))
         .and(refund_due(at(305), 1, ANN, RefundReason::SeatsTaken).into())
         .and(released(at(306), 2, BEN, &["A2"]));
@@ -171,7 +172,7 @@ fn where_nothing_is_paid_the_visitor_confirms_the_own_hold() {
 fn where_nothing_is_paid_what_cannot_be_booked_is_refused_and_no_refund_is_due() {
     let free = Policy { payment: Payment::None, ..policy() };
     let holds = || given(ann_inside_with(free.clone())).and(held(at(2), 1, ANN, &["A1"]));
-    let again = |given: Given| given.when_by(Actor::Visitor(ANN), confirm(2, 1, "p-2"));
+    let again = |given: Scenario| given.when_by(Actor::Visitor(ANN), confirm(2, 1, "p-2"));
     let over = Refusal::HoldOver { hold: hold_id(1), expired_at: Some(at(302)) };
     again(holds().and(booked(at(3), 1, ANN, &["A1"]).into()))
         .then_refused(Refusal::HoldBooked { hold: hold_id(1) });
@@ -208,7 +209,7 @@ fn a_payment_for_other_seats_than_the_hold_has_by_then_goes_back() {
     }
     swapped.when(confirm_for(1, 1, "p-1", &["A3", "A2"])).then(booked(at(3), 1, ANN, &["A2", "A3"]));
     swapped.when(confirm_for(1, 1, "p-1", &[])).then_invalid("seats");
-    swapped.happened(refund_for(at(3), 1, ANN, RefundReason::OtherSeats, &["A2"]).into());
+    swapped.apply_event(refund_for(at(3), 1, ANN, RefundReason::OtherSeats, &["A2"]).into());
     swapped.when(confirm_for(1, 1, "p-1", &["A2", "A3"])).then_repeated();
     swapped.when(confirm_for(2, 1, "p-2", &["A2", "A3"])).event();
 }
@@ -234,9 +235,9 @@ fn a_cancelled_bookings_seats_are_free_again() {
     let mut done = ann_holds().and(booked(at(3), 1, ANN, &["A1", "A2"]).into());
     let event = cancelled(at(3), 1, ANN, &["A1", "A2"]);
     done.when(cancel(1)).then(event.clone());
-    done.happened(event.into());
+    done.apply_event(event.into());
     done.when(cancel(1)).then_repeated();
-    let Resource::Booking { state, seats: booked, .. } = done.resource(&cancel(1)) else {
+    let CommandResult::Booking { state, seats: booked, .. } = done.resource(&cancel(1)) else {
         panic!("a cancelled booking is still known");
     };
     assert_eq!((state, booked), (BookingState::Cancelled, vec![]));
@@ -249,16 +250,16 @@ fn one_seat_of_a_booking_may_be_cancelled_and_the_others_stay_booked() {
     let mut done = ann_holds().and(booked(at(3), 1, ANN, &["A1", "A2"]).into());
     let first = BookingCancelled { remaining: seats(&["A2"]), ..cancelled(at(3), 1, ANN, &["A1"]) };
     done.when(cancel_seat(1, "A1")).then(first.clone());
-    done.happened(first.into());
+    done.apply_event(first.into());
     done.when(cancel_seat(1, "A1")).then_repeated();
-    let Resource::Booking { state, seats: booked, .. } = done.resource(&cancel_seat(1, "A1")) else {
+    let CommandResult::Booking { state, seats: booked, .. } = done.resource(&cancel_seat(1, "A1")) else {
         panic!("the booking is still known");
     };
     assert_eq!((state, booked), (BookingState::Booked, seats(&["A2"])));
     let last = cancelled(at(3), 1, ANN, &["A2"]);
     done.when(cancel(1)).then(last.clone());
     done.when(cancel_seat(1, "A2")).then(last.clone());
-    done.happened(last.into());
+    done.apply_event(last.into());
     for again in [cancel_seat(1, "A1"), cancel_seat(1, "A2"), cancel(1)] {
         done.when(again).then_repeated();
     }
@@ -277,7 +278,7 @@ fn a_seat_that_was_never_of_the_booking_is_not_cancelled() {
 #[test]
 fn each_booking_of_an_opening_has_a_reference_of_its_own_also_after_cancelling() {
     let mut done = ann_holds().and(booked(at(3), 1, ANN, &["A1", "A2"]).into());
-    done.happened(cancelled(at(3), 1, ANN, &["A1", "A2"]).into());
+    done.apply_event(cancelled(at(3), 1, ANN, &["A1", "A2"]).into());
     let inside = done.and(admitted(at(4), &[(BEN, 2)])).and(entered(BEN, at(4)));
     let holds = inside.and(held(at(4), 2, BEN, &["A1"]));
     let Event::BookingConfirmed(second) = holds.when(confirm(2, 2, "p-2")).event() else {

@@ -3,15 +3,15 @@
 use usher_events::event::{Event, RefundReason, SeatsBlocked, SeatsUnblocked, ShowingChanged};
 use usher_events::plan::Showing;
 
-use super::facts::*;
-use super::{Command, Given, Refusal, at, given};
+use super::fixtures::*;
+use super::{Command, Refusal, Scenario, at, given};
 use crate::{Alternative, SeatConflict, SeatProblem, ShowingPatch};
 
 fn change(patch: ShowingPatch) -> Command {
     Command::ChangeShowing { showing: showing_id(EVENING), patch }
 }
 
-fn call_off() -> Command {
+fn cancel_showing() -> Command {
     change(ShowingPatch { cancelled: Some(true), ..ShowingPatch::default() })
 }
 
@@ -42,7 +42,7 @@ fn a_showing_is_corrected_and_postponed_and_keeps_what_is_not_named() {
     let postponed = Showing { starts_at: at(900_000), ..showing(EVENING) };
     let event = ShowingChanged { at: at(0), showing: postponed };
     given(open()).when(change(patch.clone())).then(event.clone());
-    given(open()).and(event.into()).when(change(patch)).then_already();
+    given(open()).and(event.into()).when(change(patch)).then_already_applied();
     let unknown = Command::ChangeShowing { showing: showing_id("dawn"), patch: ShowingPatch::default() };
     given(open()).when(unknown).then_refused(Refusal::UnknownShowing { showing: showing_id("dawn") });
 }
@@ -62,18 +62,18 @@ fn what_people_read_of_a_showing_is_checked_as_when_it_was_added() {
 }
 
 /// Ann has booked A1 and A2, and Ben holds A3, when the evening is called off.
-fn called_off() -> (Given, Vec<Event>) {
+fn after_showing_cancelled() -> (Scenario, Vec<Event>) {
     let both = given(ann_and_ben_inside()).and(held(at(2), 1, ANN, &["A1", "A2"]));
     let both = both.and(booked(at(3), 1, ANN, &["A1", "A2"]).into()).and(held(at(4), 2, BEN, &["A3"]));
     let mut off = both.at(at(5));
-    off.done(call_off());
-    let happened = off.timers();
+    off.execute(cancel_showing());
+    let happened = off.run_due_timers();
     (off, happened)
 }
 
 #[test]
 fn what_is_called_off_gives_everybody_their_money_back_once() {
-    let (off, happened) = called_off();
+    let (off, happened) = after_showing_cancelled();
     let [Event::HoldsExpired(_), Event::BookingCancelled(cancelled), ..] = &happened[..] else {
         panic!("{happened:?}");
     };
@@ -86,7 +86,7 @@ fn what_is_called_off_gives_everybody_their_money_back_once() {
 
 #[test]
 fn nobody_chooses_seats_of_what_does_not_take_place_until_it_is_back_on() {
-    let (mut off, _) = called_off();
+    let (mut off, _) = after_showing_cancelled();
     let over = Refusal::SaleOver { showing: showing_id(EVENING), until: at(5) };
     off.when(hold(3, BEN, &["B1"])).then_refused(over);
     let on = ShowingPatch { cancelled: Some(false), ..ShowingPatch::default() };
@@ -94,7 +94,7 @@ fn nobody_chooses_seats_of_what_does_not_take_place_until_it_is_back_on() {
     let back = off.when_with_id(7, change(on)).event();
     off = off.and(back);
     off.when(hold(3, BEN, &["B1"])).event();
-    assert!(off.timers().is_empty());
+    assert!(off.run_due_timers().is_empty());
 }
 
 #[test]
@@ -106,7 +106,7 @@ fn seats_go_off_sale_while_nobody_has_them_and_back_on_at_any_time() {
     ann.when(block(&["A2", "A1"])).then_refused(taken);
     ann.when(block(&["A2"])).then(blocked(&["A2"]));
     let off = ann.and(blocked(&["A2", "A3"]));
-    off.when(block(&["A2"])).then_already();
+    off.when(block(&["A2"])).then_already_applied();
     assert!(matches!(off.when(hold(2, ANN, &["A2"])).decided, Err(Refusal::SeatsTaken { .. })));
     let on = SeatsUnblocked { at: at(2), showing: showing_id(EVENING), seats: seats(&["A2"]), by_hand: true };
     off.when(unblock(&["A2", "A1"])).then(on.clone());

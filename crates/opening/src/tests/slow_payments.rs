@@ -6,8 +6,8 @@ use usher_events::ids::{Actor, PaymentId};
 use usher_events::states::HoldState;
 use uuid::Uuid;
 
-use super::facts::*;
-use super::{Command, Given, Refusal, Resource, at, given};
+use super::fixtures::*;
+use super::{Command, CommandResult, Refusal, Scenario, at, given};
 
 const DAY_S: i64 = 86_400;
 
@@ -23,48 +23,50 @@ fn pay_by(payment: u128, seconds: i64) -> Command {
     Command::StartPayment { hold: hold_id(1), payment: id(payment), pay_by: Some(at(seconds)) }
 }
 
-fn fail(payment: u128) -> Command {
+fn fail_payment(payment: u128) -> Command {
     Command::EndPayment { hold: hold_id(1), payment: id(payment) }
 }
 
 /// Ann and Ben fill the seat window, and Ann holds A1 until second 302.
-fn holding() -> Given {
+fn holding() -> Scenario {
     let mut sale = given(ann_and_ben_inside()).and(held(at(2), 1, ANN, &["A1"]));
-    sale.staff(change_policy(json!({"max_payment_s": DAY_S})));
+    sale.execute_with_fresh_id(change_policy(json!({"max_payment_s": DAY_S})));
     sale
 }
 
 /// She has a day for her bank transfer.
-fn transferring() -> Given {
+fn awaiting_bank_transfer() -> Scenario {
     let mut sale = holding();
-    sale.done_by(shop(), pay_by(1, DAY_S));
+    sale.execute_as(shop(), pay_by(1, DAY_S));
     sale
 }
 
-impl Given {
-    fn hold_at(&mut self, seconds: i64) -> HoldState {
+impl Scenario {
+    fn hold_state_at(&mut self, seconds: i64) -> HoldState {
         self.now = at(seconds);
-        self.timers();
-        let Resource::Hold { state, .. } = self.resource(&fail(1)) else { panic!() };
+        self.run_due_timers();
+        let CommandResult::Hold { state, .. } = self.resource(&fail_payment(1)) else { panic!() };
         state
     }
 }
 
 #[test]
 fn the_seats_stay_held_when_the_visitor_leaves_and_the_next_one_is_admitted() {
-    let mut sale = transferring();
-    sale.done(Command::LeaveWindow { ticket: ANN });
-    assert_eq!((sale.hold_at(3), sale.ticket(CAT).0), (HoldState::Live, TicketState::Admitted));
-    assert_eq!(sale.hold_at(DAY_S - 1), HoldState::Live);
-    assert!(matches!(sale.done(confirm(1, 1, "transfer")), Event::BookingConfirmed(booked) if !booked.late));
+    let mut sale = awaiting_bank_transfer();
+    sale.execute(Command::LeaveWindow { ticket: ANN });
+    assert_eq!((sale.hold_state_at(3), sale.ticket(CAT).0), (HoldState::Live, TicketState::Admitted));
+    assert_eq!(sale.hold_state_at(DAY_S - 1), HoldState::Live);
+    assert!(
+        matches!(sale.execute(confirm(1, 1, "transfer")), Event::BookingConfirmed(booked) if !booked.late)
+    );
 }
 
 #[test]
 fn the_visit_ends_on_time_and_the_hold_at_its_deadline_without_any_extension() {
-    let mut sale = transferring();
+    let mut sale = awaiting_bank_transfer();
     sale.when(extend(1, ANN, 1)).then_refused(Refusal::PaymentUnderWay { hold: hold_id(1) });
-    assert_eq!((sale.hold_at(601), sale.ticket(ANN).0), (HoldState::Live, TicketState::Spent));
-    assert_eq!(sale.hold_at(DAY_S), HoldState::Expired);
+    assert_eq!((sale.hold_state_at(601), sale.ticket(ANN).0), (HoldState::Live, TicketState::Spent));
+    assert_eq!(sale.hold_state_at(DAY_S), HoldState::Expired);
 }
 
 #[test]
@@ -75,30 +77,33 @@ fn only_the_shop_sets_a_deadline_and_further_payments_do_not_pass_the_policys_li
     for seconds in [1, DAY_S + 3] {
         holding().when_by(shop(), pay_by(1, seconds)).then_invalid("pay_by");
     }
-    transferring().at(at(500)).when_by(shop(), pay_by(2, DAY_S + 3)).then_invalid("pay_by");
+    awaiting_bank_transfer().at(at(500)).when_by(shop(), pay_by(2, DAY_S + 3)).then_invalid("pay_by");
 }
 
 #[test]
 fn seats_that_wait_for_a_transfer_count_towards_the_limit() {
-    let refused = transferring().when(hold(2, ANN, &["A2", "A3", "A4", "B1"]));
+    let refused = awaiting_bank_transfer().when(hold(2, ANN, &["A2", "A3", "A4", "B1"]));
     refused.then_refused(Refusal::TooManySeats { max_seats: 4, held: 1, booked: 0 });
 }
 
 #[test]
 fn a_failed_transfer_restores_the_deadline_or_frees_the_seats_of_who_has_left() {
-    let (mut there, mut gone) = (transferring(), transferring());
-    there.done_by(shop(), pay_by(2, 900));
-    there.done(fail(1));
-    there.done(fail(2));
-    assert_eq!([301, 302].map(|seconds| there.hold_at(seconds)), [HoldState::Live, HoldState::Expired]);
-    gone.done(Command::Leave { ticket: ANN });
-    gone.done(fail(1));
-    assert_eq!(gone.hold_at(2), HoldState::Expired);
+    let (mut inside, mut gone) = (awaiting_bank_transfer(), awaiting_bank_transfer());
+    inside.execute_as(shop(), pay_by(2, 900));
+    inside.execute(fail_payment(1));
+    inside.execute(fail_payment(2));
+    assert_eq!(
+        [301, 302].map(|seconds| inside.hold_state_at(seconds)),
+        [HoldState::Live, HoldState::Expired]
+    );
+    gone.execute(Command::Leave { ticket: ANN });
+    gone.execute(fail_payment(1));
+    assert_eq!(gone.hold_state_at(2), HoldState::Expired);
 }
 
 #[test]
 fn the_shop_releases_a_hold_only_while_it_waits_for_a_slow_payment() {
     let release = || release(1, usher_events::ids::Ticket::HOUSE);
     holding().when_by(shop(), release()).then_refused(Refusal::VisitorReleases { hold: hold_id(1) });
-    transferring().when_by(shop(), release()).then(released(at(2), 1, ANN, &["A1"]));
+    awaiting_bank_transfer().when_by(shop(), release()).then(released(at(2), 1, ANN, &["A1"]));
 }

@@ -4,30 +4,30 @@ use usher_events::event::{Event, RefundReason};
 use usher_events::ids::RefundId;
 use usher_events::plan::{Money, OpensAt, Plan, SeatKind, Showing};
 
-use super::facts::*;
-use super::{Command, Given, Refusal, at, given};
+use super::fixtures::*;
+use super::{Command, Refusal, Scenario, at, given};
 use crate::ShowingPatch;
 
-impl Given {
+impl Scenario {
     /// Staff do this, under an id of its own.
     #[track_caller]
-    pub(super) fn staff(&mut self, command: Command) -> Event {
+    pub(super) fn execute_with_fresh_id(&mut self, command: Command) -> Event {
         let event = self.when(command).event();
-        self.happened(event.clone());
+        self.apply_event(event.clone());
         event
     }
 
     /// The showing may get this plan from now on, by the command that comes back.
-    pub(super) fn with_plan(&mut self, name: &str, change: impl FnOnce(&mut Plan)) -> Command {
+    pub(super) fn prepare_hall_change(&mut self, name: &str, change: impl FnOnce(&mut Plan)) -> Command {
         let mut plan = hall();
         change(&mut plan);
-        self.staff(Command::AddPlan { name: plan_name(name), plan: plan.into() });
+        self.execute_with_fresh_id(Command::AddPlan { name: plan_name(name), plan: plan.into() });
         let patch = ShowingPatch { plan: Some(plan_name(name)), ..ShowingPatch::default() };
         Command::ChangeShowing { showing: showing_id(EVENING), patch }
     }
 
     /// Which of some seats Ben may hold.
-    fn for_ben(&self, names: &str) -> String {
+    fn holdable_by_ben(&self, names: &str) -> String {
         names
             .split(' ')
             .filter(|name| self.when(hold(9, BEN, &[name])).decided.is_ok())
@@ -37,7 +37,7 @@ impl Given {
 }
 
 /// Ann has booked A1 and A2, and Ben holds A3.
-pub(super) fn sold() -> Given {
+pub(super) fn with_booking_and_hold() -> Scenario {
     let ann = given(ann_and_ben_inside()).and(held(at(2), 1, ANN, &["A1", "A2"]));
     ann.and(booked(at(3), 1, ANN, &["A1", "A2"]).into()).and(held(at(4), 2, BEN, &["A3"]))
 }
@@ -52,7 +52,7 @@ fn with_row_z(plan: &mut Plan) {
     plan.seating.zones[0].rows.insert(0, serde_json::from_value(row).unwrap());
 }
 
-fn dear(plan: &mut Plan, name: &str) {
+fn set_premium_price(plan: &mut Plan, name: &str) {
     plan.details
         .seat_prices
         .insert(seats(&[name]).remove(0), Money { amount: 900, currency: "EUR".to_owned() });
@@ -60,65 +60,65 @@ fn dear(plan: &mut Plan, name: &str) {
 
 #[test]
 fn a_booking_moves_to_as_many_free_seats_and_a_broken_one_is_not_sold_again() {
-    let mut sold = sold();
+    let mut sold = with_booking_and_hold();
     for taken in ["A3", "B4"] {
         assert!(matches!(sold.when(move_to(&["A1", taken], None)).decided, Err(Refusal::SeatsTaken { .. })));
     }
     sold.when(move_to(&["B1"], None)).then_invalid("seats");
-    sold.when(move_to(&["A2", "A1"], None)).then_already();
-    sold.staff(move_to(&["A2", "B1"], Some("broken")));
-    sold.staff(move_to(&["B1", "B2"], None));
-    assert_eq!(sold.for_ben("A1 A2 B1 B2"), "A2");
-    sold.done(cancel(1));
-    assert_eq!(sold.for_ben("A1 A2 B1 B2"), "A2 B1 B2");
+    sold.when(move_to(&["A2", "A1"], None)).then_already_applied();
+    sold.execute_with_fresh_id(move_to(&["A2", "B1"], Some("broken")));
+    sold.execute_with_fresh_id(move_to(&["B1", "B2"], None));
+    assert_eq!(sold.holdable_by_ben("A1 A2 B1 B2"), "A2");
+    sold.execute(cancel(1));
+    assert_eq!(sold.holdable_by_ben("A1 A2 B1 B2"), "A2 B1 B2");
     sold.when(move_to(&["B1", "B2"], None)).then_refused(Refusal::BookingCancelled);
 }
 
 #[test]
 fn a_move_changes_no_payment() {
-    let mut sold = sold();
-    let more = sold.with_plan("more", |plan| {
+    let mut sold = with_booking_and_hold();
+    let more = sold.prepare_hall_change("more", |plan| {
         with_row_z(plan);
-        dear(plan, "Z1");
+        set_premium_price(plan, "Z1");
     });
-    sold.staff(more);
+    sold.execute_with_fresh_id(more);
     sold.when(move_to(&["A1", "Z1"], None)).then_invalid("seats");
-    sold.staff(move_to(&["A1", "Z2"], None));
+    sold.execute_with_fresh_id(move_to(&["A1", "Z2"], None));
 }
 
 #[test]
 fn a_cancellation_that_comes_again_after_a_move_cancels_nothing_more() {
-    let mut sold = sold();
-    sold.done(cancel_seat(1, "A1"));
+    let mut sold = with_booking_and_hold();
+    sold.execute(cancel_seat(1, "A1"));
     sold.when(move_to(&["A1"], None)).then_invalid("seats");
-    sold.staff(move_to(&["B1"], None));
+    sold.execute_with_fresh_id(move_to(&["B1"], None));
     sold.when(cancel_seat(1, "A1")).then_repeated();
     assert!(matches!(sold.when(cancel_seat(1, "A2")).decided, Err(Refusal::UnknownSeats { .. })));
 }
 
 #[test]
 fn a_hall_on_sale_gets_more_seats_and_everybody_keeps_theirs() {
-    let mut sold = sold();
-    let more = sold.with_plan("more", |plan| {
+    let mut sold = with_booking_and_hold();
+    let more = sold.prepare_hall_change("more", |plan| {
         with_row_z(plan);
         plan.details.opens_at =
             seats(&["Z2", "A1"]).into_iter().map(|seat| (seat, OpensAt(at(60)))).collect();
     });
-    sold.staff(more);
-    assert_eq!(sold.for_ben("Z1 Z2 A1 A2 A3 A4 B4"), "Z1 A4");
+    sold.execute_with_fresh_id(more);
+    assert_eq!(sold.holdable_by_ben("Z1 Z2 A1 A2 A3 A4 B4"), "Z1 A4");
     let mut sold = sold.at(at(60));
-    sold.timers();
-    assert_eq!(sold.for_ben("Z2 A1"), "Z2", "what is booked does not go on sale");
-    sold.done(cancel(1));
-    sold.done(release(2, BEN));
-    assert_eq!(sold.for_ben("A1 A2 A3 B4"), "A1 A2 A3");
+    sold.run_due_timers();
+    assert_eq!(sold.holdable_by_ben("Z2 A1"), "Z2", "what is booked does not go on sale");
+    sold.execute(cancel(1));
+    sold.execute(release(2, BEN));
+    assert_eq!(sold.holdable_by_ben("A1 A2 A3 B4"), "A1 A2 A3");
 }
 
 #[test]
 fn no_seat_goes_or_costs_something_else_once_any_is_held_or_was_sold() {
-    for mut busy in [sold(), given(ann_inside()).and(held(at(2), 1, ANN, &["A1"]))] {
-        let fewer = busy.with_plan("fewer", |plan| drop(plan.seating.zones[0].rows.remove(0)));
-        let dearer = busy.with_plan("dearer", |plan| dear(plan, "A1"));
+    for mut busy in [with_booking_and_hold(), given(ann_inside()).and(held(at(2), 1, ANN, &["A1"]))] {
+        let fewer = busy.prepare_hall_change("fewer", |plan| drop(plan.seating.zones[0].rows.remove(0)));
+        let dearer = busy.prepare_hall_change("dearer", |plan| set_premium_price(plan, "A1"));
         for change in [fewer, dearer] {
             busy.when(change).then_refused(Refusal::HallInUse {
                 showing: showing_id(EVENING),
@@ -132,14 +132,14 @@ fn no_seat_goes_or_costs_something_else_once_any_is_held_or_was_sold() {
 fn before_anything_is_sold_any_hall_will_do_and_a_late_payment_for_the_old_one_goes_back() {
     let tried = given(ann_and_ben_inside()).and(held(at(2), 1, ANN, &["B1"]));
     let mut tried = tried.and(expired(at(302), 1, ANN, &["B1"]));
-    let other = tried.with_plan("other", |plan| {
+    let other = tried.prepare_hall_change("other", |plan| {
         plan.seating.zones[0].rows.remove(0);
         plan.details.blocked.clear();
     });
-    tried.staff(other);
-    assert_eq!(tried.for_ben("A1 B1 B4"), "B1 B4");
+    tried.execute_with_fresh_id(other);
+    assert_eq!(tried.holdable_by_ben("A1 B1 B4"), "B1 B4");
     assert!(
-        matches!(tried.done(confirm(1, 1, "late")), Event::RefundDue(due) if due.reason == RefundReason::TooLate)
+        matches!(tried.execute(confirm(1, 1, "late")), Event::RefundDue(due) if due.reason == RefundReason::TooLate)
     );
 }
 
@@ -147,16 +147,16 @@ fn before_anything_is_sold_any_hall_will_do_and_a_late_payment_for_the_old_one_g
 fn a_showings_id_is_used_again_only_where_it_was_called_off_with_nothing_sold() {
     let again =
         || Command::AddShowing { showing: Showing { title: "Another".to_owned(), ..showing(EVENING) } };
-    let (mut unsold, mut sold) = (given(ann_and_ben_inside()), sold());
+    let (mut unsold, mut sold) = (given(ann_and_ben_inside()), with_booking_and_hold());
     unsold.when(again()).then_refused(Refusal::IdReused);
     for opening in [&mut unsold, &mut sold] {
         let patch = ShowingPatch { cancelled: Some(true), ..ShowingPatch::default() };
-        opening.staff(Command::ChangeShowing { showing: showing_id(EVENING), patch });
-        opening.timers();
+        opening.execute_with_fresh_id(Command::ChangeShowing { showing: showing_id(EVENING), patch });
+        opening.run_due_timers();
     }
     sold.when(again()).then_refused(Refusal::IdReused);
-    unsold.done(again());
-    assert_eq!(unsold.for_ben("A1 B4"), "A1");
+    unsold.execute(again());
+    assert_eq!(unsold.holdable_by_ben("A1 B4"), "A1");
 }
 
 #[test]
@@ -165,29 +165,29 @@ fn the_houses_seats_go_on_sale_and_stay_on_sale_in_a_larger_hall() {
         plan.details.kinds.extend(seats(&["B1", "B2"]).into_iter().map(|seat| (seat, SeatKind::House)))
     };
     let free = || Command::UnblockSeats { showing: showing_id(EVENING), seats: seats(&["B1", "B4"]) };
-    let mut sold = sold();
-    let kept = sold.with_plan("kept", keep);
-    sold.staff(kept);
-    assert_eq!(sold.for_ben("B1 B2 B4"), "");
-    sold.staff(free());
-    sold.when(free()).then_already();
-    assert_eq!(sold.for_ben("B1 B2 B4"), "B1 B4");
-    let more = sold.with_plan("more", |plan| {
+    let mut sold = with_booking_and_hold();
+    let kept = sold.prepare_hall_change("kept", keep);
+    sold.execute_with_fresh_id(kept);
+    assert_eq!(sold.holdable_by_ben("B1 B2 B4"), "");
+    sold.execute_with_fresh_id(free());
+    sold.when(free()).then_already_applied();
+    assert_eq!(sold.holdable_by_ben("B1 B2 B4"), "B1 B4");
+    let more = sold.prepare_hall_change("more", |plan| {
         keep(plan);
         with_row_z(plan);
     });
-    sold.staff(more);
-    assert_eq!(sold.for_ben("B1 B2 B4"), "B1 B4");
+    sold.execute_with_fresh_id(more);
+    assert_eq!(sold.holdable_by_ben("B1 B2 B4"), "B1 B4");
 }
 
 #[test]
 fn each_cancellation_and_each_payment_in_vain_is_paid_back_once() {
-    let mut sold = sold();
+    let mut sold = with_booking_and_hold();
     let unknown = RefundId { booking: booking_id(1), seats_left: 0 };
     sold.when(Command::PayBack { refund: unknown }).then_refused(Refusal::UnknownRefund);
     for cause in [cancel_seat(1, "A1"), cancel(1), confirm(7, 1, "twice")] {
-        let refund = sold.done(cause).refund().unwrap();
-        sold.done(Command::PayBack { refund });
+        let refund = sold.execute(cause).refund().unwrap();
+        sold.execute(Command::PayBack { refund });
         sold.when(Command::PayBack { refund }).then_repeated();
     }
 }

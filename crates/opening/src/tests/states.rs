@@ -3,11 +3,11 @@
 use usher_events::event::*;
 use usher_events::states::OpeningState;
 
-use super::facts::*;
-use super::{Given, Refusal, at, given};
+use super::fixtures::*;
+use super::{Refusal, Scenario, at, given};
 use crate::Command;
 
-fn in_state(state: OpeningState) -> Given {
+fn in_state(state: OpeningState) -> Scenario {
     let over = |event| given(open()).and(event);
     match state {
         OpeningState::Scheduled => given([scheduled()]),
@@ -19,7 +19,7 @@ fn in_state(state: OpeningState) -> Given {
     }
 }
 
-const ALL: [OpeningState; 6] = [
+const ALL_STATES: [OpeningState; 6] = [
     OpeningState::Scheduled,
     OpeningState::Drawing,
     OpeningState::Open,
@@ -30,13 +30,13 @@ const ALL: [OpeningState; 6] = [
 
 /// From which states `command` leads to an event of `kind`, and in which it
 /// is so already; from all others it is refused.
-fn leads(command: &Command, kind: &str, from: &[OpeningState], already: OpeningState) {
-    for state in ALL {
+fn assert_transitions(command: &Command, kind: &str, from: &[OpeningState], already: OpeningState) {
+    for state in ALL_STATES {
         let outcome = in_state(state).when(command.clone());
         if from.contains(&state) {
             assert_eq!(outcome.event().kind(), kind, "{state:?}");
         } else if state == already {
-            outcome.then_already();
+            outcome.then_already_applied();
         } else {
             outcome.then_refused(Refusal::WrongState { state });
         }
@@ -45,24 +45,24 @@ fn leads(command: &Command, kind: &str, from: &[OpeningState], already: OpeningS
 
 #[test]
 fn an_open_opening_is_paused_and_a_paused_one_resumed() {
-    leads(&Command::Pause, "OpeningPaused", &[OpeningState::Open], OpeningState::Paused);
-    leads(&Command::Resume, "OpeningResumed", &[OpeningState::Paused], OpeningState::Open);
+    assert_transitions(&Command::Pause, "OpeningPaused", &[OpeningState::Open], OpeningState::Paused);
+    assert_transitions(&Command::Resume, "OpeningResumed", &[OpeningState::Paused], OpeningState::Open);
 }
 
 #[test]
 fn an_open_or_paused_opening_is_drained() {
     let from = [OpeningState::Open, OpeningState::Paused];
-    leads(&Command::Drain, "OpeningDrained", &from, OpeningState::Draining);
+    assert_transitions(&Command::Drain, "OpeningDrained", &from, OpeningState::Draining);
 }
 
 #[test]
 fn an_opening_is_closed_from_every_state() {
-    leads(&Command::Close, "OpeningClosed", &ALL[..5], OpeningState::Closed);
+    assert_transitions(&Command::Close, "OpeningClosed", &ALL_STATES[..5], OpeningState::Closed);
 }
 
 #[test]
 fn each_state_is_entered_by_its_event() {
-    for state in ALL {
+    for state in ALL_STATES {
         assert_eq!(in_state(state).opening.state(), state);
     }
     assert_eq!(in_state(OpeningState::Paused).and(resumed(at(2))).opening.state(), OpeningState::Open);
@@ -71,7 +71,7 @@ fn each_state_is_entered_by_its_event() {
 #[test]
 fn an_opening_that_was_closed_in_its_lobby_never_draws() {
     let mut over = given([scheduled(), in_lobby(ANN), closed(at(-5))]).at(at(100_000));
-    assert_eq!(over.timers(), []);
+    assert_eq!(over.run_due_timers(), []);
     assert_eq!(over.opening.next_due(over.now), None);
     assert_eq!(over.ticket(ANN).0, TicketState::Lobby);
 }

@@ -5,13 +5,13 @@ use usher_events::policy::Policy;
 use usher_events::states::OpeningState;
 
 use super::best::cinema_with;
-use super::facts::*;
-use super::seat_rules::against_each;
-use super::{Given, Refusal, at, given};
-use crate::{PlaceRule, SeatConflict, SeatProblem};
+use super::fixtures::*;
+use super::seat_rules::rule_violations;
+use super::{Refusal, Scenario, at, given};
+use crate::{SeatConflict, SeatProblem, SeatRule};
 
 /// Ann holds A1 and A2 until `at(302)`, Ben is inside, too.
-fn ann_holds() -> Given {
+fn ann_holds() -> Scenario {
     given(ann_and_ben_inside()).and(held(at(2), 1, ANN, &["A1", "A2"]))
 }
 
@@ -39,13 +39,13 @@ fn who_cannot_have_the_new_seats_keeps_the_old_ones() {
 
 #[test]
 fn a_swap_that_changes_nothing_is_no_event() {
-    ann_holds().when(swap(1, ANN, &["A2", "A1"])).then_already();
+    ann_holds().when(swap(1, ANN, &["A2", "A1"])).then_already_applied();
 }
 
 #[test]
 fn a_swap_that_comes_again_swaps_nothing_back() {
     let mut holds = ann_holds();
-    holds.done(swap(1, ANN, &["B1", "B2"]));
+    holds.execute(swap(1, ANN, &["B1", "B2"]));
     holds.when(swap(1, ANN, &["B1", "B2"])).then_repeated();
     holds.when(swap(1, ANN, &["A1"])).then_refused(Refusal::IdReused);
 }
@@ -63,7 +63,7 @@ fn the_rules_about_seats_are_for_swaps_too_and_see_the_old_seats_as_free() {
     let policy = Policy { no_single_seat: true, ..policy() };
     let holds = cinema_with(policy, &[]).and(held(at(2), 1, ANN, &["D1", "D2"]));
     holds.when(swap(1, ANN, &["D4", "D5"])).event();
-    let refusal = against_each(&[("D1", PlaceRule::NoSingleSeat)], Some(&["D1", "D2"]));
+    let refusal = rule_violations(&[("D1", SeatRule::NoSingleSeat)], Some(&["D1", "D2"]));
     holds.when(swap(1, ANN, &["D2", "D3"])).then_refused(refusal);
 }
 

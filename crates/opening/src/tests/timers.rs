@@ -4,8 +4,8 @@ use usher_events::event::*;
 use usher_events::policy::Policy;
 use usher_events::states::OpeningState;
 
-use super::facts::*;
-use super::{Due, Refusal, at, given, just_before};
+use super::fixtures::*;
+use super::{DueTimer, Refusal, at, given, just_before};
 use crate::{Command, Schedule};
 
 fn kinds(events: &[Event]) -> Vec<&'static str> {
@@ -21,7 +21,7 @@ fn an_opening_that_does_not_exist_has_no_timers() {
 #[test]
 fn at_its_time_the_lobby_closes_the_order_is_drawn_and_the_first_are_admitted() {
     let mut lobby = given([scheduled(), in_lobby(ANN), in_lobby(BEN), in_lobby(CAT)]).at(at(0));
-    let happened = lobby.timers();
+    let happened = lobby.run_due_timers();
     assert_eq!(kinds(&happened), ["LobbyClosed", "DrawHeld", "OpeningOpened", "VisitorsAdmitted"]);
 }
 
@@ -33,34 +33,34 @@ fn an_open_opening_opens_no_more() {
 
 #[test]
 fn after_an_outage_slots_are_freed_before_anyone_is_admitted() {
-    let mut late = given(four_in_line())
+    let mut late = given(four_queued())
         .and(admitted(at(1), &[(ANN, 1), (BEN, 2)]))
         .and(entered(ANN, at(1)))
         .and(held(at(2), 1, ANN, &["A1"]))
         .at(at(700));
-    let happened = late.timers();
+    let happened = late.run_due_timers();
     assert_eq!(kinds(&happened), ["HoldsExpired", "AdmissionsExpired", "VisitsEnded", "VisitorsAdmitted"]);
 }
 
 #[test]
 fn after_an_outage_beyond_the_end_nobody_is_admitted_any_more() {
-    let mut late = given(four_in_line()).at(at(40_000));
-    assert_eq!(kinds(&late.timers()), ["OpeningClosed"]);
+    let mut late = given(four_queued()).at(at(40_000));
+    assert_eq!(kinds(&late.run_due_timers()), ["OpeningClosed"]);
     let mut slept_through = given([scheduled(), in_lobby(ANN)]).at(at(40_000));
-    let happened = slept_through.timers();
+    let happened = slept_through.run_due_timers();
     assert_eq!(kinds(&happened), ["LobbyClosed", "DrawHeld", "OpeningOpened", "OpeningClosed"]);
 }
 
 #[test]
 fn an_opening_drains_on_time_also_while_it_is_paused() {
-    let asked = Schedule { drains_at: Some(at(100)), ..schedule() };
-    let mut line = given(open_as(asked.clone())).and(joined(ANN, 1)).and(paused(at(5)));
-    line.now = just_before(at(100));
-    line.when(Command::DrainOnTime).then_refused(Refusal::NotDue);
-    assert_eq!(line.opening.next_due(line.now), Some(at(100)));
-    line.now = at(100);
-    assert_eq!(kinds(&line.timers()), ["OpeningDrained", "VisitorsAdmitted"]);
-    line.when_with_id(2, Command::DrainOnTime).then_refused(Refusal::NotDue);
+    let requested = Schedule { drains_at: Some(at(100)), ..schedule() };
+    let mut queue = given(open_as(requested.clone())).and(joined(ANN, 1)).and(paused(at(5)));
+    queue.now = just_before(at(100));
+    queue.when(Command::DrainOnTime).then_refused(Refusal::NotDue);
+    assert_eq!(queue.opening.next_due(queue.now), Some(at(100)));
+    queue.now = at(100);
+    assert_eq!(kinds(&queue.run_due_timers()), ["OpeningDrained", "VisitorsAdmitted"]);
+    queue.when_with_id(2, Command::DrainOnTime).then_refused(Refusal::NotDue);
 }
 
 #[test]
@@ -70,14 +70,14 @@ fn an_opening_closes_on_time() {
     open.now = just_before(at(36_000));
     open.when(Command::CloseOnTime).then_refused(Refusal::NotDue);
     open.now = at(36_000);
-    assert_eq!(kinds(&open.timers()), ["OpeningClosed"]);
+    assert_eq!(kinds(&open.run_due_timers()), ["OpeningClosed"]);
     open.when_with_id(2, Command::CloseOnTime).then_refused(Refusal::NotDue);
 }
 
 #[test]
 fn a_drained_opening_closes_when_nobody_is_left() {
     let mut empty = given(open()).and(drained(at(5)));
-    assert_eq!(kinds(&empty.timers()), ["OpeningClosed"]);
+    assert_eq!(kinds(&empty.run_due_timers()), ["OpeningClosed"]);
     for anybody in [
         vec![joined(ANN, 1), paused(at(1))],
         vec![joined(ANN, 1), went_away(at(1), &[ANN])],
@@ -86,10 +86,10 @@ fn a_drained_opening_closes_when_nobody_is_left() {
     ] {
         let mut events = open();
         events.extend(anybody);
-        let mut line = given(events).and(drained(at(5)));
-        assert!(!kinds(&line.timers()).contains(&"OpeningClosed"));
-        let mut gone = line.and(left(at(6), ANN));
-        assert_eq!(kinds(&gone.timers()), ["OpeningClosed"]);
+        let mut queue = given(events).and(drained(at(5)));
+        assert!(!kinds(&queue.run_due_timers()).contains(&"OpeningClosed"));
+        let mut gone = queue.and(left(at(6), ANN));
+        assert_eq!(kinds(&gone.run_due_timers()), ["OpeningClosed"]);
     }
 }
 
@@ -98,14 +98,14 @@ fn live_holds_expire_after_the_close() {
     let mut over = given(ann_inside()).and(held(at(2), 1, ANN, &["A1"])).and(closed(at(3)));
     assert_eq!(over.opening.next_due(over.now), Some(at(302)));
     over.now = at(601);
-    assert_eq!(kinds(&over.timers()), ["HoldsExpired", "VisitsEnded"]);
+    assert_eq!(kinds(&over.run_due_timers()), ["HoldsExpired", "VisitsEnded"]);
     assert_eq!(over.opening.next_due(over.now), None, "nothing is left to happen");
 }
 
 #[test]
 fn nothing_to_admit_and_nothing_to_end_wait_for_nothing() {
-    let line = given(four_in_line()).and(paused(at(1)));
-    assert_eq!(line.opening.next_due(line.now), Some(at(36_000)));
+    let queue = given(four_queued()).and(paused(at(1)));
+    assert_eq!(queue.opening.next_due(queue.now), Some(at(36_000)));
 }
 
 #[test]
@@ -115,7 +115,7 @@ fn a_timers_deadline_is_told_for_its_id() {
     assert_eq!(inside.opening.due_at(&Command::EndVisits, inside.now), Some(at(601)));
     assert_eq!(inside.opening.due_at(&Command::CloseOnTime, inside.now), Some(at(36_000)));
     assert_eq!(inside.opening.due_at(&Command::Pause, inside.now), None);
-    let admitted = given(four_in_line()).and(admitted(at(1), &[(ANN, 1)]));
+    let admitted = given(four_queued()).and(admitted(at(1), &[(ANN, 1)]));
     assert_eq!(admitted.opening.due_at(&Command::ExpireAdmissions, admitted.now), Some(at(121)));
 }
 
@@ -135,30 +135,30 @@ fn refusals_are_counted_as_they_are_told() {
 
 #[test]
 fn after_a_takeover_nobody_has_less_than_half_a_minute() {
-    let mut line = given(four_in_line_with(Policy { capacity: 3, ..policy() }))
+    let mut queue = given(four_queued_with(Policy { capacity: 3, ..policy() }))
         .and(admitted(at(1), &[(ANN, 1), (BEN, 2)]))
         .and(entered(BEN, at(1)))
         .and(held(at(301), 1, BEN, &["A1"]))
         .and(paused(at(302)));
-    line = line.at(at(1_000)).taken_over();
-    assert_eq!(line.timers(), []);
-    assert_eq!(line.opening.next_due(line.now), Some(at(1_030)));
-    line.when(Command::Enter { ticket: ANN }).event();
-    line.now = at(1_030);
-    let happened = line.timers();
+    queue = queue.at(at(1_000)).after_takeover();
+    assert_eq!(queue.run_due_timers(), []);
+    assert_eq!(queue.opening.next_due(queue.now), Some(at(1_030)));
+    queue.when(Command::Enter { ticket: ANN }).event();
+    queue.now = at(1_030);
+    let happened = queue.run_due_timers();
     assert_eq!(kinds(&happened), ["HoldsExpired", "AdmissionsExpired", "VisitsEnded"]);
 }
 
 #[test]
 fn a_takeover_shortens_no_deadline() {
-    let line = given(ann_inside()).and(held(at(2), 1, ANN, &["A1"])).at(at(3)).taken_over();
-    assert_eq!(line.opening.due_at(&Command::ExpireHolds, line.now), Some(at(302)));
-    assert_eq!(line.opening.due_at(&Command::EndVisits, line.now), Some(at(601)));
+    let queue = given(ann_inside()).and(held(at(2), 1, ANN, &["A1"])).at(at(3)).after_takeover();
+    assert_eq!(queue.opening.due_at(&Command::ExpireHolds, queue.now), Some(at(302)));
+    assert_eq!(queue.opening.due_at(&Command::EndVisits, queue.now), Some(at(601)));
 }
 
 #[test]
 fn the_grace_for_late_payments_counts_from_the_end_that_the_takeover_gave() {
-    let inside = given(ann_inside()).and(held(at(2), 1, ANN, &["A1"])).at(at(1_000)).taken_over();
+    let inside = given(ann_inside()).and(held(at(2), 1, ANN, &["A1"])).at(at(1_000)).after_takeover();
     let expired = inside.and(expired(at(1_030), 1, ANN, &["A1"])).at(at(1_030 + 600));
     let booking = BookingConfirmed { late: true, ..booked(at(1_630), 1, ANN, &["A1"]) };
     expired.when(confirm(1, 1, "p-1")).then(booking);
@@ -167,8 +167,8 @@ fn the_grace_for_late_payments_counts_from_the_end_that_the_takeover_gave() {
 #[test]
 fn hashes_are_made_for_the_lobby_and_the_draw_only() {
     let lobby = given([scheduled(), in_lobby(ANN)]).at(at(0));
-    assert!(matches!(lobby.opening.due(at(0)), Some(Due::Hash(_))));
+    assert!(matches!(lobby.opening.due(at(0)), Some(DueTimer::Hash(_))));
     let drawn = lobby.and(lobby_closed(&[ANN])).and(drawn(&[ANN]));
-    assert!(matches!(drawn.opening.due(at(0)), Some(Due::Decide(Command::Open))));
+    assert!(matches!(drawn.opening.due(at(0)), Some(DueTimer::Decide(Command::Open))));
     assert_eq!(drawn.opening.state(), OpeningState::Drawing);
 }

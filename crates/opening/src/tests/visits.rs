@@ -5,8 +5,8 @@ use usher_events::ids::Ticket;
 use usher_events::policy::Policy;
 use usher_events::states::OpeningState;
 
-use super::facts::*;
-use super::{Refusal, Resource, at, given, just_before};
+use super::fixtures::*;
+use super::{CommandResult, Refusal, at, given, just_before};
 use crate::Command;
 
 fn enter(ticket: Ticket) -> Command {
@@ -23,29 +23,33 @@ fn ended(state: TicketState, holds: Vec<ReleasedHold>) -> EndedVisit {
 
 #[test]
 fn an_admitted_visitor_enters_until_the_policys_time_is_over() {
-    let admitted = given(four_in_line()).and(admitted(at(1), &[(ANN, 1)])).at(at(2));
+    let admitted = given(four_queued()).and(admitted(at(1), &[(ANN, 1)])).at(at(2));
     admitted.when(enter(ANN)).then(VisitorEntered { at: at(2), ticket: ANN, leave_by: at(602) });
 }
 
 #[test]
 fn entering_again_while_inside_is_answered_from_the_owners_state() {
     let inside = given(ann_inside());
-    inside.when(enter(ANN)).then_already();
-    let entry =
-        Resource::Entry { ticket: ANN, state: TicketState::Inside, leave_by: Some(at(601)), max_seats: 4 };
+    inside.when(enter(ANN)).then_already_applied();
+    let entry = CommandResult::Entry {
+        ticket: ANN,
+        state: TicketState::Inside,
+        leave_by: Some(at(601)),
+        max_seats: 4,
+    };
     assert_eq!(inside.resource(&enter(ANN)), entry);
 }
 
 #[test]
 fn whose_turn_it_is_not_learns_the_position_among_the_present() {
-    let line = given(four_in_line()).and(went_away(at(1), &[BEN])).and(admitted(at(2), &[(ANN, 1)]));
-    line.when(enter(DAN)).then_refused(Refusal::NotYourTurn {
+    let queue = given(four_queued()).and(went_away(at(1), &[BEN])).and(admitted(at(2), &[(ANN, 1)]));
+    queue.when(enter(DAN)).then_refused(Refusal::NotYourTurn {
         state: TicketState::Waiting,
         number: Some(4),
         position: Some(2),
         serving_number: 1,
     });
-    line.when(enter(BEN)).then_refused(Refusal::NotYourTurn {
+    queue.when(enter(BEN)).then_refused(Refusal::NotYourTurn {
         state: TicketState::Away,
         number: Some(2),
         position: Some(1),
@@ -67,16 +71,16 @@ fn in_the_lobby_and_before_the_draw_there_is_no_position() {
 
 #[test]
 fn a_pause_keeps_nobody_out_who_was_admitted() {
-    let paused = given(four_in_line()).and(admitted(at(1), &[(ANN, 1)])).and(paused(at(2)));
+    let paused = given(four_queued()).and(admitted(at(1), &[(ANN, 1)])).and(paused(at(2)));
     paused.when(enter(ANN)).event();
 }
 
 #[test]
 fn nobody_enters_a_closed_opening_but_who_is_inside_may_stay() {
     let refusal = Refusal::WrongState { state: OpeningState::Closed };
-    let over = given(four_in_line()).and(admitted(at(1), &[(ANN, 1)])).and(closed(at(2)));
+    let over = given(four_queued()).and(admitted(at(1), &[(ANN, 1)])).and(closed(at(2)));
     over.when(enter(ANN)).then_refused(refusal);
-    given(ann_inside()).and(closed(at(2))).when(enter(ANN)).then_already();
+    given(ann_inside()).and(closed(at(2))).when(enter(ANN)).then_already_applied();
 }
 
 #[test]
@@ -93,7 +97,7 @@ fn after_the_visit_there_is_no_way_back() {
 fn leaving_the_seat_window_releases_the_holds_in_the_same_event() {
     let inside =
         given(ann_inside()).and(held(at(2), 1, ANN, &["A1", "A2"])).and(held(at(3), 2, ANN, &["B1"]));
-    let holds = vec![of_hold(1, &["A1", "A2"]), of_hold(2, &["B1"])];
+    let holds = vec![released_hold(1, &["A1", "A2"]), released_hold(2, &["B1"])];
     let event = VisitsEnded { at: at(3), visits: vec![ended(TicketState::Left, holds)] };
     inside.when(leave_window(ANN)).then(event.clone());
     let empty = inside.and(event.into()).and(admitted(at(4), &[(BEN, 2)])).and(entered(BEN, at(4)));
@@ -107,7 +111,7 @@ fn who_booked_before_leaving_is_done() {
         .and(held(at(2), 1, ANN, &["A1"]))
         .and(held(at(2), 2, ANN, &["A2"]))
         .and(booking.into());
-    let visits = vec![ended(TicketState::Done, vec![of_hold(2, &["A2"])])];
+    let visits = vec![ended(TicketState::Done, vec![released_hold(2, &["A2"])])];
     inside.when(leave_window(ANN)).then(VisitsEnded { at: at(3), visits });
 }
 
@@ -122,14 +126,14 @@ fn a_booking_that_was_cancelled_does_not_make_the_ticket_done() {
 
 #[test]
 fn who_is_not_inside_has_no_seat_window_to_leave() {
-    let line = given(four_in_line());
-    line.when(leave_window(ANN)).then_refused(Refusal::NotInside { state: TicketState::Waiting });
+    let queue = given(four_queued());
+    queue.when(leave_window(ANN)).then_refused(Refusal::NotInside { state: TicketState::Waiting });
 }
 
 #[test]
 fn leaving_for_good_from_inside_releases_the_holds_and_frees_the_slot() {
     let inside = given(ann_and_ben_inside()).and(held(at(2), 1, ANN, &["A1"]));
-    let released = vec![of_hold(1, &["A1"])];
+    let released = vec![released_hold(1, &["A1"])];
     let event = VisitorLeft { at: at(2), ticket: ANN, state: TicketState::Left, released };
     inside.when(Command::Leave { ticket: ANN }).then(event.clone());
     let after = inside.and(event.into());
@@ -157,9 +161,9 @@ fn a_visit_with_a_booking_ends_on_time_and_the_ticket_is_done() {
 #[test]
 fn a_hold_taken_late_lets_the_visit_last_as_long_as_the_hold() {
     let mut inside = given(ann_inside()).and(held(at(600), 1, ANN, &["A1"])).at(at(899));
-    assert_eq!(inside.timers().iter().filter(|event| event.kind() == "VisitsEnded").count(), 0);
+    assert_eq!(inside.run_due_timers().iter().filter(|event| event.kind() == "VisitsEnded").count(), 0);
     inside.now = at(900);
-    let events = inside.timers();
+    let events = inside.run_due_timers();
     let visits = vec![ended(TicketState::Spent, vec![])];
     let ended = VisitsEnded { at: at(900), visits }.into();
     let order: Vec<&Event> =
@@ -190,7 +194,7 @@ fn a_visit_that_a_hold_keeps_going_begins_no_other() {
 
 #[test]
 fn an_outage_takes_no_time_for_new_holds_away() {
-    let mut back = given(ann_inside()).and(held(at(600), 1, ANN, &["A1"])).at(at(650)).taken_over();
+    let mut back = given(ann_inside()).and(held(at(600), 1, ANN, &["A1"])).at(at(650)).after_takeover();
     back.now = just_before(at(680));
     back.when(hold(2, ANN, &["A2"])).event();
     back.now = at(680);
@@ -201,14 +205,14 @@ fn an_outage_takes_no_time_for_new_holds_away() {
 fn one_visit_chooses_seats_200_times_and_keeps_what_it_has() {
     let mut restless = given(ann_inside());
     for id in 1..=99 {
-        restless.happened(held(at(2), id, ANN, &["A1"]));
-        restless.happened(released(at(2), id, ANN, &["A1"]));
+        restless.apply_event(held(at(2), id, ANN, &["A1"]));
+        restless.apply_event(released(at(2), id, ANN, &["A1"]));
     }
-    restless.happened(held(at(2), 100, ANN, &["A1"]));
+    restless.apply_event(held(at(2), 100, ANN, &["A1"]));
     for key in 0..100 {
         let (freed, now) = if key % 2 == 0 { ("A1", "A2") } else { ("A2", "A1") };
         restless.when_with_id(key, swap(100, ANN, &[now])).event();
-        restless.happened(swapped(at(2), 100, ANN, &[freed], &[now]));
+        restless.apply_event(swapped(at(2), 100, ANN, &[freed], &[now]));
     }
     let refusal = Refusal::TooManyChoices { max_choices: 200 };
     restless.when(hold(101, ANN, &["A3"])).then_refused(refusal.clone());
@@ -221,7 +225,7 @@ fn a_policy_change_moves_no_visits_end() {
     let policy = Policy { stay_for_s: 20, ..policy() };
     let mut inside =
         given(ann_inside()).and(PolicyChanged { at: at(2), policy, changed: Vec::new() }.into()).at(at(600));
-    inside.timers();
+    inside.run_due_timers();
     assert_eq!(inside.ticket(ANN).0, TicketState::Inside);
 }
 
@@ -229,12 +233,12 @@ fn a_policy_change_moves_no_visits_end() {
 fn more_visits_than_fit_into_one_event_end_in_several() {
     let mut crowd = given(open_with(Policy { capacity: 5_000, ..policy() }));
     for number in 1..=5_000 {
-        crowd.happened(joined(visitor(number), number));
-        crowd.happened(admitted(at(0), &[(visitor(number), number)]));
-        crowd.happened(entered(visitor(number), at(0)));
+        crowd.apply_event(joined(visitor(number), number));
+        crowd.apply_event(admitted(at(0), &[(visitor(number), number)]));
+        crowd.apply_event(entered(visitor(number), at(0)));
     }
     crowd.now = at(600);
-    let sizes: Vec<usize> = crowd.timers().iter().map(ended_visits).collect();
+    let sizes: Vec<usize> = crowd.run_due_timers().iter().map(ended_visits).collect();
     assert_eq!(sizes, [4_096, 904]);
 }
 

@@ -4,12 +4,12 @@ use proptest::strategy::{Strategy, ValueTree};
 use proptest::test_runner::{Config, RngAlgorithm, TestRng, TestRunner};
 use serde_json::{Value, json};
 use usher_events::event::Event;
-use usher_rule_check::RuleChecker;
+use usher_rule_check::HistoryChecker;
 
-use crate::asks::{self, Step};
 use crate::greedy::{self, Sale};
-use crate::life::opening_id;
-use crate::lived;
+use crate::run_history;
+use crate::simulation::opening_id;
+use crate::steps::{self, Step};
 
 /// How many histories are searched for a place where a fault applies.
 const SEARCHED: usize = 40;
@@ -26,13 +26,13 @@ pub(crate) struct Checked {
 fn history(seed: u64) -> Vec<Checked> {
     if seed.is_multiple_of(2) {
         let sale = if seed.is_multiple_of(4) { Sale::Protected } else { Sale::Plain };
-        return greedy::play(sale, seed).unwrap().checked;
+        return greedy::simulate_sale(sale, seed).unwrap().checked;
     }
     let rng = TestRng::from_seed(RngAlgorithm::ChaCha, &seed.to_le_bytes().repeat(4));
     let mut runner = TestRunner::new_with_rng(Config::default(), rng);
-    let mut steps = asks::history(150).new_tree(&mut runner).unwrap().current();
+    let mut steps = steps::history(150).new_tree(&mut runner).unwrap().current();
     steps.retain(|step| !matches!(step, Step::Takeover));
-    lived(steps).unwrap().checked
+    run_history(steps).unwrap().checked
 }
 
 /// `original` with `value` at a JSON pointer, if that is a readable event.
@@ -82,7 +82,7 @@ fn mutants(history: &[Checked], index: usize, edit: &str) -> Vec<Vec<Checked>> {
 }
 
 fn first_violation(history: &[Checked]) -> Option<String> {
-    let mut checker = RuleChecker::new(opening_id());
+    let mut checker = HistoryChecker::new(opening_id());
     history.iter().find_map(|next| checker.apply(&next.event, &next.actor, next.wheelchair).err())
 }
 

@@ -14,16 +14,18 @@ use usher_events::ids::{
 use usher_events::plan::Showing;
 use usher_events::policy::{Join, Phase, Policy};
 use usher_events::states::HoldState;
-use usher_opening::{Best, Command, Joiner, Opening, Pseudonyms, Relax, Resource, Schedule, ShowingPatch};
+use usher_opening::{
+    BestSeatsRequest, Command, CommandResult, Joiner, Opening, Pseudonyms, Relaxation, Schedule, ShowingPatch,
+};
 use uuid::Uuid;
 
-use crate::asks::{SEED, Step, at};
-use crate::life::Life;
+use crate::simulation::Simulation;
+use crate::steps::{SEED, Step, at};
 
 /// What one evening's people do, all together.
-const ACTS: usize = 400;
+const ACTIONS_PER_SALE: usize = 400;
 /// The last of them come after the close of a protected sale.
-const ACTS_AFTER_CLOSE: usize = 60;
+const ACTIONS_AFTER_CLOSE: usize = 60;
 const SHOWINGS: [&str; 2] = ["evening", "matinee"];
 
 /// The kind of sale.
@@ -49,7 +51,7 @@ impl Sale {
 
 /// What somebody may do, or wait for.
 #[derive(Debug, Clone, Copy)]
-enum Act {
+enum Action {
     Join,
     Enter,
     LeaveWindow,
@@ -77,42 +79,42 @@ struct Person {
     hold_for_ms: i64,
     /// How much they like each act: others in each evening, so that some
     /// collect holds and pay for all of them at last.
-    tastes: Vec<(Act, u32)>,
+    action_weights: Vec<(Action, u32)>,
     devices: Vec<Ticket>,
     holds: Vec<(HoldId, Ticket)>,
     bookings: Vec<BookingId>,
 }
 
 /// Plays one evening; says which rule was broken.
-pub(crate) fn play(sale: Sale, seed: u64) -> Result<Life, String> {
+pub(crate) fn simulate_sale(sale: Sale, seed: u64) -> Result<Simulation, String> {
     let mut random = StdRng::seed_from_u64(seed);
-    let mut life = Life::new();
+    let mut life = Simulation::new();
     let claims = random.random_bool(0.5);
     let mut schedule = schedule(sale, claims, &mut random);
     if sale == Sale::Protected {
-        protect(&mut schedule.policy, &mut random);
+        enable_anti_abuse_rules(&mut schedule.policy, &mut random);
     }
     let hold_for_ms = i64::from(schedule.policy.hold_for_s) * 1_000;
     life.step(&by_operator(Command::Schedule(Box::new(schedule))))?;
     let mut people: Vec<Person> =
         (1..=sale.people()).map(|name| Person::new(name, sale, claims, hold_for_ms, &mut random)).collect();
-    for act in 0..ACTS {
+    for act in 0..ACTIONS_PER_SALE {
         let person = random.random_range(0..people.len());
-        if sale == Sale::Protected && act == ACTS - ACTS_AFTER_CLOSE {
+        if sale == Sale::Protected && act == ACTIONS_PER_SALE - ACTIONS_AFTER_CLOSE {
             life.step(&by_operator(Command::Close))?;
         }
         let step = people[person].next(&mut random);
         life.step(&step)?;
-        people[person].note(&life.opening);
+        people[person].forget_finished_holds(&life.opening);
     }
     Ok(life)
 }
 
 fn by_operator(command: Command) -> Step {
-    Step::Ask { actor: Actor::Operator("desk".into()), key: 0, command }
+    Step::SendCommand { actor: Actor::Operator("desk".into()), key: 0, command }
 }
 
-fn protect(policy: &mut Policy, random: &mut StdRng) {
+fn enable_anti_abuse_rules(policy: &mut Policy, random: &mut StdRng) {
     let starts_at = at(random.random_range(1..1_000));
     *policy = Policy {
         max_seats: 3,
@@ -173,62 +175,62 @@ fn uuid(random: &mut StdRng) -> Uuid {
 
 impl Person {
     fn new(name: u8, sale: Sale, claims: bool, hold_for_ms: i64, random: &mut StdRng) -> Self {
-        use Act::*;
+        use Action::*;
         let acts =
             [Join, Enter, LeaveWindow, Leave, Hold, Swap, StartPayment, Extend, Release, Pay, Cancel, Wait];
         let tastes = acts.map(|act| {
             // Without these nothing comes of an evening.
-            let least = usize::from(matches!(act, Enter | Hold | Pay | Wait));
-            (act, [0, 1, 4, 16][random.random_range(least..4)])
+            let min_weight_index = usize::from(matches!(act, Enter | Hold | Pay | Wait));
+            (act, [0, 1, 4, 16][random.random_range(min_weight_index..4)])
         });
         let (devices, holds, bookings) = (Vec::new(), Vec::new(), Vec::new());
         let mut tastes = tastes.to_vec();
         if sale == Sale::Protected {
             tastes.extend([(Join, 4), (Enter, 8), (Hold, 8), (Waitlist, 4), (GoAway, 1), (Staff, 3)]);
         }
-        Self { name, sale, claims, hold_for_ms, tastes, devices, holds, bookings }
+        Self { name, sale, claims, hold_for_ms, action_weights: tastes, devices, holds, bookings }
     }
 
     /// They keep in mind what may still become a booking.
-    fn note(&mut self, opening: &Opening) {
+    fn forget_finished_holds(&mut self, opening: &Opening) {
         self.holds.retain(|(hold, ticket)| {
             let release = Command::Release { hold: *hold, ticket: *ticket };
-            let Resource::Hold { state, .. } = opening.resource(&release) else { return false };
+            let CommandResult::Hold { state, .. } = opening.resource(&release) else { return false };
             matches!(state, HoldState::Live | HoldState::Expired)
         });
     }
 
     fn next(&mut self, random: &mut StdRng) -> Step {
         let Some(ticket) = self.devices.last().copied() else { return self.join(random) };
-        let act = self.tastes.choose_weighted(random, |(_, taste)| *taste).unwrap().0;
+        let act = self.action_weights.choose_weighted(random, |(_, weight)| *weight).unwrap().0;
         let command = match act {
-            Act::Join => return self.join(random),
-            Act::Pay | Act::Cancel => return self.pay(act, random),
-            Act::Wait => return Step::Pass(*[2_000, self.hold_for_ms].choose(random).unwrap()),
-            Act::Staff => return self.staff(ticket, random),
-            Act::GoAway => {
+            Action::Join => return self.join(random),
+            Action::Pay | Action::Cancel => return self.pay(act, random),
+            Action::Wait => return Step::AdvanceTime(*[2_000, self.hold_for_ms].choose(random).unwrap()),
+            Action::Staff => return self.staff(ticket, random),
+            Action::GoAway => {
                 let indexes = vec![random.random_range(0..20), random.random_range(0..20)];
                 let is_back = random.random_bool(0.5);
-                return Step::Notice(if is_back {
+                return Step::PresenceChange(if is_back {
                     Command::Return { indexes }
                 } else {
                     Command::GoAway { indexes }
                 });
             }
-            Act::Waitlist => Command::JoinWaitlist { ticket },
-            Act::Enter => Command::Enter { ticket },
-            Act::LeaveWindow => Command::LeaveWindow { ticket },
-            Act::Leave => Command::Leave { ticket },
-            Act::Hold => self.hold(ticket, random),
-            Act::Swap | Act::StartPayment | Act::Extend | Act::Release => {
+            Action::Waitlist => Command::JoinWaitlist { ticket },
+            Action::Enter => Command::Enter { ticket },
+            Action::LeaveWindow => Command::LeaveWindow { ticket },
+            Action::Leave => Command::Leave { ticket },
+            Action::Hold => self.hold(ticket, random),
+            Action::Swap | Action::StartPayment | Action::Extend | Action::Release => {
                 self.change(act, random).unwrap_or(Command::Enter { ticket })
             }
         };
-        self.ask(ticket, command, random)
+        self.send_as_visitor(ticket, command, random)
     }
 
-    fn ask(&self, ticket: Ticket, command: Command, random: &mut StdRng) -> Step {
-        Step::Ask { actor: Actor::Visitor(ticket), key: random.random(), command }
+    fn send_as_visitor(&self, ticket: Ticket, command: Command, random: &mut StdRng) -> Step {
+        Step::SendCommand { actor: Actor::Visitor(ticket), key: random.random(), command }
     }
 
     /// One more device.
@@ -249,7 +251,7 @@ impl Person {
                 Command::JoinWith { ticket, joiner: Joiner { groups, pseudonyms } }
             }
         };
-        self.ask(ticket, command, random)
+        self.send_as_visitor(ticket, command, random)
     }
 
     /// People share two addresses.
@@ -278,7 +280,7 @@ impl Person {
                 Command::ChangeShowing { showing, patch }
             }
         };
-        Step::Ask { actor: Actor::Operator("desk".into()), key: random.random(), command }
+        Step::SendCommand { actor: Actor::Operator("desk".into()), key: random.random(), command }
     }
 
     fn hold(&mut self, ticket: Ticket, random: &mut StdRng) -> Command {
@@ -287,7 +289,8 @@ impl Person {
         let showing = ShowingId::new(SHOWINGS.choose(random).unwrap()).unwrap();
         let count = if random.random_bool(0.7) { 4 } else { random.random_range(1..=3) };
         if random.random_bool(0.5) {
-            let best = Best { count, category: None, relax: Relax::Split, wheelchair: false };
+            let best =
+                BestSeatsRequest { count, category: None, relax: Relaxation::Split, wheelchair: false };
             return Command::HoldBest { hold, ticket, showing, best, ticket_types: Default::default() };
         }
         Command::Hold {
@@ -301,34 +304,36 @@ impl Person {
     }
 
     /// Does something else with a hold that they have or had.
-    fn change(&mut self, act: Act, random: &mut StdRng) -> Option<Command> {
+    fn change(&mut self, act: Action, random: &mut StdRng) -> Option<Command> {
         let (hold, ticket) = *self.holds.choose(random)?;
         Some(match act {
-            Act::Swap => {
+            Action::Swap => {
                 let seats = self.seats(random.random_range(1..=4), random);
                 Command::Swap { hold, ticket, seats, wheelchair: false, ticket_types: Default::default() }
             }
-            Act::StartPayment => {
+            Action::StartPayment => {
                 Command::StartPayment { hold, payment: PaymentId(uuid(random)), pay_by: None }
             }
-            Act::Extend => Command::Extend { hold, ticket, extension: ExtensionId(uuid(random)) },
+            Action::Extend => Command::Extend { hold, ticket, extension: ExtensionId(uuid(random)) },
             _ => Command::Release { hold, ticket },
         })
     }
 
     /// The shop has the money for a hold, or gives some back.
-    fn pay(&mut self, act: Act, random: &mut StdRng) -> Step {
+    fn pay(&mut self, act: Action, random: &mut StdRng) -> Step {
         let command = match (act, self.bookings.choose(random).copied()) {
-            (Act::Cancel, Some(booking)) => Command::Cancel { booking, seat: None },
+            (Action::Cancel, Some(booking)) => Command::Cancel { booking, seat: None },
             _ => {
-                let Some((hold, _)) = self.holds.choose(random).copied() else { return Step::Pass(1_000) };
+                let Some((hold, _)) = self.holds.choose(random).copied() else {
+                    return Step::AdvanceTime(1_000);
+                };
                 let booking = BookingId(uuid(random));
                 self.bookings.push(booking);
                 let payment_reference = PaymentReference::new("card").unwrap();
                 Command::Confirm { booking, hold, payment_reference, seats: None, paid: Default::default() }
             }
         };
-        Step::Ask { actor: Actor::Merchant("shop".into()), key: 0, command }
+        Step::SendCommand { actor: Actor::Merchant("shop".into()), key: 0, command }
     }
 
     fn seats(&self, count: u32, random: &mut StdRng) -> Vec<SeatId> {

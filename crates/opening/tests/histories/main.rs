@@ -3,11 +3,11 @@
 
 #![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic)]
 
-mod asks;
 mod faults;
 mod greedy;
-mod life;
 mod policies;
+mod simulation;
+mod steps;
 mod stored;
 
 use std::collections::BTreeMap;
@@ -17,51 +17,51 @@ use cqrs_es::event_sink::EventSink;
 use proptest::prelude::*;
 use usher_events::event::{Event, TicketState};
 use usher_events::ids::Ticket;
-use usher_opening::{Command, Decision, Fact, Opening, Refusal};
-use usher_shelf::Shelf;
+use usher_opening::{Command, Decision, EventEnvelope, Opening, Refusal};
+use usher_shelf::SpillFile;
 
-use crate::asks::Step;
 use crate::greedy::Sale;
-use crate::life::{Happened, Life, opening_id};
+use crate::simulation::{HistoryEntry, Simulation, opening_id};
+use crate::steps::Step;
 
 /// Evenings in which one person got 16 seats where 4 are the most, as long as
 /// late payments were not counted: with claims and several tickets; 17 and 12
 /// where anyone may join.
-const GREEDY: [u64; 3] = [876, 12_466, 6_679];
+const REGRESSION_SEEDS: [u64; 3] = [876, 12_466, 6_679];
 
 thread_local! {
-    static SHELF: Shelf = Shelf::passing(&std::env::temp_dir()).unwrap();
+    static SPILL_FILE: SpillFile = SpillFile::temporary(&std::env::temp_dir()).unwrap();
 }
 
 fn config() -> ProptestConfig {
     ProptestConfig { cases: 256, failure_persistence: None, ..ProptestConfig::default() }
 }
 
-fn lived(steps: Vec<Step>) -> Result<Life, TestCaseError> {
-    let mut life = Life::new();
+fn run_history(steps: Vec<Step>) -> Result<Simulation, TestCaseError> {
+    let mut simulation = Simulation::new();
     for step in steps {
-        life.step(&step).map_err(|broken| TestCaseError::fail(format!("{step:?}: {broken}")))?;
+        simulation.step(&step).map_err(|broken| TestCaseError::fail(format!("{step:?}: {broken}")))?;
     }
-    Ok(life)
+    Ok(simulation)
 }
 
 proptest! {
     #![proptest_config(config())]
 
     #[test]
-    fn no_command_at_no_time_breaks_a_rule(steps in asks::history(150)) {
-        lived(steps)?;
+    fn no_command_at_no_time_breaks_a_rule(steps in steps::history(150)) {
+        run_history(steps)?;
     }
 
     #[test]
-    fn a_history_folded_from_scratch_is_the_state_that_lived_it(steps in asks::history(80)) {
-        let life = lived(steps)?;
+    fn a_history_folded_from_scratch_is_the_state_that_lived_it(steps in steps::history(80)) {
+        let life = run_history(steps)?;
         let mut again = Opening::default();
         for happened in &life.history {
             match happened {
                 // As it comes from the log, without the numbers that were hashed.
-                Happened::Fact(fact) => again.fold(&Fact { numbering: None, ..fact.clone() }).unwrap(),
-                Happened::Takeover(at) => again.new_writer(*at),
+                HistoryEntry::Fact(fact) => again.fold(&EventEnvelope { numbering: None, ..fact.clone() }).unwrap(),
+                HistoryEntry::Takeover(at) => again.apply_takeover(*at),
             }
         }
         prop_assert_eq!(serde_json::to_value(&again).unwrap(), serde_json::to_value(&life.opening).unwrap());
@@ -69,12 +69,12 @@ proptest! {
 
     #[test]
     fn one_that_was_on_a_shelf_goes_on_exactly_as_what_it_was_taken_of(
-        before in asks::history(60),
-        after in asks::history(60),
+        before in steps::history(60),
+        after in steps::history(60),
     ) {
-        let mut life = lived(before.clone())?;
-        let mut restored = lived(before)?;
-        restored.opening = SHELF.with(|shelf| shelf.put(&life.opening)?.get()).unwrap();
+        let mut life = run_history(before.clone())?;
+        let mut restored = run_history(before)?;
+        restored.opening = SPILL_FILE.with(|file| file.put(&life.opening)?.get()).unwrap();
         for step in after {
             let told = life.step(&step).map_err(TestCaseError::fail)?;
             let again = restored.step(&step).map_err(TestCaseError::fail)?;
@@ -84,8 +84,8 @@ proptest! {
     }
 
     #[test]
-    fn the_frameworks_handle_is_decide_and_what_is_refused_changes_nothing(steps in asks::history(60)) {
-        let mut life = Life::new();
+    fn the_frameworks_handle_is_decide_and_what_is_refused_changes_nothing(steps in steps::history(60)) {
+        let mut life = Simulation::new();
         for step in steps {
             if let Some(request) = life.request(&step) {
                 let mut handled = life.opening.clone();
@@ -95,7 +95,7 @@ proptest! {
                 let after = serde_json::to_value(&handled).unwrap();
                 match decided {
                     Ok(Decision::Accepted(event)) => {
-                        let fact = Fact { command_id: request.id, digest: request.digest, event: event.into(), numbering: None, by_visitor: matches!(request.actor, usher_events::ids::Actor::Visitor(_)) };
+                        let fact = EventEnvelope { command_id: request.id, digest: request.digest, event: event.into(), numbering: None, by_visitor: matches!(request.actor, usher_events::ids::Actor::Visitor(_)) };
                         let mut folded = life.opening.clone();
                         folded.fold(&fact).unwrap();
                         prop_assert_eq!((outcome, facts), (Ok(()), vec![fact]));
@@ -116,7 +116,10 @@ proptest! {
     }
 }
 
-fn handle(opening: &mut Opening, request: usher_opening::Request) -> (Result<(), Refusal>, Vec<Fact>) {
+fn handle(
+    opening: &mut Opening,
+    request: usher_opening::Request,
+) -> (Result<(), Refusal>, Vec<EventEnvelope>) {
     tokio::runtime::Builder::new_current_thread().build().unwrap().block_on(async {
         let sink = EventSink::default();
         let outcome = opening.handle(request, &(), &sink).await;
@@ -126,8 +129,8 @@ fn handle(opening: &mut Opening, request: usher_opening::Request) -> (Result<(),
 
 #[test]
 fn greedy_visitors_end_with_no_more_than_their_share() {
-    for seed in GREEDY.into_iter().chain(0..600) {
-        if let Err(broken) = greedy::play(Sale::Plain, seed) {
+    for seed in REGRESSION_SEEDS.into_iter().chain(0..600) {
+        if let Err(broken) = greedy::simulate_sale(Sale::Plain, seed) {
             panic!("seed {seed}: {broken}");
         }
     }
@@ -135,11 +138,11 @@ fn greedy_visitors_end_with_no_more_than_their_share() {
 
 #[test]
 fn greedy_visitors_get_around_no_rule_of_a_protected_sale() {
-    let mut met = BTreeMap::new();
+    let mut counts = BTreeMap::new();
     for seed in 0..300 {
-        let life =
-            greedy::play(Sale::Protected, seed).unwrap_or_else(|broken| panic!("seed {seed}: {broken}"));
-        count(&life, &mut met);
+        let simulation = greedy::simulate_sale(Sale::Protected, seed)
+            .unwrap_or_else(|broken| panic!("seed {seed}: {broken}"));
+        count_event_kinds(&simulation, &mut counts);
     }
     for kind in [
         "VisitorJoined again after a turn",
@@ -154,19 +157,19 @@ fn greedy_visitors_get_around_no_rule_of_a_protected_sale() {
         "SeatsHeld after the close",
         "PolicyChanged by a phase",
     ] {
-        assert!(met.get(kind).is_some_and(|count| *count >= 3), "{kind} in {met:?}");
+        assert!(counts.get(kind).is_some_and(|count| *count >= 3), "{kind} in {counts:?}");
     }
 }
 
 /// Counts the events of a life by their kind, and again by special cases.
-fn count(life: &Life, met: &mut BTreeMap<String, usize>) {
+fn count_event_kinds(simulation: &Simulation, counts: &mut BTreeMap<String, usize>) {
     let (mut newest, mut is_closed) = (BTreeMap::new(), false);
-    for happened in &life.history {
-        let Happened::Fact(fact) = happened else { continue };
+    for happened in &simulation.history {
+        let HistoryEntry::Fact(fact) = happened else { continue };
         let case = match &*fact.event {
             Event::VisitorJoined(event) => {
                 let earlier = event.subject.and_then(|subject| newest.insert(subject, event.ticket));
-                let state = earlier.and_then(|ticket| life.opening.queue().ticket(&ticket));
+                let state = earlier.and_then(|ticket| simulation.opening.queue().ticket(&ticket));
                 let had_turn = matches!(state, Some((TicketState::Done | TicketState::Spent, _)));
                 had_turn.then_some("again after a turn")
             }
@@ -188,7 +191,7 @@ fn count(life: &Life, met: &mut BTreeMap<String, usize>) {
         is_closed |= matches!(*fact.event, Event::OpeningClosed(_));
         let kind = fact.event.kind();
         for kind in case.map(|case| format!("{kind} {case}")).into_iter().chain([kind.to_owned()]) {
-            *met.entry(kind).or_default() += 1;
+            *counts.entry(kind).or_default() += 1;
         }
     }
 }
@@ -199,10 +202,10 @@ fn random_histories_reach_everything_that_an_opening_can_come_to() {
     use proptest::strategy::ValueTree;
     use proptest::test_runner::TestRunner;
     let mut runner = TestRunner::deterministic();
-    let mut met = BTreeMap::new();
+    let mut counts = BTreeMap::new();
     for _ in 0..400 {
-        let steps = asks::history(150).new_tree(&mut runner).unwrap().current();
-        count(&lived(steps).unwrap(), &mut met);
+        let steps = steps::history(150).new_tree(&mut runner).unwrap().current();
+        count_event_kinds(&run_history(steps).unwrap(), &mut counts);
     }
     for kind in [
         "OpeningRescheduled",
@@ -243,6 +246,6 @@ fn random_histories_reach_everything_that_an_opening_can_come_to() {
         "SourceRuled",
         "PolicyChanged by a phase",
     ] {
-        assert!(met.get(kind).is_some_and(|count| *count >= 8), "{kind} in {met:?}");
+        assert!(counts.get(kind).is_some_and(|count| *count >= 8), "{kind} in {counts:?}");
     }
 }

@@ -17,8 +17,8 @@ use crate::token::Token;
 use crate::trust;
 
 /// How long a question may take with all of its attempts, and one of them.
-const ANSWER_WITHIN: Duration = Duration::from_secs(10);
-const ATTEMPT_WITHIN: Duration = Duration::from_secs(3);
+const OPERATION_TIMEOUT: Duration = Duration::from_secs(10);
+const ATTEMPT_TIMEOUT: Duration = Duration::from_secs(3);
 
 /// An account at Amazon Web Services.
 #[derive(Debug)]
@@ -37,8 +37,8 @@ impl Aws {
             .tls_context(tls)
             .build_https();
         let timeouts = TimeoutConfig::builder()
-            .operation_timeout(ANSWER_WITHIN)
-            .operation_attempt_timeout(ATTEMPT_WITHIN)
+            .operation_timeout(OPERATION_TIMEOUT)
+            .operation_attempt_timeout(ATTEMPT_TIMEOUT)
             .build();
         let config = aws_config::defaults(BehaviorVersion::latest())
             .http_client(client)
@@ -52,14 +52,14 @@ impl Aws {
 
     /// The secret of this name or ARN, as it is now.
     pub async fn secret(&self, name: &str) -> Result<SecretString, AwsError> {
-        let answer = self.secrets.get_secret_value().secret_id(name).send().await.map_err(|error| {
-            let why = error.message().map(str::to_owned);
-            AwsError::Secrets(why.unwrap_or_else(|| DisplayErrorContext(&error).to_string()))
+        let response = self.secrets.get_secret_value().secret_id(name).send().await.map_err(|error| {
+            let message = error.message().map(str::to_owned);
+            AwsError::Secrets(message.unwrap_or_else(|| DisplayErrorContext(&error).to_string()))
         })?;
-        if let Some(text) = answer.secret_string() {
+        if let Some(text) = response.secret_string() {
             return Ok(text.into());
         }
-        let bytes = answer.secret_binary().map(|bytes| bytes.clone().into_inner());
+        let bytes = response.secret_binary().map(|bytes| bytes.clone().into_inner());
         let text = bytes.and_then(|bytes| String::from_utf8(bytes).ok());
         text.map(SecretString::from).ok_or(AwsError::NoText)
     }
@@ -67,10 +67,10 @@ impl Aws {
     /// A token for Amazon's Kafka: a request that is signed, and never sent. An
     /// empty region is the account's.
     pub async fn kafka_token(&self, region: &str) -> Result<Token, AwsError> {
-        let own = self.config.region().cloned();
+        let default_region = self.config.region().cloned();
         let region =
             Some(region).filter(|region| !region.is_empty()).map(|region| Region::new(region.to_owned()));
-        let region = region.or(own).ok_or(AwsError::NoRegion)?;
+        let region = region.or(default_region).ok_or(AwsError::NoRegion)?;
         let account = self.config.credentials_provider();
         let account = account.ok_or_else(|| AwsError::Token("no AWS credentials found".to_owned()))?;
         let signed = generate_auth_token_from_credentials_provider(region, account).await;
@@ -109,7 +109,7 @@ mod tests {
 
     /// The signature of a request that is all in its address, reckoned as Amazon
     /// describes it. `scope` is like `20130524/us-east-1/s3`.
-    fn signature(host: &str, path: &str, query: &str, payload: &str, at: &str, scope: &str) -> String {
+    fn sigv4_signature(host: &str, path: &str, query: &str, payload: &str, at: &str, scope: &str) -> String {
         let request = format!("GET\n{path}\n{query}\nhost:{host}\n\nhost\n{payload}");
         let text = format!("AWS4-HMAC-SHA256\n{at}\n{scope}/aws4_request\n{}", hex(Sha256::digest(request)));
         let key = scope.split('/').fold(format!("AWS4{SECRET}").into_bytes(), |key, part| hmac(&key, part));
@@ -122,7 +122,7 @@ mod tests {
         let query = "X-Amz-Algorithm=AWS4-HMAC-SHA256&X-Amz-Credential=AKIAIOSFODNN7EXAMPLE%2F20130524%2Fus-east-1\
                      %2Fs3%2Faws4_request&X-Amz-Date=20130524T000000Z&X-Amz-Expires=86400&X-Amz-SignedHeaders=host";
         let host = "examplebucket.s3.amazonaws.com";
-        let signed = signature(
+        let signed = sigv4_signature(
             host,
             "/test.txt",
             query,
@@ -159,6 +159,9 @@ mod tests {
         signed.sort_unstable();
         let (at, empty) = (part("X-Amz-Date="), hex(Sha256::digest("")));
         let scope = format!("{}/eu-central-1/kafka-cluster", &at[..8]);
-        assert_eq!(part("X-Amz-Signature="), signature(host, "/", &signed.join("&"), &empty, at, &scope));
+        assert_eq!(
+            part("X-Amz-Signature="),
+            sigv4_signature(host, "/", &signed.join("&"), &empty, at, &scope)
+        );
     }
 }

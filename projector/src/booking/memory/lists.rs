@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use usher_events::ids::{ShowingId, Ticket};
 use usher_events::ledger;
 
-use super::super::{Guests, Refund, RefundView};
+use super::super::{GuestCounts, Refund, RefundView};
 use super::bookings::Bookings;
 
 impl Bookings {
@@ -35,15 +35,15 @@ impl Bookings {
         })
     }
 
-    pub(super) fn guests(&self) -> BTreeMap<ShowingId, Guests> {
-        let mut all = BTreeMap::<_, Guests>::new();
+    pub(super) fn guests(&self) -> BTreeMap<ShowingId, GuestCounts> {
+        let mut all = BTreeMap::<_, GuestCounts>::new();
         for (_, booking) in self.bookings.iter().filter(|(_, booking)| !booking.seats.is_empty()) {
             let guests = all.entry(booking.showing.clone()).or_default();
             guests.bookings += 1;
             guests.seats += booking.seats.len() as u64;
-            guests.checked_in += u64::from(booking.scans() > 0);
-            guests.seats_in += booking.seats_in() as u64;
-            guests.twice += u64::from(booking.scans() > 1);
+            guests.checked_in += u64::from(booking.max_check_ins() > 0);
+            guests.seats_in += booking.checked_in_seats() as u64;
+            guests.twice += u64::from(booking.max_check_ins() > 1);
             if booking.ticket == Ticket::HOUSE {
                 guests.of_house.extend(booking.seats.iter().cloned());
             }

@@ -11,29 +11,43 @@ use usher_events::time::Timestamp;
 use usher_log::Partition;
 use uuid::Uuid;
 
-use super::super::{About, BookingsAsked, Guests, HoldsAsked, RefundState, RefundView, RefundsAsked};
-use super::read::{former_plan, or_default};
+use super::super::{
+    BookingFilter, CommonFilter, GuestCounts, HoldFilter, RefundFilter, RefundState, RefundView,
+};
+use super::read::{former_plan_from_row, json_or_default};
 use super::write::hold_code;
-use crate::answers::{Query, id, paged, parsed, ticket, with_checkpoint};
-use crate::checkpoints::{signed, unsigned};
+use crate::checkpoints::{from_bigint, to_bigint};
 use crate::page::Paging;
+use crate::view_queries::{Query, decode_id, decode_json, decode_ticket, paged, with_checkpoint};
 
 /// Whose lists.
-pub(super) struct Lists<'a>(pub(super) &'a OpeningId, pub(super) Partition);
+pub(super) struct ListQueries<'a>(pub(super) &'a OpeningId, pub(super) Partition);
 
-fn text(value: &Option<impl ToString>) -> Option<String> {
+fn optional_text(value: &Option<impl ToString>) -> Option<String> {
     value.as_ref().map(ToString::to_string)
 }
 
-impl<'a> Lists<'a> {
+impl<'a> ListQueries<'a> {
     /// With the seven parameters that all lists begin with.
-    fn begin(self, query: Query<'a>, limit: usize, behind: Option<Uuid>, about: &About) -> Query<'a> {
-        let query =
-            query.bind(self.1.cast_signed()).bind(self.0.as_str()).bind(signed(limit as u64)).bind(behind);
-        query.bind(text(&about.showing)).bind(about.ticket.map(|ticket| ticket.0)).bind(text(&about.seat))
+    fn bind_common(
+        self,
+        query: Query<'a>,
+        limit: usize,
+        after_id: Option<Uuid>,
+        common: &CommonFilter,
+    ) -> Query<'a> {
+        let query = query
+            .bind(self.1.cast_signed())
+            .bind(self.0.as_str())
+            .bind(to_bigint(limit as u64))
+            .bind(after_id);
+        query
+            .bind(optional_text(&common.showing))
+            .bind(common.ticket.map(|ticket| ticket.0))
+            .bind(optional_text(&common.seat))
     }
 
-    pub(super) fn bookings(self, asked: &BookingsAsked, paging: Paging<BookingId>) -> Query<'a> {
+    pub(super) fn bookings(self, filter: &BookingFilter, paging: Paging<BookingId>) -> Query<'a> {
         let query = paged!(
             "booking", "booking" > "$4",
             "SELECT booking, ticket, hold, showing, seats::text AS seats, cancelled, payment_reference, reference,
@@ -45,16 +59,16 @@ impl<'a> Lists<'a> {
                    AND ($9 IS NULL OR payment_reference = $9) AND ($10 IS NULL OR reference = $10)
                    AND ($11 OR COALESCE(scans, jsonb_array_length(check_ins)) BETWEEN $12 AND $13)"
         );
-        self.begin(query, paging.limit, paging.behind.map(|booking| booking.0), &asked.about)
-            .bind(asked.state.map(|state| state == BookingState::Cancelled))
-            .bind(text(&asked.payment_reference))
-            .bind(text(&asked.reference))
-            .bind(asked.checked_in.is_none())
-            .bind(i64::from(*asked.check_ins().start()))
-            .bind(i64::from(*asked.check_ins().end()))
+        self.bind_common(query, paging.limit, paging.behind.map(|booking| booking.0), &filter.about)
+            .bind(filter.state.map(|state| state == BookingState::Cancelled))
+            .bind(optional_text(&filter.payment_reference))
+            .bind(optional_text(&filter.reference))
+            .bind(filter.checked_in.is_none())
+            .bind(i64::from(*filter.check_in_range().start()))
+            .bind(i64::from(*filter.check_in_range().end()))
     }
 
-    pub(super) fn holds(self, asked: &HoldsAsked, paging: Paging<HoldId>) -> Query<'a> {
+    pub(super) fn holds(self, filter: &HoldFilter, paging: Paging<HoldId>) -> Query<'a> {
         let query = paged!(
             "booking",
             "hold" > "$4",
@@ -66,11 +80,11 @@ impl<'a> Lists<'a> {
              WHERE opening = $2 AND ($5 IS NULL OR showing = $5) AND ($6 IS NULL OR ticket = $6)
                    AND ($7 IS NULL OR seats ? $7) AND ($8 IS NULL OR state = $8)"
         );
-        self.begin(query, paging.limit, paging.behind.map(|hold| hold.0), &asked.about)
-            .bind(asked.state.map(hold_code))
+        self.bind_common(query, paging.limit, paging.behind.map(|hold| hold.0), &filter.about)
+            .bind(filter.state.map(hold_code))
     }
 
-    pub(super) fn refunds(self, asked: &RefundsAsked, paging: Paging<RefundId>) -> Query<'a> {
+    pub(super) fn refunds(self, filter: &RefundFilter, paging: Paging<RefundId>) -> Query<'a> {
         let query = paged!(
             "booking", "booking, seats_left" > "$4, $10",
             "SELECT due.booking, seats_left, due.payment_reference, due_at, paid_at, reference, holds.ticket,
@@ -84,9 +98,9 @@ impl<'a> Lists<'a> {
                    AND ($7 IS NULL OR COALESCE(due.cancelled, holds.seats) ? $7)
                    AND ($8 IS NULL OR (paid_at IS NULL) = $8) AND ($9 IS NULL OR due.payment_reference = $9)"
         );
-        self.begin(query, paging.limit, paging.behind.map(|refund| refund.booking.0), &asked.about)
-            .bind(asked.state.map(|state| state == RefundState::Due))
-            .bind(text(&asked.payment_reference))
+        self.bind_common(query, paging.limit, paging.behind.map(|refund| refund.booking.0), &filter.about)
+            .bind(filter.state.map(|state| state == RefundState::Due))
+            .bind(optional_text(&filter.payment_reference))
             .bind(paging.behind.map(|refund| i64::from(refund.seats_left)))
     }
 
@@ -105,36 +119,37 @@ impl<'a> Lists<'a> {
     }
 }
 
-pub(super) fn refund_of(row: &PgRow) -> Result<RefundView, sqlx::Error> {
+pub(super) fn refund_from_row(row: &PgRow) -> Result<RefundView, sqlx::Error> {
     let time = |column| row.try_get(column).map(|at: Option<i64>| at.map(Timestamp));
     let seats_left = row.try_get::<i32, _>("seats_left")?.cast_unsigned();
-    let reason = row.try_get::<Option<&str>, _>("reason")?.map(parsed).transpose()?;
-    let (listed, held): (Vec<SeatId>, Vec<SeatId>) = (or_default(row, "listed")?, or_default(row, "held")?);
-    let (seats, fares) = ledger::refunded(reason, &listed, &or_default(row, "fares")?, &held);
+    let reason = row.try_get::<Option<&str>, _>("reason")?.map(decode_json).transpose()?;
+    let (listed, held): (Vec<SeatId>, Vec<SeatId>) =
+        (json_or_default(row, "listed")?, json_or_default(row, "held")?);
+    let (seats, fares) = ledger::refunded(reason, &listed, &json_or_default(row, "fares")?, &held);
     Ok(RefundView {
         refund: RefundId { booking: BookingId(row.try_get("booking")?), seats_left },
         reason,
         reference: row.try_get("reference")?,
-        ticket: ticket(row)?,
-        payment_reference: id(PaymentReference::new(row.try_get("payment_reference")?))?,
-        showing: id(ShowingId::new(row.try_get("showing")?))?,
+        ticket: decode_ticket(row)?,
+        payment_reference: decode_id(PaymentReference::new(row.try_get("payment_reference")?))?,
+        showing: decode_id(ShowingId::new(row.try_get("showing")?))?,
         seats,
         fares,
-        former_plan: former_plan(row)?,
+        former_plan: former_plan_from_row(row)?,
         due_at: time("due_at")?,
         paid_at: time("paid_at")?,
     })
 }
 
-pub(super) fn guests_of(row: &PgRow) -> Result<(ShowingId, Guests), sqlx::Error> {
-    let count = |column| row.try_get(column).map(unsigned);
-    let guests = Guests {
+pub(super) fn guest_counts_from_row(row: &PgRow) -> Result<(ShowingId, GuestCounts), sqlx::Error> {
+    let count = |column| row.try_get(column).map(from_bigint);
+    let guests = GuestCounts {
         bookings: count("bookings")?,
         seats: count("seats")?,
         checked_in: count("checked_in")?,
         seats_in: count("seats_in")?,
         twice: count("twice")?,
-        of_house: parsed(row.try_get("of_house")?)?,
+        of_house: decode_json(row.try_get("of_house")?)?,
     };
-    Ok((id(ShowingId::new(row.try_get("showing")?))?, guests))
+    Ok((decode_id(ShowingId::new(row.try_get("showing")?))?, guests))
 }

@@ -18,73 +18,78 @@ use usher_events::time::Timestamp;
 use usher_log::Partition;
 use uuid::Uuid;
 
-use super::super::counts::Counts;
+use super::super::counts::SeatStateCounts;
 use super::super::{
-    BookingReader, BookingView, BookingsAsked, Guests, HoldView, HoldsAsked, RefundView, RefundsAsked,
-    SEAT_STEPS_TOLD, STAFF_ACTIONS_SHOWN, SeatChanges, SeatCounts, SeatMap, SeatStep, SeatView,
-    SettlementView, StaffAction,
+    BookingFilter, BookingReader, BookingView, GuestCounts, HoldFilter, HoldView, MAX_SEAT_HISTORY_ENTRIES,
+    MAX_STAFF_ACTIONS, RefundFilter, RefundView, SeatChanges, SeatCounts, SeatHistoryEntry, SeatMap,
+    SeatView, SettlementView, StaffAction,
 };
 use super::PostgresBookings;
-use super::halls::stored;
-use super::lists::{Lists, guests_of, refund_of};
-use crate::answers::{Query, decoded, id, page, parsed, rows, ticket, with_checkpoint};
-use crate::checkpoints::{signed, unreadable, unsigned};
+use super::halls::hall_from_row;
+use super::lists::{ListQueries, guest_counts_from_row, refund_from_row};
+use crate::checkpoints::{from_bigint, to_bigint, view_error};
 use crate::page::{Page, Paging};
 use crate::store::{AsOf, Checkpoint, Deadline, ViewError};
+use crate::view_queries::{
+    Query, decode_id, decode_json, decode_page, decode_rows, decode_ticket, fetch_rows, with_checkpoint,
+};
 
 impl PostgresBookings {
-    async fn rows(&self, query: Query<'_>) -> Result<AsOf<Vec<PgRow>>, ViewError> {
-        rows(&self.checkpoints.pool, query).await
+    async fn fetch(&self, query: Query<'_>) -> Result<AsOf<Vec<PgRow>>, ViewError> {
+        fetch_rows(&self.checkpoints.pool, query).await
     }
 }
 
-fn plan_in(row: &PgRow) -> Result<PlanName, sqlx::Error> {
-    id(PlanName::new(row.try_get("plan")?))
+fn plan_from_row(row: &PgRow) -> Result<PlanName, sqlx::Error> {
+    decode_id(PlanName::new(row.try_get("plan")?))
 }
 
-pub(super) fn former_plan(row: &PgRow) -> Result<Option<PlanName>, sqlx::Error> {
-    id(row.try_get::<Option<&str>, _>("former_plan")?.map(PlanName::new).transpose())
+pub(super) fn former_plan_from_row(row: &PgRow) -> Result<Option<PlanName>, sqlx::Error> {
+    decode_id(row.try_get::<Option<&str>, _>("former_plan")?.map(PlanName::new).transpose())
 }
 
 /// A column of JSON that is null for the default.
-pub(super) fn or_default<T: DeserializeOwned + Default>(row: &PgRow, column: &str) -> Result<T, sqlx::Error> {
-    row.try_get::<Option<&str>, _>(column)?.map_or_else(|| Ok(T::default()), parsed)
+pub(super) fn json_or_default<T: DeserializeOwned + Default>(
+    row: &PgRow,
+    column: &str,
+) -> Result<T, sqlx::Error> {
+    row.try_get::<Option<&str>, _>(column)?.map_or_else(|| Ok(T::default()), decode_json)
 }
 
-fn hold_of(row: &PgRow) -> Result<HoldView, sqlx::Error> {
+fn hold_from_row(row: &PgRow) -> Result<HoldView, sqlx::Error> {
     Ok(HoldView {
         hold: HoldId(row.try_get("hold")?),
-        ticket: ticket(row)?,
-        showing: id(ShowingId::new(row.try_get("showing")?))?,
-        seats: parsed(row.try_get("seats")?)?,
+        ticket: decode_ticket(row)?,
+        showing: decode_id(ShowingId::new(row.try_get("showing")?))?,
+        seats: decode_json(row.try_get("seats")?)?,
         state: hold_state(row.try_get("state")?)?,
         expires_at: Deadline {
             at: Timestamp(row.try_get("expires_at")?),
-            given: unsigned(row.try_get("given")?),
+            given: from_bigint(row.try_get("given")?),
         },
         booking: row.try_get::<Option<Uuid>, _>("booking")?.map(BookingId),
-        former_plan: former_plan(row)?,
-        fares: or_default(row, "fares")?,
+        former_plan: former_plan_from_row(row)?,
+        fares: json_or_default(row, "fares")?,
         slow: row.try_get("slow")?,
     })
 }
 
-pub(super) fn booking_of(row: &PgRow) -> Result<BookingView, sqlx::Error> {
+pub(super) fn booking_from_row(row: &PgRow) -> Result<BookingView, sqlx::Error> {
     let cancelled: bool = row.try_get("cancelled")?;
     Ok(BookingView {
         booking: BookingId(row.try_get("booking")?),
-        ticket: ticket(row)?,
+        ticket: decode_ticket(row)?,
         hold: HoldId(row.try_get("hold")?),
-        showing: id(ShowingId::new(row.try_get("showing")?))?,
-        seats: parsed(row.try_get("seats")?)?,
+        showing: decode_id(ShowingId::new(row.try_get("showing")?))?,
+        seats: decode_json(row.try_get("seats")?)?,
         state: if cancelled { BookingState::Cancelled } else { BookingState::Booked },
-        payment_reference: id(PaymentReference::new(row.try_get("payment_reference")?))?,
+        payment_reference: decode_id(PaymentReference::new(row.try_get("payment_reference")?))?,
         reference: row.try_get("reference")?,
         late: row.try_get("late")?,
         booked_at: row.try_get::<Option<i64>, _>("booked_at")?.map(Timestamp),
-        check_ins: parsed(row.try_get("check_ins")?)?,
-        fares: or_default(row, "fares")?,
-        former_references: or_default(row, "former_references")?,
+        check_ins: decode_json(row.try_get("check_ins")?)?,
+        fares: json_or_default(row, "fares")?,
+        former_references: json_or_default(row, "former_references")?,
     })
 }
 
@@ -109,22 +114,22 @@ fn hold_state(code: i16) -> Result<HoldState, sqlx::Error> {
 }
 
 /// The seats that a row has in `changed`, each with its state and version.
-pub(super) fn changed(row: &PgRow) -> Result<Vec<SeatView>, sqlx::Error> {
+pub(super) fn changed_seats_from_row(row: &PgRow) -> Result<Vec<SeatView>, sqlx::Error> {
     // Null where there is none.
     let seats: Vec<String> = row.try_get::<Option<_>, _>("changed")?.unwrap_or_default();
     let states: Vec<i16> = row.try_get::<Option<_>, _>("states")?.unwrap_or_default();
     let versions: Vec<i64> = row.try_get::<Option<_>, _>("versions")?.unwrap_or_default();
     let view = |((seat, state), version): ((&String, i16), i64)| {
-        let (seat, state) = (id(SeatId::new(seat))?, seat_state(state)?);
-        Ok(SeatView { seat, state, version: unsigned(version) })
+        let (seat, state) = (decode_id(SeatId::new(seat))?, seat_state(state)?);
+        Ok(SeatView { seat, state, version: from_bigint(version) })
     };
     seats.iter().zip(states).zip(versions).map(view).collect()
 }
 
 fn counts(row: &PgRow) -> Result<(ShowingId, SeatCounts), sqlx::Error> {
-    let count = |column| row.try_get(column).map(unsigned);
-    let counts = Counts([count("free")?, count("held")?, count("booked")?, count("blocked")?]);
-    Ok((id(ShowingId::new(row.try_get("showing")?))?, counts.told()))
+    let count = |column| row.try_get(column).map(from_bigint);
+    let counts = SeatStateCounts([count("free")?, count("held")?, count("booked")?, count("blocked")?]);
+    Ok((decode_id(ShowingId::new(row.try_get("showing")?))?, counts.to_map()))
 }
 
 #[async_trait]
@@ -139,24 +144,24 @@ impl BookingReader for PostgresBookings {
                     released::text AS released, ends_at, venue, region, external_id, prices::text AS prices
              FROM showings WHERE opening = $2"
         );
-        let rows = self.rows(query.bind(partition.cast_signed()).bind(opening.as_str())).await?;
-        decoded(rows, |mut rows| {
+        let rows = self.fetch(query.bind(partition.cast_signed()).bind(opening.as_str())).await?;
+        decode_rows(rows, |mut rows| {
             rows.sort_by_key(|row| row.try_get::<i64, _>("rank").unwrap_or(i64::MAX));
             let showing = |row: &PgRow| -> Result<Showing, sqlx::Error> {
                 Ok(Showing {
-                    showing: id(ShowingId::new(row.try_get("showing")?))?,
+                    showing: decode_id(ShowingId::new(row.try_get("showing")?))?,
                     title: row.try_get("title")?,
                     starts_at: Timestamp(row.try_get("starts_at")?),
-                    titles: parsed(row.try_get("titles")?)?,
+                    titles: decode_json(row.try_get("titles")?)?,
                     time_zone: row.try_get("time_zone")?,
                     cancelled: row.try_get("cancelled")?,
-                    plan: plan_in(row)?,
-                    released: parsed(row.try_get("released")?)?,
+                    plan: plan_from_row(row)?,
+                    released: decode_json(row.try_get("released")?)?,
                     ends_at: row.try_get::<Option<i64>, _>("ends_at")?.map(Timestamp),
                     venue: row.try_get("venue")?,
                     region: row.try_get("region")?,
                     external_id: row.try_get("external_id")?,
-                    prices: or_default(row, "prices")?,
+                    prices: json_or_default(row, "prices")?,
                 })
             };
             rows.iter().map(showing).collect()
@@ -172,9 +177,10 @@ impl BookingReader for PostgresBookings {
         let query = with_checkpoint!(
             "SELECT true AS found, body::text AS body FROM plans WHERE opening = $2 AND plan = $3"
         );
-        let rows =
-            self.rows(query.bind(partition.cast_signed()).bind(opening.as_str()).bind(plan.as_str())).await?;
-        decoded(rows, |rows| {
+        let rows = self
+            .fetch(query.bind(partition.cast_signed()).bind(opening.as_str()).bind(plan.as_str()))
+            .await?;
+        decode_rows(rows, |rows| {
             let Some(row) = rows.first() else { return Ok(None) };
             let plan = serde_json::from_str(row.try_get("body")?);
             plan.map(Some).map_err(|error| sqlx::Error::Decode(Box::new(error)))
@@ -196,16 +202,20 @@ impl BookingReader for PostgresBookings {
              WHERE opening = $2 AND showing = $3"
         );
         let query = query.bind(partition.cast_signed()).bind(opening.as_str()).bind(showing.as_str());
-        decoded(self.rows(query).await?, |rows| {
+        decode_rows(self.fetch(query).await?, |rows| {
             let Some(row) = rows.first() else { return Ok(None) };
-            let hall = stored(row)?;
-            let mut seats = hall.views();
-            for change in changed(row)? {
-                if let Some(at) = hall.find(&change.seat) {
+            let hall = hall_from_row(row)?;
+            let mut seats = hall.initial_seat_views();
+            for change in changed_seats_from_row(row)? {
+                if let Some(at) = hall.index_of(&change.seat) {
                     seats[at] = change;
                 }
             }
-            Ok(Some(SeatMap { plan: plan_in(row)?, version: unsigned(row.try_get("version")?), seats }))
+            Ok(Some(SeatMap {
+                plan: plan_from_row(row)?,
+                version: from_bigint(row.try_get("version")?),
+                seats,
+            }))
         })
     }
 
@@ -226,11 +236,15 @@ impl BookingReader for PostgresBookings {
              WHERE opening = $2 AND showing = $3 AND showings.version >= $4"
         );
         let query = query.bind(partition.cast_signed()).bind(opening.as_str()).bind(showing.as_str());
-        decoded(self.rows(query.bind(signed(since))).await?, |rows| {
+        decode_rows(self.fetch(query.bind(to_bigint(since))).await?, |rows| {
             let Some(row) = rows.first() else { return Ok(None) };
-            let mut seats = changed(row)?;
+            let mut seats = changed_seats_from_row(row)?;
             seats.sort_unstable_by(|a, b| a.seat.cmp(&b.seat));
-            Ok(Some(SeatChanges { plan: plan_in(row)?, version: unsigned(row.try_get("version")?), seats }))
+            Ok(Some(SeatChanges {
+                plan: plan_from_row(row)?,
+                version: from_bigint(row.try_get("version")?),
+                seats,
+            }))
         })
     }
 
@@ -242,8 +256,8 @@ impl BookingReader for PostgresBookings {
         let query = with_checkpoint!(
             "SELECT true AS found, showing, free, held, booked, blocked FROM showings WHERE opening = $2"
         );
-        let rows = self.rows(query.bind(partition.cast_signed()).bind(opening.as_str())).await?;
-        decoded(rows, |rows| rows.iter().map(counts).collect())
+        let rows = self.fetch(query.bind(partition.cast_signed()).bind(opening.as_str())).await?;
+        decode_rows(rows, |rows| rows.iter().map(counts).collect())
     }
 
     async fn counts_of(
@@ -260,7 +274,7 @@ impl BookingReader for PostgresBookings {
         );
         let showings: Vec<&str> = showings.iter().map(ShowingId::as_str).collect();
         let query = query.bind(partition.cast_signed()).bind(opening.as_str()).bind(showings);
-        decoded(self.rows(query).await?, |rows| rows.iter().map(counts).collect())
+        decode_rows(self.fetch(query).await?, |rows| rows.iter().map(counts).collect())
     }
 
     async fn hold(
@@ -277,8 +291,9 @@ impl BookingReader for PostgresBookings {
                        USING (opening, hold)
              WHERE opening = $2 AND hold = $3"
         );
-        let rows = self.rows(query.bind(partition.cast_signed()).bind(opening.as_str()).bind(hold.0)).await?;
-        decoded(rows, |rows| rows.first().map(hold_of).transpose())
+        let rows =
+            self.fetch(query.bind(partition.cast_signed()).bind(opening.as_str()).bind(hold.0)).await?;
+        decode_rows(rows, |rows| rows.first().map(hold_from_row).transpose())
     }
 
     async fn booking(
@@ -294,7 +309,7 @@ impl BookingReader for PostgresBookings {
              FROM bookings WHERE opening = $2 AND booking = $3"
         );
         let query = query.bind(partition.cast_signed()).bind(opening.as_str()).bind(booking.0);
-        decoded(self.rows(query).await?, |rows| rows.first().map(booking_of).transpose())
+        decode_rows(self.fetch(query).await?, |rows| rows.first().map(booking_from_row).transpose())
     }
 
     async fn booking_called(
@@ -310,49 +325,49 @@ impl BookingReader for PostgresBookings {
              FROM bookings WHERE opening = $2 AND reference = $3"
         );
         let query = query.bind(partition.cast_signed()).bind(opening.as_str()).bind(reference.to_string());
-        decoded(self.rows(query).await?, |rows| rows.first().map(booking_of).transpose())
+        decode_rows(self.fetch(query).await?, |rows| rows.first().map(booking_from_row).transpose())
     }
 
     async fn bookings(
         &self,
         opening: &OpeningId,
         partition: Partition,
-        asked: &BookingsAsked,
+        filter: &BookingFilter,
         paging: Paging<BookingId>,
     ) -> Result<AsOf<Page<BookingView>>, ViewError> {
-        let rows = self.rows(Lists(opening, partition).bookings(asked, paging)).await?;
-        page(rows, paging, booking_of, |booking| booking.booking)
+        let rows = self.fetch(ListQueries(opening, partition).bookings(filter, paging)).await?;
+        decode_page(rows, paging, booking_from_row, |booking| booking.booking)
     }
 
     async fn holds(
         &self,
         opening: &OpeningId,
         partition: Partition,
-        asked: &HoldsAsked,
+        filter: &HoldFilter,
         paging: Paging<HoldId>,
     ) -> Result<AsOf<Page<HoldView>>, ViewError> {
-        let rows = self.rows(Lists(opening, partition).holds(asked, paging)).await?;
-        page(rows, paging, hold_of, |hold| hold.hold)
+        let rows = self.fetch(ListQueries(opening, partition).holds(filter, paging)).await?;
+        decode_page(rows, paging, hold_from_row, |hold| hold.hold)
     }
 
     async fn refunds(
         &self,
         opening: &OpeningId,
         partition: Partition,
-        asked: &RefundsAsked,
+        filter: &RefundFilter,
         paging: Paging<RefundId>,
     ) -> Result<AsOf<Page<RefundView>>, ViewError> {
-        let rows = self.rows(Lists(opening, partition).refunds(asked, paging)).await?;
-        page(rows, paging, refund_of, |refund| refund.refund)
+        let rows = self.fetch(ListQueries(opening, partition).refunds(filter, paging)).await?;
+        decode_page(rows, paging, refund_from_row, |refund| refund.refund)
     }
 
     async fn guests(
         &self,
         opening: &OpeningId,
         partition: Partition,
-    ) -> Result<AsOf<BTreeMap<ShowingId, Guests>>, ViewError> {
-        let rows = self.rows(Lists(opening, partition).guests()).await?;
-        decoded(rows, |rows| rows.iter().map(guests_of).collect())
+    ) -> Result<AsOf<BTreeMap<ShowingId, GuestCounts>>, ViewError> {
+        let rows = self.fetch(ListQueries(opening, partition).guests()).await?;
+        decode_rows(rows, |rows| rows.iter().map(guest_counts_from_row).collect())
     }
 
     async fn booked_fares(
@@ -367,8 +382,8 @@ impl BookingReader for PostgresBookings {
              WHERE opening = $2 AND showing = $3 AND fares IS NOT NULL"
         );
         let query = query.bind(partition.cast_signed()).bind(opening.as_str()).bind(showing.as_str());
-        decoded(self.rows(query).await?, |rows| {
-            rows.first().map_or(Ok(Fares::default()), |row| or_default(row, "fares"))
+        decode_rows(self.fetch(query).await?, |rows| {
+            rows.first().map_or(Ok(Fares::default()), |row| json_or_default(row, "fares"))
         })
     }
 
@@ -378,7 +393,7 @@ impl BookingReader for PostgresBookings {
         partition: Partition,
         showing: &ShowingId,
         seat: &SeatId,
-    ) -> Result<AsOf<Vec<SeatStep>>, ViewError> {
+    ) -> Result<AsOf<Vec<SeatHistoryEntry>>, ViewError> {
         let query = with_checkpoint!(
             "SELECT true AS found, json_agg(step::json ORDER BY at_offset, nth)::text AS steps FROM (
                  SELECT * FROM seat_steps WHERE opening = $2 AND showing = $3 AND seats ? $4
@@ -386,8 +401,11 @@ impl BookingReader for PostgresBookings {
              ) AS newest HAVING count(*) > 0"
         );
         let query = query.bind(partition.cast_signed()).bind(opening.as_str()).bind(showing.as_str());
-        let rows = self.rows(query.bind(seat.as_str()).bind(signed(SEAT_STEPS_TOLD as u64))).await?;
-        decoded(rows, |rows| rows.first().map_or(Ok(Vec::new()), |row| parsed(row.try_get("steps")?)))
+        let rows =
+            self.fetch(query.bind(seat.as_str()).bind(to_bigint(MAX_SEAT_HISTORY_ENTRIES as u64))).await?;
+        decode_rows(rows, |rows| {
+            rows.first().map_or(Ok(Vec::new()), |row| decode_json(row.try_get("steps")?))
+        })
     }
 
     async fn plan_of(
@@ -399,7 +417,7 @@ impl BookingReader for PostgresBookings {
         let query =
             with_checkpoint!("SELECT true AS found, plan FROM showings WHERE opening = $2 AND showing = $3");
         let query = query.bind(partition.cast_signed()).bind(opening.as_str()).bind(showing.as_str());
-        decoded(self.rows(query).await?, |rows| rows.first().map(plan_in).transpose())
+        decode_rows(self.fetch(query).await?, |rows| rows.first().map(plan_from_row).transpose())
     }
 
     async fn settlement(
@@ -414,8 +432,8 @@ impl BookingReader for PostgresBookings {
              WHERE opening = $2 AND hold = $3 AND payment_reference = $4"
         );
         let query = query.bind(partition.cast_signed()).bind(opening.as_str()).bind(hold.0);
-        let rows = self.rows(query.bind(payment_reference.as_str())).await?;
-        decoded(rows, |rows| {
+        let rows = self.fetch(query.bind(payment_reference.as_str())).await?;
+        decode_rows(rows, |rows| {
             let Some(row) = rows.first() else { return Ok(None) };
             let refund: Option<&str> = row.try_get("refund")?;
             let refund = refund.map(serde_json::from_str::<RefundReason>).transpose();
@@ -436,11 +454,11 @@ impl BookingReader for PostgresBookings {
             "SELECT true AS found, at_offset, at, by_whom, what, detail FROM operated
              WHERE opening = $2 ORDER BY at_offset DESC LIMIT $3"
         );
-        let shown = i64::try_from(STAFF_ACTIONS_SHOWN).unwrap_or(i64::MAX);
-        let query = query.bind(partition.cast_signed()).bind(opening.as_str()).bind(shown);
-        decoded(self.rows(query).await?, |mut rows| {
+        let limit = i64::try_from(MAX_STAFF_ACTIONS).unwrap_or(i64::MAX);
+        let query = query.bind(partition.cast_signed()).bind(opening.as_str()).bind(limit);
+        decode_rows(self.fetch(query).await?, |mut rows| {
             rows.sort_by_key(|row| std::cmp::Reverse(row.try_get::<i64, _>("at_offset").unwrap_or(0)));
-            let act = |row: &PgRow| -> Result<StaffAction, sqlx::Error> {
+            let to_action = |row: &PgRow| -> Result<StaffAction, sqlx::Error> {
                 Ok(StaffAction {
                     at: Timestamp(row.try_get("at")?),
                     by: row.try_get("by_whom")?,
@@ -448,11 +466,11 @@ impl BookingReader for PostgresBookings {
                     detail: row.try_get("detail")?,
                 })
             };
-            rows.iter().map(act).collect()
+            rows.iter().map(to_action).collect()
         })
     }
 
     async fn reached(&self, partition: Partition) -> Result<Checkpoint, ViewError> {
-        self.checkpoints.get(partition).await.map_err(unreadable)
+        self.checkpoints.get(partition).await.map_err(view_error)
     }
 }

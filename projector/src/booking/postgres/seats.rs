@@ -11,15 +11,15 @@ use usher_events::ids::{OpeningId, PlanName, ShowingId};
 use usher_events::plan::{Plan, Showing};
 use usher_events::states::SeatState;
 
-use super::super::counts::Counts;
+use super::super::counts::SeatStateCounts;
 use super::super::hall::Hall;
-use super::super::rows::{SeatRows, StepRow};
-use super::halls::Halls;
-use super::read::changed;
-use super::write::{column, expect, json};
-use crate::answers::id;
-use crate::checkpoints::signed;
-use crate::tables::Fault;
+use super::super::rows::{SeatHistoryRow, SeatRows};
+use super::halls::HallCache;
+use super::read::changed_seats_from_row;
+use super::write::{column, json_column, require_row_count};
+use crate::checkpoints::to_bigint;
+use crate::tables::TableWriteError;
+use crate::view_queries::decode_id;
 
 /// A seat's state as the tables hold it.
 fn seat_code(state: SeatState) -> i16 {
@@ -33,12 +33,12 @@ fn seat_code(state: SeatState) -> i16 {
 
 pub(super) async fn add_plan(
     connection: &mut PgConnection,
-    halls: &Halls,
+    halls: &HallCache,
     opening: &OpeningId,
     name: &PlanName,
     plan: &Plan,
-) -> Result<(), Fault> {
-    let hall = halls.keep((opening.clone(), name.clone()), Hall::of(plan));
+) -> Result<(), TableWriteError> {
+    let hall = halls.insert((opening.clone(), name.clone()), Hall::from_plan(plan));
     let insert = sqlx::query(
         "INSERT INTO plans (opening, plan, body, seats, first) VALUES ($1, $2, $3::jsonb, $4, $5)",
     );
@@ -54,14 +54,14 @@ pub(super) async fn add_plan(
 
 pub(super) async fn add_showings(
     connection: &mut PgConnection,
-    halls: &Halls,
+    halls: &HallCache,
     showings: &[(OpeningId, Showing)],
-) -> Result<(), Fault> {
+) -> Result<(), TableWriteError> {
     let mut counts = Vec::with_capacity(showings.len());
     for (opening, showing) in showings {
         counts.push(halls.get(connection, opening, &showing.plan).await?.counts());
     }
-    let count = |state: SeatState| column(&counts, |counts| signed(counts.of(state)));
+    let count = |state: SeatState| column(&counts, |counts| to_bigint(counts.get(state)));
     let insert = sqlx::query(
         "INSERT INTO showings (opening, showing, title, starts_at, plan, free, blocked, time_zone, titles, cancelled,
                                released, ends_at, venue, region, prices, external_id)
@@ -83,13 +83,13 @@ pub(super) async fn add_showings(
         .bind(count(SeatState::Free))
         .bind(count(SeatState::Blocked))
         .bind(column(showings, |(_, showing)| showing.time_zone.clone()))
-        .bind(json(showings, |(_, showing)| &showing.titles)?)
+        .bind(json_column(showings, |(_, showing)| &showing.titles)?)
         .bind(column(showings, |(_, showing)| showing.cancelled))
-        .bind(json(showings, |(_, showing)| &showing.released)?)
+        .bind(json_column(showings, |(_, showing)| &showing.released)?)
         .bind(column(showings, |(_, showing)| showing.ends_at.map(|at| at.0)))
         .bind(column(showings, |(_, showing)| showing.venue.clone()))
         .bind(column(showings, |(_, showing)| showing.region.clone()))
-        .bind(json(showings, |(_, showing)| &showing.prices)?)
+        .bind(json_column(showings, |(_, showing)| &showing.prices)?)
         .bind(column(showings, |(_, showing)| showing.external_id.clone()));
     insert.execute(connection).await?;
     Ok(())
@@ -100,7 +100,7 @@ pub(super) async fn change_showing(
     connection: &mut PgConnection,
     opening: &OpeningId,
     showing: &Showing,
-) -> Result<(), Fault> {
+) -> Result<(), TableWriteError> {
     let update = sqlx::query(
         "UPDATE showings SET title = $3, titles = $4::jsonb, starts_at = $5, time_zone = $6, cancelled = $7,
                              released = $8::jsonb, plan = $9, ends_at = $10, venue = $11, region = $12,
@@ -113,12 +113,12 @@ pub(super) async fn change_showing(
     let update = update.bind(serde_json::to_string(&showing.released)?).bind(showing.plan.as_str());
     let update = update.bind(showing.ends_at.map(|at| at.0)).bind(&showing.venue).bind(&showing.region);
     let update = update.bind(serde_json::to_string(&showing.prices)?).bind(&showing.external_id);
-    expect(update.execute(connection).await?.rows_affected(), 1, "showing")
+    require_row_count(update.execute(connection).await?.rows_affected(), 1, "showing")
 }
 
 /// Sets `$3` of the showings `$1`, `$2`, and raises the showings `$7`, `$8`.
 /// A seat's row knows what it was, so that no other look at it is needed.
-const CHANGE: &str = "
+const UPDATE_SEATS_SQL: &str = "
 WITH changed AS (
     INSERT INTO changed_seats AS seats (opening, showing, seat, was, state, version)
     SELECT * FROM UNNEST($1::text[], $2::text[], $3::text[], $4::smallint[], $5::smallint[], $6::bigint[])
@@ -142,11 +142,11 @@ LEFT JOIN more USING (opening, showing)
 WHERE showings.opening = risen.opening AND showings.showing = risen.showing";
 
 /// Sets the seats, and raises their showings' versions and counts.
-pub(super) async fn change(
+pub(super) async fn update_seats(
     connection: &mut PgConnection,
-    halls: &Halls,
+    halls: &HallCache,
     rows: &BTreeMap<(OpeningId, ShowingId), SeatRows>,
-) -> Result<(), Fault> {
+) -> Result<(), TableWriteError> {
     let (of_openings, of_showings): (Vec<&str>, Vec<&str>) =
         rows.keys().map(|(opening, showing)| (opening.as_str(), showing.as_str())).unzip();
     // Whoever has the checkpoint is alone with the rows.
@@ -155,33 +155,37 @@ pub(super) async fn change(
          JOIN showings USING (opening, showing) ORDER BY nth",
     );
     let found = query.bind(&of_openings[..]).bind(&of_showings[..]).fetch_all(&mut *connection).await?;
-    expect(found.len() as u64, rows.len(), "showing")?;
+    require_row_count(found.len() as u64, rows.len(), "showing")?;
 
     let (mut openings, mut showings, mut seats) = (Vec::new(), Vec::new(), Vec::new());
     let (mut first, mut states, mut versions) = (Vec::new(), Vec::new(), Vec::new());
-    let mut risen = Vec::with_capacity(rows.len());
+    let mut new_versions = Vec::with_capacity(rows.len());
     for (((opening, showing), changed), row) in rows.iter().zip(found) {
-        let hall = halls.get(connection, opening, &id(PlanName::new(row.try_get("plan")?))?).await?;
+        let hall = halls.get(connection, opening, &decode_id(PlanName::new(row.try_get("plan")?))?).await?;
         let version: i64 = row.try_get("version")?;
-        for (seat, (state, rise)) in &changed.seats {
-            let at =
-                hall.find(seat).ok_or_else(|| Fault::Missing(format!("{showing} has no seat `{seat}`")))?;
+        for (seat, (state, increment)) in &changed.seats {
+            let at = hall
+                .index_of(seat)
+                .ok_or_else(|| TableWriteError::Missing(format!("{showing} has no seat `{seat}`")))?;
             openings.push(opening.as_str());
             showings.push(showing.as_str());
             seats.push(seat.as_str());
             first.push(seat_code(hall.seats()[at].1));
             states.push(seat_code(*state));
-            versions.push(version + signed(*rise));
+            versions.push(version + to_bigint(*increment));
         }
-        risen.push(version + signed(changed.rises));
+        new_versions.push(version + to_bigint(changed.version_increments));
     }
-    let update = sqlx::query(CHANGE).bind(&openings[..]).bind(&showings[..]).bind(&seats[..]);
+    let update = sqlx::query(UPDATE_SEATS_SQL).bind(&openings[..]).bind(&showings[..]).bind(&seats[..]);
     let update = update.bind(&first[..]).bind(&states[..]).bind(&versions[..]);
-    let update = update.bind(&of_openings[..]).bind(&of_showings[..]).bind(&risen[..]);
-    expect(update.execute(connection).await?.rows_affected(), rows.len(), "showing")
+    let update = update.bind(&of_openings[..]).bind(&of_showings[..]).bind(&new_versions[..]);
+    require_row_count(update.execute(connection).await?.rows_affected(), rows.len(), "showing")
 }
 
-pub(super) async fn add_steps(connection: &mut PgConnection, rows: &[StepRow]) -> Result<(), Fault> {
+pub(super) async fn add_seat_history(
+    connection: &mut PgConnection,
+    rows: &[SeatHistoryRow],
+) -> Result<(), TableWriteError> {
     let insert = sqlx::query(
         "INSERT INTO seat_steps (opening, showing, at_offset, nth, seats, step)
          SELECT opening, showing, at_offset, nth, seats::jsonb, step
@@ -191,10 +195,10 @@ pub(super) async fn add_steps(connection: &mut PgConnection, rows: &[StepRow]) -
     let insert = insert
         .bind(column(rows, |row| row.opening.to_string()))
         .bind(column(rows, |row| row.showing.to_string()))
-        .bind(column(rows, |row| signed(row.at.0)))
-        .bind(column(rows, |row| row.at.1))
-        .bind(json(rows, |row| &row.seats)?)
-        .bind(json(rows, |row| &row.step)?);
+        .bind(column(rows, |row| to_bigint(row.position.0)))
+        .bind(column(rows, |row| row.position.1))
+        .bind(json_column(rows, |row| &row.seats)?)
+        .bind(json_column(rows, |row| &row.step)?);
     insert.execute(connection).await?;
     Ok(())
 }
@@ -202,10 +206,10 @@ pub(super) async fn add_steps(connection: &mut PgConnection, rows: &[StepRow]) -
 /// Gives every seat of the new hall a row, so that who asks for changes gets all of them.
 pub(super) async fn change_hall(
     connection: &mut PgConnection,
-    halls: &Halls,
+    halls: &HallCache,
     opening: &OpeningId,
     HallChanged { showing, fresh, .. }: &HallChanged,
-) -> Result<(), Fault> {
+) -> Result<(), TableWriteError> {
     let of_showing =
         |sql: &'static str| sqlx::query(sql).bind(opening.as_str()).bind(showing.showing.as_str());
     let before = of_showing(
@@ -215,21 +219,25 @@ pub(super) async fn change_hall(
          ) AS changes WHERE opening = $1 AND showing = $2",
     );
     let before = before.fetch_optional(&mut *connection).await?;
-    let before =
-        before.ok_or_else(|| Fault::Missing(format!("there is no showing `{}`", showing.showing)))?;
-    let former = id(PlanName::new(before.try_get("plan")?))?;
-    let kept = if *fresh {
-        let anew = of_showing(
+    let before = before
+        .ok_or_else(|| TableWriteError::Missing(format!("there is no showing `{}`", showing.showing)))?;
+    let former = decode_id(PlanName::new(before.try_get("plan")?))?;
+    let retained = if *fresh {
+        let reset = of_showing(
             "WITH forgotten AS (DELETE FROM seat_steps WHERE opening = $1 AND showing = $2)
              UPDATE holds SET former_plan = $3 WHERE opening = $1 AND showing = $2 AND former_plan IS NULL",
         );
-        anew.bind(former.as_str()).execute(&mut *connection).await?;
+        reset.bind(former.as_str()).execute(&mut *connection).await?;
         Vec::new()
     } else {
-        [halls.get(connection, opening, &former).await?.views(), changed(&before)?].concat()
+        [
+            halls.get(connection, opening, &former).await?.initial_seat_views(),
+            changed_seats_from_row(&before)?,
+        ]
+        .concat()
     };
     let hall = halls.get(connection, opening, &showing.plan).await?;
-    let states = hall.states_with(&kept);
+    let states = hall.states_with(&retained);
     let insert = of_showing(
         "WITH risen AS (
              UPDATE showings SET version = version + 1, free = $5[1], held = $5[2], booked = $5[3], blocked = $5[4]
@@ -242,7 +250,7 @@ pub(super) async fn change_hall(
     let insert = insert
         .bind(column(hall.seats(), |(seat, _)| seat.to_string()))
         .bind(column(&states, |state| seat_code(*state)))
-        .bind(Counts::from_iter(states).0.map(signed));
+        .bind(SeatStateCounts::from_iter(states).0.map(to_bigint));
     insert.execute(&mut *connection).await?;
     change_showing(connection, opening, showing).await
 }

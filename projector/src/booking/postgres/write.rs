@@ -10,14 +10,14 @@ use usher_events::prices::Fares;
 use usher_events::states::{BookingState, HoldState};
 use usher_log::record::Offset;
 
-use super::super::rows::Rows;
+use super::super::rows::BookingRows;
 use super::super::{BookingEdit, BookingView, HoldEdit, HoldView, Refund, SettlementView, StaffAction};
-use super::halls::Halls;
-use super::read::booking_of;
+use super::halls::HallCache;
+use super::read::booking_from_row;
 use super::seats;
-use crate::answers::id;
-use crate::checkpoints::signed;
-use crate::tables::Fault;
+use crate::checkpoints::to_bigint;
+use crate::tables::TableWriteError;
+use crate::view_queries::decode_id;
 
 /// A hold's state as the table holds it.
 pub(super) fn hold_code(state: HoldState) -> i16 {
@@ -30,7 +30,11 @@ pub(super) fn hold_code(state: HoldState) -> i16 {
 }
 
 /// Writes all rows; the transaction is the caller's.
-pub(super) async fn all(connection: &mut PgConnection, halls: &Halls, rows: Rows) -> Result<(), Fault> {
+pub(super) async fn write_rows(
+    connection: &mut PgConnection,
+    halls: &HallCache,
+    rows: BookingRows,
+) -> Result<(), TableWriteError> {
     for (opening, name, plan) in &rows.plans {
         seats::add_plan(connection, halls, opening, name, plan).await?;
     }
@@ -41,8 +45,8 @@ pub(super) async fn all(connection: &mut PgConnection, halls: &Halls, rows: Rows
         seats::change_showing(connection, opening, showing).await?;
     }
     if !rows.seats.is_empty() {
-        seats::change(connection, halls, &rows.seats).await?;
-        seats::add_steps(connection, &rows.steps).await?;
+        seats::update_seats(connection, halls, &rows.seats).await?;
+        seats::add_seat_history(connection, &rows.seat_history).await?;
     }
     if !rows.holds.is_empty() {
         add_holds(connection, &rows.holds.into_iter().collect::<Vec<_>>()).await?;
@@ -69,34 +73,34 @@ pub(super) async fn all(connection: &mut PgConnection, halls: &Halls, rows: Rows
     if !rows.settlements.is_empty() {
         add_settlements(connection, &rows.settlements).await?;
     }
-    if !rows.operated.is_empty() {
-        add_staff_actions(connection, &rows.operated).await?;
+    if !rows.staff_actions.is_empty() {
+        add_staff_actions(connection, &rows.staff_actions).await?;
     }
-    if let Some((opening, changed)) = &rows.hall {
+    if let Some((opening, changed)) = &rows.hall_change {
         seats::change_hall(connection, halls, opening, changed).await?;
     }
     Ok(())
 }
 
-pub(super) fn expect(found: u64, expected: usize, what: &str) -> Result<(), Fault> {
+pub(super) fn require_row_count(found: u64, expected: usize, what: &str) -> Result<(), TableWriteError> {
     if found == expected as u64 {
         return Ok(());
     }
-    Err(Fault::Missing(format!(
+    Err(TableWriteError::Missing(format!(
         "{} of {expected} rows of table {what}s are missing",
         expected as u64 - found
     )))
 }
 
-pub(super) fn column<R, T>(rows: &[R], of: impl FnMut(&R) -> T) -> Vec<T> {
-    rows.iter().map(of).collect()
+pub(super) fn column<R, T>(rows: &[R], extract: impl FnMut(&R) -> T) -> Vec<T> {
+    rows.iter().map(extract).collect()
 }
 
-pub(super) fn json<R, T: Serialize + ?Sized>(
+pub(super) fn json_column<R, T: Serialize + ?Sized>(
     rows: &[R],
-    of: impl Fn(&R) -> &T,
+    extract: impl Fn(&R) -> &T,
 ) -> Result<Vec<String>, serde_json::Error> {
-    rows.iter().map(|row| serde_json::to_string(of(row))).collect()
+    rows.iter().map(|row| serde_json::to_string(extract(row))).collect()
 }
 
 /// Fares as the tables hold them: null for the plan's prices, as nearly always.
@@ -104,14 +108,17 @@ fn fares_text(fares: &Fares) -> Result<Option<String>, serde_json::Error> {
     (!fares.is_empty()).then(|| serde_json::to_string(fares)).transpose()
 }
 
-fn fares<R>(rows: &[R], of: impl Fn(&R) -> &Fares) -> Result<Vec<Option<String>>, serde_json::Error> {
-    rows.iter().map(|row| fares_text(of(row))).collect()
+fn fares_column<R>(
+    rows: &[R],
+    extract: impl Fn(&R) -> &Fares,
+) -> Result<Vec<Option<String>>, serde_json::Error> {
+    rows.iter().map(|row| fares_text(extract(row))).collect()
 }
 
 async fn add_holds(
     connection: &mut PgConnection,
     rows: &[((OpeningId, usher_events::ids::HoldId), HoldView)],
-) -> Result<(), Fault> {
+) -> Result<(), TableWriteError> {
     let insert = sqlx::query(
         "INSERT INTO holds (opening, hold, ticket, showing, seats, state, expires_at, given, fares, slow)
          SELECT opening, hold, ticket, showing, seats::jsonb, state, expires_at, given, fares::jsonb, slow
@@ -124,11 +131,11 @@ async fn add_holds(
         .bind(column(rows, |((_, hold), _)| hold.0))
         .bind(column(rows, |(_, hold)| hold.ticket.0.to_vec()))
         .bind(column(rows, |(_, hold)| hold.showing.to_string()))
-        .bind(json(rows, |(_, hold)| &hold.seats[..])?)
+        .bind(json_column(rows, |(_, hold)| &hold.seats[..])?)
         .bind(column(rows, |(_, hold)| hold_code(hold.state)))
         .bind(column(rows, |(_, hold)| hold.expires_at.at.0))
-        .bind(column(rows, |(_, hold)| signed(hold.expires_at.given)))
-        .bind(fares(rows, |(_, hold)| &hold.fares)?)
+        .bind(column(rows, |(_, hold)| to_bigint(hold.expires_at.given)))
+        .bind(fares_column(rows, |(_, hold)| &hold.fares)?)
         .bind(column(rows, |(_, hold)| hold.slow));
     insert.execute(connection).await?;
     Ok(())
@@ -137,7 +144,7 @@ async fn add_holds(
 async fn change_holds(
     connection: &mut PgConnection,
     rows: &[((OpeningId, usher_events::ids::HoldId), HoldEdit)],
-) -> Result<(), Fault> {
+) -> Result<(), TableWriteError> {
     let seats = rows
         .iter()
         .map(|(_, patch)| patch.seats.as_ref().map(|(seats, _)| serde_json::to_string(seats)).transpose());
@@ -163,20 +170,20 @@ async fn change_holds(
         .bind(column(rows, |(_, patch)| patch.state.map(hold_code)))
         .bind(seats.collect::<Result<Vec<_>, _>>()?)
         .bind(column(rows, |(_, patch)| patch.expires_at.map(|deadline| deadline.at.0)))
-        .bind(column(rows, |(_, patch)| patch.expires_at.map(|deadline| signed(deadline.given))))
+        .bind(column(rows, |(_, patch)| patch.expires_at.map(|deadline| to_bigint(deadline.given))))
         .bind(fares.collect::<Result<Vec<_>, _>>()?)
         .bind(column(rows, |(_, patch)| patch.slow))
-        .bind(column(rows, |(_, patch)| patch.ended_under.map(|takeover| signed(takeover.offset))))
+        .bind(column(rows, |(_, patch)| patch.takeover_at_end.map(|takeover| to_bigint(takeover.offset))))
         .bind(column(rows, |(_, patch)| {
-            patch.ended_under.map(|takeover| takeover.at.plus_s(TAKEOVER_GRACE_S).0)
+            patch.takeover_at_end.map(|takeover| takeover.at.plus_s(TAKEOVER_GRACE_S).0)
         }));
-    expect(update.execute(connection).await?.rows_affected(), rows.len(), "hold")
+    require_row_count(update.execute(connection).await?.rows_affected(), rows.len(), "hold")
 }
 
 async fn add_bookings(
     connection: &mut PgConnection,
     rows: &[((OpeningId, usher_events::ids::BookingId), BookingView)],
-) -> Result<(), Fault> {
+) -> Result<(), TableWriteError> {
     let insert = sqlx::query(
         "INSERT INTO bookings (opening, booking, ticket, hold, showing, seats, cancelled, payment_reference, late,
                                reference, booked_at, fares)
@@ -193,13 +200,13 @@ async fn add_bookings(
         .bind(column(rows, |(_, booking)| booking.ticket.0.to_vec()))
         .bind(column(rows, |(_, booking)| booking.hold.0))
         .bind(column(rows, |(_, booking)| booking.showing.to_string()))
-        .bind(json(rows, |(_, booking)| &booking.seats[..])?)
+        .bind(json_column(rows, |(_, booking)| &booking.seats[..])?)
         .bind(column(rows, |(_, booking)| booking.state == BookingState::Cancelled))
         .bind(column(rows, |(_, booking)| booking.payment_reference.to_string()))
         .bind(column(rows, |(_, booking)| booking.late))
         .bind(column(rows, |(_, booking)| booking.reference.clone()))
         .bind(column(rows, |(_, booking)| booking.booked_at.map(|at| at.0)))
-        .bind(fares(rows, |(_, booking)| &booking.fares)?);
+        .bind(fares_column(rows, |(_, booking)| &booking.fares)?);
     insert.execute(connection).await?;
     Ok(())
 }
@@ -208,7 +215,7 @@ async fn add_bookings(
 async fn edit_bookings(
     connection: &mut PgConnection,
     mut edits: HashMap<(OpeningId, BookingId), Vec<BookingEdit>>,
-) -> Result<(), Fault> {
+) -> Result<(), TableWriteError> {
     let (openings, ids): (Vec<_>, Vec<_>) =
         edits.keys().map(|(opening, booking)| (opening.to_string(), booking.0)).unzip();
     let query = sqlx::query(
@@ -218,10 +225,11 @@ async fn edit_bookings(
          FROM UNNEST($1::text[], $2::uuid[]) AS asked (opening, booking) JOIN bookings USING (opening, booking)",
     );
     let found = query.bind(openings).bind(ids).fetch_all(&mut *connection).await?;
-    expect(found.len() as u64, edits.len(), "booking")?;
+    require_row_count(found.len() as u64, edits.len(), "booking")?;
     let mut rows = Vec::with_capacity(found.len());
     for row in found {
-        let (opening, mut booking) = (id(OpeningId::new(row.try_get("opening")?))?, booking_of(&row)?);
+        let (opening, mut booking) =
+            (decode_id(OpeningId::new(row.try_get("opening")?))?, booking_from_row(&row)?);
         let own = edits.remove(&(opening.clone(), booking.booking)).unwrap_or_default();
         own.into_iter().for_each(|edit| booking.edit(edit));
         rows.push((opening, booking));
@@ -241,21 +249,21 @@ async fn edit_bookings(
             booking
                 .check_ins
                 .iter()
-                .any(|known| !known.seats.is_empty())
-                .then(|| signed(count(booking) as u64))
+                .any(|check_in| !check_in.seats.is_empty())
+                .then(|| to_bigint(count(booking) as u64))
         })
     };
     let update = update
         .bind(column(&rows, |(opening, _)| opening.to_string()))
         .bind(column(&rows, |(_, booking)| booking.booking.0))
-        .bind(json(&rows, |(_, booking)| &booking.seats)?)
+        .bind(json_column(&rows, |(_, booking)| &booking.seats)?)
         .bind(column(&rows, |(_, booking)| booking.state == BookingState::Cancelled))
         .bind(column(&rows, |(_, booking)| booking.reference.clone()))
-        .bind(json(&rows, |(_, booking)| &booking.check_ins)?)
-        .bind(fares(&rows, |(_, booking)| &booking.fares)?)
-        .bind(if_by_seat(BookingView::seats_in))
-        .bind(if_by_seat(BookingView::scans))
-        .bind(json(&rows, |(_, booking)| &booking.former_references)?);
+        .bind(json_column(&rows, |(_, booking)| &booking.check_ins)?)
+        .bind(fares_column(&rows, |(_, booking)| &booking.fares)?)
+        .bind(if_by_seat(BookingView::checked_in_seats))
+        .bind(if_by_seat(BookingView::max_check_ins))
+        .bind(json_column(&rows, |(_, booking)| &booking.former_references)?);
     update.execute(connection).await?;
     Ok(())
 }
@@ -263,7 +271,10 @@ async fn edit_bookings(
 type SettlementRow =
     (OpeningId, usher_events::ids::HoldId, usher_events::ids::PaymentReference, SettlementView);
 
-async fn add_settlements(connection: &mut PgConnection, rows: &[SettlementRow]) -> Result<(), Fault> {
+async fn add_settlements(
+    connection: &mut PgConnection,
+    rows: &[SettlementRow],
+) -> Result<(), TableWriteError> {
     let refunds = rows.iter().map(|row| row.3.refund.as_ref().map(serde_json::to_string).transpose());
     let insert = sqlx::query(
         "INSERT INTO settlements (opening, hold, payment_reference, booking, refund)
@@ -282,14 +293,14 @@ async fn add_settlements(connection: &mut PgConnection, rows: &[SettlementRow]) 
 async fn add_staff_actions(
     connection: &mut PgConnection,
     rows: &[(OpeningId, Offset, StaffAction)],
-) -> Result<(), Fault> {
+) -> Result<(), TableWriteError> {
     let insert = sqlx::query(
         "INSERT INTO operated (opening, at_offset, at, by_whom, what, detail)
          SELECT * FROM UNNEST($1::text[], $2::bigint[], $3::bigint[], $4::text[], $5::text[], $6::text[])",
     );
     let insert = insert
         .bind(column(rows, |row| row.0.to_string()))
-        .bind(column(rows, |row| signed(row.1)))
+        .bind(column(rows, |row| to_bigint(row.1)))
         .bind(column(rows, |row| row.2.at.0))
         .bind(column(rows, |row| row.2.by.clone()))
         .bind(column(rows, |row| row.2.what.clone()))
@@ -298,7 +309,10 @@ async fn add_staff_actions(
     Ok(())
 }
 
-async fn add_refunds(connection: &mut PgConnection, rows: &[(OpeningId, Refund)]) -> Result<(), Fault> {
+async fn add_refunds(
+    connection: &mut PgConnection,
+    rows: &[(OpeningId, Refund)],
+) -> Result<(), TableWriteError> {
     let insert = sqlx::query(
         "INSERT INTO refunds (opening, booking, seats_left, payment_reference, hold, cancelled, due_at, fares)
          SELECT opening, booking, seats_left, payment_reference, hold, nullif(cancelled, 'null')::jsonb, due_at,
@@ -313,9 +327,9 @@ async fn add_refunds(connection: &mut PgConnection, rows: &[(OpeningId, Refund)]
         .bind(column(rows, |(_, due)| i64::from(due.refund.seats_left)))
         .bind(column(rows, |(_, due)| due.payment_reference.to_string()))
         .bind(column(rows, |(_, due)| due.unbooked.map(|(hold, _)| hold.0)))
-        .bind(json(rows, |(_, due)| &due.seats)?)
+        .bind(json_column(rows, |(_, due)| &due.seats)?)
         .bind(column(rows, |(_, due)| due.due_at.0))
-        .bind(fares(rows, |(_, due)| &due.fares)?);
+        .bind(fares_column(rows, |(_, due)| &due.fares)?);
     insert.execute(connection).await?;
     Ok(())
 }

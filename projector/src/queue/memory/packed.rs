@@ -4,19 +4,19 @@
 use serde::de::Error;
 use serde::ser::SerializeSeq;
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
-use usher_events::background::giving_way;
+use usher_events::background::yield_periodically;
 use usher_events::event::TicketState;
 use usher_events::ids::Ticket;
 use usher_events::time::Timestamp;
 
-use super::queue::Entry;
+use super::queue::TicketEntry;
 use crate::memory_store::cow_map::CowMap;
 use crate::store::Deadline;
 
-const TICKET: usize = 32;
+const TICKET_BYTES: usize = 32;
 const TICKETS_PER_BLOCK: usize = 1_024;
 /// A ticket, its state, its number, its deadline, and where its trail ends.
-const ENTRY: usize = TICKET + 1 + 4 + 8 + 8 + 4;
+const ENTRY_BYTES: usize = TICKET_BYTES + 1 + 4 + 8 + 8 + 4;
 
 /// Each state's byte is its place here.
 const STATES: [TicketState; 8] = [
@@ -47,7 +47,7 @@ pub(super) fn write_blocks<'a, T: 'a, S: Serializer>(
     let (mut blocks, mut bytes) = (serializer.serialize_seq(Some(chunks.len()))?, Vec::new());
     for chunk in chunks {
         bytes.clear();
-        giving_way(chunk).for_each(|item| pack(item, &mut bytes));
+        yield_periodically(chunk).for_each(|item| pack(item, &mut bytes));
         blocks.serialize_element(&Block(&bytes))?;
     }
     blocks.end()
@@ -89,10 +89,13 @@ pub(super) mod entries {
     use super::*;
 
     pub(in super::super) fn serialize<S: Serializer>(
-        entries: &CowMap<Ticket, Entry>,
+        entries: &CowMap<Ticket, TicketEntry>,
         serializer: S,
     ) -> Result<S::Ok, S::Error> {
-        let pack = |(ticket, Entry { state, number, deadline, told }): &(Ticket, Entry),
+        let pack = |(ticket, TicketEntry { state, number, deadline, history_head: told }): &(
+            Ticket,
+            TicketEntry,
+        ),
                     bytes: &mut Vec<u8>| {
             bytes.extend(ticket.0);
             bytes.extend(STATES.iter().position(|known| known == state).map(|at| at as u8));
@@ -106,18 +109,18 @@ pub(super) mod entries {
 
     pub(in super::super) fn deserialize<'de, D: Deserializer<'de>>(
         deserializer: D,
-    ) -> Result<CowMap<Ticket, Entry>, D::Error> {
-        let blocks = read_blocks::<ENTRY, D>(deserializer)?;
+    ) -> Result<CowMap<Ticket, TicketEntry>, D::Error> {
+        let blocks = read_blocks::<ENTRY_BYTES, D>(deserializer)?;
         let mut entries = CowMap::with_capacity(blocks.iter().map(|block| block.len()).sum());
-        for piece in giving_way(blocks.into_iter().flatten()) {
-            let (ticket, entry) = entry(piece).ok_or_else(|| D::Error::custom("invalid ticket"))?;
+        for record in yield_periodically(blocks.into_iter().flatten()) {
+            let (ticket, entry) = decode_entry(record).ok_or_else(|| D::Error::custom("invalid ticket"))?;
             entries.insert(ticket, entry);
         }
         Ok(entries)
     }
 
-    fn entry(piece: &[u8]) -> Option<(Ticket, Entry)> {
-        let (ticket, rest) = piece.split_first_chunk()?;
+    fn decode_entry(record: &[u8]) -> Option<(Ticket, TicketEntry)> {
+        let (ticket, rest) = record.split_first_chunk()?;
         let (state, rest) = rest.split_first()?;
         let (number, rest) = rest.split_first_chunk()?;
         let (at, rest) = rest.split_first_chunk()?;
@@ -126,6 +129,6 @@ pub(super) mod entries {
         let deadline = Deadline { at, given: u64::from_le_bytes(*given) };
         let state = *STATES.get(usize::from(*state))?;
         let (number, told) = (u32::from_le_bytes(*number), u32::from_le_bytes(told.try_into().ok()?));
-        Some((Ticket(*ticket), Entry { state, number, deadline, told }))
+        Some((Ticket(*ticket), TicketEntry { state, number, deadline, history_head: told }))
     }
 }

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
-use usher_events::background::{giving_way, sort_spread};
+use usher_events::background::{sort_in_buckets, yield_periodically};
 use usher_events::draw::drawn_indices;
 use usher_events::event::{BeaconValue, TicketState};
 use usher_events::ids::{Hash, Ticket};
@@ -11,30 +11,32 @@ use usher_events::ranks::Ranks;
 use usher_events::states::OpeningState;
 use usher_log::record::Offset;
 
-use super::super::{HallChanges, OpeningStatus, QueueStep, TicketStep, TicketView, Touched, resting};
+use super::super::{
+    HallChangeScope, HallChanges, OpeningStatus, QueueChange, TicketChange, TicketView, normalise_state,
+};
+use super::history_index::HistoryIndex;
 use super::packed;
-use super::trail::Trail;
-use crate::history::{Stage, Tally};
-use crate::memory_store::Part;
+use crate::history::{FunnelStage, FunnelTracker};
+use crate::memory_store::OpeningView;
 use crate::memory_store::cow_map::CowMap;
-use crate::queue::step::StepError;
-use crate::store::{Deadline, Located};
+use crate::queue::change::StepError;
+use crate::store::{Deadline, PositionedEvent};
 
 /// One ticket.
 #[derive(Debug, Clone, Copy)]
-pub(super) struct Entry {
+pub(super) struct TicketEntry {
     /// Of who was drawn, still `Lobby` until it changes.
     pub(super) state: TicketState,
     /// 0: none. A drawn number stands here before anybody may see it.
     pub(super) number: u32,
     pub(super) deadline: Deadline,
     /// The newest step of its trail.
-    pub(super) told: u32,
+    pub(super) history_head: u32,
 }
 
 /// An opening as lists show it.
 #[derive(Debug, Clone, Default, Serialize, Deserialize)]
-pub(super) struct Brief {
+pub(super) struct QueueSummary {
     pub(super) status: OpeningStatus,
     pub(super) halls: HallChanges,
 }
@@ -42,9 +44,9 @@ pub(super) struct Brief {
 /// One opening's queue.
 #[derive(Debug, Clone, Default, Serialize, Deserialize)]
 pub(super) struct Queue {
-    pub(super) brief: Brief,
+    pub(super) brief: QueueSummary,
     #[serde(with = "packed::entries")]
-    tickets: CowMap<Ticket, Entry>,
+    tickets: CowMap<Ticket, TicketEntry>,
     pub(super) present: Ranks,
     #[serde(with = "packed::tickets")]
     pub(super) cohort: Arc<[Ticket]>,
@@ -52,27 +54,27 @@ pub(super) struct Queue {
     pub(super) order: Arc<[Ticket]>,
     moved_from: CowMap<Ticket, Ticket>,
     moved_to: CowMap<Ticket, Ticket>,
-    trail: Trail,
+    trail: HistoryIndex,
     /// The newest step of what happened to all who wait.
     told_all: u32,
-    pub(super) tally: Tally,
+    pub(super) tally: FunnelTracker,
 }
 
-impl Part for Queue {
+impl OpeningView for Queue {
     const VIEW: &'static str = "queue view";
     const NAME: &'static str = "queue";
-    type Brief = Brief;
-    type Common = ();
+    type Summary = QueueSummary;
+    type Shared = ();
 
-    fn brief(&self) -> &Brief {
+    fn summary(&self) -> &QueueSummary {
         &self.brief
     }
 }
 
 /// What a large event leads to, computed where nobody waits for it.
-pub(super) enum Prepared {
+pub(super) enum PreparedDraw {
     /// Of a small event.
-    Nothing,
+    NotNeeded,
     /// The lobby in ascending order.
     Cohort(Arc<[Ticket]>),
     /// The drawn order, and the numbers of those who do not wait.
@@ -81,29 +83,34 @@ pub(super) enum Prepared {
 
 impl Queue {
     /// The queue of an opening that came to be by a step that leads to `to`.
-    pub(super) fn new(status: OpeningStatus, halls: Vec<Touched>, to: Offset) -> Self {
-        let mut brief = Brief { status, halls: HallChanges::default() };
-        halls.into_iter().for_each(|touched| brief.halls.note(touched, to));
+    pub(super) fn new(status: OpeningStatus, halls: Vec<HallChangeScope>, to: Offset) -> Self {
+        let mut brief = QueueSummary { status, halls: HallChanges::default() };
+        halls.into_iter().for_each(|scope| brief.halls.record(scope, to));
         Self { brief, ..Self::default() }
     }
 
     /// Applies a step that leads to position `to`, or says why it cannot be and
     /// changes nothing.
-    pub(super) fn apply(&mut self, step: QueueStep, prepared: Prepared, to: Offset) -> Result<(), StepError> {
+    pub(super) fn apply(
+        &mut self,
+        step: QueueChange,
+        prepared: PreparedDraw,
+        to: Offset,
+    ) -> Result<(), StepError> {
         match step {
-            QueueStep::Small { tickets, status, halls } => {
-                let unknown = |step: &&TicketStep| !step.joins && !self.tickets.contains_key(&step.ticket);
+            QueueChange::Small { tickets, status, halls } => {
+                let unknown = |step: &&TicketChange| !step.joins && !self.tickets.contains_key(&step.ticket);
                 if let Some(unknown) = tickets.iter().find(unknown) {
                     return Err(StepError::UnknownTicket(unknown.ticket));
                 }
                 if let Some(patch) = status {
                     self.brief.status.patch(patch)?;
                 }
-                tickets.into_iter().for_each(|ticket| self.set(ticket));
-                halls.into_iter().for_each(|touched| self.brief.halls.note(touched, to));
+                tickets.into_iter().for_each(|ticket| self.apply_ticket_change(ticket));
+                halls.into_iter().for_each(|scope| self.brief.halls.record(scope, to));
             }
-            QueueStep::LobbyClosed { cohort_root, count } => {
-                let Prepared::Cohort(cohort) = prepared else { return Err(StepError::NoCohort) };
+            QueueChange::LobbyClosed { cohort_root, count } => {
+                let PreparedDraw::Cohort(cohort) = prepared else { return Err(StepError::NoCohort) };
                 if cohort.len() != count as usize {
                     return Err(StepError::CohortSize { found: cohort.len(), expected: count });
                 }
@@ -112,22 +119,22 @@ impl Queue {
                 self.brief.status.draw.cohort_root = Some(cohort_root);
                 self.brief.status.draw.count = Some(count);
             }
-            QueueStep::DrawHeld { seed, beacon, order_root } => {
-                let Prepared::Drawn { order, absent } = prepared else {
+            QueueChange::DrawHeld { seed, beacon, order_root } => {
+                let PreparedDraw::Drawn { order, absent } = prepared else {
                     return Err(StepError::EarlyDraw);
                 };
                 let draw = &mut self.brief.status.draw;
                 (draw.seed, draw.beacon_value, draw.order_root) = (Some(seed), beacon, Some(order_root));
                 self.order = order;
-                self.show_numbers(absent);
+                self.publish_numbers(absent);
             }
         }
         Ok(())
     }
 
     /// Notes where the log tells of whom, and how far they got.
-    pub(super) fn follow(&mut self, located: &Located) {
-        self.tally.count(&located.event);
+    pub(super) fn record_history(&mut self, located: &PositionedEvent) {
+        self.tally.record_event(&located.event);
         let Self { tickets, trail, told_all, .. } = self;
         if located.event.concerns_all() {
             *told_all = trail.add(located.offset, *told_all);
@@ -135,48 +142,48 @@ impl Queue {
         located.event.tickets(|ticket| {
             let Some(entry) = tickets.get_mut(ticket) else { return };
             // An event may name a ticket twice.
-            if trail.back_from(entry.told).next() != Some(located.offset) {
-                entry.told = trail.add(located.offset, entry.told);
+            if trail.offsets_from(entry.history_head).next() != Some(located.offset) {
+                entry.history_head = trail.add(located.offset, entry.history_head);
             }
         });
     }
 
     /// Where the log tells of a ticket and, since it came, of all who wait, in order;
     /// the newest `most`.
-    pub(super) fn told_of(&self, ticket: &Ticket, most: usize) -> Vec<Offset> {
-        let own = self.tickets.get(ticket).map_or(0, |entry| entry.told);
-        let mut told: Vec<Offset> = self.trail.back_from(own).collect();
-        let came = told.last().copied().unwrap_or(Offset::MAX);
-        told.extend(self.trail.back_from(self.told_all).take_while(|offset| *offset > came));
-        told.sort_unstable();
-        told.split_off(told.len().saturating_sub(most))
+    pub(super) fn history_offsets(&self, ticket: &Ticket, limit: usize) -> Vec<Offset> {
+        let own = self.tickets.get(ticket).map_or(0, |entry| entry.history_head);
+        let mut offsets: Vec<Offset> = self.trail.offsets_from(own).collect();
+        let joined_at = offsets.last().copied().unwrap_or(Offset::MAX);
+        offsets.extend(self.trail.offsets_from(self.told_all).take_while(|offset| *offset > joined_at));
+        offsets.sort_unstable();
+        offsets.split_off(offsets.len().saturating_sub(limit))
     }
 
     /// All places, each under its last ticket, in no order.
-    pub(super) fn places(&self) -> impl Iterator<Item = (Ticket, Stage)> {
+    pub(super) fn visitor_stages(&self) -> impl Iterator<Item = (Ticket, FunnelStage)> {
         let last = self.tickets.iter().filter(|(ticket, _)| !self.moved_to.contains_key(ticket));
         last.map(|(ticket, _)| (*ticket, self.tally.stage(ticket)))
     }
 
     /// The lobby in ascending order.
     pub(super) fn lobby(&self) -> Arc<[Ticket]> {
-        let unnumbered = |entry: &Entry| entry.number == 0 && !entry.state.is_final();
-        let lobby = giving_way(self.tickets.iter()).filter(|(_, entry)| unnumbered(entry));
+        let unnumbered = |entry: &TicketEntry| entry.number == 0 && !entry.state.is_final();
+        let lobby = yield_periodically(self.tickets.iter()).filter(|(_, entry)| unnumbered(entry));
         let mut cohort: Vec<Ticket> = lobby.map(|(ticket, _)| *ticket).collect();
-        sort_spread(&mut cohort, |ticket| ticket.0[0]);
+        sort_in_buckets(&mut cohort, |ticket| ticket.0[0]);
         cohort.into()
     }
 
     /// What the drawn order is computed from, once the lobby is closed.
-    pub(super) fn draw(&self, seed: &Hash, beacon: Option<&BeaconValue>) -> Option<Draw> {
+    pub(super) fn draw_input(&self, seed: &Hash, beacon: Option<&BeaconValue>) -> Option<DrawInput> {
         let root = self.brief.status.draw.cohort_root?;
         let randomness = beacon.map(|value| value.randomness);
-        Some(Draw { seed: *seed, root, randomness, cohort: Arc::clone(&self.cohort) })
+        Some(DrawInput { seed: *seed, root, randomness, cohort: Arc::clone(&self.cohort) })
     }
 
     /// Notes drawn numbers, which nobody sees before the draw, and adds those
     /// of who does not wait to `absent`.
-    pub(super) fn note_numbers(&mut self, first: u32, drawn: &[Ticket], absent: &mut Vec<u32>) {
+    pub(super) fn assign_drawn_numbers(&mut self, first: u32, drawn: &[Ticket], absent: &mut Vec<u32>) {
         for (number, ticket) in (first..).zip(drawn) {
             let entry = self.tickets.get_mut(ticket);
             let waits = entry.is_some_and(|entry| {
@@ -189,7 +196,7 @@ impl Queue {
 
     /// The draw is held: the numbers are there for everybody, and so for who
     /// took a place over since.
-    fn show_numbers(&mut self, absent: Vec<u32>) {
+    fn publish_numbers(&mut self, absent: Vec<u32>) {
         let drawn = u32::try_from(self.order.len()).unwrap_or(u32::MAX);
         let waiting = drawn.saturating_sub(u32::try_from(absent.len()).unwrap_or(u32::MAX));
         let counts = &mut self.brief.status.counts;
@@ -198,32 +205,32 @@ impl Queue {
             *counts.entry(TicketState::Waiting).or_default() += waiting;
         }
         self.present.extend_to(drawn, absent);
-        let taken_over: Vec<Ticket> = self.moved_to.iter().map(|(from, _)| *from).collect();
-        for from in taken_over {
+        let transferred: Vec<Ticket> = self.moved_to.iter().map(|(from, _)| *from).collect();
+        for from in transferred {
             let number = self.tickets.get(&from).map_or(0, |entry| entry.number);
             let mut owner = from;
             while let Some(next) = self.moved_to.get(&owner) {
                 owner = *next;
             }
             if number > 0 {
-                self.give(&owner, number);
+                self.assign_number(&owner, number);
             }
         }
     }
 
     /// An entry as everybody may see it: drawn numbers only after the draw.
-    fn shown(&self, entry: Entry) -> Entry {
+    fn visible_entry(&self, entry: TicketEntry) -> TicketEntry {
         let draw = &self.brief.status.draw;
         if draw.seed.is_some() {
-            return Entry { state: resting(entry.state, entry.number), ..entry };
+            return TicketEntry { state: normalise_state(entry.state, entry.number), ..entry };
         }
         let is_drawn = entry.number <= draw.count.unwrap_or(0);
-        Entry { number: if is_drawn { 0 } else { entry.number }, ..entry }
+        TicketEntry { number: if is_drawn { 0 } else { entry.number }, ..entry }
     }
 
-    fn give(&mut self, ticket: &Ticket, number: u32) {
-        if let Some(Entry { state, .. }) = self.tickets.get(ticket).copied() {
-            let kept = TicketStep {
+    fn assign_number(&mut self, ticket: &Ticket, number: u32) {
+        if let Some(TicketEntry { state, .. }) = self.tickets.get(ticket).copied() {
+            let unchanged = TicketChange {
                 ticket: *ticket,
                 state,
                 number: None,
@@ -231,14 +238,14 @@ impl Queue {
                 joins: false,
                 moved_from: None,
             };
-            self.set(TicketStep { number: Some(number), ..kept });
+            self.apply_ticket_change(TicketChange { number: Some(number), ..unchanged });
         }
     }
 
-    fn set(&mut self, step: TicketStep) {
-        let old = self.tickets.get(&step.ticket).map(|old| self.shown(*old));
+    fn apply_ticket_change(&mut self, step: TicketChange) {
+        let old = self.tickets.get(&step.ticket).map(|old| self.visible_entry(*old));
         let number = step.number.or(old.map(|old| old.number)).unwrap_or(0);
-        let state = resting(step.state, number);
+        let state = normalise_state(step.state, number);
         if let Some(old) = old {
             self.leave_state(old);
         }
@@ -246,7 +253,7 @@ impl Queue {
         if state == TicketState::Waiting {
             self.present.insert(number);
         }
-        let told = old.map_or(0, |old| old.told);
+        let history_head = old.map_or(0, |old| old.history_head);
         let mut deadline = step.deadline.or(old.map(|old| old.deadline));
         if let Some(from) = step.moved_from {
             self.moved_from.insert(step.ticket, from);
@@ -254,11 +261,13 @@ impl Queue {
             self.moved_to.remove(&step.ticket);
             deadline = self.tickets.get(&from).map(|from| from.deadline);
         }
-        self.tickets
-            .insert(step.ticket, Entry { state, number, deadline: deadline.unwrap_or_default(), told });
+        self.tickets.insert(
+            step.ticket,
+            TicketEntry { state, number, deadline: deadline.unwrap_or_default(), history_head },
+        );
     }
 
-    fn leave_state(&mut self, old: Entry) {
+    fn leave_state(&mut self, old: TicketEntry) {
         if let Some(count) = self.brief.status.counts.get_mut(&old.state) {
             *count -= 1;
             if *count == 0 {
@@ -271,15 +280,15 @@ impl Queue {
     }
 
     pub(super) fn view(&self, ticket: &Ticket) -> Option<TicketView> {
-        let entry = self.shown(*self.tickets.get(ticket)?);
+        let entry = self.visible_entry(*self.tickets.get(ticket)?);
         let number = (entry.number > 0).then_some(entry.number);
         let drawn = self.brief.status.draw.seed.is_some();
-        let in_line = drawn && matches!(entry.state, TicketState::Waiting | TicketState::Away);
+        let has_position = drawn && matches!(entry.state, TicketState::Waiting | TicketState::Away);
         let timed = matches!(entry.state, TicketState::Admitted | TicketState::Inside);
         Some(TicketView {
             state: entry.state,
             number,
-            ahead: number.filter(|_| in_line).map(|number| self.present.below(number)),
+            ahead: number.filter(|_| has_position).map(|number| self.present.below(number)),
             deadline: timed.then_some(entry.deadline),
             moved_from: self.moved_from.get(ticket).copied(),
             moved_to: self.moved_to.get(ticket).copied(),
@@ -288,14 +297,14 @@ impl Queue {
 }
 
 /// What a drawn order is computed from.
-pub(super) struct Draw {
+pub(super) struct DrawInput {
     seed: Hash,
     root: Hash,
     randomness: Option<Hash>,
     cohort: Arc<[Ticket]>,
 }
 
-impl Draw {
+impl DrawInput {
     pub(super) fn order(&self) -> Arc<[Ticket]> {
         let indices = drawn_indices(&self.seed, &self.root, self.randomness.as_ref(), &self.cohort);
         // Collected in place: converting a vector would hold the order twice, at the peak of memory use.

@@ -20,15 +20,15 @@ use usher_log::{Log, Partition, ReadError};
 use usher_reach::backoff::Backoff;
 use usher_reach::database::Database;
 
-pub(super) use self::tables::{Archive, List};
+pub(super) use self::tables::{Archive, DrawList};
 use super::RedisQueues;
-use super::checkpoint::{CHUNK, parsed};
+use super::checkpoint::{OPENINGS_PER_PIPELINE, parse_checkpoint};
 use crate::store::{Checkpoint, StoreError, ViewError};
 
 /// How often to look for openings to archive.
-const INTERVAL: Duration = Duration::from_secs(10);
+const ARCHIVE_INTERVAL: Duration = Duration::from_secs(10);
 /// The same after repeated failures, each of which may have read much of the log.
-const BACKOFF: Backoff = Backoff::new(INTERVAL, Duration::from_secs(80));
+const BACKOFF: Backoff = Backoff::new(ARCHIVE_INTERVAL, Duration::from_secs(80));
 
 #[derive(Debug, thiserror::Error)]
 enum ArchiveError {
@@ -45,7 +45,7 @@ enum ArchiveError {
 }
 
 /// A closed opening as Redis has it.
-struct Closed {
+struct ClosedOpening {
     opening: OpeningId,
     closes_at: Timestamp,
     /// The checkpoint that its archive must be made from, as stored and parsed.
@@ -62,12 +62,13 @@ impl RedisQueues {
     }
 
     pub(super) fn archive(&self) -> Result<&Archive, ViewError> {
-        let missing = || super::read::broken("the opening is archived: read it through `with_archive`");
+        let missing =
+            || super::read::corrupt_view_error("the opening is archived: read it through `with_archive`");
         self.archive.as_ref().ok_or_else(missing)
     }
 
     /// Archives the partition's openings as they become due, until dropped.
-    pub(super) async fn keep_archiving(&self, log: &dyn Log, partition: Partition) {
+    pub(super) async fn run_archiver(&self, log: &dyn Log, partition: Partition) {
         let Some(archive) = &self.archive else { return };
         let (mut failures, mut log_end) = (0_u32, None);
         loop {
@@ -100,26 +101,26 @@ impl RedisQueues {
         let Ok(end) = log.end(partition).await else { return Ok(()) };
         // Compared with the previous pass, because a busy partition always lags a little.
         let caught_up = position >= log_end.replace(end).unwrap_or(end);
-        let (known, mut missing) = (archive.look_up(partition, &closed).await?, Vec::new());
-        for (closed, known) in closed.into_iter().zip(known) {
+        let (status, mut missing) = (archive.look_up(partition, &closed).await?, Vec::new());
+        for (closed, status) in closed.into_iter().zip(status) {
             let is_due =
-                known.over_at.is_some_and(|over_at| over_at.plus_s(ARCHIVED_AFTER_S) <= Timestamp::now());
-            if known.is_archived {
+                status.over_at.is_some_and(|over_at| over_at.plus_s(ARCHIVED_AFTER_S) <= Timestamp::now());
+            if status.is_archived {
                 self.evict(&closed).await?;
             } else if closed.is_evicted || is_due && caught_up {
-                missing.push((closed, known.scheduled_offset));
+                missing.push((closed, status.scheduled_offset));
             }
         }
         self.archive_from_log(archive, log, partition, missing).await
     }
 
     /// Leaves out those with visitors still admitted or inside, whose timers are yet to fire.
-    async fn closed_openings(&self, partition: Partition) -> Result<Vec<Closed>, ArchiveError> {
+    async fn closed_openings(&self, partition: Partition) -> Result<Vec<ClosedOpening>, ArchiveError> {
         type Fields = (Option<String>, Option<i64>, Option<String>, Option<String>, Option<u32>, Option<u32>);
         let names: Vec<String> = self.connection.clone().hkeys(self.positions_key(partition)).await?;
         let openings: Vec<_> = names.iter().filter_map(|name| OpeningId::new(name).ok()).collect();
         let (closed_state, mut closed) = (serde_json::to_string(&OpeningState::Closed).ok(), Vec::new());
-        for chunk in openings.chunks(CHUNK) {
+        for chunk in openings.chunks(OPENINGS_PER_PIPELINE) {
             let mut pipeline = Pipeline::new();
             for opening in chunk {
                 pipeline.hmget(
@@ -134,8 +135,8 @@ impl RedisQueues {
                     continue;
                 };
                 if state == closed_state && admitted.max(inside).unwrap_or(0) == 0 {
-                    let checkpoint = parsed(Some(&source))?;
-                    closed.push(Closed {
+                    let checkpoint = parse_checkpoint(Some(&source))?;
+                    closed.push(ClosedOpening {
                         opening: opening.clone(),
                         closes_at,
                         source,
@@ -148,7 +149,7 @@ impl RedisQueues {
         Ok(closed)
     }
 
-    async fn evict(&self, closed: &Closed) -> Result<(), ArchiveError> {
+    async fn evict(&self, closed: &ClosedOpening) -> Result<(), ArchiveError> {
         if closed.is_evicted {
             return Ok(());
         }

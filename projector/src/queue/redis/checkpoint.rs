@@ -6,21 +6,23 @@ use usher_events::time::Timestamp;
 use usher_log::Partition;
 use usher_log::record::Offset;
 
-use super::{RedisQueues, away, broken, current, unreadable};
-use crate::progress::{End, Ends, Progress};
-use crate::store::{ACTS_LISTED, Act, Batch, Checkpoint, Skip, Stop, StoreError, ViewError};
+use super::{RedisQueues, current, store_error, unexpected_response, view_error};
+use crate::progress::{EndOffset, EndOffsets, Progress};
+use crate::store::{
+    Batch, Checkpoint, Halt, MAX_LISTED_OPERATOR_ACTIONS, OperatorAction, Skip, StoreError, ViewError,
+};
 
 /// How many openings are asked about at once.
-pub(super) const CHUNK: usize = 1_000;
+pub(super) const OPENINGS_PER_PIPELINE: usize = 1_000;
 
 /// A checkpoint as it is stored; the first when there is none.
-pub(super) fn parsed(text: Option<&str>) -> RedisResult<Checkpoint> {
-    let broken = |_| RedisError::from((ErrorKind::Parse, "a checkpoint is unreadable"));
-    text.map_or(Ok(Checkpoint::default()), |text| serde_json::from_str(text).map_err(broken))
+pub(super) fn parse_checkpoint(text: Option<&str>) -> RedisResult<Checkpoint> {
+    let invalid = |_| RedisError::from((ErrorKind::Parse, "a checkpoint is unreadable"));
+    text.map_or(Ok(Checkpoint::default()), |text| serde_json::from_str(text).map_err(invalid))
 }
 
 /// An opening whose steps are lost, with its checkpoint now.
-struct Lost {
+struct StaleOpening {
     opening: OpeningId,
     checkpoint: Checkpoint,
 }
@@ -32,13 +34,13 @@ impl RedisQueues {
 
     /// Notes of how many partitions the log is that these views are made of:
     /// whoever reads them must find an opening's partition by the same number.
-    pub async fn note_partitions(&self, partitions: u32) -> Result<(), StoreError> {
-        self.connection.clone().set(self.partitions_key(), partitions).await.map_err(away)
+    pub async fn set_partition_count(&self, partitions: u32) -> Result<(), StoreError> {
+        self.connection.clone().set(self.partitions_key(), partitions).await.map_err(store_error)
     }
 
     /// The number that was noted, if one was.
     pub async fn partitions(&self) -> Result<Option<u32>, StoreError> {
-        self.connection.clone().get(self.partitions_key()).await.map_err(away)
+        self.connection.clone().get(self.partitions_key()).await.map_err(store_error)
     }
 
     pub(super) fn checkpoint_key(&self, partition: Partition) -> String {
@@ -50,7 +52,7 @@ impl RedisQueues {
         format!("{}:positions:{{{partition}}}", self.prefix)
     }
 
-    fn acts_key(&self, partition: Partition) -> String {
+    fn operator_actions_key(&self, partition: Partition) -> String {
         format!("{}:acts:{{{partition}}}", self.prefix)
     }
 
@@ -61,7 +63,7 @@ impl RedisQueues {
     pub(super) async fn read_checkpoint(&self, partition: Partition) -> RedisResult<Checkpoint> {
         let checkpoint: Option<String> =
             self.connection.clone().hget(self.checkpoint_key(partition), "place").await?;
-        parsed(checkpoint.as_deref())
+        parse_checkpoint(checkpoint.as_deref())
     }
 
     pub(super) async fn read_position(&self, partition: Partition) -> RedisResult<Offset> {
@@ -71,7 +73,7 @@ impl RedisQueues {
     }
 
     /// Keeps where the log ends, with each partition's checkpoint.
-    pub(super) async fn note_ends(&self, ends: &Ends) -> RedisResult<()> {
+    pub(super) async fn save_end_offsets(&self, ends: &EndOffsets) -> RedisResult<()> {
         let mut pipeline = Pipeline::new();
         for (partition, end) in (0..).zip(&ends.offsets) {
             let fields = [("log_end", end.cast_signed()), ("seen_at", ends.at.0)];
@@ -85,8 +87,8 @@ impl RedisQueues {
         type Fields = (Option<Offset>, Option<Offset>, Option<i64>);
         let fields = ["position", "log_end", "seen_at"];
         let found = self.connection.clone().hmget(self.checkpoint_key(partition), &fields).await;
-        let (position, offset, at): Fields = found.map_err(unreadable)?;
-        let end = offset.zip(at).map(|(offset, at)| End { offset, at: Timestamp(at) });
+        let (position, offset, at): Fields = found.map_err(view_error)?;
+        let end = offset.zip(at).map(|(offset, at)| EndOffset { offset, at: Timestamp(at) });
         Ok(Progress { projection: "queue".to_owned(), position: position.unwrap_or(0), end })
     }
 
@@ -112,32 +114,33 @@ impl RedisQueues {
         to: &Checkpoint,
         openings: &[(&OpeningId, Offset, &str)],
     ) -> Result<(), StoreError> {
-        let checkpoint = serde_json::to_string(to).map_err(broken)?;
+        let checkpoint = serde_json::to_string(to).map_err(unexpected_response)?;
         let mut invocation = self.scripts.checkpoint.key(self.checkpoint_key(partition));
         invocation.key(self.positions_key(partition)).key(self.current_key(partition));
         invocation.arg(follows).arg(to.position).arg(checkpoint);
         for (opening, position, change) in openings {
             invocation.arg(opening.as_str()).arg(*position).arg(*change);
         }
-        let answer: String = invocation.invoke_async(&mut self.connection.clone()).await.map_err(away)?;
-        if answer == "OK" { Ok(()) } else { Err(StoreError::Refused) }
+        let response: String =
+            invocation.invoke_async(&mut self.connection.clone()).await.map_err(store_error)?;
+        if response == "OK" { Ok(()) } else { Err(StoreError::Refused) }
     }
 
     /// The checkpoint to go on from. When openings lost steps that the checkpoint says
     /// they have, it goes back to before the first of those.
     pub(super) async fn recover_checkpoint(&self, partition: Partition) -> Result<Checkpoint, StoreError> {
-        self.forget(partition);
-        let checkpoint = self.read_checkpoint(partition).await.map_err(away)?;
-        let noted: Vec<(String, Offset)> =
-            self.connection.clone().hgetall(self.positions_key(partition)).await.map_err(away)?;
+        self.clear_cached_positions(partition);
+        let checkpoint = self.read_checkpoint(partition).await.map_err(store_error)?;
+        let recorded: Vec<(String, Offset)> =
+            self.connection.clone().hgetall(self.positions_key(partition)).await.map_err(store_error)?;
         let mut lost = Vec::new();
-        for chunk in noted.chunks(CHUNK) {
-            lost.extend(self.lost_of(partition, chunk).await?);
+        for chunk in recorded.chunks(OPENINGS_PER_PIPELINE) {
+            lost.extend(self.find_stale_openings(partition, chunk).await?);
         }
         let Some(earliest) =
             lost.iter().map(|lost| lost.checkpoint).min_by_key(|checkpoint| checkpoint.position)
         else {
-            self.list_current(partition, checkpoint.position).await?;
+            self.rebuild_current_set(partition, checkpoint.position).await?;
             return Ok(checkpoint);
         };
         let earliest = if earliest.position < checkpoint.position { earliest } else { checkpoint };
@@ -150,72 +153,93 @@ impl RedisQueues {
         let openings: Vec<_> =
             lost.iter().map(|lost| (&lost.opening, lost.checkpoint.position, "")).collect();
         self.set_checkpoint(partition, checkpoint.position, &earliest, &openings).await?;
-        self.list_current(partition, earliest.position).await?;
+        self.rebuild_current_set(partition, earliest.position).await?;
         Ok(earliest)
     }
 
     /// Notes the positions of openings; those that are behind what was noted.
-    async fn lost_of(
+    async fn find_stale_openings(
         &self,
         partition: Partition,
-        noted: &[(String, Offset)],
-    ) -> Result<Vec<Lost>, StoreError> {
+        recorded: &[(String, Offset)],
+    ) -> Result<Vec<StaleOpening>, StoreError> {
         let mut pipeline = Pipeline::new();
-        let mut openings = Vec::with_capacity(noted.len());
-        for (name, position) in noted {
-            let opening = OpeningId::new(name).map_err(broken)?;
+        let mut openings = Vec::with_capacity(recorded.len());
+        for (name, position) in recorded {
+            let opening = OpeningId::new(name).map_err(unexpected_response)?;
             pipeline.hmget(self.keys(&opening).status, &["position", "place"]);
             openings.push((opening, *position));
         }
         let found: Vec<(Option<Offset>, Option<String>)> =
-            pipeline.query_async(&mut self.connection.clone()).await.map_err(away)?;
+            pipeline.query_async(&mut self.connection.clone()).await.map_err(store_error)?;
         let mut lost = Vec::new();
         let mut positions = Vec::with_capacity(openings.len());
-        for ((opening, noted), (position, checkpoint)) in openings.into_iter().zip(found) {
+        for ((opening, recorded), (position, checkpoint)) in openings.into_iter().zip(found) {
             let position = position.unwrap_or(0);
             positions.push((opening.clone(), position));
-            if position < noted {
-                lost.push(Lost { opening, checkpoint: parsed(checkpoint.as_deref()).map_err(away)? });
+            if position < recorded {
+                lost.push(StaleOpening {
+                    opening,
+                    checkpoint: parse_checkpoint(checkpoint.as_deref()).map_err(store_error)?,
+                });
             }
         }
-        self.note(partition, positions);
+        self.cache_positions(partition, positions);
         Ok(lost)
     }
 
-    pub(super) async fn keep_stop(&self, partition: Partition, stop: &Stop) -> Result<(), StoreError> {
-        let fields =
-            [("stopped_at", stop.offset.to_string()), ("stop", serde_json::to_string(stop).map_err(broken)?)];
-        let kept = self.connection.clone().hset_multiple(self.checkpoint_key(partition), &fields).await;
-        kept.map_err(away)
+    pub(super) async fn save_halt(&self, partition: Partition, stop: &Halt) -> Result<(), StoreError> {
+        let fields = [
+            ("stopped_at", stop.offset.to_string()),
+            ("stop", serde_json::to_string(stop).map_err(unexpected_response)?),
+        ];
+        let result = self.connection.clone().hset_multiple(self.checkpoint_key(partition), &fields).await;
+        result.map_err(store_error)
     }
 
-    pub(super) async fn read_stop(&self, partition: Partition) -> Result<Option<Stop>, StoreError> {
-        let stop: Option<String> =
-            self.connection.clone().hget(self.checkpoint_key(partition), "stop").await.map_err(away)?;
-        stop.map(|stop| serde_json::from_str(&stop)).transpose().map_err(broken)
+    pub(super) async fn read_halt(&self, partition: Partition) -> Result<Option<Halt>, StoreError> {
+        let stop: Option<String> = self
+            .connection
+            .clone()
+            .hget(self.checkpoint_key(partition), "stop")
+            .await
+            .map_err(store_error)?;
+        stop.map(|stop| serde_json::from_str(&stop)).transpose().map_err(unexpected_response)
     }
 
-    pub(super) async fn keep_act(
+    pub(super) async fn resume_halted(
         &self,
         partition: Partition,
         skip: Option<&Skip>,
-        act: &Act,
+        action: &OperatorAction,
     ) -> Result<(), StoreError> {
-        let mut invocation = self.scripts.act.key(self.checkpoint_key(partition));
-        invocation.key(self.acts_key(partition)).arg(act.offset);
-        invocation.arg(serde_json::to_string(act).map_err(broken)?);
+        let mut invocation = self.scripts.operator_action.key(self.checkpoint_key(partition));
+        invocation.key(self.operator_actions_key(partition)).arg(action.offset);
+        invocation.arg(serde_json::to_string(action).map_err(unexpected_response)?);
         if let Some(Skip { follows, to }) = skip {
-            let checkpoint = serde_json::to_string(to).map_err(broken)?;
+            let checkpoint = serde_json::to_string(to).map_err(unexpected_response)?;
             invocation.arg(follows.position).arg(to.position).arg(checkpoint);
         }
-        let answer: String = invocation.invoke_async(&mut self.connection.clone()).await.map_err(away)?;
-        if answer == "OK" { Ok(()) } else { Err(StoreError::Refused) }
+        let response: String =
+            invocation.invoke_async(&mut self.connection.clone()).await.map_err(store_error)?;
+        if response == "OK" { Ok(()) } else { Err(StoreError::Refused) }
     }
 
-    pub(super) async fn read_acts(&self, partition: Partition) -> Result<Vec<Act>, StoreError> {
-        let last = isize::try_from(ACTS_LISTED).unwrap_or(isize::MAX) - 1;
-        let acts: Vec<String> =
-            self.connection.clone().lrange(self.acts_key(partition), 0, last).await.map_err(away)?;
-        acts.iter().map(|act| serde_json::from_str(act)).collect::<Result<_, _>>().map_err(broken)
+    pub(super) async fn read_operator_actions(
+        &self,
+        partition: Partition,
+    ) -> Result<Vec<OperatorAction>, StoreError> {
+        let last = isize::try_from(MAX_LISTED_OPERATOR_ACTIONS).unwrap_or(isize::MAX) - 1;
+        let actions: Vec<String> = self
+            .connection
+            .clone()
+            .lrange(self.operator_actions_key(partition), 0, last)
+            .await
+            .map_err(store_error)?;
+        actions
+            .iter()
+            .map(|action| serde_json::from_str(action))
+            .collect::<Result<_, _>>()
+            .map_err(unexpected_response)
     }
 }

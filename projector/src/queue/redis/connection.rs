@@ -18,79 +18,83 @@ use tracing::warn;
 use usher_reach::rotation::Rotating;
 
 /// How long one answer may take.
-const ANSWER_WITHIN: Duration = Duration::from_secs(5);
+const RESPONSE_TIMEOUT: Duration = Duration::from_secs(5);
 /// How long connecting may take.
-const CONNECT_WITHIN: Duration = Duration::from_secs(2);
+const CONNECT_TIMEOUT: Duration = Duration::from_secs(2);
 /// A connection is left after so many requests without any answer.
-const SILENT_AFTER: u32 = 2;
+const MAX_CONSECUTIVE_TIMEOUTS: u32 = 2;
 /// A connection is kept for so long at least, however it answers.
-const KEPT_FOR: Duration = Duration::from_secs(1);
+const MIN_CONNECTION_LIFETIME: Duration = Duration::from_secs(1);
 /// How often it is said that one was left.
-const SAID_EVERY: Duration = Duration::from_secs(60);
+const WARNING_INTERVAL: Duration = Duration::from_secs(60);
 
 /// A connection that replaces itself. Cheap to clone.
 #[derive(Clone)]
-pub(super) struct Connection(Arc<Shared>);
+pub(super) struct Connection(Arc<SharedConnection>);
 
-struct Shared {
+struct SharedConnection {
     server: Rotating<Client>,
-    state: Mutex<State>,
+    state: Mutex<ConnectionState>,
 }
 
-struct State {
-    current: Current,
-    since: Instant,
-    said: Option<Instant>,
+struct ConnectionState {
+    current: ActiveConnection,
+    connected_at: Instant,
+    warned_at: Option<Instant>,
 }
 
 /// The connection in use.
 #[derive(Clone)]
-struct Current {
+struct ActiveConnection {
     manager: ConnectionManager,
     /// How its server is reached.
     client: Arc<Client>,
     /// How many requests in a row got no answer.
-    unanswered: Arc<AtomicU32>,
+    timeouts: Arc<AtomicU32>,
 }
 
-impl Current {
+impl ActiveConnection {
     fn new(client: Arc<Client>) -> RedisResult<Self> {
         let config = ConnectionManagerConfig::new()
-            .set_response_timeout(Some(ANSWER_WITHIN))
-            .set_connection_timeout(Some(CONNECT_WITHIN))
+            .set_response_timeout(Some(RESPONSE_TIMEOUT))
+            .set_connection_timeout(Some(CONNECT_TIMEOUT))
             .set_max_delay(Duration::from_secs(1));
         let manager = ConnectionManager::new_lazy_with_config((*client).clone(), config)?;
-        Ok(Self { manager, client, unanswered: Arc::default() })
+        Ok(Self { manager, client, timeouts: Arc::default() })
     }
 }
 
 /// Whether an error says that the server is not, or not yet, the one to ask.
-fn is_elsewhere(kind: ServerErrorKind) -> bool {
+fn is_not_primary(kind: ServerErrorKind) -> bool {
     matches!(kind, ServerErrorKind::ReadOnly | ServerErrorKind::BusyLoading | ServerErrorKind::MasterDown)
 }
 
 /// The same of an answer that came, which may hold errors.
-fn answers_elsewhere(value: &Value) -> bool {
-    matches!(value, Value::ServerError(error) if error.kind().is_some_and(is_elsewhere))
+fn is_not_primary_response(value: &Value) -> bool {
+    matches!(value, Value::ServerError(error) if error.kind().is_some_and(is_not_primary))
 }
 
 impl Connection {
     /// Connects when it is needed.
     pub(super) fn new(server: Rotating<Client>) -> RedisResult<Self> {
-        let state = State { current: Current::new(server.get())?, since: Instant::now(), said: None };
-        Ok(Self(Arc::new(Shared { server, state: Mutex::new(state) })))
+        let state = ConnectionState {
+            current: ActiveConnection::new(server.get())?,
+            connected_at: Instant::now(),
+            warned_at: None,
+        };
+        Ok(Self(Arc::new(SharedConnection { server, state: Mutex::new(state) })))
     }
 
-    fn state(&self) -> MutexGuard<'_, State> {
+    fn state(&self) -> MutexGuard<'_, ConnectionState> {
         self.0.state.lock()
     }
 
     /// The connection in use; a new one where the server is reached otherwise now.
-    fn current(&self) -> Current {
+    fn current(&self) -> ActiveConnection {
         let mut state = self.state();
-        if self.0.server.is_old(&state.current.client) {
-            match Current::new(self.0.server.get()) {
-                Ok(new) => (state.current, state.since) = (new, Instant::now()),
+        if self.0.server.is_stale(&state.current.client) {
+            match ActiveConnection::new(self.0.server.get()) {
+                Ok(new) => (state.current, state.connected_at) = (new, Instant::now()),
                 Err(fault) => warn!(%fault, "failed to reconnect to Redis"),
             }
         }
@@ -99,37 +103,49 @@ impl Connection {
 
     /// Whether a request that was answered so was never carried out, and may be
     /// by a connection with another password.
-    async fn may_ask_again<T>(&self, used: &Current, answer: &RedisResult<T>) -> bool {
-        matches!(answer, Err(error) if is_refused(error)) && self.0.server.after(&used.client).await
+    async fn should_retry_with_new_credentials<T>(
+        &self,
+        used: &ActiveConnection,
+        response: &RedisResult<T>,
+    ) -> bool {
+        matches!(response, Err(error) if is_authentication_error(error))
+            && self.0.server.wait_for_replacement(&used.client).await
     }
 
     /// Takes note of what a request over `used` came to.
-    fn heard<T>(&self, used: &Current, answer: &RedisResult<T>, elsewhere: impl FnOnce(&T) -> bool) {
-        match answer {
+    fn observe_response<T>(
+        &self,
+        used: &ActiveConnection,
+        response: &RedisResult<T>,
+        is_from_replica: impl FnOnce(&T) -> bool,
+    ) {
+        match response {
             Err(error) if error.is_timeout() => {
-                if used.unanswered.fetch_add(1, Ordering::Relaxed) + 1 >= SILENT_AFTER {
-                    self.leave(used, "its server is not responding");
+                if used.timeouts.fetch_add(1, Ordering::Relaxed) + 1 >= MAX_CONSECUTIVE_TIMEOUTS {
+                    self.replace_connection(used, "its server is not responding");
                 }
             }
-            Err(error) if is_of_server(error) => self.leave(used, &error.to_string()),
-            Ok(answer) if elsewhere(answer) => self.leave(used, "its server is no longer the primary"),
-            Ok(_) | Err(_) => used.unanswered.store(0, Ordering::Relaxed),
+            Err(error) if requires_reconnect(error) => self.replace_connection(used, &error.to_string()),
+            Ok(response) if is_from_replica(response) => {
+                self.replace_connection(used, "its server is no longer the primary")
+            }
+            Ok(_) | Err(_) => used.timeouts.store(0, Ordering::Relaxed),
         }
     }
 
     /// Takes a new connection in place of `used`, unless somebody has already.
-    fn leave(&self, used: &Current, why: &str) {
+    fn replace_connection(&self, used: &ActiveConnection, why: &str) {
         let mut state = self.state();
-        let is_current = Arc::ptr_eq(&state.current.unanswered, &used.unanswered);
-        if !is_current || state.since.elapsed() < KEPT_FOR {
+        let is_current = Arc::ptr_eq(&state.current.timeouts, &used.timeouts);
+        if !is_current || state.connected_at.elapsed() < MIN_CONNECTION_LIFETIME {
             return;
         }
-        match Current::new(self.0.server.get()) {
-            Ok(new) => (state.current, state.since) = (new, Instant::now()),
+        match ActiveConnection::new(self.0.server.get()) {
+            Ok(new) => (state.current, state.connected_at) = (new, Instant::now()),
             Err(fault) => return warn!(%fault, "failed to reconnect to Redis"),
         }
-        if state.said.is_none_or(|said| said.elapsed() >= SAID_EVERY) {
-            state.said = Some(Instant::now());
+        if state.warned_at.is_none_or(|warned_at| warned_at.elapsed() >= WARNING_INTERVAL) {
+            state.warned_at = Some(Instant::now());
             drop(state);
             warn!(why, "replacing a Redis connection");
         }
@@ -137,14 +153,14 @@ impl Connection {
 }
 
 /// Whether the server does not take who we say that we are.
-pub(super) fn is_refused(error: &RedisError) -> bool {
+pub(super) fn is_authentication_error(error: &RedisError) -> bool {
     error.kind() == ErrorKind::AuthenticationFailed || matches!(error.code(), Some("NOAUTH" | "WRONGPASS"))
 }
 
 /// Whether another connection may lead to a server that does better.
-fn is_of_server(error: &RedisError) -> bool {
+fn requires_reconnect(error: &RedisError) -> bool {
     match error.kind() {
-        ErrorKind::Server(kind) => is_elsewhere(kind),
+        ErrorKind::Server(kind) => is_not_primary(kind),
         // The client keeps a connection that could not be made for such a reason.
         ErrorKind::AuthenticationFailed => true,
         _ => false,
@@ -156,10 +172,10 @@ impl ConnectionLike for Connection {
         async move {
             loop {
                 let mut used = self.current();
-                let answer = used.manager.req_packed_command(cmd).await;
-                if !self.may_ask_again(&used, &answer).await {
-                    self.heard(&used, &answer, answers_elsewhere);
-                    return answer;
+                let response = used.manager.req_packed_command(cmd).await;
+                if !self.should_retry_with_new_credentials(&used, &response).await {
+                    self.observe_response(&used, &response, is_not_primary_response);
+                    return response;
                 }
             }
         }
@@ -175,10 +191,12 @@ impl ConnectionLike for Connection {
         async move {
             loop {
                 let mut used = self.current();
-                let answer = used.manager.req_packed_commands(pipeline, offset, count).await;
-                if !self.may_ask_again(&used, &answer).await {
-                    self.heard(&used, &answer, |answers| answers.iter().any(answers_elsewhere));
-                    return answer;
+                let response = used.manager.req_packed_commands(pipeline, offset, count).await;
+                if !self.should_retry_with_new_credentials(&used, &response).await {
+                    self.observe_response(&used, &response, |responses| {
+                        responses.iter().any(is_not_primary_response)
+                    });
+                    return response;
                 }
             }
         }

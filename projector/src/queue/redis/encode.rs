@@ -9,18 +9,18 @@ use usher_events::states::OpeningState;
 use usher_events::time::Timestamp;
 use usher_log::record::Offset;
 
-use super::super::{BUCKET_MS, BUCKETS, QueueStep, StatusPatch, TicketStep, Touched};
-use crate::store::{Deadline, Located};
+use super::super::{BUCKET_MS, BUCKETS, HallChangeScope, QueueChange, StatusPatch, TicketChange};
+use crate::store::{Deadline, PositionedEvent};
 
 /// The most tickets after which a step takes no further event, so that a
 /// script never keeps the server from others for long.
-const STEP_TICKETS: usize = 1_024;
+const MAX_TICKETS_PER_GROUP: usize = 1_024;
 
 /// How long a bucket of inflow or outflow is kept, in milliseconds.
 pub(super) const FLOW_WINDOW_MS: i64 = BUCKET_MS * BUCKETS as i64;
 
 /// A ticket's state as one letter.
-pub(super) fn letter(state: TicketState) -> u8 {
+pub(super) fn encode_state(state: TicketState) -> u8 {
     match state {
         TicketState::Lobby => b'L',
         TicketState::Waiting => b'W',
@@ -34,7 +34,7 @@ pub(super) fn letter(state: TicketState) -> u8 {
 }
 
 /// The state of a letter.
-pub(super) fn state(letter: u8) -> Option<TicketState> {
+pub(super) fn decode_state(letter: u8) -> Option<TicketState> {
     Some(match letter {
         b'L' => TicketState::Lobby,
         b'W' => TicketState::Waiting,
@@ -49,27 +49,30 @@ pub(super) fn state(letter: u8) -> Option<TicketState> {
 }
 
 /// A deadline of an entry.
-pub(super) fn deadline(bytes: &[u8]) -> Option<Deadline> {
+pub(super) fn decode_deadline(bytes: &[u8]) -> Option<Deadline> {
     let (at, given) = bytes.split_first_chunk::<8>()?;
     let at = Timestamp(i64::from_be_bytes(*at));
     Some(Deadline { at, given: u64::from_be_bytes(given.try_into().ok()?) })
 }
 
 /// A field of the status with its value as JSON.
-pub(super) type Field = (&'static str, String);
+pub(super) type StatusField = (&'static str, String);
 
 /// A field's value as JSON.
-pub(super) fn field(name: &'static str, value: &impl Serialize) -> Result<Field, serde_json::Error> {
+pub(super) fn status_field(
+    name: &'static str,
+    value: &impl Serialize,
+) -> Result<StatusField, serde_json::Error> {
     Ok((name, serde_json::to_string(value)?))
 }
 
 /// The small changes of some events of one opening, as one step.
 #[derive(Debug)]
-pub(super) struct Group<'a> {
+pub(super) struct ChangeGroup<'a> {
     /// Whose changes they are, in order; never empty.
-    pub(super) events: Vec<&'a Located>,
+    pub(super) events: Vec<&'a PositionedEvent>,
     /// Whether the opening begins here.
-    pub(super) begins: bool,
+    pub(super) creates_opening: bool,
     /// The changes of tickets, packed for the script.
     pub(super) packed: Vec<u8>,
     /// The changes of the status, as the script's arguments.
@@ -83,7 +86,7 @@ pub(super) struct Group<'a> {
 
 /// New tickets that join, packed for the script.
 #[derive(Debug, Default)]
-pub(super) struct Joins {
+pub(super) struct PackedJoins {
     /// 32 bytes each.
     pub(super) tickets: Vec<u8>,
     /// Who joins with a number has an entry: state, marks, number.
@@ -91,14 +94,14 @@ pub(super) struct Joins {
 }
 
 /// How many bytes a joining ticket is packed in: kind, ticket, state, number.
-const JOINING: usize = 38;
+const PACKED_JOIN_BYTES: usize = 38;
 
-impl<'a> Group<'a> {
+impl<'a> ChangeGroup<'a> {
     /// The group that begins with `located`.
-    pub(super) fn of(located: &'a Located) -> Self {
+    pub(super) fn starting_with(located: &'a PositionedEvent) -> Self {
         Self {
             events: vec![located],
-            begins: false,
+            creates_opening: false,
             packed: Vec::new(),
             arguments: Vec::new(),
             inflow: BTreeMap::new(),
@@ -109,25 +112,25 @@ impl<'a> Group<'a> {
 
     /// The position after it.
     pub(super) fn end(&self) -> Offset {
-        self.events.last().map_or(0, |located| located.after().position)
+        self.events.last().map_or(0, |located| located.checkpoint_after().position)
     }
 
     /// Whether it takes no further event.
     pub(super) fn is_full(&self) -> bool {
-        self.tickets >= STEP_TICKETS
+        self.tickets >= MAX_TICKETS_PER_GROUP
     }
 
     /// Adds what the group's newest event changes.
-    pub(super) fn add(&mut self, step: QueueStep) -> Result<(), serde_json::Error> {
-        let QueueStep::Small { tickets, status, halls } = step else { return Ok(()) };
+    pub(super) fn add(&mut self, step: QueueChange) -> Result<(), serde_json::Error> {
+        let QueueChange::Small { tickets, status, halls } = step else { return Ok(()) };
         if let Some(patch) = status {
             self.patch(&patch)?;
         }
-        tickets.iter().for_each(|ticket| self.ticket(ticket));
+        tickets.iter().for_each(|ticket| self.pack_ticket(ticket));
         let to = self.end().to_string();
-        for touched in halls {
+        for scope in halls {
             // No showing is called so.
-            let name = if let Touched::Seats(showing) = &touched { showing.as_str() } else { "" };
+            let name = if let HallChangeScope::Seats(showing) = &scope { showing.as_str() } else { "" };
             self.arguments.extend(["H".to_owned(), name.to_owned(), to.clone()]);
         }
         Ok(())
@@ -135,10 +138,10 @@ impl<'a> Group<'a> {
 
     /// The tickets, where the group is joins and nothing else, each of another
     /// ticket, and all with a number or all without.
-    pub(super) fn joins(&self) -> Option<Joins> {
+    pub(super) fn joins(&self) -> Option<PackedJoins> {
         let joining = self.joining.as_ref().filter(|_| self.arguments.is_empty())?;
-        let (packed, _) = self.packed.as_chunks::<JOINING>();
-        let mut joins = Joins::default();
+        let (packed, _) = self.packed.as_chunks::<PACKED_JOIN_BYTES>();
+        let mut joins = PackedJoins::default();
         for [_, ticket @ .., state, a, b, c, d] in packed {
             joins.tickets.extend(ticket);
             if [*a, *b, *c, *d] != [0; 4] {
@@ -150,7 +153,7 @@ impl<'a> Group<'a> {
         (!packed.is_empty() && joining.len() == packed.len() && alike).then_some(joins)
     }
 
-    fn ticket(&mut self, step: &TicketStep) {
+    fn pack_ticket(&mut self, step: &TicketChange) {
         self.tickets += 1;
         match &mut self.joining {
             Some(joining) if step.joins && step.moved_from.is_none() && step.deadline.is_none() => {
@@ -159,15 +162,15 @@ impl<'a> Group<'a> {
             joining => *joining = None,
         }
         let kind = match step {
-            TicketStep { moved_from: Some(_), .. } => b'm',
-            TicketStep { deadline: Some(_), .. } => b'd',
-            TicketStep { joins: true, .. } => b'n',
+            TicketChange { moved_from: Some(_), .. } => b'm',
+            TicketChange { deadline: Some(_), .. } => b'd',
+            TicketChange { joins: true, .. } => b'n',
             _ => b'o',
         };
         let packed = &mut self.packed;
         packed.push(kind);
         packed.extend(step.ticket.0);
-        packed.push(letter(step.state));
+        packed.push(encode_state(step.state));
         packed.extend(step.number.unwrap_or(0).to_be_bytes());
         if let Some(from) = step.moved_from {
             packed.extend(from.0);
@@ -178,50 +181,54 @@ impl<'a> Group<'a> {
     }
 
     /// Sets fields of the status.
-    pub(super) fn set(&mut self, fields: impl IntoIterator<Item = Field>) {
+    pub(super) fn set_fields(&mut self, fields: impl IntoIterator<Item = StatusField>) {
         for (name, value) in fields {
             self.arguments.extend(["S".to_owned(), name.to_owned(), value]);
         }
     }
 
     /// Shows the drawn numbers, which were written down in advance.
-    pub(super) fn show_numbers(&mut self) {
+    pub(super) fn publish_numbers(&mut self) {
         self.arguments.push("D".to_owned());
     }
 
-    fn count(&mut self, name: &'static str, count: u32) {
+    fn increment_counter(&mut self, name: &'static str, count: u32) {
         self.arguments.extend(["C".to_owned(), name.to_owned(), count.to_string()]);
     }
 
     fn patch(&mut self, patch: &StatusPatch) -> Result<(), serde_json::Error> {
         match patch {
             StatusPatch::Scheduled(status) => {
-                self.begins = true;
-                self.set([
-                    field("title", &status.title)?,
-                    field("titles", &status.titles)?,
-                    field("poster", &status.poster)?,
-                    field("state", &status.state)?,
-                    field("opens_at", &status.opens_at)?,
-                    field("drains_at", &status.drains_at)?,
-                    field("closes_at", &status.closes_at)?,
-                    field("policy", &status.policy)?,
-                    field("draw", &status.draw)?,
+                self.creates_opening = true;
+                self.set_fields([
+                    status_field("title", &status.title)?,
+                    status_field("titles", &status.titles)?,
+                    status_field("poster", &status.poster)?,
+                    status_field("state", &status.state)?,
+                    status_field("opens_at", &status.opens_at)?,
+                    status_field("drains_at", &status.drains_at)?,
+                    status_field("closes_at", &status.closes_at)?,
+                    status_field("policy", &status.policy)?,
+                    status_field("draw", &status.draw)?,
                 ]);
             }
-            StatusPatch::Rescheduled { title, titles, poster, opens_at, drains_at, closes_at } => self.set([
-                field("title", title)?,
-                field("titles", titles)?,
-                field("poster", poster)?,
-                field("opens_at", opens_at)?,
-                field("drains_at", drains_at)?,
-                field("closes_at", closes_at)?,
-            ]),
-            StatusPatch::Policy(policy) => self.set([field("policy", policy)?]),
-            StatusPatch::Message(message) => self.set([field("message", message)?]),
-            StatusPatch::State(state) => self.set([field("state", state)?]),
+            StatusPatch::Rescheduled { title, titles, poster, opens_at, drains_at, closes_at } => self
+                .set_fields([
+                    status_field("title", title)?,
+                    status_field("titles", titles)?,
+                    status_field("poster", poster)?,
+                    status_field("opens_at", opens_at)?,
+                    status_field("drains_at", drains_at)?,
+                    status_field("closes_at", closes_at)?,
+                ]),
+            StatusPatch::Policy(policy) => self.set_fields([status_field("policy", policy)?]),
+            StatusPatch::Message(message) => self.set_fields([status_field("message", message)?]),
+            StatusPatch::State(state) => self.set_fields([status_field("state", state)?]),
             StatusPatch::Admits(since) => {
-                self.set([field("state", &OpeningState::Open)?, field("admits_since", since)?]);
+                self.set_fields([
+                    status_field("state", &OpeningState::Open)?,
+                    status_field("admits_since", since)?,
+                ]);
             }
             StatusPatch::Admitted { serving_number, bucket, count } => {
                 let numbers = [*bucket, i64::from(*count), FLOW_WINDOW_MS, i64::from(*serving_number)];
@@ -229,20 +236,20 @@ impl<'a> Group<'a> {
                 self.arguments.extend(numbers.map(|number| number.to_string()));
             }
             StatusPatch::Joined { bucket } => *self.inflow.entry(*bucket).or_default() += 1,
-            StatusPatch::Entered => self.count("entered", 1),
-            StatusPatch::Missed(count) => self.count("missed", *count),
+            StatusPatch::Entered => self.increment_counter("entered", 1),
+            StatusPatch::Missed(count) => self.increment_counter("missed", *count),
         }
         Ok(())
     }
 }
 
 /// Tickets of 32 bytes, one after the other.
-pub(super) fn list(tickets: &[Ticket]) -> Vec<u8> {
+pub(super) fn pack_tickets(tickets: &[Ticket]) -> Vec<u8> {
     tickets.iter().flat_map(|ticket| ticket.0).collect()
 }
 
 /// Numbers of 4 bytes, one after the other.
-pub(super) fn numbers(numbers: &[u32]) -> Vec<u8> {
+pub(super) fn pack_numbers(numbers: &[u32]) -> Vec<u8> {
     numbers.iter().flat_map(|number| number.to_be_bytes()).collect()
 }
 
@@ -253,15 +260,15 @@ mod tests {
     #[test]
     fn every_state_has_a_letter_of_its_own() {
         use TicketState::*;
-        for known in [Lobby, Waiting, Away, Admitted, Inside, Done, Left, Spent] {
-            assert_eq!(state(letter(known)), Some(known));
+        for expected in [Lobby, Waiting, Away, Admitted, Inside, Done, Left, Spent] {
+            assert_eq!(decode_state(encode_state(expected)), Some(expected));
         }
-        assert_eq!(state(b'?'), None);
+        assert_eq!(decode_state(b'?'), None);
     }
 
     #[test]
     fn a_deadline_that_is_cut_short_is_none() {
-        assert_eq!(deadline(b""), None);
-        assert_eq!(deadline(&[0; 15]), None);
+        assert_eq!(decode_deadline(b""), None);
+        assert_eq!(decode_deadline(&[0; 15]), None);
     }
 }

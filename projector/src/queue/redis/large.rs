@@ -6,178 +6,207 @@
 //! names the position that the step follows: nobody writes after the step.
 
 use ::redis::AsyncCommands;
-use usher_events::background::in_turn;
+use usher_events::background::run_exclusively;
 use usher_events::draw::drawn_order;
 use usher_events::event::BeaconValue;
 use usher_events::ids::{Hash, OpeningId, Ticket};
 use usher_events::states::OpeningState;
 use usher_log::record::Offset;
 
-use super::super::{DrawView, QueueStep};
-use super::encode::{self, Field, Group, field};
+use super::super::{DrawView, QueueChange};
+use super::encode::{self, ChangeGroup, StatusField, status_field};
 use super::lobby::Lobby;
-use super::{Applied, Keys, RedisQueues, away, broken, poison};
-use crate::store::{Located, StoreError};
+use super::{ApplyOutcome, OpeningKeys, RedisQueues, poison_error, store_error, unexpected_response};
+use crate::store::{PositionedEvent, StoreError};
 
 /// Numbers that one script notes as absent.
-const ABSENT_CHUNK: usize = 1_000;
+const ABSENT_NUMBERS_PER_SCRIPT: usize = 1_000;
 /// Tickets of a list that are written or read at once.
-const LIST_CHUNK: usize = 32_768;
+const TICKETS_PER_CHUNK: usize = 32_768;
 
 /// Ends a large change early: another position is stored.
-enum Early {
-    Stored(Offset),
+enum LargeChangeError {
+    PositionMismatch(Offset),
     Failed(StoreError),
 }
 
-impl From<StoreError> for Early {
+impl From<StoreError> for LargeChangeError {
     fn from(error: StoreError) -> Self {
         Self::Failed(error)
     }
 }
 
 /// Where a large change belongs.
-struct Site<'a> {
+struct LargeChangeContext<'a> {
     opening: &'a OpeningId,
-    located: &'a Located,
+    located: &'a PositionedEvent,
     follows: Offset,
-    keys: Keys,
+    keys: OpeningKeys,
 }
 
 impl RedisQueues {
     pub(super) async fn apply_large(
         &self,
         opening: &OpeningId,
-        located: &Located,
-        step: QueueStep,
+        located: &PositionedEvent,
+        step: QueueChange,
         follows: Offset,
-    ) -> Result<Applied, StoreError> {
-        let site = Site { opening, located, follows, keys: self.keys(opening) };
+    ) -> Result<ApplyOutcome, StoreError> {
+        let context = LargeChangeContext { opening, located, follows, keys: self.keys(opening) };
         let applied = match step {
-            QueueStep::LobbyClosed { cohort_root, count } => {
-                self.close_lobby(&site, cohort_root, count).await
+            QueueChange::LobbyClosed { cohort_root, count } => {
+                self.close_lobby(&context, cohort_root, count).await
             }
-            QueueStep::DrawHeld { seed, beacon, order_root } => {
-                self.hold_draw(&site, seed, beacon, order_root).await
+            QueueChange::DrawHeld { seed, beacon, order_root } => {
+                self.hold_draw(&context, seed, beacon, order_root).await
             }
-            QueueStep::Small { .. } => Ok(Applied::Through(follows)),
+            QueueChange::Small { .. } => Ok(ApplyOutcome::Applied(follows)),
         };
         match applied {
             Ok(applied) => Ok(applied),
-            Err(Early::Stored(stored)) => Ok(Applied::Stored(stored)),
-            Err(Early::Failed(error)) => Err(error),
+            Err(LargeChangeError::PositionMismatch(stored)) => Ok(ApplyOutcome::PositionMismatch(stored)),
+            Err(LargeChangeError::Failed(error)) => Err(error),
         }
     }
 
     /// Lists the cohort, then closes the lobby.
-    async fn close_lobby(&self, site: &Site<'_>, cohort_root: Hash, count: u32) -> Result<Applied, Early> {
-        let mut draw = self.draw(site).await?;
-        let lobby = self.lobby(&site.keys).await?;
-        let listed = move || in_turn(|| encode::list(&lobby.cohort()));
-        let cohort = tokio::task::spawn_blocking(listed).await.map_err(broken)?;
+    async fn close_lobby(
+        &self,
+        context: &LargeChangeContext<'_>,
+        cohort_root: Hash,
+        count: u32,
+    ) -> Result<ApplyOutcome, LargeChangeError> {
+        let mut draw = self.read_draw(context).await?;
+        let lobby = self.read_lobby(&context.keys).await?;
+        let listed = move || run_exclusively(|| encode::pack_tickets(&lobby.cohort()));
+        let cohort = tokio::task::spawn_blocking(listed).await.map_err(unexpected_response)?;
         if cohort.len() != count as usize * 32 {
             let reason = format!("the cohort has {} tickets, not {count}", cohort.len() / 32);
-            return Err(self.poison_unless_elsewhere(site, reason).await?);
+            return Err(self.poison_or_position_mismatch(context, reason).await?);
         }
-        self.write(site, &site.keys.cohort, &cohort).await?;
+        self.write_in_chunks(context, &context.keys.cohort, &cohort).await?;
         draw.cohort_root = Some(cohort_root);
         draw.count = Some(count);
-        let state = encoded(site, "state", &OpeningState::Drawing)?;
-        let fields = [state, encoded(site, "draw", &draw)?, ("cohort_count", count.to_string())];
-        let mut group = Group::of(site.located);
-        group.set(fields);
-        Ok(self.run_step(site.opening, &group, site.follows).await?)
+        let state = encode_field(context, "state", &OpeningState::Drawing)?;
+        let fields = [state, encode_field(context, "draw", &draw)?, ("cohort_count", count.to_string())];
+        let mut group = ChangeGroup::starting_with(context.located);
+        group.set_fields(fields);
+        Ok(self.run_change_script(context.opening, &group, context.follows).await?)
     }
 
     /// Lists the order and everybody's number, then holds the draw.
     async fn hold_draw(
         &self,
-        site: &Site<'_>,
+        context: &LargeChangeContext<'_>,
         seed: Hash,
         beacon: Option<BeaconValue>,
         order_root: Hash,
-    ) -> Result<Applied, Early> {
-        let mut draw = self.draw(site).await?;
+    ) -> Result<ApplyOutcome, LargeChangeError> {
+        let mut draw = self.read_draw(context).await?;
         let (Some(root), Some(count)) = (draw.cohort_root, draw.count) else {
-            return Err(poison(site.located, "a draw before the lobby closed").into());
+            return Err(poison_error(context.located, "a draw before the lobby closed").into());
         };
-        let cohort = self.list(&site.keys.cohort, count as usize).await.map_err(away)?;
-        let lobby = self.lobby(&site.keys).await?;
+        let cohort =
+            self.read_ticket_list(&context.keys.cohort, count as usize).await.map_err(store_error)?;
+        let lobby = self.read_lobby(&context.keys).await?;
         let randomness = beacon.as_ref().map(|value| value.randomness);
         // A million hashes take a second: not on the threads that answer.
         let drawn = move || {
-            in_turn(|| {
+            run_exclusively(|| {
                 let order = drawn_order(&seed, &root, randomness.as_ref(), &cohort);
-                let numbers = lobby.numbers(&order);
-                (encode::list(&order), lobby.absent(&numbers), encode::numbers(&numbers))
+                let numbers = lobby.drawn_numbers(&order);
+                (encode::pack_tickets(&order), lobby.absent_numbers(&numbers), encode::pack_numbers(&numbers))
             })
         };
-        let (order, absent, numbers) = tokio::task::spawn_blocking(drawn).await.map_err(broken)?;
-        self.write(site, &site.keys.order, &order).await?;
-        self.write(site, &site.keys.numbers, &numbers).await?;
-        self.note_absent(site, &absent).await?;
+        let (order, absent, numbers) =
+            tokio::task::spawn_blocking(drawn).await.map_err(unexpected_response)?;
+        self.write_in_chunks(context, &context.keys.order, &order).await?;
+        self.write_in_chunks(context, &context.keys.numbers, &numbers).await?;
+        self.save_absent_numbers(context, &absent).await?;
         draw.seed = Some(seed);
         draw.beacon_value = beacon;
         draw.order_root = Some(order_root);
-        let mut group = Group::of(site.located);
-        group.set([encoded(site, "draw", &draw)?]);
-        group.show_numbers();
-        Ok(self.run_step(site.opening, &group, site.follows).await?)
+        let mut group = ChangeGroup::starting_with(context.located);
+        group.set_fields([encode_field(context, "draw", &draw)?]);
+        group.publish_numbers();
+        Ok(self.run_change_script(context.opening, &group, context.follows).await?)
     }
 
     /// What was read in several steps may be wrong only because another
     /// projector was faster.
-    async fn poison_unless_elsewhere(&self, site: &Site<'_>, reason: String) -> Result<Early, Early> {
+    async fn poison_or_position_mismatch(
+        &self,
+        context: &LargeChangeContext<'_>,
+        reason: String,
+    ) -> Result<LargeChangeError, LargeChangeError> {
         let position: Option<Offset> =
-            self.connection.clone().hget(&site.keys.status, "position").await.map_err(away)?;
+            self.connection.clone().hget(&context.keys.status, "position").await.map_err(store_error)?;
         Ok(match position.unwrap_or(0) {
-            stored if stored == site.follows => poison(site.located, reason).into(),
-            stored => Early::Stored(stored),
+            stored if stored == context.follows => poison_error(context.located, reason).into(),
+            stored => LargeChangeError::PositionMismatch(stored),
         })
     }
 
     /// Notes drawn numbers that nobody waits with.
-    async fn note_absent(&self, site: &Site<'_>, numbers: &[u32]) -> Result<(), Early> {
-        for chunk in numbers.chunks(ABSENT_CHUNK) {
-            let mut invocation = self.scripts.absent.key(&site.keys.status);
-            invocation.key(&site.keys.absent).arg(site.follows).arg(encode::numbers(chunk));
-            let answer: String = invocation.invoke_async(&mut self.connection.clone()).await.map_err(away)?;
-            unless_stored(&answer, site)?;
+    async fn save_absent_numbers(
+        &self,
+        context: &LargeChangeContext<'_>,
+        numbers: &[u32],
+    ) -> Result<(), LargeChangeError> {
+        for chunk in numbers.chunks(ABSENT_NUMBERS_PER_SCRIPT) {
+            let mut invocation = self.scripts.absent.key(&context.keys.status);
+            invocation.key(&context.keys.absent).arg(context.follows).arg(encode::pack_numbers(chunk));
+            let response: String =
+                invocation.invoke_async(&mut self.connection.clone()).await.map_err(store_error)?;
+            check_chunk_response(&response, context)?;
         }
         Ok(())
     }
 
     /// Who came without a number. Another projector that holds the draw in the
     /// meantime takes the list away: what follows from this is refused then.
-    async fn lobby(&self, keys: &Keys) -> Result<Lobby, StoreError> {
-        let states = self.connection.clone().get(&keys.lobby_states).await.map_err(away)?;
+    async fn read_lobby(&self, keys: &OpeningKeys) -> Result<Lobby, StoreError> {
+        let states = self.connection.clone().get(&keys.lobby_states).await.map_err(store_error)?;
         let mut tickets = Vec::new();
         loop {
-            let part = self.part(&keys.lobby, tickets.len(), LIST_CHUNK).await.map_err(away)?;
+            let part = self
+                .read_ticket_range(&keys.lobby, tickets.len(), TICKETS_PER_CHUNK)
+                .await
+                .map_err(store_error)?;
             tickets.extend(&part);
-            if part.len() < LIST_CHUNK {
+            if part.len() < TICKETS_PER_CHUNK {
                 return Ok(Lobby { tickets, states });
             }
         }
     }
 
     /// Writes what nobody sees yet.
-    async fn write(&self, site: &Site<'_>, key: &str, bytes: &[u8]) -> Result<(), Early> {
-        for (part, chunk) in bytes.chunks(LIST_CHUNK * 32).enumerate() {
-            let mut invocation = self.scripts.list.key(&site.keys.status);
-            invocation.key(key).arg(site.follows).arg(part * LIST_CHUNK * 32).arg(chunk);
-            let answer: String = invocation.invoke_async(&mut self.connection.clone()).await.map_err(away)?;
-            unless_stored(&answer, site)?;
+    async fn write_in_chunks(
+        &self,
+        context: &LargeChangeContext<'_>,
+        key: &str,
+        bytes: &[u8],
+    ) -> Result<(), LargeChangeError> {
+        for (part, chunk) in bytes.chunks(TICKETS_PER_CHUNK * 32).enumerate() {
+            let mut invocation = self.scripts.list.key(&context.keys.status);
+            invocation.key(key).arg(context.follows).arg(part * TICKETS_PER_CHUNK * 32).arg(chunk);
+            let response: String =
+                invocation.invoke_async(&mut self.connection.clone()).await.map_err(store_error)?;
+            check_chunk_response(&response, context)?;
         }
         Ok(())
     }
 
     /// The first `count` tickets of a list.
-    pub(super) async fn list(&self, key: &str, count: usize) -> ::redis::RedisResult<Vec<Ticket>> {
+    pub(super) async fn read_ticket_list(
+        &self,
+        key: &str,
+        count: usize,
+    ) -> ::redis::RedisResult<Vec<Ticket>> {
         let mut tickets = Vec::with_capacity(count);
         while tickets.len() < count {
-            let wanted = LIST_CHUNK.min(count - tickets.len());
-            let part = self.part(key, tickets.len(), wanted).await?;
+            let wanted = TICKETS_PER_CHUNK.min(count - tickets.len());
+            let part = self.read_ticket_range(key, tickets.len(), wanted).await?;
             tickets.extend(&part);
             if part.len() < wanted {
                 return Err((::redis::ErrorKind::Parse, "a list is shorter than it should be").into());
@@ -187,7 +216,12 @@ impl RedisQueues {
     }
 
     /// At most `count` tickets of a list, from `first` on.
-    async fn part(&self, key: &str, first: usize, count: usize) -> ::redis::RedisResult<Vec<Ticket>> {
+    async fn read_ticket_range(
+        &self,
+        key: &str,
+        first: usize,
+        count: usize,
+    ) -> ::redis::RedisResult<Vec<Ticket>> {
         let range = |at: usize| isize::try_from(at * 32).unwrap_or(isize::MAX);
         let mut connection = self.connection.clone();
         let bytes: Vec<u8> = connection.getrange(key, range(first), range(first + count) - 1).await?;
@@ -195,22 +229,26 @@ impl RedisQueues {
         Ok(tickets.iter().map(|ticket| Ticket(*ticket)).collect())
     }
 
-    async fn draw(&self, site: &Site<'_>) -> Result<DrawView, StoreError> {
+    async fn read_draw(&self, context: &LargeChangeContext<'_>) -> Result<DrawView, StoreError> {
         let draw: Option<String> =
-            self.connection.clone().hget(&site.keys.status, "draw").await.map_err(away)?;
-        let draw = draw.ok_or_else(|| poison(site.located, "the opening was never scheduled"))?;
-        serde_json::from_str(&draw).map_err(broken)
+            self.connection.clone().hget(&context.keys.status, "draw").await.map_err(store_error)?;
+        let draw = draw.ok_or_else(|| poison_error(context.located, "the opening was never scheduled"))?;
+        serde_json::from_str(&draw).map_err(unexpected_response)
     }
 }
 
 /// A chunk's answer: it is written, or something is otherwise than thought.
-fn unless_stored(answer: &str, site: &Site<'_>) -> Result<(), Early> {
-    match Applied::of(answer, site.located, site.follows)? {
-        Applied::Through(_) => Ok(()),
-        Applied::Stored(stored) => Err(Early::Stored(stored)),
+fn check_chunk_response(response: &str, context: &LargeChangeContext<'_>) -> Result<(), LargeChangeError> {
+    match ApplyOutcome::from_response(response, context.located, context.follows)? {
+        ApplyOutcome::Applied(_) => Ok(()),
+        ApplyOutcome::PositionMismatch(stored) => Err(LargeChangeError::PositionMismatch(stored)),
     }
 }
 
-fn encoded(site: &Site<'_>, name: &'static str, value: &impl serde::Serialize) -> Result<Field, StoreError> {
-    field(name, value).map_err(|error| poison(site.located, error))
+fn encode_field(
+    context: &LargeChangeContext<'_>,
+    name: &'static str,
+    value: &impl serde::Serialize,
+) -> Result<StatusField, StoreError> {
+    status_field(name, value).map_err(|error| poison_error(context.located, error))
 }

@@ -10,17 +10,17 @@ use tokio::time::timeout;
 use tracing::{info, warn};
 use usher_reach::rotation::Rotating;
 
-use super::connection::is_refused;
+use super::connection::is_authentication_error;
 use super::{RedisQueues, with_layout};
 use crate::projection::Announcer;
-use crate::store::Changed;
+use crate::store::ViewChange;
 
 /// How long to wait before listening again.
-const AGAIN_AFTER: Duration = Duration::from_secs(1);
+const RESUBSCRIBE_DELAY: Duration = Duration::from_secs(1);
 /// How long subscribing may take.
-const SUBSCRIBED_WITHIN: Duration = Duration::from_secs(5);
+const SUBSCRIBE_TIMEOUT: Duration = Duration::from_secs(5);
 /// After such a silence the subscription is made anew.
-const QUIET_FOR: Duration = Duration::from_secs(30);
+const IDLE_TIMEOUT: Duration = Duration::from_secs(30);
 
 fn channel(prefix: &str) -> String {
     format!("{prefix}:changes")
@@ -46,29 +46,31 @@ pub async fn publish(queues: RedisQueues, announcer: Announcer) {
 }
 
 /// How a subscription ended.
-enum Ended {
+enum SubscriptionEnd {
     /// The server ended it.
-    Broken,
+    Closed,
     /// Nothing came for a while: maybe because its server is gone.
-    Quiet,
+    Idle,
 }
 
 /// Announces what other processes publish, for ever.
 pub async fn listen(client: impl Into<Rotating<Client>>, prefix: String, announcer: Announcer) {
-    let (server, channel, mut is_away) = (client.into(), channel(&with_layout(&prefix)), false);
+    let (server, channel, mut is_disconnected) = (client.into(), channel(&with_layout(&prefix)), false);
     loop {
         let client = server.get();
-        match listen_once(&client, &channel, &announcer, &mut is_away).await {
-            Ok(Ended::Quiet) => continue,
-            Ok(Ended::Broken) => warn!("the change notification stream ended; resubscribing"),
-            Err(fault) if is_refused(&fault) && server.after(&client).await => continue,
-            Err(fault) if !is_away => {
+        match listen_once(&client, &channel, &announcer, &mut is_disconnected).await {
+            Ok(SubscriptionEnd::Idle) => continue,
+            Ok(SubscriptionEnd::Closed) => warn!("the change notification stream ended; resubscribing"),
+            Err(fault) if is_authentication_error(&fault) && server.wait_for_replacement(&client).await => {
+                continue;
+            }
+            Err(fault) if !is_disconnected => {
                 warn!(%fault, "no change notifications: Redis cannot be reached; retrying");
             }
             Err(_) => {}
         }
-        is_away = true;
-        tokio::time::sleep(AGAIN_AFTER).await;
+        is_disconnected = true;
+        tokio::time::sleep(RESUBSCRIBE_DELAY).await;
     }
 }
 
@@ -76,28 +78,28 @@ async fn listen_once(
     client: &Client,
     channel: &str,
     announcer: &Announcer,
-    is_away: &mut bool,
-) -> ::redis::RedisResult<Ended> {
+    is_disconnected: &mut bool,
+) -> ::redis::RedisResult<SubscriptionEnd> {
     let subscribing = async {
         let mut subscription = client.get_async_pubsub().await?;
         subscription.subscribe(channel).await?;
         ::redis::RedisResult::Ok(subscription)
     };
-    let silent = |_| Err(io::Error::from(io::ErrorKind::TimedOut).into());
-    let mut subscription = timeout(SUBSCRIBED_WITHIN, subscribing).await.unwrap_or_else(silent)?;
-    if std::mem::take(is_away) {
+    let timed_out = |_| Err(io::Error::from(io::ErrorKind::TimedOut).into());
+    let mut subscription = timeout(SUBSCRIBE_TIMEOUT, subscribing).await.unwrap_or_else(timed_out)?;
+    if std::mem::take(is_disconnected) {
         info!("resubscribed to change notifications");
     }
     let mut notices = subscription.on_message();
     loop {
-        match timeout(QUIET_FOR, notices.next()).await {
+        match timeout(IDLE_TIMEOUT, notices.next()).await {
             Ok(Some(notice)) => {
-                if let Ok(changed) = serde_json::from_slice::<Changed>(notice.get_payload_bytes()) {
+                if let Ok(changed) = serde_json::from_slice::<ViewChange>(notice.get_payload_bytes()) {
                     announcer.announce(changed);
                 }
             }
-            Ok(None) => return Ok(Ended::Broken),
-            Err(_) => return Ok(Ended::Quiet),
+            Ok(None) => return Ok(SubscriptionEnd::Closed),
+            Err(_) => return Ok(SubscriptionEnd::Idle),
         }
     }
 }

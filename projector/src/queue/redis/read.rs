@@ -10,33 +10,36 @@ use usher_events::ids::{OpeningId, ShowingId, Ticket};
 use usher_log::Partition;
 use usher_log::record::Offset;
 
-use super::super::{DrawView, HallChanges, OpeningStatus, QueueReader, TicketView, Totals};
-use super::archive::List;
-use super::checkpoint::parsed;
-use super::{RedisQueues, encode, unreadable};
+use super::super::{DrawView, HallChanges, OpeningStatus, QueueReader, TicketView, VisitorTotals};
+use super::archive::DrawList;
+use super::checkpoint::parse_checkpoint;
+use super::{RedisQueues, encode, view_error};
 use crate::store::{AsOf, Checkpoint, Takeover, ViewError};
 
 /// What was counted, by the start of its bucket.
 type Buckets = BTreeMap<i64, u32>;
 
-pub(super) fn broken(what: &str) -> ViewError {
+pub(super) fn corrupt_view_error(what: &str) -> ViewError {
     ViewError { view: "queue view", reason: format!("Redis: {what}") }
 }
 
 /// How far an answer is: the later of the opening's and its partition's checkpoint.
-pub(super) struct Reached {
+pub(super) struct ReadPosition {
     position: Offset,
     takeover: Option<Takeover>,
 }
 
-impl Reached {
-    pub(super) fn of(partition: &StoredCheckpoint, opening: &StoredCheckpoint) -> Result<Self, ViewError> {
+impl ReadPosition {
+    pub(super) fn later_of(
+        partition: &StoredCheckpoint,
+        opening: &StoredCheckpoint,
+    ) -> Result<Self, ViewError> {
         let later = if opening.position > partition.position { opening } else { partition };
-        let checkpoint = parsed(later.checkpoint.as_deref()).map_err(unreadable)?;
+        let checkpoint = parse_checkpoint(later.checkpoint.as_deref()).map_err(view_error)?;
         Ok(Self { position: checkpoint.position, takeover: checkpoint.takeover })
     }
 
-    pub(super) fn with<T>(self, value: T) -> AsOf<T> {
+    pub(super) fn with_value<T>(self, value: T) -> AsOf<T> {
         AsOf { position: self.position, takeover: self.takeover, value }
     }
 }
@@ -50,7 +53,7 @@ pub(super) struct StoredCheckpoint {
 impl RedisQueues {
     /// Runs a script after reading the partition's checkpoint, in one round trip:
     /// in this order the answer has at least what the checkpoint says.
-    pub(super) async fn after_checkpoint<T: FromRedisValue>(
+    pub(super) async fn run_with_checkpoint<T: FromRedisValue>(
         &self,
         invocation: &ScriptInvocation<'_>,
         partition: Partition,
@@ -59,32 +62,32 @@ impl RedisQueues {
         let mut pipeline = Pipeline::new();
         pipeline.hmget(self.checkpoint_key(partition), &["position", "place"]).invoke_script(invocation);
         let mut connection = self.connection.clone();
-        let answer: Result<(Checkpoint, T), RedisError> = pipeline.query_async(&mut connection).await;
-        let ((position, checkpoint), value) = match answer {
+        let response: Result<(Checkpoint, T), RedisError> = pipeline.query_async(&mut connection).await;
+        let ((position, checkpoint), value) = match response {
             // A server that was started anew forgot its scripts.
             Err(error) if is_unknown_script(&error) => {
-                invocation.load_async(&mut connection).await.map_err(unreadable)?;
-                pipeline.query_async(&mut connection).await.map_err(unreadable)?
+                invocation.load_async(&mut connection).await.map_err(view_error)?;
+                pipeline.query_async(&mut connection).await.map_err(view_error)?
             }
-            answer => answer.map_err(unreadable)?,
+            response => response.map_err(view_error)?,
         };
         Ok((StoredCheckpoint { position: position.unwrap_or(0), checkpoint }, value))
     }
 
-    async fn draw_list(&self, opening: &OpeningId, list: List) -> Result<Arc<[Ticket]>, ViewError> {
+    async fn draw_list(&self, opening: &OpeningId, list: DrawList) -> Result<Arc<[Ticket]>, ViewError> {
         let keys = self.keys(opening);
         let (draw, archived): (Option<String>, Option<String>) =
-            self.connection.clone().hmget(&keys.status, &["draw", "archived"]).await.map_err(unreadable)?;
+            self.connection.clone().hmget(&keys.status, &["draw", "archived"]).await.map_err(view_error)?;
         if let Some(source) = archived {
-            return self.archive()?.list(opening, &source, list).await;
+            return self.archive()?.draw_list(opening, &source, list).await;
         }
         let draw = draw.map(|draw| serde_json::from_str::<DrawView>(&draw)).transpose();
-        let draw = draw.map_err(|_| broken("a draw is unreadable"))?.unwrap_or_default();
+        let draw = draw.map_err(|_| corrupt_view_error("a draw is unreadable"))?.unwrap_or_default();
         let (key, count) = match list {
-            List::Cohort => (keys.cohort, draw.count),
-            List::Order => (keys.order, draw.seed.and(draw.count)),
+            DrawList::Cohort => (keys.cohort, draw.count),
+            DrawList::Order => (keys.order, draw.seed.and(draw.count)),
         };
-        self.list(&key, count.unwrap_or(0) as usize).await.map(Arc::from).map_err(unreadable)
+        self.read_ticket_list(&key, count.unwrap_or(0) as usize).await.map(Arc::from).map_err(view_error)
     }
 }
 
@@ -94,11 +97,11 @@ fn is_unknown_script(error: &RedisError) -> bool {
         || error.to_string().to_ascii_lowercase().contains("noscript")
 }
 
-fn field<T: DeserializeOwned + Default>(
+fn parse_status_field<T: DeserializeOwned + Default>(
     fields: &HashMap<String, String>,
     name: &str,
 ) -> Result<T, ViewError> {
-    let broken = |_| broken(&format!("the status's `{name}` is unreadable"));
+    let broken = |_| corrupt_view_error(&format!("the status's `{name}` is unreadable"));
     fields.get(name).map_or(Ok(T::default()), |text| serde_json::from_str(text).map_err(broken))
 }
 
@@ -108,27 +111,27 @@ fn status(
 ) -> Result<OpeningStatus, ViewError> {
     let count = |(name, count): (&String, &String)| {
         let letter = *name.strip_prefix("n:")?.as_bytes().first()?;
-        Some((encode::state(letter)?, count.parse().ok().filter(|count| *count > 0)?))
+        Some((encode::decode_state(letter)?, count.parse().ok().filter(|count| *count > 0)?))
     };
     Ok(OpeningStatus {
-        title: field(fields, "title")?,
-        titles: field(fields, "titles")?,
-        poster: field(fields, "poster")?,
-        state: field(fields, "state")?,
-        opens_at: field(fields, "opens_at")?,
-        drains_at: field(fields, "drains_at")?,
-        closes_at: field(fields, "closes_at")?,
-        policy: field(fields, "policy")?,
-        message: field(fields, "message")?,
-        serving_number: field(fields, "serving_number")?,
-        admits_since: field(fields, "admits_since")?,
-        draw: field(fields, "draw")?,
+        title: parse_status_field(fields, "title")?,
+        titles: parse_status_field(fields, "titles")?,
+        poster: parse_status_field(fields, "poster")?,
+        state: parse_status_field(fields, "state")?,
+        opens_at: parse_status_field(fields, "opens_at")?,
+        drains_at: parse_status_field(fields, "drains_at")?,
+        closes_at: parse_status_field(fields, "closes_at")?,
+        policy: parse_status_field(fields, "policy")?,
+        message: parse_status_field(fields, "message")?,
+        serving_number: parse_status_field(fields, "serving_number")?,
+        admits_since: parse_status_field(fields, "admits_since")?,
+        draw: parse_status_field(fields, "draw")?,
         counts: fields.iter().filter_map(count).collect(),
-        totals: Totals {
-            joined: field(fields, "joined")?,
-            admitted: field(fields, "admitted")?,
-            entered: field(fields, "entered")?,
-            missed: field(fields, "missed")?,
+        totals: VisitorTotals {
+            joined: parse_status_field(fields, "joined")?,
+            admitted: parse_status_field(fields, "admitted")?,
+            entered: parse_status_field(fields, "entered")?,
+            missed: parse_status_field(fields, "missed")?,
         },
         inflow,
         outflow,
@@ -139,7 +142,7 @@ fn status(
 impl QueueReader for RedisQueues {
     async fn openings(&self) -> Result<Vec<OpeningId>, ViewError> {
         let names: Vec<String> =
-            self.connection.clone().smembers(self.openings_key()).await.map_err(unreadable)?;
+            self.connection.clone().smembers(self.openings_key()).await.map_err(view_error)?;
         let mut openings: Vec<OpeningId> =
             names.iter().filter_map(|name| OpeningId::new(name).ok()).collect();
         openings.sort_unstable();
@@ -156,15 +159,16 @@ impl QueueReader for RedisQueues {
         partition: Partition,
         since: Offset,
     ) -> Result<AsOf<HallChanges>, ViewError> {
-        type Answer = (Offset, Option<String>, Option<Offset>, Vec<(String, Offset)>);
+        type ScriptResponse = (Offset, Option<String>, Option<Offset>, Vec<(String, Offset)>);
         let keys = self.keys(opening);
         let mut invocation = self.scripts.halls.key(keys.status);
         invocation.key(keys.halls).arg(since);
-        let (checkpoint, (position, own, listed, seats)): (StoredCheckpoint, Answer) =
-            self.after_checkpoint(&invocation, partition).await?;
+        let (checkpoint, (position, own, listed, seats)): (StoredCheckpoint, ScriptResponse) =
+            self.run_with_checkpoint(&invocation, partition).await?;
         let showing = |(name, at): (String, Offset)| Some((ShowingId::new(&name).ok()?, at));
         let changes = HallChanges { listed, seats: seats.into_iter().filter_map(showing).collect() };
-        Ok(Reached::of(&checkpoint, &StoredCheckpoint { position, checkpoint: own })?.with(changes))
+        Ok(ReadPosition::later_of(&checkpoint, &StoredCheckpoint { position, checkpoint: own })?
+            .with_value(changes))
     }
 
     async fn status(
@@ -172,16 +176,18 @@ impl QueueReader for RedisQueues {
         opening: &OpeningId,
         partition: Partition,
     ) -> Result<AsOf<Option<OpeningStatus>>, ViewError> {
-        type Answer = (HashMap<String, String>, Buckets, Buckets);
+        type ScriptResponse = (HashMap<String, String>, Buckets, Buckets);
         let keys = self.keys(opening);
         let mut invocation = self.scripts.status.key(keys.status);
         invocation.key(keys.inflow).key(keys.outflow);
-        let (checkpoint, (mut fields, inflow, outflow)): (StoredCheckpoint, Answer) =
-            self.after_checkpoint(&invocation, partition).await?;
-        let own =
-            StoredCheckpoint { position: field(&fields, "position")?, checkpoint: fields.remove("place") };
+        let (checkpoint, (mut fields, inflow, outflow)): (StoredCheckpoint, ScriptResponse) =
+            self.run_with_checkpoint(&invocation, partition).await?;
+        let own = StoredCheckpoint {
+            position: parse_status_field(&fields, "position")?,
+            checkpoint: fields.remove("place"),
+        };
         let value = if own.position > 0 { Some(status(&fields, [inflow, outflow])?) } else { None };
-        Ok(Reached::of(&checkpoint, &own)?.with(value))
+        Ok(ReadPosition::later_of(&checkpoint, &own)?.with_value(value))
     }
 
     async fn ticket(
@@ -202,10 +208,10 @@ impl QueueReader for RedisQueues {
         let keys = self.keys(opening);
         let mut invocation = self.scripts.nth.key(&keys.status);
         invocation.key(keys.absent).arg(skip);
-        let number: u32 = invocation.invoke_async(&mut self.connection.clone()).await.map_err(unreadable)?;
+        let number: u32 = invocation.invoke_async(&mut self.connection.clone()).await.map_err(view_error)?;
         // Asked afterwards, in case the opening was archived in between.
         let archived: Option<String> =
-            self.connection.clone().hget(&keys.status, "archived").await.map_err(unreadable)?;
+            self.connection.clone().hget(&keys.status, "archived").await.map_err(view_error)?;
         match archived {
             Some(source) => self.archive()?.nth_waiting(opening, &source, skip).await,
             None => Ok((number > 0).then_some(number)),
@@ -213,14 +219,14 @@ impl QueueReader for RedisQueues {
     }
 
     async fn cohort(&self, opening: &OpeningId) -> Result<Arc<[Ticket]>, ViewError> {
-        self.draw_list(opening, List::Cohort).await
+        self.draw_list(opening, DrawList::Cohort).await
     }
 
     async fn order(&self, opening: &OpeningId) -> Result<Arc<[Ticket]>, ViewError> {
-        self.draw_list(opening, List::Order).await
+        self.draw_list(opening, DrawList::Order).await
     }
 
     async fn reached(&self, partition: Partition) -> Result<Checkpoint, ViewError> {
-        self.read_checkpoint(partition).await.map_err(unreadable)
+        self.read_checkpoint(partition).await.map_err(view_error)
     }
 }

@@ -13,8 +13,8 @@ use usher_log::Partition;
 use usher_log::partition::partition_of;
 use uuid::Uuid;
 
-use super::checkpoint::{CHUNK, parsed};
-use super::{RedisQueues, away};
+use super::checkpoint::{OPENINGS_PER_PIPELINE, parse_checkpoint};
+use super::{RedisQueues, store_error};
 use crate::repair::{Generation, Rebuild};
 use crate::store::{Checkpoint, StoreError};
 
@@ -30,27 +30,32 @@ impl RedisQueues {
         let openings: Vec<_> =
             openings.filter(|opening| partition_of(opening, partitions) == partition).collect();
         let mut found = Vec::with_capacity(openings.len());
-        for chunk in openings.chunks(CHUNK) {
+        for chunk in openings.chunks(OPENINGS_PER_PIPELINE) {
             let mut pipeline = Pipeline::new();
             for opening in chunk {
                 pipeline.hget(self.keys(opening).status, "place");
             }
             let stored: Vec<Option<String>> = pipeline.query_async(&mut self.connection.clone()).await?;
             for (opening, stored) in chunk.iter().zip(stored) {
-                found.push((opening.clone(), parsed(stored.as_deref())?));
+                found.push((opening.clone(), parse_checkpoint(stored.as_deref())?));
             }
         }
         found.sort_by_key(|(_, checkpoint)| checkpoint.position);
         Ok(found)
     }
 
-    async fn opening_step(&self, step: &str, opening: &OpeningId, tag: &str) -> RedisResult<bool> {
+    async fn run_opening_operation(
+        &self,
+        operation: &str,
+        opening: &OpeningId,
+        tag: &str,
+    ) -> RedisResult<bool> {
         let mut invocation = self.scripts.rebuild.key(self.keys(opening).all());
-        invocation.arg(step).arg(tag).invoke_async(&mut self.connection.clone()).await
+        invocation.arg(operation).arg(tag).invoke_async(&mut self.connection.clone()).await
     }
 
     async fn delete_opening(&self, opening: &OpeningId, tag: &str) -> RedisResult<()> {
-        if self.opening_step("delete", opening, tag).await? {
+        if self.run_opening_operation("delete", opening, tag).await? {
             let mut connection = self.connection.clone();
             let () = connection.srem(self.openings_key(), opening.as_str()).await?;
             // Another projector may have rebuilt it since the deletion.
@@ -61,22 +66,22 @@ impl RedisQueues {
         Ok(())
     }
 
-    async fn partition_step(
+    async fn run_partition_operation(
         &self,
-        step: &str,
+        operation: &str,
         partition: Partition,
         expected: Checkpoint,
         value: impl ToRedisArgs,
     ) -> Result<(), StoreError> {
         let (key, mut connection) = (self.checkpoint_key(partition), self.connection.clone());
-        let stored: Option<String> = connection.hget(&key, "place").await.map_err(away)?;
-        if parsed(stored.as_deref()).map_err(away)? != expected {
+        let stored: Option<String> = connection.hget(&key, "place").await.map_err(store_error)?;
+        if parse_checkpoint(stored.as_deref()).map_err(store_error)? != expected {
             return Err(StoreError::Refused);
         }
         let mut invocation = self.scripts.rebuild.key(key);
         invocation.key(self.positions_key(partition)).key(self.current_key(partition));
-        invocation.arg(step).arg(stored.unwrap_or_default()).arg(value);
-        let done: bool = invocation.invoke_async(&mut connection).await.map_err(away)?;
+        invocation.arg(operation).arg(stored.unwrap_or_default()).arg(value);
+        let done: bool = invocation.invoke_async(&mut connection).await.map_err(store_error)?;
         if done { Ok(()) } else { Err(StoreError::Refused) }
     }
 }
@@ -84,8 +89,8 @@ impl RedisQueues {
 #[async_trait]
 impl Rebuild for RedisQueues {
     async fn furthest(&self, partition: Partition, partitions: u32) -> Result<Checkpoint, StoreError> {
-        let newest = self.opening_checkpoints(partition, partitions).await.map_err(away)?.pop();
-        let stored = self.read_checkpoint(partition).await.map_err(away)?;
+        let newest = self.opening_checkpoints(partition, partitions).await.map_err(store_error)?.pop();
+        let stored = self.read_checkpoint(partition).await.map_err(store_error)?;
         Ok(newest
             .map(|(_, newest)| newest)
             .filter(|newest| newest.position > stored.position)
@@ -98,7 +103,7 @@ impl Rebuild for RedisQueues {
             pipeline.hmget(self.checkpoint_key(partition), &["generation", "rebuilding"]);
         }
         let found: Vec<(Option<String>, Option<bool>)> =
-            pipeline.query_async(&mut self.connection.clone()).await.map_err(away)?;
+            pipeline.query_async(&mut self.connection.clone()).await.map_err(store_error)?;
         let generations = found.into_iter().map(|(id, rebuilding)| Generation {
             id: id.and_then(|id| id.parse().ok()),
             rebuilding: rebuilding.unwrap_or(false),
@@ -107,7 +112,7 @@ impl Rebuild for RedisQueues {
     }
 
     async fn mark(&self, partition: Partition, at: Checkpoint, rebuilding: bool) -> Result<(), StoreError> {
-        self.partition_step("mark", partition, at, rebuilding).await
+        self.run_partition_operation("mark", partition, at, rebuilding).await
     }
 
     async fn clear(
@@ -118,17 +123,17 @@ impl Rebuild for RedisQueues {
     ) -> Result<(), StoreError> {
         let generation = Uuid::new_v4().to_string();
         let tag = format!("clear:{generation}");
-        let stored = self.read_checkpoint(partition).await.map_err(away)?;
-        let openings = self.opening_checkpoints(partition, partitions).await.map_err(away)?;
+        let stored = self.read_checkpoint(partition).await.map_err(store_error)?;
+        let openings = self.opening_checkpoints(partition, partitions).await.map_err(store_error)?;
         for (opening, _) in &openings {
-            self.opening_step("tag", opening, &tag).await.map_err(away)?;
+            self.run_opening_operation("tag", opening, &tag).await.map_err(store_error)?;
         }
         if self.furthest(partition, partitions).await? != stale {
             return Err(StoreError::Refused);
         }
         for (opening, _) in &openings {
-            self.delete_opening(opening, &tag).await.map_err(away)?;
+            self.delete_opening(opening, &tag).await.map_err(store_error)?;
         }
-        self.partition_step("reset", partition, stored, generation).await
+        self.run_partition_operation("reset", partition, stored, generation).await
     }
 }

@@ -9,33 +9,33 @@ use futures::stream::FuturesOrdered;
 use usher_events::ids::OpeningId;
 use usher_log::record::Offset;
 
-use super::super::QueueStep;
-use super::encode::{FLOW_WINDOW_MS, Group, Joins};
-use super::{Applied, Keys, RedisQueues, away, broken, poison};
-use crate::store::{Located, StoreError};
+use super::super::QueueChange;
+use super::encode::{ChangeGroup, FLOW_WINDOW_MS, PackedJoins};
+use super::{ApplyOutcome, OpeningKeys, RedisQueues, poison_error, store_error, unexpected_response};
+use crate::store::{PositionedEvent, StoreError};
 
 /// What the script of joins answers when it cannot tell what they change.
-const MIXED: &str = "MIXED";
+const MIXED_RESPONSE: &str = "MIXED";
 
 /// How many groups are under way at once: while the server works on one, the
 /// next one is put together and sent.
-const GROUPS_AT_ONCE: usize = 2;
+const MAX_GROUPS_IN_FLIGHT: usize = 2;
 
 /// Takes the next group off the events; none before a large step or the end.
-fn next_group<'a>(events: &mut &[&'a Located]) -> Result<Option<Group<'a>>, StoreError> {
-    let mut group: Option<Group<'a>> = None;
+fn next_group<'a>(events: &mut &[&'a PositionedEvent]) -> Result<Option<ChangeGroup<'a>>, StoreError> {
+    let mut group: Option<ChangeGroup<'a>> = None;
     while let Some((located, rest)) = events.split_first() {
-        match QueueStep::of(located) {
-            Some(step @ QueueStep::Small { .. }) => {
+        match QueueChange::from_event(located) {
+            Some(step @ QueueChange::Small { .. }) => {
                 let group = match &mut group {
                     Some(group) if group.is_full() => break,
                     Some(group) => {
                         group.events.push(located);
                         group
                     }
-                    none => none.insert(Group::of(located)),
+                    none => none.insert(ChangeGroup::starting_with(located)),
                 };
-                group.add(step).map_err(|error| poison(located, error))?;
+                group.add(step).map_err(|error| poison_error(located, error))?;
             }
             Some(_) => break,
             None => {}
@@ -46,10 +46,10 @@ fn next_group<'a>(events: &mut &[&'a Located]) -> Result<Option<Group<'a>>, Stor
 }
 
 /// Takes a large step off the events, if they begin with one.
-fn next_large<'a>(events: &mut &[&'a Located]) -> Option<(&'a Located, QueueStep)> {
+fn next_large<'a>(events: &mut &[&'a PositionedEvent]) -> Option<(&'a PositionedEvent, QueueChange)> {
     let (located, rest) = events.split_first()?;
     *events = rest;
-    Some((located, QueueStep::of(located)?))
+    Some((located, QueueChange::from_event(located)?))
 }
 
 impl RedisQueues {
@@ -57,33 +57,37 @@ impl RedisQueues {
     pub(super) async fn apply_from(
         &self,
         opening: &OpeningId,
-        events: &[&Located],
+        events: &[&PositionedEvent],
         mut position: Offset,
-    ) -> Result<Applied, StoreError> {
+    ) -> Result<ApplyOutcome, StoreError> {
         let first = events.partition_point(|located| located.offset < position);
         let mut rest = &events[first..];
         let mut follows = position;
-        let mut under_way = FuturesOrdered::new();
+        let mut in_flight = FuturesOrdered::new();
         loop {
-            while under_way.len() < GROUPS_AT_ONCE
+            while in_flight.len() < MAX_GROUPS_IN_FLIGHT
                 && let Some(group) = next_group(&mut rest)?
             {
                 let end = group.end();
-                under_way.push_back(self.apply_group(opening, group, mem::replace(&mut follows, end)));
+                in_flight.push_back(self.apply_group(opening, group, mem::replace(&mut follows, end)));
             }
-            match under_way.next().await.transpose()? {
-                Some(Applied::Through(through)) => {
-                    position = through;
+            match in_flight.next().await.transpose()? {
+                Some(ApplyOutcome::Applied(new_position)) => {
+                    position = new_position;
                     continue;
                 }
                 // It may have been sent before the one that it follows was applied.
-                Some(Applied::Stored(stored)) => return Ok(Applied::Stored(stored.max(position))),
+                Some(ApplyOutcome::PositionMismatch(stored)) => {
+                    return Ok(ApplyOutcome::PositionMismatch(stored.max(position)));
+                }
                 None => {}
             }
-            let Some((located, step)) = next_large(&mut rest) else { return Ok(Applied::Through(position)) };
+            let Some((located, step)) = next_large(&mut rest) else {
+                return Ok(ApplyOutcome::Applied(position));
+            };
             match self.apply_large(opening, located, step, position).await? {
-                Applied::Through(through) => (position, follows) = (through, through),
-                stored @ Applied::Stored(_) => return Ok(stored),
+                ApplyOutcome::Applied(new_position) => (position, follows) = (new_position, new_position),
+                stored @ ApplyOutcome::PositionMismatch(_) => return Ok(stored),
             }
         }
     }
@@ -93,56 +97,58 @@ impl RedisQueues {
     async fn apply_group(
         &self,
         opening: &OpeningId,
-        group: Group<'_>,
+        group: ChangeGroup<'_>,
         follows: Offset,
-    ) -> Result<Applied, StoreError> {
-        match self.run_step(opening, &group, follows).await {
+    ) -> Result<ApplyOutcome, StoreError> {
+        match self.run_change_script(opening, &group, follows).await {
             Err(StoreError::Poison { .. }) if group.events.len() > 1 => {
                 let mut position = follows;
                 for located in &group.events {
-                    let mut single = Group::of(located);
-                    let step = QueueStep::of(located).ok_or_else(|| broken("invalid step"))?;
-                    single.add(step).map_err(|error| poison(located, error))?;
-                    match self.run_step(opening, &single, position).await? {
-                        Applied::Through(through) => position = through,
-                        stored @ Applied::Stored(_) => return Ok(stored),
+                    let mut single = ChangeGroup::starting_with(located);
+                    let step = QueueChange::from_event(located)
+                        .ok_or_else(|| unexpected_response("invalid step"))?;
+                    single.add(step).map_err(|error| poison_error(located, error))?;
+                    match self.run_change_script(opening, &single, position).await? {
+                        ApplyOutcome::Applied(new_position) => position = new_position,
+                        stored @ ApplyOutcome::PositionMismatch(_) => return Ok(stored),
                     }
                 }
-                Ok(Applied::Through(position))
+                Ok(ApplyOutcome::Applied(position))
             }
             other => other,
         }
     }
 
     /// Runs the step's script.
-    pub(super) async fn run_step(
+    pub(super) async fn run_change_script(
         &self,
         opening: &OpeningId,
-        group: &Group<'_>,
+        group: &ChangeGroup<'_>,
         follows: Offset,
-    ) -> Result<Applied, StoreError> {
+    ) -> Result<ApplyOutcome, StoreError> {
         let (Some(first), Some(last)) = (group.events.first(), group.events.last()) else {
-            return Ok(Applied::Through(follows));
+            return Ok(ApplyOutcome::Applied(follows));
         };
-        if group.begins {
+        if group.creates_opening {
             // Beside the step, as it is not the opening's own key; twice is once.
             let added = self.connection.clone().sadd(self.openings_key(), opening.as_str()).await;
-            let () = added.map_err(away)?;
+            let () = added.map_err(store_error)?;
         }
-        let (keys, after) = (self.keys(opening), last.after());
-        let checkpoint = serde_json::to_string(&after).map_err(broken)?;
+        let (keys, after) = (self.keys(opening), last.checkpoint_after());
+        let checkpoint = serde_json::to_string(&after).map_err(unexpected_response)?;
         if let Some(joins) = group.joins() {
-            let answer =
-                self.run_joins(&keys, follows, after.position, &checkpoint, &joins, &group.inflow).await?;
-            if answer != MIXED {
-                return Applied::of(&answer, first, after.position);
+            let response = self
+                .run_join_script(&keys, follows, after.position, &checkpoint, &joins, &group.inflow)
+                .await?;
+            if response != MIXED_RESPONSE {
+                return ApplyOutcome::from_response(&response, first, after.position);
             }
         }
         let mut invocation = self.scripts.step.prepare_invoke();
         invocation.key(keys.status).key(keys.tickets).key(keys.absent);
         invocation.key(keys.lobby).key(keys.lobby_states).key(keys.numbers);
         invocation.key(keys.moved_from).key(keys.moved_to).key(keys.inflow).key(keys.outflow).key(keys.halls);
-        invocation.arg(follows).arg(after.position).arg(checkpoint).arg(u8::from(group.begins));
+        invocation.arg(follows).arg(after.position).arg(checkpoint).arg(u8::from(group.creates_opening));
         invocation.arg(&group.packed[..]);
         for argument in &group.arguments {
             invocation.arg(argument);
@@ -150,18 +156,19 @@ impl RedisQueues {
         for (bucket, count) in &group.inflow {
             invocation.arg("J").arg(*bucket).arg(*count).arg(FLOW_WINDOW_MS);
         }
-        let answer: String = invocation.invoke_async(&mut self.connection.clone()).await.map_err(away)?;
-        Applied::of(&answer, first, after.position)
+        let response: String =
+            invocation.invoke_async(&mut self.connection.clone()).await.map_err(store_error)?;
+        ApplyOutcome::from_response(&response, first, after.position)
     }
 
     /// Runs the script of a step that is joins and nothing else.
-    async fn run_joins(
+    async fn run_join_script(
         &self,
-        keys: &Keys,
+        keys: &OpeningKeys,
         follows: Offset,
         position: Offset,
         checkpoint: &str,
-        joins: &Joins,
+        joins: &PackedJoins,
         inflow: &BTreeMap<i64, u32>,
     ) -> Result<String, StoreError> {
         let mut invocation = self.scripts.join.prepare_invoke();
@@ -171,6 +178,6 @@ impl RedisQueues {
         for (bucket, count) in inflow {
             invocation.arg(*bucket).arg(*count);
         }
-        invocation.invoke_async(&mut self.connection.clone()).await.map_err(away)
+        invocation.invoke_async(&mut self.connection.clone()).await.map_err(store_error)
     }
 }

@@ -13,7 +13,7 @@ use uuid::Uuid;
 use super::super::memory::MemoryQueues;
 use super::super::{HallChanges, QueueReader};
 use super::{RedisQueues, client};
-use crate::store::{Batch, Checkpoint, Located, Store};
+use crate::store::{Batch, Checkpoint, PositionedEvent, Store};
 
 const PARTITION: u32 = 3;
 const AT: Timestamp = Timestamp(1_800_000_000_000);
@@ -22,7 +22,7 @@ fn opening(name: &str) -> OpeningId {
     OpeningId::new(name).unwrap()
 }
 
-fn scheduled() -> Event {
+fn scheduled_event() -> Event {
     OpeningScheduled {
         titles: Default::default(),
         at: AT,
@@ -41,15 +41,15 @@ fn scheduled() -> Event {
     .into()
 }
 
-fn closed() -> Event {
+fn closed_event() -> Event {
     OpeningClosed { at: AT }.into()
 }
 
-fn joined(ticket: u8) -> Event {
+fn joined_event(ticket: u8) -> Event {
     VisitorJoined { at: AT, ticket: Ticket([ticket; 32]), number: None, subject: None, source: None }.into()
 }
 
-fn released(showing: &str) -> Event {
+fn released_event(showing: &str) -> Event {
     let released = ReleasedHold {
         hold: HoldId(Uuid::nil()),
         showing: ShowingId::new(showing).unwrap(),
@@ -59,9 +59,9 @@ fn released(showing: &str) -> Event {
 }
 
 /// Keys of a test, removed afterwards.
-struct Corner(String);
+struct RedisFixture(String);
 
-impl Corner {
+impl RedisFixture {
     fn new() -> Self {
         Self(format!("test-{}", Uuid::new_v4().simple()))
     }
@@ -77,7 +77,7 @@ impl Corner {
     }
 }
 
-impl Drop for Corner {
+impl Drop for RedisFixture {
     fn drop(&mut self) {
         let Ok(mut connection) = Self::client().get_connection() else { return };
         let keys: Vec<String> =
@@ -87,23 +87,28 @@ impl Drop for Corner {
 }
 
 /// Applies what happened next, in steps of so many events.
-async fn happen(store: &dyn Store, events: &[(&str, Event)], size: usize) {
+async fn apply_events(store: &dyn Store, events: &[(&str, Event)], size: usize) {
     for events in events.chunks(size) {
         let follows = store.recover(PARTITION).await.unwrap();
         let mut to = follows;
         let mut located = Vec::new();
         for (name, event) in events {
             let event = event.clone().into();
-            let next =
-                Located { offset: to.position, opening: opening(name), event, operator: None, before: to };
-            to = next.after();
+            let next = PositionedEvent {
+                offset: to.position,
+                opening: opening(name),
+                event,
+                operator: None,
+                before: to,
+            };
+            to = next.checkpoint_after();
             located.push(next);
         }
         store.apply(&Batch { partition: PARTITION, follows, to, events: located }).await.unwrap();
     }
 }
 
-async fn current(queues: &dyn QueueReader) -> Vec<String> {
+async fn current_openings(queues: &dyn QueueReader) -> Vec<String> {
     let found = queues.current(PARTITION).await.unwrap();
     found.value.iter().map(ToString::to_string).collect()
 }
@@ -111,75 +116,82 @@ async fn current(queues: &dyn QueueReader) -> Vec<String> {
 #[tokio::test]
 async fn the_current_openings_and_the_changes_in_halls_are_those_of_the_view_in_memory() {
     let history = [
-        ("premiere", scheduled()),
-        ("encore", scheduled()),
-        ("premiere", joined(1)),
-        ("premiere", released("evening")),
-        ("premiere", released("matinee")),
-        ("encore", closed()),
-        ("premiere", released("evening")),
-        ("premiere", joined(2)),
-        ("third", scheduled()),
+        ("premiere", scheduled_event()),
+        ("encore", scheduled_event()),
+        ("premiere", joined_event(1)),
+        ("premiere", released_event("evening")),
+        ("premiere", released_event("matinee")),
+        ("encore", closed_event()),
+        ("premiere", released_event("evening")),
+        ("premiere", joined_event(2)),
+        ("third", scheduled_event()),
     ];
     let memory = MemoryQueues::new(PARTITION + 1);
-    happen(&memory, &history, 1).await;
-    assert_eq!(current(&memory).await, ["premiere", "third"]);
+    apply_events(&memory, &history, 1).await;
+    assert_eq!(current_openings(&memory).await, ["premiere", "third"]);
     let changes = memory.hall_changes(&opening("premiere"), PARTITION, 4).await.unwrap().value;
     let evening = ShowingId::new("evening").unwrap();
     let matinee = ShowingId::new("matinee").unwrap();
     assert_eq!(changes, HallChanges { listed: Some(1), seats: [(evening, 7), (matinee, 5)].into() });
     for size in [1, 2, 100] {
-        let corner = Corner::new();
-        happen(&corner.queues(), &history, size).await;
-        let redis = corner.queues();
+        let fixture = RedisFixture::new();
+        apply_events(&fixture.queues(), &history, size).await;
+        let redis = fixture.queues();
         assert_eq!(redis.current(PARTITION).await.unwrap(), memory.current(PARTITION).await.unwrap());
         for (name, since) in
             [("premiere", 0), ("premiere", 5), ("premiere", 7), ("encore", 0), ("nowhere", 0)]
         {
-            let asked = redis.hall_changes(&opening(name), PARTITION, since).await.unwrap();
+            let actual = redis.hall_changes(&opening(name), PARTITION, since).await.unwrap();
             let expected = memory.hall_changes(&opening(name), PARTITION, since).await.unwrap();
-            assert_eq!(asked, expected, "{name} since {since}, by {size}");
+            assert_eq!(actual, expected, "{name} since {since}, by {size}");
         }
     }
 }
 
 /// Makes views look as those did that a projector wrote before there were
 /// lists of current openings and notes of halls.
-async fn make_old(queues: &RedisQueues, openings: &[&str]) {
+async fn strip_newer_keys(queues: &RedisQueues, openings: &[&str]) {
     let mut keys = vec![queues.current_key(PARTITION)];
     keys.extend(openings.iter().map(|name| queues.keys(&opening(name)).halls));
-    let gone: usize = queues.connection.clone().del(keys).await.unwrap();
-    assert_eq!(gone, openings.len() + 1);
+    let deleted: usize = queues.connection.clone().del(keys).await.unwrap();
+    assert_eq!(deleted, openings.len() + 1);
 }
 
 #[tokio::test]
 async fn a_view_without_a_list_of_current_openings_answers_and_gets_one_when_a_projector_begins() {
-    let corner = Corner::new();
-    let queues = corner.queues();
-    let history = [("premiere", scheduled()), ("encore", scheduled()), ("encore", closed())];
-    happen(&queues, &history, 2).await;
-    make_old(&queues, &["premiere", "encore"]).await;
-    assert_eq!(current(&queues).await, ["premiere"]);
+    let fixture = RedisFixture::new();
+    let queues = fixture.queues();
+    let history =
+        [("premiere", scheduled_event()), ("encore", scheduled_event()), ("encore", closed_event())];
+    apply_events(&queues, &history, 2).await;
+    strip_newer_keys(&queues, &["premiere", "encore"]).await;
+    assert_eq!(current_openings(&queues).await, ["premiere"]);
     let listed =
         async || -> bool { queues.connection.clone().exists(queues.current_key(PARTITION)).await.unwrap() };
     assert!(!listed().await, "who asks writes nothing");
 
-    let begun: Checkpoint = corner.queues().recover(PARTITION).await.unwrap();
-    assert_eq!((begun.position, listed().await), (3, true));
-    assert_eq!(current(&queues).await, ["premiere"]);
-    happen(&queues, &[("third", scheduled()), ("premiere", closed())], 2).await;
-    assert_eq!(current(&queues).await, ["third"]);
+    let recovered: Checkpoint = fixture.queues().recover(PARTITION).await.unwrap();
+    assert_eq!((recovered.position, listed().await), (3, true));
+    assert_eq!(current_openings(&queues).await, ["premiere"]);
+    apply_events(&queues, &[("third", scheduled_event()), ("premiere", closed_event())], 2).await;
+    assert_eq!(current_openings(&queues).await, ["third"]);
 }
 
 #[tokio::test]
 async fn a_view_without_notes_of_halls_says_so_until_a_step_notes_that_anything_may_have_changed() {
-    let corner = Corner::new();
-    let queues = corner.queues();
-    happen(&queues, &[("premiere", scheduled()), ("premiere", released("evening"))], 1).await;
-    make_old(&queues, &["premiere"]).await;
+    let fixture = RedisFixture::new();
+    let queues = fixture.queues();
+    apply_events(&queues, &[("premiere", scheduled_event()), ("premiere", released_event("evening"))], 1)
+        .await;
+    strip_newer_keys(&queues, &["premiere"]).await;
     let changes = async || queues.hall_changes(&opening("premiere"), PARTITION, 0).await.unwrap().value;
     assert_eq!(changes().await, HallChanges::default());
-    happen(&queues, &[("premiere", released("matinee")), ("premiere", released("matinee"))], 1).await;
+    apply_events(
+        &queues,
+        &[("premiere", released_event("matinee")), ("premiere", released_event("matinee"))],
+        1,
+    )
+    .await;
     let matinee = ShowingId::new("matinee").unwrap();
     assert_eq!(changes().await, HallChanges { listed: Some(3), seats: [(matinee, 4)].into() });
 }

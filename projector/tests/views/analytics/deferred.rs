@@ -11,24 +11,24 @@ use usher_log::{Log, LogReader, Partition, ReadError, ReportSink};
 use usher_projector::analytics::PostgresAnalytics;
 use usher_projector::booking::postgres::PostgresBookings;
 use usher_projector::history::postgres::PostgresHistory;
-use usher_projector::progress::{ProgressReader, StoredProgress, keep_ends};
+use usher_projector::progress::{ProgressReader, StoredProgress, record_end_offsets};
 use usher_projector::store::Store;
 
 use crate::contents::every_event::every_event;
+use crate::support::harness::{TempLog, WAIT, start_projections, wait_until_caught_up};
 use crate::support::history::{PARTITION, records};
-use crate::support::servers::{PostgresDatabase, RedisCorner};
-use crate::support::stage::{Disk, WAIT, caught_up, start};
+use crate::support::servers::{PostgresDatabase, RedisFixture};
 
 /// A log whose end runs ahead by 10,000 records a second during a stampede, so that the
 /// test does not depend on how fast this machine can write them.
-struct Crowded {
-    disk: Disk,
+struct StampedeLog {
+    disk: TempLog,
     created_at: Instant,
     has_stampede: AtomicBool,
 }
 
 #[async_trait]
-impl Log for Crowded {
+impl Log for StampedeLog {
     fn append(&self, partition: Partition, records: Vec<Record>, reports: &ReportSink) {
         Log::append(&self.disk, partition, records, reports);
     }
@@ -38,21 +38,24 @@ impl Log for Crowded {
     }
 
     async fn end(&self, partition: Partition) -> Result<Offset, ReadError> {
-        let crowd = 10 * self.created_at.elapsed().as_millis() as u64;
+        let simulated_records = 10 * self.created_at.elapsed().as_millis() as u64;
         Ok(self.disk.end(partition).await?
-            + if self.has_stampede.load(Ordering::Relaxed) { crowd } else { 0 })
+            + if self.has_stampede.load(Ordering::Relaxed) { simulated_records } else { 0 })
     }
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn only_history_and_analytics_wait_for_a_stampede_to_pass_and_then_they_catch_up() {
-    let (redis, database) = (RedisCorner::new(), PostgresDatabase::new().await);
+    let (redis, database) = (RedisFixture::new(), PostgresDatabase::new().await);
     let records = records(&every_event().0);
     let (before, during) = records.split_at(10);
-    let crowded =
-        Arc::new(Crowded { disk: Disk::new(), created_at: Instant::now(), has_stampede: false.into() });
-    crowded.disk.append(before).await;
-    let log: Arc<dyn Log> = crowded.clone();
+    let stampede_log = Arc::new(StampedeLog {
+        disk: TempLog::new(),
+        created_at: Instant::now(),
+        has_stampede: false.into(),
+    });
+    stampede_log.disk.append(before).await;
+    let log: Arc<dyn Log> = stampede_log.clone();
     let stores: Vec<Arc<dyn Store>> = vec![
         Arc::new(redis.queues()),
         Arc::new(PostgresBookings::new(database.pool.clone())),
@@ -61,16 +64,16 @@ async fn only_history_and_analytics_wait_for_a_stampede_to_pass_and_then_they_ca
     ];
     let (for_the_sale, deferrable) = stores.split_at(2);
     let stop = CancellationToken::new();
-    let keeping = tokio::spawn(keep_ends(Arc::clone(&log), 1, stores.clone(), stop.clone()));
-    let projections = start(&log, stores.clone(), &Arc::default());
+    let end_recorder = tokio::spawn(record_end_offsets(Arc::clone(&log), 1, stores.clone(), stop.clone()));
+    let projections = start_projections(&log, stores.clone(), &Arc::default());
     WAIT.until("the views being caught up", async || projections.caught_up()).await;
     let progress = StoredProgress { queues: redis.queues(), pool: database.pool.clone() };
     let deferred = async || progress.deferred(PARTITION).await.unwrap();
 
-    crowded.has_stampede.store(true, Ordering::Relaxed);
+    stampede_log.has_stampede.store(true, Ordering::Relaxed);
     WAIT.until("the deferral", async || deferred().await == ["analytics", "history"]).await;
     WAIT.until("its report", async || projections.deferred().len() == 2).await;
-    crowded.disk.append(during).await;
+    stampede_log.disk.append(during).await;
     for store in for_the_sale {
         WAIT.until("the log's end", async || {
             store.position(PARTITION).await.unwrap() == records.len() as u64
@@ -81,12 +84,12 @@ async fn only_history_and_analytics_wait_for_a_stampede_to_pass_and_then_they_ca
         assert_eq!(store.position(PARTITION).await.unwrap(), before.len() as u64);
     }
 
-    crowded.has_stampede.store(false, Ordering::Relaxed);
-    caught_up(&log, &stores).await;
+    stampede_log.has_stampede.store(false, Ordering::Relaxed);
+    wait_until_caught_up(&log, &stores).await;
     assert!(projections.deferred().is_empty());
     WAIT.until("the end of the deferral", async || deferred().await.is_empty()).await;
     projections.stop().await;
     stop.cancel();
-    keeping.await.unwrap();
+    end_recorder.await.unwrap();
     database.remove().await;
 }

@@ -5,19 +5,21 @@ use usher_projector::analytics::PostgresAnalytics;
 use usher_projector::history::postgres::PostgresHistory;
 use usher_projector::store::Store;
 
+use crate::support::fixtures::{
+    ANN, BEN, apply_history, apply_remaining, at, joined, opening_scheduled, to_history,
+};
 use crate::support::history::{PARTITION, records};
 use crate::support::servers::PostgresDatabase;
-use crate::support::told::{ANN, BEN, apply, at, facts, go_on, joined, scheduled};
 
 #[tokio::test]
 async fn history_rows_that_exist_are_kept_and_the_rest_of_the_step_is_written() {
     let database = PostgresDatabase::new().await;
     let history = PostgresHistory::new(database.pool.clone());
-    let facts = facts([scheduled(), joined(ANN, None), joined(BEN, None)]);
-    apply(&history, &facts[..2], 100).await;
+    let facts = to_history([opening_scheduled(), joined(ANN, None), joined(BEN, None)]);
+    apply_history(&history, &facts[..2], 100).await;
     sqlx::query("DELETE FROM places").execute(&database.pool).await.unwrap();
 
-    go_on(&history, &facts).await;
+    apply_remaining(&history, &facts).await;
     let offsets = sqlx::query_scalar::<_, i64>("SELECT at_offset FROM ticket_history ORDER BY 1");
     assert_eq!(offsets.fetch_all(&database.pool).await.unwrap(), [2, 3]);
     assert_eq!(history.position(PARTITION).await.unwrap(), records(&facts).len() as u64);
@@ -30,10 +32,10 @@ async fn a_visitor_who_joins_again_keeps_one_analytics_row_with_the_first_time()
     let analytics = PostgresAnalytics::new(database.pool.clone());
     let join =
         |ticket, s| VisitorJoined { at: at(s), ticket, number: None, subject: None, source: None }.into();
-    let facts = facts([scheduled(), join(ANN, 1), join(ANN, 2), join(BEN, 3)]);
-    apply(&analytics, &facts[..2], 100).await;
+    let facts = to_history([opening_scheduled(), join(ANN, 1), join(ANN, 2), join(BEN, 3)]);
+    apply_history(&analytics, &facts[..2], 100).await;
 
-    go_on(&analytics, &facts).await;
+    apply_remaining(&analytics, &facts).await;
     let times = sqlx::query_scalar::<_, i64>("SELECT joined_at FROM analytics.visitors ORDER BY 1");
     assert_eq!(times.fetch_all(&database.pool).await.unwrap(), [at(1).0, at(3).0]);
     database.remove().await;

@@ -1,36 +1,36 @@
 //! What analysts read of an evening whose every number is known by hand: see
-//! `crates/audit/tests/judge/small.rs`.
+//! `crates/testing/src/small_sale.rs`.
 
 use serde_json::{Value, json};
 use sqlx::AssertSqlSafe;
-use usher_audit::judge::{Judge, Seen};
-use usher_audit::tables::{Cell, Recorded, Table};
+use usher_audit::tables::{Cell, Table, TableSource};
+use usher_audit::validation::{LogValidator, RecordClass};
 use usher_events::time::Timestamp;
 use usher_log::record::StoredRecord;
 use usher_projector::analytics::{PostgresAnalytics, PostgresOutcomes, PostgresSeatEvents};
-use usher_projector::judge::judge;
-use usher_projector::progress::Ends;
+use usher_projector::progress::EndOffsets;
 use usher_projector::store::{Checkpoint, Store};
+use usher_projector::validation::validate_records;
 use usher_testing::small_sale::small_sale;
 
 use crate::contents::every_event::every_event;
 use crate::support::history::records;
 use crate::support::servers::PostgresDatabase;
 
-pub(crate) async fn rows(database: &PostgresDatabase, query: &str) -> Vec<Value> {
+pub(crate) async fn query_json_rows(database: &PostgresDatabase, query: &str) -> Vec<Value> {
     let query = format!("SELECT to_jsonb(v) FROM ({query}) v");
     sqlx::query_scalar(AssertSqlSafe(query)).fetch_all(&database.pool).await.unwrap()
 }
 
 /// Applies a log to all projections of the schema, in steps of so many records.
-pub(crate) async fn project(database: &PostgresDatabase, log: &[StoredRecord], size: usize) {
+pub(crate) async fn project_analytics(database: &PostgresDatabase, log: &[StoredRecord], size: usize) {
     let pool = || database.pool.clone();
     let stores: [&dyn Store; 3] =
         [&PostgresAnalytics::new(pool()), &PostgresSeatEvents::new(pool()), &PostgresOutcomes::new(pool())];
     for store in stores {
         let mut checkpoint = Checkpoint::default();
         for records in log.chunks(size) {
-            let batch = judge(0, checkpoint, records).batch;
+            let batch = validate_records(0, checkpoint, records).batch;
             checkpoint = batch.to;
             store.apply(&batch).await.unwrap();
         }
@@ -38,9 +38,9 @@ pub(crate) async fn project(database: &PostgresDatabase, log: &[StoredRecord], s
 }
 
 /// The evening, in steps of so many records.
-async fn projected(size: usize) -> PostgresDatabase {
+async fn database_with_sample_opening(size: usize) -> PostgresDatabase {
     let database = PostgresDatabase::new().await;
-    project(&database, &small_sale().log, size).await;
+    project_analytics(&database, &small_sale().log, size).await;
     database
 }
 
@@ -48,14 +48,17 @@ async fn projected(size: usize) -> PostgresDatabase {
 async fn a_view_of_visitors_reports_the_lag_of_analytics_when_the_other_projections_are_current() {
     let (database, log) = (PostgresDatabase::new().await, small_sale().log);
     let pool = || database.pool.clone();
-    let batch = |records| judge(0, Checkpoint::default(), records).batch;
+    let batch = |records| validate_records(0, Checkpoint::default(), records).batch;
     PostgresAnalytics::new(pool()).apply(&batch(&log[..log.len() - 3])).await.unwrap();
     PostgresOutcomes::new(pool()).apply(&batch(&log)).await.unwrap();
     let seat_events = PostgresSeatEvents::new(pool());
     seat_events.apply(&batch(&log)).await.unwrap();
-    seat_events.keep_ends(&Ends { offsets: vec![log.len() as u64], at: Timestamp::now() }).await.unwrap();
+    seat_events
+        .keep_ends(&EndOffsets { offsets: vec![log.len() as u64], at: Timestamp::now() })
+        .await
+        .unwrap();
     for view in ["visitors_v1", "waiting_v1", "evenings_v1", "estimates_v1"] {
-        let lag = rows(&database, &format!("SELECT DISTINCT behind FROM analytics.{view}")).await;
+        let lag = query_json_rows(&database, &format!("SELECT DISTINCT behind FROM analytics.{view}")).await;
         assert_eq!(lag, [json!({"behind": 3})], "{view}");
     }
     database.remove().await;
@@ -64,10 +67,10 @@ async fn a_view_of_visitors_reports_the_lag_of_analytics_when_the_other_projecti
 #[tokio::test]
 async fn every_number_is_that_of_the_opening() {
     for size in [1, 7, 1_000] {
-        let database = projected(size).await;
+        let database = database_with_sample_opening(size).await;
         let sales = "SELECT category, currency, seats, sold, revenue, rehearsal FROM analytics.sales_v1";
         assert_eq!(
-            rows(&database, sales).await,
+            query_json_rows(&database, sales).await,
             [
                 json!({"category": "Floor", "currency": "KRW", "seats": 5, "sold": 4, "revenue": 44_000, "rehearsal": false})
             ]
@@ -78,7 +81,7 @@ async fn every_number_is_that_of_the_opening() {
                    "duration_s": duration_s})
         };
         assert_eq!(
-            rows(&database, holds).await,
+            query_json_rows(&database, holds).await,
             [
                 hold(&["A1", "A2"], "booked", 2, 0, Value::Null, 20.0),
                 hold(&["A3"], "booked_late", 1, 0, json!("already-booked"), 65.0),
@@ -89,7 +92,7 @@ async fn every_number_is_that_of_the_opening() {
         let wanted = "SELECT seat, holds, refusals, taken_after_s FROM analytics.wanted_v1 ORDER BY seat";
         let seat = |seat, holds, refusals, after| json!({"seat": seat, "holds": holds, "refusals": refusals, "taken_after_s": after});
         assert_eq!(
-            rows(&database, wanted).await,
+            query_json_rows(&database, wanted).await,
             [
                 seat("A1", 1, 0, 10),
                 seat("A2", 1, 0, 10),
@@ -99,33 +102,37 @@ async fn every_number_is_that_of_the_opening() {
             ]
         );
         let waiting = "SELECT sum(came) AS came, sum(called) AS called, round(max(p99_s)) AS most FROM analytics.waiting_v1";
-        assert_eq!(rows(&database, waiting).await, [json!({"came": 6, "called": 6, "most": 100})]);
+        assert_eq!(query_json_rows(&database, waiting).await, [json!({"came": 6, "called": 6, "most": 100})]);
         let called =
             "SELECT seat, zone, \"row\", number, amount FROM analytics.seats_v1 ORDER BY seat LIMIT 1";
         assert_eq!(
-            rows(&database, called).await,
+            query_json_rows(&database, called).await,
             [json!({"seat": "A1", "zone": "", "row": "A", "number": "1", "amount": 11_000})]
         );
         let changes = "SELECT what FROM analytics.changes_v1 ORDER BY at";
         let what = ["OpeningScheduled", "OpeningOpened", "OpeningPaused", "OpeningResumed", "OpeningClosed"];
-        assert_eq!(rows(&database, changes).await, what.map(|what| json!({"what": what})));
+        assert_eq!(query_json_rows(&database, changes).await, what.map(|what| json!({"what": what})));
         let sold =
             "SELECT category, booked, cancelled, sold, seats FROM analytics.sell_through_v2 ORDER BY minute";
         let minute = |booked, cancelled, sold| json!({"category": "Floor", "booked": booked, "cancelled": cancelled, "sold": sold, "seats": 5});
-        assert_eq!(rows(&database, sold).await, [minute(2, 0, 2), minute(1, 0, 3), minute(2, 1, 4)]);
+        assert_eq!(
+            query_json_rows(&database, sold).await,
+            [minute(2, 0, 2), minute(1, 0, 3), minute(2, 1, 4)]
+        );
         let evening = "SELECT came, called, buyers, seats, sold, mostly_sold_after_s AS mostly, paused_s AS paused, rules_changed AS rules FROM analytics.evenings_v1";
         assert_eq!(
-            rows(&database, evening).await,
+            query_json_rows(&database, evening).await,
             [
                 json!({"came": 6, "called": 6, "buyers": 3, "seats": 5, "sold": 4, "mostly": 120.0, "paused": 30.0, "rules": 0})
             ]
         );
-        let seen = Ends { offsets: vec![small_sale().log.len() as u64 + 2], at: Timestamp::now() };
-        PostgresSeatEvents::new(database.pool.clone()).keep_ends(&seen).await.unwrap();
+        let end_offsets =
+            EndOffsets { offsets: vec![small_sale().log.len() as u64 + 2], at: Timestamp::now() };
+        PostgresSeatEvents::new(database.pool.clone()).keep_ends(&end_offsets).await.unwrap();
         let opening =
             "SELECT title, rehearsal, behind, rules ->> 'capacity' AS capacity FROM analytics.openings_v1";
         assert_eq!(
-            rows(&database, opening).await,
+            query_json_rows(&database, opening).await,
             [json!({"title": "Northern Lights", "rehearsal": false, "behind": 2, "capacity": "2"})]
         );
         database.remove().await;
@@ -133,18 +140,18 @@ async fn every_number_is_that_of_the_opening() {
 }
 
 /// What an export is made from, for a log with one opening.
-pub(crate) fn recorded(log: &[StoredRecord]) -> Recorded {
-    let (mut judge, mut recorded) = (Judge::new(None, Vec::new()), Recorded::default());
+pub(crate) fn export_source(log: &[StoredRecord]) -> TableSource {
+    let (mut judge, mut recorded) = (LogValidator::new(None, Vec::new()), TableSource::default());
     for stored in log {
-        if let Seen::Counted(counted) = judge.see(0, stored).unwrap() {
-            recorded.see(&counted);
+        if let RecordClass::Counted(counted) = judge.validate(0, stored).unwrap() {
+            recorded.apply(&counted);
         }
     }
     recorded
 }
 
 /// As the views say it: JSON is no text there, and a time has an offset.
-fn value(cell: Cell) -> Value {
+fn cell_to_json(cell: Cell) -> Value {
     match cell {
         Cell::None => Value::Null,
         Cell::Yes(yes) => yes.into(),
@@ -157,7 +164,7 @@ fn value(cell: Cell) -> Value {
     }
 }
 
-fn row_of_view(row: Value) -> Vec<(String, Value)> {
+fn normalise_view_row(row: Value) -> Vec<(String, Value)> {
     let Value::Object(row) = row else { panic!("{row}") };
     let value = |value: Value| match value {
         Value::Number(number) => json!(number.as_f64()),
@@ -166,12 +173,15 @@ fn row_of_view(row: Value) -> Vec<(String, Value)> {
         }
         other => other,
     };
-    row.into_iter().filter(|(name, _)| name != "behind").map(|(name, was)| (name, value(was))).collect()
+    row.into_iter()
+        .filter(|(name, _)| name != "behind")
+        .map(|(name, original)| (name, value(original)))
+        .collect()
 }
 
 #[tokio::test]
 async fn an_export_says_what_the_views_say() {
-    let (database, recorded) = (projected(1_000).await, recorded(&small_sale().log));
+    let (database, recorded) = (database_with_sample_opening(1_000).await, export_source(&small_sale().log));
     assert_exported(&database, recorded.tables(), "").await;
     database.remove().await;
 }
@@ -179,11 +189,15 @@ async fn an_export_says_what_the_views_say() {
 #[tokio::test]
 async fn an_export_says_the_same_of_seats_after_halls_changed_and_a_booking_moved() {
     let (log, database) = (records(&every_event().0), PostgresDatabase::new().await);
-    project(&database, &log, 100).await;
+    project_analytics(&database, &log, 100).await;
     // Not the holds: an export does not name seats that their hall has no more.
-    let of_seats = ["seats_v1", "sales_v1", "sell_through_v2", "changes_v1"];
-    assert_exported(&database, recorded(&log).tables().filter(|table| of_seats.contains(&table.name)), "")
-        .await;
+    let seat_tables = ["seats_v1", "sales_v1", "sell_through_v2", "changes_v1"];
+    assert_exported(
+        &database,
+        export_source(&log).tables().filter(|table| seat_tables.contains(&table.name)),
+        "",
+    )
+    .await;
     database.remove().await;
 }
 
@@ -202,10 +216,11 @@ pub(crate) async fn assert_exported(
             rows
         };
         let exported =
-            table.rows.map(|row| names.clone().zip(row.into_iter().map(value)).collect()).collect();
-        let viewed = rows(database, &format!("SELECT * FROM analytics.{}", table.name)).await;
+            table.rows.map(|row| names.clone().zip(row.into_iter().map(cell_to_json)).collect()).collect();
+        let viewed = query_json_rows(database, &format!("SELECT * FROM analytics.{}", table.name)).await;
         all.extend(viewed.clone());
-        let (exported, viewed) = (sorted(exported), sorted(viewed.into_iter().map(row_of_view).collect()));
+        let (exported, viewed) =
+            (sorted(exported), sorted(viewed.into_iter().map(normalise_view_row).collect()));
         for (exported, viewed) in exported.iter().zip(&viewed) {
             assert_eq!(exported, viewed, "{} {case}", table.name);
         }
@@ -216,7 +231,7 @@ pub(crate) async fn assert_exported(
 
 #[tokio::test]
 async fn every_table_and_chart_of_the_dashboard_has_rows() {
-    let database = projected(1_000).await;
+    let database = database_with_sample_opening(1_000).await;
     let dashboard = include_str!("../../../../compose/grafana/dashboards/evening.json");
     let dashboard: Value = serde_json::from_str(dashboard).unwrap();
     let queries = dashboard["panels"].as_array().unwrap().iter().filter_map(|panel| {
@@ -227,7 +242,7 @@ async fn every_table_and_chart_of_the_dashboard_has_rows() {
     for (title, query) in queries {
         // What Grafana puts there is the range that is looked at.
         let query = query.replace("$__timeFrom()", "'-infinity'").replace("$__timeTo()", "'infinity'");
-        assert!(!rows(&database, &query).await.is_empty(), "{title} is empty");
+        assert!(!query_json_rows(&database, &query).await.is_empty(), "{title} is empty");
         titles.push(title);
     }
     assert_eq!(titles.len(), 6, "{titles:?}");

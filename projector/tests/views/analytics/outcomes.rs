@@ -9,30 +9,32 @@ use sqlx::AssertSqlSafe;
 use usher_events::event::Event;
 use usher_events::ids::{Actor, CheckInId, RefundId};
 use usher_opening::{Arrival, Command};
-use usher_projector::analytics::{PostgresAnalytics, PostgresOutcomes, PostgresSeatEvents, let_analyst_in};
+use usher_projector::analytics::{
+    PostgresAnalytics, PostgresOutcomes, PostgresSeatEvents, grant_analyst_access,
+};
 use usher_projector::checkpoints::{MIGRATIONS, migrate};
-use usher_projector::progress::Ends;
+use usher_projector::progress::EndOffsets;
 use usher_projector::store::Store;
-use usher_testing::sale::{ScriptedSale, evening, seats, shop, staff};
+use usher_testing::simulated_sale::{ScriptedSale, evening_showing, seats, shop, staff};
 use uuid::Uuid;
 
-use crate::analytics::numbers::{assert_exported, project, recorded, rows};
+use crate::analytics::numbers::{assert_exported, export_source, project_analytics, query_json_rows};
 use crate::contents::every_event::every_event;
-use crate::support::history::{Fact, batches, records};
-use crate::support::play::Choice;
-use crate::support::play::box_office::play_box_office;
+use crate::support::history::{LogEntry, batches, records};
+use crate::support::random_history::Choice;
+use crate::support::random_history::box_office::generate_box_office_history;
 use crate::support::servers::PostgresDatabase;
 
 const TABLES: [&str; 5] = ["visitors_v1", "bookings_v1", "refunds_v1", "check_ins_v1", "showings_v1"];
 /// The last migration without these views.
-const BEFORE_OUTCOMES: i64 = 22;
+const LAST_MIGRATION_BEFORE_OUTCOMES: i64 = 22;
 
 /// The result of the query in `docs/analytics.md` that follows this comment, as lists of the named columns.
-async fn documented(database: &PostgresDatabase, comment: &str, columns: &[&str]) -> Value {
+async fn run_documented_query(database: &PostgresDatabase, comment: &str, columns: &[&str]) -> Value {
     let (_, query) = include_str!("../../../../docs/analytics.md").split_once(comment).unwrap();
     let query = query.split_once(';').unwrap().0.replace("'premiere'", "'lights'");
     let row = |row: &Value| columns.iter().map(|column| row[column].clone()).collect::<Value>();
-    rows(database, &query).await.iter().map(row).collect()
+    query_json_rows(database, &query).await.iter().map(row).collect()
 }
 
 #[tokio::test]
@@ -65,13 +67,13 @@ async fn the_documented_queries_say_who_gave_up_where_who_did_not_turn_up_and_wh
     let arrival = Arrival { reference, showing: None, door, seats: seats("A1"), entered_at: None };
     house.submit(staff(), Command::CheckIn { check_in: CheckInId(Uuid::max()), arrival });
     // The guest who came in stays checked in on another seat.
-    house.submit(staff(), Command::UnblockSeats { showing: evening(), seats: seats("A6") });
+    house.submit(staff(), Command::UnblockSeats { showing: evening_showing(), seats: seats("A6") });
     house.submit(staff(), Command::Move { booking, seats: seats("A6 A2"), block: Some("broken".to_owned()) });
 
     let database = PostgresDatabase::new().await;
-    project(&database, &house.log, 5).await;
+    project_analytics(&database, &house.log, 5).await;
     assert_eq!(
-        documented(&database, "-- Who gave up where?", &["stage", "status", "visitors"]).await,
+        run_documented_query(&database, "-- Who gave up where?", &["stage", "status", "visitors"]).await,
         json!([
             ["admitted", "missed", 1],
             ["entered", "left", 1],
@@ -80,22 +82,27 @@ async fn the_documented_queries_say_who_gave_up_where_who_did_not_turn_up_and_wh
         ])
     );
     assert_eq!(
-        documented(&database, "-- Who did not turn up?", &["ticket", "seats", "no_shows"]).await,
+        run_documented_query(&database, "-- Who did not turn up?", &["ticket", "seats", "no_shows"]).await,
         json!([[couple, ["A2", "A6"], 1], [single, ["A4"], 1]])
     );
     assert_eq!(
-        documented(&database, "-- What is still owed?", &["reason", "currency", "refunds", "amount"]).await,
+        run_documented_query(
+            &database,
+            "-- What is still owed?",
+            &["reason", "currency", "refunds", "amount"]
+        )
+        .await,
         json!([["cancelled", "KRW", 1, 11_000]])
     );
     let showing =
         "SELECT total_seats, blocked, withheld, free, sold, checked_in, no_shows FROM analytics.showings_v1";
     assert_eq!(
-        rows(&database, showing).await,
+        query_json_rows(&database, showing).await,
         [
             json!({"total_seats": 6, "blocked": 1, "withheld": 2, "free": 0, "sold": 3, "checked_in": 1, "no_shows": 2})
         ]
     );
-    assert_exported(&database, recorded(&house.log).tables(), "").await;
+    assert_exported(&database, export_source(&house.log).tables(), "").await;
     database.remove().await;
 }
 
@@ -105,14 +112,14 @@ async fn exports_and_views_agree_after_random_histories_and_name_nobody() {
     for seed in 0..12 {
         let mut random = StdRng::seed_from_u64(seed);
         let choices: Vec<Choice> = (0..100 + seed * 30).map(|_| random.random()).collect();
-        let mut facts = play_box_office(&choices);
+        let mut facts = generate_box_office_history(&choices);
         // An export's `as_of` is that of the opening's last event.
-        facts.truncate(facts.iter().rposition(|fact| matches!(fact, Fact::Happened(..))).unwrap() + 1);
+        facts.truncate(facts.iter().rposition(|fact| matches!(fact, LogEntry::Event(..))).unwrap() + 1);
         let log = records(&facts);
         // Each history replaces the one before, as when a projection is reset.
         sqlx::query("DELETE FROM places").execute(&database.pool).await.unwrap();
-        project(&database, &log, random.random_range(10..300)).await;
-        let recorded = recorded(&log);
+        project_analytics(&database, &log, random.random_range(10..300)).await;
+        let recorded = export_source(&log);
         let tables = recorded.tables().filter(|table| TABLES.contains(&table.name));
         for row in assert_exported(&database, tables, &format!("seed {seed}")).await {
             assert!(!["Kim", "pay-", "script"].iter().any(|text| row.to_string().contains(text)), "{row}");
@@ -120,18 +127,19 @@ async fn exports_and_views_agree_after_random_histories_and_name_nobody() {
                 ["stage", "status", "reason"].iter().filter_map(|name| row[name].as_str()).map(String::from),
             );
             let is_set = |name: &&str| !row[name].is_null() && row[name] != 0;
-            seen.extend(COLUMNS_SET.into_iter().filter(is_set).map(String::from));
+            seen.extend(REQUIRED_COLUMNS.into_iter().filter(is_set).map(String::from));
         }
     }
-    let missing: Vec<_> = VALUES.iter().chain(&COLUMNS_SET).filter(|it| !seen.contains(**it)).collect();
+    let missing: Vec<_> =
+        REQUIRED_VALUES.iter().chain(&REQUIRED_COLUMNS).filter(|it| !seen.contains(**it)).collect();
     assert!(missing.is_empty(), "no history had {missing:?}");
     database.remove().await;
 }
 
 /// What the random histories must contain for the comparison to mean something.
-const COLUMNS_SET: [&str; 7] =
+const REQUIRED_COLUMNS: [&str; 7] =
     ["amount", "paid_at", "undone_at", "no_shows", "withheld", "held", "house_booked"];
-const VALUES: [&str; 14] = [
+const REQUIRED_VALUES: [&str; 14] = [
     "paying",
     "waiting",
     "away",
@@ -152,23 +160,27 @@ const VALUES: [&str; 14] = [
 async fn after_an_upgrade_analysts_read_the_new_views_of_openings_that_were_projected_before() {
     let (database, log) = (PostgresDatabase::empty().await, records(&every_event().0));
     let (pool, role) = (&database.pool, format!("test_{}", Uuid::new_v4().simple()));
-    MIGRATIONS.run_to(BEFORE_OUTCOMES, &**pool).await.unwrap();
-    let_analyst_in(pool, &role).await.unwrap();
+    MIGRATIONS.run_to(LAST_MIGRATION_BEFORE_OUTCOMES, &**pool).await.unwrap();
+    grant_analyst_access(pool, &role).await.unwrap();
     let seat_events = PostgresSeatEvents::new(pool.clone());
     for batch in batches(&log, &[20]) {
         PostgresAnalytics::new(pool.clone()).apply(&batch).await.unwrap();
         seat_events.apply(&batch).await.unwrap();
     }
-    seat_events.keep_ends(&Ends { offsets: vec![log.len() as u64], at: Default::default() }).await.unwrap();
+    seat_events
+        .keep_ends(&EndOffsets { offsets: vec![log.len() as u64], at: Default::default() })
+        .await
+        .unwrap();
 
     migrate(pool).await.unwrap();
-    let behind = async || rows(&database, "SELECT behind FROM analytics.showings_v1 LIMIT 1").await;
+    let behind =
+        async || query_json_rows(&database, "SELECT behind FROM analytics.showings_v1 LIMIT 1").await;
     assert_eq!(behind().await, [json!({"behind": log.len()})]);
     for batch in batches(&log, &[3]) {
         PostgresOutcomes::new(pool.clone()).apply(&batch).await.unwrap();
     }
     assert_eq!(behind().await, [json!({"behind": 0})]);
-    let recorded = recorded(&log);
+    let recorded = export_source(&log);
     assert_exported(&database, recorded.tables().filter(|table| TABLES.contains(&table.name)), "").await;
 
     let analyst = database.as_role(&role).await;

@@ -7,20 +7,20 @@ use usher_events::ids::{ExtensionId, Hash, PaymentId, PlanName, Source, Ticket};
 use usher_events::plan::{OpensAt, Showing};
 use usher_events::policy::Policy;
 use usher_projector::booking::postgres::PostgresBookings;
-use usher_projector::history::memory::LoggedHistory;
+use usher_projector::history::memory::LogBackedHistory;
 use usher_projector::history::postgres::PostgresHistory;
 use uuid::Uuid;
 
 use crate::contents::staff;
 use crate::storage::resumed::log_of;
-use crate::support::answers::{Questions, assert_same};
-use crate::support::history::{Fact, records};
-use crate::support::play::{hall, showing, visitor};
-use crate::support::servers::{PostgresCorner, RedisCorner};
-use crate::support::told::*;
+use crate::support::fixtures::*;
+use crate::support::history::{LogEntry, records};
+use crate::support::queries::{QuerySet, assert_same};
+use crate::support::random_history::{hall, showing, visitor};
+use crate::support::servers::{PostgresFixture, RedisFixture};
 
 /// A history with every type of event, and a ticket that most happens to.
-pub(crate) fn every_event() -> (Vec<Fact>, Ticket) {
+pub(crate) fn every_event() -> (Vec<LogEntry>, Ticket) {
     let cohort = [BEN, CAT];
     let release = |hold: u128, names: &[&str]| ReleasedHold {
         hold: hold_id(hold),
@@ -40,7 +40,7 @@ pub(crate) fn every_event() -> (Vec<Fact>, Ticket) {
     };
     let (subject, payment_id) = (Hash::default(), PaymentId(Uuid::from_u128(7)));
     let mut events: Vec<Event> = vec![
-        scheduled(),
+        opening_scheduled(),
         OpeningRescheduled {
             titles: Default::default(),
             at: at(1),
@@ -118,8 +118,8 @@ pub(crate) fn every_event() -> (Vec<Fact>, Ticket) {
         AdmissionsExpired { at: at(89), away: vec![BEN], spent: vec![] }.into(),
         entered(ANN),
         held(ANN, hold_id(1), &["A1", "A2"]),
-        swapped(&["A2", "A3"]),
-        extended(at(150)),
+        hold_swapped(&["A2", "A3"]),
+        hold_extended(at(150)),
         PaymentStarted { at: at(92), hold: hold_id(1), ticket: ANN, payment: payment_id, pay_by: None }
             .into(),
         PaymentEnded { at: at(93), hold: hold_id(1), ticket: ANN, payment: payment_id, expires_at: None }
@@ -132,7 +132,7 @@ pub(crate) fn every_event() -> (Vec<Fact>, Ticket) {
             holds: vec![ExpiredHold { ticket: visitor(7), released: release(3, &["B2"]) }],
         }
         .into(),
-        booked(ANN, hold_id(1), &["A2", "A3"], true),
+        booking_confirmed(ANN, hold_id(1), &["A2", "A3"], true),
         held(Ticket::HOUSE, hold_id(9), &["C1"]),
         for_house.into(),
         RefundDue {
@@ -171,8 +171,8 @@ pub(crate) fn every_event() -> (Vec<Fact>, Ticket) {
         OpeningClosed { at: at(117) }.into(),
     ];
     let before_the_end = events.len() - 2;
-    events.splice(before_the_end..before_the_end, staff::acts());
-    (facts(events), ANN)
+    events.splice(before_the_end..before_the_end, staff::staff_events());
+    (to_history(events), ANN)
 }
 
 #[test]
@@ -181,37 +181,43 @@ fn the_history_with_every_event_has_every_event() {
     let named: Vec<&str> = facts
         .iter()
         .filter_map(|fact| match fact {
-            Fact::Happened(_, event) => Some(event.kind()),
+            LogEntry::Event(_, event) => Some(event.kind()),
             _ => None,
         })
         .collect();
-    let of_writers = ["WriterClaimed", "WriterAlive", "KeysChanged"];
+    let writer_events = ["WriterClaimed", "WriterAlive", "KeysChanged"];
     let missing: Vec<&str> = Event::TYPES.iter().map(|(kind, _)| *kind).collect();
     let missing: Vec<&str> =
-        missing.into_iter().filter(|kind| !named.contains(kind) && !of_writers.contains(kind)).collect();
+        missing.into_iter().filter(|kind| !named.contains(kind) && !writer_events.contains(kind)).collect();
     assert!(missing.is_empty(), "{missing:?}");
 }
 
 #[tokio::test]
 async fn every_event_means_the_same_in_redis_and_postgres_however_the_log_is_cut() {
     let (facts, _) = every_event();
-    let views = after_facts(&facts).await;
-    let questions = Questions::about(&facts);
-    let (queue, booking) =
-        (questions.ask_queue(&views.queues).await, questions.ask_booking(&views.bookings).await);
-    let history = LoggedHistory { queues: views.queues.clone(), log: log_of(&records(&facts)).await };
-    let history = questions.ask_history(&history).await;
+    let views = views_after_history(&facts).await;
+    let questions = QuerySet::for_history(&facts);
+    let (queue, booking) = (
+        questions.query_queue_view(&views.queues).await,
+        questions.query_booking_view(&views.bookings).await,
+    );
+    let history = LogBackedHistory { queues: views.queues.clone(), log: log_of(&records(&facts)).await };
+    let history = questions.query_history(&history).await;
     for size in [1, 2, 3, 5, 8, 100] {
-        let (redis, postgres) = (RedisCorner::new(), PostgresCorner::new().await);
-        apply(&redis.queues(), &facts, size).await;
-        assert_same("Redis", &questions.ask_queue(&redis.queues()).await, &queue);
+        let (redis, postgres) = (RedisFixture::new(), PostgresFixture::new().await);
+        apply_history(&redis.queues(), &facts, size).await;
+        assert_same("Redis", &questions.query_queue_view(&redis.queues()).await, &queue);
         let bookings = PostgresBookings::new(postgres.pool.clone());
-        apply(&bookings, &facts, size).await;
-        assert_same("Postgres", &questions.ask_booking(&bookings).await, &booking);
-        assert_same("Postgres", &staff::ask(&bookings).await, &staff::ask(&views.bookings).await);
+        apply_history(&bookings, &facts, size).await;
+        assert_same("Postgres", &questions.query_booking_view(&bookings).await, &booking);
+        assert_same(
+            "Postgres",
+            &staff::query_results(&bookings).await,
+            &staff::query_results(&views.bookings).await,
+        );
         let histories = PostgresHistory::new(postgres.pool.clone());
-        apply(&histories, &facts, size).await;
-        assert_same("Postgres", &questions.ask_history(&histories).await, &history);
+        apply_history(&histories, &facts, size).await;
+        assert_same("Postgres", &questions.query_history(&histories).await, &history);
         postgres.remove().await;
     }
 }

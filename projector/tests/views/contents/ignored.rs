@@ -7,22 +7,22 @@ use usher_log::record::StoredRecord;
 use usher_projector::analytics::{PostgresAnalytics, PostgresOutcomes, PostgresSeatEvents};
 use usher_projector::booking::postgres::PostgresBookings;
 use usher_projector::history::postgres::PostgresHistory;
-use usher_projector::judge::{Judged, judge, judge_ignoring};
-use usher_projector::store::{Checkpoint, Located, Store};
+use usher_projector::store::{Checkpoint, PositionedEvent, Store};
+use usher_projector::validation::{ValidatedBatch, validate_records, validate_records_ignoring};
 use usher_projector::webhooks::{Outbox, PostgresOutbox};
 
 use crate::contents::every_event::every_event;
-use crate::support::answers::assert_same;
-use crate::support::history::{Fact, PARTITION, records};
+use crate::support::fixtures::{ANN, joined, opening, to_history};
+use crate::support::history::{LogEntry, PARTITION, records};
+use crate::support::queries::assert_same;
 use crate::support::servers::PostgresDatabase;
-use crate::support::told::{ANN, facts, joined, opening};
 use crate::webhooks::outbox::receivers;
 
 /// Every projection in Postgres.
-async fn stores(database: &PostgresDatabase) -> [Arc<dyn Store>; 6] {
+async fn postgres_stores(database: &PostgresDatabase) -> [Arc<dyn Store>; 6] {
     let pool = &database.pool;
-    let known = "INSERT INTO usher_webhooks.receivers (name, since) VALUES ('shop', 0)";
-    sqlx::query(known).execute(pool).await.unwrap();
+    let insert_receiver = "INSERT INTO usher_webhooks.receivers (name, since) VALUES ('shop', 0)";
+    sqlx::query(insert_receiver).execute(pool).await.unwrap();
     let outbox = PostgresOutbox::new(pool.clone(), receivers("http://127.0.0.1:1/"));
     outbox.know(&[]).await.unwrap();
     [
@@ -40,19 +40,20 @@ async fn skipping_ignored_events_changes_no_row_of_any_view() {
     let (mut facts, _) = every_event();
     for fact in &mut facts {
         // Only these admissions cause a webhook.
-        if let Fact::Happened(_, Event::VisitorsAdmitted(VisitorsAdmitted { waitlist, .. })) = fact {
+        if let LogEntry::Event(_, Event::VisitorsAdmitted(VisitorsAdmitted { waitlist, .. })) = fact {
             *waitlist = true;
         }
     }
     let records = records(&facts);
-    let everything = judge(PARTITION, Checkpoint::default(), &records).batch;
+    let everything = validate_records(PARTITION, Checkpoint::default(), &records).batch;
     let (full, skipping) = (PostgresDatabase::new().await, PostgresDatabase::new().await);
-    for (full, skipping) in stores(&full).await.iter().zip(stores(&skipping).await) {
+    for (full, skipping) in postgres_stores(&full).await.iter().zip(postgres_stores(&skipping).await) {
         let ignored = skipping.ignored_events();
-        let batch = judge_ignoring(PARTITION, Checkpoint::default(), &records, ignored).batch;
+        let batch = validate_records_ignoring(PARTITION, Checkpoint::default(), &records, ignored).batch;
         for kind in ignored {
-            let count =
-                |events: &[Located]| events.iter().filter(|located| located.event.kind() == *kind).count();
+            let count = |events: &[PositionedEvent]| {
+                events.iter().filter(|located| located.event.kind() == *kind).count()
+            };
             assert!(count(&batch.events) < count(&everything.events), "no {kind} was skipped");
         }
         full.apply(&everything).await.unwrap();
@@ -66,45 +67,47 @@ async fn skipping_ignored_events_changes_no_row_of_any_view() {
 }
 
 /// Judges a takeover and a join that `change` has altered, for a view that ignores joins.
-fn judge_join(change: impl FnOnce(&mut StoredRecord)) -> Judged {
-    let mut records = records(&facts([joined(ANN, None)]));
+fn validate_altered_join(change: impl FnOnce(&mut StoredRecord)) -> ValidatedBatch {
+    let mut records = records(&to_history([joined(ANN, None)]));
     change(&mut records[1]);
-    judge_ignoring(PARTITION, Checkpoint::default(), &records, &["VisitorJoined"])
+    validate_records_ignoring(PARTITION, Checkpoint::default(), &records, &["VisitorJoined"])
 }
 
 #[test]
 fn an_ignored_event_is_not_decoded() {
-    let judged = judge_join(|join| join.record.value = r#"{"type":"VisitorJoined","v":1,"at":"#.into());
-    assert!(judged.goes_on() && judged.batch.events.is_empty());
-    assert_eq!(judged.batch.to.position, 2);
+    let validated =
+        validate_altered_join(|join| join.record.value = r#"{"type":"VisitorJoined","v":1,"at":"#.into());
+    assert!(validated.can_continue() && validated.batch.events.is_empty());
+    assert_eq!(validated.batch.to.position, 2);
 }
 
 #[test]
 fn an_unknown_version_of_an_ignored_event_stops_the_view() {
-    let judged = judge_join(|join| join.record.value = r#"{"type":"VisitorJoined","v":99,"at":1}"#.into());
-    assert_eq!((judged.newer.map(|(offset, _)| offset), judged.batch.to.position), (Some(1), 1));
+    let validated =
+        validate_altered_join(|join| join.record.value = r#"{"type":"VisitorJoined","v":99,"at":1}"#.into());
+    assert_eq!((validated.newer.map(|(offset, _)| offset), validated.batch.to.position), (Some(1), 1));
 }
 
 #[test]
 fn an_ignored_event_without_an_opening_is_still_poison() {
-    assert!(judge_join(|join| join.record.key = None).poison.is_some());
+    assert!(validate_altered_join(|join| join.record.key = None).poison.is_some());
 }
 
 #[test]
 fn an_event_that_staff_caused_is_never_skipped() {
-    let judged = judge_join(|join| join.record.headers.actor = "operator:box-office".into());
-    assert_eq!(judged.batch.events.len(), 1);
+    let validated = validate_altered_join(|join| join.record.headers.actor = "operator:box-office".into());
+    assert_eq!(validated.batch.events.len(), 1);
 }
 
 #[test]
 fn ignored_events_are_fenced_like_any_other() {
     let join = || joined(ANN, None);
     let records = records(&[
-        Fact::Happened(opening(), join()),
-        Fact::Void(opening(), join()),
-        Fact::Happened(opening(), join()),
+        LogEntry::Event(opening(), join()),
+        LogEntry::Void(opening(), join()),
+        LogEntry::Event(opening(), join()),
     ]);
-    let full = judge(PARTITION, Checkpoint::default(), &records);
-    let skipping = judge_ignoring(PARTITION, Checkpoint::default(), &records, &["VisitorJoined"]);
+    let full = validate_records(PARTITION, Checkpoint::default(), &records);
+    let skipping = validate_records_ignoring(PARTITION, Checkpoint::default(), &records, &["VisitorJoined"]);
     assert_eq!((skipping.voids, skipping.batch.to), (vec![2], full.batch.to));
 }

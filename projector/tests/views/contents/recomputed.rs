@@ -7,7 +7,7 @@ use sha2::{Digest as _, Sha256};
 use usher_events::event::*;
 use usher_events::ids::{Hash, Ticket};
 
-use crate::support::told::*;
+use crate::support::fixtures::*;
 
 /// More than are numbered in one go.
 const VISITORS: u32 = 20_000;
@@ -16,16 +16,16 @@ fn ticket(kind: u8, i: u32) -> Ticket {
     Ticket(Sha256::new().chain_update([kind]).chain_update(i.to_be_bytes()).finalize().into())
 }
 
-fn left(ticket: Ticket, seconds: u32) -> Event {
+fn left_event(ticket: Ticket, seconds: u32) -> Event {
     VisitorLeft { at: at(seconds), ticket, state: TicketState::Left, released: Vec::new() }.into()
 }
 
-fn moved(from: Ticket, to: Ticket, number: Option<u32>, state: TicketState, seconds: u32) -> Event {
+fn moved_event(from: Ticket, to: Ticket, number: Option<u32>, state: TicketState, seconds: u32) -> Event {
     TicketMoved { at: at(seconds), from, to, number, state, subject: Hash([9; 32]) }.into()
 }
 
 /// The published cohort in the order of SHA-256(seed, root, ticket), by hand.
-fn recomputed(seed: &Hash, root: &Hash, cohort: &[Ticket]) -> HashMap<Ticket, u32> {
+fn recompute_numbers(seed: &Hash, root: &Hash, cohort: &[Ticket]) -> HashMap<Ticket, u32> {
     let key = |ticket: &Ticket| -> [u8; 32] {
         Sha256::new().chain_update(seed.0).chain_update(root.0).chain_update(ticket.0).finalize().into()
     };
@@ -37,7 +37,7 @@ fn recomputed(seed: &Hash, root: &Hash, cohort: &[Ticket]) -> HashMap<Ticket, u3
 #[tokio::test]
 async fn every_number_is_the_place_in_the_order_that_anyone_can_compute() {
     let mut cohort: Vec<Ticket> = (0..VISITORS).map(|i| ticket(b'v', i)).collect();
-    let mut events = vec![scheduled()];
+    let mut events = vec![opening_scheduled()];
     events.extend(cohort.iter().map(|ticket| joined(*ticket, None)));
     // In the lobby: one leaves, one's place is taken over, one falls silent.
     let (gone, given_away, taken) = (cohort.remove(0), cohort.remove(0), ticket(b't', 0));
@@ -45,8 +45,8 @@ async fn every_number_is_the_place_in_the_order_that_anyone_can_compute() {
     cohort.sort_unstable();
     let silent = cohort[7];
     events.extend([
-        left(gone, 10),
-        moved(given_away, taken, None, TicketState::Lobby, 11),
+        left_event(gone, 10),
+        moved_event(given_away, taken, None, TicketState::Lobby, 11),
         VisitorsWentAway { at: at(12), tickets: vec![silent] }.into(),
         lobby_closed(&cohort),
     ]);
@@ -56,19 +56,19 @@ async fn every_number_is_the_place_in_the_order_that_anyone_can_compute() {
     let count = u32::try_from(cohort.len()).unwrap();
     events.extend([
         joined(late, Some(count + 1)),
-        left(leaver, 60),
-        moved(first, second, None, TicketState::Lobby, 60),
-        moved(second, third, None, TicketState::Lobby, 60),
+        left_event(leaver, 60),
+        moved_event(first, second, None, TicketState::Lobby, 60),
+        moved_event(second, third, None, TicketState::Lobby, 60),
     ]);
-    let before = after(events.clone()).await;
+    let before = views_after(events.clone()).await;
     assert!(before.ticket(cohort[0]).await.number.is_none());
     events.push(drawn(&cohort).1);
-    let views = after(events).await;
+    let views = views_after(events).await;
 
     let draw = views.status().await.draw;
     let published = usher_projector::queue::QueueReader::cohort(&views.queues, &opening()).await.unwrap();
     assert_eq!(&*published, &cohort[..]);
-    let numbers = recomputed(&draw.seed.unwrap(), &draw.cohort_root.unwrap(), &published);
+    let numbers = recompute_numbers(&draw.seed.unwrap(), &draw.cohort_root.unwrap(), &published);
     let mut ahead_of = vec![true; cohort.len() + 1];
     for away in [silent, leaver] {
         ahead_of[numbers[&away] as usize - 1] = false;

@@ -7,17 +7,20 @@ use usher_events::states::{BookingState, HoldState, SeatState};
 use usher_projector::booking::BookingReader;
 use usher_projector::queue::QueueReader;
 
+use crate::support::fixtures::*;
 use crate::support::history::PARTITION;
-use crate::support::play::{hall, showing};
-use crate::support::told::*;
+use crate::support::random_history::{hall, showing};
 
 #[tokio::test]
 async fn a_new_showing_has_all_seats_of_its_plan_free_but_for_the_blocked() {
-    let views = after([scheduled()]).await;
-    assert_eq!((views.seat("A1").await, views.seat("B4").await), (SeatState::Free, SeatState::Blocked));
+    let views = views_after([opening_scheduled()]).await;
+    assert_eq!(
+        (views.seat_state("A1").await, views.seat_state("B4").await),
+        (SeatState::Free, SeatState::Blocked)
+    );
     let plan = PlanAdded { at: at(1), name: PlanName::new("annex").unwrap(), plan: hall() };
     let added = ShowingAdded { at: at(2), showing: showing("extra", "annex") };
-    let views = after([scheduled(), plan.into(), added.into()]).await;
+    let views = views_after([opening_scheduled(), plan.into(), added.into()]).await;
     let showings = views.bookings.showings(&opening(), PARTITION).await.unwrap().value;
     let names: Vec<&str> = showings.iter().map(|showing| showing.showing.as_str()).collect();
     assert_eq!(names, ["evening", "matinee", "extra"]);
@@ -29,7 +32,7 @@ async fn a_seat_that_is_sold_later_is_blocked_at_first() {
     later.details.opens_at = [(seats(&["A1"]).remove(0), OpensAt(at(100)))].into();
     let plan = PlanAdded { at: at(1), name: PlanName::new("annex").unwrap(), plan: later };
     let added = ShowingAdded { at: at(2), showing: showing("extra", "annex") };
-    let views = after([scheduled(), plan.into(), added.into()]).await;
+    let views = views_after([opening_scheduled(), plan.into(), added.into()]).await;
     let extra = ShowingId::new("extra").unwrap();
     let map = views.bookings.seats(&opening(), PARTITION, &extra).await.unwrap().value.unwrap();
     let blocked: Vec<&str> = map
@@ -43,8 +46,8 @@ async fn a_seat_that_is_sold_later_is_blocked_at_first() {
 
 #[tokio::test]
 async fn what_the_house_holds_puts_nobody_in_line() {
-    let views = after([scheduled(), held(Ticket::HOUSE, hold_id(1), &["A1"])]).await;
-    assert_eq!(views.seat("A1").await, SeatState::Held);
+    let views = views_after([opening_scheduled(), held(Ticket::HOUSE, hold_id(1), &["A1"])]).await;
+    assert_eq!(views.seat_state("A1").await, SeatState::Held);
     let ticket = views.queues.ticket(&opening(), PARTITION, &Ticket::HOUSE).await.unwrap();
     assert_eq!(ticket.value, None);
 }
@@ -60,32 +63,38 @@ async fn seats_may_be_taken_out_of_sale_and_given_back() {
         kept: Vec::new(),
     };
     let unblock = SeatsUnblocked { at: at(2), showing: evening(), seats: seats(&["C1"]), by_hand: true };
-    assert_eq!(after([scheduled(), block.clone().into()]).await.seat("C1").await, SeatState::Blocked);
-    let views = after([scheduled(), block.into(), unblock.into()]).await;
-    assert_eq!(views.seat("C1").await, SeatState::Free);
+    assert_eq!(
+        views_after([opening_scheduled(), block.clone().into()]).await.seat_state("C1").await,
+        SeatState::Blocked
+    );
+    let views = views_after([opening_scheduled(), block.into(), unblock.into()]).await;
+    assert_eq!(views.seat_state("C1").await, SeatState::Free);
 }
 
 #[tokio::test]
 async fn a_hold_keeps_its_seats_and_its_visitor_inside() {
-    let views = after(ann_holds()).await;
-    assert_eq!((views.seat("A1").await, views.seat("A3").await), (SeatState::Held, SeatState::Free));
+    let views = views_after(events_until_ann_holds()).await;
+    assert_eq!(
+        (views.seat_state("A1").await, views.seat_state("A3").await),
+        (SeatState::Held, SeatState::Free)
+    );
     assert_eq!(views.hold(hold_id(1)).await, (HoldState::Live, seats(&["A1", "A2"])));
     assert_eq!(views.ticket(ANN).await.deadline.unwrap().at, at(140));
 }
 
 #[tokio::test]
 async fn a_swap_frees_the_old_seats_and_holds_the_new_ones() {
-    let swapped = swapped(&["A2", "A3"]);
-    let views = after(ann_holds().into_iter().chain([swapped])).await;
-    let states = (views.seat("A1").await, views.seat("A2").await, views.seat("A3").await);
+    let swapped = hold_swapped(&["A2", "A3"]);
+    let views = views_after(events_until_ann_holds().into_iter().chain([swapped])).await;
+    let states = (views.seat_state("A1").await, views.seat_state("A2").await, views.seat_state("A3").await);
     assert_eq!(states, (SeatState::Free, SeatState::Held, SeatState::Held));
     assert_eq!(views.hold(hold_id(1)).await.1, seats(&["A2", "A3"]));
 }
 
 #[tokio::test]
 async fn an_extension_moves_the_end_of_the_hold_and_of_the_visit() {
-    let extended = extended(at(145));
-    let views = after(ann_holds().into_iter().chain([extended])).await;
+    let extended = hold_extended(at(145));
+    let views = views_after(events_until_ann_holds().into_iter().chain([extended])).await;
     let hold = views.bookings.hold(&opening(), PARTITION, hold_id(1)).await.unwrap().value.unwrap();
     assert_eq!(hold.expires_at.at, at(145));
     assert_eq!(views.ticket(ANN).await.deadline.unwrap().at, at(145));
@@ -107,21 +116,24 @@ async fn however_a_hold_ends_its_seats_are_free_again() {
         ),
     ];
     for (end, state) in ends {
-        let views = after(ann_holds().into_iter().chain([end])).await;
+        let views = views_after(events_until_ann_holds().into_iter().chain([end])).await;
         assert_eq!(views.hold(hold_id(1)).await.0, state);
-        assert_eq!((views.seat("A1").await, views.seat("A2").await), (SeatState::Free, SeatState::Free));
+        assert_eq!(
+            (views.seat_state("A1").await, views.seat_state("A2").await),
+            (SeatState::Free, SeatState::Free)
+        );
     }
 }
 
 #[tokio::test]
 async fn a_booking_sells_the_seats_settles_the_payment_and_may_end_the_visit() {
     for (visit_ended, state) in [(true, TicketState::Done), (false, TicketState::Inside)] {
-        let booked = booked(ANN, hold_id(1), &["A1", "A2"], visit_ended);
-        let views = after(ann_holds().into_iter().chain([booked])).await;
-        assert_eq!(views.seat("A1").await, SeatState::Booked);
+        let booked = booking_confirmed(ANN, hold_id(1), &["A1", "A2"], visit_ended);
+        let views = views_after(events_until_ann_holds().into_iter().chain([booked])).await;
+        assert_eq!(views.seat_state("A1").await, SeatState::Booked);
         assert_eq!(views.hold(hold_id(1)).await.0, HoldState::Booked);
         assert_eq!(views.booking(1).await, (BookingState::Booked, seats(&["A1", "A2"])));
-        assert_eq!(views.refund("pay-1").await, None);
+        assert_eq!(views.refund_reason("pay-1").await, None);
         assert_eq!(views.ticket(ANN).await.state, state);
     }
 }
@@ -143,14 +155,17 @@ async fn a_cancellation_frees_the_seats_and_with_the_last_one_the_booking_is_can
         }
         .into()
     };
-    let mut events = ann_holds();
-    events.push(booked(ANN, hold_id(1), &["A1", "A2"], true));
+    let mut events = events_until_ann_holds();
+    events.push(booking_confirmed(ANN, hold_id(1), &["A1", "A2"], true));
     events.push(cancelled(&["A1"], &["A2"]));
-    let views = after(events.clone()).await;
+    let views = views_after(events.clone()).await;
     assert_eq!(views.booking(1).await, (BookingState::Booked, seats(&["A2"])));
-    assert_eq!((views.seat("A1").await, views.seat("A2").await), (SeatState::Free, SeatState::Booked));
+    assert_eq!(
+        (views.seat_state("A1").await, views.seat_state("A2").await),
+        (SeatState::Free, SeatState::Booked)
+    );
     events.push(cancelled(&["A2"], &[]));
-    assert_eq!(after(events).await.booking(1).await, (BookingState::Cancelled, Vec::new()));
+    assert_eq!(views_after(events).await.booking(1).await, (BookingState::Cancelled, Vec::new()));
 }
 
 #[tokio::test]
@@ -165,17 +180,17 @@ async fn a_refund_that_is_due_is_shown_with_its_reason() {
         fares: Default::default(),
         seats: None,
     };
-    let views = after(ann_holds().into_iter().chain([due.into()])).await;
-    assert_eq!(views.refund("pay-2").await, Some(RefundReason::TooLate));
+    let views = views_after(events_until_ann_holds().into_iter().chain([due.into()])).await;
+    assert_eq!(views.refund_reason("pay-2").await, Some(RefundReason::TooLate));
     let none = views.bookings.booking(&opening(), PARTITION, booking_id(2)).await.unwrap().value;
     assert_eq!(none, None);
 }
 
 #[tokio::test]
 async fn each_event_that_changes_seats_raises_the_version_once_and_changes_since_are_gap_free() {
-    let mut events = ann_holds();
+    let mut events = events_until_ann_holds();
     events.push(held(ANN, hold_id(2), &["C1", "C2", "C3"]));
-    let views = after(events).await;
+    let views = views_after(events).await;
     let since = async |version| {
         let found = views.bookings.changes(&opening(), PARTITION, &evening(), version).await.unwrap();
         found.value.map(|changes| {

@@ -3,34 +3,34 @@
 use usher_projector::queue::redis::{self, RedisQueues};
 use usher_testing::{RedisServer, TcpProxy};
 
-use crate::support::stage::WAIT;
+use crate::support::harness::WAIT;
 
 /// Views over a way to a server, with something in them.
-async fn views(way: &TcpProxy) -> RedisQueues {
-    let client = redis::client(&format!("redis://{}", way.address)).unwrap();
+async fn connected_views(proxy: &TcpProxy) -> RedisQueues {
+    let client = redis::client(&format!("redis://{}", proxy.address)).unwrap();
     let views = RedisQueues::new(client, "test").unwrap();
-    views.note_partitions(1).await.unwrap();
+    views.set_partition_count(1).await.unwrap();
     views
 }
 
 #[tokio::test]
 async fn a_primary_that_became_a_replica_is_left_though_it_keeps_its_clients() {
     let (old, new) = (RedisServer::start(), RedisServer::start());
-    let way = TcpProxy::to(&old.address);
-    let views = views(&way).await;
-    way.redirect_to(&new.address);
+    let proxy = TcpProxy::to(&old.address);
+    let views = connected_views(&proxy).await;
+    proxy.redirect_to(&new.address);
     let (host, port) = new.address.split_once(':').unwrap();
     old.execute(&["REPLICAOF", host, port]);
-    WAIT.until("a write", async || views.note_partitions(2).await.is_ok()).await;
+    WAIT.until("a write", async || views.set_partition_count(2).await.is_ok()).await;
     assert_eq!(views.partitions().await, Ok(Some(2)));
 }
 
 #[tokio::test]
 async fn a_replica_that_has_lost_its_primary_is_left() {
     let (old, new) = (RedisServer::start(), RedisServer::start());
-    let way = TcpProxy::to(&old.address);
-    let views = views(&way).await;
-    way.redirect_to(&new.address);
+    let proxy = TcpProxy::to(&old.address);
+    let views = connected_views(&proxy).await;
+    proxy.redirect_to(&new.address);
     old.execute(&["CONFIG", "SET", "replica-serve-stale-data", "no"]);
     old.execute(&["REPLICAOF", "127.0.0.1", "1"]);
     WAIT.until("the successor's answer", async || views.partitions().await == Ok(None)).await;
@@ -39,8 +39,8 @@ async fn a_replica_that_has_lost_its_primary_is_left() {
 #[tokio::test]
 async fn a_server_that_does_not_answer_any_more_is_left() {
     let (old, new) = (RedisServer::start(), RedisServer::start());
-    let way = TcpProxy::to(&old.address);
-    let views = views(&way).await;
-    way.fail_over_to(&new.address);
-    WAIT.until("a write", async || views.note_partitions(2).await.is_ok()).await;
+    let proxy = TcpProxy::to(&old.address);
+    let views = connected_views(&proxy).await;
+    proxy.fail_over_to(&new.address);
+    WAIT.until("a write", async || views.set_partition_count(2).await.is_ok()).await;
 }

@@ -7,19 +7,19 @@ use usher_events::time::Timestamp;
 use usher_log::Log;
 use usher_projector::booking::postgres::PostgresBookings;
 use usher_projector::history::postgres::PostgresHistory;
-use usher_projector::progress::{Progress, ProgressReader, StoredProgress, keep_ends};
+use usher_projector::progress::{Progress, ProgressReader, StoredProgress, record_end_offsets};
 use usher_projector::store::Store;
 
 use crate::contents::every_event::every_event;
+use crate::support::harness::{TempLog, WAIT};
 use crate::support::history::{PARTITION, batches, records};
-use crate::support::servers::{PostgresCorner, RedisCorner};
-use crate::support::stage::{Disk, WAIT};
+use crate::support::servers::{PostgresFixture, RedisFixture};
 
 #[tokio::test]
 async fn a_view_that_stands_still_is_behind_the_log_and_not_only_behind_the_others() {
-    let (redis, postgres) = (RedisCorner::new(), PostgresCorner::new().await);
+    let (redis, postgres) = (RedisFixture::new(), PostgresFixture::new().await);
     let records = records(&every_event().0);
-    let disk = Disk::new();
+    let disk = TempLog::new();
     disk.append(&records).await;
     let stores: Vec<Arc<dyn Store>> = vec![
         Arc::new(redis.queues()),
@@ -31,26 +31,29 @@ async fn a_view_that_stands_still_is_behind_the_log_and_not_only_behind_the_othe
     for store in &stores[..2] {
         store.apply(first).await.unwrap();
     }
-    let kept = StoredProgress { queues: redis.queues(), pool: postgres.other_pool() };
-    let known = async || kept.progress(PARTITION).await.unwrap();
-    assert!(known().await.iter().all(|progress| progress.end.is_none()), "nobody has looked yet");
+    let reader = StoredProgress { queues: redis.queues(), pool: postgres.other_pool() };
+    let read_progress = async || reader.progress(PARTITION).await.unwrap();
+    assert!(read_progress().await.iter().all(|progress| progress.end.is_none()), "nobody has looked yet");
 
     let (started, stop) = (Timestamp::now(), CancellationToken::new());
     let log: Arc<dyn Log> = Arc::new(disk);
-    let keeping = tokio::spawn(keep_ends(Arc::clone(&log), 1, stores, stop.clone()));
+    let end_recorder = tokio::spawn(record_end_offsets(Arc::clone(&log), 1, stores, stop.clone()));
     let all_seen =
         |progress: &[Progress]| progress.len() == 3 && progress.iter().all(|progress| progress.end.is_some());
-    WAIT.until("the log's end", async || all_seen(&known().await)).await;
-    let found = known().await;
-    let far = |progress: &Progress| (progress.projection.clone(), progress.position);
+    WAIT.until("the log's end", async || all_seen(&read_progress().await)).await;
+    let found = read_progress().await;
+    let name_and_position = |progress: &Progress| (progress.projection.clone(), progress.position);
     let expected = [("queue", 7), ("booking", 7), ("history", 0)];
-    assert_eq!(found.iter().map(far).collect::<Vec<_>>(), expected.map(|(name, at)| (name.to_owned(), at)));
+    assert_eq!(
+        found.iter().map(name_and_position).collect::<Vec<_>>(),
+        expected.map(|(name, at)| (name.to_owned(), at))
+    );
     for progress in found {
         let end = progress.end.unwrap();
         assert_eq!(end.offset, records.len() as u64, "{}", progress.projection);
         assert!(end.at >= started);
     }
     stop.cancel();
-    keeping.await.unwrap();
+    end_recorder.await.unwrap();
     postgres.remove().await;
 }

@@ -10,33 +10,33 @@ use usher_log::record::StoredRecord;
 use usher_projector::analytics::{PostgresAnalytics, PostgresOutcomes, PostgresSeatEvents};
 use usher_projector::booking::postgres::PostgresBookings;
 use usher_projector::history::postgres::PostgresHistory;
-use usher_projector::judge::judge;
 use usher_projector::projection::skip;
 use usher_projector::queue::QueueReader;
 use usher_projector::repair::{Generation, Rebuild, Repair};
 use usher_projector::store::{Checkpoint, Store, StoreError};
+use usher_projector::validation::validate_records;
 
 use crate::contents::every_event::every_event;
 use crate::storage::resumed::log_of;
-use crate::support::answers::Questions;
-use crate::support::history::{Fact, PARTITION, continued, records};
-use crate::support::servers::{PostgresDatabase, RedisCorner};
-use crate::support::stage::{WAIT, caught_up, start};
-use crate::support::told::*;
+use crate::support::fixtures::*;
+use crate::support::harness::{WAIT, start_projections, wait_until_caught_up};
+use crate::support::history::{LogEntry, PARTITION, continued_after_restore, records};
+use crate::support::queries::QuerySet;
+use crate::support::servers::{PostgresDatabase, RedisFixture};
 
 struct Deployment {
-    redis: RedisCorner,
+    redis: RedisFixture,
     database: PostgresDatabase,
 }
 
-fn view(store: &Arc<dyn Store>) -> &dyn Rebuild {
+fn as_rebuildable(store: &Arc<dyn Store>) -> &dyn Rebuild {
     let Repair::Rebuild(view) = store.repair() else { panic!("{} is no view", store.projection()) };
     view
 }
 
 impl Deployment {
     async fn built_from(records: &[StoredRecord]) -> Self {
-        let deployment = Self { redis: RedisCorner::new(), database: PostgresDatabase::new().await };
+        let deployment = Self { redis: RedisFixture::new(), database: PostgresDatabase::new().await };
         deployment.project(records, 1).await;
         deployment
     }
@@ -56,7 +56,8 @@ impl Deployment {
     /// Runs projectors until they are ready.
     async fn project(&self, records: &[StoredRecord], instances: usize) {
         let log: Arc<dyn Log> = log_of(records).await;
-        let all: Vec<_> = (0..instances).map(|_| start(&log, self.stores(), &Arc::default())).collect();
+        let all: Vec<_> =
+            (0..instances).map(|_| start_projections(&log, self.stores(), &Arc::default())).collect();
         for projections in all {
             WAIT.until("readiness", async || projections.caught_up() && projections.stopped().is_empty())
                 .await;
@@ -68,15 +69,15 @@ impl Deployment {
     async fn generations(&self) -> Vec<Generation> {
         let mut all = Vec::new();
         for store in self.stores() {
-            all.extend(view(&store).generations(1).await.unwrap());
+            all.extend(as_rebuildable(&store).generations(1).await.unwrap());
         }
         all
     }
 
     /// Redis' answers and opening keys, and the rows of every table, including tables added later.
-    async fn contents(&self, asked: &[Fact]) -> Vec<String> {
+    async fn contents(&self, history: &[LogEntry]) -> Vec<String> {
         let (queues, pool) = (self.redis.queues(), &self.database.pool);
-        let mut lines = Questions::about(asked).ask_queue(&queues).await;
+        let mut lines = QuerySet::for_history(history).query_queue_view(&queues).await;
         lines.push(format!("{:?} {:?}", queues.openings().await, queues.current(PARTITION).await));
         let keys = self.redis.keys(&mut self.redis.client().get_connection().unwrap());
         lines.extend(keys.iter().map(|key| String::from_utf8_lossy(key).replace(self.redis.prefix(), "")));
@@ -91,15 +92,15 @@ impl Deployment {
         lines
     }
 
-    async fn assert_as_if_built_from(self, records: &[StoredRecord], asked: &[Fact]) {
+    async fn assert_as_if_built_from(self, records: &[StoredRecord], history: &[LogEntry]) {
         let fresh = Self::built_from(records).await;
-        assert_eq!(self.contents(asked).await, fresh.contents(asked).await);
+        assert_eq!(self.contents(history).await, fresh.contents(history).await);
         fresh.database.remove().await;
         self.database.remove().await;
     }
 }
 
-async fn is_rebuilt(old: &[Fact], new: &[StoredRecord], instances: usize) {
+async fn assert_rebuilt(old: &[LogEntry], new: &[StoredRecord], instances: usize) {
     let deployment = Deployment::built_from(&records(old)).await;
     deployment.project(new, instances).await;
     deployment.assert_as_if_built_from(new, old).await;
@@ -108,37 +109,40 @@ async fn is_rebuilt(old: &[Fact], new: &[StoredRecord], instances: usize) {
 #[tokio::test]
 async fn views_that_are_ahead_of_a_restored_log_are_rebuilt() {
     let old = every_event().0;
-    is_rebuilt(&old, &records(&old)[..6], 1).await;
+    assert_rebuilt(&old, &records(&old)[..6], 1).await;
 }
 
 #[tokio::test]
 async fn views_are_emptied_over_an_empty_partition() {
-    is_rebuilt(&every_event().0, &[], 1).await;
+    assert_rebuilt(&every_event().0, &[], 1).await;
 }
 
 #[tokio::test]
 async fn three_projectors_rebuild_views_whose_checkpoint_the_restored_log_has_grown_past() {
-    let sold = [joined(BEN, Some(1)), admitted(BEN, 1, 70), entered(BEN), held(BEN, hold_id(2), &["A3"])];
-    let new = continued(&records(&facts(in_line([]))), at(65), &facts(sold));
-    is_rebuilt(&facts(ann_holds()), &new, 3).await;
+    let sold =
+        [joined(BEN, Some(1)), visitor_admitted(BEN, 1, 70), entered(BEN), held(BEN, hold_id(2), &["A3"])];
+    let new = continued_after_restore(&records(&to_history(open_queue_with([]))), at(65), &to_history(sold));
+    assert_rebuilt(&to_history(events_until_ann_holds()), &new, 3).await;
 }
 
 #[tokio::test]
 async fn views_of_a_different_log_of_the_same_length_are_rebuilt() {
-    let new = continued(&[], at(0), &facts(in_line([joined(BEN, Some(1))])));
-    is_rebuilt(&facts(in_line([joined(ANN, Some(1))])), &new, 1).await;
+    let new = continued_after_restore(&[], at(0), &to_history(open_queue_with([joined(BEN, Some(1))])));
+    assert_rebuilt(&to_history(open_queue_with([joined(ANN, Some(1))])), &new, 1).await;
 }
 
 #[tokio::test]
 async fn a_copy_of_the_log_needs_no_rebuild_whatever_its_last_record_is() {
-    let mut happened = facts(ann_holds());
-    let deployment = Deployment::built_from(&records(&happened)).await;
+    let mut history = to_history(events_until_ann_holds());
+    let deployment = Deployment::built_from(&records(&history)).await;
     let before = deployment.generations().await;
-    for last in
-        [Fact::TakenOver(at(95)), Fact::Void(opening(), joined(BEN, Some(2))), Fact::TakenOver(at(96))]
-    {
-        happened.push(last);
-        deployment.project(&records(&happened), 1).await;
+    for last in [
+        LogEntry::Takeover(at(95)),
+        LogEntry::Void(opening(), joined(BEN, Some(2))),
+        LogEntry::Takeover(at(96)),
+    ] {
+        history.push(last);
+        deployment.project(&records(&history), 1).await;
         assert_eq!(deployment.generations().await, before);
     }
     deployment.database.remove().await;
@@ -146,11 +150,12 @@ async fn a_copy_of_the_log_needs_no_rebuild_whatever_its_last_record_is() {
 
 #[tokio::test]
 async fn a_half_applied_batch_of_lost_records_is_removed_from_redis() {
-    let lost = facts(in_line([joined(ANN, Some(1))]));
-    let backup = records(&facts(in_line([])));
+    let lost = to_history(open_queue_with([joined(ANN, Some(1))]));
+    let backup = records(&to_history(open_queue_with([])));
     let deployment = Deployment::built_from(&backup).await;
     let queues = deployment.redis.queues();
-    let mut batch = judge(PARTITION, queues.checkpoint(PARTITION).await.unwrap(), &records(&lost)).batch;
+    let mut batch =
+        validate_records(PARTITION, queues.checkpoint(PARTITION).await.unwrap(), &records(&lost)).batch;
     batch.to = batch.follows;
     queues.apply(&batch).await.unwrap();
     deployment.project(&backup, 1).await;
@@ -159,16 +164,17 @@ async fn a_half_applied_batch_of_lost_records_is_removed_from_redis() {
 
 #[tokio::test]
 async fn a_stop_ends_when_its_record_is_not_in_the_restored_log() {
-    let old = records(&[facts(ann_holds()), vec![Fact::Garbage(opening())]].concat());
+    let old = records(&[to_history(events_until_ann_holds()), vec![LogEntry::Garbage(opening())]].concat());
     let deployment = Deployment::built_from(&[]).await;
     for lost in [1, 3] {
         let log: Arc<dyn Log> = log_of(&old).await;
-        let projections = start(&log, deployment.stores(), &Arc::default());
+        let projections = start_projections(&log, deployment.stores(), &Arc::default());
         for store in deployment.stores() {
             WAIT.until("the stop", async || store.stopped(PARTITION).await.unwrap().is_some()).await;
         }
         projections.stop().await;
-        let new = continued(&old[..old.len() - lost], at(200), &facts([joined(BEN, Some(2))]));
+        let new =
+            continued_after_restore(&old[..old.len() - lost], at(200), &to_history([joined(BEN, Some(2))]));
         deployment.project(&new, 1).await;
         for store in deployment.stores() {
             assert_eq!(store.position(PARTITION).await.unwrap(), new.len() as u64);
@@ -179,10 +185,14 @@ async fn a_stop_ends_when_its_record_is_not_in_the_restored_log() {
 
 #[tokio::test]
 async fn an_unfinished_rebuild_stays_marked_and_a_skipped_record_is_no_mismatch() {
-    let deployment = Deployment::built_from(&records(&facts(ann_holds()))).await;
-    let new = continued(&[], at(0), &[facts([scheduled()]), vec![Fact::Garbage(opening())]].concat());
+    let deployment = Deployment::built_from(&records(&to_history(events_until_ann_holds()))).await;
+    let new = continued_after_restore(
+        &[],
+        at(0),
+        &[to_history([opening_scheduled()]), vec![LogEntry::Garbage(opening())]].concat(),
+    );
     let (log, stores): (Arc<dyn Log>, _) = (log_of(&new).await, deployment.stores());
-    let projections = start(&log, stores.clone(), &Arc::default());
+    let projections = start_projections(&log, stores.clone(), &Arc::default());
     for store in &stores {
         WAIT.until("the stop", async || store.stopped(PARTITION).await.unwrap().is_some()).await;
     }
@@ -193,7 +203,7 @@ async fn an_unfinished_rebuild_stays_marked_and_a_skipped_record_is_no_mismatch(
         skip(&*log, &**store, PARTITION, 2, "ann", "garbage").await.unwrap();
     }
     deployment.project(&new, 1).await;
-    caught_up(&log, &stores).await;
+    wait_until_caught_up(&log, &stores).await;
     let finished: Vec<_> = during.iter().map(|during| Generation { rebuilding: false, ..*during }).collect();
     assert_eq!(deployment.generations().await, finished);
     deployment.database.remove().await;
@@ -201,15 +211,18 @@ async fn an_unfinished_rebuild_stays_marked_and_a_skipped_record_is_no_mismatch(
 
 #[tokio::test]
 async fn a_late_projector_neither_marks_nor_clears_a_rebuilt_view() {
-    let happened = facts(ann_holds());
-    let stale = judge(PARTITION, Checkpoint::default(), &continued(&[], at(0), &happened)).batch.to;
-    let deployment = Deployment::built_from(&records(&happened)).await;
-    let before = deployment.contents(&happened).await;
+    let history = to_history(events_until_ann_holds());
+    let stale =
+        validate_records(PARTITION, Checkpoint::default(), &continued_after_restore(&[], at(0), &history))
+            .batch
+            .to;
+    let deployment = Deployment::built_from(&records(&history)).await;
+    let before = deployment.contents(&history).await;
     for store in deployment.stores() {
-        assert_eq!(view(&store).mark(PARTITION, stale, true).await, Err(StoreError::Refused));
-        assert_eq!(view(&store).clear(PARTITION, 1, stale).await, Err(StoreError::Refused));
+        assert_eq!(as_rebuildable(&store).mark(PARTITION, stale, true).await, Err(StoreError::Refused));
+        assert_eq!(as_rebuildable(&store).clear(PARTITION, 1, stale).await, Err(StoreError::Refused));
     }
-    assert_eq!(deployment.contents(&happened).await, before);
+    assert_eq!(deployment.contents(&history).await, before);
     deployment.database.remove().await;
 }
 
@@ -217,13 +230,14 @@ async fn a_late_projector_neither_marks_nor_clears_a_rebuilt_view() {
 async fn clearing_a_partition_leaves_the_others_alone() {
     let mut names = (0..).map(|nth| OpeningId::new(&format!("gala-{nth}")).unwrap());
     let gala = names.find(|name| partition_of(name, 2) == PARTITION).unwrap();
-    let happened: Vec<_> = ann_holds().into_iter().map(|event| Fact::Happened(gala.clone(), event)).collect();
-    let deployment = Deployment::built_from(&records(&happened)).await;
-    let before = deployment.contents(&happened).await;
+    let history: Vec<_> =
+        events_until_ann_holds().into_iter().map(|event| LogEntry::Event(gala.clone(), event)).collect();
+    let deployment = Deployment::built_from(&records(&history)).await;
+    let before = deployment.contents(&history).await;
     for store in deployment.stores() {
-        view(&store).clear(1, 2, Checkpoint::default()).await.unwrap();
+        as_rebuildable(&store).clear(1, 2, Checkpoint::default()).await.unwrap();
     }
-    let after = deployment.contents(&happened).await;
+    let after = deployment.contents(&history).await;
     assert_eq!(before.iter().find(|line| !after.contains(line)), None);
     deployment.database.remove().await;
 }

@@ -14,16 +14,16 @@ use usher_projector::queue::redis::RedisQueues;
 use usher_projector::store::Store;
 
 use crate::storage::resumed::log_of;
-use crate::support::answers::{Questions, assert_same};
-use crate::support::history::{Fact, PARTITION, records};
-use crate::support::servers::{PostgresCorner, RedisCorner};
-use crate::support::stage::{WAIT, caught_up, start};
-use crate::support::told::*;
+use crate::support::fixtures::*;
+use crate::support::harness::{WAIT, start_projections, wait_until_caught_up};
+use crate::support::history::{LogEntry, PARTITION, records};
+use crate::support::queries::{QuerySet, assert_same};
+use crate::support::servers::{PostgresFixture, RedisFixture};
 
-fn shift(value: &mut Value, by_ms: i64) {
+fn shift_timestamps(value: &mut Value, by_ms: i64) {
     match value {
-        Value::Object(fields) => fields.values_mut().for_each(|value| shift(value, by_ms)),
-        Value::Array(values) => values.iter_mut().for_each(|value| shift(value, by_ms)),
+        Value::Object(fields) => fields.values_mut().for_each(|value| shift_timestamps(value, by_ms)),
+        Value::Array(values) => values.iter_mut().for_each(|value| shift_timestamps(value, by_ms)),
         _ => {
             *value =
                 value.as_i64().filter(|ms| *ms >= at(0).0).map_or(value.clone(), |ms| (ms + by_ms).into())
@@ -32,9 +32,9 @@ fn shift(value: &mut Value, by_ms: i64) {
 }
 
 /// A sale that began `days_ago` and closed `closed_after_days`. Its showings are on its second day.
-fn sale(name: &str, days_ago: i64, closed_after_days: u32) -> Vec<Fact> {
+fn sale_history(name: &str, days_ago: i64, closed_after_days: u32) -> Vec<LogEntry> {
     let (cohort, late, moved) = ([ANN, BEN, CAT], Ticket([4; 32]), Ticket([5; 32]));
-    let mut events = vec![scheduled()];
+    let mut events = vec![opening_scheduled()];
     events.extend(cohort.map(|ticket| joined(ticket, None)));
     events.extend([
         lobby_closed(&cohort),
@@ -55,7 +55,7 @@ fn sale(name: &str, days_ago: i64, closed_after_days: u32) -> Vec<Fact> {
     let by_ms = Timestamp::now().0 - days_ago * 86_400_000 - at(0).0;
     let shifted = events.iter().map(|event| {
         let mut value = serde_json::to_value(event).unwrap();
-        shift(&mut value, by_ms);
+        shift_timestamps(&mut value, by_ms);
         // The tag must come first.
         let fields = value.as_object_mut().unwrap();
         let (kind, version) = (fields.remove("type").unwrap(), fields.remove("v").unwrap());
@@ -65,21 +65,25 @@ fn sale(name: &str, days_ago: i64, closed_after_days: u32) -> Vec<Fact> {
         ))
         .unwrap()
     });
-    shifted.map(|event| Fact::Happened(OpeningId::new(name).unwrap(), event)).collect()
+    shifted.map(|event| LogEntry::Event(OpeningId::new(name).unwrap(), event)).collect()
 }
 
 struct Deployment {
-    facts: Vec<Fact>,
-    redis: RedisCorner,
-    postgres: PostgresCorner,
+    facts: Vec<LogEntry>,
+    redis: RedisFixture,
+    postgres: PostgresFixture,
 }
 
 impl Deployment {
     /// Only `premiere` is due. The views are filled as a release without the archive does.
     async fn upgraded() -> Self {
-        let facts =
-            [sale("shown-late", 180, 0), sale("closed-late", 200, 21), sale("premiere", 182, 0)].concat();
-        let deployment = Self { facts, redis: RedisCorner::new(), postgres: PostgresCorner::new().await };
+        let facts = [
+            sale_history("shown-late", 180, 0),
+            sale_history("closed-late", 200, 21),
+            sale_history("premiere", 182, 0),
+        ]
+        .concat();
+        let deployment = Self { facts, redis: RedisFixture::new(), postgres: PostgresFixture::new().await };
         deployment.fill().await;
         assert!(deployment.keys_of("premiere").contains(&"tickets".to_owned()));
         deployment.archive().await;
@@ -97,8 +101,8 @@ impl Deployment {
             Arc::new(PostgresBookings::new(pool.clone())),
             Arc::new(PostgresHistory::new(pool.clone())),
         ];
-        let projections = start(&log, stores.clone(), &Arc::default());
-        caught_up(&log, &stores).await;
+        let projections = start_projections(&log, stores.clone(), &Arc::default());
+        wait_until_caught_up(&log, &stores).await;
         projections.stop().await;
     }
 
@@ -106,13 +110,13 @@ impl Deployment {
     async fn archive(&self) {
         let (log, queues): (Arc<dyn Log>, _) = (log_of(&records(&self.facts)).await, self.queues());
         let projections =
-            start(&log, vec![Arc::new(self.queues()), Arc::new(self.queues())], &Arc::default());
+            start_projections(&log, vec![Arc::new(self.queues()), Arc::new(self.queues())], &Arc::default());
         let has_left = || self.keys_of("premiere") == ["halls", "inflow", "status"];
         WAIT.until("the archive", async || has_left() && queues.order(&opening()).await.is_ok()).await;
         projections.stop().await;
-        let questions = Questions::about(&self.facts);
-        let expected = questions.ask_queue(&after_facts(&self.facts).await.queues).await;
-        assert_same("the archive", &questions.ask_queue(&queues).await, &expected);
+        let questions = QuerySet::for_history(&self.facts);
+        let expected = questions.query_queue_view(&views_after_history(&self.facts).await.queues).await;
+        assert_same("the archive", &questions.query_queue_view(&queues).await, &expected);
     }
 
     fn keys_of(&self, opening: &str) -> Vec<String> {
@@ -143,7 +147,7 @@ async fn only_the_tickets_of_archived_openings_need_postgres() {
 
 #[tokio::test]
 async fn an_archived_opening_leaves_a_rebuilt_redis_again() {
-    let deployment = Deployment { redis: RedisCorner::new(), ..Deployment::upgraded().await };
+    let deployment = Deployment { redis: RedisFixture::new(), ..Deployment::upgraded().await };
     deployment.fill().await;
     deployment.archive().await;
     deployment.postgres.remove().await;
@@ -152,7 +156,7 @@ async fn an_archived_opening_leaves_a_rebuilt_redis_again() {
 #[tokio::test]
 async fn a_lost_archive_is_unavailable_until_it_is_rebuilt_from_the_log() {
     let mut deployment = Deployment::upgraded().await;
-    std::mem::replace(&mut deployment.postgres, PostgresCorner::new().await).remove().await;
+    std::mem::replace(&mut deployment.postgres, PostgresFixture::new().await).remove().await;
     let error = deployment.queues().ticket(&opening(), PARTITION, &ANN).await.unwrap_err();
     assert_eq!(error.reason, "it is being rebuilt from the log");
     deployment.archive().await;
@@ -162,7 +166,7 @@ async fn a_lost_archive_is_unavailable_until_it_is_rebuilt_from_the_log() {
 #[tokio::test]
 async fn an_event_after_archiving_is_applied_all_the_same() {
     let mut deployment = Deployment::upgraded().await;
-    deployment.facts.extend(facts([VisitorsWentAway { at: at(200), tickets: vec![ANN] }.into()]));
+    deployment.facts.extend(to_history([VisitorsWentAway { at: at(200), tickets: vec![ANN] }.into()]));
     deployment.fill().await;
     deployment.archive().await;
     deployment.postgres.remove().await;

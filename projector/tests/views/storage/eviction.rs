@@ -9,91 +9,97 @@ use usher_projector::booking::memory::MemoryBookings;
 use usher_projector::queue::QueueReader;
 use usher_projector::queue::memory::MemoryQueues;
 use usher_projector::store::Store;
-use usher_shelf::Shelf;
+use usher_shelf::SpillFile;
 
-use crate::contents::same_answers::{choices, runtime, same_cases};
-use crate::support::answers::{Questions, assert_same};
-use crate::support::history::{Fact, PARTITION, batches, records};
-use crate::support::play::{Choice, play};
-use crate::support::told::*;
+use crate::contents::store_equivalence::{choices, deterministic_runner, runtime};
+use crate::support::fixtures::*;
+use crate::support::history::{LogEntry, PARTITION, batches, records};
+use crate::support::queries::{QuerySet, assert_same};
+use crate::support::random_history::{Choice, generate_history};
 
 /// What happens, how much of it before the end, how much at once, and when
 /// somebody asks.
-type Case = (Vec<Choice>, usize, Vec<usize>, Vec<(usize, bool)>);
+type EvictionCase = (Vec<Choice>, usize, Vec<usize>, Vec<(usize, bool)>);
 
 /// So often it is looked before an opening rests again that was read back.
-const AN_HOUR: usize = 60;
+const PASSES_PER_HOUR: usize = 60;
 
-struct Evicting {
-    views: Views,
-    shelf: Shelf,
+struct EvictionFixture {
+    views: MemoryViews,
+    spill_file: SpillFile,
     _directory: tempfile::TempDir,
 }
 
-impl Evicting {
-    fn new(views: Views) -> Self {
+impl EvictionFixture {
+    fn new(views: MemoryViews) -> Self {
         let directory = tempfile::tempdir().unwrap();
-        Self { views, shelf: Shelf::passing(directory.path()).unwrap(), _directory: directory }
+        Self { views, spill_file: SpillFile::temporary(directory.path()).unwrap(), _directory: directory }
     }
 
     /// Minutes pass.
     fn evict(&self, minutes: usize) {
         for _ in 0..minutes {
-            self.views.queues.evict(&self.shelf).unwrap();
-            self.views.bookings.evict(&self.shelf).unwrap();
+            self.views.queues.evict(&self.spill_file).unwrap();
+            self.views.bookings.evict(&self.spill_file).unwrap();
         }
     }
 
-    fn awake(&self) -> (usize, usize) {
-        (self.views.queues.awake(), self.views.bookings.awake())
+    fn resident_counts(&self) -> (usize, usize) {
+        (self.views.queues.resident_count(), self.views.bookings.resident_count())
     }
 }
 
-fn closed() -> Event {
+fn closed_event() -> Event {
     OpeningClosed { at: at(200) }.into()
 }
 
 /// What happens after an opening is over happens to it all the same: payments
 /// come late, bookings are cancelled.
-pub(crate) fn over(facts: &mut Vec<Fact>, at: usize) {
+pub(crate) fn close_openings_at(facts: &mut Vec<LogEntry>, at: usize) {
     let openings = ["premiere", "encore"].map(|name| usher_events::ids::OpeningId::new(name).unwrap());
     for opening in openings {
-        let scheduled = |fact: &Fact| matches!(fact, Fact::Happened(of, _) if *of == opening);
+        let scheduled = |fact: &LogEntry| matches!(fact, LogEntry::Event(of, _) if *of == opening);
         if let Some(first) = facts.iter().position(scheduled) {
             let at = (first + 1).max(at.min(facts.len()));
-            facts.insert(at, Fact::Happened(opening, closed()));
+            facts.insert(at, LogEntry::Event(opening, closed_event()));
         }
     }
 }
 
 #[test]
 fn whatever_is_asked_or_happens_after_an_opening_rested_is_answered_as_if_it_had_not() {
-    let (runtime, rested) = (runtime(), Cell::new(0));
-    let case = |(choices, closes, sizes, pauses): Case| {
-        let mut facts = play(&choices);
-        over(&mut facts, closes);
+    let (runtime, evictions) = (runtime(), Cell::new(0));
+    let case = |(choices, closes, sizes, pauses): EvictionCase| {
+        let mut facts = generate_history(&choices);
+        close_openings_at(&mut facts, closes);
         runtime.block_on(async {
-            let evicting =
-                Evicting::new(Views { queues: MemoryQueues::new(1), bookings: MemoryBookings::new(1) });
+            let fixture = EvictionFixture::new(MemoryViews {
+                queues: MemoryQueues::new(1),
+                bookings: MemoryBookings::new(1),
+            });
             let (queues, bookings) = (MemoryQueues::new(1), MemoryBookings::new(1));
-            let questions = Questions::about(&facts);
+            let questions = QuerySet::for_history(&facts);
             let pauses = pauses.iter().cycle();
-            for (batch, (minutes, asks)) in batches(&records(&facts), &sizes).iter().zip(pauses) {
+            for (batch, (minutes, should_query)) in batches(&records(&facts), &sizes).iter().zip(pauses) {
                 for store in
-                    [&queues as &dyn Store, &bookings, &evicting.views.queues, &evicting.views.bookings]
+                    [&queues as &dyn Store, &bookings, &fixture.views.queues, &fixture.views.bookings]
                 {
                     store.apply(batch).await.unwrap();
                 }
-                let before = evicting.awake();
-                evicting.evict(*minutes);
-                rested.set(rested.get() + before.0 - evicting.awake().0);
-                if *asks {
-                    let expected = questions.ask_queue(&queues).await;
-                    assert_same("who rested", &questions.ask_queue(&evicting.views.queues).await, &expected);
-                    let expected = questions.ask_booking(&bookings).await;
+                let before = fixture.resident_counts();
+                fixture.evict(*minutes);
+                evictions.set(evictions.get() + before.0 - fixture.resident_counts().0);
+                if *should_query {
+                    let expected = questions.query_queue_view(&queues).await;
                     assert_same(
                         "who rested",
-                        &questions.ask_booking(&evicting.views.bookings).await,
+                        &questions.query_queue_view(&fixture.views.queues).await,
+                        &expected,
+                    );
+                    let expected = questions.query_booking_view(&bookings).await;
+                    assert_same(
+                        "who rested",
+                        &questions.query_booking_view(&fixture.views.bookings).await,
                         &expected,
                     );
                 }
@@ -102,30 +108,31 @@ fn whatever_is_asked_or_happens_after_an_opening_rested_is_answered_as_if_it_had
         Ok(())
     };
     let sizes = prop::collection::vec(1usize..40, 1..6);
-    let minutes = prop::sample::select(vec![0, 1, 2, 2 * AN_HOUR]);
+    let minutes = prop::sample::select(vec![0, 1, 2, 2 * PASSES_PER_HOUR]);
     let pauses = prop::collection::vec((minutes, any::<bool>()), 1..5);
-    same_cases(32).run(&(choices(200), 0usize..60, sizes, pauses), case).unwrap();
-    assert!(rested.get() > 40, "only {} openings rested", rested.get());
+    deterministic_runner(32).run(&(choices(200), 0usize..60, sizes, pauses), case).unwrap();
+    assert!(evictions.get() > 40, "only {} openings rested", evictions.get());
 }
 
 #[tokio::test]
 async fn an_opening_that_is_on_stays_in_memory_however_quiet_it_is() {
-    let evicting = Evicting::new(after(ann_holds()).await);
-    evicting.evict(2 * AN_HOUR);
-    assert_eq!(evicting.awake(), (1, 1));
+    let fixture = EvictionFixture::new(views_after(events_until_ann_holds()).await);
+    fixture.evict(2 * PASSES_PER_HOUR);
+    assert_eq!(fixture.resident_counts(), (1, 1));
 }
 
 #[tokio::test]
 async fn lists_show_an_opening_that_rests_without_waking_it() {
-    let events = ann_holds().into_iter().chain([closed()]);
-    let (evicting, expected) = (Evicting::new(after(events.clone()).await), after(events).await);
-    evicting.evict(1);
-    assert_eq!(evicting.awake(), (1, 1), "something happened a minute ago");
-    evicting.evict(1);
-    assert_eq!(evicting.awake(), (0, 0));
-    let (views, opening) = (&evicting.views, opening());
+    let events = events_until_ann_holds().into_iter().chain([closed_event()]);
+    let (fixture, expected) =
+        (EvictionFixture::new(views_after(events.clone()).await), views_after(events).await);
+    fixture.evict(1);
+    assert_eq!(fixture.resident_counts(), (1, 1), "something happened a minute ago");
+    fixture.evict(1);
+    assert_eq!(fixture.resident_counts(), (0, 0));
+    let (views, opening) = (&fixture.views, opening());
     assert_eq!(views.status().await, expected.status().await);
-    let halls = |views: &Views| (views.queues.clone(), views.bookings.clone());
+    let halls = |views: &MemoryViews| (views.queues.clone(), views.bookings.clone());
     let [found, expected] = [halls(views), halls(&expected)];
     for since in [0, 5] {
         let changes = found.0.hall_changes(&opening, PARTITION, since).await;
@@ -135,37 +142,39 @@ async fn lists_show_an_opening_that_rests_without_waking_it() {
     assert_eq!(counts, expected.1.counts(&opening, PARTITION).await);
     let showings = found.1.showings(&opening, PARTITION).await;
     assert_eq!(showings, expected.1.showings(&opening, PARTITION).await);
-    assert_eq!(evicting.awake(), (0, 0));
+    assert_eq!(fixture.resident_counts(), (0, 0));
 }
 
 #[tokio::test]
 async fn an_opening_that_somebody_asked_for_stays_for_an_hour() {
-    let evicting = Evicting::new(after(ann_holds().into_iter().chain([closed()])).await);
-    evicting.evict(2);
-    let ann = evicting.views.ticket(ANN).await;
-    assert_eq!(evicting.awake(), (1, 0));
-    evicting.evict(AN_HOUR);
-    assert_eq!(evicting.awake(), (1, 0));
-    evicting.evict(1);
-    assert_eq!(evicting.awake(), (0, 0));
-    assert_eq!(evicting.views.ticket(ANN).await, ann);
+    let fixture =
+        EvictionFixture::new(views_after(events_until_ann_holds().into_iter().chain([closed_event()])).await);
+    fixture.evict(2);
+    let ann = fixture.views.ticket(ANN).await;
+    assert_eq!(fixture.resident_counts(), (1, 0));
+    fixture.evict(PASSES_PER_HOUR);
+    assert_eq!(fixture.resident_counts(), (1, 0));
+    fixture.evict(1);
+    assert_eq!(fixture.resident_counts(), (0, 0));
+    assert_eq!(fixture.views.ticket(ANN).await, ann);
 }
 
 #[tokio::test]
 async fn where_nothing_can_be_written_all_stays_in_memory() {
-    let views = after(ann_holds().into_iter().chain([closed()])).await;
+    let views = views_after(events_until_ann_holds().into_iter().chain([closed_event()])).await;
     let directory = tempfile::tempdir().unwrap();
     let no_directory = directory.path().join("a file");
     std::fs::write(&no_directory, "").unwrap();
     let stop = tokio_util::sync::CancellationToken::new();
     tokio::time::pause();
     let (queues, bookings) = (views.queues.clone(), views.bookings.clone());
-    let looking = usher_projector::memory_store::look_after(queues, bookings, no_directory, stop.clone());
+    let maintenance =
+        usher_projector::memory_store::run_maintenance(queues, bookings, no_directory, stop.clone());
     let some_minutes = async {
         tokio::time::sleep(std::time::Duration::from_secs(600)).await;
         stop.cancel();
     };
-    tokio::join!(looking, some_minutes);
-    assert_eq!((views.queues.awake(), views.bookings.awake()), (1, 1));
+    tokio::join!(maintenance, some_minutes);
+    assert_eq!((views.queues.resident_count(), views.bookings.resident_count()), (1, 1));
     assert_eq!(views.ticket(ANN).await.number, Some(1));
 }

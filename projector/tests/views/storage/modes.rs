@@ -7,9 +7,9 @@ use usher_projector::store::Store;
 use usher_testing::{PgBouncer, RedisServer};
 
 use crate::contents::every_event::every_event;
+use crate::support::harness::WAIT;
 use crate::support::history::{PARTITION, batches, records};
 use crate::support::servers::PostgresDatabase;
-use crate::support::stage::WAIT;
 
 #[tokio::test]
 async fn a_pooler_of_sessions_takes_our_connections_and_the_same_limits_hold() {
@@ -23,8 +23,8 @@ async fn a_pooler_of_sessions_takes_our_connections_and_the_same_limits_hold() {
     }
     assert!(!checkpoints::shares_sessions(&pool).await.unwrap());
     let history = PostgresHistory::new(pool.clone());
-    let step = &batches(&records(&every_event().0), &[7])[0];
-    history.apply(step).await.unwrap();
+    let batch = &batches(&records(&every_event().0), &[7])[0];
+    history.apply(batch).await.unwrap();
     assert_eq!(history.position(PARTITION).await, Ok(7));
     pool.close().await;
     database.remove().await;
@@ -48,6 +48,6 @@ async fn a_redis_of_several_shards_is_told_from_one_that_has_all_keys() {
         let client = redis::client(&format!("redis://{}", server.address)).unwrap();
         RedisQueues::new(client, "modes").unwrap()
     };
-    assert_eq!(queues(&alone).shards().await, Ok(1));
-    WAIT.until("the shards know each other", async || queues(&shards[0]).shards().await == Ok(2)).await;
+    assert_eq!(queues(&alone).shard_count().await, Ok(1));
+    WAIT.until("the shards know each other", async || queues(&shards[0]).shard_count().await == Ok(2)).await;
 }

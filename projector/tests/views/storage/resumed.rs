@@ -10,77 +10,78 @@ use usher_events::event::OpeningClosed;
 use usher_log::Log;
 use usher_log::record::{Offset, StoredRecord};
 use usher_projector::booking::memory::MemoryBookings;
-use usher_projector::judge::judge;
 use usher_projector::memory_store::VERSION;
 use usher_projector::queue::memory::MemoryQueues;
 use usher_projector::store::Store;
+use usher_projector::validation::validate_records;
 
 use crate::contents::every_event::every_event;
-use crate::contents::same_answers::{choices, runtime, same_cases};
-use crate::storage::eviction::over;
-use crate::support::answers::{Questions, assert_same};
-use crate::support::history::{Fact, PARTITION, records};
-use crate::support::play::{Choice, play, visitor};
-use crate::support::stage::{Disk, StoredLetters, WAIT, start};
-use crate::support::told::*;
+use crate::contents::store_equivalence::{choices, deterministic_runner, runtime};
+use crate::storage::eviction::close_openings_at;
+use crate::support::fixtures::*;
+use crate::support::harness::{RecordedDeadLetters, TempLog, WAIT, start_projections};
+use crate::support::history::{LogEntry, PARTITION, records};
+use crate::support::queries::{QuerySet, assert_same};
+use crate::support::random_history::{Choice, generate_history, visitor};
 
 /// Views of a log, with their snapshots in a directory.
-struct Serving {
-    log: Arc<Disk>,
+struct SnapshotFixture {
+    log: Arc<TempLog>,
     directory: PathBuf,
-    views: Views,
+    views: MemoryViews,
 }
 
-impl Serving {
+impl SnapshotFixture {
     /// Starts, and says how far the snapshots are.
-    async fn start(log: &Arc<Disk>, directory: &Path) -> (Self, [Offset; 2]) {
+    async fn start(log: &Arc<TempLog>, directory: &Path) -> (Self, [Offset; 2]) {
         let queues = MemoryQueues::in_directory(1, directory.to_owned(), log.clone());
         let bookings = MemoryBookings::in_directory(1, directory.to_owned(), log.clone());
-        let begun = [
+        let start_positions = [
             queues.recover(PARTITION).await.unwrap().position,
             bookings.recover(PARTITION).await.unwrap().position,
         ];
-        let views = Views { queues, bookings };
-        (Self { log: Arc::clone(log), directory: directory.to_owned(), views }, begun)
+        let views = MemoryViews { queues, bookings };
+        (Self { log: Arc::clone(log), directory: directory.to_owned(), views }, start_positions)
     }
 
     /// Reads these records, but for what it has.
-    async fn read(&self, records: &[StoredRecord]) {
+    async fn apply_new_records(&self, records: &[StoredRecord]) {
         for store in [&self.views.queues as &dyn Store, &self.views.bookings] {
             let checkpoint = store.checkpoint(PARTITION).await.unwrap();
-            store.apply(&judge(PARTITION, checkpoint, records).batch).await.unwrap();
+            store.apply(&validate_records(PARTITION, checkpoint, records).batch).await.unwrap();
         }
     }
 
-    async fn stop(self) -> (Arc<Disk>, PathBuf) {
-        self.views.queues.end().await.unwrap();
-        self.views.bookings.end().await.unwrap();
+    async fn stop(self) -> (Arc<TempLog>, PathBuf) {
+        self.views.queues.take_final_snapshots().await.unwrap();
+        self.views.bookings.take_final_snapshots().await.unwrap();
         (self.log, self.directory)
     }
 
-    async fn answers_as_if_it_never_stopped(&self, facts: &[Fact]) {
-        let (expected, questions) = (after_facts(facts).await, Questions::about(facts));
-        let found = questions.ask_queue(&self.views.queues).await;
-        assert_same("who started", &found, &questions.ask_queue(&expected.queues).await);
-        let found = questions.ask_booking(&self.views.bookings).await;
-        assert_same("who started", &found, &questions.ask_booking(&expected.bookings).await);
+    async fn assert_matches_full_replay(&self, facts: &[LogEntry]) {
+        let (expected, questions) = (views_after_history(facts).await, QuerySet::for_history(facts));
+        let found = questions.query_queue_view(&self.views.queues).await;
+        assert_same("who started", &found, &questions.query_queue_view(&expected.queues).await);
+        let found = questions.query_booking_view(&self.views.bookings).await;
+        assert_same("who started", &found, &questions.query_booking_view(&expected.bookings).await);
     }
 }
 
-pub(crate) async fn log_of(records: &[StoredRecord]) -> Arc<Disk> {
-    let log = Arc::new(Disk::new());
+pub(crate) async fn log_of(records: &[StoredRecord]) -> Arc<TempLog> {
+    let log = Arc::new(TempLog::new());
     log.append(records).await;
     log
 }
 
 /// Ann's holds, in an opening that is over; what was written when it stopped.
-async fn stopped() -> (Vec<Fact>, Arc<Disk>, tempfile::TempDir) {
-    let facts = facts(ann_holds().into_iter().chain([OpeningClosed { at: at(200) }.into()]));
+async fn snapshots_of_closed_opening() -> (Vec<LogEntry>, Arc<TempLog>, tempfile::TempDir) {
+    let facts =
+        to_history(events_until_ann_holds().into_iter().chain([OpeningClosed { at: at(200) }.into()]));
     let (records, directory) = (records(&facts), tempfile::tempdir().unwrap());
-    let (serving, begun) = Serving::start(&log_of(&records).await, directory.path()).await;
-    assert_eq!(begun, [0, 0]);
-    serving.read(&records).await;
-    let (log, _) = serving.stop().await;
+    let (fixture, start_positions) = SnapshotFixture::start(&log_of(&records).await, directory.path()).await;
+    assert_eq!(start_positions, [0, 0]);
+    fixture.apply_new_records(&records).await;
+    let (log, _) = fixture.stop().await;
     (facts, log, directory)
 }
 
@@ -88,53 +89,53 @@ async fn stopped() -> (Vec<Fact>, Arc<Disk>, tempfile::TempDir) {
 fn whenever_it_is_stopped_a_view_goes_on_where_it_was_with_the_same_answers() {
     let runtime = runtime();
     let case = |(choices, closes, stops): (Vec<Choice>, usize, Vec<prop::sample::Index>)| {
-        let mut facts = play(&choices);
-        over(&mut facts, closes);
+        let mut facts = generate_history(&choices);
+        close_openings_at(&mut facts, closes);
         let records = records(&facts);
         runtime.block_on(async {
             let directory = tempfile::tempdir().unwrap();
             let log = log_of(&records).await;
             let mut stops: Vec<usize> = stops.iter().map(|stop| stop.index(records.len() + 1)).collect();
             stops.sort_unstable();
-            let mut stood = 0;
+            let mut last_position = 0;
             for stop in stops.into_iter().chain([records.len()]) {
-                let (serving, begun) = Serving::start(&log, directory.path()).await;
-                assert_eq!(begun, [stood as Offset; 2]);
-                serving.read(&records[..stop]).await;
+                let (fixture, start_positions) = SnapshotFixture::start(&log, directory.path()).await;
+                assert_eq!(start_positions, [last_position as Offset; 2]);
+                fixture.apply_new_records(&records[..stop]).await;
                 if stop == records.len() {
-                    serving.answers_as_if_it_never_stopped(&facts).await;
+                    fixture.assert_matches_full_replay(&facts).await;
                 }
-                serving.stop().await;
-                stood = stop;
+                fixture.stop().await;
+                last_position = stop;
             }
         });
         Ok(())
     };
     let stops = prop::collection::vec(any::<prop::sample::Index>(), 1..4);
-    same_cases(24).run(&(choices(200), 0usize..100, stops), case).unwrap();
+    deterministic_runner(24).run(&(choices(200), 0usize..100, stops), case).unwrap();
 }
 
 #[tokio::test]
 async fn an_opening_that_is_over_stays_in_the_file_until_somebody_asks() {
-    let (facts, log, directory) = stopped().await;
-    let (serving, begun) = Serving::start(&log, directory.path()).await;
-    assert_eq!(begun, [records(&facts).len() as Offset; 2]);
-    serving.views.status().await;
-    assert_eq!((serving.views.queues.awake(), serving.views.bookings.awake()), (0, 0));
-    serving.answers_as_if_it_never_stopped(&facts).await;
-    assert_eq!((serving.views.queues.awake(), serving.views.bookings.awake()), (1, 1));
+    let (facts, log, directory) = snapshots_of_closed_opening().await;
+    let (fixture, start_positions) = SnapshotFixture::start(&log, directory.path()).await;
+    assert_eq!(start_positions, [records(&facts).len() as Offset; 2]);
+    fixture.views.status().await;
+    assert_eq!((fixture.views.queues.resident_count(), fixture.views.bookings.resident_count()), (0, 0));
+    fixture.assert_matches_full_replay(&facts).await;
+    assert_eq!((fixture.views.queues.resident_count(), fixture.views.bookings.resident_count()), (1, 1));
 }
 
 #[tokio::test]
 async fn a_snapshot_that_is_torn_or_of_another_version_or_log_is_not_used() {
-    let (facts, log, directory) = stopped().await;
+    let (facts, log, directory) = snapshots_of_closed_opening().await;
     let files = ["queue-0.snapshot", "booking-0.snapshot"].map(|name| directory.path().join(name));
     let whole = files.each_ref().map(|file| fs::read(file).unwrap());
-    let starts_anew = async |log: &Arc<Disk>, why: &str| {
-        let (serving, begun) = Serving::start(log, directory.path()).await;
-        assert_eq!(begun, [0, 0], "{why}");
-        serving.read(&records(&facts)).await;
-        serving.answers_as_if_it_never_stopped(&facts).await;
+    let assert_snapshot_ignored = async |log: &Arc<TempLog>, case: &str| {
+        let (fixture, start_positions) = SnapshotFixture::start(log, directory.path()).await;
+        assert_eq!(start_positions, [0, 0], "{case}");
+        fixture.apply_new_records(&records(&facts)).await;
+        fixture.assert_matches_full_replay(&facts).await;
     };
     let write = |change: &dyn Fn(&mut Vec<u8>)| {
         for (file, whole) in files.iter().zip(&whole) {
@@ -144,59 +145,62 @@ async fn a_snapshot_that_is_torn_or_of_another_version_or_log_is_not_used() {
         }
     };
     write(&|bytes| bytes.truncate(bytes.len() - 9));
-    starts_anew(&log, "torn").await;
+    assert_snapshot_ignored(&log, "torn").await;
     write(&|bytes| {
         let end = bytes.iter().position(|byte| *byte == b'\n').unwrap();
         bytes[end - 1] += 1;
     });
-    starts_anew(&log, "another version").await;
+    assert_snapshot_ignored(&log, "another version").await;
     write(&|_| {});
     let all = records(&facts);
-    starts_anew(&log_of(&all[..all.len() - 1]).await, "ahead of the log").await;
+    assert_snapshot_ignored(&log_of(&all[..all.len() - 1]).await, "ahead of the log").await;
     let mut others = all.clone();
     others.last_mut().unwrap().record.headers.tenure += 1;
-    starts_anew(&log_of(&others).await, "another log").await;
-    let (_, begun) = Serving::start(&log, directory.path()).await;
-    assert_eq!(begun, [all.len() as Offset; 2], "nothing is wrong with it");
+    assert_snapshot_ignored(&log_of(&others).await, "another log").await;
+    let (_, start_positions) = SnapshotFixture::start(&log, directory.path()).await;
+    assert_eq!(start_positions, [all.len() as Offset; 2], "nothing is wrong with it");
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_snapshot_that_is_taken_while_a_crowd_comes_is_of_one_moment() {
     let crowd = (0..20_000).map(|number| joined(visitor(number), None));
-    let facts = facts([scheduled()].into_iter().chain(crowd));
+    let facts = to_history([opening_scheduled()].into_iter().chain(crowd));
     let (records, directory) = (records(&facts), tempfile::tempdir().unwrap());
     let log = log_of(&records).await;
-    let (serving, _) = Serving::start(&log, directory.path()).await;
-    serving.read(&records[..5_000]).await;
-    let coming = async {
-        for come in (5_000..=records.len()).step_by(250) {
-            serving.read(&records[come - 250..come]).await;
+    let (fixture, _) = SnapshotFixture::start(&log, directory.path()).await;
+    fixture.apply_new_records(&records[..5_000]).await;
+    let joining = async {
+        for end in (5_000..=records.len()).step_by(250) {
+            fixture.apply_new_records(&records[end - 250..end]).await;
             tokio::task::yield_now().await;
         }
     };
-    let (queues, bookings) = (serving.views.queues.clone(), serving.views.bookings.clone());
-    let taking = tokio::spawn(async move { tokio::join!(queues.end(), bookings.end()) });
-    coming.await;
-    let (of_queues, of_bookings) = taking.await.unwrap();
+    let (queues, bookings) = (fixture.views.queues.clone(), fixture.views.bookings.clone());
+    let snapshotting =
+        tokio::spawn(
+            async move { tokio::join!(queues.take_final_snapshots(), bookings.take_final_snapshots()) },
+        );
+    joining.await;
+    let (of_queues, of_bookings) = snapshotting.await.unwrap();
     of_queues.and(of_bookings).unwrap();
-    let (serving, begun) = Serving::start(&log, directory.path()).await;
-    assert!(begun.iter().all(|begun| *begun >= 5_000), "{begun:?}");
-    serving.read(&records).await;
-    serving.answers_as_if_it_never_stopped(&facts).await;
+    let (fixture, start_positions) = SnapshotFixture::start(&log, directory.path()).await;
+    assert!(start_positions.iter().all(|start_positions| *start_positions >= 5_000), "{start_positions:?}");
+    fixture.apply_new_records(&records).await;
+    fixture.assert_matches_full_replay(&facts).await;
 }
 
 #[tokio::test]
 async fn who_was_killed_while_a_snapshot_was_written_leaves_nothing_for_long() {
-    let (_, log, directory) = stopped().await;
+    let (_, log, directory) = snapshots_of_closed_opening().await;
     fs::write(directory.path().join("queue-0.4711"), "half a snapshot").unwrap();
-    Serving::start(&log, directory.path()).await;
+    SnapshotFixture::start(&log, directory.path()).await;
     assert_eq!(fs::read_dir(directory.path()).unwrap().count(), 2);
 }
 
 /// Nobody looked at it for months, and then it cannot be read.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn an_opening_that_is_damaged_in_its_file_is_made_anew_from_the_log() {
-    let (facts, log, directory) = stopped().await;
+    let (facts, log, directory) = snapshots_of_closed_opening().await;
     for name in ["queue-0.snapshot", "booking-0.snapshot"] {
         let file = directory.path().join(name);
         let mut bytes = fs::read(&file).unwrap();
@@ -204,12 +208,12 @@ async fn an_opening_that_is_damaged_in_its_file_is_made_anew_from_the_log() {
         bytes[first] ^= 1;
         fs::write(file, bytes).unwrap();
     }
-    let (serving, _) = Serving::start(&log, directory.path()).await;
-    let Views { queues, bookings } = &serving.views;
+    let (fixture, _) = SnapshotFixture::start(&log, directory.path()).await;
+    let MemoryViews { queues, bookings } = &fixture.views;
     let stores: Vec<Arc<dyn Store>> = vec![Arc::new(queues.clone()), Arc::new(bookings.clone())];
     let read: Arc<dyn Log> = log.clone();
-    let projections = start(&read, stores, &Arc::new(StoredLetters::default()));
-    let ask = async || {
+    let projections = start_projections(&read, stores, &Arc::new(RecordedDeadLetters::default()));
+    let query = async || {
         use usher_projector::{booking::BookingReader, queue::QueueReader};
         let ann = queues.ticket(&opening(), PARTITION, &ANN).await;
         let hold = bookings.hold(&opening(), PARTITION, hold_id(1)).await;
@@ -218,10 +222,10 @@ async fn an_opening_that_is_damaged_in_its_file_is_made_anew_from_the_log() {
         assert!(hold.as_ref().is_ok_and(|hold| hold.value.is_some()) || hold.is_err());
         ann.is_ok() && hold.is_ok()
     };
-    assert!(!ask().await);
-    WAIT.until("both views", ask).await;
+    assert!(!query().await);
+    WAIT.until("both views", query).await;
     projections.stop().await;
-    serving.answers_as_if_it_never_stopped(&facts).await;
+    fixture.assert_matches_full_replay(&facts).await;
 }
 
 /// What this version makes of a log is kept in `kept/`. Should the views make
@@ -232,18 +236,18 @@ async fn a_snapshot_of_this_version_is_what_this_version_makes_of_the_log() {
     let (facts, _) = every_event();
     let records = records(&facts);
     let log = log_of(&records).await;
-    let kept = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/views/kept").join(VERSION.to_string());
-    if !kept.exists() {
-        let (serving, _) = Serving::start(&log, &kept).await;
-        serving.read(&records).await;
-        serving.stop().await;
-        panic!("{} is new: commit it, and remove the last one", kept.display());
+    let golden_dir = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/views/kept").join(VERSION.to_string());
+    if !golden_dir.exists() {
+        let (fixture, _) = SnapshotFixture::start(&log, &golden_dir).await;
+        fixture.apply_new_records(&records).await;
+        fixture.stop().await;
+        panic!("{} is new: commit it, and remove the last one", golden_dir.display());
     }
-    let (serving, begun) = Serving::start(&log, &kept).await;
+    let (fixture, start_positions) = SnapshotFixture::start(&log, &golden_dir).await;
     assert_eq!(
-        begun,
+        start_positions,
         [records.len() as Offset; 2],
         "raise `VERSION` in projector/src/memory_store/snapshot.rs"
     );
-    serving.answers_as_if_it_never_stopped(&facts).await;
+    fixture.assert_matches_full_replay(&facts).await;
 }

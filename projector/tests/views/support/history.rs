@@ -5,9 +5,9 @@ use usher_events::event::{Event, WriterClaimed};
 use usher_events::ids::{CommandId, Hash, OpeningId};
 use usher_events::time::Timestamp;
 use usher_log::record::{Headers, Record, StoredRecord, encode};
-use usher_log::tenure::{Stamp, named};
-use usher_projector::judge::judge;
+use usher_log::tenure::{FencingToken, tenure_id};
 use usher_projector::store::{Batch, Checkpoint};
+use usher_projector::validation::validate_records;
 use uuid::Uuid;
 
 /// The partition of all tests.
@@ -15,67 +15,75 @@ pub(crate) const PARTITION: u32 = 0;
 
 /// Something in the log.
 #[derive(Debug, Clone)]
-pub(crate) enum Fact {
+pub(crate) enum LogEntry {
     /// An event of an opening.
-    Happened(OpeningId, Event),
+    Event(OpeningId, Event),
     /// A writer's takeover.
-    TakenOver(Timestamp),
+    Takeover(Timestamp),
     /// A record that does not count; the next counting one needs a takeover.
     Void(OpeningId, Event),
     /// A record that counts, but that nobody understands.
     Garbage(OpeningId),
     /// A record that counts, of a newer build.
-    Newer(OpeningId),
+    UnknownEvent(OpeningId),
 }
 
 /// The records that say `facts`, after a first takeover.
-pub(crate) fn records(facts: &[Fact]) -> Vec<StoredRecord> {
-    let mut pen = Pen::default();
-    pen.take_over(Timestamp(0));
-    facts.iter().for_each(|fact| pen.write(fact));
-    pen.records
+pub(crate) fn records(facts: &[LogEntry]) -> Vec<StoredRecord> {
+    let mut builder = RecordBuilder::default();
+    builder.take_over(Timestamp(0));
+    facts.iter().for_each(|entry| builder.write(entry));
+    builder.records
 }
 
 /// A log that was restored up to `backup` and then continued by new writers with `facts`.
-pub(crate) fn continued(backup: &[StoredRecord], since: Timestamp, facts: &[Fact]) -> Vec<StoredRecord> {
-    let mut pen = Pen { records: backup.to_vec(), stamp: None, tenures: 1 << 40 };
-    pen.take_over(since);
-    facts.iter().for_each(|fact| pen.write(fact));
-    pen.records
+pub(crate) fn continued_after_restore(
+    backup: &[StoredRecord],
+    since: Timestamp,
+    facts: &[LogEntry],
+) -> Vec<StoredRecord> {
+    let mut builder = RecordBuilder { records: backup.to_vec(), token: None, tenures: 1 << 40 };
+    builder.take_over(since);
+    facts.iter().for_each(|entry| builder.write(entry));
+    builder.records
 }
 
 #[derive(Default)]
-struct Pen {
+struct RecordBuilder {
     records: Vec<StoredRecord>,
-    stamp: Option<Stamp>,
+    token: Option<FencingToken>,
     tenures: u64,
 }
 
-impl Pen {
-    fn write(&mut self, fact: &Fact) {
-        match fact {
-            Fact::TakenOver(at) => self.take_over(*at),
-            Fact::Happened(opening, event) => {
-                let stamp = self.next();
-                self.put(stamp, Some(opening.clone()), encode(event).unwrap());
-                if let Some(record) = self.records.last_mut().filter(|_| by_operator(event)) {
+impl RecordBuilder {
+    fn write(&mut self, entry: &LogEntry) {
+        match entry {
+            LogEntry::Takeover(at) => self.take_over(*at),
+            LogEntry::Event(opening, event) => {
+                let stamp = self.next_token();
+                self.push_record(stamp, Some(opening.clone()), encode(event).unwrap());
+                if let Some(record) = self.records.last_mut().filter(|_| is_operator_event(event)) {
                     record.record.headers.actor = "operator:box-office".into();
                 }
             }
-            Fact::Garbage(opening) => {
-                let stamp = self.next();
+            LogEntry::Garbage(opening) => {
+                let stamp = self.next_token();
                 let value = Bytes::from_static(br#"{"type":"SeatsHeld","v":1}"#);
-                self.put(stamp, Some(opening.clone()), value);
+                self.push_record(stamp, Some(opening.clone()), value);
             }
-            Fact::Newer(opening) => {
-                let stamp = self.next();
+            LogEntry::UnknownEvent(opening) => {
+                let stamp = self.next_token();
                 let value = Bytes::from_static(br#"{"type":"SeatsPainted","v":9}"#);
-                self.put(stamp, Some(opening.clone()), value);
+                self.push_record(stamp, Some(opening.clone()), value);
             }
-            Fact::Void(opening, event) => {
-                let Stamp { tenure, n } = self.next();
-                self.put(Stamp { tenure, n: n + 7 }, Some(opening.clone()), encode(event).unwrap());
-                self.stamp = None;
+            LogEntry::Void(opening, event) => {
+                let FencingToken { tenure, n } = self.next_token();
+                self.push_record(
+                    FencingToken { tenure, n: n + 7 },
+                    Some(opening.clone()),
+                    encode(event).unwrap(),
+                );
+                self.token = None;
             }
         }
     }
@@ -85,20 +93,20 @@ impl Pen {
         let takeover =
             WriterClaimed { at, address: "http://writer".into(), version: "1".into(), partitions: 1 };
         let (drawn, offset) = (u64::MAX - self.tenures, self.records.len() as u64);
-        self.put(Stamp { tenure: drawn, n: 0 }, None, encode(&takeover.into()).unwrap());
-        self.stamp = Some(Stamp { tenure: named(drawn, offset), n: 0 });
+        self.push_record(FencingToken { tenure: drawn, n: 0 }, None, encode(&takeover.into()).unwrap());
+        self.token = Some(FencingToken { tenure: tenure_id(drawn, offset), n: 0 });
     }
 
-    fn next(&mut self) -> Stamp {
-        if self.stamp.is_none() {
+    fn next_token(&mut self) -> FencingToken {
+        if self.token.is_none() {
             self.take_over(Timestamp(0));
         }
-        let stamp = self.stamp.as_mut().unwrap();
+        let stamp = self.token.as_mut().unwrap();
         stamp.n += 1;
         *stamp
     }
 
-    fn put(&mut self, stamp: Stamp, key: Option<OpeningId>, value: Bytes) {
+    fn push_record(&mut self, stamp: FencingToken, key: Option<OpeningId>, value: Bytes) {
         let headers = Headers {
             tenure: stamp.tenure,
             n: stamp.n,
@@ -115,7 +123,7 @@ impl Pen {
 }
 
 /// Whether an operator causes such events here.
-fn by_operator(event: &Event) -> bool {
+fn is_operator_event(event: &Event) -> bool {
     matches!(
         event,
         Event::OpeningScheduled(_)
@@ -138,10 +146,10 @@ pub(crate) fn batches(records: &[StoredRecord], sizes: &[usize]) -> Vec<Batch> {
             break;
         }
         let (part, after) = rest.split_at((*size).clamp(1, rest.len()));
-        let judged = judge(PARTITION, checkpoint, part);
-        assert_eq!(judged.poison, None, "a history without poison");
-        checkpoint = judged.batch.to;
-        batches.push(judged.batch);
+        let validated = validate_records(PARTITION, checkpoint, part);
+        assert_eq!(validated.poison, None, "a history without poison");
+        checkpoint = validated.batch.to;
+        batches.push(validated.batch);
         rest = after;
     }
     batches

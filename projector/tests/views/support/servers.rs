@@ -8,12 +8,12 @@ use usher_testing::stack_env;
 use uuid::Uuid;
 
 /// Keys of a test in Redis, removed afterwards.
-pub(crate) struct RedisCorner {
+pub(crate) struct RedisFixture {
     prefix: String,
     client: ::redis::Client,
 }
 
-impl RedisCorner {
+impl RedisFixture {
     pub(crate) fn new() -> Self {
         let client = redis::client(&stack_env("USHER_REDIS__URL")).unwrap();
         Self { prefix: format!("test-{}", Uuid::new_v4().simple()), client }
@@ -38,7 +38,7 @@ impl RedisCorner {
     }
 }
 
-impl Drop for RedisCorner {
+impl Drop for RedisFixture {
     fn drop(&mut self) {
         let Ok(mut connection) = self.client().get_connection() else { return };
         for key in self.keys(&mut connection) {
@@ -48,27 +48,30 @@ impl Drop for RedisCorner {
 }
 
 /// A schema of a test in Postgres, removed by [`PostgresCorner::remove`].
-pub(crate) struct PostgresCorner {
+pub(crate) struct PostgresFixture {
     pub(crate) schema: String,
     url: String,
     pub(crate) pool: Database,
 }
 
-impl PostgresCorner {
+impl PostgresFixture {
     /// The tables, made anew.
     pub(crate) async fn new() -> Self {
-        let corner = Self::empty().await;
-        checkpoints::migrate(&corner.pool).await.unwrap();
-        corner
+        let fixture = Self::empty().await;
+        checkpoints::migrate(&fixture.pool).await.unwrap();
+        fixture
     }
 
     /// No tables yet.
     pub(crate) async fn empty() -> Self {
         let schema = format!("test_{}", Uuid::new_v4().simple());
         let url = stack_env("USHER_POSTGRES__URL");
-        let outside = checkpoints::pool(&url, 1).unwrap();
-        sqlx::query(sqlx::AssertSqlSafe(format!("CREATE SCHEMA {schema}"))).execute(&outside).await.unwrap();
-        outside.close().await;
+        let admin_pool = checkpoints::pool(&url, 1).unwrap();
+        sqlx::query(sqlx::AssertSqlSafe(format!("CREATE SCHEMA {schema}")))
+            .execute(&admin_pool)
+            .await
+            .unwrap();
+        admin_pool.close().await;
         let url = format!("{url}?options[search_path]={schema}");
         let pool = checkpoints::pool(&url, 4).unwrap();
         Self { schema, url, pool }
@@ -90,7 +93,7 @@ impl PostgresCorner {
 /// [`PostgresDatabase::remove`].
 pub(crate) struct PostgresDatabase {
     pub(crate) name: String,
-    outside: Database,
+    admin_pool: Database,
     pub(crate) pool: Database,
 }
 
@@ -105,12 +108,12 @@ impl PostgresDatabase {
     pub(crate) async fn empty() -> Self {
         let url = stack_env("USHER_POSTGRES__URL");
         let name = format!("test_{}", Uuid::new_v4().simple());
-        let outside = checkpoints::pool(&url, 1).unwrap();
+        let admin_pool = checkpoints::pool(&url, 1).unwrap();
         let create = format!("CREATE DATABASE {name}");
-        sqlx::query(sqlx::AssertSqlSafe(create)).execute(&outside).await.unwrap();
+        sqlx::query(sqlx::AssertSqlSafe(create)).execute(&admin_pool).await.unwrap();
         let (base, _) = url.rsplit_once('/').unwrap();
         let pool = checkpoints::pool(&format!("{base}/{name}"), 4).unwrap();
-        Self { name, outside, pool }
+        Self { name, admin_pool, pool }
     }
 
     /// Every row of every table, as text and in a stable order.
@@ -130,18 +133,18 @@ impl PostgresDatabase {
 
     /// Connections of the role `role`, which is given a password.
     pub(crate) async fn as_role(&self, role: &str) -> PgPool {
-        let give = format!("ALTER ROLE {role} PASSWORD 'given'");
-        sqlx::query(sqlx::AssertSqlSafe(give)).execute(&self.pool).await.unwrap();
+        let set_password = format!("ALTER ROLE {role} PASSWORD 'given'");
+        sqlx::query(sqlx::AssertSqlSafe(set_password)).execute(&self.pool).await.unwrap();
         let options = sqlx::postgres::PgConnectOptions::new().username(role).password("given");
-        let known = self.pool.connect_options();
-        let options = options.host(known.get_host()).port(known.get_port()).database(&self.name);
+        let existing = self.pool.connect_options();
+        let options = options.host(existing.get_host()).port(existing.get_port()).database(&self.name);
         sqlx::postgres::PgPoolOptions::new().max_connections(2).connect_with(options).await.unwrap()
     }
 
     pub(crate) async fn remove(self) {
         self.pool.close().await;
         let drop = format!("DROP DATABASE {} WITH (FORCE)", self.name);
-        sqlx::query(sqlx::AssertSqlSafe(drop)).execute(&self.outside).await.unwrap();
-        self.outside.close().await;
+        sqlx::query(sqlx::AssertSqlSafe(drop)).execute(&self.admin_pool).await.unwrap();
+        self.admin_pool.close().await;
     }
 }

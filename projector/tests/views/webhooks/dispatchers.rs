@@ -21,84 +21,84 @@ use usher_projector::booking::memory::MemoryBookings;
 use usher_projector::webhooks::{Dispatcher, Outbox, Receiver, RetryPolicy};
 use usher_testing::free_port;
 
-use crate::support::history::Fact;
-use crate::support::stage::WAIT;
-use crate::support::told::*;
-use crate::webhooks::outbox::{Corner, SECRET, receivers};
+use crate::support::fixtures::*;
+use crate::support::harness::WAIT;
+use crate::support::history::LogEntry;
+use crate::webhooks::outbox::{OutboxFixture, SECRET, receivers};
 
 /// How a receiver answers its `nth` request, which has this id.
-type Answers = Box<dyn Fn(usize, &str) -> Answer + Send + Sync>;
+type ResponseScript = Box<dyn Fn(usize, &str) -> MockResponse + Send + Sync>;
 
 #[derive(Clone, Copy)]
-enum Answer {
+enum MockResponse {
     Status(u16),
     /// Nothing, for longer than the courier waits.
-    Nothing,
+    Hang,
     /// Come again in so many seconds.
-    Later(u16),
+    RetryAfterSeconds(u16),
     /// Come again at a time that is so many seconds away.
-    At(u64),
+    RetryAfterDate(u64),
 }
 
 /// A shop as it listens to webhooks.
-struct Shop {
-    answers: Answers,
+struct MockReceiver {
+    script: ResponseScript,
     /// The ids in the order in which they came, and when.
-    came: Mutex<Vec<(String, Instant)>>,
+    received: Mutex<Vec<(String, Instant)>>,
     /// Those that it had taken.
-    took: Mutex<Vec<String>>,
+    accepted: Mutex<Vec<String>>,
     /// What it was told.
-    told: Mutex<Vec<Value>>,
+    deliver_via_each_outbox: Mutex<Vec<Value>>,
 }
 
-async fn hook(State(shop): State<Arc<Shop>>, headers: HeaderMap, body: Bytes) -> Response {
+async fn handle_webhook(State(shop): State<Arc<MockReceiver>>, headers: HeaderMap, body: Bytes) -> Response {
     Webhook::new(SECRET).unwrap().verify(&body, &headers).unwrap();
     assert_eq!(headers["content-type"], "application/cloudevents+json; charset=utf-8");
     let event: Value = serde_json::from_slice(&body).unwrap();
-    shop.told.lock().unwrap().push(event.clone());
+    shop.deliver_via_each_outbox.lock().unwrap().push(event.clone());
     let id = headers["webhook-id"].to_str().unwrap().to_owned();
     assert_eq!(event["id"], id);
     let nth = {
-        let mut came = shop.came.lock().unwrap();
-        came.push((id.clone(), Instant::now()));
-        came.len() - 1
+        let mut received = shop.received.lock().unwrap();
+        received.push((id.clone(), Instant::now()));
+        received.len() - 1
     };
-    match (shop.answers)(nth, &id) {
-        Answer::Status(status) => {
+    match (shop.script)(nth, &id) {
+        MockResponse::Status(status) => {
             let status = StatusCode::from_u16(status).unwrap();
             if status.is_success() {
-                shop.took.lock().unwrap().push(id);
+                shop.accepted.lock().unwrap().push(id);
             }
             (status, "an answer").into_response()
         }
-        Answer::Nothing => std::future::pending().await,
-        Answer::Later(seconds) => {
+        MockResponse::Hang => std::future::pending().await,
+        MockResponse::RetryAfterSeconds(seconds) => {
             (StatusCode::SERVICE_UNAVAILABLE, [("retry-after", seconds.to_string())]).into_response()
         }
-        Answer::At(seconds) => {
+        MockResponse::RetryAfterDate(seconds) => {
             let at = httpdate::fmt_http_date(std::time::SystemTime::now() + Duration::from_secs(seconds));
             (StatusCode::SERVICE_UNAVAILABLE, [("retry-after", at)]).into_response()
         }
     }
 }
 
-impl Shop {
-    fn new(answers: impl Fn(usize, &str) -> Answer + Send + Sync + 'static) -> Arc<Self> {
-        let (came, took, told) = Default::default();
-        Arc::new(Self { answers: Box::new(answers), came, took, told })
+impl MockReceiver {
+    fn new(responses: impl Fn(usize, &str) -> MockResponse + Send + Sync + 'static) -> Arc<Self> {
+        let (received, accepted, bodies) = Default::default();
+        Arc::new(Self { script: Box::new(responses), received, accepted, deliver_via_each_outbox: bodies })
     }
 
     fn listen(self: &Arc<Self>, listener: TcpListener) -> JoinHandle<()> {
-        let router = Router::new().fallback(hook).with_state(Arc::clone(self));
+        let router = Router::new().fallback(handle_webhook).with_state(Arc::clone(self));
         tokio::spawn(async move { axum::serve(listener, router).await.unwrap() })
     }
 
-    fn came(&self) -> Vec<String> {
-        self.came.lock().unwrap().iter().map(|(id, _)| id.clone()).collect()
+    fn received(&self) -> Vec<String> {
+        self.received.lock().unwrap().iter().map(|(id, _)| id.clone()).collect()
     }
 
-    fn took(&self) -> Vec<String> {
-        self.took.lock().unwrap().clone()
+    fn accepted(&self) -> Vec<String> {
+        self.accepted.lock().unwrap().clone()
     }
 }
 
@@ -134,15 +134,16 @@ impl Dispatchers {
 }
 
 /// Two openings in each of which Ann holds, swaps and extends.
-fn two_openings() -> Vec<Fact> {
-    let events = || ann_holds().into_iter().chain([swapped(&["A2", "A3"]), extended(at(150))]);
+fn two_openings() -> Vec<LogEntry> {
+    let events =
+        || events_until_ann_holds().into_iter().chain([hold_swapped(&["A2", "A3"]), hold_extended(at(150))]);
     let other = OpeningId::new("matinee").unwrap();
-    let others = events().map(|event| Fact::Happened(other.clone(), event));
-    facts(events()).into_iter().chain(others).collect()
+    let others = events().map(|event| LogEntry::Event(other.clone(), event));
+    to_history(events()).into_iter().chain(others).collect()
 }
 
 /// Each message once, in order, by opening.
-fn expected() -> [Vec<String>; 2] {
+fn expected_ids() -> [Vec<String>; 2] {
     let ids = |opening: &str, offsets: [u32; 3]| {
         offsets.iter().map(|offset| format!("{opening}-{offset}-0")).collect()
     };
@@ -160,34 +161,37 @@ fn by_opening(ids: &[String]) -> [Vec<String>; 2] {
     })
 }
 
-async fn waiting(outbox: &dyn Outbox) -> u64 {
+async fn pending_count(outbox: &dyn Outbox) -> u64 {
     let mut waiting = 0;
     for id in ["premiere", "matinee"] {
-        let lines = outbox.lines(&OpeningId::new(id).unwrap()).await.unwrap();
-        waiting += lines.iter().map(|line| line.waiting).sum::<u64>();
+        let queues = outbox.lines(&OpeningId::new(id).unwrap()).await.unwrap();
+        waiting += queues.iter().map(|queue| queue.waiting).sum::<u64>();
     }
     waiting
 }
 
-async fn all_told(outbox: &dyn Outbox) {
-    WAIT.until("the last webhook", async || waiting(outbox).await == 0).await;
+async fn wait_until_drained(outbox: &dyn Outbox) {
+    WAIT.until("the last webhook", async || pending_count(outbox).await == 0).await;
 }
 
 /// What `shop` got of two openings, over each outbox.
-async fn told(shop: impl Fn() -> Arc<Shop>, policy: RetryPolicy) -> Vec<Arc<Shop>> {
+async fn deliver_via_each_outbox(
+    shop: impl Fn() -> Arc<MockReceiver>,
+    policy: RetryPolicy,
+) -> Vec<Arc<MockReceiver>> {
     let mut shops = Vec::new();
-    for corner in Corner::all().await {
+    for fixture in OutboxFixture::all().await {
         let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
         let receivers = receivers(&format!("http://{}/hook", listener.local_addr().unwrap()));
         let shop = shop();
         let listening = shop.listen(listener);
-        let outbox = corner.open(&receivers).await;
-        apply(&*outbox, &two_openings(), 4).await;
+        let outbox = fixture.open(&receivers).await;
+        apply_history(&*outbox, &two_openings(), 4).await;
         let dispatchers = Dispatchers::start(&outbox, &receivers, policy);
-        all_told(&*outbox).await;
+        wait_until_drained(&*outbox).await;
         dispatchers.stop().await;
         listening.abort();
-        corner.remove().await;
+        fixture.remove().await;
         shops.push(shop);
     }
     shops
@@ -195,53 +199,55 @@ async fn told(shop: impl Fn() -> Arc<Shop>, policy: RetryPolicy) -> Vec<Arc<Shop
 
 #[tokio::test]
 async fn a_receiver_that_is_well_gets_each_once_in_order() {
-    for shop in told(|| Shop::new(|_, _| Answer::Status(204)), policy()).await {
-        assert_eq!(by_opening(&shop.came()), expected());
-        assert_eq!(shop.came().len(), 6);
+    for shop in
+        deliver_via_each_outbox(|| MockReceiver::new(|_, _| MockResponse::Status(204)), policy()).await
+    {
+        assert_eq!(by_opening(&shop.received()), expected_ids());
+        assert_eq!(shop.received().len(), 6);
     }
 }
 
 #[tokio::test]
 async fn a_receiver_that_fails_gets_each_in_order_under_one_id() {
-    let fails = |nth, _: &str| Answer::Status(if nth % 3 == 2 { 200 } else { 500 });
-    for shop in told(|| Shop::new(fails), policy()).await {
-        assert_eq!(by_opening(&shop.came()), expected());
-        assert_eq!(by_opening(&shop.took()), expected());
-        assert!(shop.came().len() >= 18);
+    let fails = |nth, _: &str| MockResponse::Status(if nth % 3 == 2 { 200 } else { 500 });
+    for shop in deliver_via_each_outbox(|| MockReceiver::new(fails), policy()).await {
+        assert_eq!(by_opening(&shop.received()), expected_ids());
+        assert_eq!(by_opening(&shop.accepted()), expected_ids());
+        assert!(shop.received().len() >= 18);
     }
 }
 
 #[tokio::test]
 async fn a_receiver_that_is_slow_gets_each_in_order() {
-    let slow = |nth, _: &str| if nth % 2 == 0 { Answer::Nothing } else { Answer::Status(200) };
-    for shop in told(|| Shop::new(slow), policy()).await {
-        assert_eq!(by_opening(&shop.came()), expected());
-        assert_eq!(by_opening(&shop.took()), expected());
+    let slow = |nth, _: &str| if nth % 2 == 0 { MockResponse::Hang } else { MockResponse::Status(200) };
+    for shop in deliver_via_each_outbox(|| MockReceiver::new(slow), policy()).await {
+        assert_eq!(by_opening(&shop.received()), expected_ids());
+        assert_eq!(by_opening(&shop.accepted()), expected_ids());
     }
 }
 
 #[tokio::test]
 async fn a_receiver_that_is_away_gets_each_in_order_when_it_is_back() {
-    for corner in Corner::all().await {
+    for fixture in OutboxFixture::all().await {
         let address = format!("127.0.0.1:{}", free_port());
         let receivers = receivers(&format!("http://{address}/hook"));
-        let outbox = corner.open(&receivers).await;
-        apply(&*outbox, &two_openings(), 4).await;
+        let outbox = fixture.open(&receivers).await;
+        apply_history(&*outbox, &two_openings(), 4).await;
         let dispatchers = Dispatchers::start(&outbox, &receivers, policy());
         let tried_twice = async || {
-            let line = outbox.lines(&opening()).await.unwrap().pop().unwrap();
-            line.next.is_some_and(|next| next.attempts >= 2 && next.fault.is_some())
+            let queue = outbox.lines(&opening()).await.unwrap().pop().unwrap();
+            queue.next.is_some_and(|next| next.attempts >= 2 && next.fault.is_some())
         };
         WAIT.until("two attempts", tried_twice).await;
 
-        let shop = Shop::new(|_, _| Answer::Status(200));
+        let shop = MockReceiver::new(|_, _| MockResponse::Status(200));
         let listening = shop.listen(TcpListener::bind(address).await.unwrap());
-        all_told(&*outbox).await;
+        wait_until_drained(&*outbox).await;
         dispatchers.stop().await;
         listening.abort();
-        assert_eq!(by_opening(&shop.took()), expected());
-        assert_eq!(shop.came().len(), 6);
-        corner.remove().await;
+        assert_eq!(by_opening(&shop.accepted()), expected_ids());
+        assert_eq!(shop.received().len(), 6);
+        fixture.remove().await;
     }
 }
 
@@ -253,7 +259,7 @@ async fn read_request(stream: &mut tokio::net::TcpStream) -> Option<String> {
         bytes.extend_from_slice(&part[..count]);
         let text = String::from_utf8_lossy(&bytes).to_ascii_lowercase();
         let Some((head, body)) = text.split_once("\r\n\r\n") else { continue };
-        let header = |name: &str| head.lines().find_map(|line| line.strip_prefix(name)).unwrap().to_owned();
+        let header = |name: &str| head.lines().find_map(|queue| queue.strip_prefix(name)).unwrap().to_owned();
         if body.len() >= header("content-length: ").parse::<usize>().unwrap() {
             return Some(header("webhook-id: "));
         }
@@ -262,189 +268,194 @@ async fn read_request(stream: &mut tokio::net::TcpStream) -> Option<String> {
 
 #[tokio::test]
 async fn a_receiver_that_answers_twice_gets_each_in_order() {
-    for corner in Corner::all().await {
+    for fixture in OutboxFixture::all().await {
         let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
         let receivers = receivers(&format!("http://{}/hook", listener.local_addr().unwrap()));
-        let came = Arc::new(Mutex::new(Vec::new()));
-        let noted = Arc::clone(&came);
+        let received = Arc::new(Mutex::new(Vec::new()));
+        let recorded = Arc::clone(&received);
         let listening = tokio::spawn(async move {
             loop {
                 let (mut stream, _) = listener.accept().await.unwrap();
-                let noted = Arc::clone(&noted);
+                let recorded = Arc::clone(&recorded);
                 tokio::spawn(async move {
                     while let Some(id) = read_request(&mut stream).await {
-                        noted.lock().unwrap().push(id);
+                        recorded.lock().unwrap().push(id);
                         let twice = "HTTP/1.1 200 OK\r\ncontent-length: 0\r\n\r\n".repeat(2);
                         drop(stream.write_all(twice.as_bytes()).await);
                     }
                 });
             }
         });
-        let outbox = corner.open(&receivers).await;
-        apply(&*outbox, &two_openings(), 4).await;
+        let outbox = fixture.open(&receivers).await;
+        apply_history(&*outbox, &two_openings(), 4).await;
         let dispatchers = Dispatchers::start(&outbox, &receivers, policy());
-        all_told(&*outbox).await;
+        wait_until_drained(&*outbox).await;
         dispatchers.stop().await;
         listening.abort();
-        assert_eq!(by_opening(&came.lock().unwrap()), expected());
-        corner.remove().await;
+        assert_eq!(by_opening(&received.lock().unwrap()), expected_ids());
+        fixture.remove().await;
     }
 }
 
 #[tokio::test]
 async fn a_message_that_is_refused_three_times_is_a_dead_letter_and_the_others_pass() {
-    for corner in Corner::all().await {
+    for fixture in OutboxFixture::all().await {
         let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
         let receivers = receivers(&format!("http://{}/hook", listener.local_addr().unwrap()));
-        let answers = Arc::new(Mutex::new(400));
-        let asked = Arc::clone(&answers);
-        let shop = Shop::new(move |_, id| {
-            Answer::Status(if id.starts_with("premiere-9-0-") { *asked.lock().unwrap() } else { 200 })
+        let responses = Arc::new(Mutex::new(400));
+        let current_status = Arc::clone(&responses);
+        let shop = MockReceiver::new(move |_, id| {
+            MockResponse::Status(if id.starts_with("premiere-9-0-") {
+                *current_status.lock().unwrap()
+            } else {
+                200
+            })
         });
         let listening = shop.listen(listener);
-        let outbox = corner.open(&receivers).await;
-        apply(&*outbox, &two_openings(), 4).await;
+        let outbox = fixture.open(&receivers).await;
+        apply_history(&*outbox, &two_openings(), 4).await;
         let dispatchers = Dispatchers::start(&outbox, &receivers, policy());
-        all_told(&*outbox).await;
-        let [mut premiere, matinee] = expected();
-        assert_eq!(by_opening(&shop.came()), [premiere.clone(), matinee.clone()]);
-        assert_eq!(shop.came().iter().filter(|id| id.starts_with("premiere-9-0-")).count(), 3);
-        let line = outbox.lines(&opening()).await.unwrap().pop().unwrap();
-        assert_eq!((line.dead_count, line.dead[0].refusals), (1, 3));
-        assert_eq!(line.dead[0].fault.as_deref(), Some("answered 400 Bad Request"));
+        wait_until_drained(&*outbox).await;
+        let [mut premiere, matinee] = expected_ids();
+        assert_eq!(by_opening(&shop.received()), [premiere.clone(), matinee.clone()]);
+        assert_eq!(shop.received().iter().filter(|id| id.starts_with("premiere-9-0-")).count(), 3);
+        let queue = outbox.lines(&opening()).await.unwrap().pop().unwrap();
+        assert_eq!((queue.dead_count, queue.dead[0].refusals), (1, 3));
+        assert_eq!(queue.dead[0].fault.as_deref(), Some("answered 400 Bad Request"));
 
-        *answers.lock().unwrap() = 200;
+        *responses.lock().unwrap() = 200;
         assert_eq!(outbox.redrive("shop", &opening()).await.unwrap(), 1);
-        all_told(&*outbox).await;
+        wait_until_drained(&*outbox).await;
         dispatchers.stop().await;
         listening.abort();
         let refused = premiere.remove(1);
         premiere.push(refused);
-        assert_eq!(by_opening(&shop.took()), [premiere, matinee]);
-        corner.remove().await;
+        assert_eq!(by_opening(&shop.accepted()), [premiere, matinee]);
+        fixture.remove().await;
     }
 }
 
 #[tokio::test]
 async fn a_message_that_waited_too_long_is_a_dead_letter_however_it_fails() {
-    let corner = Corner::File(tempfile::tempdir().unwrap());
+    let fixture = OutboxFixture::File(tempfile::tempdir().unwrap());
     let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
     let receivers = receivers(&format!("http://{}/hook", listener.local_addr().unwrap()));
-    let shop = Shop::new(|_, _| Answer::Status(503));
+    let shop = MockReceiver::new(|_, _| MockResponse::Status(503));
     let listening = shop.listen(listener);
-    let outbox = corner.open(&receivers).await;
-    apply(&*outbox, &two_openings(), 4).await;
+    let outbox = fixture.open(&receivers).await;
+    apply_history(&*outbox, &two_openings(), 4).await;
     // Redriven, they wait since now.
     let give_up_after = Duration::from_millis(100);
-    for line in outbox.take("shop", 9, Duration::ZERO).await.unwrap() {
-        for message in outbox.next(&line, 9).await.unwrap() {
-            let failure = usher_projector::webhooks::Failure { fault: "x".into(), refused: false };
-            outbox.bury(&line, &message, &failure, Duration::ZERO).await.unwrap();
+    for queue in outbox.take("shop", 9, Duration::ZERO).await.unwrap() {
+        for message in outbox.next(&queue, 9).await.unwrap() {
+            let failure = usher_projector::webhooks::DeliveryFailure { fault: "x".into(), refused: false };
+            outbox.bury(&queue, &message, &failure, Duration::ZERO).await.unwrap();
         }
-        outbox.give_back(&line).await.unwrap();
-        assert_eq!(outbox.redrive("shop", &line.opening).await.unwrap(), 3);
+        outbox.give_back(&queue).await.unwrap();
+        assert_eq!(outbox.redrive("shop", &queue.opening).await.unwrap(), 3);
     }
     let dispatchers = Dispatchers::start(&outbox, &receivers, RetryPolicy { give_up_after, ..policy() });
-    all_told(&*outbox).await;
+    wait_until_drained(&*outbox).await;
     dispatchers.stop().await;
     listening.abort();
-    let line = outbox.lines(&opening()).await.unwrap().pop().unwrap();
-    assert_eq!((line.dead_count, line.dead[0].refusals), (3, 0));
-    assert_eq!(by_opening(&shop.came()), expected());
+    let queue = outbox.lines(&opening()).await.unwrap().pop().unwrap();
+    assert_eq!((queue.dead_count, queue.dead[0].refusals), (3, 0));
+    assert_eq!(by_opening(&shop.received()), expected_ids());
 }
 
 #[tokio::test]
 async fn a_receiver_that_says_when_to_come_again_is_left_alone_until_then() {
     // Dates have whole seconds: one of two is left at least.
-    for wish in [Answer::Later(1), Answer::At(2)] {
-        let later = move |nth, _: &str| if nth == 0 { wish } else { Answer::Status(200) };
-        for shop in told(|| Shop::new(later), policy()).await {
-            let came = shop.came.lock().unwrap().clone();
-            let (first, at) = &came[0];
-            let again = came[1..].iter().find(|(id, _)| id == first).unwrap();
+    for retry_after in [MockResponse::RetryAfterSeconds(1), MockResponse::RetryAfterDate(2)] {
+        let later = move |nth, _: &str| if nth == 0 { retry_after } else { MockResponse::Status(200) };
+        for shop in deliver_via_each_outbox(|| MockReceiver::new(later), policy()).await {
+            let received = shop.received.lock().unwrap().clone();
+            let (first, at) = &received[0];
+            let again = received[1..].iter().find(|(id, _)| id == first).unwrap();
             assert!(again.1 - *at >= Duration::from_millis(990), "{:?}", again.1 - *at);
-            assert_eq!(by_opening(&shop.took()), expected());
+            assert_eq!(by_opening(&shop.accepted()), expected_ids());
         }
     }
 }
 
 #[tokio::test]
 async fn who_is_gone_for_good_is_sent_nothing_more_where_that_is_wished_and_loses_nothing() {
-    let corner = Corner::Database(crate::support::servers::PostgresDatabase::new().await);
+    let fixture = OutboxFixture::Database(crate::support::servers::PostgresDatabase::new().await);
     let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
     let receivers = receivers(&format!("http://{}/hook", listener.local_addr().unwrap()));
-    let gone_once = || Shop::new(|nth, _| Answer::Status(if nth == 0 { 410 } else { 200 }));
+    let gone_once = || MockReceiver::new(|nth, _| MockResponse::Status(if nth == 0 { 410 } else { 200 }));
     let shop = gone_once();
     let listening = shop.listen(listener);
-    let outbox = corner.open(&receivers).await;
-    apply(&*outbox, &two_openings(), 1).await;
+    let outbox = fixture.open(&receivers).await;
+    apply_history(&*outbox, &two_openings(), 1).await;
     let policy = RetryPolicy { stop_when_gone: true, lines: 1, ..policy() };
     let dispatcher = Dispatchers::start(&outbox, &receivers, policy);
-    WAIT.until("the first webhook", async || !shop.came().is_empty()).await;
+    WAIT.until("the first webhook", async || !shop.received().is_empty()).await;
     // Control: dispatchers without `stop_when_gone` start later, get the same 410, and deliver everything.
-    for control in told(gone_once, RetryPolicy { stop_when_gone: false, ..policy }).await {
-        assert_eq!(by_opening(&control.took()), expected());
+    for control in deliver_via_each_outbox(gone_once, RetryPolicy { stop_when_gone: false, ..policy }).await {
+        assert_eq!(by_opening(&control.accepted()), expected_ids());
     }
     dispatcher.stop().await;
-    assert_eq!(shop.came().len(), 1);
+    assert_eq!(shop.received().len(), 1);
     let dispatcher = Dispatchers::start(&outbox, &receivers, policy);
-    all_told(&*outbox).await;
+    wait_until_drained(&*outbox).await;
     dispatcher.stop().await;
     listening.abort();
-    assert_eq!(by_opening(&shop.took()), expected());
-    corner.remove().await;
+    assert_eq!(by_opening(&shop.accepted()), expected_ids());
+    fixture.remove().await;
 }
 
 #[tokio::test]
 async fn a_webhook_says_what_people_call_its_seats_as_soon_as_the_views_know() {
-    let corner = Corner::File(tempfile::tempdir().unwrap());
+    let fixture = OutboxFixture::File(tempfile::tempdir().unwrap());
     let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
     let receivers = receivers(&format!("http://{}/hook", listener.local_addr().unwrap()));
-    let shop = Shop::new(|_, _| Answer::Status(200));
+    let shop = MockReceiver::new(|_, _| MockResponse::Status(200));
     let listening = shop.listen(listener);
-    let outbox = corner.open(&receivers).await;
-    apply(&*outbox, &two_openings(), 100).await;
+    let outbox = fixture.open(&receivers).await;
+    apply_history(&*outbox, &two_openings(), 100).await;
     let bookings = MemoryBookings::new(1);
     let names = Arc::new(SeatNames::new(Arc::new(bookings.clone()), 1));
     let stop = CancellationToken::new();
     let patient = RetryPolicy { names_within: Duration::from_hours(1_000_000), ..policy() };
     let dispatcher = Dispatcher::for_all(&outbox, &receivers, patient).unwrap().remove(0);
-    let running = tokio::spawn(dispatcher.naming(&names).run(stop.clone()));
+    let running = tokio::spawn(dispatcher.with_seat_names(&names).run(stop.clone()));
     // Control: the dispatcher leases both openings together, and the view learns only of the first.
     let facts = two_openings();
-    apply(&bookings, &facts[..facts.len() / 2], 100).await;
-    WAIT.until("the first opening's webhooks", async || by_opening(&shop.took())[0] == expected()[0]).await;
-    assert_eq!(by_opening(&shop.came())[1], [""; 0], "nobody knows the hall yet");
-    go_on(&bookings, &facts).await;
-    all_told(&*outbox).await;
+    apply_history(&bookings, &facts[..facts.len() / 2], 100).await;
+    WAIT.until("the first opening's webhooks", async || by_opening(&shop.accepted())[0] == expected_ids()[0])
+        .await;
+    assert_eq!(by_opening(&shop.received())[1], [""; 0], "nobody knows the hall yet");
+    apply_remaining(&bookings, &facts).await;
+    wait_until_drained(&*outbox).await;
     stop.cancel();
     running.await.unwrap();
     listening.abort();
-    let told = shop.told.lock().unwrap().clone();
-    let swapped = told.iter().rfind(|told| told["data"]["freed"].is_array()).unwrap();
+    let bodies = shop.deliver_via_each_outbox.lock().unwrap().clone();
+    let swapped = bodies.iter().rfind(|bodies| bodies["data"]["freed"].is_array()).unwrap();
     let places = swapped["data"]["places"].as_array().unwrap();
-    let called: Vec<_> = places.iter().map(|place| (&place["seat"], &place["row"])).collect();
+    let labels: Vec<_> = places.iter().map(|place| (&place["seat"], &place["row"])).collect();
     let place = |seat: &str| (json!(seat), json!("A"));
     let expected = ["A2", "A3", "A1"].map(place);
-    assert_eq!(called, expected.each_ref().map(|(seat, row)| (seat, row)));
+    assert_eq!(labels, expected.each_ref().map(|(seat, row)| (seat, row)));
 }
 
 #[tokio::test]
 async fn two_instances_tell_a_receiver_in_order_and_each_once() {
-    let corner = Corner::Database(crate::support::servers::PostgresDatabase::new().await);
+    let fixture = OutboxFixture::Database(crate::support::servers::PostgresDatabase::new().await);
     let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
     let receivers = receivers(&format!("http://{}/hook", listener.local_addr().unwrap()));
-    let shop = Shop::new(|_, _| Answer::Status(200));
+    let shop = MockReceiver::new(|_, _| MockResponse::Status(200));
     let listening = shop.listen(listener);
-    let (one, two) = (corner.open(&receivers).await, corner.open(&receivers).await);
+    let (one, two) = (fixture.open(&receivers).await, fixture.open(&receivers).await);
     let dispatchers = [&one, &two].map(|outbox| Dispatchers::start(outbox, &receivers, policy()));
-    apply(&*one, &two_openings(), 1).await;
-    all_told(&*one).await;
+    apply_history(&*one, &two_openings(), 1).await;
+    wait_until_drained(&*one).await;
     for dispatcher in dispatchers {
         dispatcher.stop().await;
     }
     listening.abort();
-    assert_eq!(by_opening(&shop.came()), expected());
-    assert_eq!(shop.came().len(), 6);
-    corner.remove().await;
+    assert_eq!(by_opening(&shop.received()), expected_ids());
+    assert_eq!(shop.received().len(), 6);
+    fixture.remove().await;
 }

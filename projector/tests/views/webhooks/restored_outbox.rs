@@ -8,161 +8,178 @@ use serde_json::Value;
 use usher_events::event::{Event, SeatsHeld};
 use usher_log::Log;
 use usher_log::record::StoredRecord;
-use usher_projector::judge::judge;
 use usher_projector::store::Checkpoint;
-use usher_projector::webhooks::{Contents, EmbeddedOutbox, Failure, Outbox, OutboxError, PostgresOutbox};
+use usher_projector::validation::validate_records;
+use usher_projector::webhooks::{
+    DeliveryFailure, EmbeddedOutbox, Outbox, OutboxContents, OutboxError, PostgresOutbox,
+};
 
 use crate::storage::resumed::log_of;
-use crate::support::history::{Fact, PARTITION, continued, records};
+use crate::support::fixtures::*;
+use crate::support::harness::{WAIT, start_projections};
+use crate::support::history::{LogEntry, PARTITION, continued_after_restore, records};
 use crate::support::servers::PostgresDatabase;
-use crate::support::stage::{WAIT, start};
-use crate::support::told::*;
-use crate::webhooks::outbox::{Corner, receivers};
+use crate::webhooks::outbox::{OutboxFixture, receivers};
 
 const LEASE: Duration = Duration::from_mins(1);
 
 /// Far ahead, because a receiver gets nothing from before its first start.
-fn time(second: u32) -> usher_events::time::Timestamp {
+fn future_time(second: u32) -> usher_events::time::Timestamp {
     at(2_000_000_000 + second)
 }
 
 /// One webhook each, named by the second in which it happened.
-fn holds(seconds: &[u32]) -> Vec<Fact> {
-    facts(seconds.iter().map(|second| {
+fn hold_events(seconds: &[u32]) -> Vec<LogEntry> {
+    to_history(seconds.iter().map(|second| {
         let Event::SeatsHeld(event) = held(ANN, hold_id((*second).into()), &[&second.to_string()]) else {
             unreachable!()
         };
-        SeatsHeld { at: time(*second), ..event }.into()
+        SeatsHeld { at: future_time(*second), ..event }.into()
     }))
 }
 
-async fn open(corner: &Corner) -> Arc<dyn Outbox> {
-    corner.open(&receivers("http://127.0.0.1:1/")).await
+async fn open_outbox(fixture: &OutboxFixture) -> Arc<dyn Outbox> {
+    fixture.open(&receivers("http://127.0.0.1:1/")).await
 }
 
-async fn reaches(outbox: &dyn Outbox, records: &[StoredRecord]) {
-    let end = judge(PARTITION, Checkpoint::default(), records).batch.to;
+async fn wait_for_checkpoint(outbox: &dyn Outbox, records: &[StoredRecord]) {
+    let end = validate_records(PARTITION, Checkpoint::default(), records).batch.to;
     WAIT.until("the log's end", async || outbox.checkpoint(PARTITION).await.unwrap() == end).await;
 }
 
 async fn project(outbox: &Arc<dyn Outbox>, records: &[StoredRecord]) {
     let log: Arc<dyn Log> = log_of(records).await;
-    let projections = start(&log, vec![outbox.clone()], &Arc::default());
-    reaches(&**outbox, records).await;
+    let projections = start_projections(&log, vec![outbox.clone()], &Arc::default());
+    wait_for_checkpoint(&**outbox, records).await;
     projections.stop().await;
 }
 
 /// Delivers up to `most` webhooks, and returns their names.
-async fn deliver(outbox: &Arc<dyn Outbox>, most: usize) -> Vec<u32> {
+async fn deliver(outbox: &Arc<dyn Outbox>, limit: usize) -> Vec<u32> {
     let mut delivered = Vec::new();
-    for line in outbox.take("shop", 9, LEASE).await.unwrap() {
-        for message in outbox.next(&line, most).await.unwrap() {
-            outbox.delivered(&line, &message, LEASE).await.unwrap();
+    for queue in outbox.take("shop", 9, LEASE).await.unwrap() {
+        for message in outbox.next(&queue, limit).await.unwrap() {
+            outbox.delivered(&queue, &message, LEASE).await.unwrap();
             let body: Value = serde_json::from_str(&message.body).unwrap();
             delivered.push(body["data"]["seats"][0].as_str().unwrap().parse().unwrap());
         }
-        outbox.give_back(&line).await.unwrap();
+        outbox.give_back(&queue).await.unwrap();
     }
     delivered
 }
 
 /// Projects `records`, delivers `delivered` webhooks, and takes a backup.
-async fn backup(corner: &Corner, records: &[StoredRecord], delivered: usize) -> Contents {
-    let outbox = open(corner).await;
+async fn backup(fixture: &OutboxFixture, records: &[StoredRecord], delivered: usize) -> OutboxContents {
+    let outbox = open_outbox(fixture).await;
     project(&outbox, records).await;
     deliver(&outbox, delivered).await;
     drop(outbox);
-    match corner {
-        Corner::File(dir) => EmbeddedOutbox::contents(&dir.path().join("webhooks.redb")).unwrap(),
-        Corner::Database(database) => PostgresOutbox::contents(&database.pool, 1).await.unwrap(),
+    match fixture {
+        OutboxFixture::File(dir) => EmbeddedOutbox::contents(&dir.path().join("webhooks.redb")).unwrap(),
+        OutboxFixture::Database(database) => PostgresOutbox::contents(&database.pool, 1).await.unwrap(),
     }
 }
 
-async fn restore(corner: &Corner, contents: &Contents) {
-    match corner {
-        Corner::File(dir) => EmbeddedOutbox::restore(&dir.path().join("webhooks.redb"), contents).unwrap(),
-        Corner::Database(database) => PostgresOutbox::restore(&database.pool, contents, &[]).await.unwrap(),
+async fn restore(fixture: &OutboxFixture, contents: &OutboxContents) {
+    match fixture {
+        OutboxFixture::File(dir) => {
+            EmbeddedOutbox::restore(&dir.path().join("webhooks.redb"), contents).unwrap()
+        }
+        OutboxFixture::Database(database) => {
+            PostgresOutbox::restore(&database.pool, contents, &[]).await.unwrap()
+        }
     }
 }
 
 #[tokio::test]
 async fn new_events_at_reused_offsets_are_sent_and_those_of_lost_events_become_dead_letters() {
-    for corner in Corner::all().await {
-        let (outbox, old) = (open(&corner).await, records(&holds(&[1, 2, 3, 4, 5])));
+    for fixture in OutboxFixture::all().await {
+        let (outbox, old) = (open_outbox(&fixture).await, records(&hold_events(&[1, 2, 3, 4, 5])));
         project(&outbox, &old).await;
         assert_eq!(deliver(&outbox, 2).await, [1, 2]);
-        let line = outbox.take("shop", 1, LEASE).await.unwrap().remove(0);
-        let pending = outbox.next(&line, 2).await.unwrap();
-        let refusal = Failure { fault: "answered 400".into(), refused: true };
-        outbox.bury(&line, &pending[0], &refusal, LEASE).await.unwrap();
+        let queue = outbox.take("shop", 1, LEASE).await.unwrap().remove(0);
+        let pending = outbox.next(&queue, 2).await.unwrap();
+        let refusal = DeliveryFailure { fault: "answered 400".into(), refused: true };
+        outbox.bury(&queue, &pending[0], &refusal, LEASE).await.unwrap();
 
-        project(&outbox, &continued(&old[..2], time(10), &holds(&[11, 12, 13, 14]))).await;
-        assert_eq!(outbox.delivered(&line, &pending[1], LEASE).await, Err(OutboxError::Lost));
+        project(
+            &outbox,
+            &continued_after_restore(&old[..2], future_time(10), &hold_events(&[11, 12, 13, 14])),
+        )
+        .await;
+        assert_eq!(outbox.delivered(&queue, &pending[1], LEASE).await, Err(OutboxError::Lost));
         assert_eq!(deliver(&outbox, 99).await, [11, 12, 13, 14]);
         assert_eq!(outbox.redrive("shop", &opening()).await.unwrap(), 3);
         assert_eq!(deliver(&outbox, 99).await, [3, 4, 5]);
-        corner.remove().await;
+        fixture.remove().await;
     }
 }
 
 #[tokio::test]
 async fn history_that_a_restore_appends_under_a_running_projector_is_not_sent_again() {
-    let takeover = |second| vec![Fact::TakenOver(time(second))];
-    let old = records(&[holds(&[1]), takeover(2), holds(&[3, 4]), takeover(5), holds(&[6])].concat());
-    let new = continued(&old[..4], time(10), &holds(&[11]));
-    for corner in Corner::all().await {
-        backup(&corner, &old, 99).await;
-        let (outbox, disk) = (open(&corner).await, log_of(&[]).await);
-        let projections = start(&(disk.clone() as Arc<dyn Log>), vec![outbox.clone()], &Arc::default());
+    let takeover = |second| vec![LogEntry::Takeover(future_time(second))];
+    let old = records(
+        &[hold_events(&[1]), takeover(2), hold_events(&[3, 4]), takeover(5), hold_events(&[6])].concat(),
+    );
+    let new = continued_after_restore(&old[..4], future_time(10), &hold_events(&[11]));
+    for fixture in OutboxFixture::all().await {
+        backup(&fixture, &old, 99).await;
+        let (outbox, disk) = (open_outbox(&fixture).await, log_of(&[]).await);
+        let projections =
+            start_projections(&(disk.clone() as Arc<dyn Log>), vec![outbox.clone()], &Arc::default());
         WAIT.until("readiness", async || projections.caught_up()).await;
         disk.append(&new).await;
-        reaches(&*outbox, &new).await;
+        wait_for_checkpoint(&*outbox, &new).await;
         projections.stop().await;
         assert_eq!(deliver(&outbox, 99).await, [11]);
-        corner.remove().await;
+        fixture.remove().await;
     }
 }
 
 #[tokio::test]
 async fn the_old_history_of_a_different_log_is_not_sent() {
-    let other = records(&[holds(&[1, 2]), vec![Fact::TakenOver(time(20))], holds(&[21])].concat());
-    for corner in Corner::all().await {
-        backup(&corner, &continued(&[], time(10), &holds(&[11, 12, 13, 14])), 99).await;
-        let outbox = open(&corner).await;
+    let other = records(
+        &[hold_events(&[1, 2]), vec![LogEntry::Takeover(future_time(20))], hold_events(&[21])].concat(),
+    );
+    for fixture in OutboxFixture::all().await {
+        backup(&fixture, &continued_after_restore(&[], future_time(10), &hold_events(&[11, 12, 13, 14])), 99)
+            .await;
+        let outbox = open_outbox(&fixture).await;
         project(&outbox, &other).await;
         assert_eq!(deliver(&outbox, 99).await, [21]);
-        corner.remove().await;
+        fixture.remove().await;
     }
 }
 
 #[tokio::test]
 async fn new_events_are_sent_when_the_views_were_dropped_during_the_restore() {
     let database = PostgresDatabase::new().await;
-    let (pool, corner) = (database.pool.clone(), Corner::Database(database));
-    let old = records(&holds(&[1, 2, 3, 4]));
-    backup(&corner, &old, 99).await;
+    let (pool, fixture) = (database.pool.clone(), OutboxFixture::Database(database));
+    let old = records(&hold_events(&[1, 2, 3, 4]));
+    backup(&fixture, &old, 99).await;
     sqlx::query("DELETE FROM places").execute(&pool).await.unwrap();
-    let outbox = open(&corner).await;
-    project(&outbox, &continued(&old[..2], time(10), &holds(&[11]))).await;
+    let outbox = open_outbox(&fixture).await;
+    project(&outbox, &continued_after_restore(&old[..2], future_time(10), &hold_events(&[11]))).await;
     assert_eq!(deliver(&outbox, 99).await, [11]);
-    corner.remove().await;
+    fixture.remove().await;
 }
 
 #[tokio::test]
 async fn a_full_and_an_incremental_backup_restore_into_an_empty_outbox_and_over_a_newer_one() {
-    let old = records(&holds(&[1, 2, 3, 4, 5, 6, 7]));
-    for (original, empty) in Corner::all().await.into_iter().zip(Corner::all().await) {
+    let old = records(&hold_events(&[1, 2, 3, 4, 5, 6, 7]));
+    for (original, empty) in OutboxFixture::all().await.into_iter().zip(OutboxFixture::all().await) {
         let full = backup(&original, &old[..3], 1).await;
         let incremental = backup(&original, &old[..5], 2).await;
         backup(&original, &old, 2).await;
-        for (corner, dead_letters) in [(empty, 0), (original, 2)] {
-            restore(&corner, &full).await;
-            restore(&corner, &incremental).await;
-            let outbox = open(&corner).await;
-            project(&outbox, &continued(&old[..5], time(10), &holds(&[11, 12]))).await;
+        for (fixture, dead_letters) in [(empty, 0), (original, 2)] {
+            restore(&fixture, &full).await;
+            restore(&fixture, &incremental).await;
+            let outbox = open_outbox(&fixture).await;
+            project(&outbox, &continued_after_restore(&old[..5], future_time(10), &hold_events(&[11, 12])))
+                .await;
             assert_eq!(deliver(&outbox, 99).await, [4, 11, 12]);
             assert_eq!(outbox.redrive("shop", &opening()).await.unwrap(), dead_letters);
-            corner.remove().await;
+            fixture.remove().await;
         }
     }
 }

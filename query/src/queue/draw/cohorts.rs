@@ -9,23 +9,23 @@ use parking_lot::Mutex;
 use usher_events::ids::{Hash, OpeningId, Ticket};
 use usher_http::problem::Problem;
 
-use super::tree::Tree;
+use super::tree::MerkleTree;
 
 /// The most tickets of cohorts that are kept together; one that is larger
 /// than this is kept alone.
-const MOST_TICKETS: usize = 4_000_000;
+const MAX_CACHED_TICKETS: usize = 4_000_000;
 /// A read outlives its request and blocks other builds, so it needs a timeout of its own.
 const READ_TIMEOUT: Duration = Duration::from_secs(60);
 
 /// The cohort's root, and the drawn order's once it is drawn.
-pub(super) type Roots = (Hash, Option<Hash>);
+pub(super) type DrawRoots = (Hash, Option<Hash>);
 /// The cohort in ascending order, and in drawn order once it is drawn. Both may
 /// be empty: nobody came before the opening opened.
-pub(super) type Lists = (Arc<[Ticket]>, Option<Arc<[Ticket]>>);
+pub(super) type DrawLists = (Arc<[Ticket]>, Option<Arc<[Ticket]>>);
 
 /// A leaf's place in a tree, and the proof of it.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(super) struct Inclusion {
+pub(super) struct InclusionProof {
     /// From 0.
     pub(super) index: usize,
     /// Sibling hashes from the leaf up.
@@ -36,26 +36,26 @@ pub(super) struct Inclusion {
 #[derive(Debug)]
 pub(super) struct Cohort {
     tickets: Arc<[Ticket]>,
-    tree: Tree,
-    drawn: Option<Drawn>,
+    tree: MerkleTree,
+    drawn: Option<DrawnOrder>,
 }
 
 #[derive(Debug)]
-struct Drawn {
+struct DrawnOrder {
     /// The drawn order, each ticket by its index in the cohort.
     order: Vec<u32>,
     /// The place in the drawn order, by index in the cohort.
-    places: Vec<u32>,
-    tree: Tree,
+    positions: Vec<u32>,
+    tree: MerkleTree,
 }
 
 impl Cohort {
-    fn new((tickets, order): &Lists) -> Self {
-        let drawn = order.as_ref().map(|order| Drawn::new(tickets, order));
-        Self { tree: Tree::new(tickets), tickets: Arc::clone(tickets), drawn }
+    fn new((tickets, order): &DrawLists) -> Self {
+        let drawn = order.as_ref().map(|order| DrawnOrder::new(tickets, order));
+        Self { tree: MerkleTree::new(tickets), tickets: Arc::clone(tickets), drawn }
     }
 
-    fn roots(&self) -> Roots {
+    fn roots(&self) -> DrawRoots {
         (self.tree.root(), self.drawn.as_ref().map(|drawn| drawn.tree.root()))
     }
 
@@ -68,68 +68,68 @@ impl Cohort {
         Arc::clone(&self.tickets)
     }
 
-    pub(super) fn has(&self, ticket: &Ticket) -> bool {
+    pub(super) fn contains(&self, ticket: &Ticket) -> bool {
         self.tickets.binary_search(ticket).is_ok()
     }
 
     /// The proofs of a ticket: in the cohort and, once it is drawn, in the
     /// drawn order. None when it is not in the cohort.
-    pub(super) fn prove(&self, ticket: &Ticket) -> Option<(Inclusion, Option<Inclusion>)> {
+    pub(super) fn prove(&self, ticket: &Ticket) -> Option<(InclusionProof, Option<InclusionProof>)> {
         let index = self.tickets.binary_search(ticket).ok()?;
         let path = self.tree.path(index, |at| self.tickets[at]);
         let drawn = self.drawn.as_ref().map(|drawn| {
-            let place = drawn.places[index] as usize;
-            let path = drawn.tree.path(place, |at| self.tickets[drawn.order[at] as usize]);
-            Inclusion { index: place, path }
+            let position = drawn.positions[index] as usize;
+            let path = drawn.tree.path(position, |at| self.tickets[drawn.order[at] as usize]);
+            InclusionProof { index: position, path }
         });
-        Some((Inclusion { index, path }, drawn))
+        Some((InclusionProof { index, path }, drawn))
     }
 }
 
-impl Drawn {
+impl DrawnOrder {
     fn new(cohort: &[Ticket], drawn: &[Ticket]) -> Self {
-        let mut places = vec![0; cohort.len()];
+        let mut positions = vec![0; cohort.len()];
         let mut order = Vec::with_capacity(drawn.len());
-        for (place, ticket) in (0..).zip(drawn) {
+        for (position, ticket) in (0..).zip(drawn) {
             let index = cohort.binary_search(ticket).unwrap_or_default();
-            places[index] = place;
+            positions[index] = position;
             order.push(u32::try_from(index).unwrap_or_default());
         }
-        Self { order, places, tree: Tree::new(drawn) }
+        Self { order, positions, tree: MerkleTree::new(drawn) }
     }
 }
 
 #[derive(Debug)]
-struct Entry {
+struct CachedCohort {
     opening: OpeningId,
-    roots: Roots,
+    roots: DrawRoots,
     cohort: Arc<Cohort>,
 }
 
 /// The cohorts that were asked for last.
 #[derive(Debug, Clone, Default)]
-pub(crate) struct Cohorts {
+pub(crate) struct CohortCache {
     /// Those asked for last come last.
-    kept: Arc<Mutex<Vec<Entry>>>,
-    building: Arc<tokio::sync::Mutex<()>>,
+    entries: Arc<Mutex<Vec<CachedCohort>>>,
+    build_lock: Arc<tokio::sync::Mutex<()>>,
 }
 
-impl Cohorts {
+impl CohortCache {
     /// The cohort of `opening` with these roots, from the lists that `read`
     /// tells; one is built at a time, for all who ask.
     pub(super) async fn get<F>(
         &self,
         opening: &OpeningId,
-        roots: Roots,
+        roots: DrawRoots,
         read: impl FnOnce() -> F,
     ) -> Result<Arc<Cohort>, Problem>
     where
-        F: Future<Output = Result<Lists, Problem>> + Send + 'static,
+        F: Future<Output = Result<DrawLists, Problem>> + Send + 'static,
     {
         if let Some(cohort) = self.find(opening, roots) {
             return Ok(cohort);
         }
-        let building = Arc::clone(&self.building).lock_owned().await;
+        let building = Arc::clone(&self.build_lock).lock_owned().await;
         if let Some(cohort) = self.find(opening, roots) {
             return Ok(cohort);
         }
@@ -145,8 +145,8 @@ impl Cohorts {
     async fn build(
         &self,
         opening: OpeningId,
-        roots: Roots,
-        lists: impl Future<Output = Result<Lists, Problem>>,
+        roots: DrawRoots,
+        lists: impl Future<Output = Result<DrawLists, Problem>>,
     ) -> Result<Arc<Cohort>, Problem> {
         let unavailable = || Problem::unavailable("view-unavailable", "the cohort cannot be read now");
         let lists = tokio::time::timeout(READ_TIMEOUT, lists).await.map_err(|_| unavailable())??;
@@ -157,25 +157,27 @@ impl Cohorts {
             tracing::warn!(%opening, "the cohort in the view does not match the published cohort");
             return Err(unavailable());
         }
-        self.keep(Entry { opening, roots, cohort: Arc::clone(&cohort) });
+        self.insert(CachedCohort { opening, roots, cohort: Arc::clone(&cohort) });
         Ok(cohort)
     }
 
-    fn find(&self, opening: &OpeningId, roots: Roots) -> Option<Arc<Cohort>> {
-        let mut kept = self.kept.lock();
-        let at = kept.iter().position(|entry| entry.opening == *opening && entry.roots == roots)?;
-        let last = kept.len() - 1;
-        kept[at..=last].rotate_left(1);
-        Some(Arc::clone(&kept[last].cohort))
+    fn find(&self, opening: &OpeningId, roots: DrawRoots) -> Option<Arc<Cohort>> {
+        let mut entries = self.entries.lock();
+        let at = entries.iter().position(|entry| entry.opening == *opening && entry.roots == roots)?;
+        let last = entries.len() - 1;
+        entries[at..=last].rotate_left(1);
+        Some(Arc::clone(&entries[last].cohort))
     }
 
-    fn keep(&self, entry: Entry) {
-        let mut kept = self.kept.lock();
+    fn insert(&self, entry: CachedCohort) {
+        let mut entries = self.entries.lock();
         // A cohort that was drawn now takes the place of itself before.
-        kept.retain(|other| other.opening != entry.opening);
-        kept.push(entry);
-        while kept.len() > 1 && kept.iter().map(|entry| entry.cohort.len()).sum::<usize>() > MOST_TICKETS {
-            kept.remove(0);
+        entries.retain(|other| other.opening != entry.opening);
+        entries.push(entry);
+        while entries.len() > 1
+            && entries.iter().map(|entry| entry.cohort.len()).sum::<usize>() > MAX_CACHED_TICKETS
+        {
+            entries.remove(0);
         }
     }
 }
@@ -193,8 +195,8 @@ mod tests {
         OpeningId::new(name).unwrap()
     }
 
-    fn lists() -> Lists {
-        let mut tickets: Vec<Ticket> = (0..100).map(|i| Ticket::of_secret(&[i; 32])).collect();
+    fn sample_lists() -> DrawLists {
+        let mut tickets: Vec<Ticket> = (0..100).map(|i| Ticket::from_secret(&[i; 32])).collect();
         let order = tickets.clone();
         tickets.sort_unstable();
         (tickets.into(), Some(order.into()))
@@ -202,26 +204,26 @@ mod tests {
 
     #[tokio::test]
     async fn a_cohort_is_built_once_for_all_who_ask() {
-        let (cohorts, reads, lists) = (Cohorts::default(), AtomicUsize::new(0), lists());
+        let (cohorts, reads, lists) = (CohortCache::default(), AtomicUsize::new(0), sample_lists());
         let order = lists.1.clone().unwrap();
         let roots = (merkle_root(&lists.0), Some(merkle_root(&order)));
         let (opening, lists) = (opening("a"), &lists);
-        let asked = (0..50).map(|_| {
+        let requests = (0..50).map(|_| {
             cohorts.get(&opening, roots, || {
                 reads.fetch_add(1, Ordering::Relaxed);
                 std::future::ready(Ok(lists.clone()))
             })
         });
-        for (cohort, place) in futures::future::join_all(asked).await.into_iter().zip(0..) {
-            let (in_cohort, drawn) = cohort.unwrap().prove(&order[place]).unwrap();
-            assert_eq!((lists.0[in_cohort.index], drawn.unwrap().index), (order[place], place));
+        for (cohort, position) in futures::future::join_all(requests).await.into_iter().zip(0..) {
+            let (in_cohort, drawn) = cohort.unwrap().prove(&order[position]).unwrap();
+            assert_eq!((lists.0[in_cohort.index], drawn.unwrap().index), (order[position], position));
         }
         assert_eq!(reads.load(Ordering::Relaxed), 1);
     }
 
     #[tokio::test]
     async fn a_build_finishes_after_its_request_is_dropped() {
-        let (cohorts, opening, lists) = (Cohorts::default(), opening("a"), lists());
+        let (cohorts, opening, lists) = (CohortCache::default(), opening("a"), sample_lists());
         let roots = (merkle_root(&lists.0), lists.1.as_deref().map(merkle_root));
         let (finish_read, read) = tokio::sync::oneshot::channel();
         let dropped = cohorts.get(&opening, roots, || async { Ok(read.await.unwrap()) }).now_or_never();
@@ -234,7 +236,7 @@ mod tests {
 
     #[tokio::test(start_paused = true)]
     async fn a_read_that_hangs_does_not_block_later_builds() {
-        let (cohorts, opening, lists) = (Cohorts::default(), opening("a"), lists());
+        let (cohorts, opening, lists) = (CohortCache::default(), opening("a"), sample_lists());
         let roots = (merkle_root(&lists.0), lists.1.as_deref().map(merkle_root));
         let hung = cohorts.get(&opening, roots, std::future::pending).await;
         assert_eq!(hung.unwrap_err().kind(), "view-unavailable");
@@ -243,29 +245,30 @@ mod tests {
 
     #[tokio::test]
     async fn a_cohort_that_is_not_the_published_one_is_not_answered() {
-        let lists = lists();
+        let lists = sample_lists();
         let wrong = (merkle_root(lists.1.as_ref().unwrap()), None);
-        let got = Cohorts::default().get(&opening("a"), wrong, || async { Ok(lists) }).await;
+        let got = CohortCache::default().get(&opening("a"), wrong, || async { Ok(lists) }).await;
         assert_eq!(got.unwrap_err().kind(), "view-unavailable");
     }
 
     #[test]
     fn those_that_nobody_asked_for_lately_are_forgotten_first() {
-        let cohorts = Cohorts::default();
+        let cohorts = CohortCache::default();
         let cohort = |tickets: usize| {
-            let tree = Tree::new(&[]);
+            let tree = MerkleTree::new(&[]);
             Arc::new(Cohort { tickets: vec![Ticket::default(); tickets].into(), tree, drawn: None })
         };
         let roots = (Hash::default(), None);
-        let keep =
-            |name, tickets| cohorts.keep(Entry { opening: opening(name), roots, cohort: cohort(tickets) });
+        let keep = |name, tickets| {
+            cohorts.insert(CachedCohort { opening: opening(name), roots, cohort: cohort(tickets) })
+        };
         keep("a", 1_500_000);
         keep("b", 1_500_000);
         assert!(cohorts.find(&opening("a"), roots).is_some());
         keep("c", 1_500_000);
-        let there = |name| cohorts.find(&opening(name), roots).is_some();
-        assert!(there("a") && !there("b") && there("c"));
+        let is_cached = |name| cohorts.find(&opening(name), roots).is_some();
+        assert!(is_cached("a") && !is_cached("b") && is_cached("c"));
         keep("d", 5_000_000);
-        assert!(!there("a") && !there("c") && there("d"));
+        assert!(!is_cached("a") && !is_cached("c") && is_cached("d"));
     }
 }

@@ -5,20 +5,20 @@ use usher_events::ids::{BookingId, CheckInId, OpeningId, PaymentReference, SeatI
 use usher_events::reference::{BookingReference, InvalidReference};
 use usher_events::states::BookingState;
 use usher_events::time::{Timestamp, rfc3339};
-use usher_projector::booking::{About, BookingView, BookingsAsked, CameIn, CheckIn};
+use usher_projector::booking::{BookingFilter, BookingView, CheckIn, CheckInFilter, CommonFilter};
 use usher_projector::page::Paging;
 use utoipa::{IntoParams, ToSchema};
 
-use super::seated::Seated;
-use super::{Column, Found, List};
-use crate::staff::spreadsheet::{cell, time};
+use super::seat_details::PricedSeats;
+use super::{Column, PageResult, StaffList};
+use crate::staff::spreadsheet::{cell, time_cell};
 use crate::state::QueryState;
 
 /// Booking filters.
 #[derive(Debug, Default, Deserialize, IntoParams)]
 #[serde(deny_unknown_fields)]
 #[into_params(parameter_in = Query)]
-pub(crate) struct Bookings {
+pub(crate) struct BookingList {
     /// Filter by showing
     #[param(value_type = Option<String>)]
     showing: Option<ShowingId>,
@@ -36,10 +36,10 @@ pub(crate) struct Bookings {
     payment_reference: Option<PaymentReference>,
     /// Filter by booking reference, as typed by a user
     #[param(value_type = Option<String>)]
-    reference: Option<Typed>,
+    reference: Option<ReferenceParam>,
     /// `yes`, `no`, or `twice`
     #[param(value_type = Option<String>)]
-    checked_in: Option<CameIn>,
+    checked_in: Option<CheckInFilter>,
 }
 
 /// A booking in a list.
@@ -54,7 +54,7 @@ pub(crate) struct ListedBooking {
     #[schema(value_type = String, example = "booked")]
     state: BookingState,
     #[serde(flatten)]
-    seated: Seated,
+    seated: PricedSeats,
     #[schema(value_type = String, example = "payment-4711")]
     payment_reference: PaymentReference,
     /// The owner's queue ticket; all zeros for the house.
@@ -67,7 +67,7 @@ pub(crate) struct ListedBooking {
     #[schema(value_type = Option<String>, format = DateTime, required = true, example = "2026-03-01T11:15:00Z")]
     booked_at: Option<Timestamp>,
     /// A seat in more than one entry was checked in twice.
-    check_ins: Vec<CameInDocument>,
+    check_ins: Vec<CheckInDocument>,
     /// References from before its code was replaced, if any. Doors must refuse them.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     #[schema(required = false, example = json!(["C4R-7TWE"]))]
@@ -75,7 +75,7 @@ pub(crate) struct ListedBooking {
 }
 
 impl ListedBooking {
-    fn new(view: BookingView, seated: Seated) -> Self {
+    fn new(view: BookingView, seated: PricedSeats) -> Self {
         let BookingView { booking, reference, state, payment_reference, ticket, late, booked_at, .. } = view;
         let former_references = view.former_references;
         let check_ins = view.check_ins.into_iter().map(Into::into).collect();
@@ -94,14 +94,15 @@ impl ListedBooking {
     }
 
     /// A door without network may tell the earlier one later.
-    fn first_in(&self) -> Option<&CameInDocument> {
-        self.check_ins.iter().min_by_key(|came| came.at)
+    fn first_check_in(&self) -> Option<&CheckInDocument> {
+        self.check_ins.iter().min_by_key(|check_in| check_in.at)
     }
 }
 
 /// A check-in.
 #[derive(Serialize, ToSchema)]
-pub(crate) struct CameInDocument {
+#[schema(as = CameInDocument)]
+pub(crate) struct CheckInDocument {
     #[serde(with = "rfc3339")]
     #[schema(value_type = String, format = DateTime, example = "2026-03-02T09:41:07Z")]
     at: Timestamp,
@@ -116,7 +117,7 @@ pub(crate) struct CameInDocument {
     seats: Vec<SeatId>,
 }
 
-impl From<CheckIn> for CameInDocument {
+impl From<CheckIn> for CheckInDocument {
     fn from(CheckIn { at, door, check_in, seats }: CheckIn) -> Self {
         Self { at, door, check_in, seats }
     }
@@ -125,9 +126,9 @@ impl From<CheckIn> for CameInDocument {
 /// A reference as somebody typed it.
 #[derive(Debug, Clone, Copy, Deserialize)]
 #[serde(try_from = "String")]
-struct Typed(BookingReference);
+struct ReferenceParam(BookingReference);
 
-impl TryFrom<String> for Typed {
+impl TryFrom<String> for ReferenceParam {
     type Error = InvalidReference;
 
     fn try_from(text: String) -> Result<Self, InvalidReference> {
@@ -135,31 +136,31 @@ impl TryFrom<String> for Typed {
     }
 }
 
-impl Bookings {
+impl BookingList {
     /// The one that has this seat.
-    pub(crate) fn with(showing: &ShowingId, seat: &SeatId) -> Self {
+    pub(crate) fn for_seat(showing: &ShowingId, seat: &SeatId) -> Self {
         Self { showing: Some(showing.clone()), seat: Some(seat.clone()), ..Self::default() }
     }
 }
 
-impl List for Bookings {
+impl StaffList for BookingList {
     type Id = BookingId;
     type Row = ListedBooking;
     const NAME: &'static str = "bookings";
     const COLUMNS: &'static [Column<ListedBooking>] = &[
         ("reference", |row, _| cell(&row.reference)),
-        ("seats", |row, _| row.seated.names()),
+        ("seats", |row, _| row.seated.seat_labels()),
         ("showing", |row, _| cell(&row.seated.showing)),
         ("title", |row, _| row.seated.title.clone()),
         ("state", |row, _| cell(&row.state)),
         ("payment_reference", |row, _| cell(&row.payment_reference)),
         ("booking", |row, _| cell(&row.booking)),
-        ("amount", |row, decimal| row.seated.number(decimal)),
+        ("amount", |row, decimal| row.seated.amount_cell(decimal)),
         ("currency", |row, _| row.seated.currency()),
-        ("booked_at", |row, _| time(row.booked_at)),
+        ("booked_at", |row, _| time_cell(row.booked_at)),
         ("check_ins", |row, _| cell(&row.check_ins.len())),
-        ("checked_in_at", |row, _| time(row.first_in().map(|first| first.at))),
-        ("door", |row, _| cell(&row.first_in().map(|first| &first.door))),
+        ("checked_in_at", |row, _| time_cell(row.first_check_in().map(|first| first.at))),
+        ("door", |row, _| cell(&row.first_check_in().map(|first| &first.door))),
         ("ticket_types", |row, _| row.seated.ticket_types()),
     ];
 
@@ -168,18 +169,19 @@ impl List for Bookings {
         state: &QueryState,
         opening: &OpeningId,
         paging: Paging<BookingId>,
-    ) -> Found<ListedBooking> {
-        let about = About { showing: self.showing.clone(), ticket: self.ticket, seat: self.seat.clone() };
-        let asked = BookingsAsked {
+    ) -> PageResult<ListedBooking> {
+        let about =
+            CommonFilter { showing: self.showing.clone(), ticket: self.ticket, seat: self.seat.clone() };
+        let filter = BookingFilter {
             about,
             state: self.state,
             payment_reference: self.payment_reference.clone(),
             reference: self.reference.map(|typed| typed.0),
             checked_in: self.checked_in,
         };
-        let found = state.bookings.bookings(opening, state.partition_of(opening), &asked, paging).await?;
+        let found = state.bookings.bookings(opening, state.partition_of(opening), &filter, paging).await?;
         state
-            .seated(
+            .with_priced_seats(
                 opening,
                 found,
                 |view| (&view.showing, &view.seats, &view.fares, None),

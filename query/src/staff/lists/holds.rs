@@ -4,20 +4,20 @@ use serde::{Deserialize, Serialize};
 use usher_events::ids::{BookingId, HoldId, OpeningId, SeatId, ShowingId, Ticket};
 use usher_events::states::HoldState;
 use usher_events::time::{Timestamp, rfc3339};
-use usher_projector::booking::{About, HoldView, HoldsAsked};
+use usher_projector::booking::{CommonFilter, HoldFilter, HoldView};
 use usher_projector::page::Paging;
 use utoipa::{IntoParams, ToSchema};
 
-use super::seated::Seated;
-use super::{Column, Found, List};
-use crate::staff::spreadsheet::{cell, time};
+use super::seat_details::PricedSeats;
+use super::{Column, PageResult, StaffList};
+use crate::staff::spreadsheet::{cell, time_cell};
 use crate::state::QueryState;
 
 /// Hold filters.
 #[derive(Debug, Default, Deserialize, IntoParams)]
 #[serde(deny_unknown_fields)]
 #[into_params(parameter_in = Query)]
-pub(crate) struct Holds {
+pub(crate) struct HoldList {
     /// Filter by showing
     #[param(value_type = Option<String>)]
     showing: Option<ShowingId>,
@@ -44,7 +44,7 @@ pub(crate) struct ListedHold {
     #[schema(value_type = String, example = "02d449a31fbb267c8f352e9968a79e3e5fc95c1bbeaa502fd6454ebde5a4bedc")]
     ticket: Ticket,
     #[serde(flatten)]
-    seated: Seated,
+    seated: PricedSeats,
     #[serde(with = "rfc3339")]
     #[schema(value_type = String, format = DateTime, example = "2026-03-01T11:15:00Z")]
     expires_at: Timestamp,
@@ -57,9 +57,9 @@ pub(crate) struct ListedHold {
     booking: Option<BookingId>,
 }
 
-impl Holds {
+impl HoldList {
     /// The live one that has this seat.
-    pub(crate) fn with(showing: &ShowingId, seat: &SeatId) -> Self {
+    pub(crate) fn for_seat(showing: &ShowingId, seat: &SeatId) -> Self {
         Self {
             showing: Some(showing.clone()),
             seat: Some(seat.clone()),
@@ -69,18 +69,18 @@ impl Holds {
     }
 }
 
-impl List for Holds {
+impl StaffList for HoldList {
     type Id = HoldId;
     type Row = ListedHold;
     const NAME: &'static str = "holds";
     const COLUMNS: &'static [Column<ListedHold>] = &[
-        ("seats", |row, _| row.seated.names()),
+        ("seats", |row, _| row.seated.seat_labels()),
         ("showing", |row, _| cell(&row.seated.showing)),
         ("title", |row, _| row.seated.title.clone()),
         ("state", |row, _| cell(&row.state)),
-        ("amount", |row, decimal| row.seated.number(decimal)),
+        ("amount", |row, decimal| row.seated.amount_cell(decimal)),
         ("currency", |row, _| row.seated.currency()),
-        ("expires_at", |row, _| time(Some(row.expires_at))),
+        ("expires_at", |row, _| time_cell(Some(row.expires_at))),
         ("ticket", |row, _| cell(&row.ticket)),
         ("hold", |row, _| cell(&row.hold)),
         ("booking", |row, _| cell(&row.booking)),
@@ -92,10 +92,11 @@ impl List for Holds {
         state: &QueryState,
         opening: &OpeningId,
         paging: Paging<HoldId>,
-    ) -> Found<ListedHold> {
-        let about = About { showing: self.showing.clone(), ticket: self.ticket, seat: self.seat.clone() };
-        let asked = HoldsAsked { about, state: self.state };
-        let found = state.bookings.holds(opening, state.partition_of(opening), &asked, paging).await?;
+    ) -> PageResult<ListedHold> {
+        let about =
+            CommonFilter { showing: self.showing.clone(), ticket: self.ticket, seat: self.seat.clone() };
+        let filter = HoldFilter { about, state: self.state };
+        let found = state.bookings.holds(opening, state.partition_of(opening), &filter, paging).await?;
         let takeover = found.takeover;
         let row = |view: HoldView, seated| {
             let HoldView { hold, state, ticket, booking, .. } = view;
@@ -103,7 +104,7 @@ impl List for Holds {
             ListedHold { hold, state, ticket, seated, expires_at, pay_by, booking }
         };
         state
-            .seated(
+            .with_priced_seats(
                 opening,
                 found,
                 |view| (&view.showing, &view.seats, &view.fares, view.former_plan.as_ref()),

@@ -3,20 +3,20 @@
 use serde::{Deserialize, Serialize};
 use usher_events::ids::{BookingId, OpeningId, PaymentReference, RefundId, SeatId, ShowingId, Ticket};
 use usher_events::time::{Timestamp, rfc3339};
-use usher_projector::booking::{About, RefundState, RefundView, RefundsAsked};
+use usher_projector::booking::{CommonFilter, RefundFilter, RefundState, RefundView};
 use usher_projector::page::Paging;
 use utoipa::{IntoParams, ToSchema};
 
-use super::seated::Seated;
-use super::{Column, Found, List};
-use crate::staff::spreadsheet::{cell, time};
+use super::seat_details::PricedSeats;
+use super::{Column, PageResult, StaffList};
+use crate::staff::spreadsheet::{cell, time_cell};
 use crate::state::QueryState;
 
 /// Refund filters.
 #[derive(Debug, Default, Deserialize, IntoParams)]
 #[serde(deny_unknown_fields)]
 #[into_params(parameter_in = Query)]
-pub(crate) struct Refunds {
+pub(crate) struct RefundList {
     /// Filter by showing
     #[param(value_type = Option<String>)]
     showing: Option<ShowingId>,
@@ -58,7 +58,7 @@ pub(crate) struct ListedRefund {
     #[schema(value_type = String, example = "payment-4711")]
     payment_reference: PaymentReference,
     #[serde(flatten)]
-    seated: Seated,
+    seated: PricedSeats,
     /// Null if the view predates this field.
     #[serde(with = "rfc3339::option")]
     #[schema(value_type = Option<String>, format = DateTime, required = true, example = "2026-03-01T11:15:00Z")]
@@ -70,7 +70,7 @@ pub(crate) struct ListedRefund {
 }
 
 impl ListedRefund {
-    fn new(view: RefundView, seated: Seated) -> Self {
+    fn new(view: RefundView, seated: PricedSeats) -> Self {
         let (state, booking) = (view.state(), view.refund.booking);
         let reason = view.reason.as_ref().map_or_else(|| "cancelled".to_owned(), cell);
         let RefundView { refund, reference, ticket, payment_reference, due_at, paid_at, .. } = view;
@@ -78,22 +78,22 @@ impl ListedRefund {
     }
 }
 
-impl List for Refunds {
+impl StaffList for RefundList {
     type Id = RefundId;
     type Row = ListedRefund;
     const NAME: &'static str = "refunds";
     const COLUMNS: &'static [Column<ListedRefund>] = &[
         ("payment_reference", |row, _| cell(&row.payment_reference)),
-        ("amount", |row, decimal| row.seated.number(decimal)),
+        ("amount", |row, decimal| row.seated.amount_cell(decimal)),
         ("currency", |row, _| row.seated.currency()),
         ("state", |row, _| cell(&row.state)),
         ("reason", |row, _| cell(&row.reason)),
         ("reference", |row, _| cell(&row.reference)),
-        ("seats", |row, _| row.seated.names()),
+        ("seats", |row, _| row.seated.seat_labels()),
         ("showing", |row, _| cell(&row.seated.showing)),
         ("title", |row, _| row.seated.title.clone()),
-        ("due_at", |row, _| time(row.due_at)),
-        ("paid_at", |row, _| time(row.paid_at)),
+        ("due_at", |row, _| time_cell(row.due_at)),
+        ("paid_at", |row, _| time_cell(row.paid_at)),
         ("refund", |row, _| cell(&row.refund)),
     ];
 
@@ -102,14 +102,15 @@ impl List for Refunds {
         state: &QueryState,
         opening: &OpeningId,
         paging: Paging<RefundId>,
-    ) -> Found<ListedRefund> {
-        let about = About { showing: self.showing.clone(), ticket: self.ticket, seat: self.seat.clone() };
-        let asked =
-            RefundsAsked { about, state: self.state, payment_reference: self.payment_reference.clone() };
-        let found = state.bookings.refunds(opening, state.partition_of(opening), &asked, paging).await?;
+    ) -> PageResult<ListedRefund> {
+        let about =
+            CommonFilter { showing: self.showing.clone(), ticket: self.ticket, seat: self.seat.clone() };
+        let filter =
+            RefundFilter { about, state: self.state, payment_reference: self.payment_reference.clone() };
+        let found = state.bookings.refunds(opening, state.partition_of(opening), &filter, paging).await?;
         let row = ListedRefund::new;
         state
-            .seated(
+            .with_priced_seats(
                 opening,
                 found,
                 |view| (&view.showing, &view.seats, &view.fares, view.former_plan.as_ref()),

@@ -13,11 +13,11 @@ use utoipa::ToSchema;
 use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 
-use super::bookings::{Bookings, ListedBooking};
-use super::holds::{Holds, ListedHold};
-use super::refunds::{ListedRefund, Refunds};
-use super::visitors::{ListedVisitor, Visitors};
-use super::{Asked, ListParams};
+use super::bookings::{BookingList, ListedBooking};
+use super::holds::{HoldList, ListedHold};
+use super::refunds::{ListedRefund, RefundList};
+use super::visitors::{ListedVisitor, VisitorList};
+use super::{ListParams, ListRequest};
 use crate::state::QueryState;
 
 pub(crate) fn routes() -> OpenApiRouter<QueryState> {
@@ -67,40 +67,40 @@ macro_rules! endpoint {
         async fn $name(
             State(state): State<QueryState>,
             Path(opening): Path<OpeningId>,
-            asked: Asked<$List>,
+            request: ListRequest<$List>,
             headers: HeaderMap,
         ) -> Result<Response, Problem> {
             state.keys.caller(&headers)?.$permission(&opening)?;
             let document = |Page { rows, total }, next, as_of| $Document { $name: rows, next, total, as_of };
-            asked.answer(state, opening, document).await
+            request.respond(state, opening, document).await
         }
     };
 }
 
 endpoint! {
     /// List an opening's bookings, for staff, doors and the shop.
-    bookings(Bookings), path = "/v1/openings/{opening}/bookings", tag = "seats", permission = reading_guests;
+    bookings(BookingList), path = "/v1/openings/{opening}/bookings", tag = "seats", permission = authorize_guest_list_read;
     /// A page of bookings.
     BookingsDocument(ListedBooking, BookingId)
 }
 
 endpoint! {
     /// List an opening's refunds: every cancellation, and every payment that booked nothing.
-    refunds(Refunds), path = "/v1/openings/{opening}/refunds", tag = "seats", permission = reading_staff;
+    refunds(RefundList), path = "/v1/openings/{opening}/refunds", tag = "seats", permission = authorize_opening_read;
     /// A page of refunds.
     RefundsDocument(ListedRefund, RefundId)
 }
 
 endpoint! {
     /// List an opening's holds, for staff and the shop.
-    holds(Holds), path = "/v1/openings/{opening}/holds", tag = "seats", permission = reading_staff;
+    holds(HoldList), path = "/v1/openings/{opening}/holds", tag = "seats", permission = authorize_opening_read;
     /// A page of holds.
     HoldsDocument(ListedHold, HoldId)
 }
 
 endpoint! {
     /// List an opening's visitors. A place that another ticket took over is listed once.
-    visitors(Visitors), path = "/v1/openings/{opening}/visitors", tag = "queue", permission = reading_staff;
+    visitors(VisitorList), path = "/v1/openings/{opening}/visitors", tag = "queue", permission = authorize_opening_read;
     /// A page of visitors.
     VisitorsDocument(ListedVisitor, Ticket)
 }

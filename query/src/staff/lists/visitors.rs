@@ -4,23 +4,23 @@ use futures::future::try_join_all;
 use serde::{Deserialize, Serialize};
 use usher_events::event::TicketState;
 use usher_events::ids::{OpeningId, Ticket};
-use usher_projector::history::Stage;
+use usher_projector::history::FunnelStage;
 use usher_projector::page::{Page, Paging};
 use utoipa::{IntoParams, ToSchema};
 
-use super::{Column, Found, List};
+use super::{Column, PageResult, StaffList};
 use crate::staff::spreadsheet::cell;
 use crate::state::QueryState;
-use crate::views::after::Views;
+use crate::views::after::RequiredViews;
 
 /// Visitor filters.
 #[derive(Debug, Default, Deserialize, IntoParams)]
 #[serde(deny_unknown_fields)]
 #[into_params(parameter_in = Query)]
-pub(crate) struct Visitors {
+pub(crate) struct VisitorList {
     /// Filter by the furthest stage reached: `joined`, `admitted`, `entered`, `held` or `booked`
     #[param(value_type = Option<String>)]
-    reached: Option<Stage>,
+    reached: Option<FunnelStage>,
 }
 
 /// A visitor in a list.
@@ -36,17 +36,17 @@ pub(crate) struct ListedVisitor {
     state: Option<TicketState>,
     /// The furthest stage reached: joined, admitted, entered, held or booked.
     #[schema(value_type = String, example = "booked")]
-    reached: Stage,
+    reached: FunnelStage,
 }
 
 /// So many tickets are asked for at once: visitors who ask for their own come between.
-const AT_ONCE: usize = 256;
+const MAX_CONCURRENT_TICKET_READS: usize = 256;
 
-impl List for Visitors {
+impl StaffList for VisitorList {
     type Id = Ticket;
     type Row = ListedVisitor;
     const NAME: &'static str = "visitors";
-    const VIEWS: Views = Views::Queue;
+    const VIEWS: RequiredViews = RequiredViews::Queue;
     const COLUMNS: &'static [Column<ListedVisitor>] = &[
         ("number", |row, _| cell(&row.number)),
         ("state", |row, _| cell(&row.state)),
@@ -59,14 +59,14 @@ impl List for Visitors {
         state: &QueryState,
         opening: &OpeningId,
         paging: Paging<Ticket>,
-    ) -> Found<ListedVisitor> {
+    ) -> PageResult<ListedVisitor> {
         let partition = state.partition_of(opening);
         let found = state.histories.visitors(opening, partition, self.reached, paging).await?;
         let mut rows = Vec::with_capacity(found.value.rows.len());
-        for some in found.value.rows.chunks(AT_ONCE) {
+        for chunk in found.value.rows.chunks(MAX_CONCURRENT_TICKET_READS) {
             let views =
-                try_join_all(some.iter().map(|(ticket, _)| state.queues.ticket(opening, partition, ticket)));
-            for (view, &(ticket, reached)) in views.await?.into_iter().zip(some) {
+                try_join_all(chunk.iter().map(|(ticket, _)| state.queues.ticket(opening, partition, ticket)));
+            for (view, &(ticket, reached)) in views.await?.into_iter().zip(chunk) {
                 let (number, state) = view.value.map(|view| (view.number, view.state)).unzip();
                 rows.push(ListedVisitor { ticket, number: number.flatten(), state, reached });
             }

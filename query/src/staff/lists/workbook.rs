@@ -7,19 +7,19 @@ use usher_events::ids::OpeningId;
 use usher_http::problem::Problem;
 use usher_projector::page::{Page, Paging};
 
-use super::{FILE_PAGE, List, next};
-use crate::staff::spreadsheet::Decimal;
-use crate::state::{QueryState, away};
+use super::{EXPORT_PAGE_SIZE, StaffList, next_cursor};
+use crate::staff::spreadsheet::DecimalSeparator;
+use crate::state::{QueryState, view_unavailable};
 
 /// A workbook cannot be streamed, so its rows are in memory at once.
 const MAX_ROWS: usize = 200_000;
 /// The columns to calculate with.
-const NUMBERS: [&str; 2] = ["amount", "check_ins"];
+const NUMERIC_COLUMNS: [&str; 2] = ["amount", "check_ins"];
 /// The longest text of a cell, in characters.
-const MAX_CELL: usize = 32_767;
+const MAX_CELL_CHARS: usize = 32_767;
 const MEDIA_TYPE: &str = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet";
 
-pub(super) async fn file<L: List>(
+pub(super) async fn xlsx_response<L: StaffList>(
     list: L,
     state: QueryState,
     opening: OpeningId,
@@ -31,13 +31,18 @@ pub(super) async fn file<L: List>(
             let remedy = format!("xlsx is limited to {MAX_ROWS} rows; filter the list, or use `csv`");
             return Err(Problem::invalid("format", remedy));
         }
-        let cells = |row| L::COLUMNS.iter().map(|(_, cell)| cell(row, Decimal::Point)).collect::<Vec<_>>();
+        let cells =
+            |row| L::COLUMNS.iter().map(|(_, cell)| cell(row, DecimalSeparator::Point)).collect::<Vec<_>>();
         rows.extend(page.rows.iter().map(cells));
-        let behind @ Some(_) = next::<L>(&page, FILE_PAGE) else { break };
-        page = list.read(&state, &opening, Paging { behind, limit: FILE_PAGE }).await.map_err(away)?.value;
+        let behind @ Some(_) = next_cursor::<L>(&page, EXPORT_PAGE_SIZE) else { break };
+        page = list
+            .read(&state, &opening, Paging { behind, limit: EXPORT_PAGE_SIZE })
+            .await
+            .map_err(view_unavailable)?
+            .value;
     }
     let columns: Vec<&str> = L::COLUMNS.iter().map(|(name, _)| *name).collect();
-    let written = tokio::task::spawn_blocking(move || write(L::NAME, &columns, rows)).await;
+    let written = tokio::task::spawn_blocking(move || write_workbook(L::NAME, &columns, rows)).await;
     let bytes = written.map_err(Problem::internal)?.map_err(Problem::internal)?;
     let disposition = format!("attachment; filename=\"{}.xlsx\"", L::NAME);
     let headers = [
@@ -48,7 +53,7 @@ pub(super) async fn file<L: List>(
     Ok((headers, bytes).into_response())
 }
 
-fn write(name: &str, columns: &[&str], rows: Vec<Vec<String>>) -> Result<Vec<u8>, XlsxError> {
+fn write_workbook(name: &str, columns: &[&str], rows: Vec<Vec<String>>) -> Result<Vec<u8>, XlsxError> {
     let (mut book, bold) = (Workbook::new(), Format::new().set_bold());
     let sheet = book.add_worksheet().set_name(name)?.set_freeze_panes(1, 0)?;
     for (column, name) in (0_u16..).zip(columns) {
@@ -56,9 +61,11 @@ fn write(name: &str, columns: &[&str], rows: Vec<Vec<String>>) -> Result<Vec<u8>
     }
     for (at, row) in (1_u32..).zip(rows) {
         for ((column, name), text) in (0_u16..).zip(columns).zip(row) {
-            match text.parse::<f64>().ok().filter(|_| NUMBERS.contains(name)) {
+            match text.parse::<f64>().ok().filter(|_| NUMERIC_COLUMNS.contains(name)) {
                 Some(number) => sheet.write_number(at, column, number)?,
-                None => sheet.write_string(at, column, text.chars().take(MAX_CELL).collect::<String>())?,
+                None => {
+                    sheet.write_string(at, column, text.chars().take(MAX_CELL_CHARS).collect::<String>())?
+                }
             };
         }
     }

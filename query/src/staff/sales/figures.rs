@@ -7,7 +7,7 @@ use usher_events::ids::SeatId;
 use usher_events::plan::{Money, SeatKind, Showing};
 use usher_events::prices::Fares;
 use usher_events::states::SeatState;
-use usher_projector::booking::{Guests, NamedHall, SeatView};
+use usher_projector::booking::{GuestCounts, NamedHall, SeatView};
 use utoipa::ToSchema;
 
 /// Seat counts by state. Every seat is free, kept, held, booked or blocked.
@@ -49,7 +49,7 @@ fn add_money(sums: &mut Vec<Money>, amounts: &[Money]) {
 }
 
 impl Figures {
-    pub(super) fn and(mut self, other: &Self) -> Self {
+    pub(super) fn plus(mut self, other: &Self) -> Self {
         self.free += other.free;
         self.kept += other.kept;
         self.held += other.held;
@@ -62,7 +62,7 @@ impl Figures {
         self
     }
 
-    fn book(&mut self, price: Option<Money>, by_house: bool) {
+    fn add_booked_seat(&mut self, price: Option<Money>, by_house: bool) {
         let (count, sums) = if by_house {
             (&mut self.house_booked, &mut self.house_value)
         } else {
@@ -85,33 +85,35 @@ pub(super) struct CategoryFigures {
 }
 
 /// Counts a showing, whose seats are as its hall says but for those that `changed`.
-pub(super) fn by_category(
+pub(super) fn count_by_category(
     showing: &Showing,
     hall: &NamedHall,
     changed: &[SeatView],
     fares: &Fares,
-    of_house: &BTreeSet<SeatId>,
+    house_seats: &BTreeSet<SeatId>,
 ) -> Vec<CategoryFigures> {
-    let is_kept = |seat: &&SeatId| {
+    let is_reserved = |seat: &&SeatId| {
         hall.details.kinds.get(*seat) == Some(&SeatKind::House) && !showing.released.contains(*seat)
     };
     // Only the seats that are not simply free are visited: an opening may have millions of others.
-    let kept = hall.details.kinds.keys().filter(is_kept).map(|seat| (seat, SeatState::Free));
-    let blocked = hall.details.blocked_at_first().into_iter().map(|seat| (seat, SeatState::Blocked));
+    let reserved = hall.details.kinds.keys().filter(is_reserved).map(|seat| (seat, SeatState::Free));
+    let blocked = hall.details.initially_blocked().into_iter().map(|seat| (seat, SeatState::Blocked));
     let states: HashMap<_, _> =
-        kept.chain(blocked).chain(changed.iter().map(|view| (&view.seat, view.state))).collect();
+        reserved.chain(blocked).chain(changed.iter().map(|view| (&view.seat, view.state))).collect();
     let all_free =
         |(name, free): (&String, &u64)| (name.clone(), Figures { free: *free, ..Figures::default() });
     let mut all: BTreeMap<_, _> = hall.categories.iter().map(all_free).collect();
     for (seat, state) in states {
-        let Some(place) = hall.place(seat) else { continue };
+        let Some(place) = hall.label(seat) else { continue };
         let Some(figures) = all.get_mut(&place.category) else { continue };
         figures.free -= 1;
         match state {
-            SeatState::Free if is_kept(&seat) => figures.kept += 1,
+            SeatState::Free if is_reserved(&seat) => figures.kept += 1,
             SeatState::Free => figures.free += 1,
             SeatState::Held => figures.held += 1,
-            SeatState::Booked => figures.book(fares.of(&place).price, of_house.contains(seat)),
+            SeatState::Booked => {
+                figures.add_booked_seat(fares.fare_for(&place).price, house_seats.contains(seat))
+            }
             SeatState::Blocked => figures.blocked += 1,
         }
     }
@@ -142,7 +144,7 @@ pub(super) struct DoorFigures {
 }
 
 impl DoorFigures {
-    pub(super) fn and(mut self, guests: &Guests) -> Self {
+    pub(super) fn plus(mut self, guests: &GuestCounts) -> Self {
         self.bookings += guests.bookings;
         self.checked_in += guests.checked_in;
         self.guests_in += guests.seats_in;

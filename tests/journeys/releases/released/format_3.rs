@@ -10,8 +10,8 @@ use serde_json::{Value, json};
 use usher_testing::{ApiClient, OPERATOR_KEY, Visitor, succeeds};
 use uuid::Uuid;
 
+use super::is_json_subset;
 use super::staff::{call, command, text};
-use super::still_says;
 
 pub(super) const OPENING: &str = "fares";
 /// The file with this opening's extract.
@@ -20,7 +20,7 @@ const SCRIPT_ADDRESS: &str = "203.0.113.7";
 
 /// What the released build handed out.
 #[derive(Serialize, Deserialize)]
-pub(super) struct Issued {
+pub(super) struct RecordedFormat3 {
     replaced_code: String,
     /// Its seat S1 is checked in, and S2 is not.
     code: String,
@@ -44,7 +44,7 @@ fn hall(seats: u32) -> (Value, Value) {
     (super::staff::hall(seats), details)
 }
 
-async fn staff(doors: &ApiClient, route: &str, body: Value) -> Value {
+async fn as_operator(doors: &ApiClient, route: &str, body: Value) -> Value {
     command(doors, route, OPERATOR_KEY, Some(body).filter(|body| !body.is_null())).await
 }
 
@@ -66,7 +66,7 @@ async fn schedule(doors: &ApiClient) {
             "prices": {"category_prices": {"All": won(13_000)}},
         }],
     });
-    staff(doors, "PUT ", opening).await;
+    as_operator(doors, "PUT ", opening).await;
 }
 
 /// Books two seats, one as a Youth, after a swap and a failed slow payment. A second payment is due back.
@@ -78,8 +78,8 @@ async fn sell(doors: &ApiClient, merchant: &str, visitor: &Visitor, [first, seco
     let swap = json!({"seats": [first, second], "ticket_types": {second: "Youth"}});
     command(doors, &format!("PATCH /holds/{hold}"), &visitor.secret, Some(swap)).await;
     let pay_by = (jiff::Timestamp::now() + jiff::SignedDuration::from_hours(1)).to_string();
-    staff(doors, &format!("PUT /holds/{hold}/payments/{payment}"), json!({"pay_by": pay_by})).await;
-    staff(doors, &format!("DELETE /holds/{hold}/payments/{payment}"), Value::Null).await;
+    as_operator(doors, &format!("PUT /holds/{hold}/payments/{payment}"), json!({"pay_by": pay_by})).await;
+    as_operator(doors, &format!("DELETE /holds/{hold}/payments/{payment}"), Value::Null).await;
     let amounts = json!({first: won(10_000), second: won(8_000)});
     let paid = |reference: &str| json!({"hold": hold, "payment_reference": reference, "paid": amounts});
     command(doors, &format!("PUT /bookings/{booking}"), merchant, Some(paid("first"))).await;
@@ -90,14 +90,14 @@ async fn sell(doors: &ApiClient, merchant: &str, visitor: &Visitor, [first, seco
 }
 
 /// Writes every event type and version that format 3 added, but for key changes, which `staff` makes.
-pub(super) async fn play(doors: &ApiClient) -> Issued {
+pub(super) async fn record_scenario(doors: &ApiClient) -> RecordedFormat3 {
     schedule(doors).await;
     let key = json!({"name": "merchant-2", "role": "merchant"});
     let merchant = text(&call(doors, "POST /v1/keys", OPERATOR_KEY, Some(key)).await["key"]);
     let script = doors.behind_proxy(SCRIPT_ADDRESS);
     let (ann, bob, waitlisted, scripted) = (Visitor::new(), Visitor::new(), Visitor::new(), Visitor::new());
     let booking = sell(doors, &merchant, &ann, ["S1", "S3"]).await;
-    staff(doors, &format!("PATCH /bookings/{booking}"), json!({"seats": ["S1", "S2"]})).await;
+    as_operator(doors, &format!("PATCH /bookings/{booking}"), json!({"seats": ["S1", "S2"]})).await;
     let cancelled = sell(doors, &merchant, &bob, ["S3", "S4"]).await;
 
     // The hall is sold out, so these wait.
@@ -107,11 +107,11 @@ pub(super) async fn play(doors: &ApiClient) -> Issued {
     for visitor in [&scripted, &Visitor::new()] {
         visitor.join(&script).await;
     }
-    let source = text(&staff(doors, "POST /source-reports", json!({})).await["sources"][0]["source"]);
+    let source = text(&as_operator(doors, "POST /source-reports", json!({})).await["sources"][0]["source"]);
 
     let ask = async |route: String| command(doors, &route, &ann.secret, Some(json!({}))).await;
     let replaced_code = text(&ask(format!("POST /bookings/{booking}/code")).await["code"]);
-    staff(doors, &format!("DELETE /bookings/{booking}/code"), Value::Null).await;
+    as_operator(doors, &format!("DELETE /bookings/{booking}/code"), Value::Null).await;
     let code = text(&ask(format!("POST /bookings/{booking}/code")).await["code"]);
     let (undone, (seating, details)) = (Uuid::new_v4(), hall(6));
     for (route, body) in [
@@ -122,7 +122,7 @@ pub(super) async fn play(doors: &ApiClient) -> Issued {
         (format!("DELETE /bookings/{cancelled}/seats/S4"), Value::Null),
         ("PATCH /showings/evening/seats".to_owned(), json!({"free": ["S0"]})),
     ] {
-        staff(doors, &route, body).await;
+        as_operator(doors, &route, body).await;
     }
     // The house seat goes to the waitlist.
     assert_eq!(waitlisted.enter(doors).await.status, 201);
@@ -137,7 +137,7 @@ pub(super) async fn play(doors: &ApiClient) -> Issued {
         ("PATCH /showings/evening", json!({"prices": {"category_prices": {"All": won(14_000)}}})),
         ("PUT /showings/late", late),
     ] {
-        as_of = text(&staff(doors, route, body).await["as_of"]);
+        as_of = text(&as_operator(doors, route, body).await["as_of"]);
     }
     let receipt = text(&ask(format!("POST /tickets/{}/receipt", ann.ticket)).await["receipt"]);
 
@@ -148,16 +148,16 @@ pub(super) async fn play(doors: &ApiClient) -> Issued {
         assert_eq!(response.status, 200, "{path}: {response:?}");
         responses.push((path.to_owned(), response.body));
     }
-    Issued { replaced_code, code, receipt, as_of, responses }
+    RecordedFormat3 { replaced_code, code, receipt, as_of, responses }
 }
 
-impl Issued {
+impl RecordedFormat3 {
     /// Everything behaves as it did under the released build.
     pub(super) async fn check(&self, doors: &ApiClient) {
         doors.caught_up(&self.as_of).await;
         for (path, then) in &self.responses {
             let now = doors.query(&format!("{path}?after={}", self.as_of), OPERATOR_KEY).await.body;
-            assert!(still_says(then, &now), "{path}: {then:#}\nis now {now:#}");
+            assert!(is_json_subset(then, &now), "{path}: {then:#}\nis now {now:#}");
         }
         for (code, seat, problem) in [
             (&self.replaced_code, "S2", json!("urn:usher:problem:code-replaced")),

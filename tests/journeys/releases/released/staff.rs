@@ -9,7 +9,7 @@ use serde_json::{Value, json};
 use usher_testing::{ApiClient, OPERATOR_KEY, Visitor, succeeds};
 use uuid::Uuid;
 
-use super::still_says;
+use super::is_json_subset;
 
 pub(super) const OPENING: &str = "staff";
 /// An operator key that is revoked although it stays in the settings.
@@ -23,7 +23,7 @@ pub(super) fn retired_key_setting() -> (String, String) {
 
 /// What the released build handed out.
 #[derive(Serialize, Deserialize)]
-pub(super) struct Issued {
+pub(super) struct RecordedStaff {
     door_key: String,
     revoked_key: String,
     used_code: String,
@@ -89,7 +89,7 @@ async fn sell(doors: &ApiClient, merchant: &str, seat: &str) -> Sale {
 
 /// Writes every event type that format 2 added. `halfway` runs after the first sale,
 /// before its check-in and before any key is revoked.
-pub(super) async fn play(doors: &ApiClient, halfway: impl FnOnce()) -> Issued {
+pub(super) async fn record_scenario(doors: &ApiClient, halfway: impl FnOnce()) -> RecordedStaff {
     let opening = json!({
         "title": "Staff at work", "titles": {"ko": "근무 중"},
         "opens_at": jiff::Timestamp::now().to_string(), "closes_at": "2100-01-02T20:00:00Z",
@@ -136,16 +136,16 @@ pub(super) async fn play(doors: &ApiClient, halfway: impl FnOnce()) -> Issued {
     }
     let pass_key = call(doors, "GET /.well-known/jwks.json", OPERATOR_KEY, None).await["keys"][0].take();
     let (used_code, unused_code, receipt) = (used.code, unused.code, unused.receipt);
-    Issued { door_key, revoked_key, used_code, unused_code, receipt, pass_key, as_of, responses }
+    RecordedStaff { door_key, revoked_key, used_code, unused_code, receipt, pass_key, as_of, responses }
 }
 
-impl Issued {
+impl RecordedStaff {
     /// Everything behaves as it did under the released build. `log` is for `usher audit`.
     pub(super) async fn check(&self, doors: &ApiClient, log: &str, environment: &[(String, String)]) {
         doors.caught_up(&self.as_of).await;
         for (path, then) in &self.responses {
             let now = doors.query(&format!("{path}?after={}", self.as_of), OPERATOR_KEY).await.body;
-            assert!(still_says(then, &now), "{path}: {then:#}\nis now {now:#}");
+            assert!(is_json_subset(then, &now), "{path}: {then:#}\nis now {now:#}");
         }
         for (key, code, status) in [
             (RETIRED_KEY, &self.unused_code, 401),

@@ -7,14 +7,14 @@ use serde_json::{Value, json};
 use usher_events::ids::Ticket;
 
 use super::TABLES;
-use super::history::History;
+use super::history::RandomSale;
 
-pub(super) struct Sources {
+pub(super) struct FigureSources {
     pub(super) sales: Value,
     pub(super) report: Value,
     pub(super) bookings: Value,
     pub(super) holds: Value,
-    pub(super) refunds: Value,
+    pub(super) compare_refunds: Value,
     pub(super) audit: Value,
     /// The rows of each of [`TABLES`].
     pub(super) exports: Vec<Vec<Value>>,
@@ -22,7 +22,7 @@ pub(super) struct Sources {
     pub(super) webhooks: Vec<(String, Value)>,
 }
 
-fn list(value: &Value) -> impl Iterator<Item = &Value> + Clone {
+fn json_items(value: &Value) -> impl Iterator<Item = &Value> + Clone {
     value.as_array().into_iter().flatten()
 }
 
@@ -39,7 +39,7 @@ fn is_house(row: &Value) -> bool {
 }
 
 /// Sums by key, without zeros.
-fn sums(pairs: impl Iterator<Item = (String, u64)>) -> BTreeMap<String, u64> {
+fn sum_by_key(pairs: impl Iterator<Item = (String, u64)>) -> BTreeMap<String, u64> {
     let mut sums = BTreeMap::new();
     pairs.filter(|(_, count)| *count > 0).for_each(|(key, count)| *sums.entry(key).or_default() += count);
     sums
@@ -59,32 +59,32 @@ impl Disagreements {
     }
 }
 
-impl Sources {
-    pub(super) fn disagreements(&self, history: &History) -> Vec<String> {
+impl FigureSources {
+    pub(super) fn disagreements(&self, history: &RandomSale) -> Vec<String> {
         let mut found = Disagreements::default();
         found.compare("verdict", &[("the aggregate", &json!(true)), ("audit", &self.audit["held"])]);
         found.compare(
             "showings",
             &[("/sales", &self.sales["showings"]), ("/report", &self.report["showings"])],
         );
-        self.seats(&mut found);
-        self.totals(&mut found);
-        self.refunds(history, &mut found);
-        self.tables(&mut found);
+        self.compare_seats(&mut found);
+        self.compare_totals(&mut found);
+        self.compare_refunds(history, &mut found);
+        self.compare_tables(&mut found);
         found.0
     }
 
-    fn told(&self, kinds: &[&str]) -> impl Iterator<Item = &Value> {
+    fn webhook_data(&self, kinds: &[&str]) -> impl Iterator<Item = &Value> {
         self.webhooks.iter().filter(|(kind, _)| kinds.contains(&kind.as_str())).map(|(_, data)| data)
     }
 
     /// The bookings, as a shop knows them from webhooks.
-    fn told_bookings(&self) -> Vec<Value> {
+    fn bookings_from_webhooks(&self) -> Vec<Value> {
         let mut bookings = BTreeMap::new();
-        for data in self.told(&["booking.confirmed", "booking.moved", "booking.cancelled"]) {
+        for data in self.webhook_data(&["booking.confirmed", "booking.moved", "booking.cancelled"]) {
             let seats = data.get("remaining").unwrap_or(&data["seats"]);
-            let places: Vec<_> = list(&data["places"])
-                .filter(|place| list(seats).any(|seat| *seat == place["seat"]))
+            let places: Vec<_> = json_items(&data["places"])
+                .filter(|place| json_items(seats).any(|seat| *seat == place["seat"]))
                 .collect();
             bookings.insert(
                 data["booking"].to_string(),
@@ -95,25 +95,26 @@ impl Sources {
     }
 
     /// By showing and category.
-    fn seats(&self, found: &mut Disagreements) {
+    fn compare_seats(&self, found: &mut Disagreements) {
         let key =
             |showing: &Value, category: &Value| format!("{} {}", showing["showing"], category["category"]);
-        let live =
-            |of: &dyn Fn(&Value) -> u64| {
-                let showings = list(&self.sales["showings"]);
-                sums(showings.flat_map(|showing| {
-                    list(&showing["categories"]).map(move |it| (key(showing, it), of(it)))
-                }))
-            };
-        let exported =
-            |column: &str| sums(self.exports[0].iter().map(|row| (key(row, row), number(&row[column]))));
-        let booked = |bookings: &[Value], of: fn(&Value) -> u64| {
-            let sold = bookings.iter().filter(|booking| !is_house(booking));
-            sums(sold.flat_map(|booking| {
-                list(&booking["places"]).map(move |place| (key(booking, place), of(place)))
+        let live = |extract: &dyn Fn(&Value) -> u64| {
+            let showings = json_items(&self.sales["showings"]);
+            sum_by_key(showings.flat_map(|showing| {
+                json_items(&showing["categories"]).map(move |it| (key(showing, it), extract(it)))
             }))
         };
-        let (listed, told) = (self.bookings["bookings"].as_array().unwrap(), self.told_bookings());
+        let exported = |column: &str| {
+            sum_by_key(self.exports[0].iter().map(|row| (key(row, row), number(&row[column]))))
+        };
+        let booked = |bookings: &[Value], extract: fn(&Value) -> u64| {
+            let sold = bookings.iter().filter(|booking| !is_house(booking));
+            sum_by_key(sold.flat_map(|booking| {
+                json_items(&booking["places"]).map(move |place| (key(booking, place), extract(place)))
+            }))
+        };
+        let (listed, from_webhooks) =
+            (self.bookings["bookings"].as_array().unwrap(), self.bookings_from_webhooks());
         let price = |place: &Value| number(&place["price"]["amount"]);
         found.compare(
             "sold",
@@ -121,16 +122,16 @@ impl Sources {
                 ("/sales", live(&|it| number(&it["sold"]))),
                 ("export", exported("sold")),
                 ("/bookings", booked(listed, |_| 1)),
-                ("webhooks", booked(&told, |_| 1)),
+                ("webhooks", booked(&from_webhooks, |_| 1)),
             ],
         );
         found.compare(
             "revenue",
             &[
-                ("/sales", live(&|it| sum(list(&it["revenue"]), "/amount"))),
+                ("/sales", live(&|it| sum(json_items(&it["revenue"]), "/amount"))),
                 ("export", exported("revenue")),
                 ("/bookings", booked(listed, price)),
-                ("webhooks", booked(&told, price)),
+                ("webhooks", booked(&from_webhooks, price)),
             ],
         );
         let not_blocked =
@@ -138,7 +139,7 @@ impl Sources {
         found.compare("seats", &[("/sales", live(&not_blocked)), ("export", exported("seats"))]);
     }
 
-    fn totals(&self, found: &mut Disagreements) {
+    fn compare_totals(&self, found: &mut Disagreements) {
         let (total, evening) = (&self.sales["total"], &self.exports[3][0]);
         found.compare(
             "all sold",
@@ -153,9 +154,9 @@ impl Sources {
             ],
         );
         let count = |rows: Vec<&Value>, field: &str| {
-            rows.iter().map(|row| list(&row[field]).count() as u64).sum::<u64>()
+            rows.iter().map(|row| json_items(&row[field]).count() as u64).sum::<u64>()
         };
-        let held = list(&self.holds["holds"]).filter(|hold| hold["state"] == "live");
+        let held = json_items(&self.holds["holds"]).filter(|hold| hold["state"] == "live");
         found.compare(
             "held",
             &[("/sales", number(&total["held"])), ("/holds", count(held.clone().collect(), "seats"))],
@@ -167,55 +168,56 @@ impl Sources {
         for (column, kind, field) in
             [("/booked", "booking.confirmed", "seats"), ("/cancelled", "booking.cancelled", "freed")]
         {
-            let minutes = sum(list(&self.report["sell_through"]), column);
+            let minutes = sum(json_items(&self.report["sell_through"]), column);
             found.compare(
                 column,
-                &[("/report", minutes), ("webhooks", count(self.told(&[kind]).collect(), field))],
+                &[("/report", minutes), ("webhooks", count(self.webhook_data(&[kind]).collect(), field))],
             );
         }
         let outcomes = |rows: Vec<&Value>, field: &str| {
-            sums(rows.iter().map(|row| (row[field].as_str().unwrap().replace("_late", ""), 1)))
+            sum_by_key(rows.iter().map(|row| (row[field].as_str().unwrap().replace("_late", ""), 1)))
         };
         found.compare(
             "holds",
             &[
-                ("/holds", outcomes(list(&self.holds["holds"]).collect(), "state")),
+                ("/holds", outcomes(json_items(&self.holds["holds"]).collect(), "state")),
                 ("export", outcomes(self.exports[1].iter().collect(), "outcome")),
             ],
         );
         let is_in = |booking: &Value, seat: &Value| {
-            list(&booking["check_ins"])
-                .any(|it| list(&it["seats"]).count() == 0 || list(&it["seats"]).any(|own| own == seat))
+            json_items(&booking["check_ins"]).any(|it| {
+                json_items(&it["seats"]).count() == 0 || json_items(&it["seats"]).any(|own| own == seat)
+            })
         };
-        let guests = list(&self.bookings["bookings"])
-            .map(|it| list(&it["seats"]).filter(|seat| is_in(it, seat)).count() as u64);
+        let guests = json_items(&self.bookings["bookings"])
+            .map(|it| json_items(&it["seats"]).filter(|seat| is_in(it, seat)).count() as u64);
         found.compare("guests", &[("/sales", number(&total["guests_in"])), ("/bookings", guests.sum())]);
         let was_paid = |booking: &&Value| booking["payment_reference"].as_str().unwrap().starts_with("paid");
-        let paid = list(&self.bookings["bookings"]).filter(was_paid);
+        let paid = json_items(&self.bookings["bookings"]).filter(was_paid);
         let kept = sum(paid.clone().filter(|it| !is_house(it)), "/amount/amount");
         found.compare("kept", &[("/bookings", kept), ("audit", sum([&self.audit], "/kept/amounts/KRW"))]);
         found.compare(
             "house",
             &[
-                ("/sales", sum(list(&total["house_value"]), "/amount")),
+                ("/sales", sum(json_items(&total["house_value"]), "/amount")),
                 ("/bookings", sum(paid.filter(|it| is_house(it)), "/amount/amount")),
                 ("audit", sum([&self.audit], "/house/amounts/KRW")),
             ],
         );
     }
 
-    fn refunds(&self, history: &History, found: &mut Disagreements) {
-        let all = || list(&self.refunds["refunds"]);
+    fn compare_refunds(&self, history: &RandomSale, found: &mut Disagreements) {
+        let all = || json_items(&self.compare_refunds["refunds"]);
         let by_id = |rows: Vec<&Value>| -> BTreeMap<String, Value> {
             let owed = rows.into_iter().filter(|row| !row["refund"].is_null());
             owed.map(|row| (row["refund"].to_string(), row["amount"].clone())).collect()
         };
-        let told = by_id(self.told(&["refund.due", "booking.cancelled"]).collect());
-        found.compare("refunds", &[("/refunds", by_id(all().collect())), ("webhooks", told)]);
+        let from_webhooks = by_id(self.webhook_data(&["refund.due", "booking.cancelled"]).collect());
+        found.compare("refunds", &[("/refunds", by_id(all().collect())), ("webhooks", from_webhooks)]);
         let unbooked = by_id(all().filter(|refund| refund["reason"] != "cancelled").collect());
         found.compare(
             "unbooked",
-            &[("/refunds", unbooked), ("409", by_id(history.problems.iter().collect()))],
+            &[("/refunds", unbooked), ("409", by_id(history.refund_problems.iter().collect()))],
         );
         for (state, figure) in [("due", "back"), ("paid", "refunded")] {
             let (listed, audit) = (all().filter(|refund| refund["state"] == state), &self.audit[figure]);
@@ -232,15 +234,16 @@ impl Sources {
         }
         // Each payment is booked or refunded, to the last won. A refund without an amount is the whole payment.
         let reference = |row: &Value| row["payment_reference"].as_str().unwrap().to_owned();
-        let whole = |refund: &Value| history.taken.get(&reference(refund)).copied().unwrap_or(1);
+        let whole = |refund: &Value| history.payments_taken.get(&reference(refund)).copied().unwrap_or(1);
         let refunded =
             all().map(|it| (reference(it), it["amount"]["amount"].as_u64().unwrap_or_else(|| whole(it))));
         let booked =
-            list(&self.bookings["bookings"]).map(|it| (reference(it), number(&it["amount"]["amount"])));
-        let accounted = sums(booked.filter(|(reference, _)| reference.starts_with("paid")).chain(refunded));
+            json_items(&self.bookings["bookings"]).map(|it| (reference(it), number(&it["amount"]["amount"])));
+        let accounted =
+            sum_by_key(booked.filter(|(reference, _)| reference.starts_with("paid")).chain(refunded));
         found.compare(
             "payments",
-            &[("the shop", sums(history.taken.clone().into_iter())), ("the lists", accounted)],
+            &[("the shop", sum_by_key(history.payments_taken.clone().into_iter())), ("the lists", accounted)],
         );
         found.compare(
             "refunds of nothing",
@@ -249,7 +252,7 @@ impl Sources {
     }
 
     /// Times are left out, because SQL and JSON write them differently.
-    fn tables(&self, found: &mut Disagreements) {
+    fn compare_tables(&self, found: &mut Disagreements) {
         let columns: [&[&str]; 9] = [
             &["showing", "category", "currency", "seats", "sold", "revenue"],
             &["hold", "showing", "ticket", "outcome", "booked", "cancelled", "refund"],
@@ -265,7 +268,7 @@ impl Sources {
             TABLES.iter().zip(columns).zip(&self.exports).zip(self.sql.iter().flatten())
         {
             let rows = |rows: &[Value]| {
-                sums(
+                sum_by_key(
                     rows.iter()
                         .map(|row| (columns.iter().map(|column| format!("{} ", row[*column])).collect(), 1)),
                 )

@@ -43,7 +43,7 @@ pub(super) const COMMANDS: [(&str, u32); 23] = [
     ("cancel showing", 1),
 ];
 
-struct Hold {
+struct TrackedHold {
     /// As it was last returned.
     state: Value,
     key: String,
@@ -51,25 +51,25 @@ struct Hold {
     payments: Vec<Uuid>,
 }
 
-pub(super) struct History {
+pub(super) struct RandomSale {
     pub(super) api: Api,
     rng: StdRng,
     /// Odd seeds have ticket types, changed prices and stated amounts.
     has_fares: bool,
     /// Whether visitors may confirm, without paying.
     is_free: bool,
-    holds: Vec<Hold>,
+    holds: Vec<TrackedHold>,
     bookings: Vec<(Value, String)>,
     check_ins: Vec<Uuid>,
     /// What the shop and the box office took, by payment reference.
-    pub(super) taken: BTreeMap<String, u64>,
+    pub(super) payments_taken: BTreeMap<String, u64>,
     /// The problems `refund-due`.
-    pub(super) problems: Vec<Value>,
+    pub(super) refund_problems: Vec<Value>,
     pub(super) accepted: BTreeSet<&'static str>,
     pub(super) as_of: String,
 }
 
-fn won(amount: u64) -> Value {
+fn krw(amount: u64) -> Value {
     json!({"amount": amount, "currency": "KRW"})
 }
 
@@ -88,9 +88,9 @@ fn seating(rows: &[&str]) -> Value {
     json!({"name": "Hall", "categories": [{"name": "Prime"}, {"name": "Standard"}], "zones": [{"rows": rows}]})
 }
 
-impl History {
-    pub(super) async fn play(api: Api, seed: u64) -> Self {
-        let mut history = Self {
+impl RandomSale {
+    pub(super) async fn run(api: Api, seed: u64) -> Self {
+        let mut sale = Self {
             api,
             rng: StdRng::seed_from_u64(seed),
             has_fares: seed % 2 == 1,
@@ -98,22 +98,23 @@ impl History {
             holds: Vec::new(),
             bookings: Vec::new(),
             check_ins: Vec::new(),
-            taken: BTreeMap::new(),
-            problems: Vec::new(),
+            payments_taken: BTreeMap::new(),
+            refund_problems: Vec::new(),
             accepted: BTreeSet::new(),
             as_of: String::new(),
         };
-        history.schedule().await;
-        history.let_holds_expire().await;
+        sale.schedule().await;
+        sale.let_holds_expire().await;
         for _ in 0..STEPS {
-            let (command, _) = *COMMANDS.choose_weighted(&mut history.rng, |(_, weight)| *weight).unwrap();
-            if history.step(command).await.is_some() {
-                history.accepted.insert(command);
+            let (command, _) = *COMMANDS.choose_weighted(&mut sale.rng, |(_, weight)| *weight).unwrap();
+            if sale.step(command).await.is_some() {
+                sale.accepted.insert(command);
             }
         }
-        let last = history.staff("PATCH /showings/early", json!({"title": LAST_TITLE})).await.unwrap();
-        history.as_of = text(&last["as_of"]);
-        history
+        let last =
+            sale.send_as_operator("PATCH /showings/early", json!({"title": LAST_TITLE})).await.unwrap();
+        sale.as_of = text(&last["as_of"]);
+        sale
     }
 
     /// The response, unless the command was refused.
@@ -122,19 +123,19 @@ impl History {
         (status < 300).then_some(body)
     }
 
-    async fn staff(&self, route: &str, body: Value) -> Option<Value> {
+    async fn send_as_operator(&self, route: &str, body: Value) -> Option<Value> {
         self.send(OPERATOR_KEY, route, body).await
     }
 
     async fn schedule(&self) {
         let details = |standard| {
             let mut details = json!({
-                "category_prices": {"Prime": won(20_000), "Standard": won(standard)}, "seat_prices": {"B8": won(7_000)},
+                "category_prices": {"Prime": krw(20_000), "Standard": krw(standard)}, "seat_prices": {"B8": krw(7_000)},
                 "kinds": {"B1": "house"}, "blocked": {"A8": "a pillar"},
             });
             if self.has_fares {
-                let youth = json!({"name": "Youth", "category_prices": {"Prime": won(15_000), "Standard": won(8_000)}});
-                details["ticket_types"] = json!([{"name": "Adult"}, youth, {"name": "Infant", "category_prices": {"Standard": won(0)}}]);
+                let youth = json!({"name": "Youth", "category_prices": {"Prime": krw(15_000), "Standard": krw(8_000)}});
+                details["ticket_types"] = json!([{"name": "Adult"}, youth, {"name": "Infant", "category_prices": {"Standard": krw(0)}}]);
             }
             details
         };
@@ -164,11 +165,13 @@ impl History {
         {
             self.hold(json!({"showing": showing, "seats": [seat]})).await.unwrap();
         }
-        let as_of = self.staff("PATCH /policy", json!({"hold_for_s": 3_600})).await.unwrap()["as_of"].clone();
+        let as_of =
+            self.send_as_operator("PATCH /policy", json!({"hold_for_s": 3_600})).await.unwrap()["as_of"]
+                .clone();
         let live = format!("/holds?state=live&after={}", text(&as_of));
         until("holds to expire", async || self.api.get(&live).await["total"] == 0).await;
         self.confirm(0).await;
-        self.staff("PATCH /showings/spare", json!({"plan": "dearer"})).await;
+        self.send_as_operator("PATCH /showings/spare", json!({"plan": "dearer"})).await;
     }
 
     async fn hold(&mut self, body: Value) -> Option<Value> {
@@ -182,11 +185,11 @@ impl History {
 
     async fn hold_as(&mut self, key: String, ticket: Option<String>, body: Value) -> Option<Value> {
         let state = self.send(&key, &format!("PUT /holds/{}", Uuid::new_v4()), body).await?;
-        self.holds.push(Hold { state: state.clone(), key, ticket, payments: Vec::new() });
+        self.holds.push(TrackedHold { state: state.clone(), key, ticket, payments: Vec::new() });
         Some(state)
     }
 
-    fn seats(&mut self, count: usize) -> Vec<String> {
+    fn random_seats(&mut self, count: usize) -> Vec<String> {
         (0..count)
             .map(|_| {
                 format!(
@@ -199,9 +202,9 @@ impl History {
     }
 
     /// Some seats, with ticket types if there are any.
-    fn choice(&mut self, mut body: Value) -> Value {
+    fn with_random_seats(&mut self, mut body: Value) -> Value {
         let count = self.rng.random_range(1..=3);
-        let seats = self.seats(count);
+        let seats = self.random_seats(count);
         if self.has_fares {
             body["ticket_types"] =
                 json!({&seats[0]: (["Adult", "Youth", "Youth", "Infant"].choose(&mut self.rng))});
@@ -211,13 +214,13 @@ impl History {
     }
 
     /// One of the last few, so that commands meet.
-    fn recent(&mut self, count: usize) -> Option<usize> {
+    fn pick_recent_index(&mut self, count: usize) -> Option<usize> {
         let back = if self.rng.random_bool(0.85) { 3 } else { count };
         (count > 0).then(|| self.rng.random_range(count.saturating_sub(back)..count))
     }
 
     async fn confirm(&mut self, at: usize) -> Option<Value> {
-        let Hold { state, key, ticket, .. } = &self.holds[at];
+        let TrackedHold { state, key, ticket, .. } = &self.holds[at];
         let (state, own_key, is_house) = (state.clone(), key.clone(), ticket.is_none());
         let is_unpaid = self.is_free && !is_house && self.rng.random_bool(0.7);
         let reference = format!("{}-{}", if is_unpaid { "unpaid" } else { "paid" }, Uuid::new_v4());
@@ -227,24 +230,24 @@ impl History {
         let mut paid: BTreeMap<_, _> =
             places.map(|place| (text(&place["seat"]), place["price"]["amount"].as_u64().unwrap())).collect();
         if self.rng.random_bool(0.08) {
-            paid = BTreeMap::from([(self.seats(1).remove(0), 1_000)]);
+            paid = BTreeMap::from([(self.random_seats(1).remove(0), 1_000)]);
             // With a seat that no hall has, so that they are never the hold's.
             body["seats"] = json!(paid.keys().chain([&"Z9".to_owned()]).collect::<Vec<_>>());
             paid.insert("Z9".to_owned(), 500);
         }
         if self.has_fares && self.rng.random_bool(0.5) {
             paid.values_mut().for_each(|amount| *amount = *amount / 10 * self.rng.random_range(0..10));
-            body["paid"] = paid.iter().map(|(seat, amount)| (seat.clone(), won(*amount))).collect();
+            body["paid"] = paid.iter().map(|(seat, amount)| (seat.clone(), krw(*amount))).collect();
         }
         let key = if is_house || is_unpaid { &own_key } else { MERCHANT_KEY };
-        let (status, answer) = self.api.send(key, &format!("PUT /bookings/{}", Uuid::new_v4()), body).await;
-        let is_due = answer["type"] == "urn:usher:problem:refund-due";
+        let (status, response) = self.api.send(key, &format!("PUT /bookings/{}", Uuid::new_v4()), body).await;
+        let is_due = response["type"] == "urn:usher:problem:refund-due";
         if !is_unpaid && (status == 201 || is_due) {
-            self.taken.insert(reference, paid.values().sum());
+            self.payments_taken.insert(reference, paid.values().sum());
         }
-        self.problems.extend(is_due.then(|| answer.clone()));
-        self.bookings.extend((status == 201).then(|| (answer.clone(), own_key)));
-        (status == 201).then_some(answer)
+        self.refund_problems.extend(is_due.then(|| response.clone()));
+        self.bookings.extend((status == 201).then(|| (response.clone(), own_key)));
+        (status == 201).then_some(response)
     }
 
     async fn step(&mut self, command: &str) -> Option<Value> {
@@ -252,55 +255,55 @@ impl History {
         let of_showing = format!("PATCH /showings/{showing}");
         match command {
             "hold" => {
-                let body = self.choice(json!({"showing": showing}));
+                let body = self.with_random_seats(json!({"showing": showing}));
                 self.hold(body).await
             }
             "hold best" => {
                 self.hold(json!({"showing": showing, "best": {"count": 2, "relax": "single"}})).await
             }
             "hold for the house" => {
-                let body = self.choice(json!({"showing": showing}));
+                let body = self.with_random_seats(json!({"showing": showing}));
                 self.hold_as(OPERATOR_KEY.to_owned(), None, body).await
             }
             "block" => {
-                let (seats, frees) = (self.seats(1), self.rng.random_bool(0.5));
+                let (seats, frees) = (self.random_seats(1), self.rng.random_bool(0.5));
                 let body = if frees {
                     json!({"free": ["A8", "B1"]})
                 } else {
                     json!({"block": seats, "reason": "a camera"})
                 };
-                self.staff(&format!("{of_showing}/seats"), body).await
+                self.send_as_operator(&format!("{of_showing}/seats"), body).await
             }
             "change prices" if self.has_fares => {
                 let prices = [
                     json!({}),
-                    json!({"category_prices": {"Standard": won(12_000)}}),
-                    json!({"seat_prices": {"A2": won(30_000)}}),
+                    json!({"category_prices": {"Standard": krw(12_000)}}),
+                    json!({"seat_prices": {"A2": krw(30_000)}}),
                 ];
                 let prices = prices.choose(&mut self.rng);
-                self.staff(&of_showing, json!({"prices": prices})).await
+                self.send_as_operator(&of_showing, json!({"prices": prices})).await
             }
             "change hall" => {
                 let plan = ["hall", "larger", "dearer"].choose(&mut self.rng);
-                self.staff(&of_showing, json!({"plan": plan})).await
+                self.send_as_operator(&of_showing, json!({"plan": plan})).await
             }
             "cancel showing" => {
-                let cancelled = self.staff(&of_showing, json!({"cancelled": true})).await;
+                let cancelled = self.send_as_operator(&of_showing, json!({"cancelled": true})).await;
                 if showing != "late" {
-                    self.staff(&of_showing, json!({"cancelled": false})).await;
+                    self.send_as_operator(&of_showing, json!({"cancelled": false})).await;
                 }
                 cancelled
             }
             "undo check-in" => {
-                let at = self.recent(self.check_ins.len())?;
-                self.staff(&format!("DELETE /check-ins/{}", self.check_ins[at]), Value::Null).await
+                let at = self.pick_recent_index(self.check_ins.len())?;
+                self.send_as_operator(&format!("DELETE /check-ins/{}", self.check_ins[at]), Value::Null).await
             }
             "pay refund" => {
                 let (booking, _) = self.bookings.choose(&mut self.rng)?;
                 let of_booking =
                     format!("{}.{}", text(&booking["booking"]), booking["seats"].as_array()?.len());
                 let of_problem = self
-                    .problems
+                    .refund_problems
                     .choose(&mut self.rng)
                     .map(|problem| format!("{}.0", text(&problem["booking"])));
                 let refund = of_problem.filter(|_| self.rng.random_bool(0.4)).unwrap_or(of_booking);
@@ -314,7 +317,7 @@ impl History {
     }
 
     async fn change_hold(&mut self, command: &str) -> Option<Value> {
-        let at = self.recent(self.holds.len())?;
+        let at = self.pick_recent_index(self.holds.len())?;
         let (path, key) =
             (format!("/holds/{}", text(&self.holds[at].state["hold"])), self.holds[at].key.clone());
         let state = match command {
@@ -326,10 +329,10 @@ impl History {
             }
             "remove" => {
                 let route = format!("DELETE {}?reason=script", self.holds[at].ticket.as_ref()?);
-                return self.staff(&route, Value::Null).await;
+                return self.send_as_operator(&route, Value::Null).await;
             }
             "swap" => {
-                let body = self.choice(json!({}));
+                let body = self.with_random_seats(json!({}));
                 self.holds[at].state = self.send(&key, &format!("PATCH {path}"), body).await?;
                 return Some(Value::Null);
             }
@@ -359,7 +362,7 @@ impl History {
     }
 
     async fn change_booking(&mut self, command: &str) -> Option<Value> {
-        let at = self.recent(self.bookings.len())?;
+        let at = self.pick_recent_index(self.bookings.len())?;
         let (booking, own_key) = self.bookings[at].clone();
         let (path, mut seats) =
             (format!("/bookings/{}", text(&booking["booking"])), booking["seats"].as_array()?.clone());
@@ -369,13 +372,15 @@ impl History {
             "cancel" => self.send(key, &format!("DELETE {path}"), Value::Null).await?,
             "cancel seat" => self.send(key, &format!("DELETE {path}/seats/{seat}"), Value::Null).await?,
             "cancel and block" => {
-                self.staff(&format!("DELETE {path}/seats/{seat}?block=broken"), Value::Null).await?
+                self.send_as_operator(&format!("DELETE {path}/seats/{seat}?block=broken"), Value::Null)
+                    .await?
             }
-            "replace code" => self.staff(&format!("DELETE {path}/code"), Value::Null).await?,
+            "replace code" => self.send_as_operator(&format!("DELETE {path}/code"), Value::Null).await?,
             "move" => {
-                seats[0] = json!(self.seats(1)[0]);
+                seats[0] = json!(self.random_seats(1)[0]);
                 let block = self.rng.random_bool(0.3).then_some("broken");
-                self.staff(&format!("PATCH {path}"), json!({"seats": seats, "block": block})).await?
+                self.send_as_operator(&format!("PATCH {path}"), json!({"seats": seats, "block": block}))
+                    .await?
             }
             _ => {
                 let (id, mut body) = (Uuid::new_v4(), json!({"reference": booking["reference"]}));
@@ -385,7 +390,7 @@ impl History {
                 if self.rng.random_bool(0.3) {
                     body["at"] = json!(Timestamp::now().to_rfc3339());
                 }
-                let guests = self.staff(&format!("PUT /check-ins/{id}"), body).await?;
+                let guests = self.send_as_operator(&format!("PUT /check-ins/{id}"), body).await?;
                 self.check_ins.push(id);
                 return Some(guests);
             }

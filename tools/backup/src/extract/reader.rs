@@ -15,8 +15,8 @@ use usher_log::wire;
 use uuid::Uuid;
 
 use super::{
-    ANY_VERSION, HEADER, Header, MAX_ITEM_BYTES, MAX_RUN, OMITTED, RECORD, Run, TITLE, TRAILER, Trailer,
-    title_of,
+    HEADER_TAG, Header, MAGIC, MAGIC_PREFIX, MAX_ITEM_BYTES, MAX_RUN_RECORDS, OMITTED_TAG, OmittedRun,
+    RECORD_TAG, TRAILER_TAG, Trailer, read_magic,
 };
 
 /// The most that `log.partitions` can be.
@@ -31,11 +31,11 @@ const PLACEHOLDER: &[u8] = br#"{"type":"WriterAlive","v":1,"at":0}"#;
 #[error("{}: {cause}", path.display())]
 pub struct ReadError {
     path: PathBuf,
-    cause: Cause,
+    cause: ReadErrorCause,
 }
 
 #[derive(Debug, thiserror::Error)]
-enum Cause {
+enum ReadErrorCause {
     #[error("the file is truncated or damaged: it ends too early. Get a complete copy")]
     Truncated,
     #[error("the extract is damaged: {0}. Get a new copy, and transfer it as a binary file")]
@@ -46,7 +46,7 @@ enum Cause {
     Io(io::Error),
 }
 
-impl From<io::Error> for Cause {
+impl From<io::Error> for ReadErrorCause {
     fn from(error: io::Error) -> Self {
         if error.kind() == ErrorKind::UnexpectedEof { Self::Truncated } else { Self::Io(error) }
     }
@@ -64,59 +64,61 @@ pub struct Extract {
 impl Extract {
     /// `None` if `path` is something else.
     pub fn open(path: &Path) -> Result<Option<Self>, ReadError> {
-        let Ok(title) = title_of(path) else { return Ok(None) };
-        let verified = match title.strip_prefix(ANY_VERSION) {
-            _ if title == TITLE => Self::verify(path),
-            _ if TITLE.starts_with(&title) => Err(Cause::Truncated),
-            Some([b'2'..=b'9', b'\n']) => Err(Cause::Newer),
-            Some(_) => Err(Cause::Damaged("its first line was changed")),
+        let Ok(magic) = read_magic(path) else { return Ok(None) };
+        let verified = match magic.strip_prefix(MAGIC_PREFIX) {
+            _ if magic == MAGIC => Self::verify(path),
+            _ if MAGIC.starts_with(&magic) => Err(ReadErrorCause::Truncated),
+            Some([b'2'..=b'9', b'\n']) => Err(ReadErrorCause::Newer),
+            Some(_) => Err(ReadErrorCause::Damaged("its first line was changed")),
             None => return Ok(None),
         };
         verified.map(Some).map_err(|cause| ReadError { path: path.to_owned(), cause })
     }
 
-    fn verify(path: &Path) -> Result<Self, Cause> {
+    fn verify(path: &Path) -> Result<Self, ReadErrorCause> {
         let mut file = BufReader::with_capacity(256 * 1024, File::open(path)?);
-        file.seek_relative(TITLE.len() as i64)?;
-        let (HEADER, header) = item(&mut file)? else { return Err(Cause::Damaged("it has no header")) };
+        file.seek_relative(MAGIC.len() as i64)?;
+        let (HEADER_TAG, header) = read_item(&mut file)? else {
+            return Err(ReadErrorCause::Damaged("it has no header"));
+        };
         let first = file.stream_position()?;
         let trailer = loop {
-            if let (TRAILER, trailer) = item(&mut file)? {
+            if let (TRAILER_TAG, trailer) = read_item(&mut file)? {
                 break trailer;
             }
         };
         let (length, mut checksum) = (file.stream_position()?, [0; blake3::OUT_LEN]);
         file.read_exact(&mut checksum)?;
         if file.read(&mut [0])? > 0 {
-            return Err(Cause::Damaged("more data follows its end"));
+            return Err(ReadErrorCause::Damaged("more data follows its end"));
         }
         file.rewind()?;
         if blake3::Hasher::new().update_reader(file.by_ref().take(length))?.finalize() != checksum {
-            return Err(Cause::Damaged("its checksum does not match"));
+            return Err(ReadErrorCause::Damaged("its checksum does not match"));
         }
         file.seek(SeekFrom::Start(first))?;
         let header = serde_json::from_slice(&header)
             .ok()
             .filter(|header: &Header| (1..=MAX_PARTITIONS).contains(&header.partitions))
-            .ok_or(Cause::Damaged("its header is invalid"))?;
-        let trailer =
-            serde_json::from_slice(&trailer).map_err(|_| Cause::Damaged("its trailer is invalid"))?;
+            .ok_or(ReadErrorCause::Damaged("its header is invalid"))?;
+        let trailer = serde_json::from_slice(&trailer)
+            .map_err(|_| ReadErrorCause::Damaged("its trailer is invalid"))?;
         Ok(Self { header, trailer, path: path.to_owned(), file })
     }
 
     pub fn into_source(self) -> ExtractSource {
-        ExtractSource { extract: self, run: Run::default(), next: 0, has_ended: false }
+        ExtractSource { extract: self, run: OmittedRun::default(), next_offset: 0, has_ended: false }
     }
 }
 
 /// The next item's kind and content.
-fn item(file: &mut impl Read) -> Result<(u8, Bytes), Cause> {
+fn read_item(file: &mut impl Read) -> Result<(u8, Bytes), ReadErrorCause> {
     let mut head = [0; 5];
     file.read_exact(&mut head)?;
     let [kind, length @ ..] = head;
     let length = u32::from_be_bytes(length) as usize;
-    if length > MAX_ITEM_BYTES || ![HEADER, RECORD, OMITTED, TRAILER].contains(&kind) {
-        return Err(Cause::Damaged("an item has an invalid kind or length"));
+    if length > MAX_ITEM_BYTES || ![HEADER_TAG, RECORD_TAG, OMITTED_TAG, TRAILER_TAG].contains(&kind) {
+        return Err(ReadErrorCause::Damaged("an item has an invalid kind or length"));
     }
     let mut content = vec![0; length];
     file.read_exact(&mut content)?;
@@ -127,67 +129,67 @@ fn item(file: &mut impl Read) -> Result<(u8, Bytes), Cause> {
 pub struct ExtractSource {
     extract: Extract,
     /// The placeholders that are still to come.
-    run: Run,
+    run: OmittedRun,
     /// The offset after the last item.
-    next: Offset,
+    next_offset: Offset,
     has_ended: bool,
 }
 
 impl ExtractSource {
-    fn batch(&mut self) -> Result<Vec<StoredRecord>, Cause> {
+    fn read_batch(&mut self) -> Result<Vec<StoredRecord>, ReadErrorCause> {
         let (mut records, mut bytes) = (Vec::with_capacity(BATCH_RECORDS), 0);
         while !self.has_ended && records.len() < BATCH_RECORDS && bytes < BATCH_BYTES {
             if self.run.count > 0 {
-                records.push(self.placeholder());
+                records.push(self.next_placeholder());
                 continue;
             }
-            let (kind, content) = item(&mut self.extract.file)?;
+            let (kind, content) = read_item(&mut self.extract.file)?;
             bytes += content.len();
             match kind {
-                RECORD => records.push(self.record(&content)?),
-                OMITTED => self.run = self.omitted(&content)?,
-                TRAILER if self.next == self.extract.trailer.end => self.has_ended = true,
-                _ => return Err(Cause::Damaged("its items are out of order")),
+                RECORD_TAG => records.push(self.parse_record(&content)?),
+                OMITTED_TAG => self.run = self.parse_omitted_run(&content)?,
+                TRAILER_TAG if self.next_offset == self.extract.trailer.end => self.has_ended = true,
+                _ => return Err(ReadErrorCause::Damaged("its items are out of order")),
             }
         }
         Ok(records)
     }
 
-    fn record(&mut self, content: &Bytes) -> Result<StoredRecord, Cause> {
-        let invalid = || Cause::Damaged("a record is invalid");
+    fn parse_record(&mut self, content: &Bytes) -> Result<StoredRecord, ReadErrorCause> {
+        let invalid = || ReadErrorCause::Damaged("a record is invalid");
         let ([offset, time, ..], _) = content.as_chunks::<8>() else { return Err(invalid()) };
         let opening = &self.extract.header.opening;
         let record = wire::read(&content.slice(16..), Some(opening)).map_err(|_| invalid())?;
         // An audit of one opening would skip it unchecked.
         if record.key.as_ref().is_some_and(|key| key != opening) {
-            return Err(Cause::Damaged("it has a record of another opening"));
+            return Err(ReadErrorCause::Damaged("it has a record of another opening"));
         }
         let offset = u64::from_be_bytes(*offset);
         self.advance(offset, 1)?;
         Ok(StoredRecord { offset, appended_at: Timestamp(i64::from_be_bytes(*time)), record })
     }
 
-    fn omitted(&mut self, content: &[u8]) -> Result<Run, Cause> {
-        let invalid = || Cause::Damaged("a run of omitted records is invalid");
+    fn parse_omitted_run(&mut self, content: &[u8]) -> Result<OmittedRun, ReadErrorCause> {
+        let invalid = || ReadErrorCause::Damaged("a run of omitted records is invalid");
         let (&[offset, tenure, n, count], []) = content.as_chunks::<8>() else { return Err(invalid()) };
         let [offset, tenure, n, count] = [offset, tenure, n, count].map(u64::from_be_bytes);
         // Rank 0 is a takeover, which is never omitted.
-        if n == 0 || !(1..=MAX_RUN).contains(&count) || n.checked_add(count - 1).is_none() {
+        if n == 0 || !(1..=MAX_RUN_RECORDS).contains(&count) || n.checked_add(count - 1).is_none() {
             return Err(invalid());
         }
         self.advance(offset, count)?;
-        Ok(Run { offset, tenure, n, count })
+        Ok(OmittedRun { offset, tenure, n, count })
     }
 
-    fn advance(&mut self, offset: Offset, count: u64) -> Result<(), Cause> {
-        let next = offset.checked_add(count).filter(|next| offset >= self.next && *next < Offset::MAX);
-        self.next = next.ok_or(Cause::Damaged("its items are out of order"))?;
+    fn advance(&mut self, offset: Offset, count: u64) -> Result<(), ReadErrorCause> {
+        let next = offset.checked_add(count).filter(|next| offset >= self.next_offset && *next < Offset::MAX);
+        self.next_offset = next.ok_or(ReadErrorCause::Damaged("its items are out of order"))?;
         Ok(())
     }
 
-    fn placeholder(&mut self) -> StoredRecord {
-        let Run { offset, tenure, n, count } = self.run;
-        self.run = Run { offset: offset + 1, tenure, n: n.wrapping_add(1), count: count - 1 };
+    fn next_placeholder(&mut self) -> StoredRecord {
+        let OmittedRun { offset, tenure, n, count } = self.run;
+        self.run = OmittedRun { offset: offset + 1, tenure, n: n.wrapping_add(1), count: count - 1 };
         let headers = Headers {
             tenure,
             n,
@@ -205,7 +207,7 @@ impl ExtractSource {
 #[async_trait]
 impl Source for ExtractSource {
     async fn more(&mut self) -> Result<Option<Appended>, CopyError> {
-        let records = self.batch().map_err(|cause| {
+        let records = self.read_batch().map_err(|cause| {
             usher_log::ReadError::Terminal(ReadError { path: self.extract.path.clone(), cause }.to_string())
         })?;
         Ok((!records.is_empty()).then(|| Appended { partition: self.extract.header.partition(), records }))
@@ -217,6 +219,6 @@ impl Source for ExtractSource {
     }
 
     fn so_far(&self) -> (u64, u64) {
-        (self.next, self.extract.trailer.end)
+        (self.next_offset, self.extract.trailer.end)
     }
 }

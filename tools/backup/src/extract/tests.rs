@@ -6,19 +6,19 @@ use usher_events::time::Timestamp;
 use usher_log::copy::{CopyError, Source};
 use usher_log::embedded::Appended;
 use usher_log::record::{Record, StoredRecord};
-use usher_log::tenure::{Cursor, Stamp, Verdict, named};
+use usher_log::tenure::{Cursor, FencingToken, Verdict, tenure_id};
 
 use super::*;
 
-struct Records {
-    left: VecDeque<StoredRecord>,
+struct FakeSource {
+    remaining: VecDeque<StoredRecord>,
     has_gaps: bool,
 }
 
 #[async_trait]
-impl Source for Records {
+impl Source for FakeSource {
     async fn more(&mut self) -> Result<Option<Appended>, CopyError> {
-        let records: Vec<_> = self.left.drain(..self.left.len().min(5)).collect();
+        let records: Vec<_> = self.remaining.drain(..self.remaining.len().min(5)).collect();
         Ok((!records.is_empty()).then_some(Appended { partition: 0, records }))
     }
 
@@ -31,14 +31,14 @@ impl Source for Records {
     }
 }
 
-fn takeover(offset: Offset, drawn: u64) -> StoredRecord {
+fn takeover(offset: Offset, nonce: u64) -> StoredRecord {
     let (address, version) = ("http://10.0.0.7:8081".to_owned(), "0.3.0".to_owned());
     let event = Event::WriterClaimed(WriterClaimed { at: Timestamp(1_000), address, version, partitions: 1 });
-    let record = Record::of_writer(Stamp { tenure: drawn, n: 0 }, &event).unwrap();
+    let record = Record::for_writer(FencingToken { tenure: nonce, n: 0 }, &event).unwrap();
     StoredRecord { offset, appended_at: Timestamp(1_001), record }
 }
 
-fn of(opening: &str, offset: Offset, (tenure, n): (u64, u64), seq: u64) -> StoredRecord {
+fn record_of(opening: &str, offset: Offset, (tenure, n): (u64, u64), seq: u64) -> StoredRecord {
     let mut stored = takeover(offset, tenure);
     stored.record.key = Some(OpeningId::new(opening).unwrap());
     stored.record.value = format!("an event of {opening}").into();
@@ -47,37 +47,38 @@ fn of(opening: &str, offset: Offset, (tenure, n): (u64, u64), seq: u64) -> Store
 }
 
 /// A failover with late records of both openings, and an offset that Kafka used for itself.
-fn partition() -> Vec<StoredRecord> {
-    let second = named(20, 7);
+fn sample_partition() -> Vec<StoredRecord> {
+    let second = tenure_id(20, 7);
     vec![
         takeover(0, 7),
-        of("theirs", 1, (7, 1), 1),
-        of("theirs", 2, (7, 2), 2),
-        of("ours", 3, (7, 3), 1),
-        of("theirs", 4, (7, 5), 4),
-        of("theirs", 5, (0, u64::MAX), 0),
-        of("ours", 6, (7, 6), 2),
+        record_of("theirs", 1, (7, 1), 1),
+        record_of("theirs", 2, (7, 2), 2),
+        record_of("ours", 3, (7, 3), 1),
+        record_of("theirs", 4, (7, 5), 4),
+        record_of("theirs", 5, (0, u64::MAX), 0),
+        record_of("ours", 6, (7, 6), 2),
         takeover(7, 20),
-        of("theirs", 8, (second, 1), 3),
-        of("theirs", 10, (second, 2), 4),
-        of("ours", 11, (second, 3), 2),
+        record_of("theirs", 8, (second, 1), 3),
+        record_of("theirs", 10, (second, 2), 4),
+        record_of("ours", 11, (second, 3), 2),
         // Neighbours that differ only in their tenure, then only by a gap in rank.
-        of("theirs", 12, (second, 4), 5),
-        of("theirs", 13, (7, 5), 5),
+        record_of("theirs", 12, (second, 4), 5),
+        record_of("theirs", 13, (7, 5), 5),
         takeover(14, 30),
-        of("theirs", 15, (named(30, 14), 1), 6),
-        of("theirs", 16, (named(30, 14), 3), 8),
+        record_of("theirs", 15, (tenure_id(30, 14), 1), 6),
+        record_of("theirs", 16, (tenure_id(30, 14), 3), 8),
     ]
 }
 
-async fn chunks(
+async fn write_chunks(
     log: &[StoredRecord],
     until: Option<Offset>,
     has_gaps: bool,
 ) -> Result<Vec<Vec<u8>>, WriteError> {
     let header = Header::new(OpeningId::new("ours").unwrap(), 1, Vec::new());
-    let mut extraction = Extraction::new(header, until, vec![(0, 2), (0, 3), (1, 11)])?;
-    let (mut source, mut chunks) = (Records { left: log.iter().cloned().collect(), has_gaps }, Vec::new());
+    let mut extraction = ExtractWriter::new(header, until, vec![(0, 2), (0, 3), (1, 11)])?;
+    let (mut source, mut chunks) =
+        (FakeSource { remaining: log.iter().cloned().collect(), has_gaps }, Vec::new());
     loop {
         let chunk = extraction.next_chunk(&mut source).await?;
         chunks.push(chunk.bytes);
@@ -87,7 +88,7 @@ async fn chunks(
     }
 }
 
-async fn read(bytes: &[u8]) -> Result<(Trailer, Vec<StoredRecord>), String> {
+async fn read_extract(bytes: &[u8]) -> Result<(Trailer, Vec<StoredRecord>), String> {
     let file = tempfile::NamedTempFile::new().unwrap();
     std::fs::write(&file, bytes).unwrap();
     let extract = Extract::open(file.path()).map_err(|error| error.to_string())?.ok_or("not an extract")?;
@@ -100,14 +101,17 @@ async fn read(bytes: &[u8]) -> Result<(Trailer, Vec<StoredRecord>), String> {
 
 fn verdicts(records: &[StoredRecord]) -> Vec<(Offset, Verdict)> {
     let mut cursor = Cursor::default();
-    records.iter().map(|stored| (stored.offset, cursor.judge(stored.offset, stored.record.stamp()))).collect()
+    records
+        .iter()
+        .map(|stored| (stored.offset, cursor.advance(stored.offset, stored.record.stamp())))
+        .collect()
 }
 
 #[tokio::test]
 async fn an_extract_has_the_logs_positions_and_verdicts_but_only_its_own_records() {
-    let log = partition();
-    let bytes = chunks(&log, None, true).await.unwrap().concat();
-    let (trailer, records) = read(&bytes).await.unwrap();
+    let log = sample_partition();
+    let bytes = write_chunks(&log, None, true).await.unwrap().concat();
+    let (trailer, records) = read_extract(&bytes).await.unwrap();
     assert_eq!(verdicts(&records), verdicts(&log));
     assert_eq!((trailer.end, trailer.seq, trailer.pass_over), (17, 2, vec![3]));
     let (own, others): (Vec<_>, Vec<_>) = records.iter().partition(|stored| stored.record.key.is_some());
@@ -116,56 +120,61 @@ async fn an_extract_has_the_logs_positions_and_verdicts_but_only_its_own_records
     assert_eq!(times, [1_000, 0, 0, 0, 0, 1_000, 0, 0, 0, 0, 1_000, 0, 0]);
     let text = String::from_utf8_lossy(&bytes);
     assert!(!text.contains("theirs") && !text.contains("10.0.0.7"));
-    assert_eq!(chunks(&records, None, true).await.unwrap().concat(), bytes, "an extract of the extract");
+    assert_eq!(
+        write_chunks(&records, None, true).await.unwrap().concat(),
+        bytes,
+        "an extract of the extract"
+    );
 }
 
 #[tokio::test]
 async fn an_extract_ends_at_the_requested_position_and_needs_every_record_before_it() {
-    let log = partition();
-    let (trailer, records) = read(&chunks(&log, Some(7), false).await.unwrap().concat()).await.unwrap();
+    let log = sample_partition();
+    let (trailer, records) =
+        read_extract(&write_chunks(&log, Some(7), false).await.unwrap().concat()).await.unwrap();
     assert_eq!((trailer.seq, verdicts(&records)), (1, verdicts(&log[..7])));
-    assert!(matches!(chunks(&log, Some(3), true).await, Err(WriteError::UnknownOpening(_))));
-    assert!(matches!(chunks(&log, Some(19), true).await, Err(WriteError::EndsEarly { end: 17, .. })));
-    assert!(matches!(chunks(&log, None, false).await, Err(WriteError::Missing { from: 9, to: 9, .. })));
-    assert!(matches!(chunks(&log[1..], None, true).await, Err(WriteError::Missing { from: 0, .. })));
+    assert!(matches!(write_chunks(&log, Some(3), true).await, Err(WriteError::UnknownOpening(_))));
+    assert!(matches!(write_chunks(&log, Some(19), true).await, Err(WriteError::EndsEarly { end: 17, .. })));
+    assert!(matches!(write_chunks(&log, None, false).await, Err(WriteError::Missing { from: 9, to: 9, .. })));
+    assert!(matches!(write_chunks(&log[1..], None, true).await, Err(WriteError::Missing { from: 0, .. })));
 }
 
 #[tokio::test]
 async fn a_long_stretch_of_other_records_takes_a_few_bytes_and_keeps_chunks_coming() {
-    let (last, other) = (2 * MAX_RUN + 20, of("theirs", 0, (7, 0), 0));
+    let (last, other) = (2 * MAX_RUN_RECORDS + 20, record_of("theirs", 0, (7, 0), 0));
     let mut log = vec![takeover(0, 7)];
     for offset in 1..last {
         let mut stored = StoredRecord { offset, ..other.clone() };
         stored.record.headers.n = offset;
         log.push(stored);
     }
-    log.push(of("ours", last, (7, last), 1));
-    let chunks = chunks(&log, None, false).await.unwrap();
+    log.push(record_of("ours", last, (7, last), 1));
+    let chunks = write_chunks(&log, None, false).await.unwrap();
     assert_eq!(chunks.len(), 3);
     assert!(chunks.iter().all(|chunk| (1..500).contains(&chunk.len())));
-    assert!(verdicts(&read(&chunks.concat()).await.unwrap().1) == verdicts(&log));
+    assert!(verdicts(&read_extract(&chunks.concat()).await.unwrap().1) == verdicts(&log));
 }
 
 #[tokio::test]
 async fn an_extract_that_is_cut_changed_or_extended_at_any_byte_is_refused() {
-    let bytes = chunks(&partition(), None, true).await.unwrap().concat();
+    let bytes = write_chunks(&sample_partition(), None, true).await.unwrap().concat();
     for at in 0..bytes.len() {
-        let error = read(&bytes[..at]).await.unwrap_err();
+        let error = read_extract(&bytes[..at]).await.unwrap_err();
         assert!(error.contains("truncated"), "cut at {at}: {error}");
         let mut changed = bytes.clone();
         changed[at] ^= 0x10;
-        let error = read(&changed).await.unwrap_err();
-        assert!(error.contains("damaged") || at < ANY_VERSION.len(), "changed at {at}: {error}");
+        let error = read_extract(&changed).await.unwrap_err();
+        assert!(error.contains("damaged") || at < MAGIC_PREFIX.len(), "changed at {at}: {error}");
     }
-    assert!(read(&[&bytes[..], b"\n"].concat()).await.unwrap_err().contains("more data"));
-    assert!(read(b"usher extract 2\n").await.unwrap_err().contains("newer format"));
+    assert!(read_extract(&[&bytes[..], b"\n"].concat()).await.unwrap_err().contains("more data"));
+    assert!(read_extract(b"usher extract 2\n").await.unwrap_err().contains("newer format"));
 }
 
 #[tokio::test]
 async fn invalid_items_are_refused_even_with_a_matching_checksum() {
-    let run = |fields: [u64; 4]| (OMITTED, fields.map(u64::to_be_bytes).concat());
+    let run = |fields: [u64; 4]| (OMITTED_TAG, fields.map(u64::to_be_bytes).concat());
     let mut foreign = vec![0; 16];
-    usher_log::wire::write(&of("theirs", 0, (7, 1), 1).record, &mut foreign);
+    usher_log::wire::write(&record_of("theirs", 0, (7, 1), 1).record, &mut foreign);
     for (items, why) in [
         (vec![run([0, 7, 1, u64::MAX])], "run of omitted records"),
         (vec![run([0, 7, 0, 1])], "run of omitted records"),
@@ -173,19 +182,19 @@ async fn invalid_items_are_refused_even_with_a_matching_checksum() {
         (vec![run([u64::MAX, 7, 1, 1])], "out of order"),
         (vec![run([0, 7, 1, 2]), run([1, 7, 3, 1])], "out of order"),
         (vec![run([0, 7, 1, 1])], "out of order"),
-        (vec![(RECORD, vec![0; 15])], "record is invalid"),
-        (vec![(RECORD, foreign)], "another opening"),
+        (vec![(RECORD_TAG, vec![0; 15])], "record is invalid"),
+        (vec![(RECORD_TAG, foreign)], "another opening"),
     ] {
-        let header = (HEADER, br#"{"opening":"ours","partitions":1,"receipt_keys":[]}"#.to_vec());
-        let trailer = (TRAILER, br#"{"end":2,"seq":1,"pass_over":[]}"#.to_vec());
-        let mut bytes = TITLE.to_vec();
+        let header = (HEADER_TAG, br#"{"opening":"ours","partitions":1,"receipt_keys":[]}"#.to_vec());
+        let trailer = (TRAILER_TAG, br#"{"end":2,"seq":1,"pass_over":[]}"#.to_vec());
+        let mut bytes = MAGIC.to_vec();
         for (kind, content) in [vec![header], items, vec![trailer]].concat() {
             bytes.push(kind);
             bytes.extend(u32::try_from(content.len()).unwrap().to_be_bytes());
             bytes.extend(content);
         }
         bytes.extend(blake3::hash(&bytes).as_bytes());
-        let error = read(&bytes).await.unwrap_err();
+        let error = read_extract(&bytes).await.unwrap_err();
         assert!(error.contains(why), "{error}");
     }
 }

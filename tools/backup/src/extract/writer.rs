@@ -7,10 +7,12 @@ use usher_events::event::{Event, WriterClaimed};
 use usher_events::ids::OpeningId;
 use usher_log::copy::{CopyError, Source};
 use usher_log::record::{DecodeError, Offset, Record, StoredRecord};
-use usher_log::tenure::{Cursor, Stamp, Verdict};
+use usher_log::tenure::{Cursor, FencingToken, Verdict};
 use usher_log::{Partition, wire};
 
-use super::{HEADER, Header, MAX_RUN, OMITTED, RECORD, Run, TITLE, TRAILER, Trailer};
+use super::{
+    HEADER_TAG, Header, MAGIC, MAX_RUN_RECORDS, OMITTED_TAG, OmittedRun, RECORD_TAG, TRAILER_TAG, Trailer,
+};
 
 const CHUNK_BYTES: usize = 256 * 1024;
 /// How long a source may take to deliver records that it is known to have.
@@ -43,19 +45,19 @@ pub struct Chunk {
 }
 
 /// An extract in the making.
-pub struct Extraction {
+pub struct ExtractWriter {
     header: Header,
     partition: Partition,
     until: Option<Offset>,
     pass_over: Vec<(Partition, Offset)>,
     cursor: Cursor,
-    run: Run,
+    run: OmittedRun,
     trailer: Trailer,
     buffer: Vec<u8>,
     hasher: blake3::Hasher,
 }
 
-impl Extraction {
+impl ExtractWriter {
     /// Extracts the records before `until`, or all of them. Those of `pass_over` that are the opening's
     /// are listed in the trailer.
     pub fn new(
@@ -69,12 +71,12 @@ impl Extraction {
             until,
             pass_over,
             cursor: Cursor::default(),
-            run: Run::default(),
+            run: OmittedRun::default(),
             trailer: Trailer::default(),
-            buffer: TITLE.to_vec(),
+            buffer: MAGIC.to_vec(),
             hasher: blake3::Hasher::new(),
         };
-        extraction.put_json(HEADER, &header)?;
+        extraction.put_json(HEADER_TAG, &header)?;
         Ok(extraction)
     }
 
@@ -83,7 +85,7 @@ impl Extraction {
     pub async fn next_chunk(&mut self, source: &mut dyn Source) -> Result<Chunk, WriteError> {
         let begin = self.trailer.end;
         while self.buffer.len() < CHUNK_BYTES
-            && (self.buffer.is_empty() || self.trailer.end - begin < MAX_RUN)
+            && (self.buffer.is_empty() || self.trailer.end - begin < MAX_RUN_RECORDS)
         {
             let more = tokio::time::timeout(READ_TIMEOUT, source.more()).await;
             let Some(appended) = more.map_err(|_| WriteError::TimedOut)?? else { return self.finish() };
@@ -99,7 +101,7 @@ impl Extraction {
                 return self.finish();
             }
         }
-        Ok(Chunk { bytes: self.take(), trailer: None })
+        Ok(Chunk { bytes: self.take_buffer(), trailer: None })
     }
 
     fn add(&mut self, stored: &StoredRecord, has_gaps: bool) -> Result<(), WriteError> {
@@ -108,7 +110,7 @@ impl Extraction {
             return Err(WriteError::Missing { partition: self.partition, from, to: offset - 1 });
         }
         self.trailer.end = offset + 1;
-        let verdict = self.cursor.judge(offset, record.stamp());
+        let verdict = self.cursor.advance(offset, record.stamp());
         if record.key.as_ref() == Some(&self.header.opening) {
             if verdict != Verdict::Void {
                 self.trailer.seq = record.headers.seq;
@@ -124,29 +126,29 @@ impl Extraction {
                 if let Event::WriterClaimed(claim) = &*event { &claim.version } else { "" }.to_owned();
             let (address, partitions) = (String::new(), self.header.partitions);
             let takeover = WriterClaimed { at: event.at(), address, version, partitions };
-            self.put_record(stored, &Record::of_writer(record.stamp(), &Event::WriterClaimed(takeover))?);
+            self.put_record(stored, &Record::for_writer(record.stamp(), &Event::WriterClaimed(takeover))?);
         } else {
             self.omit(offset, record.stamp());
         }
         Ok(())
     }
 
-    fn omit(&mut self, offset: Offset, Stamp { tenure, n }: Stamp) {
+    fn omit(&mut self, offset: Offset, FencingToken { tenure, n }: FencingToken) {
         let run = self.run;
         let continues = run.offset + run.count == offset
             && run.tenure == tenure
             && run.n.checked_add(run.count) == Some(n);
-        if !continues || run.count == MAX_RUN {
+        if !continues || run.count == MAX_RUN_RECORDS {
             self.end_run();
-            self.run = Run { offset, tenure, n, count: 0 };
+            self.run = OmittedRun { offset, tenure, n, count: 0 };
         }
         self.run.count += 1;
     }
 
     fn end_run(&mut self) {
-        let Run { offset, tenure, n, count } = std::mem::take(&mut self.run);
+        let OmittedRun { offset, tenure, n, count } = std::mem::take(&mut self.run);
         if count > 0 {
-            self.put(OMITTED, |out| {
+            self.put_item(OMITTED_TAG, |out| {
                 out.extend([offset, tenure, n, count].map(u64::to_be_bytes).as_flattened())
             });
         }
@@ -154,7 +156,7 @@ impl Extraction {
 
     fn put_record(&mut self, at: &StoredRecord, record: &Record) {
         self.end_run();
-        self.put(RECORD, |out| {
+        self.put_item(RECORD_TAG, |out| {
             out.extend(at.offset.to_be_bytes());
             out.extend(at.appended_at.0.to_be_bytes());
             wire::write(record, out);
@@ -163,11 +165,11 @@ impl Extraction {
 
     fn put_json(&mut self, kind: u8, value: &impl Serialize) -> Result<(), WriteError> {
         let json = serde_json::to_vec(value)?;
-        self.put(kind, |out| out.extend(json));
+        self.put_item(kind, |out| out.extend(json));
         Ok(())
     }
 
-    fn put(&mut self, kind: u8, content: impl FnOnce(&mut Vec<u8>)) {
+    fn put_item(&mut self, kind: u8, content: impl FnOnce(&mut Vec<u8>)) {
         self.buffer.extend([kind, 0, 0, 0, 0]);
         let start = self.buffer.len();
         content(&mut self.buffer);
@@ -175,7 +177,7 @@ impl Extraction {
         self.buffer[start - 4..start].copy_from_slice(&length.to_be_bytes());
     }
 
-    fn take(&mut self) -> Vec<u8> {
+    fn take_buffer(&mut self) -> Vec<u8> {
         self.hasher.update(&self.buffer);
         std::mem::take(&mut self.buffer)
     }
@@ -190,8 +192,8 @@ impl Extraction {
             return Err(WriteError::UnknownOpening(self.header.opening.clone()));
         }
         self.end_run();
-        self.put_json(TRAILER, &trailer)?;
-        let mut bytes = self.take();
+        self.put_json(TRAILER_TAG, &trailer)?;
+        let mut bytes = self.take_buffer();
         bytes.extend(self.hasher.finalize().as_bytes());
         Ok(Chunk { bytes, trailer: Some(trailer) })
     }

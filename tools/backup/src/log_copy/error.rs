@@ -26,7 +26,7 @@ pub enum Error {
     File(PathBuf, FramesError),
     #[error("{0} is incomplete: {1}. Use an intact copy, or --up-to-tear to accept what it has")]
     Incomplete(PathBuf, String),
-    #[error("{}", crate::extract::refusal(.0))]
+    #[error("{}", crate::extract::not_a_log_message(.0))]
     Extract(PathBuf),
     #[error("{0} has backup format {1}: use the newer usher that wrote it")]
     Newer(PathBuf, u32),

@@ -9,15 +9,15 @@ use usher_events::ids::{CommandId, Hash};
 use usher_events::time::Timestamp;
 use usher_log::Partition;
 use usher_log::copy::CopyError;
-use usher_log::embedded::{Appended, BESIDE, EmbeddedLog, Frames, FramesError};
+use usher_log::embedded::{AUXILIARY_PARTITION, Appended, EmbeddedLog, Frames, FramesError};
 use usher_log::record::{Headers, Record, StoredRecord};
-use usher_log::tally::Tip;
+use usher_log::tally::PartitionTip;
 use uuid::Uuid;
 
 use super::Error;
-use super::state::State;
+use super::state::BackupState;
 
-pub(super) const FORMAT: u32 = 2;
+pub(super) const BACKUP_FORMAT: u32 = 2;
 
 /// What a backup says about itself. Format 1 has none.
 #[derive(Clone, Serialize, Deserialize)]
@@ -25,29 +25,31 @@ pub(super) struct Manifest {
     pub(super) format: u32,
     pub(super) partitions: u32,
     /// The end of the backup that it continues; empty in a full backup.
-    pub(super) base: BTreeMap<Partition, Tip>,
+    pub(super) base: BTreeMap<Partition, PartitionTip>,
 }
 
 /// What one pass over a log file found.
 #[derive(Default)]
-pub(super) struct Contents {
+pub(super) struct FileScan {
     /// The newest trailer. The live log of `serve` has none.
-    pub(super) trailer: Option<State>,
+    pub(super) trailer: Option<BackupState>,
     /// Where each partition begins.
-    pub(super) base: BTreeMap<Partition, Tip>,
+    pub(super) base: BTreeMap<Partition, PartitionTip>,
     /// Where each partition ends.
     pub(super) ends: BTreeMap<Partition, u64>,
     /// Whether records follow the newest trailer.
-    pub(super) is_open_ended: bool,
+    pub(super) has_records_after_trailer: bool,
     pub(super) damage: Option<String>,
 }
 
-impl Contents {
+impl FileScan {
     /// Reads and checks every frame. The last write to a `live` file may be under way.
-    pub(super) fn of(path: &Path, live: bool) -> Result<Self, Error> {
-        let contents = Self::read(path, live).map_err(|error| Error::File(path.to_owned(), error))?;
+    pub(super) fn scan(path: &Path, is_live: bool) -> Result<Self, Error> {
+        let contents = Self::read(path, is_live).map_err(|error| Error::File(path.to_owned(), error))?;
         match contents.manifest() {
-            Some(manifest) if manifest.format > FORMAT => Err(Error::Newer(path.to_owned(), manifest.format)),
+            Some(manifest) if manifest.format > BACKUP_FORMAT => {
+                Err(Error::Newer(path.to_owned(), manifest.format))
+            }
             _ => Ok(contents),
         }
     }
@@ -56,30 +58,31 @@ impl Contents {
         self.trailer.as_ref()?.manifest.as_ref()
     }
 
-    fn read(path: &Path, live: bool) -> Result<Self, FramesError> {
+    fn read(path: &Path, is_live: bool) -> Result<Self, FramesError> {
         let (mut frames, mut trailer) = (Frames::open(path)?, None);
-        let mut found = Self { is_open_ended: true, ..Self::default() };
+        let mut found = Self { has_records_after_trailer: true, ..Self::default() };
         found.damage = loop {
             let Appended { partition, mut records } = match frames.next_append() {
                 Ok(Some(appended)) => appended,
-                Ok(None) if live => break None,
+                Ok(None) if is_live => break None,
                 Ok(None) => {
                     // A file that is still being written ends in zeros, a finished one in a trailer.
-                    let (read, size) = frames.so_far();
-                    let is_truncated = frames.is_cut()? || found.is_open_ended && read == size;
+                    let (read, size) = frames.progress();
+                    let is_truncated =
+                        frames.is_truncated()? || found.has_records_after_trailer && read == size;
                     break is_truncated.then(|| format!("it is truncated or damaged after byte {read}"));
                 }
-                Err(FramesError::Torn { at, later }) => break Some(tear(&mut frames, at, later)?),
+                Err(FramesError::Torn { at, later }) => break Some(describe_damage(&mut frames, at, later)?),
                 Err(error) => return Err(error),
             };
-            found.is_open_ended = partition != BESIDE;
-            if partition == BESIDE {
+            found.has_records_after_trailer = partition != AUXILIARY_PARTITION;
+            if partition == AUXILIARY_PARTITION {
                 trailer = records.pop();
             } else if let (Some(first), Some(last)) = (records.first(), records.last())
                 && found.ends.insert(partition, last.offset + 1).is_none()
                 && first.offset > 0
             {
-                found.base.insert(partition, Tip::assumed_before(first));
+                found.base.insert(partition, PartitionTip::assumed_before(first));
             }
         };
         let trailer = trailer.map(|stored| serde_json::from_slice(&stored.record.value)).transpose();
@@ -93,9 +96,11 @@ impl Contents {
 }
 
 /// Describes damage in the middle of a file, and what is lost behind it.
-fn tear(frames: &mut Frames, at: u64, later: u64) -> Result<String, FramesError> {
+fn describe_damage(frames: &mut Frames, at: u64, later: u64) -> Result<String, FramesError> {
     let mut lost = BTreeMap::new();
-    for part in frames.behind(later)?.into_iter().filter(|part| part.partition != BESIDE) {
+    for part in
+        frames.scan_after_tear(later)?.into_iter().filter(|part| part.partition != AUXILIARY_PARTITION)
+    {
         lost.entry(part.partition).or_insert((part.first, 0)).1 = part.first + u64::from(part.count) - 1;
     }
     let lost: String = lost
@@ -105,7 +110,7 @@ fn tear(frames: &mut Frames, at: u64, later: u64) -> Result<String, FramesError>
     Ok(format!("it is damaged at byte {at}, and what follows cannot be used{lost}"))
 }
 
-pub(super) fn append_trailer(log: &EmbeddedLog, state: &State) -> Result<(), Error> {
+pub(super) fn append_trailer(log: &EmbeddedLog, state: &BackupState) -> Result<(), Error> {
     let headers = Headers {
         tenure: 0,
         n: u64::MAX,
@@ -119,5 +124,7 @@ pub(super) fn append_trailer(log: &EmbeddedLog, state: &State) -> Result<(), Err
         .map_err(|cause| Error::State { location: "the backup".to_owned(), cause: cause.into() })?;
     let record = Record { key: None, value: value.into(), headers };
     let stored = StoredRecord { offset: 0, appended_at: Timestamp::now(), record };
-    Ok(log.restore(&[Appended { partition: BESIDE, records: vec![stored] }]).map_err(CopyError::from)?)
+    Ok(log
+        .restore(&[Appended { partition: AUXILIARY_PARTITION, records: vec![stored] }])
+        .map_err(CopyError::from)?)
 }

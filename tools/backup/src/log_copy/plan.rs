@@ -1,68 +1,69 @@
 //! Every check that can be made before the first write, so that a refused copy changes nothing.
 
 use usher_config::Config;
-use usher_keys::Register;
+use usher_keys::KeyRegister;
 use usher_log::copy::CopyError;
 use usher_log::tally::Tally;
 
-use super::file::{FORMAT, Manifest};
-use super::side::{Ends, Side};
-use super::state::State;
+use super::file::{BACKUP_FORMAT, Manifest};
+use super::side::{CopyEndpoint, EndOffsets};
+use super::state::BackupState;
 use super::{CopyOptions, Error};
-use crate::inventory::Kind;
-use crate::logs::{Location, Origin};
+use crate::inventory::StateKind;
+use crate::logs::{Location, LogStorage};
 
 /// A copy that is known to fit.
-pub(super) struct Plan {
-    pub(super) from: Side,
-    pub(super) to: Side,
+pub(super) struct CopyPlan {
+    pub(super) from: CopyEndpoint,
+    pub(super) to: CopyEndpoint,
     pub(super) manifest: Manifest,
     /// The destination as it is.
     pub(super) before: Tally,
     /// The destination as it must be afterwards.
     pub(super) expected: Tally,
     /// How far the source is copied.
-    pub(super) ends: Ends,
+    pub(super) ends: EndOffsets,
     /// The source's state, merged with the destination's.
-    pub(super) state: State,
+    pub(super) state: BackupState,
     /// Whether the outbox in `state` is to be written to a deployment.
     pub(super) restores_outbox: bool,
 }
 
-impl Plan {
+impl CopyPlan {
     pub(super) async fn new(config: &Config, options: &CopyOptions) -> Result<Self, Error> {
-        let (mut from, mut to) = (Side::new(config, &options.from)?, Side::new(config, &options.to)?);
+        let (mut from, mut to) =
+            (CopyEndpoint::new(config, &options.from)?, CopyEndpoint::new(config, &options.to)?);
         // The outbox is read before the log, from which later messages are derived. The keys are
         // read after it, so that every event has its key.
-        let mut state = State::default();
-        from.read_state(&mut state, |kind| kind == Kind::Outbox).await?;
+        let mut state = BackupState::default();
+        from.read_state(&mut state, |kind| kind == StateKind::Outbox).await?;
         from.inspect(options.up_to_tear)?;
         let ends = from.ends().await?;
-        from.read_state(&mut state, |kind| kind != Kind::Outbox).await?;
+        from.read_state(&mut state, |kind| kind != StateKind::Outbox).await?;
 
         to.ensure_unlocked()?;
         if !to.is_new() {
             // The next run discards a write that a crash interrupted.
             to.inspect(true)?;
         }
-        if let Origin::Cluster(cluster) = &to.origin {
+        if let LogStorage::Cluster(cluster) = &to.origin {
             // Do not create a topic with the wrong partition count.
             partition_count([from.partitions().or(from.origin.partitions(config).ok()), to.partitions()])?;
             cluster.create_topics().await?;
         }
-        let (since, earlier_keys) = since(config, options, &from, &ends).await?;
+        let (since, earlier_keys) = read_since_backup(config, options, &from, &ends).await?;
         if to.is_new() {
             to.file.base.clone_from(&since.tips);
-        } else if since.reaches(&to.file.base).is_err() {
+        } else if since.check_continuous_with(&to.file.base).is_err() {
             return Err(Error::BeginsLater);
         }
         let before = to.tally().await?;
         let expected = if options.state_only {
-            same_log(&from, &to, &before).await?
+            ensure_same_log(&from, &to, &before).await?
         } else {
-            continued(&from, &ends, &to.place, &before).await.map_err(|error| match error {
+            expected_tally(&from, &ends, &to.location, &before).await.map_err(|error| match error {
                 Error::Ahead { .. } | Error::Copy(CopyError::Another { .. })
-                    if before.heads.is_empty() && !matches!(to.place, Location::File(_)) =>
+                    if before.heads.is_empty() && !matches!(to.location, Location::File(_)) =>
                 {
                     Error::AlreadyStarted
                 }
@@ -76,7 +77,7 @@ impl Plan {
             check_format_1(&state, &expected, partitions)?;
         }
 
-        let mut existing = State::default();
+        let mut existing = BackupState::default();
         to.read_state(&mut existing, |_| true).await?;
         let keeps_outbox = from.shares_database(&to) || options.state_only && state.shares_outbox(&existing);
         let restores_outbox = state.webhooks.is_some() && !keeps_outbox;
@@ -85,7 +86,7 @@ impl Plan {
             existing.webhooks.take_if(|_| restores_outbox);
             std::mem::swap(&mut state, &mut existing);
         }
-        let logged: Register = expected.key_changes.iter().map(|(_, change)| change.clone()).collect();
+        let logged: KeyRegister = expected.key_changes.iter().map(|(_, change)| change.clone()).collect();
         state.register.add(logged.changes());
         // As with a full backup that is appended to, the newest file has every key, even one lost since.
         state.merge(&earlier_keys)?;
@@ -93,57 +94,70 @@ impl Plan {
             Error::Conflict(key) if options.state_only => Error::Regenerated(key),
             error => error,
         })?;
-        if to.home().is_none() && matches!(to.place, Location::Kafka(_)) && state.needs_database(&logged) {
+        if to.state_store().is_none()
+            && matches!(to.location, Location::Kafka(_))
+            && state.needs_database(&logged)
+        {
             return Err(Error::NeedsDatabase);
         }
-        let manifest = Manifest { format: FORMAT, partitions, base: to.file.base.clone() };
+        let manifest = Manifest { format: BACKUP_FORMAT, partitions, base: to.file.base.clone() };
         Ok(Self { from, to, manifest, before, expected, ends, state, restores_outbox })
     }
 }
 
 /// The copy that `--since` names, with the keys in it; or an empty log.
-async fn since(
+async fn read_since_backup(
     config: &Config,
     options: &CopyOptions,
-    from: &Side,
-    ends: &Ends,
-) -> Result<(Tally, State), Error> {
-    let Some(place) = &options.since else { return Ok(Default::default()) };
-    let mut earlier = Side::new(config, place)?;
+    from: &CopyEndpoint,
+    ends: &EndOffsets,
+) -> Result<(Tally, BackupState), Error> {
+    let Some(location) = &options.since else { return Ok(Default::default()) };
+    let mut earlier = CopyEndpoint::new(config, location)?;
     earlier.inspect(false)?;
     let tally = earlier.tally().await?;
-    ensure_not_ahead(place, &tally, from, ends).map_err(|_| Error::ForeignSince(place.to_string()))?;
+    ensure_not_ahead(location, &tally, from, ends).map_err(|_| Error::ForeignSince(location.to_string()))?;
     let partitions = tally.partitions.or(earlier.partitions());
-    let keys = State { webhooks: None, ..earlier.file.trailer.unwrap_or_default() };
+    let keys = BackupState { webhooks: None, ..earlier.file.trailer.unwrap_or_default() };
     Ok((Tally { partitions, ..tally }, keys))
 }
 
 /// `before`, continued with the source.
-async fn continued(from: &Side, ends: &Ends, place: &Location, before: &Tally) -> Result<Tally, Error> {
-    before.reaches(&from.file.base)?;
-    ensure_not_ahead(place, before, from, ends)?;
-    from.tally_on(before.clone(), ends).await
+async fn expected_tally(
+    from: &CopyEndpoint,
+    ends: &EndOffsets,
+    location: &Location,
+    before: &Tally,
+) -> Result<Tally, Error> {
+    before.check_continuous_with(&from.file.base)?;
+    ensure_not_ahead(location, before, from, ends)?;
+    from.continue_tally(before.clone(), ends).await
 }
 
-fn ensure_not_ahead(place: &Location, tally: &Tally, from: &Side, ends: &Ends) -> Result<(), Error> {
+fn ensure_not_ahead(
+    location: &Location,
+    tally: &Tally,
+    from: &CopyEndpoint,
+    ends: &EndOffsets,
+) -> Result<(), Error> {
     // An incremental backup of format 1 does not mention unchanged partitions.
-    let may_omit = from.file.manifest().is_none() && matches!(from.place, Location::File(_));
+    let may_omit = from.file.manifest().is_none() && matches!(from.location, Location::File(_));
     for (&partition, tip) in &tally.tips {
         let offered = ends.get(&partition).copied().unwrap_or(if may_omit { tip.end } else { 0 });
         if offered < tip.end {
-            return Err(Error::Ahead { place: place.to_string(), partition, has: tip.end, offered });
+            return Err(Error::Ahead { place: location.to_string(), partition, has: tip.end, offered });
         }
     }
     Ok(())
 }
 
 /// Checks that the destination's log is the source's, or continues it.
-async fn same_log(from: &Side, to: &Side, before: &Tally) -> Result<Tally, Error> {
+async fn ensure_same_log(from: &CopyEndpoint, to: &CopyEndpoint, before: &Tally) -> Result<Tally, Error> {
     let (backup, ends) = (from.tally().await?, to.ends().await?);
-    if to.home().is_none() || before.reaches(&backup.tips).is_err() {
+    if to.state_store().is_none() || before.check_continuous_with(&backup.tips).is_err() {
         return Err(Error::StateNeedsLog);
     }
-    match to.tally_on(backup, &ends).await {
+    match to.continue_tally(backup, &ends).await {
         Err(Error::Copy(CopyError::Another { .. })) => Err(Error::StateNeedsLog),
         other => other.map(|_| before.clone()),
     }
@@ -160,7 +174,7 @@ fn partition_count(stated: impl IntoIterator<Item = Option<u32>>) -> Result<Opti
 
 /// Format 1 does not record what it continues. But every partition of a whole log has a
 /// takeover, and the outbox says how far the log went at least.
-fn check_format_1(state: &State, expected: &Tally, partitions: u32) -> Result<(), Error> {
+fn check_format_1(state: &BackupState, expected: &Tally, partitions: u32) -> Result<(), Error> {
     if let Some(partition) = (0..partitions).find(|partition| expected.end(*partition) == 0) {
         return Err(Error::NotFull(partition));
     }

@@ -9,12 +9,12 @@ use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use serde::{Deserialize, Serialize};
 use usher_command::claims::{KeyFiles, StoredKey, SubjectKey, SubjectKeyStore};
-use usher_events::event::Signs;
+use usher_events::event::KeyPurpose;
 use usher_events::ids::OpeningId;
 use usher_http::key_ring::{self, PublicKey};
-use usher_keys::{KeyStore, Register};
+use usher_keys::{KeyRegister, KeyStore};
 use usher_log::Partition;
-use usher_projector::webhooks::{Contents, EmbeddedOutbox};
+use usher_projector::webhooks::{EmbeddedOutbox, OutboxContents};
 use usher_text::text_file;
 #[cfg(feature = "servers")]
 use {
@@ -24,9 +24,9 @@ use {
 
 use super::Error;
 use super::file::Manifest;
-use crate::inventory::{DRAW_KEY, Item, Kind, PASS_KEY, RECEIPT_KEY, STATE};
+use crate::inventory::{DRAW_KEY, PASS_KEY, RECEIPT_KEY, STATE, StateItem, StateKind};
 
-type Cause = Box<dyn std::error::Error + Send + Sync>;
+type BoxError = Box<dyn std::error::Error + Send + Sync>;
 
 /// Where a deployment keeps its state.
 #[derive(Clone, Copy)]
@@ -38,7 +38,7 @@ pub(crate) enum Home<'a> {
 }
 
 impl Home<'_> {
-    fn register(self) -> KeyStore {
+    fn key_store(self) -> KeyStore {
         match self {
             Self::Directory(dir) => KeyStore::in_directory(dir),
             #[cfg(feature = "servers")]
@@ -46,7 +46,7 @@ impl Home<'_> {
         }
     }
 
-    fn subjects(self, item: &Item) -> Box<dyn SubjectKeyStore> {
+    fn subject_key_store(self, item: &StateItem) -> Box<dyn SubjectKeyStore> {
         match self {
             Self::Directory(dir) => Box::new(KeyFiles::new(dir.join(item.file))),
             #[cfg(feature = "servers")]
@@ -54,7 +54,7 @@ impl Home<'_> {
         }
     }
 
-    fn error(self, item: &Item, cause: Cause) -> Error {
+    fn error(self, item: &StateItem, cause: BoxError) -> Error {
         let location = match self {
             Self::Directory(dir) => dir.join(item.file).display().to_string(),
             #[cfg(feature = "servers")]
@@ -69,37 +69,43 @@ impl Home<'_> {
 /// The state, in the form that a backup's trailer has.
 #[derive(Default, Clone, Serialize, Deserialize)]
 #[serde(default)]
-pub(super) struct State {
+pub(super) struct BackupState {
     /// Generated keys by file name.
     pub(super) keys: BTreeMap<String, String>,
     /// Subject keys by opening; `None` if destroyed.
     pub(super) subjects: BTreeMap<OpeningId, Option<String>>,
-    pub(super) webhooks: Option<Contents>,
+    pub(super) webhooks: Option<OutboxContents>,
     #[serde(rename = "staff")]
-    pub(super) register: Register,
+    pub(super) register: KeyRegister,
     pub(super) manifest: Option<Manifest>,
 }
 
-impl State {
+impl BackupState {
     /// Reads the items of the `wanted` kinds.
-    pub(super) async fn read(&mut self, home: Home<'_>, wanted: impl Fn(Kind) -> bool) -> Result<(), Error> {
+    pub(super) async fn read(
+        &mut self,
+        home: Home<'_>,
+        wanted: impl Fn(StateKind) -> bool,
+    ) -> Result<(), Error> {
         for item in STATE.iter().filter(|item| wanted(item.kind)) {
             self.read_item(home, item).await.map_err(|cause| home.error(item, cause))?;
         }
         Ok(())
     }
 
-    async fn read_item(&mut self, home: Home<'_>, item: &Item) -> Result<(), Cause> {
+    async fn read_item(&mut self, home: Home<'_>, item: &StateItem) -> Result<(), BoxError> {
         match (item.kind, home) {
-            (Kind::GeneratedKey, Home::Directory(dir)) => match fs::read_to_string(dir.join(item.file)) {
-                Err(error) if error.kind() == ErrorKind::NotFound => {}
-                text => drop(self.keys.insert(item.file.to_owned(), text?.trim().to_owned())),
-            },
+            (StateKind::GeneratedKey, Home::Directory(dir)) => {
+                match fs::read_to_string(dir.join(item.file)) {
+                    Err(error) if error.kind() == ErrorKind::NotFound => {}
+                    text => drop(self.keys.insert(item.file.to_owned(), text?.trim().to_owned())),
+                }
+            }
             #[cfg(feature = "servers")]
-            (Kind::GeneratedKey, Home::Database(..)) => {}
-            (Kind::KeyRegister, _) => self.register = home.register().read().await?.unwrap_or_default(),
-            (Kind::SubjectKeys, _) => {
-                let store = home.subjects(item);
+            (StateKind::GeneratedKey, Home::Database(..)) => {}
+            (StateKind::KeyRegister, _) => self.register = home.key_store().read().await?.unwrap_or_default(),
+            (StateKind::SubjectKeys, _) => {
+                let store = home.subject_key_store(item);
                 for opening in store.openings().await? {
                     if let Some(StoredKey::Key(key)) = store.find(&opening).await? {
                         self.subjects.insert(opening, Some(STANDARD.encode(key.bytes())));
@@ -107,12 +113,12 @@ impl State {
                 }
                 self.subjects.extend(store.destroyed().await?.into_iter().map(|opening| (opening, None)));
             }
-            (Kind::Outbox, Home::Directory(dir)) => {
+            (StateKind::Outbox, Home::Directory(dir)) => {
                 let file = dir.join(item.file);
                 self.webhooks = file.exists().then(|| EmbeddedOutbox::contents(&file)).transpose()?;
             }
             #[cfg(feature = "servers")]
-            (Kind::Outbox, Home::Database(database, partitions)) => {
+            (StateKind::Outbox, Home::Database(database, partitions)) => {
                 let contents = PostgresOutbox::contents(database, partitions).await?;
                 self.webhooks = (!contents.receivers.is_empty()).then_some(contents);
             }
@@ -136,31 +142,31 @@ impl State {
     async fn write_item(
         &self,
         home: Home<'_>,
-        item: &Item,
+        item: &StateItem,
         openings: &[(OpeningId, Partition)],
-    ) -> Result<(), Cause> {
+    ) -> Result<(), BoxError> {
         match (item.kind, home) {
-            (Kind::GeneratedKey, Home::Directory(dir)) => {
+            (StateKind::GeneratedKey, Home::Directory(dir)) => {
                 if let Some(text) = self.keys.get(item.file) {
                     text_file::replace(dir, item.file, text)?;
                 }
             }
             #[cfg(feature = "servers")]
-            (Kind::GeneratedKey, Home::Database(..)) => {}
-            (Kind::KeyRegister, _) => home.register().merge(&self.register).await?,
-            (Kind::SubjectKeys, _) => {
+            (StateKind::GeneratedKey, Home::Database(..)) => {}
+            (StateKind::KeyRegister, _) => home.key_store().merge(&self.register).await?,
+            (StateKind::SubjectKeys, _) => {
                 for (opening, key) in &self.subjects {
                     let invalid = |_| format!("the subject key of `{opening}` has the wrong length");
-                    let kept = match key {
+                    let stored_key = match key {
                         Some(key) => StoredKey::Key(SubjectKey::new(
                             STANDARD.decode(key)?.try_into().map_err(invalid)?,
                         )),
                         None => StoredKey::Destroyed,
                     };
-                    home.subjects(item).keep(opening, &kept).await?;
+                    home.subject_key_store(item).keep(opening, &stored_key).await?;
                 }
             }
-            (Kind::Outbox, _) => match (&self.webhooks, home) {
+            (StateKind::Outbox, _) => match (&self.webhooks, home) {
                 (Some(outbox), Home::Directory(dir)) => {
                     EmbeddedOutbox::restore(&dir.join(item.file), outbox)?
                 }
@@ -174,10 +180,10 @@ impl State {
         Ok(())
     }
 
-    fn generated_signing_keys(&self) -> Vec<(Signs, PublicKey)> {
+    fn generated_signing_keys(&self) -> Vec<(KeyPurpose, PublicKey)> {
         let public = |file: &str| key_ring::public_key_of(&self.keys.get(file)?.as_str().into()).ok();
-        let files = [(PASS_KEY, Signs::Passes), (RECEIPT_KEY, Signs::Receipts)];
-        files.into_iter().filter_map(|(file, signs)| Some((signs, public(file)?))).collect()
+        let files = [(PASS_KEY, KeyPurpose::Passes), (RECEIPT_KEY, KeyPurpose::Receipts)];
+        files.into_iter().filter_map(|(file, purpose)| Some((purpose, public(file)?))).collect()
     }
 
     /// Adds what only `older` has, so that a copy never loses a key or undoes a removal. Refuses
@@ -198,8 +204,8 @@ impl State {
         }
         self.register.add(older.register.changes());
         self.subjects.extend(self.register.destroyed().map(|opening| (opening.clone(), None)));
-        for (signs, key) in [self.generated_signing_keys(), older.generated_signing_keys()].concat() {
-            self.register.publish(signs, key);
+        for (purpose, key) in [self.generated_signing_keys(), older.generated_signing_keys()].concat() {
+            self.register.publish(purpose, key);
         }
         for (file, text) in &older.keys {
             self.keys.entry(file.clone()).or_insert_with(|| text.clone());
@@ -219,7 +225,7 @@ impl State {
     }
 
     /// Whether it has anything beyond the `logged` key changes.
-    pub(super) fn needs_database(&self, logged: &Register) -> bool {
+    pub(super) fn needs_database(&self, logged: &KeyRegister) -> bool {
         self.subjects.values().any(Option::is_some)
             || self.webhooks.is_some()
             || !logged.includes(&self.register)

@@ -3,16 +3,16 @@
 use tracing::warn;
 use usher_config::Config;
 use usher_events::draw::commitment;
-use usher_events::event::Signs;
+use usher_events::event::KeyPurpose;
 use usher_log::copy::Copier;
 use usher_runtime::key_rings::{self, GENERATED_DRAW_KEY_ID};
 use usher_text::terminal;
 
-use super::plan::Plan;
+use super::plan::CopyPlan;
 use crate::inventory::{DRAW_KEY, OPERATOR_HASH};
 use crate::logs::Location;
 
-pub(super) fn print_position(copier: &Copier, plan: &Plan) {
+pub(super) fn print_position(copier: &Copier, plan: &CopyPlan) {
     let ends = (0_u32..).zip(copier.ends()).filter(|(_, end)| *end > 0);
     let ends: Vec<String> = ends.map(|(partition, end)| format!("{partition}.{end}")).collect();
     let summary = copier.summary();
@@ -20,7 +20,7 @@ pub(super) fn print_position(copier: &Copier, plan: &Plan) {
         .newest
         .or(plan.expected.newest)
         .map(|at| format!("; the newest record is from {}", at.to_rfc3339()));
-    terminal::say(&format!(
+    terminal::print(&format!(
         "records copied and verified: {}{}\nlog position of the copy (partition.offset): {}\n",
         summary.records,
         newest.unwrap_or_default(),
@@ -28,7 +28,7 @@ pub(super) fn print_position(copier: &Copier, plan: &Plan) {
     ));
 }
 
-pub(super) fn print_contents(Plan { expected, state, .. }: &Plan) {
+pub(super) fn print_contents(CopyPlan { expected, state, .. }: &CopyPlan) {
     let width = expected.heads.keys().map(|opening| opening.as_str().len()).fold("opening".len(), usize::max);
     let mut text = format!("verified openings: {}\n", expected.heads.len());
     if !expected.heads.is_empty() {
@@ -39,27 +39,27 @@ pub(super) fn print_contents(Plan { expected, state, .. }: &Plan) {
     }
     text += &format!(
         "receipt keys: {}, subject keys: {}, API keys created: {}, revoked: {}, undelivered webhooks: {}\n",
-        state.register.verifying(Signs::Receipts).len(),
+        state.register.verification_keys(KeyPurpose::Receipts).len(),
         state.subjects.values().flatten().count(),
         state.register.created().len(),
         state.register.revoked().len(),
         state.webhooks.as_ref().map_or(0, |outbox| outbox.messages.len()),
     );
-    terminal::say(&text);
+    terminal::print(&text);
 }
 
-pub(super) fn warn_of_gaps(Plan { from, to, expected, before, state, .. }: &Plan) {
+pub(super) fn warn_of_gaps(CopyPlan { from, to, expected, before, state, .. }: &CopyPlan) {
     if let Some(damage) = &from.file.damage {
-        terminal::say(&format!("{} was copied only in part: {damage}\n", from.place));
+        terminal::print(&format!("{} was copied only in part: {damage}\n", from.location));
     }
-    match (&from.place, &from.file.trailer) {
-        (Location::Kafka(_), _) if from.home().is_none() => warn!(
+    match (&from.location, &from.file.trailer) {
+        (Location::Kafka(_), _) if from.state_store().is_none() => warn!(
             "postgres.url is not set for the source: subject keys and undelivered webhooks are not copied"
         ),
         (Location::File(_), None) => warn!(
             "the source is a bare log or an unfinished backup: it has no keys and no undelivered webhooks"
         ),
-        (Location::File(_), Some(_)) if from.file.is_open_ended => warn!(
+        (Location::File(_), Some(_)) if from.file.has_records_after_trailer => warn!(
             "the last copy to this backup did not finish: its keys and webhooks may be older than its last record"
         ),
         (Location::File(_), Some(trailer)) if trailer.manifest.is_none() && !before.tips.is_empty() => {
@@ -67,7 +67,7 @@ pub(super) fn warn_of_gaps(Plan { from, to, expected, before, state, .. }: &Plan
         }
         _ => {}
     }
-    if state.register.verifying(Signs::Receipts).is_empty() {
+    if state.register.verification_keys(KeyPurpose::Receipts).is_empty() {
         warn!(
             "the copy has no receipt key: QR codes and receipts issued earlier are refused, unless the original key is in receipt.keys or `receipt.key` is put into the data directory"
         );
@@ -79,7 +79,7 @@ pub(super) fn warn_of_gaps(Plan { from, to, expected, before, state, .. }: &Plan
     {
         warn!(%opening, "the copy has no subject key for this opening: new claims are refused");
     }
-    if matches!(to.place, Location::Kafka(_)) {
+    if matches!(to.location, Location::Kafka(_)) {
         if state.keys.contains_key(DRAW_KEY) {
             warn!(
                 "openings that are not drawn yet need the secret in `draw.key`: add it to draw.keys with the id `local` (docs/backup.md)"
@@ -96,9 +96,9 @@ pub(super) fn warn_of_gaps(Plan { from, to, expected, before, state, .. }: &Plan
 
 /// Warns of openings that were scheduled with a generated draw key that is neither in the copy nor in
 /// the settings. Other draw keys belong to the settings, which a backup does not contain.
-pub(super) fn warn_of_lost_draw_key(config: &Config, Plan { expected, state, .. }: &Plan) {
+pub(super) fn warn_of_lost_draw_key(config: &Config, CopyPlan { expected, state, .. }: &CopyPlan) {
     let generated = state.keys.get(DRAW_KEY).map(|secret| secret.as_str().into());
-    let rings = [generated, None].map(|generated| key_rings::draw_keys_of(config, generated).ok());
+    let rings = [generated, None].map(|generated| key_rings::build_draw_keys(config, generated).ok());
     for (opening, undrawn) in &expected.undrawn {
         let mut seeds =
             rings.iter().flatten().flat_map(|ring| ring.seed(&undrawn.key_id, opening, undrawn.scheduled_by));

@@ -2,14 +2,14 @@
 
 use std::collections::BTreeMap;
 
-use super::{label, split_label};
+use super::{parse_label, split_label};
 use crate::cause::Cause;
-use crate::files::{Candidate, Fault, Field};
-use crate::prices::heading::{is_among, words};
-use crate::sheet::{Row, SAMPLE, is_hangul};
+use crate::files::{ImportError, MappingCandidate, MappingField};
+use crate::prices::heading::{is_in_word_list, words};
+use crate::sheet::{Row, SAMPLE_ROWS, is_hangul};
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum Role {
+pub(super) enum ColumnRole {
     Floor,
     Section,
     Row,
@@ -24,30 +24,30 @@ pub(super) enum Role {
 }
 
 /// Each role's headings. The first is its name.
-const HEADINGS: [(Role, &str); 11] = [
-    (Role::Floor, "floor level etage ebene 층 층수"),
-    (Role::Section, "section sectionname sector block zone area bereich sektor 구역 구역명 블록 블럭"),
-    (Role::Row, "row rowname rownumber rowno rowlabel reihe 열 행 열번호 줄"),
+const HEADINGS: [(ColumnRole, &str); 11] = [
+    (ColumnRole::Floor, "floor level etage ebene 층 층수"),
+    (ColumnRole::Section, "section sectionname sector block zone area bereich sektor 구역 구역명 블록 블럭"),
+    (ColumnRole::Row, "row rowname rownumber rowno rowlabel reihe 열 행 열번호 줄"),
     (
-        Role::Seat,
+        ColumnRole::Seat,
         "seat seatnumber seatno seatnr seatlabel seatname platz platznummer sitz sitzplatz 좌석 좌석번호",
     ),
-    (Role::Id, "id seatid seatguid guid 좌석id"),
+    (ColumnRole::Id, "id seatid seatguid guid 좌석id"),
     (
-        Role::Category,
+        ColumnRole::Category,
         "category pricecategory seatcategory pricelevel pricezone priceband class grade tier kategorie \
          preiskategorie preisgruppe 등급 좌석등급",
     ),
-    (Role::Kind, "kind seatkind type seattype art 종류 좌석종류 유형 좌석유형"),
-    (Role::Wheelchair, "wheelchair accessible rollstuhl 휠체어 휠체어석 장애인석"),
-    (Role::Blocked, "blocked gesperrt 판매불가"),
-    (Role::X, "x posx positionx xposition xcoordinate x좌표"),
-    (Role::Y, "y posy positiony yposition ycoordinate y좌표"),
+    (ColumnRole::Kind, "kind seatkind type seattype art 종류 좌석종류 유형 좌석유형"),
+    (ColumnRole::Wheelchair, "wheelchair accessible rollstuhl 휠체어 휠체어석 장애인석"),
+    (ColumnRole::Blocked, "blocked gesperrt 판매불가"),
+    (ColumnRole::X, "x posx positionx xposition xcoordinate x좌표"),
+    (ColumnRole::Y, "y posy positiony yposition ycoordinate y좌표"),
 ];
 /// These may also number the table's lines, so they count only without a better heading.
-const NUMBERS: &str = "number no nr nummer 번호 번";
+const NUMBER_HEADINGS: &str = "number no nr nummer 번호 번";
 
-impl Role {
+impl ColumnRole {
     fn name(self) -> &'static str {
         HEADINGS
             .iter()
@@ -57,91 +57,96 @@ impl Role {
     }
 }
 
-fn term(heading: &str) -> String {
+fn normalize_heading(heading: &str) -> String {
     words(heading.split(['(', '[']).next().unwrap_or("")).concat()
 }
 
-fn role_of(heading: &str) -> Option<Role> {
-    let term = term(heading);
-    HEADINGS.iter().find(|(_, known)| is_among(&term, known)).map(|(role, _)| *role)
+fn role_of(heading: &str) -> Option<ColumnRole> {
+    let term = normalize_heading(heading);
+    HEADINGS.iter().find(|(_, known)| is_in_word_list(&term, known)).map(|(role, _)| *role)
 }
 
 /// Grids have rows named `X` and `Y`, a `Row` above their row names, and cells like `Floor`. So a heading needs
 /// a column of seats, or two different terms and no numbers.
-fn certainty(row: &Row) -> usize {
-    let cells = || row.filled().take(SAMPLE).filter(|cell| cell.len() < 100);
-    let mut roles: Vec<Role> = cells().filter_map(role_of).filter(|role| *role < Role::X).collect();
+fn heading_score(row: &Row) -> usize {
+    let cells = || row.non_empty_cells().take(SAMPLE_ROWS).filter(|cell| cell.len() < 100);
+    let mut roles: Vec<ColumnRole> =
+        cells().filter_map(role_of).filter(|role| *role < ColumnRole::X).collect();
     roles.sort();
     roles.dedup();
-    let has_seats = roles.contains(&Role::Seat) || cells().any(|cell| is_among(&term(cell), NUMBERS));
+    let has_seats = roles.contains(&ColumnRole::Seat)
+        || cells().any(|cell| is_in_word_list(&normalize_heading(cell), NUMBER_HEADINGS));
     let has_numbers = cells().any(|cell| cell.bytes().all(|byte| byte.is_ascii_digit()));
     if has_numbers || (!has_seats && roles.len() < 2) { 0 } else { roles.len() + usize::from(has_seats) }
 }
 
 pub(super) fn is_heading(row: &Row) -> bool {
-    certainty(row) > 0
+    heading_score(row) > 0
 }
 
 pub(super) fn has_heading(rows: &[Row]) -> bool {
-    rows.iter().take(SAMPLE).any(is_heading)
+    rows.iter().take(SAMPLE_ROWS).any(is_heading)
 }
 
-pub(super) struct Columns<'a> {
-    pub(super) head: Option<&'a Row>,
+pub(super) struct SeatListColumns<'a> {
+    pub(super) heading_row: Option<&'a Row>,
     /// The index of the first row of seats.
     pub(super) start: usize,
-    example: &'a Row,
+    first_seat_row: &'a Row,
     /// None for a role that the user has ruled out.
-    roles: BTreeMap<Role, Option<usize>>,
+    roles: BTreeMap<ColumnRole, Option<usize>>,
 }
 
-impl<'a> Columns<'a> {
-    pub(super) fn of(rows: &'a [Row], chosen: &[String]) -> Result<Self, Fault> {
-        let (start, head) = start(rows).ok_or_else(|| Fault::new(Cause::NotAHall, &[]))?;
-        let example = rows.get(start).ok_or_else(|| Fault::new(Cause::NotAHall, &[]))?;
-        let mut columns = Self { head, start, example, roles: BTreeMap::new() };
+impl<'a> SeatListColumns<'a> {
+    pub(super) fn detect(rows: &'a [Row], chosen: &[String]) -> Result<Self, ImportError> {
+        let (start, head) = start(rows).ok_or_else(|| ImportError::new(Cause::NotAHall, &[]))?;
+        let example = rows.get(start).ok_or_else(|| ImportError::new(Cause::NotAHall, &[]))?;
+        let mut columns = Self { heading_row: head, start, first_seat_row: example, roles: BTreeMap::new() };
         for choice in chosen {
-            columns.choose(choice)?;
+            columns.apply_choice(choice)?;
         }
         for (role, _) in HEADINGS {
             if !columns.roles.contains_key(&role) {
-                columns.find(role)?;
+                columns.detect_role(role)?;
             }
         }
-        let has = |columns: &Self, role| columns.at(role).is_some();
-        if !has(&columns, Role::Seat) {
+        let has = |columns: &Self, role| columns.index_of(role).is_some();
+        if !has(&columns, ColumnRole::Seat) {
             // An id such as `A7` names the seat as well.
-            let id = columns.at(Role::Id).filter(|at| split_label(example.cell(*at), true).is_some());
-            let id = id.ok_or_else(|| columns.ask(Role::Seat, columns.unused()))?;
-            columns.roles.insert(Role::Seat, Some(id));
+            let id =
+                columns.index_of(ColumnRole::Id).filter(|at| split_label(example.cell(*at), true).is_some());
+            let id = id.ok_or_else(|| columns.which_column_error(ColumnRole::Seat, columns.unused()))?;
+            columns.roles.insert(ColumnRole::Seat, Some(id));
         }
-        let seat = columns.cell(example, Role::Seat);
-        if !columns.roles.contains_key(&Role::Row) && split_label(seat, true).is_none() {
-            return Err(columns.ask(Role::Row, columns.unused()));
+        let seat = columns.cell(example, ColumnRole::Seat);
+        if !columns.roles.contains_key(&ColumnRole::Row) && split_label(seat, true).is_none() {
+            return Err(columns.which_column_error(ColumnRole::Row, columns.unused()));
         }
-        match (has(&columns, Role::X), has(&columns, Role::Y)) {
-            (true, false) => return Err(columns.ask(Role::Y, columns.unused())),
-            (false, true) => return Err(columns.ask(Role::X, columns.unused())),
+        match (has(&columns, ColumnRole::X), has(&columns, ColumnRole::Y)) {
+            (true, false) => return Err(columns.which_column_error(ColumnRole::Y, columns.unused())),
+            (false, true) => return Err(columns.which_column_error(ColumnRole::X, columns.unused())),
             _ => {}
         }
         // An unknown column may hold the categories, and all seats would then cost the same.
         let unknown = columns.unused();
-        if !columns.roles.contains_key(&Role::Category) && unknown.iter().any(|at| columns.has_text(*at)) {
-            return Err(columns.ask(Role::Category, unknown));
+        if !columns.roles.contains_key(&ColumnRole::Category)
+            && unknown.iter().any(|at| columns.has_text(*at))
+        {
+            return Err(columns.which_column_error(ColumnRole::Category, unknown));
         }
         Ok(columns)
     }
 
-    pub(super) fn at(&self, role: Role) -> Option<usize> {
+    pub(super) fn index_of(&self, role: ColumnRole) -> Option<usize> {
         self.roles.get(&role).copied().flatten()
     }
 
-    pub(super) fn cell<'r>(&self, row: &'r Row, role: Role) -> &'r str {
-        self.at(role).map_or("", |at| row.cell(at))
+    pub(super) fn cell<'r>(&self, row: &'r Row, role: ColumnRole) -> &'r str {
+        self.index_of(role).map_or("", |at| row.cell(at))
     }
 
     fn heading(&self, at: usize) -> &str {
-        self.head.map_or("", |head| head.cell(at))
+        self.heading_row.map_or("", |head| head.cell(at))
     }
 
     /// A column's heading, or its number.
@@ -149,83 +154,100 @@ impl<'a> Columns<'a> {
         if self.heading(at).is_empty() { (at + 1).to_string() } else { self.heading(at).to_owned() }
     }
 
-    pub(super) fn is_korean(&self, role: Role) -> bool {
-        self.at(role).is_some_and(|at| self.heading(at).contains(is_hangul))
+    pub(super) fn is_korean(&self, role: ColumnRole) -> bool {
+        self.index_of(role).is_some_and(|at| self.heading(at).contains(is_hangul))
     }
 
     pub(super) fn width(&self) -> usize {
-        self.head.map_or(self.example.len(), Row::len)
+        self.heading_row.map_or(self.first_seat_row.len(), Row::len)
     }
 
     pub(super) fn unused(&self) -> Vec<usize> {
-        let is_filled = |at: &usize| !self.heading(*at).is_empty() || !self.example.cell(*at).is_empty();
+        let is_filled =
+            |at: &usize| !self.heading(*at).is_empty() || !self.first_seat_row.cell(*at).is_empty();
         let is_used = |at: &usize| self.roles.values().any(|used| *used == Some(*at));
         (0..self.width()).filter(|at| is_filled(at) && !is_used(at)).collect()
     }
 
     fn has_text(&self, at: usize) -> bool {
-        self.example.cell(at).contains(char::is_alphabetic)
+        self.first_seat_row.cell(at).contains(char::is_alphabetic)
     }
 
-    fn ask(&self, role: Role, among: Vec<usize>) -> Fault {
-        self.offer(Fault::new(Cause::WhichHallColumn, &[&role.name()]), role, among)
+    fn which_column_error(&self, role: ColumnRole, choices: Vec<usize>) -> ImportError {
+        self.with_column_candidates(ImportError::new(Cause::WhichHallColumn, &[&role.name()]), role, choices)
     }
 
-    fn offer(&self, fault: Fault, role: Role, among: Vec<usize>) -> Fault {
-        let candidate = |column: String, label| Candidate {
-            field: Field::PlanColumns,
+    fn with_column_candidates(
+        &self,
+        error: ImportError,
+        role: ColumnRole,
+        choices: Vec<usize>,
+    ) -> ImportError {
+        let candidate = |column: String, label| MappingCandidate {
+            field: MappingField::PlanColumns,
             value: format!("{}={column}", role.name()),
             label,
         };
         let described = |at: usize| match self.heading(at) {
-            "" => format!("{}, ...", self.example.cell(at)),
-            heading => format!("{heading}: {}, ...", self.example.cell(at)),
+            "" => format!("{}, ...", self.first_seat_row.cell(at)),
+            heading => format!("{heading}: {}, ...", self.first_seat_row.cell(at)),
         };
         let mut candidates =
-            Vec::from_iter(among.into_iter().map(|at| candidate((at + 1).to_string(), described(at))));
-        if !matches!(role, Role::Seat | Role::X | Role::Y) {
+            Vec::from_iter(choices.into_iter().map(|at| candidate((at + 1).to_string(), described(at))));
+        if !matches!(role, ColumnRole::Seat | ColumnRole::X | ColumnRole::Y) {
             candidates.push(candidate("none".to_owned(), "no column".to_owned()));
         }
-        fault.among(candidates).at(self.head.unwrap_or(self.example).line)
+        error.with_candidates(candidates).at_line(self.heading_row.unwrap_or(self.first_seat_row).line)
     }
 
-    fn choose(&mut self, choice: &str) -> Result<(), Fault> {
+    fn apply_choice(&mut self, choice: &str) -> Result<(), ImportError> {
         let roles = HEADINGS.map(|(role, _)| role);
         let parsed = choice.split_once('=').and_then(|(name, column)| {
             Some((roles.into_iter().find(|role| role.name() == name.trim())?, column.trim()))
         });
-        let (role, column) = parsed
-            .ok_or_else(|| Fault::new(Cause::UnknownRole, &[&choice, &roles.map(Role::name).join(", ")]))?;
+        let (role, column) = parsed.ok_or_else(|| {
+            ImportError::new(Cause::UnknownRole, &[&choice, &roles.map(ColumnRole::name).join(", ")])
+        })?;
         self.roles.insert(role, None);
-        let is_meant = |at: &usize| match column.parse::<usize>() {
+        let is_match = |at: &usize| match column.parse::<usize>() {
             Ok(number) => at + 1 == number,
             Err(_) => words(self.heading(*at)) == words(column),
         };
-        let at = match Vec::from_iter(self.unused().into_iter().filter(is_meant))[..] {
+        let at = match Vec::from_iter(self.unused().into_iter().filter(is_match))[..] {
             _ if column == "none" => None,
             [at] => Some(at),
-            [] => return Err(self.offer(Fault::new(Cause::UnknownColumn, &[&column]), role, self.unused())),
+            [] => {
+                return Err(self.with_column_candidates(
+                    ImportError::new(Cause::UnknownColumn, &[&column]),
+                    role,
+                    self.unused(),
+                ));
+            }
             ref several => {
-                return Err(self.offer(Fault::new(Cause::SameHeading, &[&column]), role, several.into()));
+                return Err(self.with_column_candidates(
+                    ImportError::new(Cause::SameHeading, &[&column]),
+                    role,
+                    several.into(),
+                ));
             }
         };
         self.roles.insert(role, at);
         Ok(())
     }
 
-    fn find(&mut self, role: Role) -> Result<(), Fault> {
+    fn detect_role(&mut self, role: ColumnRole) -> Result<(), ImportError> {
         let mut found = self.unused();
         found.retain(|at| role_of(self.heading(*at)) == Some(role));
-        if found.is_empty() && role == Role::Seat {
+        if found.is_empty() && role == ColumnRole::Seat {
             found = self.unused();
-            found.retain(|at| is_among(&term(self.heading(*at)), NUMBERS));
+            found.retain(|at| is_in_word_list(&normalize_heading(self.heading(*at)), NUMBER_HEADINGS));
         }
         match found[..] {
             [] => {}
             [at] => {
                 self.roles.insert(role, Some(at));
             }
-            _ => return Err(self.ask(role, found)),
+            _ => return Err(self.which_column_error(role, found)),
         }
         Ok(())
     }
@@ -233,13 +255,15 @@ impl<'a> Columns<'a> {
 
 /// Where the seats start, and their heading. Unknown headings are a row without digits above the first with some.
 fn start(rows: &[Row]) -> Option<(usize, Option<&Row>)> {
-    let sample = || rows.iter().take(SAMPLE).enumerate();
+    let sample = || rows.iter().take(SAMPLE_ROWS).enumerate();
     if let Some((at, head)) =
-        sample().filter(|(_, row)| is_heading(row)).rev().max_by_key(|(_, row)| certainty(row))
+        sample().filter(|(_, row)| is_heading(row)).rev().max_by_key(|(_, row)| heading_score(row))
     {
         return Some((at + 1, Some(head)));
     }
-    let is_numbered = |cell: &str| cell.contains(|c: char| c.is_ascii_digit()) && label(cell, '번').is_some();
-    let (first, _) = sample().find(|(_, row)| row.filled().count() > 1 && row.filled().any(is_numbered))?;
-    Some((first, rows[..first].last().filter(|row| row.filled().count() > 1)))
+    let is_numbered =
+        |cell: &str| cell.contains(|c: char| c.is_ascii_digit()) && parse_label(cell, '번').is_some();
+    let (first, _) = sample()
+        .find(|(_, row)| row.non_empty_cells().count() > 1 && row.non_empty_cells().any(is_numbered))?;
+    Some((first, rows[..first].last().filter(|row| row.non_empty_cells().count() > 1)))
 }

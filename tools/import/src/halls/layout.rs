@@ -5,21 +5,21 @@ use std::collections::{BTreeMap, BTreeSet, HashMap};
 use usher_events::ids::SeatId;
 use usher_events::plan::{Area, AreaText, Point, Row, Seat, Zone};
 
-use super::{Entry, whole_number};
+use super::{SeatEntry, parse_whole_number};
 use crate::cause::Cause;
-use crate::files::Fault;
+use crate::files::ImportError;
 
 /// The distance of two seats, in the drawing's units.
-const PITCH: f64 = 30.0;
+const SEAT_PITCH: f64 = 30.0;
 /// Around each section, in seats. It leaves room for the section's name.
-const MARGIN: f64 = 5.0;
+const SECTION_MARGIN_SEATS: f64 = 5.0;
 /// The width of the drawing relative to its height.
-const SHAPE: f64 = 1.3;
+const ASPECT_RATIO: f64 = 1.3;
 
-type Member<'a> = (&'a Entry, &'a SeatId);
+type IdentifiedSeat<'a> = (&'a SeatEntry, &'a SeatId);
 
 /// Groups in the order of their first members.
-fn grouped<'a>(members: &[Member<'a>], key: fn(&Entry) -> &str) -> Vec<Vec<Member<'a>>> {
+fn group_by<'a>(members: &[IdentifiedSeat<'a>], key: fn(&SeatEntry) -> &str) -> Vec<Vec<IdentifiedSeat<'a>>> {
     let (mut groups, mut indices) = (Vec::<Vec<_>>::new(), HashMap::new());
     for member in members {
         let at = *indices.entry(key(member.0)).or_insert(groups.len());
@@ -29,12 +29,12 @@ fn grouped<'a>(members: &[Member<'a>], key: fn(&Entry) -> &str) -> Vec<Vec<Membe
     groups
 }
 
-pub(super) fn zones(entries: &[Entry], ids: &[SeatId]) -> Vec<Zone> {
+pub(super) fn build_zones(entries: &[SeatEntry], ids: &[SeatId]) -> Vec<Zone> {
     let members = Vec::from_iter(entries.iter().zip(ids));
     let mut zones =
-        Vec::from_iter(grouped(&members, |entry| &entry.section).iter().map(|section| zone(section)));
+        Vec::from_iter(group_by(&members, |entry| &entry.section).iter().map(|section| build_zone(section)));
     if entries.iter().any(|entry| entry.position.is_some()) {
-        scale(&mut zones);
+        normalize_spacing(&mut zones);
     } else {
         zones.iter_mut().for_each(|zone| place_rows(&mut zone.rows));
         place_sections(&mut zones);
@@ -42,24 +42,24 @@ pub(super) fn zones(entries: &[Entry], ids: &[SeatId]) -> Vec<Zone> {
     zones
 }
 
-fn zone(members: &[Member<'_>]) -> Zone {
-    let seat = |(entry, id): &Member<'_>| Seat {
+fn build_zone(members: &[IdentifiedSeat<'_>]) -> Zone {
+    let seat = |(entry, id): &IdentifiedSeat<'_>| Seat {
         seat_guid: (*id).clone(),
         seat_number: entry.number.clone(),
         position: entry.position.unwrap_or_default(),
         category: entry.category.clone(),
     };
-    let row = |members: &Vec<Member<'_>>| Row {
+    let row = |members: &Vec<IdentifiedSeat<'_>>| Row {
         row_number: members[0].0.row.clone(),
         row_label: None,
         seat_label: None,
         position: Point::default(),
         seats: members.iter().map(seat).collect(),
     };
-    let mut rows = Vec::from_iter(grouped(members, |entry| &entry.row).iter().map(row));
+    let mut rows = Vec::from_iter(group_by(members, |entry| &entry.row).iter().map(row));
     // Other names keep the table's order: `AA` may be before `A` or after `Z`.
-    if rows.iter().all(|row| whole_number(&row.row_number).is_some()) {
-        rows.sort_by_key(|row| whole_number(&row.row_number));
+    if rows.iter().all(|row| parse_whole_number(&row.row_number).is_some()) {
+        rows.sort_by_key(|row| parse_whole_number(&row.row_number));
     } else if rows.iter().all(|row| row.row_number.chars().count() == 1) {
         rows.sort_by_key(|row| row.row_number.to_uppercase());
     }
@@ -67,17 +67,17 @@ fn zone(members: &[Member<'_>]) -> Zone {
 }
 
 /// Brings coordinates in any unit to the usual distance of seats.
-fn scale(zones: &mut [Zone]) {
+fn normalize_spacing(zones: &mut [Zone]) {
     let mut gaps = Vec::new();
     for row in zones.iter_mut().flat_map(|zone| &mut zone.rows) {
         // `Plan::new` sorts by position where that is clearly better, but keeps the order around a table.
-        row.seats.sort_by_key(|seat| whole_number(&seat.seat_number));
+        row.seats.sort_by_key(|seat| parse_whole_number(&seat.seat_number));
         let mut places = Vec::from_iter(row.seats.iter().map(|seat| seat.position));
         places.sort_by(|a, b| a.x.total_cmp(&b.x).then(a.y.total_cmp(&b.y)));
         gaps.extend(places.windows(2).map(|pair| (pair[0].x - pair[1].x).hypot(pair[0].y - pair[1].y)));
     }
     gaps.sort_by(f64::total_cmp);
-    let factor = PITCH / gaps.get(gaps.len().saturating_sub(1) / 2).map_or(1.0, |gap| gap.max(1e-9));
+    let factor = SEAT_PITCH / gaps.get(gaps.len().saturating_sub(1) / 2).map_or(1.0, |gap| gap.max(1e-9));
     let scaled = |value: f64| (value * factor * 10.0).round() / 10.0;
     for seat in zones.iter_mut().flat_map(|zone| &mut zone.rows).flat_map(|row| &mut row.seats) {
         seat.position = Point { x: scaled(seat.position.x), y: scaled(seat.position.y) };
@@ -85,14 +85,14 @@ fn scale(zones: &mut [Zone]) {
 }
 
 /// A row's numbers, unless its order in the table says more: `5 3 1 2 4 6` are neighbours.
-fn numbers(row: &Row) -> Option<Vec<u32>> {
+fn sortable_numbers(row: &Row) -> Option<Vec<u32>> {
     let numbers: Vec<u32> =
-        row.seats.iter().map(|seat| whole_number(&seat.seat_number)).collect::<Option<_>>()?;
-    sides(&numbers).is_none().then_some(numbers)
+        row.seats.iter().map(|seat| parse_whole_number(&seat.seat_number)).collect::<Option<_>>()?;
+    odd_even_sides(&numbers).is_none().then_some(numbers)
 }
 
 /// The odd and the even numbers, if a row lists them one after the other.
-fn sides(numbers: &[u32]) -> Option<[&[u32]; 2]> {
+fn odd_even_sides(numbers: &[u32]) -> Option<[&[u32]; 2]> {
     let sides: [&[u32]; 2] = Vec::from_iter(numbers.chunk_by(|a, b| a % 2 == b % 2)).try_into().ok()?;
     let is_side =
         |side: &&[u32]| side.len() > 1 && side.windows(2).all(|pair| pair[0].abs_diff(pair[1]) == 2);
@@ -101,24 +101,27 @@ fn sides(numbers: &[u32]) -> Option<[&[u32]; 2]> {
 
 /// Rejects `1 3 5 2 4 6` without positions. Sides that mirror each other are in the hall's order, but these may
 /// only be sorted.
-pub(super) fn check_order(entries: &[Entry], ids: &[SeatId]) -> Result<(), Fault> {
+pub(super) fn check_order(entries: &[SeatEntry], ids: &[SeatId]) -> Result<(), ImportError> {
     let members = Vec::from_iter(entries.iter().zip(ids).filter(|(entry, _)| entry.position.is_none()));
-    let sections = grouped(&members, |entry| &entry.section);
-    for row in sections.iter().flat_map(|section| grouped(section, |entry| &entry.row)) {
-        let numbers: Option<Vec<u32>> = row.iter().map(|(entry, _)| whole_number(&entry.number)).collect();
-        if let Some([one, other]) = numbers.as_deref().and_then(sides)
+    let sections = group_by(&members, |entry| &entry.section);
+    for row in sections.iter().flat_map(|section| group_by(section, |entry| &entry.row)) {
+        let numbers: Option<Vec<u32>> =
+            row.iter().map(|(entry, _)| parse_whole_number(&entry.number)).collect();
+        if let Some([one, other]) = numbers.as_deref().and_then(odd_even_sides)
             && one.is_sorted() == other.is_sorted()
             && one[one.len() - 1].abs_diff(other[0]) > 1
         {
             let ((_, last), (entry, first)) = (row[one.len() - 1], row[one.len()]);
-            return Err(Fault::new(Cause::UnclearOrder, &[&last.as_str(), &first.as_str()]).at(entry.line));
+            return Err(
+                ImportError::new(Cause::UnclearOrder, &[&last.as_str(), &first.as_str()]).at_line(entry.line)
+            );
         }
     }
     Ok(())
 }
 
 /// A column for each number, and an aisle where numbers are skipped. A block may have only odd or even ones.
-fn columns(numbers: &BTreeSet<u32>) -> BTreeMap<u32, f64> {
+fn number_columns(numbers: &BTreeSet<u32>) -> BTreeMap<u32, f64> {
     let is_one_side =
         numbers.iter().all(|number| numbers.first().is_some_and(|first| first % 2 == number % 2));
     let step = if is_one_side { 2 } else { 1 };
@@ -130,34 +133,35 @@ fn columns(numbers: &BTreeSet<u32>) -> BTreeMap<u32, f64> {
     numbers.iter().map(column).collect()
 }
 
-fn most(values: impl Iterator<Item = f64>) -> f64 {
+fn max_or_zero(values: impl Iterator<Item = f64>) -> f64 {
     values.fold(0.0, f64::max)
 }
 
 /// Puts equal numbers behind each other. Rows with their own ranges, such as 101 to 120, are centred instead.
 fn place_rows(rows: &mut [Row]) {
-    let numbered = Vec::from_iter(rows.iter().map(numbers));
-    let shared = columns(&numbered.iter().flatten().flatten().copied().collect());
+    let numbered = Vec::from_iter(rows.iter().map(sortable_numbers));
+    let shared = number_columns(&numbered.iter().flatten().flatten().copied().collect());
     let span = |numbers: &Vec<u32>| Some(shared[numbers.iter().max()?] - shared[numbers.iter().min()?]);
-    let is_aligned = 1.5 * most(numbered.iter().flatten().filter_map(span)) >= most(shared.values().copied());
+    let is_aligned = 1.5 * max_or_zero(numbered.iter().flatten().filter_map(span))
+        >= max_or_zero(shared.values().copied());
     let of_row = |(row, numbers): (&Row, &Option<Vec<u32>>)| match numbers {
         Some(numbers) if is_aligned => Vec::from_iter(numbers.iter().map(|number| shared[number])),
         Some(numbers) => {
-            let own = columns(&numbers.iter().copied().collect());
+            let own = number_columns(&numbers.iter().copied().collect());
             numbers.iter().map(|number| own[number]).collect()
         }
         None => (0..row.seats.len()).map(|at| at as f64).collect(),
     };
     let places = Vec::from_iter(rows.iter().zip(&numbered).map(of_row));
-    let width = most(places.iter().flatten().copied());
+    let width = max_or_zero(places.iter().flatten().copied());
     for (at, (row, places)) in rows.iter_mut().zip(places).enumerate() {
         let is_centred = !is_aligned || numbered[at].is_none();
-        let indent = if is_centred { (width - most(places.iter().copied())) / 2.0 } else { 0.0 };
+        let indent = if is_centred { (width - max_or_zero(places.iter().copied())) / 2.0 } else { 0.0 };
         for (seat, column) in row.seats.iter_mut().zip(places) {
-            seat.position.x = (indent + column) * PITCH;
+            seat.position.x = (indent + column) * SEAT_PITCH;
         }
         row.seats.sort_by(|a, b| a.position.x.total_cmp(&b.position.x));
-        row.position.y = at as f64 * PITCH;
+        row.position.y = at as f64 * SEAT_PITCH;
     }
 }
 
@@ -166,11 +170,12 @@ fn place_sections(zones: &mut [Zone]) {
     if zones.len() < 2 {
         return;
     }
-    let inner = |zone: &Zone| most(zone.rows.iter().flat_map(|row| &row.seats).map(|seat| seat.position.x));
-    let width = |zone: &Zone| inner(zone) + MARGIN * PITCH;
-    let height = |zone: &Zone| (zone.rows.len() as f64 - 1.0 + MARGIN) * PITCH;
+    let inner =
+        |zone: &Zone| max_or_zero(zone.rows.iter().flat_map(|row| &row.seats).map(|seat| seat.position.x));
+    let width = |zone: &Zone| inner(zone) + SECTION_MARGIN_SEATS * SEAT_PITCH;
+    let height = |zone: &Zone| (zone.rows.len() as f64 - 1.0 + SECTION_MARGIN_SEATS) * SEAT_PITCH;
     let area: f64 = zones.iter().map(|zone| width(zone) * height(zone)).sum();
-    let full = (area * SHAPE).sqrt().max(most(zones.iter().map(width)));
+    let full = (area * ASPECT_RATIO).sqrt().max(max_or_zero(zones.iter().map(width)));
     let (mut rest, mut y) = (zones, 0.0);
     while !rest.is_empty() {
         let ends = rest.iter().scan(0.0, |end, zone| {
@@ -183,13 +188,17 @@ fn place_sections(zones: &mut [Zone]) {
             zone.position = Point { x: x.round(), y };
             zone.areas.push(Area {
                 shape: "text".to_owned(),
-                position: Point { x: inner(zone) / 2.0, y: -1.5 * PITCH },
-                text: Some(AreaText { text: zone.name.clone(), size: Some(PITCH), ..AreaText::default() }),
+                position: Point { x: inner(zone) / 2.0, y: -1.5 * SEAT_PITCH },
+                text: Some(AreaText {
+                    text: zone.name.clone(),
+                    size: Some(SEAT_PITCH),
+                    ..AreaText::default()
+                }),
                 ..Area::default()
             });
             x += width(zone);
         }
-        y += most(line.iter().map(height));
+        y += max_or_zero(line.iter().map(height));
         rest = others;
     }
 }

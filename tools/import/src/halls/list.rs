@@ -4,15 +4,15 @@ use std::collections::HashSet;
 
 use usher_events::plan::{Point, SeatKind};
 
-use super::columns::{Columns, Role};
-use super::flags::Flag;
-use super::{Entry, Found, label, misfits, seat_number, split_label};
+use super::columns::{ColumnRole, SeatListColumns};
+use super::flags::FlagColumn;
+use super::{ParsedSeats, SeatEntry, misfits, parse_label, parse_seat_number, split_label};
 use crate::cause::Cause;
-use crate::files::Fault;
-use crate::prices::heading::{TOTALS, is_among, words};
+use crate::files::ImportError;
+use crate::prices::heading::{TOTAL_WORDS, is_in_word_list, words};
 use crate::sheet::Row;
 
-const KINDS: [(SeatKind, &str); 4] = [
+const KIND_WORDS: [(SeatKind, &str); 4] = [
     (
         SeatKind::Wheelchair,
         "wheelchair wheelchairspace accessible rollstuhl rollstuhlplatz 휠체어 휠체어석 장애인석",
@@ -21,15 +21,15 @@ const KINDS: [(SeatKind, &str); 4] = [
     (SeatKind::RestrictedView, "restrictedview restricted sichtbehindert 시야제한 시야제한석"),
     (SeatKind::House, "house houseseat dienstplatz 보유석 유보석"),
 ];
-const BLOCKED: &str = "blocked notforsale gesperrt 판매불가 판매안함";
-const ORDINARY: &str = "standard normal regular ordinary seat 일반 일반석";
+const BLOCKED_WORDS: &str = "blocked notforsale gesperrt 판매불가 판매안함";
+const ORDINARY_WORDS: &str = "standard normal regular ordinary seat 일반 일반석";
 /// Larger coordinates are mistakes, and would overflow when scaled.
-const FARTHEST: f64 = 1e9;
+const MAX_COORDINATE: f64 = 1e9;
 
-pub(super) fn read(rows: &[Row], columns: &Columns<'_>) -> Result<Found, Fault> {
-    let mut found = Found::default();
+pub(super) fn read(rows: &[Row], columns: &SeatListColumns<'_>) -> Result<ParsedSeats, ImportError> {
+    let mut found = ParsedSeats::default();
     found.ignored.columns = columns.unused().into_iter().map(|at| columns.title(at)).collect();
-    let head = columns.head.map(|head| &head.cells);
+    let head = columns.heading_row.map(|head| &head.cells);
     let mut seats = Vec::new();
     for (at, row) in rows.iter().enumerate().filter(|(_, row)| head != Some(&row.cells)) {
         if at < columns.start || is_note(row) || is_subtotal(row, columns) {
@@ -38,97 +38,104 @@ pub(super) fn read(rows: &[Row], columns: &Columns<'_>) -> Result<Found, Fault> 
             seats.push(row);
         }
     }
-    let flags = [Role::Wheelchair, Role::Blocked].map(|role| Flag::of(&seats, columns, role));
+    let flags =
+        [ColumnRole::Wheelchair, ColumnRole::Blocked].map(|role| FlagColumn::detect(&seats, columns, role));
     for row in seats {
-        found.add(row.line, entry(row, columns, &flags));
+        found.add(row.line, parse_seat(row, columns, &flags));
     }
     let mut seen = HashSet::new();
     let is_one_per_row = found.entries.iter().all(|entry| seen.insert((&entry.section, &entry.row)));
     if found.entries.len() > 1 && is_one_per_row && found.entries.iter().any(|entry| entry.number != "1") {
-        return Err(Fault::new(Cause::SeatCounts, &[]));
+        return Err(ImportError::new(Cause::SeatCounts, &[]));
     }
     // A total has no coordinates.
-    if columns.at(Role::X).is_none() {
-        found.reject(misfits::totals(&found.entries).collect());
+    if columns.index_of(ColumnRole::X).is_none() {
+        found.add_misfit_errors(misfits::suspected_totals(&found.entries).collect());
     }
     Ok(found)
 }
 
 /// `Row A total` or `A열 소계` in place of a row or seat.
-fn is_subtotal(row: &Row, columns: &Columns<'_>) -> bool {
-    let says_total = |role| words(columns.cell(row, role)).iter().any(|word| is_among(word, TOTALS));
-    says_total(Role::Row) || says_total(Role::Seat)
+fn is_subtotal(row: &Row, columns: &SeatListColumns<'_>) -> bool {
+    let says_total =
+        |role| words(columns.cell(row, role)).iter().any(|word| is_in_word_list(word, TOTAL_WORDS));
+    says_total(ColumnRole::Row) || says_total(ColumnRole::Seat)
 }
 
 /// A total or a footnote. A lone row name, or a line with another separator, is an incomplete seat.
 fn is_note(row: &Row) -> bool {
-    let first = row.filled().next().unwrap_or("");
+    let first = row.non_empty_cells().next().unwrap_or("");
     let is_sentence = first.split_whitespace().count() > 2 && !first.contains([';', '\t', '|']);
-    words(first).first().is_some_and(|word| is_among(word, TOTALS))
-        || (row.filled().count() == 1 && (is_sentence || first.starts_with(['※', '*', '#', '('])))
+    words(first).first().is_some_and(|word| is_in_word_list(word, TOTAL_WORDS))
+        || (row.non_empty_cells().count() == 1 && (is_sentence || first.starts_with(['※', '*', '#', '('])))
 }
 
-fn entry(row: &Row, columns: &Columns<'_>, [wheelchair, blocked]: &[Flag; 2]) -> Result<Entry, Fault> {
+fn parse_seat(
+    row: &Row,
+    columns: &SeatListColumns<'_>,
+    [wheelchair, blocked]: &[FlagColumn; 2],
+) -> Result<SeatEntry, ImportError> {
     if let Some(stray) = row.cells.iter().skip(columns.width()).find(|cell| !cell.is_empty()) {
-        return Err(Fault::new(Cause::StrayCell, &[&stray]));
+        return Err(ImportError::new(Cause::StrayCell, &[&stray]));
     }
-    let required = |role| match columns.at(role) {
-        Some(at) if row.cell(at).is_empty() => Err(Fault::new(Cause::EmptyCell, &[&columns.title(at)])),
+    let required = |role| match columns.index_of(role) {
+        Some(at) if row.cell(at).is_empty() => Err(ImportError::new(Cause::EmptyCell, &[&columns.title(at)])),
         _ => Ok(columns.cell(row, role)),
     };
-    let (row_name, number) = name(required(Role::Row)?, required(Role::Seat)?)?;
-    let (kind, is_blocked) = kind(columns.cell(row, Role::Kind))?;
-    let position = match (required(Role::X)?, required(Role::Y)?) {
+    let (row_name, number) = parse_row_and_number(required(ColumnRole::Row)?, required(ColumnRole::Seat)?)?;
+    let (kind, is_blocked) = parse_kind(columns.cell(row, ColumnRole::Kind))?;
+    let position = match (required(ColumnRole::X)?, required(ColumnRole::Y)?) {
         ("", _) => None,
-        (x, y) => Some(Point { x: coordinate(x)?, y: coordinate(y)? }),
+        (x, y) => Some(Point { x: parse_coordinate(x)?, y: parse_coordinate(y)? }),
     };
-    let mut floor = required(Role::Floor)?.to_owned();
+    let mut floor = required(ColumnRole::Floor)?.to_owned();
     if floor.parse::<u8>().is_ok() {
-        floor.push(if columns.is_korean(Role::Floor) { '층' } else { 'F' });
+        floor.push(if columns.is_korean(ColumnRole::Floor) { '층' } else { 'F' });
     }
-    Ok(Entry {
-        section: format!("{floor} {}", required(Role::Section)?),
+    Ok(SeatEntry {
+        section: format!("{floor} {}", required(ColumnRole::Section)?),
         row: row_name,
         number,
-        id: required(Role::Id)?.to_owned(),
-        category: required(Role::Category)?.to_owned(),
+        id: required(ColumnRole::Id)?.to_owned(),
+        category: required(ColumnRole::Category)?.to_owned(),
         kind: wheelchair.read(row)?.then_some(SeatKind::Wheelchair).or(kind),
         is_blocked: blocked.read(row)? || is_blocked,
         position,
-        ..Entry::default()
+        ..SeatEntry::default()
     })
 }
 
 /// The row's name and the seat's number. A seat's cell may repeat the row, or be alone in giving it.
-fn name(row: &str, seat: &str) -> Result<(String, String), Fault> {
-    let bad_seat = || Fault::new(Cause::BadSeat, &[&seat]);
+fn parse_row_and_number(row: &str, seat: &str) -> Result<(String, String), ImportError> {
+    let bad_seat = || ImportError::new(Cause::BadSeat, &[&seat]);
     let split = split_label(seat, true);
     if row.is_empty() {
-        return split.or_else(|| Some((String::new(), seat_number(seat)?))).ok_or_else(bad_seat);
+        return split.or_else(|| Some((String::new(), parse_seat_number(seat)?))).ok_or_else(bad_seat);
     }
-    let row = label(row, '열').ok_or_else(|| Fault::new(Cause::BadRow, &[&row]))?;
+    let row = parse_label(row, '열').ok_or_else(|| ImportError::new(Cause::BadRow, &[&row]))?;
     // Beside the row `1`, `1-20` is more likely a range.
     let repeated = split.filter(|(named, _)| *named == row && named.contains(char::is_alphabetic));
-    let number = repeated.map(|(_, number)| number).or_else(|| seat_number(seat)).ok_or_else(bad_seat)?;
+    let number =
+        repeated.map(|(_, number)| number).or_else(|| parse_seat_number(seat)).ok_or_else(bad_seat)?;
     Ok((row, number))
 }
 
 /// The seat's kind, and whether it is blocked.
-fn kind(cell: &str) -> Result<(Option<SeatKind>, bool), Fault> {
+fn parse_kind(cell: &str) -> Result<(Option<SeatKind>, bool), ImportError> {
     let word = words(cell).concat();
-    match KINDS.iter().find(|(_, known)| is_among(&word, known)) {
+    match KIND_WORDS.iter().find(|(_, known)| is_in_word_list(&word, known)) {
         Some((kind, _)) => Ok((Some(*kind), false)),
-        None if is_among(&word, BLOCKED) => Ok((None, true)),
-        None if word.is_empty() || is_among(&word, ORDINARY) => Ok((None, false)),
-        None => Err(Fault::new(Cause::BadKind, &[&cell])),
+        None if is_in_word_list(&word, BLOCKED_WORDS) => Ok((None, true)),
+        None if word.is_empty() || is_in_word_list(&word, ORDINARY_WORDS) => Ok((None, false)),
+        None => Err(ImportError::new(Cause::BadKind, &[&cell])),
     }
 }
 
-fn coordinate(cell: &str) -> Result<f64, Fault> {
+fn parse_coordinate(cell: &str) -> Result<f64, ImportError> {
     // `1,200` may be 1.2 or 1200.
     let is_doubtful = cell.split_once(',').is_some_and(|(_, decimals)| decimals.len() == 3);
     let number = cell.replace(',', ".").replace('−', "-").parse::<f64>().ok();
     number
-        .filter(|number| !is_doubtful && number.abs() < FARTHEST)
-        .ok_or_else(|| Fault::new(Cause::BadCoordinate, &[&cell]))
+        .filter(|number| !is_doubtful && number.abs() < MAX_COORDINATE)
+        .ok_or_else(|| ImportError::new(Cause::BadCoordinate, &[&cell]))
 }

@@ -2,52 +2,52 @@
 
 use std::collections::{HashMap, HashSet};
 
-use super::{Entry, whole_number};
+use super::{SeatEntry, parse_whole_number};
 use crate::cause::Cause;
-use crate::files::Fault;
+use crate::files::ImportError;
 
 /// So many equal cells side by side are a block of seats.
-const BLOCK: usize = 3;
+const MIN_BLOCK_SEATS: usize = 3;
 
 /// The form of a row's name: `A` and `BB` have the same, unlike `7`, `All` and `전체`.
-fn form(name: &str) -> (bool, bool, bool) {
+fn name_pattern(name: &str) -> (bool, bool, bool) {
     let is_word = name.chars().filter(|c| !c.is_ascii_digit()).count() > if name.is_ascii() { 2 } else { 1 };
     (is_word, name.is_ascii(), name.contains(|c: char| c.is_ascii_digit()))
 }
 
 /// Totals in any language: a line that stands alone, in a row named unlike the others or a section of its own.
-pub(super) fn totals(entries: &[Entry]) -> impl Iterator<Item = Fault> {
+pub(super) fn suspected_totals(entries: &[SeatEntry]) -> impl Iterator<Item = ImportError> {
     let runs = || entries.chunk_by(|a, b| a.section == b.section && a.row == b.row);
     let rows = || runs().filter(|run| run.len() > 1).map(|run| &run[0]);
-    let forms: HashSet<_> = rows().map(|entry| form(&entry.row)).collect();
+    let forms: HashSet<_> = rows().map(|entry| name_pattern(&entry.row)).collect();
     let mut sizes = HashMap::<&str, usize>::new();
     entries.iter().for_each(|entry| *sizes.entry(&entry.section).or_default() += 1);
     // A list that is sorted by seat number has no two lines of a row together.
-    let is_misfit = move |entry: &&Entry| {
+    let is_misfit = move |entry: &&SeatEntry| {
         !forms.is_empty()
             && entry.number != "1"
-            && (!forms.contains(&form(&entry.row)) || sizes.get(entry.section.as_str()) == Some(&1))
+            && (!forms.contains(&name_pattern(&entry.row)) || sizes.get(entry.section.as_str()) == Some(&1))
     };
     runs().filter(|run| run.len() == 1).map(|run| &run[0]).filter(is_misfit).map(|entry| {
         let name = format!("{} {}", entry.section, entry.row);
-        Fault::new(Cause::TotalOrSeat, &[&name.trim(), &entry.number]).at(entry.line)
+        ImportError::new(Cause::TotalOrSeat, &[&name.trim(), &entry.number]).at_line(entry.line)
     })
 }
 
 /// In a grid, numbers at either end of a line that count its seats instead of continuing them.
-pub(super) fn counts(entries: &[Entry]) -> impl Iterator<Item = Fault> {
+pub(super) fn suspected_counts(entries: &[SeatEntry]) -> impl Iterator<Item = ImportError> {
     entries.chunk_by(|a, b| a.line == b.line).filter_map(|line| {
-        let end = count(line.iter().rev()).or_else(|| count(line.iter()))?;
-        Some(Fault::new(Cause::CountOrSeat, &[&end.number, &end.row]).at(end.line))
+        let end = leading_count(line.iter().rev()).or_else(|| leading_count(line.iter()))?;
+        Some(ImportError::new(Cause::CountOrSeat, &[&end.number, &end.row]).at_line(end.line))
     })
 }
 
 /// The first of a line's `seats`, if it is the number of the others and out of their sequence.
-fn count<'a>(mut seats: impl ExactSizeIterator<Item = &'a Entry>) -> Option<&'a Entry> {
+fn leading_count<'a>(mut seats: impl ExactSizeIterator<Item = &'a SeatEntry>) -> Option<&'a SeatEntry> {
     let end = seats.next()?;
     let others = seats.len();
     let (next, after) = (seats.next()?, seats.next()?);
-    let [own, second, third] = [end, next, after].map(|entry| whole_number(&entry.number));
+    let [own, second, third] = [end, next, after].map(|entry| parse_whole_number(&entry.number));
     let (own, second, third) = (own?, second?, third?);
     let is_apart = (end.position?.x - next.position?.x).abs() > 1.0;
     let turns = (own < second) != (second < third);
@@ -55,7 +55,7 @@ fn count<'a>(mut seats: impl ExactSizeIterator<Item = &'a Entry>) -> Option<&'a 
 }
 
 /// In a grid of categories, words that nowhere fill a block or half a row, unless they are `stated` as categories.
-pub(super) fn obstacles(entries: &[Entry], stated: &HashSet<String>) -> Vec<Fault> {
+pub(super) fn suspected_obstacles(entries: &[SeatEntry], stated: &HashSet<String>) -> Vec<ImportError> {
     let mut settled = stated.clone();
     for line in entries.chunk_by(|a, b| a.line == b.line) {
         let mut sizes = HashMap::<String, usize>::new();
@@ -63,16 +63,17 @@ pub(super) fn obstacles(entries: &[Entry], stated: &HashSet<String>) -> Vec<Faul
             let word = run[0].category.to_lowercase();
             let size = sizes.entry(word.clone()).or_default();
             *size += run.len();
-            if run.len() >= BLOCK || *size == line.len() || (*size > 1 && 2 * *size >= line.len()) {
+            if run.len() >= MIN_BLOCK_SEATS || *size == line.len() || (*size > 1 && 2 * *size >= line.len()) {
                 settled.insert(word);
             }
         }
     }
     // Each word is reported once.
-    let is_new = |entry: &&Entry| !entry.category.is_empty() && settled.insert(entry.category.to_lowercase());
-    let fault = |entry: &Entry| {
+    let is_new =
+        |entry: &&SeatEntry| !entry.category.is_empty() && settled.insert(entry.category.to_lowercase());
+    let to_error = |entry: &SeatEntry| {
         let explicit = format!("{}:{}", entry.category, entry.number);
-        Fault::new(Cause::ObstacleOrSeat, &[&entry.category, &explicit]).at(entry.line)
+        ImportError::new(Cause::ObstacleOrSeat, &[&entry.category, &explicit]).at_line(entry.line)
     };
-    entries.iter().filter(is_new).map(fault).collect()
+    entries.iter().filter(is_new).map(to_error).collect()
 }

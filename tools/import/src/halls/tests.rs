@@ -1,27 +1,29 @@
 use encoding_rs::{EUC_KR, GBK, WINDOWS_1252};
 
 use super::*;
-use crate::files::Understood;
-use crate::prices::{Hints, Mapping};
+use crate::files::ImportResult;
+use crate::prices::{PriceHints, TableMapping};
 
-fn read(table: impl AsRef<[u8]>, columns: &str) -> Understood {
+fn import_hall(table: impl AsRef<[u8]>, columns: &str) -> ImportResult {
     let plan_columns = columns.split_whitespace().map(str::to_owned).collect();
-    let mapping =
-        Mapping { hall: HallMapping { plan_columns, ..HallMapping::default() }, ..Mapping::default() };
-    Understood::mapped(table.as_ref().to_vec(), None, &Hints::default(), &mapping)
+    let mapping = TableMapping {
+        hall: HallMapping { plan_columns, ..HallMapping::default() },
+        ..TableMapping::default()
+    };
+    ImportResult::with_mapping(table.as_ref().to_vec(), None, &PriceHints::default(), &mapping)
 }
 
 /// The rows as the CLI draws them, or the first fault.
-fn drawn(table: impl AsRef<[u8]>, columns: &str) -> String {
-    let Understood { plan, faults, .. } = read(table, columns);
+fn drawn_rows(table: impl AsRef<[u8]>, columns: &str) -> String {
+    let ImportResult { plan, faults, .. } = import_hall(table, columns);
     let Some(plan) = plan else { return faults[0].to_string() };
     let text = crate::text::draw(&plan);
     let rows = text.lines().take_while(|line| !line.ends_with("seats")).filter(|line| line.starts_with("  "));
     Vec::from_iter(rows.map(|row| row.trim().replacen("  ", ":", 1))).join("/")
 }
 
-fn ids(table: &str) -> String {
-    Vec::from_iter(read(table, "").plan.unwrap().seating.seats().map(|seat| seat.seat_guid.as_str()))
+fn seat_ids(table: &str) -> String {
+    Vec::from_iter(import_hall(table, "").plan.unwrap().seating.seats().map(|seat| seat.seat_guid.as_str()))
         .join(" ")
 }
 
@@ -37,25 +39,25 @@ fn lists_and_grids_of_the_same_hall_give_the_same_seats() {
         "A|Bühne:1+|Bühne:2||Bühne:4|A\nB||2||4|B",
         "Row|1|2|3|4\nA|R+|R||R\nB||S||S\nTotal|1|2||2",
     ] {
-        assert_eq!(ids(table), "A1 A2 A4 B2 B4", "{table}");
-        for variant in crate::prices::tests::variants(table) {
-            assert_eq!(drawn(&variant, ""), "A:wA A/B: B B", "{}", String::from_utf8_lossy(&variant));
+        assert_eq!(seat_ids(table), "A1 A2 A4 B2 B4", "{table}");
+        for variant in crate::prices::tests::csv_variants(table) {
+            assert_eq!(drawn_rows(&variant, ""), "A:wA A/B: B B", "{}", String::from_utf8_lossy(&variant));
         }
     }
-    let ignored = read("Hall 1\nRow,Seat,Price\nA,1,50\nTotal,1,50", "").ignored_in_hall;
+    let ignored = import_hall("Hall 1\nRow,Seat,Price\nA,1,50\nTotal,1,50", "").ignored_in_hall;
     assert_eq!((ignored.lines, ignored.columns), (vec![1, 4], vec!["Price".to_owned()]));
     let subtotals = "구역,열,번호\n1층,A,1\n1층,A,2\n1층,A열 계,2\n1층,Row A total,2\n1층,A,소계";
-    assert_eq!(read(subtotals, "").ignored_in_hall.lines, [4, 5, 6]);
-    assert_eq!(read("A1,A2\nScreen", "").plan.unwrap().details.front, Some(Front::Bottom));
+    assert_eq!(import_hall(subtotals, "").ignored_in_hall.lines, [4, 5, 6]);
+    assert_eq!(import_hall("A1,A2\nScreen", "").plan.unwrap().details.front, Some(Front::Bottom));
 }
 
 #[test]
 fn seats_without_positions_are_neighbours_as_their_numbering_implies() {
     let list = |seats: &str| format!("Seat\n{}", seats.replace(' ', "\n"));
-    assert_eq!(ids(&list("A5 A3 A1 A2 A4 A6")), "A5 A3 A1 A2 A4 A6");
-    assert_eq!(ids(&list("10-1 10-10 10-2 2-1")), "2-1 10-1 10-2 10-10");
-    assert_eq!(drawn(list("A1 A3 A5 A9"), ""), "A:AAA A");
-    assert_eq!(drawn(list("A101 A102 A103 A104 B201 B202"), ""), "A:AAAA/B: AA");
+    assert_eq!(seat_ids(&list("A5 A3 A1 A2 A4 A6")), "A5 A3 A1 A2 A4 A6");
+    assert_eq!(seat_ids(&list("10-1 10-10 10-2 2-1")), "2-1 10-1 10-2 10-10");
+    assert_eq!(drawn_rows(list("A1 A3 A5 A9"), ""), "A:AAA A");
+    assert_eq!(drawn_rows(list("A101 A102 A103 A104 B201 B202"), ""), "A:AAAA/B: AA");
 }
 
 #[test]
@@ -67,7 +69,7 @@ fn unusual_seats_are_not_mistaken_for_totals_or_obstacles() {
         ("A,5,3,1,,2,4\nB,1,2,3,,4", "A5 A3 A1 A2 A4 B1 B2 B3 B4"),
         ("Row,1,2,3\nA,R,VIP:2,R\nB,R,VIP,R", "A1 A2 A3 B1 B2 B3"),
     ] {
-        assert_eq!(ids(table), seats, "{table}");
+        assert_eq!(seat_ids(table), seats, "{table}");
     }
 }
 
@@ -84,7 +86,8 @@ fn crosses_and_circles_are_read_only_where_their_column_shows_what_they_mean() {
         ("Wheelchair", ["X", "yes"], Err(Cause::UnclearFlag)),
         ("Wheelchair,Blocked", ["O,", ",X"], Err(Cause::UnclearFlag)),
     ] {
-        let Understood { plan, faults, .. } = read(format!("Seat,{heading}\nA1,{one}\nA2,{two}"), "");
+        let ImportResult { plan, faults, .. } =
+            import_hall(format!("Seat,{heading}\nA1,{one}\nA2,{two}"), "");
         let blocked = plan.map(|plan| String::from_iter(plan.details.blocked.keys().map(SeatId::as_str)));
         assert_eq!(blocked.as_deref().ok_or_else(|| faults[0].cause), expected, "{heading}: {one} {two}");
     }
@@ -94,7 +97,7 @@ fn crosses_and_circles_are_read_only_where_their_column_shows_what_they_mean() {
 fn sections_are_named_and_do_not_overlap() {
     let seats = (0..12).flat_map(|section| (0..24 + section * 6).map(move |at| (section, at / 6, at % 6)));
     let lines = String::from_iter(seats.map(|(section, row, seat)| format!("\n2,S{section},{row},{seat}")));
-    let zones = read(format!("Floor,Block,Row,Seat{lines}"), "").plan.unwrap().seating.zones;
+    let zones = import_hall(format!("Floor,Block,Row,Seat{lines}"), "").plan.unwrap().seating.zones;
     assert_eq!(zones[1].rows[2].seats[3].seat_guid.as_str(), "2F S1-2-3");
     assert_eq!(zones[1].areas[0].text.as_ref().unwrap().text, "2F S1");
     for (at, one) in zones.iter().enumerate() {
@@ -113,22 +116,22 @@ fn sections_are_named_and_do_not_overlap() {
 fn uncertain_columns_are_asked_for_until_the_list_can_be_read() {
     let table = "Fila,Butaca,Zona\nA,1,Platea\nA,2,Palco";
     assert!(
-        drawn(table, "")
+        drawn_rows(table, "")
             .starts_with("line 1: which column has each seat's seat? Candidates: seat=1 (`Fila: A")
     );
-    assert!(drawn(table, "seat=Butaca").contains("seat's row? Candidates: row=1"));
-    assert!(drawn(table, "seat=2 row=1").contains("seat's category? Candidates: category=3"));
-    assert_eq!(drawn(table, "seat=2 row=1 category=3"), "A:AB");
-    assert_eq!(drawn("A,1,Platea\nA,2,Palco", "seat=2 row=1 category=none"), "A:AA");
-    assert!(drawn("행,열,등급\n1,1,R\n1,2,R", "").contains("row=1 (`행: 1, ...`), row=2"));
-    assert!(drawn(table, "chair=2").starts_with("`chair=2`: expected ROLE=COLUMN"));
-    assert!(drawn(table, "seat=9").contains("there is no column `9`"));
+    assert!(drawn_rows(table, "seat=Butaca").contains("seat's row? Candidates: row=1"));
+    assert!(drawn_rows(table, "seat=2 row=1").contains("seat's category? Candidates: category=3"));
+    assert_eq!(drawn_rows(table, "seat=2 row=1 category=3"), "A:AB");
+    assert_eq!(drawn_rows("A,1,Platea\nA,2,Palco", "seat=2 row=1 category=none"), "A:AA");
+    assert!(drawn_rows("행,열,등급\n1,1,R\n1,2,R", "").contains("row=1 (`행: 1, ...`), row=2"));
+    assert!(drawn_rows(table, "chair=2").starts_with("`chair=2`: expected ROLE=COLUMN"));
+    assert!(drawn_rows(table, "seat=9").contains("there is no column `9`"));
 }
 
 #[test]
 fn legacy_encodings_are_read_only_where_the_bytes_show_which_one_it_is() {
     let category = |encoding: &'static encoding_rs::Encoding, name: &str| {
-        let plan = read(encoding.encode(&format!("Seat,Category\nA1,{name}")).0, "").plan;
+        let plan = import_hall(encoding.encode(&format!("Seat,Category\nA1,{name}")).0, "").plan;
         plan.map(|plan| plan.seating.categories[0].name.clone())
     };
     assert_eq!(category(EUC_KR, "R석").as_deref(), Some("R석"));
@@ -174,7 +177,7 @@ fn files_that_cannot_be_read_for_certain_are_refused_with_their_cause() {
         (&",".repeat(3_000_001), "the table has more than"),
         (&" ".repeat((16 << 20) + 1), "the file is larger than 16 MB"),
     ] {
-        let told = drawn(table, "");
-        assert!(told.starts_with(start), "{table:.80}: {told}");
+        let message = drawn_rows(table, "");
+        assert!(message.starts_with(start), "{table:.80}: {message}");
     }
 }

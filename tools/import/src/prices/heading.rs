@@ -1,10 +1,10 @@
 //! What a column's heading says about its cells, in English, German and Korean.
 
-use super::{amount, folded};
+use super::{amount, normalize_name};
 
 /// What a column holds, by its heading.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum Role {
+pub(super) enum ColumnRole {
     Category,
     Seat,
     /// Categories or seats.
@@ -16,44 +16,44 @@ pub(super) enum Role {
     Type,
     Currency,
     /// Numbers that are not prices.
-    Figure,
+    OtherNumber,
     Note,
     Unknown,
 }
 
-const CATEGORIES: &str = "category categories class grade tier level band zone section catégorie kategorie \
+const CATEGORY_WORDS: &str = "category categories class grade tier level band zone section catégorie kategorie \
     preiskategorie preisgruppe 등급 구분 구역";
-const PRICES: &str = "amount price prices cost fare preis preise betrag prix precio prezzo preço prijs pris cena \
+const PRICE_WORDS: &str = "amount price prices cost fare preis preise betrag prix precio prezzo preço prijs pris cena \
     가격 금액 요금 판매가 정가 단가 관람료 입장료 価格 料金 价格 票价";
 /// Of these, only the word before them says what they are an amount of.
-const AMOUNTS: &str = "amount betrag 금액";
-pub(crate) const TOTALS: &str =
+const AMOUNT_WORDS: &str = "amount betrag 금액";
+pub(crate) const TOTAL_WORDS: &str =
     "total totals subtotal grandtotal sum summe gesamt 합계 총계 소계 계 총합 총액";
-const TYPES: &str = "type tickettype ticketart tarif 권종 대상";
-const NOTES: &str =
+const TYPE_WORDS: &str = "type tickettype ticketart tarif 권종 대상";
+const NOTE_WORDS: &str =
     "note notes comment comments description remark remarks bemerkung beschreibung 비고 설명 메모";
-const FIGURES: &str = "no nr number # id code seats row rows count capacity quantity qty sold revenue color \
+const OTHER_NUMBER_WORDS: &str = "no nr number # id code seats row rows count capacity quantity qty sold revenue color \
     colour date anzahl plätze reihe 번호 순번 연번 코드 좌석수 수량 매수 인원 매출 날짜";
 /// Not prices on their own, but `Price + fee` is one.
-const SURCHARGES: &str = "fee fees tax vat gst gebühr mwst 수수료 부가세";
-const TICKET_TYPES: &str = "adult adults standard regular full general normal youth teen junior child children \
+const SURCHARGE_WORDS: &str = "fee fees tax vat gst gebühr mwst 수수료 부가세";
+const TICKET_TYPE_WORDS: &str = "adult adults standard regular full general normal youth teen junior child children \
     kid kids infant student students senior seniors concession concessions reduced disabled member members \
     veteran veterans erwachsene erwachsener vollpreis normalpreis ermäßigt ermässigt jugendliche kind kinder \
     schüler studenten senioren 성인 일반 어른 대인 청소년 학생 대학생 중고생 어린이 아동 소인 유아 경로 시니어 우대 \
     경로우대 장애인 국가유공자 유공자 군인 회원";
 /// May accompany a type's name, as in `Child under 12`.
-const QUALIFIERS: &str = "under over and or to years ticket tickets ab bis 만 이상 이하 미만";
-const DISCOUNTS: &str = "% discount off rabatt 할인 할인액 할인율";
+const QUALIFIER_WORDS: &str = "under over and or to years ticket tickets ab bis 만 이상 이하 미만";
+const DISCOUNT_WORDS: &str = "% discount off rabatt 할인 할인액 할인율";
 /// ISO 4217 codes that are also English words or abbreviations.
-const HOMONYMS: &str = "all bob cup gel mad mop pen sos std top try";
+const WORD_LIKE_CURRENCY_CODES: &str = "all bob cup gel mad mop pen sos std top try";
 
-const WHOLE_HEADINGS: [(Role, &str); 6] = [
-    (Role::Category, CATEGORIES),
-    (Role::Seat, "seat seatguid seatid seatno seatnumber platz sitz sitzplatz 좌석 좌석번호"),
-    (Role::Name, "name categoryorseat categoryseat categoryname 이름 등급명"),
-    (Role::Price, PRICES),
-    (Role::Type, TYPES),
-    (Role::Currency, "currency währung 통화"),
+const WHOLE_HEADINGS: [(ColumnRole, &str); 6] = [
+    (ColumnRole::Category, CATEGORY_WORDS),
+    (ColumnRole::Seat, "seat seatguid seatid seatno seatnumber platz sitz sitzplatz 좌석 좌석번호"),
+    (ColumnRole::Name, "name categoryorseat categoryseat categoryname 이름 등급명"),
+    (ColumnRole::Price, PRICE_WORDS),
+    (ColumnRole::Type, TYPE_WORDS),
+    (ColumnRole::Currency, "currency währung 통화"),
 ];
 
 /// The words of `text`, in lower case. `priceCents` has two.
@@ -66,15 +66,15 @@ pub(crate) fn words(text: &str) -> Vec<String> {
         after_lower = c.is_lowercase();
         spaced.push(if "()[]（）_/:.,;-*·※".contains(c) { ' ' } else { c });
     }
-    folded(&spaced).split_whitespace().map(str::to_owned).collect()
+    normalize_name(&spaced).split_whitespace().map(str::to_owned).collect()
 }
 
-pub(crate) fn is_among(word: &str, known: &str) -> bool {
+pub(crate) fn is_in_word_list(word: &str, known: &str) -> bool {
     known.split(' ').any(|known| known == word)
 }
 
 /// Korean compounds end in their noun: 좌석등급 is a 등급.
-fn is_kind_of(word: &str, known: &str) -> bool {
+fn matches_word_list(word: &str, known: &str) -> bool {
     known.split(' ').any(|known| known == word || (!known.is_ascii() && word.ends_with(known)))
 }
 
@@ -85,70 +85,81 @@ fn split_bracket(cell: &str) -> (&str, &str) {
 }
 
 /// The role of a heading that is one known term and nothing else.
-pub(super) fn exact(cell: &str) -> Option<Role> {
+pub(super) fn exact_role(cell: &str) -> Option<ColumnRole> {
     let whole = words(split_bracket(cell).0).concat();
-    WHOLE_HEADINGS.iter().find(|(_, known)| is_among(&whole, known)).map(|(role, _)| *role)
+    WHOLE_HEADINGS.iter().find(|(_, known)| is_in_word_list(&whole, known)).map(|(role, _)| *role)
 }
 
-pub(super) fn role(cell: &str) -> Role {
-    if !type_words(cell).is_empty() {
-        return Role::TypePrice;
+pub(super) fn heading_role(cell: &str) -> ColumnRole {
+    if !ticket_type_words(cell).is_empty() {
+        return ColumnRole::TypePrice;
     }
-    if let Some(role) = exact(cell) {
+    if let Some(role) = exact_role(cell) {
         return role;
     }
     // The last noun decides: `Price category` holds categories, `Category price per seat` holds prices.
     let mut nouns = words(split_bracket(cell).0);
-    let end = nouns.iter().position(|word| is_among(word, "per pro for with without incl excl inkl"));
+    let end = nouns.iter().position(|word| is_in_word_list(word, "per pro for with without incl excl inkl"));
     nouns.truncate(end.unwrap_or(nouns.len()));
-    let ends_in = |known| nouns.last().is_some_and(|word| is_kind_of(word, known));
-    let by_noun =
-        [(Role::Category, CATEGORIES), (Role::Type, TYPES), (Role::Note, NOTES), (Role::Figure, FIGURES)];
+    let ends_in = |known| nouns.last().is_some_and(|word| matches_word_list(word, known));
+    let by_noun = [
+        (ColumnRole::Category, CATEGORY_WORDS),
+        (ColumnRole::Type, TYPE_WORDS),
+        (ColumnRole::Note, NOTE_WORDS),
+        (ColumnRole::OtherNumber, OTHER_NUMBER_WORDS),
+    ];
     if let Some((role, _)) = by_noun.into_iter().find(|(_, known)| ends_in(known)) {
         role
-    } else if nouns.iter().any(|word| is_kind_of(word, PRICES)) || !amount::codes(cell).is_empty() {
-        Role::Price
-    } else if ends_in(SURCHARGES) {
-        Role::Figure
+    } else if nouns.iter().any(|word| matches_word_list(word, PRICE_WORDS))
+        || !amount::currency_codes(cell).is_empty()
+    {
+        ColumnRole::Price
+    } else if ends_in(SURCHARGE_WORDS) {
+        ColumnRole::OtherNumber
     } else {
-        Role::Unknown
+        ColumnRole::Unknown
     }
 }
 
 /// Whether a heading says that its column has prices, unlike `Remaining`, `Discount amount` and `Price (%)`.
-pub(super) fn names_prices(cell: &str) -> bool {
+pub(super) fn is_price_heading(cell: &str) -> bool {
     let outer = words(split_bracket(cell).0);
-    let is_ticket = |text: &str| text.is_empty() || is_among(text, "ticket seat gross net 티켓 좌석 판매");
+    let is_ticket =
+        |text: &str| text.is_empty() || is_in_word_list(text, "ticket seat gross net 티켓 좌석 판매");
     let is_price =
-        |(at, word): (usize, &String)| match AMOUNTS.split(' ').find_map(|noun| word.strip_suffix(noun)) {
+        |(at, word): (usize, &String)| match AMOUNT_WORDS.split(' ').find_map(|noun| word.strip_suffix(noun))
+        {
             Some(stem) => is_ticket(&(outer[..at].concat() + stem)),
             None => {
-                is_kind_of(word, PRICES)
-                    || is_among(word, "tarif tariff admission eintritt")
+                matches_word_list(word, PRICE_WORDS)
+                    || is_in_word_list(word, "tarif tariff admission eintritt")
                     || ["price", "preis", "preise"].iter().any(|noun| word.ends_with(noun))
             }
         };
     // `incl. 19% VAT` is no percentage.
     let is_percentage =
         cell.match_indices('%').any(|(at, _)| !cell[..at].trim_end().ends_with(char::is_numeric));
-    let is_currency = !amount::codes(cell.trim_matches(['(', ')', '[', ']'])).is_empty();
+    let is_currency = !amount::currency_codes(cell.trim_matches(['(', ')', '[', ']'])).is_empty();
     !is_percentage && (is_currency || outer.iter().enumerate().any(is_price))
 }
 
 /// A heading as the name of a ticket type: `Youth` for `Youth price (EUR)` and `Price (Youth)`. May be empty.
-pub(super) fn type_name(cell: &str) -> String {
+pub(super) fn ticket_type_name(cell: &str) -> String {
     let without_money = |text: &str| {
         let tokens = text.split(|c: char| c.is_whitespace() || "_,".contains(c));
-        let tokens = tokens.filter(|token| !is_among(&folded(token), PRICES) && currency(token).is_none());
+        let tokens = tokens.filter(|token| {
+            !is_in_word_list(&normalize_name(token), PRICE_WORDS) && currency_in_heading(token).is_none()
+        });
         let tokens = tokens.map(|token| {
             let stem = ["요금", "가격"].iter().find_map(|noun| token.strip_suffix(noun));
-            let stem = stem.or_else(|| token.strip_suffix('가').filter(|stem| is_among(stem, TICKET_TYPES)));
+            let stem = stem
+                .or_else(|| token.strip_suffix('가').filter(|stem| is_in_word_list(stem, TICKET_TYPE_WORDS)));
             stem.unwrap_or(token)
         });
         Vec::from_iter(tokens.filter(|token| !token.is_empty())).join(" ")
     };
     let (outer, inner) = split_bracket(cell);
-    let is_unit = super::unit::in_heading(inner).is_some();
+    let is_unit = super::unit::unit_in_heading(inner).is_some();
     match (without_money(outer), without_money(if is_unit { "" } else { inner })) {
         (outer, inner) if outer.is_empty() || inner.is_empty() => outer + &inner,
         (outer, inner) => format!("{outer} ({inner})"),
@@ -156,37 +167,42 @@ pub(super) fn type_name(cell: &str) -> String {
 }
 
 /// The known ticket types that `cell` names. Empty if it says more, as `Adult weekend` and `Youth discount` do.
-pub(super) fn type_words(cell: &str) -> Vec<String> {
-    let name = type_name(cell);
+pub(super) fn ticket_type_words(cell: &str) -> Vec<String> {
+    let name = ticket_type_name(cell);
     let (outer, inner) = split_bracket(&name);
     let (types, rest): (Vec<_>, Vec<_>) =
-        words(outer).into_iter().partition(|word| is_among(word, TICKET_TYPES));
-    let is_plain = rest.iter().all(|word| is_among(word, QUALIFIERS) || word.contains(char::is_numeric))
-        && !words(inner).iter().any(|word| is_among(word, DISCOUNTS) || is_kind_of(word, FIGURES));
+        words(outer).into_iter().partition(|word| is_in_word_list(word, TICKET_TYPE_WORDS));
+    let is_plain =
+        rest.iter().all(|word| is_in_word_list(word, QUALIFIER_WORDS) || word.contains(char::is_numeric))
+            && !words(inner).iter().any(|word| {
+                is_in_word_list(word, DISCOUNT_WORDS) || matches_word_list(word, OTHER_NUMBER_WORDS)
+            });
     if is_plain { types } else { Vec::new() }
 }
 
 /// The currency sign or code in a heading such as `Price (EUR)`.
-pub(super) fn currency(cell: &str) -> Option<String> {
+pub(super) fn currency_in_heading(cell: &str) -> Option<String> {
     words(cell).into_iter().find_map(|word| {
-        let sign = if is_among(&word, "백원 천원 만원 百원 千원 萬원 万원") {
+        let sign = if is_in_word_list(&word, "백원 천원 만원 百원 千원 萬원 万원") {
             "원".to_owned()
         } else {
             word.to_uppercase()
         };
-        let is_meant = !is_among(&word, HOMONYMS) || cell.trim_end_matches([')', ']']).ends_with(&sign);
-        (is_meant && !amount::codes(&sign).is_empty()).then_some(sign)
+        let is_meant = !is_in_word_list(&word, WORD_LIKE_CURRENCY_CODES)
+            || cell.trim_end_matches([')', ']']).ends_with(&sign);
+        (is_meant && !amount::currency_codes(&sign).is_empty()).then_some(sign)
     })
 }
 
 /// The currency that a title or footnote such as `All prices in EUR` declares for the whole table.
 pub(super) fn declared_currency(note: &str) -> Option<String> {
     match &words(note)[..] {
-        [only] => currency(only),
+        [only] => currency_in_heading(only),
         words => {
-            let mut declaring =
-                words.windows(2).filter(|pair| is_among(&pair[0], "in currency unit währung 단위 통화"));
-            declaring.find_map(|pair| currency(&pair[1]))
+            let mut declaring = words
+                .windows(2)
+                .filter(|pair| is_in_word_list(&pair[0], "in currency unit währung 단위 통화"));
+            declaring.find_map(|pair| currency_in_heading(&pair[1]))
         }
     }
 }

@@ -4,125 +4,134 @@ use std::collections::HashMap;
 
 use usher_events::plan::Money;
 
-use super::columns::{self, Column, Layout};
-use super::table::Table;
-use super::{Hints, Mapping, Names, PriceLine, Priced, Read, Unit, amount, folded};
+use super::columns::{self, Column, PriceLayout};
+use super::table::PriceTable;
+use super::{
+    ParsedPrices, PlanNames, PriceHints, PriceLine, PriceTarget, TableMapping, Unit, amount, normalize_name,
+};
 use crate::cause::Cause;
-use crate::files::{Fault, MOST_FAULTS};
+use crate::files::{ImportError, MAX_ERRORS};
 use crate::sheet::{Row, Sheet};
 
 /// As many as a plan may have.
-const MOST_TYPES: usize = 20;
+const MAX_TICKET_TYPES: usize = 20;
 
-pub(super) struct Reader<'a> {
-    pub(super) names: Names,
-    pub(super) hints: &'a Hints,
-    pub(super) mapping: &'a Mapping,
+pub(super) struct PriceReader<'a> {
+    pub(super) names: PlanNames,
+    pub(super) hints: &'a PriceHints,
+    pub(super) mapping: &'a TableMapping,
     /// The currency of the prices that the plan has already.
-    pub(super) of_plan: Option<&'a str>,
+    pub(super) plan_currency: Option<&'a str>,
 }
 
-impl Reader<'_> {
-    pub(super) fn read(&self, sheet: &Sheet) -> Read {
-        self.read_rows(sheet).unwrap_or_else(Read::failed)
+impl PriceReader<'_> {
+    pub(super) fn read(&self, sheet: &Sheet) -> ParsedPrices {
+        self.read_rows(sheet).unwrap_or_else(ParsedPrices::failed)
     }
 
-    fn read_rows(&self, sheet: &Sheet) -> Result<Read, Fault> {
-        let table = Table::read(sheet, &self.names)?;
-        let columns = columns::all(&table, &self.names);
-        let layout = Layout::of(&table, &columns, &self.names, self.mapping)?;
+    fn read_rows(&self, sheet: &Sheet) -> Result<ParsedPrices, ImportError> {
+        let table = PriceTable::read(sheet, &self.names)?;
+        let columns = columns::table_columns(&table, &self.names);
+        let layout = PriceLayout::detect(&table, &columns, &self.names, self.mapping)?;
         let ignored = table.notes.iter().map(|note| note.line).collect();
-        let mut rows = Rows {
+        let mut rows = RowParser {
             reader: self,
             table: &table,
             unit: layout.unit(self.mapping.unit)?,
             currencies: layout.currencies(),
-            read: Read { types: layout.column_types()?, ignored, ..Read::default() },
+            parsed: ParsedPrices { ticket_types: layout.column_types()?, ignored, ..ParsedPrices::default() },
             layout,
-            above: None,
+            previous_target: None,
             seen: HashMap::new(),
         };
         for row in &table.rows {
-            if let Err(fault) = rows.add(row) {
-                rows.read.faults.push(fault.at(row.line));
+            if let Err(error) = rows.add(row) {
+                rows.parsed.errors.push(error.at_line(row.line));
             }
-            if rows.read.faults.len() == MOST_FAULTS {
+            if rows.parsed.errors.len() == MAX_ERRORS {
                 break;
             }
         }
-        if rows.read.faults.is_empty() {
+        if rows.parsed.errors.is_empty() {
             rows.check_defaults();
         }
-        Ok(rows.read)
+        Ok(rows.parsed)
     }
 }
 
 /// The state of reading one table.
-struct Rows<'a> {
-    reader: &'a Reader<'a>,
-    table: &'a Table,
-    layout: Layout<'a>,
+struct RowParser<'a> {
+    reader: &'a PriceReader<'a>,
+    table: &'a PriceTable,
+    layout: PriceLayout<'a>,
     unit: Unit,
     currencies: Vec<String>,
     /// What the previous row priced.
-    above: Option<Priced>,
+    previous_target: Option<PriceTarget>,
     /// The line of each name and ticket type.
-    seen: HashMap<(Priced, usize), usize>,
-    read: Read,
+    seen: HashMap<(PriceTarget, usize), usize>,
+    parsed: ParsedPrices,
 }
 
-impl Rows<'_> {
-    fn add(&mut self, row: &Row) -> Result<(), Fault> {
-        let of = self.priced(row)?;
+impl RowParser<'_> {
+    fn add(&mut self, row: &Row) -> Result<(), ImportError> {
+        let target = self.row_target(row)?;
         self.layout.check_commas(row)?;
-        let first = self.row_type(row, &of)?;
-        if let Some(before) = self.seen.insert((of.clone(), first), row.line) {
-            return Err(Fault::new(Cause::PricedTwice, &[&of.noun(), &of.name(), &before]));
+        let first = self.row_type(row, &target)?;
+        if let Some(before) = self.seen.insert((target.clone(), first), row.line) {
+            return Err(ImportError::new(Cause::PricedTwice, &[&target.noun(), &target.name(), &before]));
         }
         let mut prices: Vec<(usize, Money)> = Vec::new();
         for (nth, column) in (first..).zip(&self.layout.prices) {
-            let cell = row.cell(column.at);
-            if matches!(of, Priced::Seat(_)) && nth > 0 {
+            let cell = row.cell(column.index);
+            if matches!(target, PriceTarget::Seat(_)) && nth > 0 {
                 if !cell.is_empty()
                     && self.price(row, column).ok().as_ref() != prices.first().map(|(_, price)| price)
                 {
-                    return Err(one_price(&of));
+                    return Err(seat_with_types_error(&target));
                 }
-            } else if !amount::is_blank(cell) || self.read.types.is_empty() {
+            } else if !amount::is_blank(cell) || self.parsed.ticket_types.is_empty() {
                 prices.push((nth, self.price(row, column)?));
             } else if nth == 0 {
-                return Err(self.no_default(&of));
+                return Err(self.missing_default_error(&target));
             }
         }
         for (nth, price) in prices {
-            let ticket_type = self.read.types.get(nth).filter(|_| matches!(of, Priced::Category(_))).cloned();
-            let (line, text) = (row.line, self.table.text(row));
-            self.read.lines.push(PriceLine { line, text, of: of.clone(), ticket_type, price });
+            let ticket_type = self
+                .parsed
+                .ticket_types
+                .get(nth)
+                .filter(|_| matches!(target, PriceTarget::Category(_)))
+                .cloned();
+            let (line, text) = (row.line, self.table.row_text(row));
+            self.parsed.lines.push(PriceLine { line, text, of: target.clone(), ticket_type, price });
         }
         Ok(())
     }
 
-    fn priced(&mut self, row: &Row) -> Result<Priced, Fault> {
-        let found = match (self.layout.name(row), self.above.take()) {
+    fn row_target(&mut self, row: &Row) -> Result<PriceTarget, ImportError> {
+        let found = match (self.layout.row_name(row), self.previous_target.take()) {
             // A cell that is merged across a category's ticket types is saved in the first row only.
             (("", _), Some(above)) if self.layout.ticket_type.is_some() => above,
-            (("", _), _) => return Err(Fault::new(Cause::NoName, &[&self.table.text(row)])),
+            (("", _), _) => return Err(ImportError::new(Cause::NoName, &[&self.table.row_text(row)])),
             ((name, role), _) => self.reader.names.find(name, role)?,
         };
-        Ok(self.above.insert(found).clone())
+        Ok(self.previous_target.insert(found).clone())
     }
 
     /// The index of the ticket type that the row names, or 0.
-    fn row_type(&mut self, row: &Row, of: &Priced) -> Result<usize, Fault> {
+    fn row_type(&mut self, row: &Row, target: &PriceTarget) -> Result<usize, ImportError> {
         let Some(column) = self.layout.ticket_type else { return Ok(0) };
-        let (name, types) = (row.cell(column.at), &mut self.read.types);
-        let known = types.iter().position(|known| folded(known) == folded(name));
-        match (of, known) {
-            (Priced::Seat(_), _) if name.is_empty() => Ok(0),
-            (Priced::Seat(_), _) => Err(one_price(of)),
+        let (name, types) = (row.cell(column.index), &mut self.parsed.ticket_types);
+        let known = types.iter().position(|known| normalize_name(known) == normalize_name(name));
+        match (target, known) {
+            (PriceTarget::Seat(_), _) if name.is_empty() => Ok(0),
+            (PriceTarget::Seat(_), _) => Err(seat_with_types_error(target)),
             (_, Some(nth)) => Ok(nth),
-            _ if name.is_empty() => Err(Fault::new(Cause::NoType, &[&of.name()])),
-            _ if types.len() == MOST_TYPES => Err(Fault::new(Cause::TooManyTypes, &[&MOST_TYPES])),
+            _ if name.is_empty() => Err(ImportError::new(Cause::NoType, &[&target.name()])),
+            _ if types.len() == MAX_TICKET_TYPES => {
+                Err(ImportError::new(Cause::TooManyTypes, &[&MAX_TICKET_TYPES]))
+            }
             _ => {
                 types.push(name.to_owned());
                 Ok(types.len() - 1)
@@ -130,28 +139,30 @@ impl Rows<'_> {
         }
     }
 
-    fn price(&self, row: &Row, column: &Column<'_>) -> Result<Money, Fault> {
-        let Reader { hints, of_plan, .. } = self.reader;
-        let (before, number, after) = amount::parts(row.cell(column.at))?;
-        let mut said = vec![before, after, self.layout.currency.map_or("", |column| row.cell(column.at))];
-        said.extend(self.currencies.iter().chain(&hints.currency).map(String::as_str));
-        amount::read(number, &amount::currency(&said, *of_plan)?, hints.decimal, self.unit)
+    fn price(&self, row: &Row, column: &Column<'_>) -> Result<Money, ImportError> {
+        let PriceReader { hints, plan_currency: of_plan, .. } = self.reader;
+        let (before, number, after) = amount::split_amount(row.cell(column.index))?;
+        let mut signs = vec![before, after, self.layout.currency.map_or("", |column| row.cell(column.index))];
+        signs.extend(self.currencies.iter().chain(&hints.currency).map(String::as_str));
+        amount::parse_amount(number, &amount::resolve_currency(&signs, *of_plan)?, hints.decimal, self.unit)
     }
 
     /// With a row for each ticket type, a category may lack that of the default.
     fn check_defaults(&mut self) {
-        let lacking = self.read.lines.iter().filter(|line| !self.seen.contains_key(&(line.of.clone(), 0)));
-        self.read.faults =
-            lacking.take(MOST_FAULTS).map(|line| self.no_default(&line.of).at(line.line)).collect();
+        let lacking = self.parsed.lines.iter().filter(|line| !self.seen.contains_key(&(line.of.clone(), 0)));
+        self.parsed.errors = lacking
+            .take(MAX_ERRORS)
+            .map(|line| self.missing_default_error(&line.of).at_line(line.line))
+            .collect();
     }
 
     /// Without a price, the default type would still be sold.
-    fn no_default(&self, of: &Priced) -> Fault {
-        let default = self.read.types.first().map_or("", String::as_str);
-        Fault::new(Cause::NoDefaultPrice, &[&of.noun(), &of.name(), &default])
+    fn missing_default_error(&self, target: &PriceTarget) -> ImportError {
+        let default = self.parsed.ticket_types.first().map_or("", String::as_str);
+        ImportError::new(Cause::NoDefaultPrice, &[&target.noun(), &target.name(), &default])
     }
 }
 
-fn one_price(seat: &Priced) -> Fault {
-    Fault::new(Cause::SeatWithTypes, &[&seat.name()])
+fn seat_with_types_error(seat: &PriceTarget) -> ImportError {
+    ImportError::new(Cause::SeatWithTypes, &[&seat.name()])
 }

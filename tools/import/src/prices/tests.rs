@@ -3,9 +3,9 @@ use std::collections::BTreeMap;
 use serde_json::json;
 
 use super::*;
-use crate::files::Understood;
+use crate::files::ImportResult;
 
-fn plan(details: serde_json::Value) -> Vec<u8> {
+fn plan_json(details: serde_json::Value) -> Vec<u8> {
     let categories = ["Prime", "R석", "Bühne", "B", "Standard"].map(|name| json!({"name": name}));
     let seats = ["A1", "B", "1", "28"].map(|seat| json!({"seat_guid": seat, "category": "Prime"}));
     let seating = json!({"name": "Hall", "categories": categories, "zones": [{"rows": [{"seats": seats}]}]});
@@ -13,11 +13,11 @@ fn plan(details: serde_json::Value) -> Vec<u8> {
 }
 
 /// The prices and ticket types that the plan has afterwards, or the faults.
-fn summary(understood: Understood) -> String {
-    if !understood.faults.is_empty() {
-        return Vec::from_iter(understood.faults.iter().map(Fault::to_string)).join("; ");
+fn summary(result: ImportResult) -> String {
+    if !result.faults.is_empty() {
+        return Vec::from_iter(result.faults.iter().map(ImportError::to_string)).join("; ");
     }
-    let details = understood.plan.unwrap().details;
+    let details = result.plan.unwrap().details;
     let listed = |prices: &BTreeMap<String, Money>| {
         Vec::from_iter(prices.iter().map(|(name, price)| format!("{name} {price}")))
     };
@@ -29,21 +29,21 @@ fn summary(understood: Understood) -> String {
     Vec::from_iter(listed(&details.category_prices).into_iter().chain(seats).chain(types)).join("; ")
 }
 
-fn told(table: impl AsRef<[u8]>, currency: &str, decimal: Option<Decimal>) -> String {
-    let hints = Hints { currency: Some(currency.to_owned()), decimal };
-    let understood = Understood::of(plan(json!({})), Some(table.as_ref()), &hints);
-    let has_prices = !understood.plan.as_ref().unwrap().details.prices().is_empty();
-    assert_eq!(has_prices, understood.faults.is_empty(), "a table counts whole or not at all");
-    summary(understood)
+fn import_summary(table: impl AsRef<[u8]>, currency: &str, decimal: Option<Decimal>) -> String {
+    let hints = PriceHints { currency: Some(currency.to_owned()), decimal };
+    let result = ImportResult::from_files(plan_json(json!({})), Some(table.as_ref()), &hints);
+    let has_prices = !result.plan.as_ref().unwrap().details.prices().is_empty();
+    assert_eq!(has_prices, result.faults.is_empty(), "a table counts whole or not at all");
+    summary(result)
 }
 
-fn mapped(table: &str, currency: &str, mapping: &Mapping) -> String {
-    let hints = Hints { currency: Some(currency.to_owned()), decimal: None };
-    summary(Understood::mapped(plan(json!({})), Some(table.as_bytes()), &hints, mapping))
+fn import_summary_with_mapping(table: &str, currency: &str, mapping: &TableMapping) -> String {
+    let hints = PriceHints { currency: Some(currency.to_owned()), decimal: None };
+    summary(ImportResult::with_mapping(plan_json(json!({})), Some(table.as_bytes()), &hints, mapping))
 }
 
 /// A table with `|` between its cells, as spreadsheets save it: with each separator, line ending and encoding.
-pub(crate) fn variants(table: &str) -> Vec<Vec<u8>> {
+pub(crate) fn csv_variants(table: &str) -> Vec<Vec<u8>> {
     let mut variants = Vec::new();
     for (separator, ending) in [(b',', "\r\n"), (b';', "\n"), (b'\t', "\r")] {
         let mut writer =
@@ -60,9 +60,9 @@ pub(crate) fn variants(table: &str) -> Vec<Vec<u8>> {
 }
 
 fn assert_variants(table: &str, currency: &str, is_right: impl Fn(&str) -> bool) {
-    for variant in variants(table) {
-        let told = told(&variant, currency, None);
-        assert!(is_right(&told), "{}\n=> {told}", String::from_utf8_lossy(&variant));
+    for variant in csv_variants(table) {
+        let outcome = import_summary(&variant, currency, None);
+        assert!(is_right(&outcome), "{}\n=> {outcome}", String::from_utf8_lossy(&variant));
     }
 }
 
@@ -74,20 +74,20 @@ fn the_same_prices_are_read_however_a_spreadsheet_saved_them() {
         "Prices of 2027\n\nnote,amount (net),seat,category\nbest,50.00,,Prime\n,\"1,219.50\",A1,Prime",
         "catégorie\tprix\rPrime\t50\tEUR\rA1\t1\u{202f}219,50",
     ] {
-        assert_eq!(told(table, "EUR", None), "Prime 50.00 EUR; seat A1 1219.50 EUR", "{table}");
+        assert_eq!(import_summary(table, "EUR", None), "Prime 50.00 EUR; seat A1 1219.50 EUR", "{table}");
     }
-    assert_eq!(told(EUC_KR.encode("등급,가격\nR석,\"27,000원\"").0, "", None), "R석 27000 KRW");
-    assert_eq!(told(WINDOWS_1252.encode("Bühne;9,90 €").0, "", None), "Bühne 9.90 EUR");
+    assert_eq!(import_summary(EUC_KR.encode("등급,가격\nR석,\"27,000원\"").0, "", None), "R석 27000 KRW");
+    assert_eq!(import_summary(WINDOWS_1252.encode("Bühne;9,90 €").0, "", None), "Bühne 9.90 EUR");
 }
 
 #[test]
 fn what_can_be_read_in_two_ways_is_read_only_when_somebody_says_which() {
-    let read = |decimal| told("Prime;27.000", "KRW", decimal);
+    let read = |decimal| import_summary("Prime;27.000", "KRW", decimal);
     assert!(read(None).starts_with("line 1: `27.000` can be 27000 KRW or 27 KRW"));
     assert_eq!(read(Some(Decimal::Comma)), "Prime 27000 KRW");
     assert_eq!(read(Some(Decimal::Point)), "Prime 27 KRW");
-    assert!(told("B;5", "EUR", None).starts_with("line 1: `B` can be category `B` or seat `B`"));
-    assert_eq!(told("seat;price\nB;5", "EUR", None), "seat B 5.00 EUR");
+    assert!(import_summary("B;5", "EUR", None).starts_with("line 1: `B` can be category `B` or seat `B`"));
+    assert_eq!(import_summary("seat;price\nB;5", "EUR", None), "seat B 5.00 EUR");
 }
 
 #[test]
@@ -110,11 +110,11 @@ fn a_table_with_a_fault_gives_no_price_and_names_line_and_cause() {
         ),
         ("", "there is no price"),
     ] {
-        let told = told(table, "EUR", None);
-        assert!(told.starts_with(start), "{table}: {told}");
+        let outcome = import_summary(table, "EUR", None);
+        assert!(outcome.starts_with(start), "{table}: {outcome}");
     }
-    assert!(told("Prime;5", "", None).starts_with("line 1: the currency is not known"));
-    assert_eq!(told("Prime;5 €\nA1;5원", "", None), "the hall would have prices in EUR and in KRW");
+    assert!(import_summary("Prime;5", "", None).starts_with("line 1: the currency is not known"));
+    assert_eq!(import_summary("Prime;5 €\nA1;5원", "", None), "the hall would have prices in EUR and in KRW");
 }
 
 #[test]
@@ -128,17 +128,19 @@ fn ticket_types_are_read_from_columns_or_rows_with_the_first_as_the_default() {
         "Category|Ticket type|Price\nPrime|Adult|15\n|Youth|11\n|Senior|-\nStandard|Senior|8\nStandard|adult|12\n\
          Standard|Youth|9\nA1||20",
     ] {
-        assert_variants(table, "EUR", |told| told == expected);
+        assert_variants(table, "EUR", |outcome| outcome == expected);
     }
     let expected = "R석 15000 KRW; 성인 []; 청소년 (만 18세 이하) [R석 12000 KRW]; 경로 [R석 7000 KRW]; 우대 [R석 0 KRW]";
     for table in [
         "관람료 안내\n(단위: 원)\n구분|성인|청소년(만 18세 이하)|경로 요금|우대가\nR석|15,000|12,000|7,000|0",
         "좌석등급|구분|요금(원)\nR석|성인|15000\nR석|청소년 (만 18세 이하)|12000\nR석|경로|7000\nR석|우대|0",
     ] {
-        assert_variants(table, "", |told| told == expected);
+        assert_variants(table, "", |outcome| outcome == expected);
     }
     let expected = "Bühne 9.90 EUR; Erwachsene []; Ermäßigt [Bühne 5.00 EUR]";
-    assert_variants("Kategorie|Erwachsene|Ermäßigt\nBühne|9,90 €|5,- €", "", |told| told == expected);
+    assert_variants("Kategorie|Erwachsene|Ermäßigt\nBühne|9,90 €|5,- €", "", |outcome| {
+        outcome == expected
+    });
 }
 
 #[test]
@@ -148,7 +150,9 @@ fn a_table_replaces_the_plans_ticket_types_but_keeps_what_it_does_not_name() {
     let details = json!({"category_prices": both, "ticket_types": [
         {"name": "Adult"}, {"name": "Youth", "titles": {"ko": "청소년"}, "category_prices": both},
     ]});
-    let read = |table: &str| Understood::of(plan(details.clone()), Some(table.as_bytes()), &Hints::default());
+    let read = |table: &str| {
+        ImportResult::from_files(plan_json(details.clone()), Some(table.as_bytes()), &PriceHints::default())
+    };
     let typed = "category;adult;youth;child\nPrime;5;-;2";
     assert_eq!(read(typed).plan.unwrap().details.ticket_types[1].titles["ko"], "청소년");
     let standard = "B 1.00 EUR; Prime 5.00 EUR; Adult []";
@@ -159,7 +163,8 @@ fn a_table_replaces_the_plans_ticket_types_but_keeps_what_it_does_not_name() {
 
 #[test]
 fn only_iso_4217_codes_and_known_signs_are_currencies() {
-    let read = |heading: &str, currency| told(format!("Category,{heading}\nPrime,2700"), currency, None);
+    let read =
+        |heading: &str, currency| import_summary(format!("Category,{heading}\nPrime,2700"), currency, None);
     assert_eq!(read("Price (Yen)", ""), "Prime 2700 JPY");
     assert_eq!(read("price_chf", ""), "Prime 2700.00 CHF");
     for heading in ["Price (incl. GST)", "Price (all fees)", "Price (XAU)"] {
@@ -167,7 +172,7 @@ fn only_iso_4217_codes_and_known_signs_are_currencies() {
         assert_eq!(read(heading, "AUD"), "Prime 2700.00 AUD");
     }
     assert!(read("Price", "GST").contains("`GST` is not a currency"));
-    assert!(told("Prime;5\nAll prices in USD", "EUR", None).contains("are not the same currency"));
+    assert!(import_summary("Prime;5\nAll prices in USD", "EUR", None).contains("are not the same currency"));
 }
 
 #[test]
@@ -186,7 +191,7 @@ fn totals_footnotes_and_columns_without_prices_are_ignored() {
         "Catégorie|Tarif\nPrime|27000",
         "Category|KRW\nPrime|27000",
     ] {
-        assert_variants(table, "KRW", |told| told == "Prime 27000 KRW");
+        assert_variants(table, "KRW", |outcome| outcome == "Prime 27000 KRW");
     }
 }
 
@@ -208,25 +213,35 @@ fn a_unit_that_the_table_mentions_is_applied_only_when_it_is_confirmed() {
         ("category|priceCents\nPrime|5000", Unit::Minor, "Prime 50.00 EUR"),
     ] {
         let currency = &expected[expected.len() - 3..];
-        let asked = format!("confirm the unit. Candidates: {} (", unit.described().0);
-        assert_variants(table, currency, |told| told.contains(&asked));
-        assert_eq!(mapped(table, currency, &Mapping { unit: Some(unit), ..Mapping::default() }), expected);
+        let expected_error = format!("confirm the unit. Candidates: {} (", unit.name_and_example().0);
+        assert_variants(table, currency, |outcome| outcome.contains(&expected_error));
+        assert_eq!(
+            import_summary_with_mapping(
+                table,
+                currency,
+                &TableMapping { unit: Some(unit), ..TableMapping::default() }
+            ),
+            expected
+        );
     }
-    assert!(told("등급;요금(백만원)\nR석;2", "KRW", None).contains("`백만원` are not supported"));
-    let minor = Mapping { unit: Some(Unit::Minor), ..Mapping::default() };
-    assert!(mapped("Prime;19.5", "EUR", &minor).contains("is not an amount"));
-    assert!(mapped("등급;성인(만원);청소년(천원)\nR석;2;9", "KRW", &minor).contains("different units"));
+    assert!(import_summary("등급;요금(백만원)\nR석;2", "KRW", None).contains("`백만원` are not supported"));
+    let minor = TableMapping { unit: Some(Unit::Minor), ..TableMapping::default() };
+    assert!(import_summary_with_mapping("Prime;19.5", "EUR", &minor).contains("is not an amount"));
+    assert!(
+        import_summary_with_mapping("등급;성인(만원);청소년(천원)\nR석;2;9", "KRW", &minor)
+            .contains("different units")
+    );
 }
 
 #[test]
 fn a_lone_column_of_numbers_is_a_price_only_if_its_heading_or_the_user_says_so() {
-    let chosen = Mapping { price_columns: vec!["2".to_owned()], ..Mapping::default() };
+    let chosen = TableMapping { price_columns: vec!["2".to_owned()], ..TableMapping::default() };
     for heading in ["잔여", "할인율(%)", "할인금액", "Discount %", "Tax amount", "Price (%)", "unit_amount"]
     {
         let table = format!("Category|{heading}\nPrime|10");
-        assert_variants(&table, "EUR", |told| told.contains("` is not a known heading of prices"));
+        assert_variants(&table, "EUR", |outcome| outcome.contains("` is not a known heading of prices"));
         let expected = if heading == "unit_amount" { "Candidates: minor" } else { "Prime 10.00 EUR" };
-        assert!(mapped(&table, "EUR", &chosen).contains(expected), "{heading}");
+        assert!(import_summary_with_mapping(&table, "EUR", &chosen).contains(expected), "{heading}");
     }
 }
 
@@ -241,20 +256,25 @@ fn uncertain_columns_are_named_and_can_be_chosen() {
         ("Adult", "Youth discount"),
     ] {
         let table = format!("Category|Seats|{one}|{other}\nPrime|40|5|4");
-        assert_variants(&table, "EUR", |told| told.ends_with(&format!("3 (`{one}`), 4 (`{other}`)")));
+        assert_variants(&table, "EUR", |outcome| outcome.ends_with(&format!("3 (`{one}`), 4 (`{other}`)")));
         for column in [other, "4"] {
-            let mapping = Mapping { price_columns: vec![column.to_owned()], ..Mapping::default() };
-            assert_eq!(mapped(&table, "EUR", &mapping), "Prime 4.00 EUR");
+            let mapping = TableMapping { price_columns: vec![column.to_owned()], ..TableMapping::default() };
+            assert_eq!(import_summary_with_mapping(&table, "EUR", &mapping), "Prime 4.00 EUR");
         }
     }
     let table = "Old|New|For|Price|Club\nB|Prime|Guest|5|3\nB|Prime|Crew|4|2";
-    let mut mapping = Mapping::default();
-    assert!(mapped(table, "EUR", &mapping).ends_with("1 (`Old`), 2 (`New`)"));
+    let mut mapping = TableMapping::default();
+    assert!(import_summary_with_mapping(table, "EUR", &mapping).ends_with("1 (`Old`), 2 (`New`)"));
     (mapping.name_column, mapping.type_column) = (Some("new".to_owned()), Some("3".to_owned()));
     mapping.price_columns = vec!["Cost".to_owned()];
-    assert!(mapped(table, "EUR", &mapping).starts_with("line 1: there is no column `Cost`"));
+    assert!(
+        import_summary_with_mapping(table, "EUR", &mapping).starts_with("line 1: there is no column `Cost`")
+    );
     mapping.price_columns = vec!["Club".to_owned()];
-    assert_eq!(mapped(table, "EUR", &mapping), "Prime 3.00 EUR; Guest []; Crew [Prime 2.00 EUR]");
+    assert_eq!(
+        import_summary_with_mapping(table, "EUR", &mapping),
+        "Prime 3.00 EUR; Guest []; Crew [Prime 2.00 EUR]"
+    );
 }
 
 #[test]
@@ -280,7 +300,7 @@ fn rows_that_cannot_be_read_are_never_skipped() {
         ("구분;Prime;R석\n성인;5;4", "line 1: the categories are columns"),
         (&format!("Prime{}5", ";".repeat(100)), "the table has more than"),
     ] {
-        let told = told(table, "EUR", None);
-        assert!(told.starts_with(start), "{table}: {told}");
+        let outcome = import_summary(table, "EUR", None);
+        assert!(outcome.starts_with(start), "{table}: {outcome}");
     }
 }

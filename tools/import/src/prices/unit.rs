@@ -2,8 +2,8 @@
 
 use serde::Deserialize;
 
-use super::folded;
-use super::heading::{is_among, words};
+use super::heading::{is_in_word_list, words};
+use super::normalize_name;
 
 /// The unit of a price table's amounts.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Deserialize, clap::ValueEnum, utoipa::ToSchema)]
@@ -36,7 +36,7 @@ impl Unit {
     }
 
     /// Its name in requests, and its meaning.
-    pub(super) fn described(self) -> (&'static str, &'static str) {
+    pub(super) fn name_and_example(self) -> (&'static str, &'static str) {
         match self {
             Self::Major => ("major", "50 is 50 euros or won"),
             Self::Minor => ("minor", "5000 is 50 euros"),
@@ -48,21 +48,21 @@ impl Unit {
 }
 
 /// A unit, or None for one that is not supported, and the text that suggests it.
-pub(super) type Mention = (Option<Unit>, String);
+pub(super) type UnitMention = (Option<Unit>, String);
 
-const WORDS: [(Option<Unit>, &str); 4] = [
+const UNIT_WORDS: [(Option<Unit>, &str); 4] = [
     (Some(Unit::Minor), "cent cents ct ¢ minor pence centimes centavos rappen øre öre pricecents 센트"),
     (Some(Unit::Hundreds), "hundred hundreds"),
     (Some(Unit::Thousands), "thousand thousands tsd tausend teur t€ k€ '000 ’000 '000s 000s x1000 ×1000"),
     (None, "million millions mio lakh lakhs"),
 ];
 /// Korean, Japanese and Chinese powers of ten.
-const NUMERALS: &str = "십백천만억十百千万萬億";
+const CJK_POWERS_OF_TEN: &str = "십백천만억十百千万萬億";
 /// These make a unit of the numerals before them.
-const COUNTED: [&str; 8] = ["원", "엔", "円", "元", "圓", "단위", "won", "krw"];
+const UNIT_SUFFIXES: [&str; 8] = ["원", "엔", "円", "元", "圓", "단위", "won", "krw"];
 
 /// In a heading, every multiplier is a unit: `Price (1,000 won)`.
-pub(super) fn in_heading(text: &str) -> Option<Mention> {
+pub(super) fn unit_in_heading(text: &str) -> Option<UnitMention> {
     let multiplier = |number: &str| {
         let unit = match number.replace([',', '.'], "").as_str() {
             "100" => Some(Unit::Hundreds),
@@ -74,7 +74,7 @@ pub(super) fn in_heading(text: &str) -> Option<Mention> {
         Some((unit, number.to_owned()))
     };
     let mut numbers = text.split(|c: char| !c.is_ascii_digit() && c != ',' && c != '.');
-    spelt_out(text, true)
+    unit_in_words(text, true)
         .or_else(|| numbers.find_map(multiplier))
         .or_else(|| {
             words(text).into_iter().find(|word| word == "k").map(|word| (Some(Unit::Thousands), word))
@@ -84,30 +84,32 @@ pub(super) fn in_heading(text: &str) -> Option<Mention> {
 }
 
 /// In a title or footnote, `1,000원` is more often a fee.
-pub(super) fn in_note(text: &str) -> Option<Mention> {
+pub(super) fn unit_in_note(text: &str) -> Option<UnitMention> {
     let words = words(text);
-    let declares = words.iter().any(|word| word.contains("단위") || is_among(word, "unit units einheit x ×"))
-        || words.windows(2).any(|pair| pair[0] == "in" && pair[1].starts_with('1'));
-    if declares { in_heading(text) } else { spelt_out(text, false) }
+    let declares =
+        words.iter().any(|word| word.contains("단위") || is_in_word_list(word, "unit units einheit x ×"))
+            || words.windows(2).any(|pair| pair[0] == "in" && pair[1].starts_with('1'));
+    if declares { unit_in_heading(text) } else { unit_in_words(text, false) }
 }
 
-fn spelt_out(text: &str, after_digits: bool) -> Option<Mention> {
-    let known = |word: String| Some((WORDS.iter().find(|(_, known)| is_among(&word, known))?.0, word));
+fn unit_in_words(text: &str, after_digits: bool) -> Option<UnitMention> {
+    let known =
+        |word: String| Some((UNIT_WORDS.iter().find(|(_, known)| is_in_word_list(&word, known))?.0, word));
     words(text)
         .into_iter()
         .find_map(known)
-        .or_else(|| in_numerals(&folded(text).replace(' ', ""), after_digits))
+        .or_else(|| unit_in_numerals(&normalize_name(text).replace(' ', ""), after_digits))
 }
 
 /// `천원`, `千원` or `(만)`, in text without spaces.
-fn in_numerals(text: &str, after_digits: bool) -> Option<Mention> {
-    let is_numeral = |c: char| NUMERALS.contains(c);
+fn unit_in_numerals(text: &str, after_digits: bool) -> Option<UnitMention> {
+    let is_numeral = |c: char| CJK_POWERS_OF_TEN.contains(c);
     let mut rest = text;
     while let Some(at) = rest.find(is_numeral) {
         let (before, from) = rest.split_at(at);
         rest = from.trim_start_matches(is_numeral);
         let numerals = &from[..from.len() - rest.len()];
-        let counted = COUNTED.into_iter().find(|counted| rest.starts_with(counted));
+        let counted = UNIT_SUFFIXES.into_iter().find(|counted| rest.starts_with(counted));
         let is_bracketed = before.ends_with(['(', '[', '（']) && rest.starts_with([')', ']', '）']);
         if (counted.is_some() || is_bracketed) && (after_digits || !before.ends_with(char::is_numeric)) {
             let unit = match numerals {

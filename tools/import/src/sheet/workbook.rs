@@ -6,39 +6,39 @@ use std::io::{Cursor, Read};
 use calamine::{DataRef, Reader, SheetType, SheetVisible, Xlsx};
 use zip::ZipArchive;
 
-use super::{MB, MOST_BYTES, MOST_CELLS};
+use super::{MAX_CELLS, MAX_FILE_BYTES, MB};
 use crate::cause::Cause;
-use crate::files::{Candidate, Fault, Field};
+use crate::files::{ImportError, MappingCandidate, MappingField};
 
-const MOST_UNPACKED: u64 = 64 * MB as u64;
+const MAX_UNPACKED_BYTES: u64 = 64 * MB as u64;
 /// For each part that calamine keeps in memory. It streams only worksheets.
-const MOST_LOADED: u64 = 8 * MB as u64;
-const MOST_STYLE_COPIES: usize = 512 * MB;
-const MOST_PATH_COPIES: u64 = 128 * MB as u64;
-const MOST_PARTS: usize = 2_000;
-const MOST_SHEETS: usize = 100;
+const MAX_LOADED_PART_BYTES: u64 = 8 * MB as u64;
+const MAX_STYLE_COPY_BYTES: usize = 512 * MB;
+const MAX_PATH_COPY_BYTES: u64 = 128 * MB as u64;
+const MAX_PARTS: usize = 2_000;
+const MAX_SHEETS: usize = 100;
 
 type Workbook<'a> = Xlsx<Cursor<&'a [u8]>>;
 
-fn broken(error: impl Display) -> Fault {
-    Fault::new(Cause::BrokenWorkbook, &[&error])
+fn broken_workbook_error(error: impl Display) -> ImportError {
+    ImportError::new(Cause::BrokenWorkbook, &[&error])
 }
 
-fn too_large() -> Fault {
-    Fault::new(Cause::WorkbookTooLarge, &[])
+fn too_large() -> ImportError {
+    ImportError::new(Cause::WorkbookTooLarge, &[])
 }
 
-pub(super) fn read(bytes: &[u8], chosen: Option<&str>, field: Field) -> Result<String, Fault> {
+pub(super) fn read(bytes: &[u8], chosen: Option<&str>, field: MappingField) -> Result<String, ImportError> {
     check_archive(bytes)?;
-    let mut workbook = Xlsx::new(Cursor::new(bytes)).map_err(broken)?;
+    let mut workbook = Xlsx::new(Cursor::new(bytes)).map_err(broken_workbook_error)?;
     let sheets = workbook.sheets_metadata().iter();
     let shown = sheets.filter(|one| one.typ == SheetType::WorkSheet && one.visible == SheetVisible::Visible);
     let names: Vec<String> = shown.map(|sheet| sheet.name.clone()).collect();
-    if names.len() > MOST_SHEETS {
+    if names.len() > MAX_SHEETS {
         return Err(too_large());
     }
     if let Some(name) = names.iter().find(|name| Some(name.as_str()) == chosen) {
-        return text_of(&mut workbook, name);
+        return sheet_text(&mut workbook, name);
     }
     let mut filled = Vec::new();
     for name in names {
@@ -48,40 +48,43 @@ pub(super) fn read(bytes: &[u8], chosen: Option<&str>, field: Field) -> Result<S
     }
     match (&filled[..], chosen) {
         ([], _) => Ok(String::new()),
-        ([only], None) => text_of(&mut workbook, only),
+        ([only], None) => sheet_text(&mut workbook, only),
         _ => {
-            let candidate = |name: String| Candidate { field, value: name.clone(), label: name };
-            Err(Fault::new(Cause::WhichSheet, &[]).among(filled.into_iter().map(candidate).collect()))
+            let candidate = |name: String| MappingCandidate { field, value: name.clone(), label: name };
+            Err(ImportError::new(Cause::WhichSheet, &[])
+                .with_candidates(filled.into_iter().map(candidate).collect()))
         }
     }
 }
 
 /// Unpacks one part at a time, because the sizes that an archive declares may be false.
-fn check_archive(bytes: &[u8]) -> Result<(), Fault> {
-    let mut archive = ZipArchive::new(Cursor::new(bytes)).map_err(broken)?;
-    if archive.len() > MOST_PARTS {
+fn check_archive(bytes: &[u8]) -> Result<(), ImportError> {
+    let mut archive = ZipArchive::new(Cursor::new(bytes)).map_err(broken_workbook_error)?;
+    if archive.len() > MAX_PARTS {
         return Err(too_large());
     }
-    let (mut left, mut is_xlsx, mut format) = (MOST_UNPACKED, false, "ZIP");
+    let (mut remaining, mut is_xlsx, mut format) = (MAX_UNPACKED_BYTES, false, "ZIP");
     let (mut sheets, mut links) = (0, 0);
     for index in 0..archive.len() {
-        let part = archive.by_index(index).map_err(broken)?;
+        let part = archive.by_index(index).map_err(broken_workbook_error)?;
         let (name, size) = (String::from_utf8_lossy(part.name_raw()).to_lowercase(), part.size());
         let is_loaded = ["sharedstrings.xml", "styles.xml", "workbook.xml", ".rels"];
-        if size > left || (size > MOST_LOADED && is_loaded.iter().any(|end| name.ends_with(end))) {
+        if size > remaining
+            || (size > MAX_LOADED_PART_BYTES && is_loaded.iter().any(|end| name.ends_with(end)))
+        {
             return Err(too_large());
         }
-        left -= size;
+        remaining -= size;
         let mut content = Vec::new();
-        if part.take(size + 1).read_to_end(&mut content).map_err(broken)? as u64 > size
-            || (name.ends_with("styles.xml") && style_copies(&content) > MOST_STYLE_COPIES)
+        if part.take(size + 1).read_to_end(&mut content).map_err(broken_workbook_error)? as u64 > size
+            || (name.ends_with("styles.xml") && style_copy_bytes(&content) > MAX_STYLE_COPY_BYTES)
         {
             return Err(too_large());
         }
         // calamine copies a relationship's target for each sheet. The part that lists them can have any name.
         sheets = sheets.max(sheet_entries(&content));
         links = links.max(if name.ends_with(".rels") { size } else { 0 });
-        if sheets * links > MOST_PATH_COPIES {
+        if sheets * links > MAX_PATH_COPY_BYTES {
             return Err(too_large());
         }
         match name.as_str() {
@@ -92,11 +95,11 @@ fn check_archive(bytes: &[u8]) -> Result<(), Fault> {
             name => is_xlsx |= name.starts_with("xl") && name.ends_with(".xml"),
         }
     }
-    if is_xlsx && format == "ZIP" { Ok(()) } else { Err(Fault::new(Cause::Unsupported, &[&format])) }
+    if is_xlsx && format == "ZIP" { Ok(()) } else { Err(ImportError::new(Cause::Unsupported, &[&format])) }
 }
 
 /// An upper bound in bytes: calamine copies a font and a number format for each cell format.
-fn style_copies(styles: &[u8]) -> usize {
+fn style_copy_bytes(styles: &[u8]) -> usize {
     let text = String::from_utf8_lossy(styles);
     let formats = text.split_once("cellXfs").map_or("", |(_, formats)| formats);
     (formats.matches("<xf").count() + formats.matches(":xf").count()).saturating_mul(styles.len())
@@ -110,9 +113,9 @@ fn sheet_entries(xml: &[u8]) -> u64 {
     xml.array_windows().filter(is_entry).count() as u64
 }
 
-fn has_values(workbook: &mut Workbook<'_>, name: &str) -> Result<bool, Fault> {
-    let mut cells = workbook.worksheet_cells_reader(name).map_err(broken)?;
-    while let Some(cell) = cells.next_cell().map_err(broken)? {
+fn has_values(workbook: &mut Workbook<'_>, name: &str) -> Result<bool, ImportError> {
+    let mut cells = workbook.worksheet_cells_reader(name).map_err(broken_workbook_error)?;
+    while let Some(cell) = cells.next_cell().map_err(broken_workbook_error)? {
         if *cell.get_value() != DataRef::Empty {
             return Ok(true);
         }
@@ -121,21 +124,23 @@ fn has_values(workbook: &mut Workbook<'_>, name: &str) -> Result<bool, Fault> {
 }
 
 /// Reads cell by cell. A `Range` would allocate the whole rectangle around two distant cells.
-fn text_of(workbook: &mut Workbook<'_>, name: &str) -> Result<String, Fault> {
-    let mut cells = workbook.worksheet_cells_reader(name).map_err(broken)?;
+fn sheet_text(workbook: &mut Workbook<'_>, name: &str) -> Result<String, ImportError> {
+    let mut cells = workbook.worksheet_cells_reader(name).map_err(broken_workbook_error)?;
     let (mut text, mut last, mut count) = (String::new(), None, 0);
-    while let Some(cell) = cells.next_cell_with_formula_metadata().map_err(broken)? {
+    while let Some(cell) = cells.next_cell_with_formula_metadata().map_err(broken_workbook_error)? {
         let (row, column) = (cell.pos.0 as usize, cell.pos.1 as usize);
         let value = match &cell.value {
             DataRef::Empty if cell.formula.is_none() => continue,
-            DataRef::Empty => return Err(Fault::new(Cause::Uncalculated, &[&address(row, column)])),
+            DataRef::Empty => {
+                return Err(ImportError::new(Cause::Uncalculated, &[&cell_address(row, column)]));
+            }
             DataRef::Error(error) => {
-                return Err(Fault::new(Cause::CellError, &[&address(row, column), error]));
+                return Err(ImportError::new(Cause::CellError, &[&cell_address(row, column), error]));
             }
             DataRef::String(text) | DataRef::DateTimeIso(text) | DataRef::DurationIso(text) => text.clone(),
             DataRef::SharedString(text) => (*text).to_owned(),
             DataRef::Int(number) => number.to_string(),
-            DataRef::Float(number) => decimal(*number),
+            DataRef::Float(number) => format_number(*number),
             DataRef::Bool(value) => value.to_string(),
             DataRef::DateTime(date) => {
                 let (year, month, day, ..) = date.to_ymd_hms_milli();
@@ -143,12 +148,12 @@ fn text_of(workbook: &mut Workbook<'_>, name: &str) -> Result<String, Fault> {
             }
         };
         if last >= Some((row, column)) {
-            return Err(broken(format!("cell {} is out of order", address(row, column))));
+            return Err(broken_workbook_error(format!("cell {} is out of order", cell_address(row, column))));
         }
         let (last_row, last_column) = last.replace((row, column)).unwrap_or((0, 0));
         let tabs = if row == last_row { column - last_column } else { column };
         count += tabs;
-        if count > MOST_CELLS || text.len() + value.len() + (row - last_row) > MOST_BYTES {
+        if count > MAX_CELLS || text.len() + value.len() + (row - last_row) > MAX_FILE_BYTES {
             return Err(too_large());
         }
         text.extend(std::iter::repeat_n('\n', row - last_row).chain(std::iter::repeat_n('\t', tabs)));
@@ -163,7 +168,7 @@ fn text_of(workbook: &mut Workbook<'_>, name: &str) -> Result<String, Fault> {
 }
 
 /// Without the rounding noise of formulas, and never with three decimals, which could be read as thousands.
-fn decimal(number: f64) -> String {
+fn format_number(number: f64) -> String {
     let text = format!("{number:.8}");
     let text = text.trim_end_matches('0').trim_end_matches('.');
     let is_doubtful = text.split_once('.').is_some_and(|(_, decimals)| decimals.len() == 3);
@@ -171,7 +176,7 @@ fn decimal(number: f64) -> String {
 }
 
 /// `B3`.
-fn address(row: usize, column: usize) -> String {
+fn cell_address(row: usize, column: usize) -> String {
     let columns = std::iter::successors(Some(column), |column| (column / 26).checked_sub(1));
     let letters: Vec<char> = columns.filter_map(|column| ('A'..='Z').nth(column % 26)).collect();
     format!("{}{}", String::from_iter(letters.into_iter().rev()), row + 1)

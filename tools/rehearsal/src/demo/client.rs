@@ -11,9 +11,9 @@ use usher_events::ids::OpeningId;
 use usher_http::peer::Peer;
 
 use super::Status;
-use crate::ask::{Ask, Kind, Lost, Outcome};
-use crate::lines::{LARGEST, TIMEOUT, request, understand};
-use crate::script::plain;
+use crate::connections::{MAX_RESPONSE_BYTES, RESPONSE_TIMEOUT, build_http_request, parse_response};
+use crate::request::{ApiRequest, NoResponse, RequestKind, RequestOutcome};
+use crate::request_factory::basic_request;
 
 /// 198.18.0.0/15 is reserved for benchmarks (RFC 2544), so no real visitor comes from it.
 const NETWORK: Ipv4Addr = Ipv4Addr::new(198, 18, 0, 0);
@@ -31,25 +31,30 @@ impl Client {
 
     /// An opening's status; none if it cannot be read.
     pub async fn status(&self, opening: &OpeningId) -> Option<Status> {
-        let ask = Ask { whole: true, ..plain(Kind::Status, Method::GET, format!("/v1/openings/{opening}")) };
-        let Outcome::Told { status: 200, said } = self.send(0, ask).await else { return None };
-        Status::parse(said.body.as_deref()?)
+        let api_request = ApiRequest {
+            keep_body: true,
+            ..basic_request(RequestKind::Status, Method::GET, format!("/v1/openings/{opening}"))
+        };
+        let RequestOutcome::Response { status: 200, response: data } = self.send(0, api_request).await else {
+            return None;
+        };
+        Status::parse(data.body.as_deref()?)
     }
 
     /// Sends a request from the visitor's own address.
-    pub(super) async fn send(&self, visitor: u32, ask: Ask) -> Outcome {
-        let answering = tokio::time::timeout(TIMEOUT, self.exchange(visitor, ask));
-        answering.await.unwrap_or(Err(Lost::TimedOut)).unwrap_or_else(Outcome::Lost)
+    pub(super) async fn send(&self, visitor: u32, api_request: ApiRequest) -> RequestOutcome {
+        let response_future = tokio::time::timeout(RESPONSE_TIMEOUT, self.exchange(visitor, api_request));
+        response_future.await.unwrap_or(Err(NoResponse::TimedOut)).unwrap_or_else(RequestOutcome::NoResponse)
     }
 
-    async fn exchange(&self, visitor: u32, ask: Ask) -> Result<Outcome, Lost> {
-        let Ask { choice, rank_of, whole, .. } = ask;
-        let mut request = request(ask)?.map(Body::new);
+    async fn exchange(&self, visitor: u32, api_request: ApiRequest) -> Result<RequestOutcome, NoResponse> {
+        let ApiRequest { choice, rank_of, keep_body, .. } = api_request;
+        let mut request = build_http_request(api_request)?.map(Body::new);
         let address = Ipv4Addr::from_bits(NETWORK.to_bits() + visitor % NETWORK_SIZE);
         request.extensions_mut().insert(ConnectInfo(Peer(IpAddr::V4(address))));
         let Ok(response) = self.0.clone().oneshot(request).await;
         let (head, body) = response.into_parts();
-        let body = axum::body::to_bytes(body, LARGEST).await.map_err(|_| Lost::Broken)?;
-        Ok(understand(&head, body, choice, rank_of, whole))
+        let body = axum::body::to_bytes(body, MAX_RESPONSE_BYTES).await.map_err(|_| NoResponse::Broken)?;
+        Ok(parse_response(&head, body, choice, rank_of, keep_body))
     }
 }

@@ -5,9 +5,9 @@ use std::time::Duration;
 use serde::Deserialize;
 use usher_events::states::OpeningState;
 
-use crate::ask::Occupancy;
-use crate::plan::Dice;
-use crate::tally::Gauges;
+use crate::plan::SeededRng;
+use crate::request::Occupancy;
+use crate::tally::QueueGauges;
 
 /// The admission rate for which the crowd is sized.
 pub const ADMISSIONS_PER_MINUTE: u32 = 180;
@@ -17,10 +17,10 @@ const MAX_QUEUE: u32 = ADMISSIONS_PER_MINUTE / 3;
 /// an earlier process time out.
 const MAX_PRESENT: u32 = 180;
 /// Bounds the opening's log and memory, across restarts.
-const MAX_TICKETS_EVER: u32 = 20_000;
+const MAX_TOTAL_TICKETS: u32 = 20_000;
 /// How long visitors keep arriving after a person's last action. The log only grows, so an
 /// unattended demo must not write to it.
-const ARRIVALS_LAST: Duration = Duration::from_secs(300);
+const IDLE_TIMEOUT: Duration = Duration::from_secs(300);
 /// The crowd never leaves fewer free seats in a hall.
 const MIN_FREE_PERCENT: usize = 30;
 /// With fewer free seats, earlier buyers cancel, so that sales go on.
@@ -35,7 +35,7 @@ pub struct Status {
     sold_out: bool,
     showings: Vec<Showing>,
     #[serde(flatten)]
-    tickets: Gauges,
+    tickets: QueueGauges,
 }
 
 #[derive(Debug, Deserialize)]
@@ -57,7 +57,8 @@ impl Status {
 
     /// Whether the crowd has nothing left to do. A draining opening first serves its queue.
     pub(super) fn is_over(&self) -> bool {
-        !self.is_on_sale() && (self.state != OpeningState::Draining || self.sold_out || self.present() == 0)
+        !self.is_on_sale()
+            && (self.state != OpeningState::Draining || self.sold_out || self.present_count() == 0)
     }
 
     pub(super) fn showings(&self) -> Vec<String> {
@@ -65,29 +66,29 @@ impl Status {
         on_sale.map(|showing| showing.showing.clone()).collect()
     }
 
-    fn queue(&self) -> u32 {
+    fn queue_length(&self) -> u32 {
         self.tickets.lobby + self.tickets.waiting
     }
 
-    fn present(&self) -> u32 {
-        self.queue() + self.tickets.admitted + self.tickets.inside
+    fn present_count(&self) -> u32 {
+        self.queue_length() + self.tickets.admitted + self.tickets.inside
     }
 }
 
 /// How many visitors join in this second, if no person has done anything for `idle`.
-pub(super) fn arrivals(status: &Status, idle: Duration, dice: &mut Dice) -> u64 {
-    if idle > ARRIVALS_LAST || !status.is_on_sale() {
+pub(super) fn arrival_count(status: &Status, idle: Duration, rng: &mut SeededRng) -> u64 {
+    if idle > IDLE_TIMEOUT || !status.is_on_sale() {
         return 0;
     }
-    let Gauges { away, done, left, spent, .. } = status.tickets;
-    let ever = status.present() + away + done + left + spent;
+    let QueueGauges { away, done, left, spent, .. } = status.tickets;
+    let total = status.present_count() + away + done + left + spent;
     let room = MAX_QUEUE
-        .saturating_sub(status.queue())
-        .min(MAX_PRESENT.saturating_sub(status.present()))
-        .min(MAX_TICKETS_EVER.saturating_sub(ever));
+        .saturating_sub(status.queue_length())
+        .min(MAX_PRESENT.saturating_sub(status.present_count()))
+        .min(MAX_TOTAL_TICKETS.saturating_sub(total));
     // After a rest, the queue is back by the time the person who ended it has pressed the button.
-    let is_rush = status.state != OpeningState::Scheduled && status.queue() < MAX_QUEUE * 2 / 3;
-    let wanted = if is_rush { dice.between(10, 20) } else { dice.between(1, 5) };
+    let is_rush = status.state != OpeningState::Scheduled && status.queue_length() < MAX_QUEUE * 2 / 3;
+    let wanted = if is_rush { rng.between(10, 20) } else { rng.between(1, 5) };
     wanted.min(room.into())
 }
 
@@ -105,27 +106,30 @@ pub(super) fn needs_cancellation(hall: Occupancy) -> bool {
 mod tests {
     use super::*;
 
-    fn status(state: OpeningState, tickets: Gauges) -> Status {
+    fn status(state: OpeningState, tickets: QueueGauges) -> Status {
         Status { title: String::new(), state, sold_out: false, showings: Vec::new(), tickets }
     }
 
     #[test]
     fn arrivals_stop_at_every_limit() {
         use OpeningState::{Draining, Open, Scheduled};
-        let none = Gauges::default();
+        let none = QueueGauges::default();
         for (state, tickets, idle_s, expected) in [
             (Scheduled, none, 0, 1..=5),
-            (Scheduled, Gauges { lobby: 59, ..none }, 0, 1..=1),
+            (Scheduled, QueueGauges { lobby: 59, ..none }, 0, 1..=1),
             (Open, none, 300, 10..=20),
             (Open, none, 301, 0..=0),
-            (Open, Gauges { waiting: 5_000, ..none }, 0, 0..=0),
-            (Open, Gauges { admitted: 100, inside: 78, ..none }, 0, 2..=2),
-            (Open, Gauges { done: 10_000, left: 5_000, spent: 4_000, away: 997, ..none }, 0, 3..=3),
+            (Open, QueueGauges { waiting: 5_000, ..none }, 0, 0..=0),
+            (Open, QueueGauges { admitted: 100, inside: 78, ..none }, 0, 2..=2),
+            (Open, QueueGauges { done: 10_000, left: 5_000, spent: 4_000, away: 997, ..none }, 0, 3..=3),
             (Draining, none, 0, 0..=0),
         ] {
             for seed in 0..50 {
-                let count =
-                    arrivals(&status(state, tickets), Duration::from_secs(idle_s), &mut Dice::new(seed, 0));
+                let count = arrival_count(
+                    &status(state, tickets),
+                    Duration::from_secs(idle_s),
+                    &mut SeededRng::new(seed, 0),
+                );
                 assert!(expected.contains(&count), "{count} for {state:?}, {tickets:?}, idle for {idle_s} s");
             }
         }
@@ -133,11 +137,12 @@ mod tests {
 
     #[test]
     fn a_draining_opening_is_over_once_its_queue_is_served() {
-        let draining =
-            |waiting| status(OpeningState::Draining, Gauges { waiting, away: 1, ..Gauges::default() });
+        let draining = |waiting| {
+            status(OpeningState::Draining, QueueGauges { waiting, away: 1, ..QueueGauges::default() })
+        };
         assert!(!draining(1).is_over());
         assert!(draining(0).is_over());
         assert!(Status { sold_out: true, ..draining(1) }.is_over());
-        assert!(!status(OpeningState::Paused, Gauges::default()).is_over());
+        assert!(!status(OpeningState::Paused, QueueGauges::default()).is_over());
     }
 }

@@ -6,10 +6,10 @@ use maud::{Markup, html};
 const WIDTH: f64 = 480.0;
 const HEIGHT: f64 = 240.0;
 /// What is left for labels.
-const LEFT: f64 = 58.0;
-const RIGHT: f64 = 10.0;
-const TOP: f64 = 10.0;
-const BOTTOM: f64 = 28.0;
+const MARGIN_LEFT: f64 = 58.0;
+const MARGIN_RIGHT: f64 = 10.0;
+const MARGIN_TOP: f64 = 10.0;
+const MARGIN_BOTTOM: f64 = 28.0;
 
 /// A line. Its colour is its place in the chart.
 pub(super) struct Series {
@@ -21,25 +21,30 @@ pub(super) struct Series {
 pub(super) struct Chart {
     pub(super) title: &'static str,
     /// Of the vertical axis.
-    pub(super) unit: &'static str,
+    pub(super) y_unit: &'static str,
     /// Of the horizontal axis.
-    pub(super) along: &'static str,
+    pub(super) x_unit: &'static str,
     pub(super) series: Vec<Series>,
     /// A level that matters, with its name.
-    pub(super) level: Option<(&'static str, f64)>,
+    pub(super) reference_line: Option<(&'static str, f64)>,
     /// Points instead of lines, and the line where both axes say the same.
-    pub(super) scattered: bool,
+    pub(super) is_scatter: bool,
 }
 
 impl Chart {
     /// The chart with its title and legend.
     pub(super) fn draw(&self) -> Markup {
         let all = || self.series.iter().flat_map(|series| &series.points);
-        let far = all().map(|point| point.0).fold(0.0, f64::max);
-        let high = all().map(|point| point.1).chain(self.level.map(|level| level.1)).fold(0.0, f64::max);
-        let (far, high) = if self.scattered { (far.max(high), far.max(high)) } else { (far, high) };
-        let (x, y) = (Axis::new(far, LEFT, WIDTH - RIGHT), Axis::new(high, HEIGHT - BOTTOM, TOP));
-        let point = |(across, up): (f64, f64)| format!("{:.1} {:.1}", x.at(across), y.at(up));
+        let max_x = all().map(|point| point.0).fold(0.0, f64::max);
+        let high =
+            all().map(|point| point.1).chain(self.reference_line.map(|level| level.1)).fold(0.0, f64::max);
+        let (max_x, high) = if self.is_scatter { (max_x.max(high), max_x.max(high)) } else { (max_x, high) };
+        let (x, y) = (
+            Axis::new(max_x, MARGIN_LEFT, WIDTH - MARGIN_RIGHT),
+            Axis::new(high, HEIGHT - MARGIN_BOTTOM, MARGIN_TOP),
+        );
+        let point =
+            |(across, up): (f64, f64)| format!("{:.1} {:.1}", x.position_of(across), y.position_of(up));
         html! {
             figure {
                 figcaption {
@@ -48,20 +53,20 @@ impl Chart {
                         @for (at, series) in self.series.iter().enumerate() {
                             span { i class={ "c" (at) } {} (series.name) } " "
                         }
-                        @if let Some((name, _)) = self.level { span { i.level {} (name) } }
+                        @if let Some((name, _)) = self.reference_line { span { i.reference_line {} (name) } }
                     }
                 }
                 svg viewBox=(format!("0 0 {WIDTH} {HEIGHT}")) role="img" aria-label=(self.title) {
                     (self.axes(&x, &y))
-                    @if self.scattered {
-                        path.level d={ "M" (point((0.0, 0.0))) "L" (point((x.end, x.end))) } {}
+                    @if self.is_scatter {
+                        path.reference_line d={ "M" (point((0.0, 0.0))) "L" (point((x.end, x.end))) } {}
                     }
-                    @if let Some((_, level)) = self.level {
-                        path.level d={ "M" (point((0.0, level))) "L" (point((x.end, level))) } {}
+                    @if let Some((_, level)) = self.reference_line {
+                        path.reference_line d={ "M" (point((0.0, level))) "L" (point((x.end, level))) } {}
                     }
                     @for (at, series) in self.series.iter().enumerate() {
                         @let points = series.points.iter().copied().map(point);
-                        @if self.scattered {
+                        @if self.is_scatter {
                             path class={ "dots c" (at) } d={ @for dot in points { "M" (dot) "h0" } } {}
                         } @else {
                             path class={ "line c" (at) }
@@ -76,16 +81,16 @@ impl Chart {
     fn axes(&self, x: &Axis, y: &Axis) -> Markup {
         html! {
             @for value in y.ticks() {
-                @let at = y.at(value);
-                path.grid d=(format!("M{LEFT} {at:.1}H{}", WIDTH - RIGHT)) {}
-                text.y x=(LEFT - 6.0) y=(format!("{:.1}", at + 4.0)) {
-                    (short(value)) @if value >= y.end { (self.unit) }
+                @let at = y.position_of(value);
+                path.grid d=(format!("M{MARGIN_LEFT} {at:.1}H{}", WIDTH - MARGIN_RIGHT)) {}
+                text.y x=(MARGIN_LEFT - 6.0) y=(format!("{:.1}", at + 4.0)) {
+                    (format_tick(value)) @if value >= y.end { (self.y_unit) }
                 }
             }
             @for value in x.ticks() {
                 @let is_last = value >= x.end;
-                text.x.last[is_last] x=(format!("{:.1}", x.at(value))) y=(HEIGHT - 8.0) {
-                    (short(value)) @if is_last { (self.along) }
+                text.x.last[is_last] x=(format!("{:.1}", x.position_of(value))) y=(HEIGHT - 8.0) {
+                    (format_tick(value)) @if is_last { (self.x_unit) }
                 }
             }
         }
@@ -111,7 +116,7 @@ impl Axis {
         Self { end: (high / step).ceil().max(1.0) * step, step, from, to }
     }
 
-    fn at(&self, value: f64) -> f64 {
+    fn position_of(&self, value: f64) -> f64 {
         self.from + (self.to - self.from) * (value / self.end).clamp(0.0, 1.0)
     }
 
@@ -122,7 +127,7 @@ impl Axis {
 }
 
 /// A number that fits beside an axis.
-fn short(value: f64) -> String {
+fn format_tick(value: f64) -> String {
     let trimmed = |value: f64, suffix: &str| {
         let text = format!("{value:.2}");
         format!("{}{suffix}", text.trim_end_matches('0').trim_end_matches('.'))
@@ -139,7 +144,7 @@ mod tests {
     use super::*;
 
     fn ticks(high: f64) -> Vec<String> {
-        Axis::new(high, 0.0, 100.0).ticks().map(short).collect()
+        Axis::new(high, 0.0, 100.0).ticks().map(format_tick).collect()
     }
 
     #[test]
@@ -155,7 +160,14 @@ mod tests {
         let points = vec![(0.0, 3.0), (10.0, 700.0), (20.0, 0.0)];
         let series = vec![Series { name: "waiting", points }];
         let level = Some(("capacity", 900.0));
-        let chart = Chart { title: "The line", unit: "", along: " s", series, level, scattered: false };
+        let chart = Chart {
+            title: "The line",
+            y_unit: "",
+            x_unit: " s",
+            series,
+            reference_line: level,
+            is_scatter: false,
+        };
         let drawn = chart.draw().into_string();
         assert!(
             drawn.contains("<path class=\"line c0\" d=\"M58.0 211.4L264.0 70.6L470.0 212.0\">"),

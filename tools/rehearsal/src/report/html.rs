@@ -3,12 +3,12 @@
 use maud::{DOCTYPE, Markup, PreEscaped, html};
 
 use super::chart::{Chart, Series};
-use super::text::name;
-use super::{Estimates, Load, Report, Requests, Shares, Verdict};
-use crate::tally::{Quantiles, Second};
+use super::text::display_name;
+use super::{EstimateAccuracy, GroupResults, Report, RequestStats, ResourceUsage, Verdict};
+use crate::tally::{Quantiles, SecondStats};
 
 /// The most points of a line.
-const POINTS: usize = 240;
+const MAX_LINE_POINTS: usize = 240;
 
 /// The report as a page.
 pub(crate) fn html(report: &Report) -> String {
@@ -26,15 +26,15 @@ pub(crate) fn html(report: &Report) -> String {
             body {
                 main {
                     h1 { (title) }
-                    (setup(report))
-                    (verdict(&report.verdict))
-                    (figures(report))
-                    @if let Some(got) = &report.shares { (shares(got)) }
+                    (parameters_section(report))
+                    (verdict_section(&report.verdict))
+                    (key_figures(report))
+                    @if let Some(got) = &report.shares { (shares_section(got)) }
                     h2 { "Timeline" }
                     div.charts { @for chart in charts(report) { (chart.draw()) } }
-                    (requests(report))
-                    @if let Some(judged) = &report.estimates { (estimates(judged)) }
-                    div.columns { (outcomes(report)) (refusals(&report.requests)) (load(&report.load)) }
+                    (latency_section(report))
+                    @if let Some(accuracy) = &report.estimates { (estimates_section(accuracy)) }
+                    div.columns { (outcomes_section(report)) (refusals_section(&report.requests)) (resource_section(&report.load)) }
                 }
             }
         }
@@ -42,28 +42,28 @@ pub(crate) fn html(report: &Report) -> String {
     page.into_string()
 }
 
-fn setup(report: &Report) -> Markup {
-    let played = &report.rehearsed;
+fn parameters_section(report: &Report) -> Markup {
+    let parameters = &report.rehearsed;
     html! {
         p.soft {
-            (grouped(played.visitors.into())) " visitors, seed " (played.seed) ", "
-            (played.at.as_deref().unwrap_or("on a temporary server"))
-            "; started " (played.began) " and took " (format!("{:.0}", played.took_s)) " s. "
-            "Arrivals over " (played.over_s) " s, capacity " (grouped(played.capacity.into())) ", "
-            (grouped(played.per_minute.into())) " admissions a minute, " (grouped(played.seats.into())) " seats, "
-            "bookings confirmed by " (if played.merchant_confirms { "merchants" } else { "visitors" })
+            (format_count(parameters.visitors.into())) " visitors, seed " (parameters.seed) ", "
+            (parameters.at.as_deref().unwrap_or("on a temporary server"))
+            "; started " (parameters.began) " and took " (format!("{:.0}", parameters.took_s)) " s. "
+            "Arrivals over " (parameters.over_s) " s, capacity " (format_count(parameters.capacity.into())) ", "
+            (format_count(parameters.per_minute.into())) " admissions a minute, " (format_count(parameters.seats.into())) " seats, "
+            "bookings confirmed by " (if parameters.merchant_confirms { "merchants" } else { "visitors" })
             ". usher " (report.usher) "."
         }
-        @for note in &played.notes { p { b { "Note:" } " " (note) } }
+        @for note in &parameters.notes { p { b { "Note:" } " " (note) } }
     }
 }
 
-fn verdict(verdict: &Verdict) -> Markup {
+fn verdict_section(verdict: &Verdict) -> Markup {
     let Some(held) = verdict.held else {
-        return html! { section.verdict.none { p { "No verdict" } p { (verdict.source) } } };
+        return html! { section.verdict_section.none { p { "No verdict" } p { (verdict.source) } } };
     };
     html! {
-        section.verdict.held[held].broken[!held] {
+        section.verdict_section.held[held].broken[!held] {
             p { @if held { "Every rule held" } @else { "A rule was broken" } }
             ul.rules {
                 @for rule in &verdict.rules {
@@ -80,32 +80,32 @@ fn verdict(verdict: &Verdict) -> Markup {
             }
             p.soft {
                 "Checked against " (verdict.source) " by code that is independent of the writer: "
-                (grouped(verdict.records)) " records (" (grouped(verdict.void)) " void), "
-                (grouped(verdict.acknowledged)) " acknowledgements, at most "
-                (grouped(verdict.totals.most_in_window.into())) " visitors admitted or inside at once."
+                (format_count(verdict.records)) " records (" (format_count(verdict.void)) " void), "
+                (format_count(verdict.acknowledged)) " acknowledgements, at most "
+                (format_count(verdict.totals.most_in_window.into())) " visitors admitted or inside at once."
             }
         }
     }
 }
 
-fn figures(report: &Report) -> Markup {
+fn key_figures(report: &Report) -> Markup {
     let (requests, totals) = (&report.requests, &report.verdict.totals);
     let figure = |what: &str, value: String| html! { div { dt { (what) } dd { (value) } } };
     html! {
-        dl.figures {
-            (figure("responses", grouped(requests.answers)))
-            (figure("peak responses per second", grouped(requests.most_per_s.into())))
+        dl.key_figures {
+            (figure("responses", format_count(requests.answers)))
+            (figure("peak responses per second", format_count(requests.most_per_s.into())))
             @if report.verdict.held.is_some() {
-                (figure("entered the seat window", grouped(totals.entered)))
-                (figure("seats booked", grouped(totals.booked)))
+                (figure("entered the seat window", format_count(totals.entered)))
+                (figure("seats booked", format_count(totals.booked)))
             }
             @if let Some(times) = report.admitted_to_entered {
-                (figure("admission to entry, median", seconds(times.p50_ms)))
+                (figure("admission to entry, median", format_duration(times.p50_ms)))
             }
             @if let Some(estimates) = &report.estimates {
                 (figure("waits within their estimate", format!("{:.0} %", estimates.all.within_percent)))
             }
-            (figure("failed requests", grouped(requests.unanswered)))
+            (figure("failed requests", format_count(requests.unanswered)))
         }
     }
 }
@@ -118,26 +118,32 @@ fn row(label: &str, cells: impl IntoIterator<Item = String>) -> Markup {
     html! { tr { td { (label) } @for cell in cells { td { (cell) } } } }
 }
 
-fn shares(shares: &Shares) -> Markup {
+fn shares_section(shares: &GroupResults) -> Markup {
     html! {
         h2 { "Who got what" }
         div.wide {
             table {
                 tr { th { "group" } @for heading in shares.headings() { th { (heading) } } }
-                @for (group, share) in &shares.groups { (row(&name(group), share.figures().map(grouped))) }
+                @for (group, share) in &shares.groups { (row(&display_name(group), share.figures().map(format_count))) }
             }
         }
     }
 }
 
 fn charts(report: &Report) -> Vec<Chart> {
-    let points = condensed(&report.seconds);
-    let series = |name, of: fn(&Second) -> f64| Series {
+    let points = downsample(&report.seconds);
+    let series = |name, of: fn(&SecondStats) -> f64| Series {
         name,
         points: points.iter().map(|second| (f64::from(second.at_s), of(second))).collect(),
     };
-    let chart =
-        |title, unit, series| Chart { title, unit, along: " s", series, level: None, scattered: false };
+    let chart = |title, unit, series| Chart {
+        title,
+        y_unit: unit,
+        x_unit: " s",
+        series,
+        reference_line: None,
+        is_scatter: false,
+    };
     let capacity = f64::from(report.rehearsed.capacity);
     let mut charts = vec![
         chart(
@@ -150,7 +156,7 @@ fn charts(report: &Report) -> Vec<Chart> {
             ],
         ),
         Chart {
-            level: Some(("capacity", capacity)),
+            reference_line: Some(("capacity", capacity)),
             ..chart(
                 "Seat window",
                 "",
@@ -180,8 +186,8 @@ fn charts(report: &Report) -> Vec<Chart> {
             "Seats",
             "",
             vec![
-                series("booked", |second| count(second.gauges.seats.booked)),
-                series("held", |second| count(second.gauges.seats.held)),
+                series("booked", |second| to_f64(second.gauges.seats.booked)),
+                series("held", |second| to_f64(second.gauges.seats.held)),
             ],
         ),
     ];
@@ -189,7 +195,14 @@ fn charts(report: &Report) -> Vec<Chart> {
         let points = vec![Series { name: "one estimate", points: estimates.points.clone() }];
         let level = None;
         let (title, along) = ("Estimated wait (x) and actual wait (y)", " s");
-        charts.push(Chart { title, unit: " s", along, series: points, level, scattered: true });
+        charts.push(Chart {
+            title,
+            y_unit: " s",
+            x_unit: along,
+            series: points,
+            reference_line: level,
+            is_scatter: true,
+        });
     }
     if report.seconds.iter().any(|second| second.memory_mib.is_some()) {
         let memory = series("usher", |second| second.memory_mib.unwrap_or(0.0));
@@ -199,37 +212,37 @@ fn charts(report: &Report) -> Vec<Chart> {
 }
 
 #[allow(clippy::cast_precision_loss, reason = "seats")]
-fn count(count: u64) -> f64 {
+fn to_f64(count: u64) -> f64 {
     count as f64
 }
 
 /// At most so many points: of each stretch the last state, the mean flow and
 /// the worst time.
-fn condensed(seconds: &[Second]) -> Vec<Second> {
-    let every = seconds.len().div_ceil(POINTS).max(1);
-    let one = |stretch: &[Second]| {
-        let length = u32::try_from(stretch.len()).unwrap_or(1).max(1);
-        let mean = |of: fn(&Second) -> u32| stretch.iter().map(of).sum::<u32>() / length;
-        let worst = |of: fn(&Second) -> f64| stretch.iter().map(of).fold(0.0, f64::max);
-        Second {
+fn downsample(seconds: &[SecondStats]) -> Vec<SecondStats> {
+    let every = seconds.len().div_ceil(MAX_LINE_POINTS).max(1);
+    let one = |bucket: &[SecondStats]| {
+        let length = u32::try_from(bucket.len()).unwrap_or(1).max(1);
+        let mean = |of: fn(&SecondStats) -> u32| bucket.iter().map(of).sum::<u32>() / length;
+        let worst = |of: fn(&SecondStats) -> f64| bucket.iter().map(of).fold(0.0, f64::max);
+        SecondStats {
             answers: mean(|second| second.answers),
             commands: mean(|second| second.commands),
             failures: mean(|second| second.failures),
             p50_ms: worst(|second| second.p50_ms),
             p99_ms: worst(|second| second.p99_ms),
-            ..stretch.last().copied().unwrap_or_default()
+            ..bucket.last().copied().unwrap_or_default()
         }
     };
     seconds.chunks(every).map(one).collect()
 }
 
-fn quantiles(what: &str, times: &Quantiles, per_s: Option<f64>) -> Markup {
+fn quantiles_row(what: &str, times: &Quantiles, per_s: Option<f64>) -> Markup {
     let decimal = |value: f64| format!("{value:.1}");
-    let counts = [grouped(times.count), per_s.map(decimal).unwrap_or_default()];
+    let counts = [format_count(times.count), per_s.map(decimal).unwrap_or_default()];
     row(what, counts.into_iter().chain([times.p50_ms, times.p95_ms, times.p99_ms, times.max_ms].map(decimal)))
 }
 
-fn requests(report: &Report) -> Markup {
+fn latency_section(report: &Report) -> Markup {
     let delays = [
         ("admission to notice", report.admitted_to_known),
         ("admission to entry", report.admitted_to_entered),
@@ -239,27 +252,31 @@ fn requests(report: &Report) -> Markup {
         div.wide {
             table {
                 (headings(&["request", "count", "per second", "p50 ms", "p95 ms", "p99 ms", "max ms"]))
-                @for kind in &report.requests.by_kind { (quantiles(kind.name, &kind.times, Some(kind.per_s))) }
+                @for kind in &report.requests.by_kind { (quantiles_row(kind.name, &kind.times, Some(kind.per_s))) }
                 @for (what, times) in delays {
-                    @if let Some(times) = times { (quantiles(what, &times, None)) }
+                    @if let Some(times) = times { (quantiles_row(what, &times, None)) }
                 }
             }
         }
     }
 }
 
-fn estimates(estimates: &Estimates) -> Markup {
-    let waits = estimates.by_wait.iter().chain([&estimates.all]).map(|judged| {
-        let what = match judged.to_s {
-            Some(to) => format!("{:.0} to {to:.0} s", judged.from_s),
-            None if judged.from_s > 0.0 => format!("over {:.0} s", judged.from_s),
+fn estimates_section(estimates: &EstimateAccuracy) -> Markup {
+    let waits = estimates.by_wait.iter().chain([&estimates.all]).map(|accuracy| {
+        let what = match accuracy.to_s {
+            Some(to) => format!("{:.0} to {to:.0} s", accuracy.from_s),
+            None if accuracy.from_s > 0.0 => format!("over {:.0} s", accuracy.from_s),
             None => "all".to_owned(),
         };
-        let [median, p90] = [judged.median_error_s, judged.p90_error_s].map(|error| format!("{error:.1} s"));
-        row(&what, [grouped(judged.count as u64), format!("{:.0} %", judged.within_percent), median, p90])
+        let [median, p90] =
+            [accuracy.median_error_s, accuracy.p90_error_s].map(|error| format!("{error:.1} s"));
+        row(
+            &what,
+            [format_count(accuracy.count as u64), format!("{:.0} %", accuracy.within_percent), median, p90],
+        )
     });
     let chances = estimates.chances.iter().map(|chance| {
-        let cells = [grouped(chance.count as u64), format!("{:.0} %", chance.found_percent)];
+        let cells = [format_count(chance.count as u64), format!("{:.0} %", chance.found_percent)];
         row(&format!("{} in 10", chance.in_ten), cells)
     });
     html! {
@@ -277,33 +294,33 @@ fn estimates(estimates: &Estimates) -> Markup {
     }
 }
 
-fn outcomes(report: &Report) -> Markup {
+fn outcomes_section(report: &Report) -> Markup {
     html! {
         section {
             h2 { "Outcomes" }
             table {
-                @for (end, count) in &report.ends { (row(&name(end), [grouped(*count)])) }
-                @if report.unfinished > 0 { (row("not finished", [grouped(report.unfinished)])) }
+                @for (end, count) in &report.ends { (row(&display_name(end), [format_count(*count)])) }
+                @if report.unfinished > 0 { (row("not finished", [format_count(report.unfinished)])) }
             }
         }
     }
 }
 
-fn refusals(requests: &Requests) -> Markup {
+fn refusals_section(requests: &RequestStats) -> Markup {
     html! {
         section {
             h2 { "Refusals" }
             table {
                 @for refusal in &requests.refusals {
-                    (row(&refusal.reason, [refusal.status.to_string(), grouped(refusal.count)]))
+                    (row(&refusal.reason, [refusal.status.to_string(), format_count(refusal.count)]))
                 }
-                @for (why, count) in &requests.lost { (row(why, [String::new(), grouped(*count)])) }
+                @for (why, count) in &requests.lost { (row(why, [String::new(), format_count(*count)])) }
             }
         }
     }
 }
 
-fn load(load: &Load) -> Markup {
+fn resource_section(load: &ResourceUsage) -> Markup {
     let rows = [
         ("usher: peak memory", load.usher_memory_mib, "MiB"),
         ("usher: CPU time", load.usher_processor_s, "s"),
@@ -324,12 +341,12 @@ fn load(load: &Load) -> Markup {
     }
 }
 
-fn seconds(ms: f64) -> String {
+fn format_duration(ms: f64) -> String {
     if ms < 1_000.0 { format!("{ms:.0} ms") } else { format!("{:.1} s", ms / 1_000.0) }
 }
 
 /// A number with thin spaces between thousands.
-fn grouped(number: u64) -> String {
+fn format_count(number: u64) -> String {
     let digits = number.to_string();
     let mut text = String::new();
     for (at, digit) in digits.chars().enumerate() {

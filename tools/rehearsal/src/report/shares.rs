@@ -4,20 +4,20 @@ use std::collections::BTreeMap;
 
 use serde::Serialize;
 
-use crate::identity::{Group, Groups};
-use crate::ledger::{Acknowledged, Ledger};
+use crate::identity::{GroupAssignment, VisitorGroup};
+use crate::ledger::{Acknowledgement, ResponseLedger};
 use crate::options::Options;
 
 /// By what the visitors were told, so it needs no log.
 #[derive(Debug, Serialize)]
-pub(crate) struct Shares {
+pub(crate) struct GroupResults {
     /// How many numbers could take every seat: the seats divided by the limit per person.
     pub(super) first_numbers: u32,
-    pub(super) groups: BTreeMap<Group, Share>,
+    pub(super) groups: BTreeMap<VisitorGroup, GroupResult>,
 }
 
 #[derive(Debug, Default, Serialize)]
-pub(super) struct Share {
+pub(super) struct GroupResult {
     tried: u64,
     tickets: u64,
     in_draw: u64,
@@ -26,28 +26,30 @@ pub(super) struct Share {
     seats_booked: u64,
 }
 
-impl Shares {
+impl GroupResults {
     /// None if all visitors are alike.
-    pub(crate) fn of(options: &Options, ledger: &Ledger) -> Option<Self> {
+    pub(crate) fn from_ledger(options: &Options, ledger: &ResponseLedger) -> Option<Self> {
         if options.script == 0 && options.signed_in == 0 {
             return None;
         }
         let first_numbers = options.seats().div_ceil(options.max_seats().max(1).into());
-        let (of, mut groups) = (Groups::new(options), BTreeMap::<Group, Share>::new());
-        for visitor in 0..options.tickets() {
-            groups.entry(of.of(visitor)).or_default().tried += 1;
+        let (of, mut groups) = (GroupAssignment::new(options), BTreeMap::<VisitorGroup, GroupResult>::new());
+        for visitor in 0..options.total_tickets() {
+            groups.entry(of.group_of(visitor)).or_default().tried += 1;
         }
         for visitor in &ledger.in_lobby {
-            groups.entry(of.of(*visitor)).or_default().in_draw += 1;
+            groups.entry(of.group_of(*visitor)).or_default().in_draw += 1;
         }
-        for (visitor, what) in &ledger.acknowledged {
-            let share = groups.entry(of.of(*visitor)).or_default();
-            match what {
-                Acknowledged::Joined => share.tickets += 1,
-                Acknowledged::Numbered(number) => share.first_numbers += u64::from(*number <= first_numbers),
-                Acknowledged::Held { seats } => share.seats_held += seats.len() as u64,
-                Acknowledged::Booked { seats } => share.seats_booked += seats.len() as u64,
-                Acknowledged::Entered | Acknowledged::Released | Acknowledged::Left => {}
+        for (visitor, acknowledgement) in &ledger.acknowledged {
+            let share = groups.entry(of.group_of(*visitor)).or_default();
+            match acknowledgement {
+                Acknowledgement::Joined => share.tickets += 1,
+                Acknowledgement::Numbered(number) => {
+                    share.first_numbers += u64::from(*number <= first_numbers)
+                }
+                Acknowledgement::Held { seats } => share.seats_held += seats.len() as u64,
+                Acknowledgement::Booked { seats } => share.seats_booked += seats.len() as u64,
+                Acknowledgement::Entered | Acknowledgement::Released | Acknowledgement::Left => {}
             }
         }
         Some(Self { first_numbers, groups })
@@ -60,7 +62,7 @@ impl Shares {
     }
 }
 
-impl Share {
+impl GroupResult {
     pub(super) fn figures(&self) -> [u64; 6] {
         [self.tried, self.tickets, self.in_draw, self.first_numbers, self.seats_held, self.seats_booked]
     }

@@ -2,74 +2,76 @@
 
 use std::fmt::{self, Write};
 
-use super::{Estimates, Judged, Load, Report, Requests, Shares, Verdict};
+use super::{
+    EstimateAccuracy, EstimateErrorStats, GroupResults, Report, RequestStats, ResourceUsage, Verdict,
+};
 use crate::tally::Quantiles;
 
 /// The report as people read it at a terminal.
 pub(crate) fn text(report: &Report) -> Result<String, fmt::Error> {
     let mut text = String::new();
-    write(&mut text, report)?;
+    write_report(&mut text, report)?;
     Ok(text)
 }
 
-fn write(out: &mut String, report: &Report) -> fmt::Result {
-    let played = &report.rehearsed;
+fn write_report(out: &mut String, report: &Report) -> fmt::Result {
+    let parameters = &report.rehearsed;
     writeln!(
         out,
         "\nRehearsal of `{}`: {} visitors in {:.0} s (seed {}), {}",
-        played.opening,
-        played.visitors,
-        played.took_s,
-        played.seed,
-        played.at.as_deref().unwrap_or("on an usher that was started for it"),
+        parameters.opening,
+        parameters.visitors,
+        parameters.took_s,
+        parameters.seed,
+        parameters.at.as_deref().unwrap_or("on an usher that was started for it"),
     )?;
     writeln!(
         out,
         "  capacity {}, {} admissions a minute, {} seats, arrivals over {} s, {} confirm\n",
-        played.capacity,
-        played.per_minute,
-        played.seats,
-        played.over_s,
-        if played.merchant_confirms { "merchants" } else { "visitors" },
+        parameters.capacity,
+        parameters.per_minute,
+        parameters.seats,
+        parameters.over_s,
+        if parameters.merchant_confirms { "merchants" } else { "visitors" },
     )?;
-    for note in &played.notes {
+    for note in &parameters.notes {
         writeln!(out, "Note: {note}\n")?;
     }
-    verdict(out, &report.verdict)?;
+    write_verdict(out, &report.verdict)?;
     if let Some(got) = &report.shares {
-        shares(out, got)?;
+        write_shares(out, got)?;
     }
     writeln!(out, "\nHow it ended")?;
     for (end, count) in &report.ends {
-        writeln!(out, "  {:<22}{count:>9}", name(end))?;
+        writeln!(out, "  {:<22}{count:>9}", display_name(end))?;
     }
     if report.unfinished > 0 {
         writeln!(out, "  {:<22}{:>9}", "not finished", report.unfinished)?;
     }
-    requests(out, &report.requests)?;
+    write_requests(out, &report.requests)?;
     writeln!(out, "\nThe turn                     count      p50 ms      p95 ms      p99 ms      max ms")?;
     for (what, times) in [
         ("admitted until known", report.admitted_to_known),
         ("admitted until entered", report.admitted_to_entered),
     ] {
         if let Some(times) = times {
-            row(out, what, "", &times)?;
+            write_row(out, what, "", &times)?;
         }
     }
     match &report.estimates {
-        Some(judged) => estimates(out, judged)?,
+        Some(accuracy) => write_estimates(out, accuracy)?,
         None => writeln!(out, "\nNo estimate could be compared with the truth")?,
     }
-    load(out, &report.load)
+    write_resource_usage(out, &report.load)
 }
 
 /// A value's name, as JSON has it.
-pub(super) fn name(value: &impl serde::Serialize) -> String {
+pub(super) fn display_name(value: &impl serde::Serialize) -> String {
     let json = serde_json::to_value(value).unwrap_or_default();
     json.as_str().unwrap_or_default().replace('-', " ")
 }
 
-fn verdict(out: &mut String, verdict: &Verdict) -> fmt::Result {
+fn write_verdict(out: &mut String, verdict: &Verdict) -> fmt::Result {
     match verdict.held {
         Some(true) => writeln!(out, "Verdict: every rule held")?,
         Some(false) => writeln!(out, "Verdict: A RULE WAS BROKEN")?,
@@ -105,16 +107,21 @@ fn verdict(out: &mut String, verdict: &Verdict) -> fmt::Result {
     )
 }
 
-fn shares(out: &mut String, shares: &Shares) -> fmt::Result {
+fn write_shares(out: &mut String, shares: &GroupResults) -> fmt::Result {
     let columns = |cells: [String; 6]| cells.map(|cell| format!("{cell:>14}")).concat();
     writeln!(out, "\n{:<16}{}", "Who got what", columns(shares.headings()))?;
     for (group, share) in &shares.groups {
-        writeln!(out, "  {:<14}{}", name(group), columns(share.figures().map(|figure| figure.to_string())))?;
+        writeln!(
+            out,
+            "  {:<14}{}",
+            display_name(group),
+            columns(share.figures().map(|figure| figure.to_string()))
+        )?;
     }
     Ok(())
 }
 
-fn row(out: &mut String, what: &str, per_s: &str, times: &Quantiles) -> fmt::Result {
+fn write_row(out: &mut String, what: &str, per_s: &str, times: &Quantiles) -> fmt::Result {
     writeln!(
         out,
         "  {what:<22}{:>10}{:>12.1}{:>12.1}{:>12.1}{:>12.1}{per_s:>10}",
@@ -122,13 +129,13 @@ fn row(out: &mut String, what: &str, per_s: &str, times: &Quantiles) -> fmt::Res
     )
 }
 
-fn requests(out: &mut String, requests: &Requests) -> fmt::Result {
+fn write_requests(out: &mut String, requests: &RequestStats) -> fmt::Result {
     writeln!(
         out,
         "\nRequests                     count      p50 ms      p95 ms      p99 ms      max ms     per s"
     )?;
     for kind in &requests.by_kind {
-        row(out, kind.name, &format!("{:.1}", kind.per_s), &kind.times)?;
+        write_row(out, kind.name, &format!("{:.1}", kind.per_s), &kind.times)?;
     }
     writeln!(
         out,
@@ -149,34 +156,34 @@ fn requests(out: &mut String, requests: &Requests) -> fmt::Result {
     Ok(())
 }
 
-fn estimates(out: &mut String, estimates: &Estimates) -> fmt::Result {
+fn write_estimates(out: &mut String, estimates: &EstimateAccuracy) -> fmt::Result {
     writeln!(out, "\nEstimates of the turn      count   within bounds   off by: half    nine of ten")?;
-    let line = |out: &mut String, what: &str, judged: &Judged| {
+    let line = |out: &mut String, what: &str, accuracy: &EstimateErrorStats| {
         writeln!(
             out,
             "  {what:<22}{:>8}{:>14.0} %{:>13.1} s{:>13.1} s",
-            judged.count, judged.within_percent, judged.median_error_s, judged.p90_error_s
+            accuracy.count, accuracy.within_percent, accuracy.median_error_s, accuracy.p90_error_s
         )
     };
-    for judged in &estimates.by_wait {
-        let what = match judged.to_s {
-            Some(to) => format!("{:.0} to {to:.0} s ahead", judged.from_s),
-            None => format!("over {:.0} s ahead", judged.from_s),
+    for accuracy in &estimates.by_wait {
+        let what = match accuracy.to_s {
+            Some(to) => format!("{:.0} to {to:.0} s ahead", accuracy.from_s),
+            None => format!("over {:.0} s ahead", accuracy.from_s),
         };
-        line(out, &what, judged)?;
+        line(out, &what, accuracy)?;
     }
     line(out, "all", &estimates.all)?;
     if !estimates.chances.is_empty() {
         writeln!(out, "\nTold chance of a seat      count  found one free")?;
     }
     for chance in &estimates.chances {
-        let told = format!("{} in 10", chance.in_ten);
-        writeln!(out, "  {told:<22}{:>8}{:>14.0} %", chance.count, chance.found_percent)?;
+        let label = format!("{} in 10", chance.in_ten);
+        writeln!(out, "  {label:<22}{:>8}{:>14.0} %", chance.count, chance.found_percent)?;
     }
     Ok(())
 }
 
-fn load(out: &mut String, load: &Load) -> fmt::Result {
+fn write_resource_usage(out: &mut String, load: &ResourceUsage) -> fmt::Result {
     writeln!(out, "\nWhat it took")?;
     let took = |out: &mut String, who: &str, memory: Option<f64>, processor: Option<f64>| match (
         memory, processor,

@@ -8,23 +8,23 @@ use usher_events::event::*;
 use usher_events::ids::{Actor, BookingId, CommandId, Hash, PaymentReference, ShowingId};
 use usher_events::reference::BookingReference;
 use usher_log::record::{Headers, Record, chain, encode};
-use usher_log::tenure::{Stamp, named};
+use usher_log::tenure::{FencingToken, tenure_id};
 use uuid::Uuid;
 
 use super::*;
 use crate::report::Verdict;
-use crate::{BROKEN, NO_VERDICT, exit_code};
+use crate::{EXIT_NO_VERDICT, EXIT_VIOLATION, exit_code};
 
-const AT: Timestamp = Timestamp(1_800_000_000_000);
-const DRAWN: u64 = 77;
+const NOW: Timestamp = Timestamp(1_800_000_000_000);
+const TENURE_NONCE: u64 = 77;
 const SEED: Hash = Hash([1; 32]);
 
 fn opening() -> OpeningId {
     OpeningId::new("rehearsal-1").unwrap()
 }
 
-fn script() -> Script {
-    Script::new(opening(), vec!["evening".to_owned()], None, 0.0)
+fn request_factory() -> RequestFactory {
+    RequestFactory::new(opening(), vec!["evening".to_owned()], None, 0.0)
 }
 
 fn actor_of(event: &Event) -> Actor {
@@ -42,35 +42,35 @@ fn actor_of(event: &Event) -> Actor {
 }
 
 /// The log of one tenure that holds these events.
-fn log(events: Vec<Event>) -> Vec<StoredRecord> {
+fn log_of(events: Vec<Event>) -> Vec<StoredRecord> {
     let (address, version) = ("http://127.0.0.1:1".to_owned(), "0".to_owned());
-    let takeover = WriterClaimed { at: AT, address, version, partitions: 1 };
-    let takeover = Record::of_writer(Stamp { tenure: DRAWN, n: 0 }, &takeover.into()).unwrap();
+    let takeover = WriterClaimed { at: NOW, address, version, partitions: 1 };
+    let takeover = Record::for_writer(FencingToken { tenure: TENURE_NONCE, n: 0 }, &takeover.into()).unwrap();
     let mut before = Hash::default();
     let event = |(n, event): (u64, Event)| {
         let value = encode(&event).unwrap();
         let (command_id, digest, actor) =
             (CommandId(Uuid::nil()), Hash::default(), actor_of(&event).header());
-        let tenure = named(DRAWN, 0);
+        let tenure = tenure_id(TENURE_NONCE, 0);
         let mut headers = Headers { tenure, n, seq: n, command_id, digest, actor, chain: before };
         headers.chain = chain(&before, &opening(), &value, &headers);
         before = headers.chain;
         Record { key: Some(opening()), value: value.into(), headers }
     };
     let records = std::iter::once(takeover).chain((1..).zip(events).map(event));
-    let stored = |(offset, record)| StoredRecord { offset, appended_at: AT, record };
+    let stored = |(offset, record)| StoredRecord { offset, appended_at: NOW, record };
     (0..).zip(records).map(stored).collect()
 }
 
 /// The verdict on a log with three visitors, who were told what `ledger` says.
-fn verdict(script: &Script, events: Vec<Event>, ledger: &Ledger) -> Verdict {
-    let mut judge = Judge::new(opening(), script, 3);
-    log(events).iter().for_each(|record| judge.see(0, record).unwrap());
-    Verdict::given("a log".to_owned(), &judge, judge.findings(script, ledger), ledger)
+fn verdict_for(script: &RequestFactory, events: Vec<Event>, ledger: &ResponseLedger) -> Verdict {
+    let mut verifier = LogVerifier::new(opening(), script, 3);
+    log_of(events).iter().for_each(|record| verifier.apply(0, record).unwrap());
+    Verdict::from_findings("a log".to_owned(), &verifier, verifier.findings(script, ledger), ledger)
 }
 
 /// How often each rule was broken, of those that were.
-fn broken(verdict: &Verdict) -> BTreeMap<Rule, u64> {
+fn violation_counts(verdict: &Verdict) -> BTreeMap<Rule, u64> {
     let rules = verdict.rules.iter().map(|rule| (rule.rule, rule.finding.broken));
     rules.filter(|(_, broken)| *broken > 0).collect()
 }
@@ -79,16 +79,16 @@ fn broken(verdict: &Verdict) -> BTreeMap<Rule, u64> {
 fn scheduled(capacity: u32) -> Event {
     let seats = ["G7", "G8"].map(|seat| json!({"seat_guid": seat}));
     let hall = json!({"seating": {"name": "Hall", "zones": [{"rows": [{"seats": seats}]}]}});
-    let showing = json!({"showing": "evening", "title": "Evening", "starts_at": AT.0, "plan": "hall"});
-    let event = json!({"at": AT.0, "title": "Rehearsal", "opens_at": AT.0, "drains_at": null, "closes_at": AT.0 + 1,
+    let showing = json!({"showing": "evening", "title": "Evening", "starts_at": NOW.0, "plan": "hall"});
+    let event = json!({"at": NOW.0, "title": "Rehearsal", "opens_at": NOW.0, "drains_at": null, "closes_at": NOW.0 + 1,
         "policy": {"capacity": capacity}, "seed_commitment": commitment(&SEED), "draw_key_id": "a", "beacon": null,
         "plans": {"hall": hall}, "showings": [showing]});
     Event::OpeningScheduled(serde_json::from_value(event).unwrap())
 }
 
-fn joined(script: &Script, visitor: u32) -> Event {
+fn joined(script: &RequestFactory, visitor: u32) -> Event {
     VisitorJoined {
-        at: AT,
+        at: NOW,
         ticket: script.ticket(visitor),
         number: Some(visitor + 1),
         subject: None,
@@ -97,48 +97,48 @@ fn joined(script: &Script, visitor: u32) -> Event {
     .into()
 }
 
-fn admitted(script: &Script, visitors: &[u32]) -> Event {
+fn admitted(script: &RequestFactory, visitors: &[u32]) -> Event {
     let one = |visitor: &u32| Admitted { ticket: script.ticket(*visitor), number: visitor + 1 };
     let serving_number = visitors.last().unwrap() + 1;
     VisitorsAdmitted {
-        at: AT,
+        at: NOW,
         admission: Some(usher_events::ids::AdmissionId(Uuid::from_u128(serving_number.into()))),
         admitted: visitors.iter().map(one).collect(),
-        enter_by: AT.plus_s(120),
+        enter_by: NOW.plus_s(120),
         serving_number,
-        next_admission_at: AT,
+        next_admission_at: NOW,
         waitlist: false,
     }
     .into()
 }
 
-fn entered(script: &Script, visitor: u32) -> Event {
-    VisitorEntered { at: AT, ticket: script.ticket(visitor), leave_by: AT.plus_s(600) }.into()
+fn entered(script: &RequestFactory, visitor: u32) -> Event {
+    VisitorEntered { at: NOW, ticket: script.ticket(visitor), leave_by: NOW.plus_s(600) }.into()
 }
 
 fn seats() -> Vec<SeatId> {
     ["G7", "G8"].iter().map(|seat| SeatId::new(seat).unwrap()).collect()
 }
 
-fn held(script: &Script, visitor: u32) -> Event {
+fn held(script: &RequestFactory, visitor: u32) -> Event {
     SeatsHeld {
-        at: AT,
-        hold: HoldId(script.hold(visitor)),
+        at: NOW,
+        hold: HoldId(script.hold_id(visitor)),
         ticket: script.ticket(visitor),
         showing: ShowingId::new("evening").unwrap(),
         seats: seats(),
-        expires_at: AT.plus_s(300),
-        leave_by: AT.plus_s(600),
+        expires_at: NOW.plus_s(300),
+        leave_by: NOW.plus_s(600),
         fares: Default::default(),
     }
     .into()
 }
 
-fn booked(script: &Script, visitor: u32) -> Event {
+fn booked(script: &RequestFactory, visitor: u32) -> Event {
     BookingConfirmed {
-        at: AT,
-        booking: BookingId(script.booking(visitor)),
-        hold: HoldId(script.hold(visitor)),
+        at: NOW,
+        booking: BookingId(script.booking_id(visitor)),
+        hold: HoldId(script.hold_id(visitor)),
         ticket: script.ticket(visitor),
         showing: ShowingId::new("evening").unwrap(),
         seats: seats(),
@@ -152,141 +152,166 @@ fn booked(script: &Script, visitor: u32) -> Event {
 }
 
 /// All three in line, with two places in the window.
-fn line(script: &Script) -> Vec<Event> {
-    let nobody = merkle_root(&[]);
+fn three_waiting(script: &RequestFactory) -> Vec<Event> {
+    let empty_root = merkle_root(&[]);
     let open = vec![
         scheduled(2),
-        LobbyClosed { at: AT, cohort_root: nobody, count: 0 }.into(),
-        DrawHeld { at: AT, seed: SEED, beacon: None, order_root: nobody }.into(),
-        OpeningOpened { at: AT }.into(),
+        LobbyClosed { at: NOW, cohort_root: empty_root, count: 0 }.into(),
+        DrawHeld { at: NOW, seed: SEED, beacon: None, order_root: empty_root }.into(),
+        OpeningOpened { at: NOW }.into(),
     ];
-    after(open, [0, 1, 2].map(|visitor| joined(script, visitor)))
+    followed_by(open, [0, 1, 2].map(|visitor| joined(script, visitor)))
 }
 
 /// The first two may choose.
-fn inside(script: &Script) -> Vec<Event> {
+fn two_inside(script: &RequestFactory) -> Vec<Event> {
     vec![admitted(script, &[0, 1]), entered(script, 0), entered(script, 1)]
 }
 
-fn after(mut history: Vec<Event>, more: impl IntoIterator<Item = Event>) -> Vec<Event> {
+fn followed_by(mut history: Vec<Event>, more: impl IntoIterator<Item = Event>) -> Vec<Event> {
     history.extend(more);
     history
 }
 
-fn told(what: impl IntoIterator<Item = (u32, Acknowledged)>) -> Ledger {
-    Ledger { acknowledged: what.into_iter().collect(), ..Ledger::default() }
+fn ledger_with(acknowledgements: impl IntoIterator<Item = (u32, Acknowledgement)>) -> ResponseLedger {
+    ResponseLedger { acknowledged: acknowledgements.into_iter().collect(), ..ResponseLedger::default() }
 }
 
-fn told_seats() -> Box<[Box<str>]> {
+fn acknowledged_seats() -> Box<[Box<str>]> {
     // In whatever order they were asked for.
     Box::from([Box::from("G8"), Box::from("G7")])
 }
 
 #[test]
 fn an_evening_in_order_breaks_nothing_and_ends_with_0() {
-    let script = script();
-    let evening = [
+    let script = request_factory();
+    let events = [
         admitted(&script, &[0, 1]),
         entered(&script, 0),
         held(&script, 0),
         booked(&script, 0),
         admitted(&script, &[2]),
     ];
-    let ledger = told([
-        (0, Acknowledged::Joined),
-        (0, Acknowledged::Numbered(1)),
-        (0, Acknowledged::Entered),
-        (0, Acknowledged::Held { seats: told_seats() }),
-        (0, Acknowledged::Booked { seats: told_seats() }),
-        (2, Acknowledged::Joined),
+    let ledger = ledger_with([
+        (0, Acknowledgement::Joined),
+        (0, Acknowledgement::Numbered(1)),
+        (0, Acknowledgement::Entered),
+        (0, Acknowledgement::Held { seats: acknowledged_seats() }),
+        (0, Acknowledgement::Booked { seats: acknowledged_seats() }),
+        (2, Acknowledgement::Joined),
     ]);
-    let verdict = verdict(&script, after(line(&script), evening), &ledger);
-    assert_eq!(broken(&verdict), BTreeMap::new());
+    let verdict = verdict_for(&script, followed_by(three_waiting(&script), events), &ledger);
+    assert_eq!(violation_counts(&verdict), BTreeMap::new());
     assert_eq!((verdict.held, exit_code(&verdict)), (Some(true), 0));
     assert_eq!((verdict.records, verdict.totals.booked), (13, 2));
 }
 
 #[test]
 fn an_inversion_in_the_log_ends_with_1() {
-    let script = script();
-    let verdict = verdict(&script, after(line(&script), [admitted(&script, &[1])]), &Ledger::default());
-    assert_eq!(broken(&verdict), BTreeMap::from([(Rule::Order, 1)]));
-    assert_eq!(exit_code(&verdict), BROKEN);
+    let script = request_factory();
+    let verdict = verdict_for(
+        &script,
+        followed_by(three_waiting(&script), [admitted(&script, &[1])]),
+        &ResponseLedger::default(),
+    );
+    assert_eq!(violation_counts(&verdict), BTreeMap::from([(Rule::Order, 1)]));
+    assert_eq!(exit_code(&verdict), EXIT_VIOLATION);
     let example = &verdict.rules[0].finding.examples[0];
     assert!(example.contains("number 2 was admitted before 1, who was present"), "{example}");
 }
 
 #[test]
 fn too_many_in_the_window_a_seat_for_two_and_an_entry_unasked_are_found() {
-    let script = script();
+    let script = request_factory();
     let more = [admitted(&script, &[0, 1, 2])];
-    let found = |more: Vec<Event>| broken(&verdict(&script, after(line(&script), more), &Ledger::default()));
+    let found = |more: Vec<Event>| {
+        violation_counts(&verdict_for(
+            &script,
+            followed_by(three_waiting(&script), more),
+            &ResponseLedger::default(),
+        ))
+    };
     assert_eq!(found(more.to_vec()), BTreeMap::from([(Rule::Capacity, 1)]));
-    let twice = after(inside(&script), [held(&script, 0), held(&script, 1)]);
+    let twice = followed_by(two_inside(&script), [held(&script, 0), held(&script, 1)]);
     assert_eq!(found(twice), BTreeMap::from([(Rule::Seats, 2)]), "both of the two seats");
     assert_eq!(found(vec![entered(&script, 0)]), BTreeMap::from([(Rule::Entry, 1)]));
 }
 
 #[test]
 fn what_was_acknowledged_and_is_not_in_the_log_is_found() {
-    let script = script();
-    let lost = told([
-        (0, Acknowledged::Joined),
-        (0, Acknowledged::Entered),
-        (1, Acknowledged::Left),
-        (1, Acknowledged::Held { seats: told_seats() }),
-        (2, Acknowledged::Booked { seats: told_seats() }),
-        (2, Acknowledged::Released),
+    let script = request_factory();
+    let lost = ledger_with([
+        (0, Acknowledgement::Joined),
+        (0, Acknowledgement::Entered),
+        (1, Acknowledgement::Left),
+        (1, Acknowledgement::Held { seats: acknowledged_seats() }),
+        (2, Acknowledgement::Booked { seats: acknowledged_seats() }),
+        (2, Acknowledgement::Released),
     ]);
-    let verdict = verdict(&script, vec![scheduled(2)], &lost);
-    assert_eq!(broken(&verdict), BTreeMap::from([(Rule::Durable, 6)]));
+    let verdict = verdict_for(&script, vec![scheduled(2)], &lost);
+    assert_eq!(violation_counts(&verdict), BTreeMap::from([(Rule::Durable, 6)]));
 }
 
 #[test]
 fn other_seats_than_were_told_are_not_what_was_told() {
-    let script = script();
-    let other = told([(0, Acknowledged::Held { seats: Box::from([Box::from("G7")]) })]);
-    let history = after(after(line(&script), inside(&script)), [held(&script, 0)]);
-    assert_eq!(broken(&verdict(&script, history, &other)), BTreeMap::from([(Rule::Durable, 1)]));
+    let script = request_factory();
+    let other = ledger_with([(0, Acknowledgement::Held { seats: Box::from([Box::from("G7")]) })]);
+    let history = followed_by(followed_by(three_waiting(&script), two_inside(&script)), [held(&script, 0)]);
+    assert_eq!(
+        violation_counts(&verdict_for(&script, history, &other)),
+        BTreeMap::from([(Rule::Durable, 1)])
+    );
 }
 
 #[test]
 fn a_record_of_a_broken_tenure_counts_for_nobody() {
-    let script = script();
-    let mut judge = Judge::new(opening(), &script, 3);
-    let mut records = log(line(&script));
+    let script = request_factory();
+    let mut verifier = LogVerifier::new(opening(), &script, 3);
+    let mut records = log_of(three_waiting(&script));
     records[1].record.headers.n = 9;
-    records.iter().for_each(|record| judge.see(0, record).unwrap());
-    let ledger = told([(0, Acknowledged::Joined)]);
-    let findings = judge.findings(&script, &ledger);
-    assert_eq!((judge.judge.void, findings[&Rule::Durable].broken), (7, 1));
+    records.iter().for_each(|record| verifier.apply(0, record).unwrap());
+    let ledger = ledger_with([(0, Acknowledgement::Joined)]);
+    let findings = verifier.findings(&script, &ledger);
+    assert_eq!((verifier.validator.void, findings[&Rule::Durable].broken), (7, 1));
 }
 
 #[test]
 fn a_second_effect_and_another_number_are_found() {
-    let script = script();
-    let twice = after(after(line(&script), inside(&script)), [held(&script, 0), held(&script, 0)]);
+    let script = request_factory();
+    let twice = followed_by(
+        followed_by(three_waiting(&script), two_inside(&script)),
+        [held(&script, 0), held(&script, 0)],
+    );
     assert_eq!(
-        broken(&verdict(&script, twice, &Ledger::default())),
+        violation_counts(&verdict_for(&script, twice, &ResponseLedger::default())),
         BTreeMap::from([(Rule::Durable, 1), (Rule::Once, 1)]),
         "the audit also rejects the reused id"
     );
-    let other = told([(2, Acknowledged::Numbered(4))]);
-    assert_eq!(broken(&verdict(&script, line(&script), &other)), BTreeMap::from([(Rule::Kept, 1)]));
+    let other = ledger_with([(2, Acknowledgement::Numbered(4))]);
+    assert_eq!(
+        violation_counts(&verdict_for(&script, three_waiting(&script), &other)),
+        BTreeMap::from([(Rule::Kept, 1)])
+    );
 }
 
 #[test]
 fn promises_broken_before_the_visitors_eyes_count() {
-    let mut ledger = Ledger::default();
-    ledger.broken(0, Promise::NumberChanged { before: 1, now: 2 });
-    ledger.broken(1, Promise::AnsweredOtherwise { kind: crate::ask::Kind::Hold, answer: "201".to_owned() });
-    let script = script();
-    let found = broken(&verdict(&script, line(&script), &ledger));
+    let mut ledger = ResponseLedger::default();
+    ledger.record_inconsistency(0, Inconsistency::NumberChanged { before: 1, now: 2 });
+    ledger.record_inconsistency(
+        1,
+        Inconsistency::DifferentResponse {
+            kind: crate::request::RequestKind::Hold,
+            answer: "201".to_owned(),
+        },
+    );
+    let script = request_factory();
+    let found = violation_counts(&verdict_for(&script, three_waiting(&script), &ledger));
     assert_eq!(found, BTreeMap::from([(Rule::Kept, 1), (Rule::Once, 1)]));
 }
 
 #[test]
 fn without_a_log_there_is_no_verdict_and_another_exit_code() {
-    let verdict = Verdict::not_given("as it cannot be reached".to_owned(), &Ledger::default());
-    assert_eq!((verdict.held, exit_code(&verdict)), (None, NO_VERDICT));
+    let verdict = Verdict::unavailable("as it cannot be reached".to_owned(), &ResponseLedger::default());
+    assert_eq!((verdict.held, exit_code(&verdict)), (None, EXIT_NO_VERDICT));
 }

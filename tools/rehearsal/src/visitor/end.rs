@@ -3,7 +3,7 @@
 /// How a visitor's evening ended.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, PartialOrd, Ord, serde::Serialize)]
 #[serde(rename_all = "kebab-case")]
-pub(crate) enum End {
+pub(crate) enum VisitorOutcome {
     Booked,
     /// Left the seat window without seats, as planned.
     GaveBack,

@@ -2,19 +2,26 @@
 
 use usher_events::event::TicketState;
 
-use crate::ask::Kind;
+use crate::request::RequestKind;
 
 const NEVER: u64 = u64::MAX;
 /// The requests that a page schedules. Of two that are due at the same time, the earlier here goes first.
-const KINDS: [Kind; 6] = [Kind::Place, Kind::Presence, Kind::Status, Kind::Draw, Kind::Proof, Kind::Receipt];
+const SCHEDULED_KINDS: [RequestKind; 6] = [
+    RequestKind::Place,
+    RequestKind::Presence,
+    RequestKind::Status,
+    RequestKind::Draw,
+    RequestKind::Proof,
+    RequestKind::Receipt,
+];
 /// So many visitors behind the serving number ask for their place at once.
-const FRONT: u32 = 2_000;
+const FRONT_GROUP_SIZE: u32 = 2_000;
 /// The others follow at this rate.
-const BACK_PER_MS: u32 = 2;
+const BACK_REQUESTS_PER_MS: u32 = 2;
 
 /// How far a visitor from the lobby is in learning their number.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum Rank {
+pub(super) enum RankState {
     /// The draw has not been held.
     Undrawn,
     /// The draw is being fetched.
@@ -26,31 +33,31 @@ pub(super) enum Rank {
 }
 
 #[derive(Debug)]
-pub(super) struct Page {
-    due: [u64; KINDS.len()],
+pub(super) struct PageState {
+    due: [u64; SCHEDULED_KINDS.len()],
     pub(super) ticket: Option<TicketState>,
     pub(super) was_in_lobby: bool,
-    pub(super) rank: Rank,
+    pub(super) rank: RankState,
     pub(super) has_sent_heartbeat: bool,
     /// Whether a status has shown the serving number reaching the visitor's.
     pub(super) was_reached: bool,
     /// The rest is from the latest status.
-    pub(super) opening: Option<Box<str>>,
+    pub(super) opening_state: Option<Box<str>>,
     pub(super) serving_number: u32,
     pub(super) poll_after_ms: u64,
     pub(super) poll_within_ms: u64,
 }
 
-impl Default for Page {
+impl Default for PageState {
     fn default() -> Self {
         Self {
-            due: [NEVER; KINDS.len()],
+            due: [NEVER; SCHEDULED_KINDS.len()],
             ticket: None,
             was_in_lobby: false,
-            rank: Rank::Undrawn,
+            rank: RankState::Undrawn,
             has_sent_heartbeat: false,
             was_reached: false,
-            opening: None,
+            opening_state: None,
             serving_number: 0,
             poll_after_ms: 5_000,
             // As the page assumes of releases before 0.4.0, whose status lacks the field.
@@ -59,40 +66,45 @@ impl Default for Page {
     }
 }
 
-impl Page {
+impl PageState {
     /// The next request, and when it is due.
-    pub(super) fn next(&self) -> (Kind, u64) {
-        KINDS.into_iter().zip(self.due).min_by_key(|(_, at)| *at).unwrap_or((Kind::Status, NEVER))
+    pub(super) fn next(&self) -> (RequestKind, u64) {
+        SCHEDULED_KINDS
+            .into_iter()
+            .zip(self.due)
+            .min_by_key(|(_, at)| *at)
+            .unwrap_or((RequestKind::Status, NEVER))
     }
 
-    pub(super) fn schedule(&mut self, kind: Kind, at: u64) {
-        self.change(kind, |_| at);
+    pub(super) fn schedule(&mut self, kind: RequestKind, at: u64) {
+        self.update_due_time(kind, |_| at);
     }
 
     /// Schedules a request, unless it is due sooner already.
-    pub(super) fn hasten(&mut self, kind: Kind, at: u64) {
-        self.change(kind, |due| due.min(at));
+    pub(super) fn schedule_no_later_than(&mut self, kind: RequestKind, at: u64) {
+        self.update_due_time(kind, |due| due.min(at));
     }
 
-    pub(super) fn cancel(&mut self, kind: Kind) {
+    pub(super) fn cancel(&mut self, kind: RequestKind) {
         self.schedule(kind, NEVER);
     }
 
-    fn change(&mut self, kind: Kind, to: impl FnOnce(u64) -> u64) {
-        if let Some(index) = KINDS.iter().position(|scheduled| *scheduled == kind) {
+    fn update_due_time(&mut self, kind: RequestKind, to: impl FnOnce(u64) -> u64) {
+        if let Some(index) = SCHEDULED_KINDS.iter().position(|scheduled| *scheduled == kind) {
             self.due[index] = to(self.due[index]);
         }
     }
 
     /// How long the visitor with this number lets those ahead ask first.
     pub(super) fn back_delay_ms(&self, number: u32) -> u64 {
-        (number.saturating_sub(self.serving_number).saturating_sub(FRONT) / BACK_PER_MS).into()
+        (number.saturating_sub(self.serving_number).saturating_sub(FRONT_GROUP_SIZE) / BACK_REQUESTS_PER_MS)
+            .into()
     }
 
     /// Schedules the first request for the number, or brings it forward if the queue has moved.
     pub(super) fn follow_estimate(&mut self) {
-        if let Rank::Estimated { at, lowest } = self.rank {
-            self.hasten(Kind::Place, at + self.back_delay_ms(lowest));
+        if let RankState::Estimated { at, lowest } = self.rank {
+            self.schedule_no_later_than(RequestKind::Place, at + self.back_delay_ms(lowest));
         }
     }
 }

@@ -3,12 +3,12 @@
 use serde_json::{Value, json};
 
 use super::*;
-use crate::ask::Lost;
-use crate::plan::{Absence, Ending};
+use crate::plan::{Absence, VisitEnding};
+use crate::request::NoResponse;
 
 /// Arrives at once, and does nothing but wait, enter, hold two seats and pay.
-fn plain() -> Plan {
-    Plan {
+fn basic_plan() -> VisitorPlan {
+    VisitorPlan {
         arrives_ms: 0,
         listens: false,
         reloads_ms: None,
@@ -23,129 +23,139 @@ fn plain() -> Plan {
         extends: false,
         seats: 2,
         showing: 0,
-        ending: Ending::Pays,
+        ending: VisitEnding::Pays,
         is_script: false,
         retries_ms: None,
     }
 }
 
 /// A visitor with their ledger, at a time.
-struct One {
+struct VisitorHarness {
     visitor: Visitor,
-    ledger: Ledger,
+    ledger: ResponseLedger,
     now: u64,
 }
 
-impl One {
-    fn new(plan: Plan) -> Self {
+impl VisitorHarness {
+    fn new(plan: VisitorPlan) -> Self {
         Self::repeating(plan, 0.0)
     }
 
-    fn repeating(plan: Plan, repeat: f64) -> Self {
-        let habits = Habits { repeat, note_estimates_of: 1 };
-        let visitor = Visitor::new(0, plan, Dice::new(1, 0), habits);
-        Self { visitor, ledger: Ledger::default(), now: 0 }
+    fn repeating(plan: VisitorPlan, repeat: f64) -> Self {
+        let habits = VisitorSettings { repeat_percent: repeat, estimate_sample_step: 1 };
+        let visitor = Visitor::new(0, plan, SeededRng::new(1, 0), habits);
+        Self { visitor, ledger: ResponseLedger::default(), now: 0 }
     }
 
-    fn next(&mut self) -> Move {
+    fn next_action(&mut self) -> NextAction {
         self.visitor.step(self.now)
     }
 
     /// What is asked next, as soon as something is, and when.
-    fn asks(&mut self) -> Kind {
+    fn next_request(&mut self) -> RequestKind {
         loop {
-            match self.next() {
-                Move::Ask(kind) => return kind,
-                Move::RestUntil(at) => self.now = at,
-                Move::Over => panic!("it is over: {:?}", self.visitor.end()),
+            match self.next_action() {
+                NextAction::Send(kind) => return kind,
+                NextAction::SleepUntil(at) => self.now = at,
+                NextAction::Finished => panic!("it is over: {:?}", self.visitor.end()),
             }
         }
     }
 
-    fn told(&mut self, kind: Kind, status: u16, body: Value) -> &mut Self {
-        let said = serde_json::from_value(body).unwrap();
-        self.heard(kind, Outcome::Told { status, said })
+    fn respond(&mut self, kind: RequestKind, status: u16, body: Value) -> &mut Self {
+        let response = serde_json::from_value(body).unwrap();
+        self.deliver(kind, RequestOutcome::Response { status, response })
     }
 
-    fn heard(&mut self, kind: Kind, outcome: Outcome) -> &mut Self {
-        assert_eq!(self.next(), Move::Ask(kind));
-        self.visitor.hear(self.now, kind, &outcome, &mut self.ledger);
+    fn deliver(&mut self, kind: RequestKind, outcome: RequestOutcome) -> &mut Self {
+        assert_eq!(self.next_action(), NextAction::Send(kind));
+        self.visitor.handle_outcome(self.now, kind, &outcome, &mut self.ledger);
         self
     }
 
     /// In line as number 7, with only the status and the place still scheduled.
-    fn in_line(plan: Plan) -> Self {
-        let mut one = Self::new(plan);
-        one.told(Kind::Join, 201, json!({"state": "waiting", "number": 7, "as_of": "0.5"}));
-        one.told(Kind::Place, 200, json!({"state": "waiting", "number": 7, "poll_after_ms": 100_000}));
-        for kind in [Kind::Presence, Kind::Draw, Kind::Receipt] {
-            one.visitor.page.cancel(kind);
+    fn queueing(plan: VisitorPlan) -> Self {
+        let mut harness = Self::new(plan);
+        harness.respond(RequestKind::Join, 201, json!({"state": "waiting", "number": 7, "as_of": "0.5"}));
+        harness.respond(
+            RequestKind::Place,
+            200,
+            json!({"state": "waiting", "number": 7, "poll_after_ms": 100_000}),
+        );
+        for kind in [RequestKind::Presence, RequestKind::Draw, RequestKind::Receipt] {
+            harness.visitor.page.cancel(kind);
         }
-        one.told(Kind::Status, 200, status(0));
-        one
+        harness.respond(RequestKind::Status, 200, open_status(0));
+        harness
     }
 
     /// Has joined the lobby, and sent what a page sends there. No heartbeat is scheduled.
     fn in_lobby() -> Self {
-        let mut one = Self::new(plain());
-        one.told(Kind::Join, 201, json!({"state": "lobby", "as_of": "3.14"}));
-        one.told(Kind::Presence, 200, json!({"state": "lobby", "next_in_s": 200}));
-        one.visitor.page.cancel(Kind::Presence);
-        one.told(Kind::Status, 200, json!({"state": "scheduled", "poll_after_ms": 4_000}));
-        assert_eq!(one.asks(), Kind::Draw);
-        one.told(Kind::Draw, 200, json!({}));
-        one
+        let mut harness = Self::new(basic_plan());
+        harness.respond(RequestKind::Join, 201, json!({"state": "lobby", "as_of": "3.14"}));
+        harness.respond(RequestKind::Presence, 200, json!({"state": "lobby", "next_in_s": 200}));
+        harness.visitor.page.cancel(RequestKind::Presence);
+        harness.respond(RequestKind::Status, 200, json!({"state": "scheduled", "poll_after_ms": 4_000}));
+        assert_eq!(harness.next_request(), RequestKind::Draw);
+        harness.respond(RequestKind::Draw, 200, json!({}));
+        harness
     }
 
     /// Hears of the draw, which puts the visitor at `lowest_rank` or behind.
-    fn drawn(lowest_rank: u32) -> Self {
-        let mut one = Self::in_lobby();
-        assert_eq!(one.asks(), Kind::Status);
-        one.told(Kind::Status, 200, status(0));
-        let said = Said { lowest_rank: Some(lowest_rank), ..Said::default() };
-        one.heard(Kind::Draw, Outcome::Told { status: 200, said });
-        one
+    fn after_draw(lowest_rank: u32) -> Self {
+        let mut harness = Self::in_lobby();
+        assert_eq!(harness.next_request(), RequestKind::Status);
+        harness.respond(RequestKind::Status, 200, open_status(0));
+        let response = ResponseData { lowest_rank: Some(lowest_rank), ..ResponseData::default() };
+        harness.deliver(RequestKind::Draw, RequestOutcome::Response { status: 200, response });
+        harness
     }
 
     /// Answers polls of the status until something else is requested.
-    fn asks_besides_status(&mut self, serving_number: u32) -> Kind {
-        while self.asks() == Kind::Status {
-            self.told(Kind::Status, 200, status(serving_number));
+    fn next_request_besides_status(&mut self, serving_number: u32) -> RequestKind {
+        while self.next_request() == RequestKind::Status {
+            self.respond(RequestKind::Status, 200, open_status(serving_number));
         }
-        self.asks()
+        self.next_request()
     }
 
     /// In the seat window.
-    fn inside(plan: Plan) -> Self {
-        let mut one = Self::in_line(plan);
-        one.turn();
-        assert_eq!(one.asks(), Kind::Entry);
-        one.told(Kind::Entry, 201, json!({"state": "inside"}));
-        one
+    fn inside(plan: VisitorPlan) -> Self {
+        let mut harness = Self::queueing(plan);
+        harness.admit();
+        assert_eq!(harness.next_request(), RequestKind::Entry);
+        harness.respond(RequestKind::Entry, 201, json!({"state": "inside"}));
+        harness
     }
 
     /// Is told that it may be their turn, and that it is.
-    fn turn(&mut self) {
-        assert_eq!(self.asks(), Kind::Status);
-        self.told(Kind::Status, 200, status(7));
-        self.told(Kind::Place, 200, json!({"state": "admitted", "number": 7}));
+    fn admit(&mut self) {
+        assert_eq!(self.next_request(), RequestKind::Status);
+        self.respond(RequestKind::Status, 200, open_status(7));
+        self.respond(RequestKind::Place, 200, json!({"state": "admitted", "number": 7}));
     }
 
-    fn holding(plan: Plan) -> Self {
-        let mut one = Self::inside(plan);
-        assert_eq!(one.asks(), Kind::SeatMap);
-        one.chose(&["G7", "G8"]);
-        one.told(Kind::Hold, 201, json!({"state": "live"}));
-        one
+    fn holding(plan: VisitorPlan) -> Self {
+        let mut harness = Self::inside(plan);
+        assert_eq!(harness.next_request(), RequestKind::SeatMap);
+        harness.choose_seats(&["G7", "G8"]);
+        harness.respond(RequestKind::Hold, 201, json!({"state": "live"}));
+        harness
     }
 
-    fn chose(&mut self, seats: &[&str]) {
+    fn choose_seats(&mut self, seats: &[&str]) {
         let chosen = seats.iter().map(|seat| Box::from(*seat)).collect();
-        self.heard(Kind::SeatMap, Outcome::Told { status: 200, said: Said { chosen, ..Said::default() } });
+        self.deliver(
+            RequestKind::SeatMap,
+            RequestOutcome::Response {
+                status: 200,
+                response: ResponseData { chosen, ..ResponseData::default() },
+            },
+        );
     }
 }
 
-fn status(serving_number: u32) -> Value {
+fn open_status(serving_number: u32) -> Value {
     json!({"state": "open", "serving_number": serving_number, "poll_after_ms": 4_000, "poll_jitter": 0.0})
 }
 
@@ -155,233 +165,274 @@ fn problem(kind: &str) -> Value {
 
 #[test]
 fn a_visitor_joins_when_planned_and_asks_for_a_place_that_reflects_the_join() {
-    let mut one = One::new(Plan { arrives_ms: 900, ..plain() });
-    assert_eq!(one.next(), Move::RestUntil(900));
-    assert_eq!(one.asks(), Kind::Join);
-    one.told(Kind::Join, 201, json!({"state": "waiting", "number": 7, "as_of": "3.14"}));
-    assert_eq!((one.next(), one.visitor.after.as_deref()), (Move::Ask(Kind::Place), Some("3.14")));
-    assert!(one.ledger.acknowledged.contains(&(0, Acknowledged::Joined)));
+    let mut harness = VisitorHarness::new(VisitorPlan { arrives_ms: 900, ..basic_plan() });
+    assert_eq!(harness.next_action(), NextAction::SleepUntil(900));
+    assert_eq!(harness.next_request(), RequestKind::Join);
+    harness.respond(RequestKind::Join, 201, json!({"state": "waiting", "number": 7, "as_of": "3.14"}));
+    assert_eq!(
+        (harness.next_action(), harness.visitor.after.as_deref()),
+        (NextAction::Send(RequestKind::Place), Some("3.14"))
+    );
+    assert!(harness.ledger.acknowledged.contains(&(0, Acknowledgement::Joined)));
 }
 
 #[test]
 fn after_the_draw_the_front_asks_for_its_number_at_once_and_the_back_later() {
-    assert_eq!(One::drawn(1_500).next(), Move::Ask(Kind::Place));
-    let mut back = One::drawn(102_000);
+    assert_eq!(VisitorHarness::after_draw(1_500).next_action(), NextAction::Send(RequestKind::Place));
+    let mut back = VisitorHarness::after_draw(102_000);
     let drawn_at = back.now;
-    assert_eq!((back.asks_besides_status(0), back.now - drawn_at), (Kind::Place, 50_000));
+    assert_eq!((back.next_request_besides_status(0), back.now - drawn_at), (RequestKind::Place, 50_000));
 }
 
 #[test]
 fn the_back_asks_sooner_when_the_serving_number_nears_its_estimate() {
-    let mut back = One::drawn(102_000);
+    let mut back = VisitorHarness::after_draw(102_000);
     let drawn_at = back.now;
-    assert_eq!((back.asks_besides_status(100_000), back.now - drawn_at), (Kind::Place, 4_000));
+    assert_eq!((back.next_request_besides_status(100_000), back.now - drawn_at), (RequestKind::Place, 4_000));
 }
 
 #[test]
 fn a_drawn_number_is_followed_by_one_proof_and_one_receipt() {
-    let mut one = One::drawn(0);
-    one.told(Kind::Place, 200, json!({"state": "waiting", "number": 900, "poll_after_ms": 300_000}));
+    let mut harness = VisitorHarness::after_draw(0);
+    harness.respond(
+        RequestKind::Place,
+        200,
+        json!({"state": "waiting", "number": 900, "poll_after_ms": 300_000}),
+    );
     let mut sent = Vec::new();
-    while let kind @ (Kind::Proof | Kind::Receipt) = one.asks_besides_status(0) {
+    while let kind @ (RequestKind::Proof | RequestKind::Receipt) = harness.next_request_besides_status(0) {
         sent.push(kind);
-        one.told(kind, 200, json!({}));
+        harness.respond(kind, 200, json!({}));
     }
     sent.sort();
-    assert_eq!(sent, [Kind::Proof, Kind::Receipt]);
+    assert_eq!(sent, [RequestKind::Proof, RequestKind::Receipt]);
 }
 
 #[test]
 fn the_status_is_asked_for_at_the_pace_that_the_server_tells() {
-    let mut one = One::in_line(plain());
-    assert_eq!(one.next(), Move::RestUntil(4_000));
-    one.now = 4_000;
+    let mut harness = VisitorHarness::queueing(basic_plan());
+    assert_eq!(harness.next_action(), NextAction::SleepUntil(4_000));
+    harness.now = 4_000;
     let slower = json!({"state": "open", "serving_number": 0, "poll_after_ms": 9_000, "poll_jitter": 0.5});
-    one.told(Kind::Status, 200, slower);
-    let Move::RestUntil(at) = one.next() else { panic!("rests") };
+    harness.respond(RequestKind::Status, 200, slower);
+    let NextAction::SleepUntil(at) = harness.next_action() else { panic!("rests") };
     assert!((13_000..17_500).contains(&at), "{at}");
 }
 
 #[test]
 fn the_place_is_asked_for_at_its_own_interval_and_at_the_turn() {
-    let mut one = One::in_line(plain());
-    assert_eq!(one.asks_besides_status(3), Kind::Place);
-    assert!((100_000..=125_000).contains(&one.now), "{}", one.now);
-    one.told(Kind::Place, 200, json!({"state": "waiting", "number": 7, "poll_after_ms": 100_000}));
-    assert_eq!(one.asks(), Kind::Status);
-    one.told(Kind::Status, 200, status(7));
-    assert_eq!(one.next(), Move::Ask(Kind::Place), "the turn may have come");
+    let mut harness = VisitorHarness::queueing(basic_plan());
+    assert_eq!(harness.next_request_besides_status(3), RequestKind::Place);
+    assert!((100_000..=125_000).contains(&harness.now), "{}", harness.now);
+    harness.respond(
+        RequestKind::Place,
+        200,
+        json!({"state": "waiting", "number": 7, "poll_after_ms": 100_000}),
+    );
+    assert_eq!(harness.next_request(), RequestKind::Status);
+    harness.respond(RequestKind::Status, 200, open_status(7));
+    assert_eq!(harness.next_action(), NextAction::Send(RequestKind::Place), "the turn may have come");
 }
 
 #[test]
 fn whoever_listens_polls_seldom() {
-    let mut one = One::in_line(Plan { listens: true, ..plain() });
-    assert!(one.visitor.listens());
-    one.visitor.told_by_events = true;
-    assert_eq!((one.asks(), one.now), (Kind::Status, 4_000));
-    one.told(Kind::Status, 200, status(0));
-    assert!(matches!(one.next(), Move::RestUntil(44_000..=54_000)));
-    one.now = 5_000;
-    one.visitor.told_status(5_000, &serde_json::from_value(status(7)).unwrap());
-    assert_eq!(one.next(), Move::Ask(Kind::Place), "an event tells the turn");
+    let mut harness = VisitorHarness::queueing(VisitorPlan { listens: true, ..basic_plan() });
+    assert!(harness.visitor.wants_event_stream());
+    harness.visitor.receives_events = true;
+    assert_eq!((harness.next_request(), harness.now), (RequestKind::Status, 4_000));
+    harness.respond(RequestKind::Status, 200, open_status(0));
+    assert!(matches!(harness.next_action(), NextAction::SleepUntil(44_000..=54_000)));
+    harness.now = 5_000;
+    harness.visitor.handle_status(5_000, &serde_json::from_value(open_status(7)).unwrap());
+    assert_eq!(harness.next_action(), NextAction::Send(RequestKind::Place), "an event tells the turn");
 }
 
 #[test]
 fn a_whole_evening_ends_in_a_booking() {
-    let mut one = One::holding(plain());
-    assert_eq!(one.asks(), Kind::Booking);
-    one.told(Kind::Booking, 201, json!({"state": "booked"}));
-    assert_eq!((one.next(), one.visitor.end()), (Move::Over, Some(End::Booked)));
+    let mut harness = VisitorHarness::holding(basic_plan());
+    assert_eq!(harness.next_request(), RequestKind::Booking);
+    harness.respond(RequestKind::Booking, 201, json!({"state": "booked"}));
+    assert_eq!(
+        (harness.next_action(), harness.visitor.end()),
+        (NextAction::Finished, Some(VisitorOutcome::Booked))
+    );
     let seats = || Box::from([Box::from("G7"), Box::from("G8")]);
-    let told: Vec<Acknowledged> = one.ledger.acknowledged.into_iter().map(|(_, what)| what).collect();
-    let (held, booked) = (Acknowledged::Held { seats: seats() }, Acknowledged::Booked { seats: seats() });
-    assert_eq!(told, [Acknowledged::Numbered(7), Acknowledged::Joined, Acknowledged::Entered, held, booked]);
+    let told: Vec<Acknowledgement> = harness.ledger.acknowledged.into_iter().map(|(_, what)| what).collect();
+    let (held, booked) =
+        (Acknowledgement::Held { seats: seats() }, Acknowledgement::Booked { seats: seats() });
+    assert_eq!(
+        told,
+        [Acknowledgement::Numbered(7), Acknowledgement::Joined, Acknowledgement::Entered, held, booked]
+    );
 }
 
 #[test]
 fn whoever_does_not_show_up_comes_back_or_does_not() {
-    let mut one = One::in_line(Plan { no_show: true, ..plain() });
-    one.turn();
-    assert_eq!((one.next(), one.visitor.end()), (Move::Over, Some(End::NoShow)));
+    let mut harness = VisitorHarness::queueing(VisitorPlan { no_show: true, ..basic_plan() });
+    harness.admit();
+    assert_eq!(
+        (harness.next_action(), harness.visitor.end()),
+        (NextAction::Finished, Some(VisitorOutcome::NoShow))
+    );
 
-    let mut one = One::in_line(Plan { no_show: true, no_show_back_ms: Some(30_000), ..plain() });
-    one.turn();
-    let silent_until = one.now + 30_000;
-    assert_eq!(one.next(), Move::RestUntil(silent_until));
-    assert_eq!((one.asks(), one.now), (Kind::Place, silent_until));
-    one.told(Kind::Place, 200, json!({"state": "admitted", "number": 7}));
-    assert_eq!(one.asks(), Kind::Entry, "this time they are there");
+    let mut harness = VisitorHarness::queueing(VisitorPlan {
+        no_show: true,
+        no_show_back_ms: Some(30_000),
+        ..basic_plan()
+    });
+    harness.admit();
+    let silent_until = harness.now + 30_000;
+    assert_eq!(harness.next_action(), NextAction::SleepUntil(silent_until));
+    assert_eq!((harness.next_request(), harness.now), (RequestKind::Place, silent_until));
+    harness.respond(RequestKind::Place, 200, json!({"state": "admitted", "number": 7}));
+    assert_eq!(harness.next_request(), RequestKind::Entry, "this time they are there");
 }
 
 #[test]
 fn whoever_falls_silent_asks_nothing_until_they_are_back() {
     let away = Absence { after_ms: 1_000, for_ms: 60_000 };
-    let mut one = One::in_line(Plan { away: Some(away), listens: true, ..plain() });
-    one.now = 1_000;
-    assert_eq!(one.next(), Move::RestUntil(61_000));
-    assert!(!one.visitor.listens());
-    assert_eq!((one.asks(), one.now), (Kind::Presence, 61_000));
+    let mut harness =
+        VisitorHarness::queueing(VisitorPlan { away: Some(away), listens: true, ..basic_plan() });
+    harness.now = 1_000;
+    assert_eq!(harness.next_action(), NextAction::SleepUntil(61_000));
+    assert!(!harness.visitor.wants_event_stream());
+    assert_eq!((harness.next_request(), harness.now), (RequestKind::Presence, 61_000));
 }
 
 #[test]
 fn whoever_gives_up_leaves_and_whoever_reloads_asks_for_their_place() {
-    let mut one = One::in_line(Plan { leaves_ms: Some(2_000), ..plain() });
-    assert_eq!((one.asks(), one.now), (Kind::Leave, 2_000));
-    one.told(Kind::Leave, 200, json!({"state": "left"}));
-    assert_eq!(one.visitor.end(), Some(End::LeftLine));
-    assert!(one.ledger.acknowledged.contains(&(0, Acknowledged::Left)));
+    let mut harness = VisitorHarness::queueing(VisitorPlan { leaves_ms: Some(2_000), ..basic_plan() });
+    assert_eq!((harness.next_request(), harness.now), (RequestKind::Leave, 2_000));
+    harness.respond(RequestKind::Leave, 200, json!({"state": "left"}));
+    assert_eq!(harness.visitor.end(), Some(VisitorOutcome::LeftLine));
+    assert!(harness.ledger.acknowledged.contains(&(0, Acknowledgement::Left)));
 
-    let mut one = One::in_line(Plan { reloads_ms: Some(2_000), ..plain() });
-    assert_eq!((one.asks(), one.now), (Kind::Place, 2_000));
+    let mut harness = VisitorHarness::queueing(VisitorPlan { reloads_ms: Some(2_000), ..basic_plan() });
+    assert_eq!((harness.next_request(), harness.now), (RequestKind::Place, 2_000));
 }
 
 #[test]
 fn whoever_gives_up_after_missing_their_turns_was_not_told_that_they_left() {
-    let mut one = One::in_line(Plan { leaves_ms: Some(2_000), ..plain() });
-    one.now = 2_000;
-    one.told(Kind::Leave, 200, json!({"state": "spent"}));
-    assert_eq!(one.visitor.end(), Some(End::Spent));
-    assert!(!one.ledger.acknowledged.contains(&(0, Acknowledged::Left)), "the log has no such event");
+    let mut harness = VisitorHarness::queueing(VisitorPlan { leaves_ms: Some(2_000), ..basic_plan() });
+    harness.now = 2_000;
+    harness.respond(RequestKind::Leave, 200, json!({"state": "spent"}));
+    assert_eq!(harness.visitor.end(), Some(VisitorOutcome::Spent));
+    assert!(!harness.ledger.acknowledged.contains(&(0, Acknowledgement::Left)), "the log has no such event");
 }
 
 #[test]
 fn a_command_without_a_definite_answer_is_sent_again_until_it_has_one() {
-    let mut one = One::holding(plain());
-    assert_eq!(one.asks(), Kind::Booking);
-    let begun = one.now;
-    one.heard(Kind::Booking, Outcome::Lost(Lost::Cut));
-    assert_eq!(one.asks(), Kind::Booking);
-    let unknown = Outcome::Later { status: 503, problem: "outcome-unknown".into(), retry_after_ms: 3_000 };
-    let sent = one.now;
+    let mut harness = VisitorHarness::holding(basic_plan());
+    assert_eq!(harness.next_request(), RequestKind::Booking);
+    let begun = harness.now;
+    harness.deliver(RequestKind::Booking, RequestOutcome::NoResponse(NoResponse::Cut));
+    assert_eq!(harness.next_request(), RequestKind::Booking);
+    let unknown =
+        RequestOutcome::RetryLater { status: 503, problem: "outcome-unknown".into(), retry_after_ms: 3_000 };
+    let sent = harness.now;
     assert!(sent > begun, "not at once");
-    one.heard(Kind::Booking, unknown);
-    assert_eq!(one.asks(), Kind::Booking);
-    assert!(one.now >= sent + 3_000, "not before the server says");
-    one.told(Kind::Booking, 200, json!({"state": "booked"}));
-    assert_eq!(one.visitor.end(), Some(End::Booked));
+    harness.deliver(RequestKind::Booking, unknown);
+    assert_eq!(harness.next_request(), RequestKind::Booking);
+    assert!(harness.now >= sent + 3_000, "not before the server says");
+    harness.respond(RequestKind::Booking, 200, json!({"state": "booked"}));
+    assert_eq!(harness.visitor.end(), Some(VisitorOutcome::Booked));
 }
 
 #[test]
 fn whoever_finds_seats_taken_chooses_others_and_goes_when_there_are_none() {
-    let mut one = One::inside(plain());
-    for _ in 1..SEAT_TRIES {
-        assert_eq!(one.asks(), Kind::SeatMap);
-        one.chose(&["G7"]);
-        one.told(Kind::Hold, 409, problem("seats-taken"));
+    let mut harness = VisitorHarness::inside(basic_plan());
+    for _ in 1..MAX_SEAT_ATTEMPTS {
+        assert_eq!(harness.next_request(), RequestKind::SeatMap);
+        harness.choose_seats(&["G7"]);
+        harness.respond(RequestKind::Hold, 409, problem("seats-taken"));
     }
-    assert_eq!(one.asks(), Kind::SeatMap);
-    for _ in 1..SHOWING_TRIES {
-        one.chose(&[]);
-        assert_eq!(one.asks(), Kind::SeatMap, "another showing");
+    assert_eq!(harness.next_request(), RequestKind::SeatMap);
+    for _ in 1..MAX_SHOWING_ATTEMPTS {
+        harness.choose_seats(&[]);
+        assert_eq!(harness.next_request(), RequestKind::SeatMap, "another showing");
     }
-    one.chose(&[]);
-    one.told(Kind::LeaveWindow, 200, json!({"state": "left"}));
-    assert_eq!(one.visitor.end(), Some(End::SoldOut));
+    harness.choose_seats(&[]);
+    harness.respond(RequestKind::LeaveWindow, 200, json!({"state": "left"}));
+    assert_eq!(harness.visitor.end(), Some(VisitorOutcome::SoldOut));
 }
 
 #[test]
 fn whoever_does_not_pay_gives_the_seats_back_or_vanishes() {
-    let mut one = One::holding(Plan { ending: Ending::Releases, ..plain() });
-    assert_eq!(one.asks(), Kind::Release);
-    one.told(Kind::Release, 200, json!({"state": "released"}));
-    one.told(Kind::LeaveWindow, 200, json!({"state": "left"}));
-    assert_eq!(one.visitor.end(), Some(End::GaveBack));
+    let mut harness = VisitorHarness::holding(VisitorPlan { ending: VisitEnding::Releases, ..basic_plan() });
+    assert_eq!(harness.next_request(), RequestKind::Release);
+    harness.respond(RequestKind::Release, 200, json!({"state": "released"}));
+    harness.respond(RequestKind::LeaveWindow, 200, json!({"state": "left"}));
+    assert_eq!(harness.visitor.end(), Some(VisitorOutcome::GaveBack));
 
-    let mut one = One::holding(Plan { ending: Ending::Vanishes, extends: true, ..plain() });
-    assert_eq!(one.asks(), Kind::Extension);
-    one.told(Kind::Extension, 201, json!({"state": "live"}));
-    let Move::RestUntil(until) = one.next() else { panic!("rests") };
-    one.now = until;
-    assert_eq!((one.next(), one.visitor.end()), (Move::Over, Some(End::Vanished)));
+    let mut harness =
+        VisitorHarness::holding(VisitorPlan { ending: VisitEnding::Vanishes, extends: true, ..basic_plan() });
+    assert_eq!(harness.next_request(), RequestKind::Extension);
+    harness.respond(RequestKind::Extension, 201, json!({"state": "live"}));
+    let NextAction::SleepUntil(until) = harness.next_action() else { panic!("rests") };
+    harness.now = until;
+    assert_eq!(
+        (harness.next_action(), harness.visitor.end()),
+        (NextAction::Finished, Some(VisitorOutcome::Vanished))
+    );
 }
 
 #[test]
 fn a_success_that_is_asked_for_again_must_be_told_again() {
-    let mut one = One::repeating(plain(), 100.0);
-    one.told(Kind::Join, 201, json!({"state": "waiting", "number": 7}));
-    assert_eq!(one.asks(), Kind::Join);
-    one.told(Kind::Join, 200, json!({"state": "waiting", "number": 7}));
-    assert_eq!((one.ledger.promises_broken, one.asks()), (0, Kind::Place));
+    let mut harness = VisitorHarness::repeating(basic_plan(), 100.0);
+    harness.respond(RequestKind::Join, 201, json!({"state": "waiting", "number": 7}));
+    assert_eq!(harness.next_request(), RequestKind::Join);
+    harness.respond(RequestKind::Join, 200, json!({"state": "waiting", "number": 7}));
+    assert_eq!((harness.ledger.inconsistency_count, harness.next_request()), (0, RequestKind::Place));
 
-    let mut one = One::repeating(plain(), 100.0);
-    one.told(Kind::Join, 201, json!({"state": "waiting", "number": 7}));
-    assert_eq!(one.asks(), Kind::Join);
-    one.told(Kind::Join, 201, json!({"state": "waiting", "number": 8}));
+    let mut harness = VisitorHarness::repeating(basic_plan(), 100.0);
+    harness.respond(RequestKind::Join, 201, json!({"state": "waiting", "number": 7}));
+    assert_eq!(harness.next_request(), RequestKind::Join);
+    harness.respond(RequestKind::Join, 201, json!({"state": "waiting", "number": 8}));
     let answer = "201 no problem document".to_owned();
-    assert_eq!(one.ledger.promises, [(0, Promise::AnsweredOtherwise { kind: Kind::Join, answer })]);
+    assert_eq!(
+        harness.ledger.inconsistencies,
+        [(0, Inconsistency::DifferentResponse { kind: RequestKind::Join, answer })]
+    );
 }
 
 #[test]
 fn an_entry_that_is_said_again_after_an_outage_may_find_the_visit_over() {
-    let mut one = One::repeating(plain(), 100.0);
-    (one.visitor.phase, one.visitor.number) = (Phase::Called { enter_at: 0 }, Some(7));
-    one.told(Kind::Entry, 200, json!({"state": "inside", "number": 7}));
-    assert_eq!(one.asks(), Kind::Entry);
-    one.heard(Kind::Entry, Outcome::Lost(Lost::NoConnection));
-    assert_eq!(one.asks(), Kind::Entry);
-    one.told(Kind::Entry, 410, problem("gone"));
-    assert_eq!((one.ledger.promises_broken, one.asks()), (0, Kind::SeatMap));
+    let mut harness = VisitorHarness::repeating(basic_plan(), 100.0);
+    (harness.visitor.phase, harness.visitor.number) = (Phase::Admitted { enter_at: 0 }, Some(7));
+    harness.respond(RequestKind::Entry, 200, json!({"state": "inside", "number": 7}));
+    assert_eq!(harness.next_request(), RequestKind::Entry);
+    harness.deliver(RequestKind::Entry, RequestOutcome::NoResponse(NoResponse::NoConnection));
+    assert_eq!(harness.next_request(), RequestKind::Entry);
+    harness.respond(RequestKind::Entry, 410, problem("gone"));
+    assert_eq!((harness.ledger.inconsistency_count, harness.next_request()), (0, RequestKind::SeatMap));
 }
 
 #[test]
 fn a_number_that_changes_and_a_ticket_that_is_forgotten_are_broken_promises() {
-    let mut one = One::in_line(plain());
-    assert_eq!(one.asks(), Kind::Status);
-    one.told(Kind::Status, 200, status(7));
-    one.told(Kind::Place, 200, json!({"state": "waiting", "number": 8}));
-    assert_eq!(one.ledger.promises, [(0, Promise::NumberChanged { before: 7, now: 8 })]);
-    one.visitor.page.schedule(Kind::Presence, one.now);
-    one.told(Kind::Presence, 404, problem("unknown-ticket"));
-    assert_eq!(one.ledger.promises[1], (0, Promise::TicketForgotten { kind: Kind::Presence }));
-    assert_eq!(one.visitor.end(), Some(End::Astray));
+    let mut harness = VisitorHarness::queueing(basic_plan());
+    assert_eq!(harness.next_request(), RequestKind::Status);
+    harness.respond(RequestKind::Status, 200, open_status(7));
+    harness.respond(RequestKind::Place, 200, json!({"state": "waiting", "number": 8}));
+    assert_eq!(harness.ledger.inconsistencies, [(0, Inconsistency::NumberChanged { before: 7, now: 8 })]);
+    harness.visitor.page.schedule(RequestKind::Presence, harness.now);
+    harness.respond(RequestKind::Presence, 404, problem("unknown-ticket"));
+    assert_eq!(
+        harness.ledger.inconsistencies[1],
+        (0, Inconsistency::TicketForgotten { kind: RequestKind::Presence })
+    );
+    assert_eq!(harness.visitor.end(), Some(VisitorOutcome::Astray));
 }
 
 #[test]
 fn what_is_told_of_the_turn_is_noted_to_be_compared() {
-    let mut one = One::new(plain());
-    one.told(Kind::Join, 201, json!({"state": "waiting", "number": 7}));
+    let mut harness = VisitorHarness::new(basic_plan());
+    harness.respond(RequestKind::Join, 201, json!({"state": "waiting", "number": 7}));
     let eta = json!({"expected": "2026-03-01T11:20:00Z", "early": "2026-03-01T11:18:30Z", "late": "2026-03-01T11:22:10Z"});
-    one.told(Kind::Place, 200, json!({"state": "waiting", "number": 7, "ahead": 6, "eta": eta}));
-    assert_eq!(one.ledger.estimates.len(), 1);
-    assert!(one.ledger.estimates[0].early < one.ledger.estimates[0].late);
+    harness.respond(
+        RequestKind::Place,
+        200,
+        json!({"state": "waiting", "number": 7, "ahead": 6, "eta": eta}),
+    );
+    assert_eq!(harness.ledger.estimates.len(), 1);
+    assert!(harness.ledger.estimates[0].early < harness.ledger.estimates[0].late);
 }

@@ -7,7 +7,7 @@ use std::path::PathBuf;
 use figment::value::{Dict, Value};
 use secrecy::ExposeSecret;
 
-use super::Contents;
+use super::SecretContents;
 
 /// Where a value stands.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
@@ -20,7 +20,7 @@ pub enum SecretSource {
 /// Why a setting has no value.
 #[derive(Debug, thiserror::Error)]
 #[error("{setting}: {why}")]
-pub struct Fault {
+pub struct SecretReferenceError {
     setting: String,
     why: ReferenceError,
 }
@@ -42,48 +42,48 @@ enum ReferenceError {
 
 /// What a setting says instead of its value.
 #[derive(Debug)]
-pub struct Reference {
-    place: SecretSource,
+pub struct SecretReference {
+    source: SecretSource,
     /// Which part of it, if it is JSON.
     key: Option<String>,
 }
 
-const FILE: &str = "file";
-const AWS: &str = "aws_secret";
-const KEY: &str = "key";
+const FILE_FIELD: &str = "file";
+const AWS_FIELD: &str = "aws_secret";
+const KEY_FIELD: &str = "key";
 
-impl Reference {
+impl SecretReference {
     /// Whether `value` is one: no setting is a table with such keys.
-    pub fn is_meant(value: &Value) -> bool {
-        value.as_dict().is_some_and(|table| table.contains_key(FILE) || table.contains_key(AWS))
+    pub fn is_reference(value: &Value) -> bool {
+        value.as_dict().is_some_and(|table| table.contains_key(FILE_FIELD) || table.contains_key(AWS_FIELD))
     }
 
     /// None: `value` is the setting itself.
-    fn of(value: &Value) -> Option<Result<Self, ReferenceError>> {
-        let table = value.as_dict().filter(|_| Self::is_meant(value))?;
-        Some(Self::read(table).ok_or(ReferenceError::Malformed))
+    fn parse(value: &Value) -> Option<Result<Self, ReferenceError>> {
+        let table = value.as_dict().filter(|_| Self::is_reference(value))?;
+        Some(Self::from_table(table).ok_or(ReferenceError::Malformed))
     }
 
-    fn read(table: &Dict) -> Option<Self> {
+    fn from_table(table: &Dict) -> Option<Self> {
         let text = |name: &str| table.get(name).map(|value| value.as_str().map(str::to_owned));
-        let place = match (text(FILE), text(AWS)) {
+        let place = match (text(FILE_FIELD), text(AWS_FIELD)) {
             (Some(path), None) => SecretSource::File(path?.into()),
             (None, Some(name)) => SecretSource::Aws(name?),
             _ => return None,
         };
-        let key = match text(KEY) {
+        let key = match text(KEY_FIELD) {
             Some(key) => Some(key?),
             None => None,
         };
         let known = 1 + usize::from(key.is_some());
-        (table.len() == known).then_some(Self { place, key })
+        (table.len() == known).then_some(Self { source: place, key })
     }
 
     /// What `contents` say, for a setting that is like `default`.
-    fn value(&self, default: Option<&Value>, contents: &Contents) -> Result<Value, ReferenceError> {
-        let text = contents.get(&self.place).ok_or(ReferenceError::NotFetched)?.expose_secret();
+    fn resolve(&self, default: Option<&Value>, contents: &SecretContents) -> Result<Value, ReferenceError> {
+        let text = contents.get(&self.source).ok_or(ReferenceError::NotFetched)?.expose_secret();
         let part = match &self.key {
-            Some(key) => &part(text, key)?,
+            Some(key) => &json_field(text, key)?,
             // Editors end the last line, too.
             None => text.strip_suffix('\n').map_or(text, |line| line.strip_suffix('\r').unwrap_or(line)),
         };
@@ -102,7 +102,7 @@ impl Reference {
 }
 
 /// The value of `key` in an object.
-fn part(json: &str, key: &str) -> Result<String, ReferenceError> {
+fn json_field(json: &str, key: &str) -> Result<String, ReferenceError> {
     // What is wrong with it is not told: that would tell of the secret.
     let object: serde_json::Map<String, serde_json::Value> =
         serde_json::from_str(json).map_err(|_| ReferenceError::NotAnObject(key.to_owned()))?;
@@ -113,70 +113,84 @@ fn part(json: &str, key: &str) -> Result<String, ReferenceError> {
     }
 }
 
-fn below(setting: &str, key: impl std::fmt::Display) -> String {
+fn child_path(setting: &str, key: impl std::fmt::Display) -> String {
     if setting.is_empty() { key.to_string() } else { format!("{setting}.{key}") }
 }
 
 /// Adds all places that `value` names, which is the setting called `setting`.
-pub(super) fn find(value: &Value, setting: &str, places: &mut BTreeSet<SecretSource>) -> Result<(), Fault> {
-    if let Some(reference) = Reference::of(value) {
-        let reference = reference.map_err(|why| Fault { setting: setting.to_owned(), why })?;
-        places.insert(reference.place);
+pub(super) fn collect_sources(
+    value: &Value,
+    setting: &str,
+    sources: &mut BTreeSet<SecretSource>,
+) -> Result<(), SecretReferenceError> {
+    if let Some(reference) = SecretReference::parse(value) {
+        let reference = reference.map_err(|why| SecretReferenceError { setting: setting.to_owned(), why })?;
+        sources.insert(reference.source);
         return Ok(());
     }
     match value {
-        Value::Dict(_, table) => {
-            table.iter().try_for_each(|(key, value)| find(value, &below(setting, key), places))
-        }
-        Value::Array(_, list) => {
-            list.iter().enumerate().try_for_each(|(i, value)| find(value, &below(setting, i), places))
-        }
+        Value::Dict(_, table) => table
+            .iter()
+            .try_for_each(|(key, value)| collect_sources(value, &child_path(setting, key), sources)),
+        Value::Array(_, list) => list
+            .iter()
+            .enumerate()
+            .try_for_each(|(i, value)| collect_sources(value, &child_path(setting, i), sources)),
         _ => Ok(()),
     }
 }
 
 /// What of `value` stands elsewhere, with its own value; none if nothing does.
 /// Lists are whole, since layers of settings replace them as a whole.
-pub(super) fn filled(
+pub(super) fn resolved_overrides(
     value: &Value,
     default: Option<&Value>,
     setting: &str,
-    contents: &Contents,
-) -> Result<Option<Value>, Fault> {
+    contents: &SecretContents,
+) -> Result<Option<Value>, SecretReferenceError> {
     match value {
-        Value::Dict(_, table) if !Reference::is_meant(value) => {
+        Value::Dict(_, table) if !SecretReference::is_reference(value) => {
             let mut parts = Dict::new();
             for (key, value) in table {
                 let default = default.and_then(|default| default.as_dict()?.get(key));
-                if let Some(part) = filled(value, default, &below(setting, key), contents)? {
+                if let Some(part) = resolved_overrides(value, default, &child_path(setting, key), contents)? {
                     parts.insert(key.clone(), part);
                 }
             }
             Ok((!parts.is_empty()).then(|| parts.into()))
         }
         _ => {
-            let mut places = BTreeSet::new();
-            find(value, setting, &mut places)?;
-            if places.is_empty() { Ok(None) } else { whole(value, default, setting, contents).map(Some) }
+            let mut sources = BTreeSet::new();
+            collect_sources(value, setting, &mut sources)?;
+            if sources.is_empty() {
+                Ok(None)
+            } else {
+                resolve_all(value, default, setting, contents).map(Some)
+            }
         }
     }
 }
 
 /// All of `value`, with what stands elsewhere.
-fn whole(value: &Value, default: Option<&Value>, setting: &str, contents: &Contents) -> Result<Value, Fault> {
-    if let Some(reference) = Reference::of(value) {
-        let value = reference.and_then(|reference| reference.value(default, contents));
-        return value.map_err(|why| Fault { setting: setting.to_owned(), why });
+fn resolve_all(
+    value: &Value,
+    default: Option<&Value>,
+    setting: &str,
+    contents: &SecretContents,
+) -> Result<Value, SecretReferenceError> {
+    if let Some(reference) = SecretReference::parse(value) {
+        let value = reference.and_then(|reference| reference.resolve(default, contents));
+        return value.map_err(|why| SecretReferenceError { setting: setting.to_owned(), why });
     }
     match value {
         Value::Dict(tag, table) => {
             let part = |(key, value): (&String, &Value)| {
-                Ok((key.clone(), whole(value, None, &below(setting, key), contents)?))
+                Ok((key.clone(), resolve_all(value, None, &child_path(setting, key), contents)?))
             };
             Ok(Value::Dict(*tag, table.iter().map(part).collect::<Result<_, _>>()?))
         }
         Value::Array(tag, list) => {
-            let part = |(i, value)| whole(value, None, &below(setting, i), contents);
+            let part = |(i, value)| resolve_all(value, None, &child_path(setting, i), contents);
             Ok(Value::Array(*tag, list.iter().enumerate().map(part).collect::<Result<_, _>>()?))
         }
         _ => Ok(value.clone()),
@@ -189,15 +203,15 @@ mod tests {
 
     /// What becomes of `settings` where a file and a secret say `text`.
     fn read(settings: &str, text: &str) -> Result<Option<Value>, String> {
-        let contents = Contents::from([
+        let contents = SecretContents::from([
             (SecretSource::File("/secret".into()), text.into()),
             (SecretSource::Aws("usher/db".to_owned()), text.into()),
         ]);
         let defaults = "{postgres = {password = \"\"}, draw = {keys = []}, log = {partitions = 16}}";
         let (settings, defaults) = (settings.parse().unwrap(), defaults.parse().unwrap());
-        let mut places = BTreeSet::new();
-        find(&settings, "", &mut places).map_err(|fault| fault.to_string())?;
-        filled(&settings, Some(&defaults), "", &contents).map_err(|fault| fault.to_string())
+        let mut sources = BTreeSet::new();
+        collect_sources(&settings, "", &mut sources).map_err(|fault| fault.to_string())?;
+        resolved_overrides(&settings, Some(&defaults), "", &contents).map_err(|fault| fault.to_string())
     }
 
     fn value(text: &str) -> Option<Value> {

@@ -13,8 +13,8 @@ use usher_reach::rotation::Rotating;
 use usher_reach::token::ClientCredentials;
 use usher_reach::trust;
 
-use super::identity;
-use super::tokens::{self, Giver};
+use super::client_identity;
+use super::tokens::{self, TokenSource};
 use crate::RoleError;
 
 /// How Kafka is reached.
@@ -37,30 +37,30 @@ pub fn kafka(config: &Config) -> Result<KafkaConfig, RoleError> {
     })
 }
 
-fn wrong(what: impl Into<String>) -> RoleError {
+fn setting_error(what: impl Into<String>) -> RoleError {
     RoleError::Setting(what.into())
 }
 
 /// What is shown to the brokers, and goes on being shown when it is renewed.
 fn security(config: &Config) -> Result<Security, RoleError> {
-    let (renewals, refused) = (config.rotation.trigger(), Arc::new(Notify::new()));
-    let asked = Arc::clone(&refused);
-    let security = Security::new(access(&config.kafka)?, move || {
-        renewals.ask();
-        asked.notify_one();
+    let (trigger, refused) = (config.rotation.trigger(), Arc::new(Notify::new()));
+    let notify_refused = Arc::clone(&refused);
+    let security = Security::new(broker_access(&config.kafka)?, move || {
+        trigger.request_refresh();
+        notify_refused.notify_one();
     });
-    let renewing = security.clone();
-    config.rotation.follow(|config| access(&config.kafka), move |access| renewing.replace(access));
-    if let Some(giver) = giver(config)? {
-        tokio::spawn(tokens::keep(giver, security.clone(), refused));
+    let handle = security.clone();
+    config.rotation.subscribe(|config| broker_access(&config.kafka), move |access| handle.replace(access));
+    if let Some(source) = token_source(config)? {
+        tokio::spawn(tokens::refresh_forever(source, security.clone(), refused));
     }
     Ok(security)
 }
 
-fn access(kafka: &Kafka) -> Result<Access, RoleError> {
+fn broker_access(kafka: &Kafka) -> Result<Access, RoleError> {
     let access = Access { tls: tls(kafka)?, login: login(kafka)? };
     if !HAS_TLS && (access.tls.is_some() || access.login.is_some()) {
-        return Err(wrong(
+        return Err(setting_error(
             "kafka.security and kafka.mechanism: this build supports neither TLS nor SASL for Kafka; use a \
              shipped build, or build with `--features kafka-tls`",
         ));
@@ -69,16 +69,16 @@ fn access(kafka: &Kafka) -> Result<Access, RoleError> {
 }
 
 fn tls(kafka: &Kafka) -> Result<Option<Tls>, RoleError> {
-    let identity = identity("kafka", &kafka.certificate_file, &kafka.key_file)?;
+    let identity = client_identity("kafka", &kafka.certificate_file, &kafka.key_file)?;
     if kafka.security == config::Security::Plaintext {
         if identity.is_some() || !kafka.ca_file.is_empty() {
-            return Err(wrong("kafka.security: certificates require \"tls\""));
+            return Err(setting_error("kafka.security: certificates require \"tls\""));
         }
         return Ok(None);
     }
     let authorities = match &*kafka.ca_file {
         "" => trust::authorities_in_pem().to_owned(),
-        file => trust::read_pem(file).map_err(|error| wrong(format!("kafka.ca_file: {error}")))?,
+        file => trust::read_pem(file).map_err(|error| setting_error(format!("kafka.ca_file: {error}")))?,
     };
     Ok(Some(Tls { authorities, identity }))
 }
@@ -89,7 +89,7 @@ fn login(kafka: &Kafka) -> Result<Option<Login>, RoleError> {
             let is_empty =
                 kafka.username.expose_secret().is_empty() && kafka.password.expose_secret().is_empty();
             let why = "kafka.mechanism: required for authentication, e.g. \"SCRAM-SHA-512\"";
-            return if is_empty { Ok(None) } else { Err(wrong(why)) };
+            return if is_empty { Ok(None) } else { Err(setting_error(why)) };
         }
         Mechanism::OAuthBearer | Mechanism::AwsMskIam => return Ok(Some(Login::Token)),
         Mechanism::Plain => "PLAIN",
@@ -98,32 +98,34 @@ fn login(kafka: &Kafka) -> Result<Option<Login>, RoleError> {
     };
     let (username, password) = (kafka.username.clone(), kafka.password.clone());
     if username.expose_secret().is_empty() || password.expose_secret().is_empty() {
-        return Err(wrong(format!("kafka.username and kafka.password are needed for {mechanism}")));
+        return Err(setting_error(format!("kafka.username and kafka.password are needed for {mechanism}")));
     }
     Ok(Some(Login::Password { mechanism, username, password }))
 }
 
 /// Who gives tokens, if brokers want some.
-fn giver(config: &Config) -> Result<Option<Giver>, RoleError> {
+fn token_source(config: &Config) -> Result<Option<TokenSource>, RoleError> {
     match config.kafka.mechanism {
-        Mechanism::AwsMskIam => Ok(Some(Giver::Aws(config.kafka.region.clone()))),
+        Mechanism::AwsMskIam => Ok(Some(TokenSource::Aws(config.kafka.region.clone()))),
         Mechanism::OAuthBearer => {
             let fetcher = Fetcher::new().map_err(|error| RoleError::Other(error.to_string()))?;
-            let client = Rotating::from(client(&config.kafka)?);
-            let renewing = client.clone();
-            let renewed = |config: &Config| self::client(&config.kafka);
-            config.rotation.follow(renewed, move |client| renewing.replace(client));
-            Ok(Some(Giver::Provider(Box::new(fetcher), client)))
+            let client = Rotating::from(client_credentials(&config.kafka)?);
+            let handle = client.clone();
+            let rebuild = |config: &Config| self::client_credentials(&config.kafka);
+            config.rotation.subscribe(rebuild, move |client| handle.replace(client));
+            Ok(Some(TokenSource::Provider(Box::new(fetcher), client)))
         }
         _ => Ok(None),
     }
 }
 
 /// Whom an identity provider gives tokens.
-fn client(kafka: &Kafka) -> Result<ClientCredentials, RoleError> {
+fn client_credentials(kafka: &Kafka) -> Result<ClientCredentials, RoleError> {
     let Kafka { token_endpoint, client_id, client_secret, scope, .. } = kafka;
     if token_endpoint.is_empty() || client_id.is_empty() || client_secret.expose_secret().is_empty() {
-        return Err(wrong("kafka.token_endpoint, client_id and client_secret are needed for OAUTHBEARER"));
+        return Err(setting_error(
+            "kafka.token_endpoint, client_id and client_secret are needed for OAUTHBEARER",
+        ));
     }
     Ok(ClientCredentials {
         endpoint: token_endpoint.clone(),

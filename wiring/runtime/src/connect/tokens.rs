@@ -14,14 +14,14 @@ use usher_reach::rotation::Rotating;
 use usher_reach::token::{self, ClientCredentials};
 
 /// The least time between two tokens, and the most after a failure.
-const LEAST: Duration = Duration::from_secs(1);
-const AFTER_FAILURE: Backoff = Backoff::new(LEAST, Duration::from_secs(30));
+const MIN_REFRESH_INTERVAL: Duration = Duration::from_secs(1);
+const AFTER_FAILURE: Backoff = Backoff::new(MIN_REFRESH_INTERVAL, Duration::from_secs(30));
 /// A token is replaced after this part of its life. Clients ask for another
 /// after four fifths.
-const USED_FOR: f64 = 0.6;
+const REFRESH_AT_LIFETIME_FRACTION: f64 = 0.6;
 
 /// Who gives tokens.
-pub(super) enum Giver {
+pub(super) enum TokenSource {
     /// An identity provider.
     Provider(Box<Fetcher>, Rotating<ClientCredentials>),
     /// The account at Amazon signs them, for a region.
@@ -39,33 +39,33 @@ enum RefreshError {
     Provider(#[from] token::TokenError),
 }
 
-impl Giver {
-    async fn token(&self, aws: Option<&Aws>) -> Result<token::Token, RefreshError> {
+impl TokenSource {
+    async fn fetch_token(&self, aws: Option<&Aws>) -> Result<token::Token, RefreshError> {
         match (self, aws) {
             (Self::Aws(region), Some(aws)) => Ok(aws.kafka_token(region).await?),
             (Self::Aws(_), None) => Err(RefreshError::NoCredentials),
-            (Self::Provider(fetcher, client), _) => Ok(client.get().token(fetcher).await?),
+            (Self::Provider(fetcher, client), _) => Ok(client.get().fetch_token(fetcher).await?),
         }
     }
 }
 
 /// Shows tokens of `giver` to the brokers, for ever: a new one in time, and at
 /// once when one was `refused`.
-pub(super) async fn keep(giver: Giver, security: Security, refused: Arc<Notify>) {
-    let aws = match &giver {
-        Giver::Aws(_) => Some(Aws::new().await),
-        Giver::Provider(..) => None,
+pub(super) async fn refresh_forever(source: TokenSource, security: Security, refused: Arc<Notify>) {
+    let aws = match &source {
+        TokenSource::Aws(_) => Some(Aws::new().await),
+        TokenSource::Provider(..) => None,
     };
     let mut failures = 0;
     loop {
-        let pause = match giver.token(aws.as_ref()).await {
+        let pause = match source.fetch_token(aws.as_ref()).await {
             Ok(token::Token { value, principal, expires_at }) => {
                 if std::mem::take(&mut failures) > 0 {
                     info!("Kafka token refresh has recovered");
                 }
-                let life = expires_at.duration_since(SystemTime::now()).unwrap_or_default();
-                security.show(Ok(Token { value, principal, expires_at }));
-                life.mul_f64(USED_FOR)
+                let lifetime = expires_at.duration_since(SystemTime::now()).unwrap_or_default();
+                security.set_token(Ok(Token { value, principal, expires_at }));
+                lifetime.mul_f64(REFRESH_AT_LIFETIME_FRACTION)
             }
             Err(error) => {
                 let why = error.to_string();
@@ -73,11 +73,11 @@ pub(super) async fn keep(giver: Giver, security: Security, refused: Arc<Notify>)
                     warn!(why, "failed to get a Kafka authentication token; retrying");
                 }
                 failures += 1;
-                security.show(Err(why));
+                security.set_token(Err(why));
                 AFTER_FAILURE.delay(failures)
             }
         };
-        tokio::time::sleep(LEAST).await;
-        drop(tokio::time::timeout(pause.saturating_sub(LEAST), refused.notified()).await);
+        tokio::time::sleep(MIN_REFRESH_INTERVAL).await;
+        drop(tokio::time::timeout(pause.saturating_sub(MIN_REFRESH_INTERVAL), refused.notified()).await);
     }
 }

@@ -6,16 +6,16 @@ mod replies;
 use tracing::{error, warn};
 use usher_events::event::{Event, WriterAlive};
 use usher_events::time::Timestamp;
-use usher_log::Report;
+use usher_log::AppendReport;
 use usher_log::record::{Offset, Record};
-use usher_log::tenure::{Cursor, Progress, Stamp};
+use usher_log::tenure::{Cursor, FencingToken, Progress};
 use usher_opening::Refusal;
 
-pub(super) use self::pipeline::{Effect, Pipeline};
-pub(super) use self::replies::{CommandOutcome, Replies};
+pub(super) use self::pipeline::{RecordEffect, RecordPipeline};
+pub(super) use self::replies::{CommandOutcome, PendingReplies};
 use super::log_target::PARTITION;
 use super::{Output, Partition};
-use crate::presence::{self, Change, What};
+use crate::presence::{self, PresenceChange, PresenceChangeKind};
 use crate::writer::Reply;
 
 impl<T> Partition<T> {
@@ -27,7 +27,7 @@ impl<T> Partition<T> {
     /// Sends the records decided so far as one batch. Adds a heartbeat if a reply waits for a record that does not
     /// exist yet.
     pub(super) fn flush(&mut self) {
-        if self.serving() && self.replies.last_n() > self.reign.sent() {
+        if self.is_serving() && self.replies.last_awaited_record() > self.tenure.sent() {
             self.append_heartbeat();
         }
         if let Some(records) = self.pipeline.take_unsent() {
@@ -36,9 +36,9 @@ impl<T> Partition<T> {
     }
 
     fn append_heartbeat(&mut self) {
-        let Some(stamp) = self.reign.next_stamp() else { return };
-        match Record::of_writer(stamp, &Event::WriterAlive(WriterAlive { at: self.now })) {
-            Ok(record) => self.pipeline.push(record, Effect::Heartbeat, self.now),
+        let Some(stamp) = self.tenure.next_token() else { return };
+        match Record::for_writer(stamp, &Event::WriterAlive(WriterAlive { at: self.now })) {
+            Ok(record) => self.pipeline.push(record, RecordEffect::Heartbeat, self.now),
             Err(fault) => {
                 error!(target: PARTITION, partition = self.id, %fault, "cannot encode a writer heartbeat");
             }
@@ -46,16 +46,16 @@ impl<T> Partition<T> {
     }
 
     /// Handles the delivery reports of appended records.
-    pub fn reported(&mut self, reports: Vec<Report>, now: Timestamp, random: u64) {
-        let was_over = !self.reign.active();
+    pub fn on_delivery_reports(&mut self, reports: Vec<AppendReport>, now: Timestamp, random: u64) {
+        let was_over = !self.tenure.is_active();
         // Read first: if a report ends the tenure, the records confirmed before it still count.
-        let epoch = self.reign.epoch();
-        let mut confirmed = self.reign.confirmed();
+        let epoch = self.tenure.epoch();
+        let mut confirmed = self.tenure.confirmed();
         for report in reports {
             let outcome = report.outcome.as_ref().map(|offset| *offset).map_err(|_| ());
-            match self.reign.reported(report.tenure, report.n, outcome) {
+            match self.tenure.on_report(report.tenure, report.n, outcome) {
                 Progress::Ignored => {}
-                Progress::TakenOver { offset } => self.takeover_landed(offset, now),
+                Progress::TakenOver { offset } => self.on_takeover_appended(offset, now),
                 Progress::Confirmed { through } => confirmed = through,
                 Progress::Over if !was_over => {
                     self.confirm(epoch, confirmed);
@@ -74,30 +74,38 @@ impl<T> Partition<T> {
                 Progress::Over => {}
             }
         }
-        if self.serving() {
+        if self.is_serving() {
             self.confirm(epoch, confirmed);
         }
-        self.decide_waiting(now);
-        self.advance(now, random);
+        self.decide_backlog(now);
+        self.advance_ownership(now, random);
     }
 
     /// Applies the tenure's records up to `through`, which are durable and valid, and releases their replies.
     fn confirm(&mut self, epoch: Option<Offset>, through: u64) {
         let Some(epoch) = epoch.filter(|_| self.confirmed.cursor.n < through) else { return };
-        let mut changes: Vec<Change> = Vec::new();
+        let mut changes: Vec<PresenceChange> = Vec::new();
         while self.confirmed.cursor.n < through {
             let Some((effect, sent_at)) = self.pipeline.confirm_next() else { break };
-            let at = if let Effect::Opening { fact, .. } = &effect { fact.event.at() } else { sent_at };
-            for opening in self.confirmed.archive(at) {
+            let at = if let RecordEffect::Opening { fact: envelope, .. } = &effect {
+                envelope.event.at()
+            } else {
+                sent_at
+            };
+            for opening in self.confirmed.archive_expired(at) {
                 self.working.remove(&opening);
-                changes.push(Change { opening, what: vec![What::Archived] });
+                changes.push(PresenceChange { opening, what: vec![PresenceChangeKind::Archived] });
             }
             match effect {
-                Effect::Heartbeat => {}
-                Effect::Keys(keys) => self.confirmed.keys.apply(&keys.0, &keys.1),
-                Effect::Opening { opening, fact, seq, chain } => {
-                    match self.confirmed.happened(&opening, &fact, seq, chain) {
-                        Ok(Some(after)) => presence::note(&fact, after, Change::of(opening, &mut changes)),
+                RecordEffect::Heartbeat => {}
+                RecordEffect::Keys(keys) => self.confirmed.keys.apply(&keys.0, &keys.1),
+                RecordEffect::Opening { opening, fact: envelope, seq, chain } => {
+                    match self.confirmed.apply_event(&opening, &envelope, seq, chain) {
+                        Ok(Some(after)) => presence::push_changes(
+                            &envelope,
+                            after,
+                            PresenceChange::list_for(opening, &mut changes),
+                        ),
                         Ok(None) => {}
                         // Unexpected: the working copy, which is built from the same events, accepted it.
                         Err(fault) => {
@@ -114,7 +122,7 @@ impl<T> Partition<T> {
             self.confirmed.cursor.n += 1;
         }
         let Cursor { tenure, n, .. } = self.confirmed.cursor;
-        (self.confirmed.position, self.confirmed.last) = (epoch + n + 1, Some(Stamp { tenure, n }));
+        (self.confirmed.position, self.confirmed.last) = (epoch + n + 1, Some(FencingToken { tenure, n }));
         if !changes.is_empty() {
             self.outputs.push(Output::Changed(changes, self.confirmed.position));
         }
@@ -123,8 +131,8 @@ impl<T> Partition<T> {
 
     /// Sends the replies whose records are confirmed.
     pub(super) fn release_replies(&mut self) {
-        let Some(epoch) = self.reign.epoch() else { return };
-        self.release_through(epoch, self.reign.confirmed());
+        let Some(epoch) = self.tenure.epoch() else { return };
+        self.release_through(epoch, self.tenure.confirmed());
     }
 
     fn release_through(&mut self, epoch: Offset, through: u64) {

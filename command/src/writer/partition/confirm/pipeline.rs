@@ -6,7 +6,7 @@ use usher_events::event::Event;
 use usher_events::ids::{Hash, OpeningId};
 use usher_events::time::Timestamp;
 use usher_log::record::Record;
-use usher_opening::Fact;
+use usher_opening::EventEnvelope;
 
 /// How long after it was sent a confirmed record counts as proof of ownership for refusals. This is well below the time
 /// after which another instance takes over from a silent one.
@@ -14,33 +14,33 @@ const OWNERSHIP_PROOF_MS: i64 = 1_000;
 
 /// What a record changes in the confirmed state once it is durable.
 #[derive(Debug)]
-pub(crate) enum Effect {
+pub(crate) enum RecordEffect {
     /// Nothing: the record only proves ownership.
     Heartbeat,
     /// An opening's event, with its position in the opening's hash chain.
-    Opening { opening: OpeningId, fact: Fact, seq: u64, chain: Hash },
+    Opening { opening: OpeningId, fact: EventEnvelope, seq: u64, chain: Hash },
     /// The event and actor of a record with key changes.
     Keys(Box<(Event, Box<str>)>),
 }
 
 /// The unconfirmed records of the current tenure. Each has one effect, and effects leave in record order.
 #[derive(Debug, Default)]
-pub(crate) struct Pipeline {
+pub(crate) struct RecordPipeline {
     /// Records that the driver has not taken yet.
     unsent: Vec<Record>,
     /// The effect and send time of every unconfirmed record, including the unsent ones.
-    in_flight: VecDeque<(Effect, Timestamp)>,
+    in_flight: VecDeque<(RecordEffect, Timestamp)>,
     /// When the newest confirmed record was sent. This instance owned the partition then.
     owned_at: Timestamp,
 }
 
-impl Pipeline {
+impl RecordPipeline {
     /// Starts a tenure, whose first confirmed record is its takeover.
     pub(crate) fn start(&mut self, takeover_sent_at: Timestamp) {
         self.owned_at = takeover_sent_at;
     }
 
-    pub(crate) fn push(&mut self, record: Record, effect: Effect, now: Timestamp) {
+    pub(crate) fn push(&mut self, record: Record, effect: RecordEffect, now: Timestamp) {
         self.unsent.push(record);
         self.in_flight.push_back((effect, now));
     }
@@ -50,7 +50,7 @@ impl Pipeline {
     }
 
     /// Confirms the oldest record. Returns its effect and send time.
-    pub(super) fn confirm_next(&mut self) -> Option<(Effect, Timestamp)> {
+    pub(super) fn confirm_next(&mut self) -> Option<(RecordEffect, Timestamp)> {
         self.in_flight.pop_front().inspect(|(_, sent_at)| self.owned_at = *sent_at)
     }
 
@@ -60,7 +60,7 @@ impl Pipeline {
     }
 
     pub(crate) fn has_key_changes(&self) -> bool {
-        self.in_flight.iter().any(|(effect, _)| matches!(effect, Effect::Keys(_)))
+        self.in_flight.iter().any(|(effect, _)| matches!(effect, RecordEffect::Keys(_)))
     }
 
     pub(crate) fn len(&self) -> usize {

@@ -4,9 +4,9 @@ use std::collections::VecDeque;
 
 use usher_events::time::Timestamp;
 use usher_log::record::Offset;
-use usher_opening::{Refusal, Resource};
+use usher_opening::{CommandResult, Refusal};
 
-use crate::writer::{Reply, Submitted};
+use crate::writer::{Reply, SubmittedCommand};
 
 /// A decided command's [`Reply`], without its log position.
 #[derive(Debug)]
@@ -14,7 +14,7 @@ pub(crate) enum CommandOutcome {
     /// `created` is whether this command caused the change.
     Done {
         created: bool,
-        resource: Box<Resource>,
+        resource: Box<CommandResult>,
     },
     Refused(Box<Refusal>),
 }
@@ -25,29 +25,40 @@ struct PendingReply<T> {
     n: u64,
     /// The outcome describes the state after this record of the tenure.
     as_of: u64,
-    submitted: Box<Submitted<T>>,
+    submitted: Box<SubmittedCommand<T>>,
     outcome: CommandOutcome,
 }
 
 /// The pending replies of one tenure. They are released in the order in which their commands were decided.
 #[derive(Debug)]
-pub(crate) struct Replies<T> {
+pub(crate) struct PendingReplies<T> {
     pending: VecDeque<PendingReply<T>>,
 }
 
-impl<T> Replies<T> {
+impl<T> PendingReplies<T> {
     pub(crate) fn new() -> Self {
         Self { pending: VecDeque::new() }
     }
 
     /// Holds `outcome`, which describes the state after record `as_of`, until record `n` is confirmed and all earlier
     /// replies are released.
-    pub(crate) fn push(&mut self, n: u64, as_of: u64, submitted: Box<Submitted<T>>, outcome: CommandOutcome) {
-        self.pending.push_back(PendingReply { n: n.max(self.last_n()), as_of, submitted, outcome });
+    pub(crate) fn push(
+        &mut self,
+        n: u64,
+        as_of: u64,
+        submitted: Box<SubmittedCommand<T>>,
+        outcome: CommandOutcome,
+    ) {
+        self.pending.push_back(PendingReply {
+            n: n.max(self.last_awaited_record()),
+            as_of,
+            submitted,
+            outcome,
+        });
     }
 
     /// The highest record that a reply waits for.
-    pub(super) fn last_n(&self) -> u64 {
+    pub(super) fn last_awaited_record(&self) -> u64 {
         self.pending.back().map_or(0, |pending| pending.n)
     }
 
@@ -56,7 +67,11 @@ impl<T> Replies<T> {
     }
 
     /// Takes the next reply that needs no record after `confirmed`. `epoch` is the offset of the tenure's takeover.
-    pub(super) fn release(&mut self, confirmed: u64, epoch: Offset) -> Option<(Box<Submitted<T>>, Reply)> {
+    pub(super) fn release(
+        &mut self,
+        confirmed: u64,
+        epoch: Offset,
+    ) -> Option<(Box<SubmittedCommand<T>>, Reply)> {
         let PendingReply { as_of, submitted, outcome, .. } =
             self.pending.pop_front_if(|pending| pending.n <= confirmed)?;
         let position = epoch + as_of + 1;
@@ -71,13 +86,13 @@ impl<T> Replies<T> {
         self.pending.front().map_or(Timestamp::MAX, |pending| pending.submitted.patience_until)
     }
 
-    pub(crate) fn pop_timed_out(&mut self, now: Timestamp) -> Option<Box<Submitted<T>>> {
+    pub(crate) fn pop_timed_out(&mut self, now: Timestamp) -> Option<Box<SubmittedCommand<T>>> {
         let late = self.pending.pop_front_if(|pending| pending.submitted.patience_until <= now)?;
         Some(late.submitted)
     }
 
     /// Drains the commands whose outcome is unknown.
-    pub(crate) fn abandon(&mut self) -> impl Iterator<Item = Box<Submitted<T>>> + '_ {
+    pub(crate) fn abandon(&mut self) -> impl Iterator<Item = Box<SubmittedCommand<T>>> + '_ {
         self.pending.drain(..).map(|pending| pending.submitted)
     }
 }

@@ -7,9 +7,9 @@ use usher_events::ids::OpeningId;
 use usher_events::time::Timestamp;
 use usher_opening::Command;
 
-use crate::writer::{ByPriority, Priority, Submitted};
+use crate::writer::{ByPriority, Priority, SubmittedCommand};
 
-type CommandQueue<T> = VecDeque<Box<Submitted<T>>>;
+type CommandQueue<T> = VecDeque<Box<SubmittedCommand<T>>>;
 
 /// A partition's undecided commands: first in, first out within each priority. A command that is parked for a hash job
 /// returns ahead of later ones.
@@ -34,15 +34,15 @@ impl<T> Backlog<T> {
         Self { ready: ByPriority::new(VecDeque::new), hashing: HashMap::new() }
     }
 
-    pub(super) fn push_back(&mut self, submitted: Box<Submitted<T>>) {
-        self.ready.get_mut(Priority::of(&submitted.request.command)).push_back(submitted);
+    pub(super) fn push_back(&mut self, submitted: Box<SubmittedCommand<T>>) {
+        self.ready.get_mut(Priority::for_command(&submitted.request.command)).push_back(submitted);
     }
 
-    pub(crate) fn push_front(&mut self, submitted: Box<Submitted<T>>) {
-        self.ready.get_mut(Priority::of(&submitted.request.command)).push_front(submitted);
+    pub(crate) fn push_front(&mut self, submitted: Box<SubmittedCommand<T>>) {
+        self.ready.get_mut(Priority::for_command(&submitted.request.command)).push_front(submitted);
     }
 
-    pub(crate) fn pop_front(&mut self) -> Option<Box<Submitted<T>>> {
+    pub(crate) fn pop_front(&mut self) -> Option<Box<SubmittedCommand<T>>> {
         self.ready.high.pop_front().or_else(|| self.ready.low.pop_front())
     }
 
@@ -59,7 +59,7 @@ impl<T> Backlog<T> {
     }
 
     /// Holds a command until its opening's hash job finishes.
-    pub(crate) fn park(&mut self, submitted: Box<Submitted<T>>) {
+    pub(crate) fn park(&mut self, submitted: Box<SubmittedCommand<T>>) {
         match self.hashing.get_mut(&submitted.opening) {
             Some(job) => job.parked.push_back(submitted),
             None => self.push_back(submitted),
@@ -77,7 +77,7 @@ impl<T> Backlog<T> {
     }
 
     /// Abandons the hash jobs at the end of a tenure. The `unconfirmed` commands go first, then the parked ones.
-    pub(crate) fn requeue(&mut self, unconfirmed: impl Iterator<Item = Box<Submitted<T>>>) {
+    pub(crate) fn requeue(&mut self, unconfirmed: impl Iterator<Item = Box<SubmittedCommand<T>>>) {
         let parked = std::mem::take(&mut self.hashing).into_values().flat_map(|job| job.parked);
         let ByPriority { high, low } = std::mem::take(&mut self.ready);
         for mut submitted in unconfirmed.chain(parked).chain(high).chain(low) {
@@ -92,7 +92,7 @@ impl<T> Backlog<T> {
         queues.filter_map(VecDeque::front).map(|oldest| oldest.patience_until).min().unwrap_or(Timestamp::MAX)
     }
 
-    pub(crate) fn pop_timed_out(&mut self, now: Timestamp) -> Option<Box<Submitted<T>>> {
+    pub(crate) fn pop_timed_out(&mut self, now: Timestamp) -> Option<Box<SubmittedCommand<T>>> {
         let ByPriority { high, low } = &mut self.ready;
         let mut queues = self.hashing.values_mut().map(|job| &mut job.parked).chain([high, low]);
         queues.find_map(|queue| queue.pop_front_if(|oldest| oldest.patience_until <= now))

@@ -12,19 +12,19 @@ use usher_events::event::Event;
 use usher_events::ids::{Actor, OpeningId};
 use usher_events::time::Timestamp;
 use usher_log::record::{self, Headers, Record, Value};
-use usher_opening::{Command, Decision, Fact, Refusal, Request, Resource};
+use usher_opening::{Command, CommandResult, Decision, EventEnvelope, Refusal, Request};
 
 pub(super) use self::backlog::Backlog;
 pub(super) use self::refusals::RefusalCounts;
 pub(super) use self::working_set::WorkingSet;
-use super::confirm::{CommandOutcome, Effect};
+use super::confirm::{CommandOutcome, RecordEffect};
 use super::log_target::DECIDE;
-use super::{Output, Partition, Submitted};
-use crate::writer::{Chained, Reply};
+use super::{Output, Partition, SubmittedCommand};
+use crate::writer::{OpeningWithChainHead, Reply};
 
 /// Why an event was not appended.
 #[derive(Debug)]
-pub(super) enum NotSent {
+pub(super) enum AppendFailure {
     /// Its record would exceed the log's size limit.
     TooLarge { max_bytes: usize },
     /// A running instance cannot read its format.
@@ -35,53 +35,57 @@ pub(super) enum NotSent {
 
 impl<T> Partition<T> {
     /// Accepts a command. Its [`Output::Reply`] follows now or later.
-    pub fn submit(&mut self, submitted: Box<Submitted<T>>, now: Timestamp) {
+    pub fn submit(&mut self, submitted: Box<SubmittedCommand<T>>, now: Timestamp) {
         self.now = now;
         let is_follower = self.outputs.is_owned_elsewhere();
-        if is_follower && let Some(receipt) = self.followers_receipt(&submitted) {
+        if is_follower && let Some(receipt) = self.receipt_from_follower(&submitted) {
             return self.outputs.push(Output::Reply(submitted.reply_to, receipt));
         }
         self.backlog.push_back(submitted);
         if is_follower {
             self.announce_owner();
         }
-        self.decide_waiting(now);
+        self.decide_backlog(now);
     }
 
     /// Decides a command from presence: visitors of `opening` went away or returned. If no event results, presence
     /// reports them again.
-    pub fn noticed(&mut self, opening: &OpeningId, command: Command, now: Timestamp) {
+    pub fn on_presence_notice(&mut self, opening: &OpeningId, command: Command, now: Timestamp) {
         self.now = now;
-        if !self.decides() || !self.has_room() || !self.knows(opening) || !self.reload(opening, now) {
+        if !self.is_deciding()
+            || !self.has_capacity()
+            || !self.has_opening(opening)
+            || !self.reload(opening, now)
+        {
             return;
         }
-        self.run_due(opening, now);
+        self.run_due_timers(opening, now);
         if self.backlog.is_closing_lobby(opening) {
             return;
         }
         let chained = self.working_copy(opening);
         let now = now.max(chained.last_at);
-        let request = Request::of_timer(opening, command, now, now);
+        let request = Request::for_timer(opening, command, now, now);
         if let Ok(Decision::Accepted(event)) = chained.opening.decide(&request) {
             drop(self.append(opening, &request, event));
         }
     }
 
     /// Decides commands from the backlog while there is room.
-    pub(super) fn decide_waiting(&mut self, now: Timestamp) {
-        while self.decides() && self.has_room() {
+    pub(super) fn decide_backlog(&mut self, now: Timestamp) {
+        while self.is_deciding() && self.has_capacity() {
             let Some(submitted) = self.backlog.pop_front() else { break };
             self.decide(submitted, now);
         }
         self.release_replies();
     }
 
-    fn decide(&mut self, submitted: Box<Submitted<T>>, now: Timestamp) {
+    fn decide(&mut self, submitted: Box<SubmittedCommand<T>>, now: Timestamp) {
         let refused = |refusal| CommandOutcome::Refused(Box::new(refusal));
         if let Some(refusal) = self.missing_opening(&submitted) {
             return self.replies.push(
                 self.refusal_barrier(now),
-                self.reign.sent(),
+                self.tenure.sent(),
                 submitted,
                 refused(refusal),
             );
@@ -90,35 +94,35 @@ impl<T> Partition<T> {
             && let Some(evicted) = self.confirmed.evicted.get(&submitted.opening)
         {
             // Every opening is asked this once an hour, which must not reload them all.
-            let resource = Box::new(Resource::Over { over_at: evicted.over_at });
-            let (sent, outcome) = (self.reign.sent(), CommandOutcome::Done { created: false, resource });
+            let resource = Box::new(CommandResult::Over { over_at: evicted.over_at });
+            let (sent, outcome) = (self.tenure.sent(), CommandOutcome::Done { created: false, resource });
             return self.replies.push(sent + 1, sent, submitted, outcome);
         }
-        let Some(submitted) = self.with_opening(submitted, now) else { return };
-        self.run_due(&submitted.opening, now);
+        let Some(submitted) = self.reload_for_command(submitted, now) else { return };
+        self.run_due_timers(&submitted.opening, now);
         if self.backlog.is_closing_lobby(&submitted.opening) {
             return self.backlog.park(submitted);
         }
         let Some(mut submitted) = self.with_hashes(submitted) else { return };
         let opening = submitted.opening.clone();
-        let sent = self.reign.sent();
+        let sent = self.tenure.sent();
         let chained = self.working_copy(&opening);
         submitted.request.now = now.max(chained.last_at);
         let (n, as_of, outcome) = match chained.opening.decide(&submitted.request) {
             Ok(Decision::Accepted(event)) => match self.append(&opening, &submitted.request, event) {
-                Ok(()) => (sent + 1, sent + 1, self.done(&submitted, true)),
-                Err(NotSent::TooLarge { max_bytes }) => {
+                Ok(()) => (sent + 1, sent + 1, self.success_outcome(&submitted, true)),
+                Err(AppendFailure::TooLarge { max_bytes }) => {
                     (sent, sent, refused(Refusal::TooLarge { max_bytes }))
                 }
-                Err(NotSent::TooNew) => (sent, sent, refused(Refusal::OlderInstances)),
-                Err(NotSent::Failed) => {
+                Err(AppendFailure::TooNew) => (sent, sent, refused(Refusal::OlderInstances)),
+                Err(AppendFailure::Failed) => {
                     return self.outputs.push(Output::Reply(submitted.reply_to, Reply::Unknown));
                 }
             },
             // The original's record is either confirmed or in flight.
-            Ok(Decision::Repeated) => (sent, sent, self.done(&submitted, false)),
+            Ok(Decision::Repeated) => (sent, sent, self.success_outcome(&submitted, false)),
             // True only if this writer still owns the partition, which one more record proves.
-            Ok(Decision::Already) => (sent + 1, sent, self.done(&submitted, false)),
+            Ok(Decision::Already) => (sent + 1, sent, self.success_outcome(&submitted, false)),
             Err(refusal) => (self.refusal_barrier(now), sent, refused(refusal)),
         };
         let schedules = matches!(submitted.request.command, Command::Schedule(_));
@@ -129,33 +133,33 @@ impl<T> Partition<T> {
     }
 
     /// The refusal for a command whose opening is archived or unknown.
-    fn missing_opening(&self, submitted: &Submitted<T>) -> Option<Refusal> {
+    fn missing_opening(&self, submitted: &SubmittedCommand<T>) -> Option<Refusal> {
         if let Some(archived) = self.confirmed.archived.get(&submitted.opening) {
             return Some(Refusal::Archived { over_at: archived.over_at });
         }
         let schedules = matches!(submitted.request.command, Command::Schedule(_));
-        (!schedules && !self.knows(&submitted.opening)).then_some(Refusal::UnknownOpening)
+        (!schedules && !self.has_opening(&submitted.opening)).then_some(Refusal::UnknownOpening)
     }
 
-    pub(super) fn knows(&self, opening: &OpeningId) -> bool {
-        self.working.has_copy(opening) || self.confirmed.knows(opening)
+    pub(super) fn has_opening(&self, opening: &OpeningId) -> bool {
+        self.working.has_copy(opening) || self.confirmed.has_opening(opening)
     }
 
     /// The record that a refusal must wait for: the last one in flight, or one more without a recent proof of
     /// ownership. Otherwise a process that was paused could use stale state to refuse what another instance has
     /// granted since. A retiring owner expects a takeover at any moment, so it always waits for one more.
     fn refusal_barrier(&self, now: Timestamp) -> u64 {
-        let sent = self.reign.sent();
+        let sent = self.tenure.sent();
         if self.candidacy.is_retiring() || !self.pipeline.proves_ownership(now) { sent + 1 } else { sent }
     }
 
-    fn done(&mut self, submitted: &Submitted<T>, created: bool) -> CommandOutcome {
+    fn success_outcome(&mut self, submitted: &SubmittedCommand<T>, created: bool) -> CommandOutcome {
         let resource = self.working_copy(&submitted.opening).resource(&submitted.request.command);
         CommandOutcome::Done { created, resource: Box::new(resource) }
     }
 
     /// The opening after all decisions so far, confirmed or not.
-    pub(super) fn working_copy(&mut self, opening: &OpeningId) -> &mut Chained {
+    pub(super) fn working_copy(&mut self, opening: &OpeningId) -> &mut OpeningWithChainHead {
         self.working.copy(opening, &self.confirmed)
     }
 
@@ -165,22 +169,22 @@ impl<T> Partition<T> {
         opening: &OpeningId,
         request: &Request,
         event: Event,
-    ) -> Result<(), NotSent> {
+    ) -> Result<(), AppendFailure> {
         // Older instances cannot read this format and would stop.
         if event.format() > self.config.format.load(Ordering::Relaxed) {
-            return Err(NotSent::TooNew);
+            return Err(AppendFailure::TooNew);
         }
         let event = Arc::new(event);
-        let value = Value::of(Arc::clone(&event)).map_err(|fault| {
+        let value = Value::from_event(Arc::clone(&event)).map_err(|fault| {
             error!(target: DECIDE, %opening, %fault, "an event cannot be encoded");
-            NotSent::Failed
+            AppendFailure::Failed
         })?;
         // A record that the log rejects would end this tenure, and the retry would end the next.
         let max_bytes = self.config.max_record_bytes.load(Ordering::Relaxed);
         if value.len() > max_bytes {
-            return Err(NotSent::TooLarge { max_bytes });
+            return Err(AppendFailure::TooLarge { max_bytes });
         }
-        let stamp = self.reign.next_stamp().ok_or(NotSent::Failed)?;
+        let stamp = self.tenure.next_token().ok_or(AppendFailure::Failed)?;
         let chained = self.working.copy(opening, &self.confirmed);
         let mut headers = Headers {
             tenure: stamp.tenure,
@@ -196,21 +200,22 @@ impl<T> Partition<T> {
         let affects_beacon =
             matches!(*event, Event::LobbyClosed(_) | Event::DrawHeld(_) | Event::OpeningClosed(_));
         let by_visitor = matches!(request.actor, Actor::Visitor(_));
-        let fact = Fact { command_id: request.id, digest: request.digest, event, by_visitor, numbering };
+        let fact =
+            EventEnvelope { command_id: request.id, digest: request.digest, event, by_visitor, numbering };
         let (seq, chain) = (headers.seq, headers.chain);
         // Clone before the fold: an atomic reference count update waits for all earlier memory writes.
         let (key, id) = (Some(opening.clone()), opening.clone());
         if let Err(fault) = chained.fold(&fact, seq, chain) {
             error!(target: DECIDE, %opening, %fault, event = fact.event.kind(), "cannot apply a decided event");
             self.end_tenure(self.now);
-            return Err(NotSent::Failed);
+            return Err(AppendFailure::Failed);
         }
         if affects_beacon {
             self.outputs.set_beacon(opening, chained.opening.awaited_beacon());
         }
         let due = chained.opening.next_due(self.now.max(chained.last_at));
         self.working.set_timer(opening, due);
-        let effect = Effect::Opening { opening: id, fact, seq, chain };
+        let effect = RecordEffect::Opening { opening: id, fact, seq, chain };
         self.pipeline.push(Record { key, value, headers }, effect, self.now);
         Ok(())
     }

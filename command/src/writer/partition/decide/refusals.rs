@@ -14,11 +14,11 @@ const MAX_COUNTED_SEATS: usize = 1_000;
 /// Refusals that have not been recorded yet.
 #[derive(Debug, Default)]
 pub(crate) struct RefusalCounts {
-    by_opening: HashMap<OpeningId, Tally>,
+    by_opening: HashMap<OpeningId, RefusalTally>,
 }
 
 #[derive(Debug)]
-struct Tally {
+struct RefusalTally {
     since: Timestamp,
     by_reason: BTreeMap<String, u64>,
     by_seat: HashMap<(ShowingId, SeatId), u64>,
@@ -31,7 +31,7 @@ impl RefusalCounts {
         if *refusal == Refusal::KeyNeeded {
             return;
         }
-        let tally = self.by_opening.entry(opening.clone()).or_insert_with(|| Tally {
+        let tally = self.by_opening.entry(opening.clone()).or_insert_with(|| RefusalTally {
             since: now,
             by_reason: BTreeMap::new(),
             by_seat: HashMap::new(),

@@ -7,13 +7,13 @@ use hashbrown::hash_map::EntryRef;
 use usher_events::ids::OpeningId;
 use usher_events::time::Timestamp;
 
-use crate::writer::{Chained, PartitionState};
+use crate::writer::{OpeningWithChainHead, PartitionState};
 
 /// Working copies of openings, and each opening's next timer. Both may depend on unconfirmed events, so they last for
 /// one tenure.
 #[derive(Debug, Default)]
 pub(crate) struct WorkingSet {
-    copies: HashMap<OpeningId, Chained>,
+    copies: HashMap<OpeningId, OpeningWithChainHead>,
     timers: HashMap<OpeningId, Timestamp>,
     /// The entries of `timers`, earliest first.
     timer_order: BTreeSet<(Timestamp, OpeningId)>,
@@ -21,7 +21,11 @@ pub(crate) struct WorkingSet {
 
 impl WorkingSet {
     /// The working copy of `opening`, which is cloned from `confirmed` on first use.
-    pub(super) fn copy(&mut self, opening: &OpeningId, confirmed: &PartitionState) -> &mut Chained {
+    pub(super) fn copy(
+        &mut self,
+        opening: &OpeningId,
+        confirmed: &PartitionState,
+    ) -> &mut OpeningWithChainHead {
         match self.copies.entry_ref(opening) {
             EntryRef::Occupied(entry) => entry.into_mut(),
             EntryRef::Vacant(entry) => {
@@ -46,7 +50,7 @@ impl WorkingSet {
     pub(crate) fn drop_idle_copies(
         &mut self,
         confirmed: &PartitionState,
-        is_idle: impl Fn(&Chained) -> bool,
+        is_idle: impl Fn(&OpeningWithChainHead) -> bool,
     ) {
         self.copies.retain(|opening, copy| {
             !is_idle(copy) || confirmed.openings.get(opening).is_none_or(|durable| durable.seq != copy.seq)

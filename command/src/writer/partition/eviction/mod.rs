@@ -9,12 +9,12 @@ use usher_events::time::Timestamp;
 
 pub(super) use self::queue::EvictionQueue;
 use super::log_target::EVICTION;
-use super::{Output, Partition, Submitted};
-use crate::presence::{Change, What};
-use crate::writer::Chained;
+use super::{Output, Partition, SubmittedCommand};
+use crate::presence::{PresenceChange, PresenceChangeKind};
+use crate::writer::OpeningWithChainHead;
 
 /// How long after its last event a closed opening may be evicted. Most late payments have finished by then.
-const IDLE_MS: i64 = 60_000;
+const EVICT_AFTER_IDLE_MS: i64 = 60_000;
 /// How many tickets and seats are evicted between commands. The last opening of a pass may exceed it.
 const EVICTION_BUDGET: usize = 20_000;
 
@@ -27,7 +27,7 @@ impl<T> Partition<T> {
             let evictable = self.confirmed.openings.iter().filter(|(_, chained)| is_evictable(chained, now));
             self.eviction.refill(evictable.map(|(opening, _)| opening), now);
         }
-        let Some(shelf) = &self.config.shelf else { return };
+        let Some(spill_file) = &self.config.shelf else { return };
         let (mut budget, mut changes) = (EVICTION_BUDGET, Vec::new());
         while budget > 0
             && let Some(opening) = self.eviction.pop()
@@ -38,7 +38,7 @@ impl<T> Partition<T> {
                 continue;
             }
             budget = budget.saturating_sub(1 + chained.opening.size());
-            if let Err(fault) = self.confirmed.shelve(&opening, shelf) {
+            if let Err(fault) = self.confirmed.evict(&opening, spill_file) {
                 if self.eviction.note_failure() {
                     warn!(
                         target: EVICTION, partition = self.id, %fault,
@@ -48,9 +48,9 @@ impl<T> Partition<T> {
                 break;
             }
             self.eviction.note_success();
-            changes.push(Change { opening, what: vec![What::Rests] });
+            changes.push(PresenceChange { opening, what: vec![PresenceChangeKind::Rests] });
         }
-        if !changes.is_empty() && self.serving() {
+        if !changes.is_empty() && self.is_serving() {
             self.outputs.push(Output::Changed(changes, self.confirmed.position));
         }
     }
@@ -62,11 +62,11 @@ impl<T> Partition<T> {
 
     /// Reloads a command's opening if it is evicted. Returns `None` if that failed, and the command was requeued to
     /// wait for the replay.
-    pub(super) fn with_opening(
+    pub(super) fn reload_for_command(
         &mut self,
-        submitted: Box<Submitted<T>>,
+        submitted: Box<SubmittedCommand<T>>,
         now: Timestamp,
-    ) -> Option<Box<Submitted<T>>> {
+    ) -> Option<Box<SubmittedCommand<T>>> {
         if !self.confirmed.is_evicted(&submitted.opening) {
             return Some(submitted);
         }
@@ -77,7 +77,7 @@ impl<T> Partition<T> {
 
     /// Reloads `opening` if it is evicted. On failure, ends the tenure, starts to replay the log and returns false.
     pub(super) fn reload(&mut self, opening: &OpeningId, now: Timestamp) -> bool {
-        match self.confirmed.wake(opening) {
+        match self.confirmed.restore_evicted(opening) {
             Ok(true) => self.eviction.note_reload(opening, now),
             Ok(false) => {}
             Err(fault) => {
@@ -95,9 +95,9 @@ impl<T> Partition<T> {
 }
 
 /// Whether the opening is closed, has no timer and has had no recent event.
-fn is_evictable(chained: &Chained, now: Timestamp) -> bool {
-    let Chained { opening, last_at, .. } = chained;
+fn is_evictable(chained: &OpeningWithChainHead, now: Timestamp) -> bool {
+    let OpeningWithChainHead { opening, last_at, .. } = chained;
     opening.state() == OpeningState::Closed
         && opening.next_due(now).is_none()
-        && now.ms_since(*last_at) >= IDLE_MS
+        && now.ms_since(*last_at) >= EVICT_AFTER_IDLE_MS
 }

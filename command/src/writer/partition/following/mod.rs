@@ -9,12 +9,12 @@ use usher_events::event::Event;
 use usher_events::time::Timestamp;
 use usher_log::record::{Offset, StoredRecord};
 use usher_log::tenure::{Cursor, Verdict};
-use usher_opening::{Command, Numbering, Resource};
+use usher_opening::{Command, CommandResult, Numbering};
 
 pub(super) use self::replay::Replay;
 use super::log_target::{PARTITION, RESUME};
-use super::{HashOrder, HashesFor, Output, Partition, Submitted};
-use crate::writer::{Decoded, LogLocation, PartitionState, Reply, Unfoldable};
+use super::{HashPurpose, HashRequest, Output, Partition, SubmittedCommand};
+use crate::writer::{DecodedRecord, FoldError, LogLocation, PartitionState, Reply};
 
 impl<T> Partition<T> {
     /// Starts from `snapshot`, which is trusted once its last record is found in the log. Call this before any record
@@ -24,16 +24,16 @@ impl<T> Partition<T> {
         self.confirmed = snapshot;
         self.confirmed.cursor.rules = rules;
         self.replay.resume(&self.confirmed);
-        self.outputs.start_at(self.next_read());
+        self.outputs.start_at(self.next_read_offset());
     }
 
     /// The next offset to read. The last record of an unverified snapshot is read again.
-    pub fn next_read(&self) -> Offset {
-        self.replay.next_read(&self.confirmed)
+    pub fn next_read_offset(&self) -> Offset {
+        self.replay.next_read_offset(&self.confirmed)
     }
 
     /// Whether the driver should be reading the log for this partition.
-    pub fn following(&self) -> bool {
+    pub fn is_following(&self) -> bool {
         self.outputs.is_following()
     }
 
@@ -45,19 +45,19 @@ impl<T> Partition<T> {
     }
 
     /// Whether every record that existed at startup has been folded.
-    pub fn caught_up(&self) -> bool {
-        self.replay.caught_up(&self.confirmed)
+    pub fn is_caught_up(&self) -> bool {
+        self.replay.is_caught_up(&self.confirmed)
     }
 
     /// The offset of the draw whose hashes the follower is waiting for, if any. The driver limits reading meanwhile.
-    pub fn held_up(&self) -> Option<Offset> {
-        self.replay.held_up()
+    pub fn pending_draw_offset(&self) -> Option<Offset> {
+        self.replay.pending_draw_offset()
     }
 
     /// Folds records that were read after an [`Output::Follow`].
-    pub fn followed(&mut self, records: Vec<impl Into<Decoded>>, now: Timestamp, random: u64) {
-        let records: Vec<Decoded> = records.into_iter().map(Into::into).collect();
-        if self.serving() || self.replay.is_halted() {
+    pub fn on_records_read(&mut self, records: Vec<impl Into<DecodedRecord>>, now: Timestamp, random: u64) {
+        let records: Vec<DecodedRecord> = records.into_iter().map(Into::into).collect();
+        if self.is_serving() || self.replay.is_halted() {
             return;
         }
         if self.replay.verify(&records, &self.confirmed).is_err() {
@@ -69,8 +69,8 @@ impl<T> Partition<T> {
     }
 
     /// Reports that the log cannot be read any further.
-    pub fn unreadable(&mut self, fault: String, now: Timestamp) {
-        if !self.serving() {
+    pub fn on_read_error(&mut self, fault: String, now: Timestamp) {
+        if !self.is_serving() {
             self.halt(fault, now);
         }
     }
@@ -78,7 +78,7 @@ impl<T> Partition<T> {
     /// Folds the queued records, up to a large draw that must be hashed first.
     pub(super) fn fold_queued(&mut self, now: Timestamp, random: u64) {
         while let Some(next) = self.replay.peek() {
-            match self.large_draw(next) {
+            match self.large_draw_job(next) {
                 Some(order) => {
                     self.replay.await_hashes();
                     self.outputs.push(Output::Hash(Box::new(order)));
@@ -90,7 +90,7 @@ impl<T> Partition<T> {
         if self.replay.is_drained() {
             self.serve_if_ready(now);
             self.announce_owner();
-            self.advance(now, random);
+            self.advance_ownership(now, random);
         }
     }
 
@@ -107,15 +107,15 @@ impl<T> Partition<T> {
                 metrics::counter!("usher_void_records_total", "reader" => "writer").increment(1);
                 warn!(target: PARTITION, partition, offset, "ignored a record from a fenced writer");
             }
-            Ok(Verdict::Takeover) => self.takeover_folded(appended_at, now, random),
+            Ok(Verdict::Takeover) => self.on_takeover_folded(appended_at, now, random),
             Ok(Verdict::Valid) => {}
-            Err(fault @ Unfoldable::Lost(_)) => {
+            Err(fault @ FoldError::Lost(_)) => {
                 error!(target: PARTITION, partition, %fault, "replaying the log");
                 self.replay_from_start();
             }
             Err(fault) => {
                 let what_to_do = match fault {
-                    Unfoldable::Misfit { .. } => {
+                    FoldError::Misfit { .. } => {
                         "the log contains an invalid record; to skip it, list it in `writer.pass_over` on \
                          all instances"
                     }
@@ -128,7 +128,7 @@ impl<T> Partition<T> {
     }
 
     /// The hash job for `stored`, if it is a draw that is too large to hash during the fold.
-    fn large_draw(&self, stored: &StoredRecord) -> Option<HashOrder> {
+    fn large_draw_job(&self, stored: &StoredRecord) -> Option<HashRequest> {
         let opening = stored.record.key.as_ref()?;
         let chained = self.confirmed.openings.get(opening)?;
         // Checking the prefix avoids decoding every record.
@@ -140,8 +140,8 @@ impl<T> Partition<T> {
         let event = stored.record.event().ok()?;
         let Event::DrawHeld(held) = &*event else { return None };
         let job = chained.opening.draw_job(held.beacon.clone())?;
-        let purpose = HashesFor::Fold { offset: stored.offset };
-        Some(HashOrder { purpose, opening: opening.clone(), job, seed: Some(held.seed) })
+        let purpose = HashPurpose::Fold { offset: stored.offset };
+        Some(HashRequest { purpose, opening: opening.clone(), job, seed: Some(held.seed) })
     }
 
     /// Stops following and ends any tenure: an instance that cannot follow the log must not write to it.
@@ -169,14 +169,14 @@ impl<T> Partition<T> {
     ///
     /// A number never changes, and a receipt names the log position that it describes, so it stays true even if the
     /// owner is slightly ahead. A ticket that is unknown here, or has no number yet, may be out of date.
-    pub(super) fn followers_receipt(&self, submitted: &Submitted<T>) -> Option<Reply> {
+    pub(super) fn receipt_from_follower(&self, submitted: &SubmittedCommand<T>) -> Option<Reply> {
         let command = &submitted.request.command;
-        if !matches!(command, Command::AskReceipt { .. }) || !self.caught_up() {
+        if !matches!(command, Command::AskReceipt { .. }) || !self.is_caught_up() {
             return None;
         }
         let chained = self.confirmed.openings.get(&submitted.opening)?;
         let resource = chained.resource(command);
-        matches!(resource, Resource::Receipt { number: Some(_), .. }).then(|| Reply::Done {
+        matches!(resource, CommandResult::Receipt { number: Some(_), .. }).then(|| Reply::Done {
             created: false,
             resource: Box::new(resource),
             position: self.confirmed.position,

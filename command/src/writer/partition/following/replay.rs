@@ -4,12 +4,12 @@ use std::collections::VecDeque;
 
 use usher_log::record::{Offset, StoredRecord};
 
-use crate::writer::{Decoded, PartitionState};
+use crate::writer::{DecodedRecord, PartitionState};
 
 /// Queues records between reading and folding. It accepts none after a gap, or on top of an unverified snapshot.
 #[derive(Debug, Default)]
 pub(crate) struct Replay {
-    unfolded: VecDeque<Decoded>,
+    unfolded: VecDeque<DecodedRecord>,
     /// The first unfolded record is a draw that is being hashed on another thread.
     awaits_hashes: bool,
     /// The position to reach before the first takeover.
@@ -51,11 +51,11 @@ impl Replay {
         if self.unverified && end < state.position { Err(ForeignSnapshot) } else { Ok(()) }
     }
 
-    pub(super) fn caught_up(&self, state: &PartitionState) -> bool {
+    pub(super) fn is_caught_up(&self, state: &PartitionState) -> bool {
         !self.unverified && !self.halted && state.position >= self.target
     }
 
-    pub(super) fn next_read(&self, state: &PartitionState) -> Offset {
+    pub(super) fn next_read_offset(&self, state: &PartitionState) -> Offset {
         state.position - u64::from(self.unverified)
     }
 
@@ -63,11 +63,11 @@ impl Replay {
     /// stamp at the same offset.
     pub(super) fn verify(
         &mut self,
-        batch: &[Decoded],
+        batch: &[DecodedRecord],
         state: &PartitionState,
     ) -> Result<(), ForeignSnapshot> {
-        let Some(Decoded { stored: first, .. }) = batch.first() else { return Ok(()) };
-        if self.unverified && first.offset == self.next_read(state) {
+        let Some(DecodedRecord { stored: first, .. }) = batch.first() else { return Ok(()) };
+        if self.unverified && first.offset == self.next_read_offset(state) {
             self.unverified = false;
             if Some(first.record.stamp()) != state.last {
                 return Err(ForeignSnapshot);
@@ -77,7 +77,7 @@ impl Replay {
     }
 
     /// Queues `batch` for folding. Returns whether it was accepted.
-    pub(super) fn enqueue(&mut self, batch: Vec<Decoded>, state: &PartitionState) -> bool {
+    pub(super) fn enqueue(&mut self, batch: Vec<DecodedRecord>, state: &PartitionState) -> bool {
         // A batch that was requested before a restart would leave a gap.
         let next = self.unfolded.back().map_or(state.position, |last| last.stored.offset + 1);
         if self.unverified || batch.first().is_some_and(|first| first.stored.offset > next) {
@@ -98,11 +98,11 @@ impl Replay {
         self.awaits_hashes = true;
     }
 
-    pub(super) fn held_up(&self) -> Option<Offset> {
+    pub(super) fn pending_draw_offset(&self) -> Option<Offset> {
         self.unfolded.front().filter(|_| self.awaits_hashes).map(|first| first.stored.offset)
     }
 
-    pub(super) fn pop(&mut self) -> Option<Decoded> {
+    pub(super) fn pop(&mut self) -> Option<DecodedRecord> {
         self.awaits_hashes = false;
         self.unfolded.pop_front()
     }

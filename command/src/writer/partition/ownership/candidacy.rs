@@ -18,7 +18,7 @@ const TAKE_BACK_AFTER_MS: i64 = 1_000;
 /// The partition's assignment to this instance, and the backoff between takeovers. Every attempt counts as failed
 /// until [`Self::succeed`].
 #[derive(Debug)]
-pub(crate) struct Candidacy {
+pub(crate) struct TakeoverState {
     wanted: bool,
     /// Keep deciding until another instance takes over, but start no new takeover.
     retiring: bool,
@@ -28,7 +28,7 @@ pub(crate) struct Candidacy {
     failures: u32,
 }
 
-impl Candidacy {
+impl TakeoverState {
     pub(crate) fn new() -> Self {
         let (attempted_at, not_before) = (Timestamp(0), Timestamp(i64::MIN));
         Self { wanted: false, retiring: false, attempted_at, not_before, failures: 0 }
@@ -56,7 +56,7 @@ impl Candidacy {
     }
 
     /// Starts a takeover and returns its random number, which is never 0.
-    pub(super) fn attempt(&mut self, now: Timestamp, random: u64) -> u64 {
+    pub(super) fn start_attempt(&mut self, now: Timestamp, random: u64) -> u64 {
         self.attempted_at = now;
         self.back_off(now, random);
         // The clock is mixed in so that a weak source of randomness cannot repeat a number.
@@ -84,7 +84,7 @@ impl Candidacy {
     }
 
     /// Resets the backoff. Returns when the successful takeover was sent.
-    pub(super) fn succeed(&mut self) -> Timestamp {
+    pub(super) fn record_success(&mut self) -> Timestamp {
         self.failures = 0;
         self.attempted_at
     }

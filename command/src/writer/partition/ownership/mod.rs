@@ -8,27 +8,27 @@ use usher_events::time::Timestamp;
 use usher_log::record::{Offset, Record};
 use usher_log::tenure;
 
-pub(super) use self::candidacy::Candidacy;
+pub(super) use self::candidacy::TakeoverState;
 use super::log_target::{OWNERSHIP, PARTITION};
 use super::{Output, Partition};
 use crate::writer::{Owner, Reply, Takeover, start};
 
 impl<T> Partition<T> {
     /// Whether this instance owns the partition and decides its commands.
-    pub fn serving(&self) -> bool {
-        self.reign.serving()
+    pub fn is_serving(&self) -> bool {
+        self.tenure.is_serving()
     }
 
     /// Takes the partition over if `wanted`. Otherwise stops deciding at once, whether or not a successor exists.
-    pub fn want(&mut self, wanted: bool, now: Timestamp, random: u64) {
-        if !wanted && self.decides() {
+    pub fn set_wanted(&mut self, wanted: bool, now: Timestamp, random: u64) {
+        if !wanted && self.is_deciding() {
             self.now = now;
             self.record_refusals(now, now);
         }
         self.candidacy.set_wanted(wanted);
         self.announce_owner();
-        self.advance(now, random);
-        self.decide_waiting(now);
+        self.advance_ownership(now, random);
+        self.decide_backlog(now);
     }
 
     /// Keeps deciding until another instance takes the partition over, so that no command waits meanwhile, and
@@ -43,40 +43,40 @@ impl<T> Partition<T> {
     pub fn assign(&mut self, assigned: bool, now: Timestamp, random: u64) {
         if assigned {
             self.candidacy.set_retiring(false);
-            self.want(true, now, random);
+            self.set_wanted(true, now, random);
         } else {
             self.retire();
         }
     }
 
     /// Checks the log's end offset. Records beyond those that this writer sent mean that another writer has taken over.
-    pub fn end_seen(&mut self, end: Offset, now: Timestamp, random: u64) {
-        let expected = self.reign.epoch().map(|epoch| epoch + self.reign.sent() + 1);
-        if self.serving() && expected.is_some_and(|expected| end > expected) {
+    pub fn on_end_offset(&mut self, end: Offset, now: Timestamp, random: u64) {
+        let expected = self.tenure.epoch().map(|epoch| epoch + self.tenure.sent() + 1);
+        if self.is_serving() && expected.is_some_and(|expected| end > expected) {
             warn!(target: PARTITION, partition = self.id, end, "another writer has taken the partition over");
             self.end_tenure(now);
-            self.advance(now, random);
+            self.advance_ownership(now, random);
         }
     }
 
     /// Whether new commands are decided. A writer that gives the partition up only finishes what is in flight, because
     /// it would otherwise never become idle.
-    pub(super) fn decides(&self) -> bool {
-        self.candidacy.is_wanted() && self.serving()
+    pub(super) fn is_deciding(&self) -> bool {
+        self.candidacy.is_wanted() && self.is_serving()
     }
 
     /// When to send the next takeover, if one is needed and possible.
     pub(super) fn next_takeover(&self) -> Option<Timestamp> {
-        self.candidacy.next_attempt().filter(|_| !self.reign.active() && self.caught_up())
+        self.candidacy.next_attempt().filter(|_| !self.tenure.is_active() && self.is_caught_up())
     }
 
     /// Starts a takeover that is due, or ends an unwanted tenure once nothing is in flight.
-    pub(super) fn advance(&mut self, now: Timestamp, random: u64) {
+    pub(super) fn advance_ownership(&mut self, now: Timestamp, random: u64) {
         self.now = now;
         if self.next_takeover().is_some_and(|at| now >= at) {
             self.take_over(now, random);
         }
-        if !self.candidacy.is_wanted() && self.serving() && self.pipeline.is_empty() {
+        if !self.candidacy.is_wanted() && self.is_serving() && self.pipeline.is_empty() {
             debug!(target: OWNERSHIP, partition = self.id, "handing the partition over");
             self.end_tenure(now);
         }
@@ -92,14 +92,14 @@ impl<T> Partition<T> {
             }
             return self.candidacy.back_off(now, random);
         }
-        let stamp = self.reign.take_over(self.candidacy.attempt(now, random));
+        let stamp = self.tenure.take_over(self.candidacy.start_attempt(now, random));
         let takeover = WriterClaimed {
             at: now,
             address: self.config.address.clone(),
             version: env!("CARGO_PKG_VERSION").to_owned(),
             partitions: self.config.partitions,
         };
-        match Record::of_writer(stamp, &Event::WriterClaimed(takeover)) {
+        match Record::for_writer(stamp, &Event::WriterClaimed(takeover)) {
             Ok(record) => self.outputs.push(Output::Append(vec![record])),
             Err(fault) => {
                 error!(target: OWNERSHIP, partition = self.id, %fault, "cannot encode a takeover record");
@@ -108,14 +108,14 @@ impl<T> Partition<T> {
     }
 
     /// Handles the delivery report of this instance's takeover.
-    pub(super) fn takeover_landed(&mut self, offset: Offset, now: Timestamp) {
-        let tenure = tenure::named(self.reign.drawn(), offset);
+    pub(super) fn on_takeover_appended(&mut self, offset: Offset, now: Timestamp) {
+        let tenure = tenure::tenure_id(self.tenure.nonce(), offset);
         debug!(target: OWNERSHIP, partition = self.id, tenure, offset, "took the partition over");
         self.serve_if_ready(now);
     }
 
     /// Handles a takeover record that was read from the log.
-    pub(super) fn takeover_folded(&mut self, appended_at: Timestamp, now: Timestamp, random: u64) {
+    pub(super) fn on_takeover_folded(&mut self, appended_at: Timestamp, now: Timestamp, random: u64) {
         if self.foreign_takeover().is_some() {
             self.candidacy.defer_to_other(appended_at, now, random);
         }
@@ -123,12 +123,12 @@ impl<T> Partition<T> {
 
     /// The newest takeover in the log, unless it is this instance's latest attempt.
     fn foreign_takeover(&self) -> Option<&Takeover> {
-        self.confirmed.takeover.as_ref().filter(|takeover| takeover.drew != self.reign.drawn())
+        self.confirmed.takeover.as_ref().filter(|takeover| takeover.drew != self.tenure.nonce())
     }
 
     /// Starts serving if this instance's takeover is the last folded record and the clocks agree.
     pub(super) fn serve_if_ready(&mut self, now: Timestamp) {
-        if !self.reign.folded(self.confirmed.position, &self.confirmed.cursor) {
+        if !self.tenure.on_folded(self.confirmed.position, &self.confirmed.cursor) {
             return;
         }
         let takeover = self.confirmed.takeover.as_ref();
@@ -141,7 +141,7 @@ impl<T> Partition<T> {
             return self.end_tenure(now);
         }
         self.outputs.set_error(None);
-        self.pipeline.start(self.candidacy.succeed());
+        self.pipeline.start(self.candidacy.record_success());
         self.outputs.unfollow();
         let openings = &self.confirmed.openings;
         for (opening, chained) in openings {
@@ -154,13 +154,13 @@ impl<T> Partition<T> {
         self.eviction.request_scan();
         debug!(target: OWNERSHIP, partition = self.id, openings = openings.len(), "serving the partition");
         self.announce_owner();
-        self.decide_waiting(now);
+        self.decide_backlog(now);
     }
 
     /// Discards everything that is not durable. Commands whose callers are still waiting are decided again, in a later
     /// tenure or by another instance.
     pub(super) fn end_tenure(&mut self, now: Timestamp) {
-        self.reign.end();
+        self.tenure.end();
         if !self.config.rules.latch {
             return;
         }
@@ -176,7 +176,7 @@ impl<T> Partition<T> {
     /// Publishes the owner. If it is another instance, redirects the waiting commands to it.
     pub(super) fn announce_owner(&mut self) {
         let owner = match self.foreign_takeover() {
-            _ if self.serving() => Owner::Me,
+            _ if self.is_serving() => Owner::Me,
             Some(takeover) if self.candidacy.next_attempt().is_none() => {
                 Owner::Other(takeover.event.address.as_str().into())
             }

@@ -8,9 +8,11 @@ use tokio::task::spawn_blocking;
 use tracing::{info, warn};
 use usher_log::record::StoredRecord;
 use usher_log::{LogReader, Partition as PartitionId, ReadError};
-use usher_shelf::{Fault, Shelf};
+use usher_shelf::{SpillError, SpillFile};
 
-use super::{Head, Result, SharedSnapshotError, SharedSnapshots, Snapshots, store, version, within};
+use super::{
+    Result, SharedSnapshotError, SharedSnapshots, SnapshotHead, Snapshots, store, version, with_timeout,
+};
 use crate::writer::config::LogLocation;
 use crate::writer::state::PartitionState;
 
@@ -30,17 +32,17 @@ impl SharedSnapshots {
             self.build_partition(partition, stored.map(|it| it.head), pass_over)
         });
         let cores = std::thread::available_parallelism().map_or(1, usize::from);
-        each.buffer_unordered(cores.min(self.transfers())).try_collect().await
+        each.buffer_unordered(cores.min(self.max_transfers())).try_collect().await
     }
 
     async fn build_partition(
         &self,
         partition: PartitionId,
-        stored: Option<Head>,
+        stored: Option<SnapshotHead>,
         pass_over: &BTreeSet<LogLocation>,
     ) -> Result<()> {
-        let end =
-            within("reading the log", READ_TIMEOUT, async { Ok(self.log.end(partition).await?) }).await?;
+        let end = with_timeout("reading the log", READ_TIMEOUT, async { Ok(self.log.end(partition).await?) })
+            .await?;
         let base = match stored {
             Some(head) if self.is_in_log(partition, head).await? => Some(head),
             _ => None,
@@ -50,18 +52,19 @@ impl SharedSnapshots {
             return Ok(());
         }
         // A directory for each partition, so that the disk need not hold all of them at once.
-        self.local.make().map_err(Fault::File)?;
-        let directory = tempfile::tempdir_in(&self.local.directory).map_err(Fault::File)?;
-        let local = Snapshots::in_directory(directory.path().to_owned()).worth(self.local.worth);
+        self.local.create_directory().map_err(SpillError::File)?;
+        let directory = tempfile::tempdir_in(&self.local.directory).map_err(SpillError::File)?;
+        let local =
+            Snapshots::in_directory(directory.path().to_owned()).min_new_records(self.local.min_new_records);
         let scratch = Self { local: local.clone(), ..self.clone() };
         if let Some(head) = base {
             scratch.download_or_skip(partition, head).await;
         }
-        let shelf = local.shelf().map_err(Fault::File)?;
+        let spill_file = local.create_spill_file().map_err(SpillError::File)?;
         // The shared snapshot may have been replaced since it was verified.
-        let state = match spawn_blocking(move || local.find(partition)).await? {
+        let state = match spawn_blocking(move || local.load(partition)).await? {
             Some(state)
-                if let Some(head) = Head::of(&state)
+                if let Some(head) = SnapshotHead::from_state(&state)
                     && self.is_in_log(partition, head).await? =>
             {
                 state
@@ -70,14 +73,15 @@ impl SharedSnapshots {
         };
         info!(partition, from = state.position, to = end, "replaying the log");
         let mut reader = self.log.read(partition, state.position);
-        let mut replay = Replay { partition, state, shelf, pass_over: pass_over.clone() };
+        let mut replay =
+            SnapshotBuilder { partition, state, shelf: spill_file, pass_over: pass_over.clone() };
         while replay.state.position < end {
-            let records = within("reading the log", READ_TIMEOUT, next_records(&mut *reader)).await?;
+            let records = with_timeout("reading the log", READ_TIMEOUT, next_records(&mut *reader)).await?;
             replay = spawn_blocking(move || replay.fold(records).map(|()| replay)).await??;
         }
         drop(reader);
         let local = scratch.local.clone();
-        spawn_blocking(move || local.keep(partition, replay.state)).await??;
+        spawn_blocking(move || local.save(partition, replay.state)).await??;
         scratch.upload(partition).await
     }
 }
@@ -95,14 +99,14 @@ async fn next_records(reader: &mut dyn LogReader) -> Result<Vec<StoredRecord>> {
 }
 
 /// Folds one partition as a follower does.
-struct Replay {
+struct SnapshotBuilder {
     partition: PartitionId,
     state: PartitionState,
-    shelf: Shelf,
+    shelf: SpillFile,
     pass_over: BTreeSet<LogLocation>,
 }
 
-impl Replay {
+impl SnapshotBuilder {
     fn fold(&mut self, records: Vec<StoredRecord>) -> Result<()> {
         let day = self.state.day;
         for record in records {
@@ -115,7 +119,7 @@ impl Replay {
         if self.state.day > day {
             let closed = self.state.openings.iter().filter(|(_, it)| it.opening.archived_from().is_some());
             for opening in closed.map(|(opening, _)| opening.clone()).collect::<Vec<_>>() {
-                self.state.shelve(&opening, &self.shelf)?;
+                self.state.evict(&opening, &self.shelf)?;
             }
         }
         Ok(())

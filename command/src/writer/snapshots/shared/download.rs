@@ -7,10 +7,13 @@ use futures::{StreamExt, stream};
 use tokio::sync::mpsc;
 use tracing::{info, warn};
 use usher_log::Partition as PartitionId;
-use usher_shelf::{Fault, Packed, Shelf, snapshot};
+use usher_shelf::{Packed, SpillError, SpillFile, snapshot};
 
-use super::store::{self, Chunk, Listed};
-use super::{Head, INDEX_PART, Index, Result, SharedSnapshotError, SharedSnapshots, version, within};
+use super::store::{self, Chunk, StoredSnapshot};
+use super::{
+    INDEX_PART, Result, SharedSnapshotError, SharedSnapshots, SnapshotHead, SnapshotIndex, version,
+    with_timeout,
+};
 
 /// How long a slow database may delay the start. A silent one is given up much sooner.
 const DOWNLOAD_TIMEOUT: Duration = Duration::from_secs(600);
@@ -22,33 +25,35 @@ impl SharedSnapshots {
     pub async fn download(&self) {
         let all = async {
             let listed = store::list(&self.database).await?;
-            let each = stream::iter(0..self.partitions).for_each_concurrent(self.transfers(), |partition| {
-                let head = find(&listed, partition);
-                async move {
-                    if let Some(head) = head {
-                        self.download_or_skip(partition, head).await;
+            let each =
+                stream::iter(0..self.partitions).for_each_concurrent(self.max_transfers(), |partition| {
+                    let head = find_current_version(&listed, partition);
+                    async move {
+                        if let Some(head) = head {
+                            self.download_or_skip(partition, head).await;
+                        }
                     }
-                }
-            });
+                });
             each.await;
             Ok(())
         };
-        if let Err(error) = within("the download", DOWNLOAD_TIMEOUT, all).await {
+        if let Err(error) = with_timeout("the download", DOWNLOAD_TIMEOUT, all).await {
             warn!(%error, "ignoring the shared snapshots");
         }
     }
 
-    pub(super) async fn download_or_skip(&self, partition: PartitionId, head: Head) {
+    pub(super) async fn download_or_skip(&self, partition: PartitionId, head: SnapshotHead) {
         if let Err(error) = self.download_if_useful(partition, head).await {
             warn!(partition, %error, "ignoring a shared snapshot");
-            let is_damaged = matches!(error, SharedSnapshotError::File(Fault::Damaged | Fault::Decode(_)));
+            let is_damaged =
+                matches!(error, SharedSnapshotError::File(SpillError::Damaged | SpillError::Decode(_)));
             if is_damaged && let Err(error) = store::invalidate(&self.database, partition).await {
                 warn!(partition, %error, "cannot mark the shared snapshot as damaged");
             }
         }
     }
 
-    async fn download_if_useful(&self, partition: PartitionId, head: Head) -> Result<()> {
+    async fn download_if_useful(&self, partition: PartitionId, head: SnapshotHead) -> Result<()> {
         // The writer verifies its snapshot too, so an unreachable log is no reason to start without one.
         if let Some(local) = self.read_local(partition).await?.map(|local| local.head)
             && self.is_recent(local, head.position)
@@ -63,8 +68,8 @@ impl SharedSnapshots {
         let (sender, chunks) = mpsc::channel(BUFFERED_CHUNKS);
         let local = self.local.clone();
         let writing = tokio::task::spawn_blocking(move || {
-            local.make()?;
-            snapshot::write(&local.file(partition), &version(), |shelf| assemble(chunks, shelf))
+            local.create_directory()?;
+            snapshot::write(&local.file(partition), &version(), |spill_file| assemble(chunks, spill_file))
         });
         let streamed = store::stream(&self.database, partition, sender).await;
         let written = writing.await?;
@@ -77,7 +82,7 @@ impl SharedSnapshots {
 }
 
 /// The partition's snapshot of this version.
-fn find(listed: &[Listed], partition: PartitionId) -> Option<Head> {
+fn find_current_version(listed: &[StoredSnapshot], partition: PartitionId) -> Option<SnapshotHead> {
     let needed = version();
     let (ours, others): (Vec<_>, Vec<_>) =
         listed.iter().filter(|it| it.partition == partition).partition(|it| it.version == needed);
@@ -93,9 +98,9 @@ fn find(listed: &[Listed], partition: PartitionId) -> Option<Head> {
 }
 
 /// Verifies each part and writes it to `shelf`. Only one part is in memory at a time.
-fn assemble(mut chunks: mpsc::Receiver<Chunk>, shelf: &Shelf) -> Result<Index, Fault> {
+fn assemble(mut chunks: mpsc::Receiver<Chunk>, spill_file: &SpillFile) -> Result<SnapshotIndex, SpillError> {
     let mut chunks = std::iter::from_fn(|| chunks.blocking_recv()).peekable();
-    let (mut index, mut extents) = (None::<Index<String>>, HashMap::new());
+    let (mut index, mut extents) = (None::<SnapshotIndex<String>>, HashMap::new());
     while let Some(Chunk { part, digest, mut bytes }) = chunks.next() {
         while let Some(next) = chunks.next_if(|next| next.part == part) {
             bytes.extend(next.bytes);
@@ -103,16 +108,16 @@ fn assemble(mut chunks: mpsc::Receiver<Chunk>, shelf: &Shelf) -> Result<Index, F
         if part == INDEX_PART {
             index = Some(Packed::verified(bytes, &digest)?.unpack()?);
         } else {
-            extents.insert(part, Packed::shelve_verified(&bytes, &digest, shelf)?.extent());
+            extents.insert(part, Packed::spill_verified(&bytes, &digest, spill_file)?.extent());
         }
     }
-    let Index { state, openings, halls } = index.ok_or(Fault::Damaged)?;
-    let extent = |part: String| extents.get(&part).copied().ok_or(Fault::Damaged);
-    let openings = openings.into_iter().map(|(opening, evicted)| Ok((opening, evicted.at(extent)?)));
+    let SnapshotIndex { state, openings, halls } = index.ok_or(SpillError::Damaged)?;
+    let extent = |part: String| extents.get(&part).copied().ok_or(SpillError::Damaged);
+    let openings = openings.into_iter().map(|(opening, evicted)| Ok((opening, evicted.map_handle(extent)?)));
     let halls = halls.into_iter().map(|(plan, part)| Ok((plan, extent(part)?)));
-    Ok(Index {
+    Ok(SnapshotIndex {
         state,
-        openings: openings.collect::<Result<_, Fault>>()?,
-        halls: halls.collect::<Result<_, Fault>>()?,
+        openings: openings.collect::<Result<_, SpillError>>()?,
+        halls: halls.collect::<Result<_, SpillError>>()?,
     })
 }

@@ -9,11 +9,11 @@ use futures::TryStreamExt;
 use sqlx::{Postgres, Transaction};
 use tokio::sync::mpsc;
 use usher_log::Partition as PartitionId;
-use usher_log::tenure::Stamp;
+use usher_log::tenure::FencingToken;
 use usher_reach::database::Database;
 use usher_shelf::Packed;
 
-use super::{Head, RESPONSE_TIMEOUT, Result, version, within};
+use super::{RESPONSE_TIMEOUT, Result, SnapshotHead, version, with_timeout};
 
 const CHUNK_BYTES: usize = 1 << 20;
 /// A snapshot can have gigabytes, so the pool's limits are too short.
@@ -21,10 +21,10 @@ const TRANSFER_LIMITS: &str =
     "SET LOCAL statement_timeout = '15min'; SET LOCAL idle_in_transaction_session_timeout = '1min'";
 
 /// A snapshot in the database.
-pub(super) struct Listed {
+pub(super) struct StoredSnapshot {
     pub(super) version: String,
     pub(super) partition: PartitionId,
-    pub(super) head: Head,
+    pub(super) head: SnapshotHead,
 }
 
 /// A slice of a part.
@@ -34,13 +34,13 @@ pub(super) struct Chunk {
     pub(super) bytes: Vec<u8>,
 }
 
-fn head((position, tenure, rank): (i64, i64, i64)) -> Option<Head> {
-    let last = Stamp { tenure: tenure.cast_unsigned(), n: rank.cast_unsigned() };
-    (position > 0).then_some(Head { position: position.cast_unsigned(), last })
+fn head((position, tenure, rank): (i64, i64, i64)) -> Option<SnapshotHead> {
+    let last = FencingToken { tenure: tenure.cast_unsigned(), n: rank.cast_unsigned() };
+    (position > 0).then_some(SnapshotHead { position: position.cast_unsigned(), last })
 }
 
 async fn begin(database: &Database) -> Result<Transaction<'static, Postgres>> {
-    within("connecting to Postgres", RESPONSE_TIMEOUT, async {
+    with_timeout("connecting to Postgres", RESPONSE_TIMEOUT, async {
         let mut transaction = database.begin().await?;
         sqlx::raw_sql(TRANSFER_LIMITS).execute(&mut *transaction).await?;
         Ok(transaction)
@@ -49,13 +49,18 @@ async fn begin(database: &Database) -> Result<Transaction<'static, Postgres>> {
 }
 
 /// Lists the snapshots of all versions.
-pub(super) async fn list(database: &Database) -> Result<Vec<Listed>> {
+pub(super) async fn list(database: &Database) -> Result<Vec<StoredSnapshot>> {
     let query = sqlx::query_as::<_, (String, i64, i64, i64, i64)>(
         "SELECT version, partition, position, tenure, rank FROM usher_snapshots.heads",
     );
-    let rows = within("Postgres", RESPONSE_TIMEOUT, async { Ok(query.fetch_all(database).await?) }).await?;
+    let rows =
+        with_timeout("Postgres", RESPONSE_TIMEOUT, async { Ok(query.fetch_all(database).await?) }).await?;
     let listed = rows.into_iter().filter_map(|(version, partition, position, tenure, rank)| {
-        Some(Listed { version, partition: partition.try_into().ok()?, head: head((position, tenure, rank))? })
+        Some(StoredSnapshot {
+            version,
+            partition: partition.try_into().ok()?,
+            head: head((position, tenure, rank))?,
+        })
     });
     Ok(listed.collect())
 }
@@ -75,7 +80,7 @@ pub(super) async fn stream(
     .bind(i64::from(partition))
     .fetch(&mut *transaction);
     while let Some((part, digest, bytes)) =
-        within("Postgres", RESPONSE_TIMEOUT, async { Ok(rows.try_next().await?) }).await?
+        with_timeout("Postgres", RESPONSE_TIMEOUT, async { Ok(rows.try_next().await?) }).await?
     {
         if to.send(Chunk { part, digest, bytes }).await.is_err() {
             break;
@@ -89,7 +94,7 @@ pub(super) async fn invalidate(database: &Database, partition: PartitionId) -> R
     let query =
         sqlx::query("UPDATE usher_snapshots.heads SET position = 0 WHERE version = $1 AND partition = $2");
     let query = query.bind(version()).bind(i64::from(partition));
-    within("Postgres", RESPONSE_TIMEOUT, async { Ok(query.execute(database).await.map(drop)?) }).await
+    with_timeout("Postgres", RESPONSE_TIMEOUT, async { Ok(query.execute(database).await.map(drop)?) }).await
 }
 
 /// Marks this version as in use, and deletes the versions that no instance has run for a week. Until then they serve
@@ -109,14 +114,17 @@ pub(super) async fn prune(database: &Database) -> Result<()> {
 }
 
 /// The replacement of one snapshot. Dropping it changes nothing.
-pub(super) struct Upload {
+pub(super) struct SnapshotUpload {
     transaction: Transaction<'static, Postgres>,
     partition: i64,
 }
 
-impl Upload {
+impl SnapshotUpload {
     /// Waits for other uploads of this snapshot, and returns where it ends after them.
-    pub(super) async fn begin(database: &Database, partition: PartitionId) -> Result<(Self, Option<Head>)> {
+    pub(super) async fn begin(
+        database: &Database,
+        partition: PartitionId,
+    ) -> Result<(Self, Option<SnapshotHead>)> {
         let mut upload = Self { transaction: begin(database).await?, partition: partition.into() };
         let stored = sqlx::query_as(
             "INSERT INTO usher_snapshots.heads (version, partition) VALUES ($1, $2)
@@ -162,7 +170,7 @@ impl Upload {
         Ok(())
     }
 
-    pub(super) async fn commit(mut self, head: Head) -> Result<()> {
+    pub(super) async fn commit(mut self, head: SnapshotHead) -> Result<()> {
         sqlx::query(
             "UPDATE usher_snapshots.heads SET position = $3, tenure = $4, rank = $5
              WHERE version = $1 AND partition = $2",

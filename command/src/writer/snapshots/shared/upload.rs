@@ -7,10 +7,10 @@ use tokio::task::spawn_blocking;
 use tokio::time::{Instant, sleep};
 use tracing::{info, warn};
 use usher_log::Partition as PartitionId;
-use usher_shelf::{Extent, Fault, Packed};
+use usher_shelf::{Extent, Packed, SpillError};
 
-use super::store::{self, Upload};
-use super::{INDEX_PART, Index, LocalSnapshot, Result, SharedSnapshots, within};
+use super::store::{self, SnapshotUpload};
+use super::{INDEX_PART, LocalSnapshot, Result, SharedSnapshots, SnapshotIndex, with_timeout};
 
 /// How often the directory is checked for new snapshots.
 const POLL_INTERVAL: Duration = Duration::from_secs(5);
@@ -55,22 +55,22 @@ impl SharedSnapshots {
     }
 
     pub(super) async fn prune(&self) -> Result<()> {
-        within("deleting snapshots", UPLOAD_TIMEOUT, store::prune(&self.database)).await
+        with_timeout("deleting snapshots", UPLOAD_TIMEOUT, store::prune(&self.database)).await
     }
 
     /// Uploads the partition's local snapshot, unless it is of another log or the shared one is about as recent.
     pub async fn upload(&self, partition: PartitionId) -> Result<()> {
         match self.read_local(partition).await? {
             Some(local) if self.is_in_log(partition, local.head).await? => {
-                within("the upload", UPLOAD_TIMEOUT, self.replace(partition, local)).await
+                with_timeout("the upload", UPLOAD_TIMEOUT, self.replace(partition, local)).await
             }
             _ => Ok(()),
         }
     }
 
     async fn replace(&self, partition: PartitionId, local: LocalSnapshot) -> Result<()> {
-        let LocalSnapshot { head, index, shelf } = local;
-        let (mut upload, previous) = Upload::begin(&self.database, partition).await?;
+        let LocalSnapshot { head, index, shelf: spill_file } = local;
+        let (mut upload, previous) = SnapshotUpload::begin(&self.database, partition).await?;
         let stored = match previous {
             Some(previous) if self.is_in_log(partition, previous).await? => {
                 if self.is_recent(previous, head.position) {
@@ -86,7 +86,7 @@ impl SharedSnapshots {
         let unchanged: Vec<String> = unchanged.into_iter().map(|(part, _)| part).collect();
         upload.retain(&unchanged).await?;
         for (part, extent) in &changed {
-            let value = shelf.at(*extent);
+            let value = spill_file.at(*extent);
             upload.add(part, &spawn_blocking(move || value.pack()).await??).await?;
         }
         upload.add(INDEX_PART, &index).await?;
@@ -99,9 +99,9 @@ impl SharedSnapshots {
 
 /// Names each part after what determines its content, and returns an index of these names. A hash of the bytes would
 /// not do, because each process encodes hash maps in a different order.
-fn name_parts(index: Index) -> Result<(Packed, Vec<(String, Extent)>), Fault> {
+fn name_parts(index: SnapshotIndex) -> Result<(Packed, Vec<(String, Extent)>), SpillError> {
     let mut parts = Vec::new();
-    let mut named = Index { state: index.state, openings: Vec::new(), halls: Vec::new() };
+    let mut named = SnapshotIndex { state: index.state, openings: Vec::new(), halls: Vec::new() };
     for (opening, evicted) in index.openings {
         let mut part = format!("opening/{opening}/{}", evicted.chain);
         // A takeover extends deadlines without adding to the opening's chain.
@@ -109,12 +109,12 @@ fn name_parts(index: Index) -> Result<(Packed, Vec<(String, Extent)>), Fault> {
             part = format!("{part}/{}", named.state.taken_over_at.0);
         }
         parts.push((part.clone(), evicted.opening));
-        named.openings.push((opening, evicted.at(|_| Ok(part))?));
+        named.openings.push((opening, evicted.map_handle(|_| Ok(part))?));
     }
     for (plan, extent) in index.halls {
         let part = format!("hall/{plan}");
         parts.push((part.clone(), extent));
         named.halls.push((plan, part));
     }
-    Ok((Packed::of(&named)?, parts))
+    Ok((Packed::from_value(&named)?, parts))
 }

@@ -10,8 +10,8 @@ use rdkafka::message::OwnedHeaders;
 
 use crate::kafka::headers;
 use crate::record::{Offset, Record};
-use crate::tenure::Stamp;
-use crate::{AppendError, Partition, Report, ReportSink};
+use crate::tenure::FencingToken;
+use crate::{AppendError, AppendReport, Partition, ReportSink};
 
 /// A batch fits into one request: librdkafka's `batch.size` is 1,000,000 bytes. A single record may exceed it.
 const BATCH_BYTES: usize = 900_000;
@@ -37,17 +37,17 @@ impl Message {
 /// Reports, grouped by sink. They are collected under a lock and delivered after it is released.
 #[derive(Default)]
 #[must_use = "every record must be reported"]
-pub(in crate::kafka) struct Reports(Vec<(ReportSink, Vec<Report>)>);
+pub(in crate::kafka) struct Reports(Vec<(ReportSink, Vec<AppendReport>)>);
 
 impl Reports {
     pub(super) fn add(
         &mut self,
         sink: &ReportSink,
         partition: Partition,
-        Stamp { tenure, n }: Stamp,
+        FencingToken { tenure, n }: FencingToken,
         outcome: Result<Offset, AppendError>,
     ) {
-        let report = Report { partition, tenure, n, outcome };
+        let report = AppendReport { partition, tenure, n, outcome };
         match self.0.last_mut() {
             Some((last, reports)) if Arc::ptr_eq(last, sink) && reports[0].partition == partition => {
                 reports.push(report);
@@ -72,7 +72,7 @@ struct Burst {
 
 /// A record that was handed to librdkafka.
 struct Sent {
-    stamp: Stamp,
+    stamp: FencingToken,
     sink: ReportSink,
     appended_at: Instant,
     outcome: Option<Result<Offset, AppendError>>,
@@ -242,7 +242,7 @@ mod tests {
         fn append_sized(&mut self, at_s: u64, ranks: Range<u64>, bytes: usize) {
             let message = |n| {
                 let alive = WriterAlive { at: Timestamp(0) }.into();
-                let record = Record::of_writer(Stamp { tenure: 1, n }, &alive).unwrap();
+                let record = Record::for_writer(FencingToken { tenure: 1, n }, &alive).unwrap();
                 Message::new(Record { value: vec![b' '; bytes].into(), ..record })
             };
             let sink: ReportSink = Arc::new(drop);
@@ -280,7 +280,7 @@ mod tests {
         }
 
         fn reported(&mut self) -> Vec<(u64, &'static str)> {
-            let name = |report: Report| match report.outcome {
+            let name = |report: AppendReport| match report.outcome {
                 Ok(_) => (report.n, "durable"),
                 Err(AppendError::Retryable(_)) => (report.n, "not sent"),
                 Err(AppendError::Terminal(_)) => (report.n, "rejected"),

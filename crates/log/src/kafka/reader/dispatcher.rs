@@ -15,12 +15,12 @@ use tracing::error;
 
 use super::fetcher::Fetcher;
 use crate::kafka::KafkaConfig;
-use crate::kafka::contact::Contact;
+use crate::kafka::health::BrokerHealth;
 use crate::record::{Offset, StoredRecord};
 use crate::{Partition, ReadError};
 
 /// How often client events are handled and idle streams closed.
-const MAINTAIN_EVERY: Duration = Duration::from_millis(250);
+const MAINTENANCE_INTERVAL: Duration = Duration::from_millis(250);
 
 /// At least one record, or why there is none.
 pub(super) type Response = Result<Vec<StoredRecord>, ReadError>;
@@ -43,7 +43,7 @@ struct Running {
 }
 
 impl Handle {
-    pub(super) fn start(config: Arc<KafkaConfig>, contact: Contact) -> std::io::Result<Self> {
+    pub(super) fn start(config: Arc<KafkaConfig>, contact: BrokerHealth) -> std::io::Result<Self> {
         let (requests, inbox) = mpsc::channel();
         let builder = std::thread::Builder::new().name("usher-reader".to_owned());
         let thread = builder.spawn(move || Dispatcher::new(config, contact).run(&inbox))?;
@@ -72,13 +72,13 @@ impl Drop for Handle {
 
 /// The unanswered requests for one partition, oldest first.
 #[derive(Default)]
-struct Waiting {
+struct PendingRequests {
     requests: Vec<Request>,
     /// The partition is known to be this long, so the tail stream will get here.
     known_end: Offset,
 }
 
-impl Waiting {
+impl PendingRequests {
     fn fail(&mut self, concerns: impl Fn(Offset) -> bool, error: &ReadError) {
         for request in self.requests.extract_if(.., |request| concerns(request.offset)) {
             drop(request.reply.send(Err(error.clone())));
@@ -86,7 +86,7 @@ impl Waiting {
     }
 
     /// Answers from the fetcher's window, after pulling new records into it if `pull`.
-    fn answer(&mut self, fetcher: &mut Fetcher, partition: Partition, pull: bool) {
+    fn respond_from(&mut self, fetcher: &mut Fetcher, partition: Partition, pull: bool) {
         let pulled = if pull { fetcher.pull(partition) } else { Ok(()) };
         let Some(stream) = fetcher.stream(partition) else { return };
         let (end, window) = (stream.window.end(), &mut stream.window);
@@ -112,7 +112,7 @@ struct Dispatcher {
 }
 
 impl Dispatcher {
-    fn new(config: Arc<KafkaConfig>, contact: Contact) -> Self {
+    fn new(config: Arc<KafkaConfig>, contact: BrokerHealth) -> Self {
         let mut settings = super::config(&config);
         let tail = Fetcher::new(Arc::clone(&config), settings.clone(), contact.clone());
         settings
@@ -124,7 +124,7 @@ impl Dispatcher {
     }
 
     fn run(mut self, inbox: &mpsc::Receiver<(Partition, Request)>) {
-        let mut partitions = BTreeMap::<Partition, Waiting>::new();
+        let mut partitions = BTreeMap::<Partition, PendingRequests>::new();
         let mut maintained_at = Instant::now();
         loop {
             loop {
@@ -139,27 +139,27 @@ impl Dispatcher {
             for (partition, waiting) in &mut partitions {
                 self.serve(*partition, waiting);
             }
-            if maintained_at.elapsed() >= MAINTAIN_EVERY {
+            if maintained_at.elapsed() >= MAINTENANCE_INTERVAL {
                 if let Err(error) = self.tail.maintain().and(self.catch_up.maintain()) {
                     partitions.values_mut().for_each(|waiting| waiting.fail(|_| true, &error));
                 }
                 maintained_at = Instant::now();
             }
-            std::thread::park_timeout(MAINTAIN_EVERY.saturating_sub(maintained_at.elapsed()));
+            std::thread::park_timeout(MAINTENANCE_INTERVAL.saturating_sub(maintained_at.elapsed()));
         }
     }
 
-    fn serve(&mut self, partition: Partition, waiting: &mut Waiting) {
+    fn serve(&mut self, partition: Partition, waiting: &mut PendingRequests) {
         waiting.requests.retain(|request| !request.reply.is_closed());
-        waiting.answer(&mut self.tail, partition, true);
-        waiting.answer(&mut self.catch_up, partition, false);
+        waiting.respond_from(&mut self.tail, partition, true);
+        waiting.respond_from(&mut self.catch_up, partition, false);
         while let Some(offset) = self.next_to_catch_up(partition, waiting) {
             let stream = self.catch_up.stream(partition).filter(|stream| stream.window.end() == offset);
             let moved = match stream {
                 None => self.catch_up.open(partition, offset),
                 Some(stream) if stream.at_end => self.join_tail(partition, offset, waiting),
                 Some(_) => {
-                    waiting.answer(&mut self.catch_up, partition, true);
+                    waiting.respond_from(&mut self.catch_up, partition, true);
                     let stream = self.catch_up.stream(partition);
                     if stream.is_some_and(|stream| stream.window.end() == offset && !stream.at_end) {
                         return;
@@ -174,7 +174,7 @@ impl Dispatcher {
     }
 
     /// The offset of the oldest request that the tail stream will not answer.
-    fn next_to_catch_up(&mut self, partition: Partition, waiting: &Waiting) -> Option<Offset> {
+    fn next_to_catch_up(&mut self, partition: Partition, waiting: &PendingRequests) -> Option<Offset> {
         let tail = self.tail.stream(partition).map(|stream| stream.window.end());
         let is_coming =
             |offset: &Offset| tail.is_some_and(|at| (at..=at.max(waiting.known_end)).contains(offset));
@@ -186,7 +186,7 @@ impl Dispatcher {
         &mut self,
         partition: Partition,
         end: Offset,
-        waiting: &mut Waiting,
+        waiting: &mut PendingRequests,
     ) -> Result<(), ReadError> {
         self.catch_up.close(partition);
         if self.tail.stream(partition).is_some_and(|stream| stream.window.end() <= end) {

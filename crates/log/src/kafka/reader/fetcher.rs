@@ -13,8 +13,8 @@ use rdkafka::topic_partition_list::{Offset as At, TopicPartitionList};
 use tracing::warn;
 
 use super::window::{self, WINDOW_BYTES, Window};
-use crate::kafka::contact::{self, Contact};
-use crate::kafka::{KafkaConfig, headers, signed};
+use crate::kafka::health::{self, BrokerHealth};
+use crate::kafka::{KafkaConfig, headers, kafka_partition};
 use crate::record::{DecodeError, Offset, StoredRecord};
 use crate::{Partition, ReadError};
 
@@ -27,7 +27,7 @@ const MAX_EVENTS: usize = 256;
 
 /// One assigned partition.
 pub(super) struct Stream {
-    queue: PartitionQueue<Contact>,
+    queue: PartitionQueue<BrokerHealth>,
     pub(super) window: Window,
     /// The partition ended where the window does. Needs `enable.partition.eof`.
     pub(super) at_end: bool,
@@ -73,15 +73,15 @@ fn retryable(error: impl std::fmt::Display) -> ReadError {
 pub(super) struct Fetcher {
     config: Arc<KafkaConfig>,
     settings: ClientConfig,
-    contact: Contact,
+    contact: BrokerHealth,
     streams: BTreeMap<Partition, Stream>,
-    consumer: Option<Arc<BaseConsumer<Contact>>>,
+    consumer: Option<Arc<BaseConsumer<BrokerHealth>>>,
     /// The generation of certificates that the consumer was created with.
     certificates: u64,
 }
 
 impl Fetcher {
-    pub(super) fn new(config: Arc<KafkaConfig>, settings: ClientConfig, contact: Contact) -> Self {
+    pub(super) fn new(config: Arc<KafkaConfig>, settings: ClientConfig, contact: BrokerHealth) -> Self {
         Self { config, settings, contact, streams: BTreeMap::new(), consumer: None, certificates: 0 }
     }
 
@@ -89,14 +89,14 @@ impl Fetcher {
         self.streams.get_mut(&partition)
     }
 
-    fn consumer(&mut self) -> Result<Arc<BaseConsumer<Contact>>, ReadError> {
+    fn consumer(&mut self) -> Result<Arc<BaseConsumer<BrokerHealth>>, ReadError> {
         if let Some(consumer) = &self.consumer {
             return Ok(Arc::clone(consumer));
         }
-        self.certificates = self.config.security.certificates();
-        let consumer = self.config.make(&self.settings, self.contact.clone()).map_err(retryable)?;
+        self.certificates = self.config.security.certificate_generation();
+        let consumer = self.config.create_client(&self.settings, self.contact.clone()).map_err(retryable)?;
         // It may need a token before it connects.
-        contact::serve(&consumer);
+        health::drain_events(&consumer);
         Ok(Arc::clone(self.consumer.insert(consumer)))
     }
 
@@ -107,13 +107,13 @@ impl Fetcher {
         self.close(partition);
         let (consumer, topic) = (self.consumer()?, &self.config.topic);
         // Before the assignment, so that no record goes to the consumer's own queue.
-        let queue = consumer.split_partition_queue(topic, signed(partition));
+        let queue = consumer.split_partition_queue(topic, kafka_partition(partition));
         let mut queue = queue.ok_or_else(|| retryable(format!("partition {partition} is unknown")))?;
         let thread = std::thread::current();
         queue.set_nonempty_callback(move || thread.unpark());
         let mut list = TopicPartitionList::new();
         let from = At::Offset(i64::try_from(offset).unwrap_or(i64::MAX));
-        list.add_partition_offset(topic, signed(partition), from).map_err(retryable)?;
+        list.add_partition_offset(topic, kafka_partition(partition), from).map_err(retryable)?;
         consumer.incremental_assign(&list).map_err(retryable)?;
         let stream = Stream { queue, window: Window::at(offset), at_end: false, used_at: Instant::now() };
         self.streams.insert(partition, stream);
@@ -127,7 +127,7 @@ impl Fetcher {
             return;
         };
         let mut list = TopicPartitionList::new();
-        list.add_partition(&self.config.topic, signed(partition));
+        list.add_partition(&self.config.topic, kafka_partition(partition));
         let unassigned = consumer.incremental_unassign(&list);
         // Frees what was prefetched, which is outdated now.
         drop(stream.queue.poll(Duration::ZERO));
@@ -141,7 +141,7 @@ impl Fetcher {
     fn disconnect(&mut self) {
         self.streams.clear();
         if let Some(consumer) = self.consumer.take() {
-            contact::drop_elsewhere(consumer);
+            health::drop_in_background(consumer);
         }
     }
 
@@ -155,7 +155,7 @@ impl Fetcher {
             match queue.poll(Duration::ZERO) {
                 None => return Ok(()),
                 Some(Ok(message)) => {
-                    self.contact.reached();
+                    self.contact.mark_reachable();
                     let Some(stored) = decode(&message, partition, window.end(), &self.contact)? else {
                         continue;
                     };
@@ -195,7 +195,7 @@ impl Fetcher {
         for partition in idle.map(|(partition, _)| *partition).collect::<Vec<_>>() {
             self.close(partition);
         }
-        if self.certificates != self.config.security.certificates() {
+        if self.certificates != self.config.security.certificate_generation() {
             self.disconnect();
         }
         let Some(consumer) = &self.consumer else { return Ok(()) };
@@ -231,15 +231,15 @@ fn decode(
     message: &BorrowedMessage<'_>,
     partition: Partition,
     expected: Offset,
-    contact: &Contact,
+    contact: &BrokerHealth,
 ) -> Result<Option<StoredRecord>, Failure> {
-    let (stored, foreign) = headers::stored(message);
+    let (stored, foreign) = headers::to_stored_record(message);
     let offset = stored.offset;
     if offset < expected {
         return Ok(None);
     }
     if offset > expected
-        && let Some(held_back) = contact.may_say("offsets without records")
+        && let Some(held_back) = contact.throttle_log("offsets without records")
     {
         warn!(
             partition,
@@ -253,7 +253,7 @@ fn decode(
         Some(newer @ DecodeError::Newer(_)) => return Err(Failure::Record(newer)),
         Some(fault) => {
             metrics::counter!("usher_log_foreign_records_total").increment(1);
-            if let Some(held_back) = contact.may_say("foreign record") {
+            if let Some(held_back) = contact.throttle_log("foreign record") {
                 warn!(partition, offset, held_back, %fault, "ignored a record that usher did not write");
             }
         }

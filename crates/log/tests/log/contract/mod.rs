@@ -11,35 +11,35 @@ use usher_events::event::{Event, OpeningPaused, WriterClaimed};
 use usher_events::ids::{CommandId, Hash, OpeningId};
 use usher_events::time::Timestamp;
 use usher_log::record::{Headers, Offset, Record, StoredRecord, encode};
-use usher_log::tenure::{Cursor, Stamp, Verdict, named};
-use usher_log::tenure::{Progress, Reign};
-use usher_log::{AppendError, Log, LogReader, Report, ReportSink};
+use usher_log::tenure::{Cursor, FencingToken, Verdict, tenure_id};
+use usher_log::tenure::{Progress, TenureState};
+use usher_log::{AppendError, AppendReport, Log, LogReader, ReportSink};
 
 /// How long anything may take before it is broken.
-const PATIENCE: Duration = Duration::from_secs(30);
+const TIMEOUT: Duration = Duration::from_secs(30);
 
 /// Opens a log: each call is another handle of the same one.
-pub(crate) type Open<'a> = &'a dyn Fn() -> Arc<dyn Log>;
+pub(crate) type OpenLog<'a> = &'a dyn Fn() -> Arc<dyn Log>;
 
 /// Takes reports, and hands them out.
-pub(crate) struct Sink {
+pub(crate) struct ReportCollector {
     pub(crate) sink: ReportSink,
-    reports: UnboundedReceiver<Report>,
+    reports: UnboundedReceiver<AppendReport>,
 }
 
-impl Sink {
+impl ReportCollector {
     pub(crate) fn new() -> Self {
         let (sender, reports) = unbounded_channel();
-        let sink: ReportSink = Arc::new(move |batch: Vec<Report>| {
+        let sink: ReportSink = Arc::new(move |batch: Vec<AppendReport>| {
             batch.into_iter().for_each(|report| drop(sender.send(report)));
         });
         Self { sink, reports }
     }
 
-    pub(crate) async fn take(&mut self, count: usize) -> Vec<Report> {
+    pub(crate) async fn take(&mut self, count: usize) -> Vec<AppendReport> {
         let mut taken = Vec::new();
         while taken.len() < count {
-            let report = tokio::time::timeout(PATIENCE, self.reports.recv()).await;
+            let report = tokio::time::timeout(TIMEOUT, self.reports.recv()).await;
             taken.push(report.expect("every record is reported").expect("the log is there"));
         }
         taken
@@ -54,7 +54,7 @@ pub(crate) fn takeover(tenure: u64) -> Record {
         version: "0".to_owned(),
         partitions: 2,
     };
-    Record::of_writer(Stamp { tenure, n: 0 }, &Event::WriterClaimed(takeover)).unwrap()
+    Record::for_writer(FencingToken { tenure, n: 0 }, &Event::WriterClaimed(takeover)).unwrap()
 }
 
 fn record(tenure: u64, n: u64) -> Record {
@@ -80,17 +80,17 @@ pub(crate) fn burst(tenure: u64, n: std::ops::Range<u64>) -> Vec<Record> {
 pub(crate) async fn read(reader: &mut dyn LogReader, count: usize) -> Vec<StoredRecord> {
     let mut records = Vec::new();
     while records.len() < count {
-        records.extend(tokio::time::timeout(PATIENCE, reader.next()).await.expect("records come").unwrap());
+        records.extend(tokio::time::timeout(TIMEOUT, reader.next()).await.expect("records come").unwrap());
     }
     records
 }
 
 /// Folds a partition as every reader does; the stamps of the valid records.
-fn valid(records: &[StoredRecord]) -> Vec<(u64, u64)> {
+fn valid_tokens(records: &[StoredRecord]) -> Vec<(u64, u64)> {
     let mut cursor = Cursor::default();
     let judged = |stored: &StoredRecord| {
         let stamp = stored.record.stamp();
-        (stamp, cursor.judge(stored.offset, stamp))
+        (stamp, cursor.advance(stored.offset, stamp))
     };
     let verdicts = records.iter().map(judged);
     verdicts
@@ -103,16 +103,16 @@ fn valid(records: &[StoredRecord]) -> Vec<(u64, u64)> {
 pub(crate) async fn suite(open_new: &dyn Fn() -> Box<dyn Fn() -> Arc<dyn Log>>) {
     order_and_reports(&*open_new()).await;
     durability(&*open_new()).await;
-    partitions_are_apart(&*open_new()).await;
+    partitions_have_independent_offsets(&*open_new()).await;
     reading_from_a_position_and_from_the_end(&*open_new()).await;
-    a_zombie_appends_in_vain(&*open_new()).await;
-    what_does_not_exist_is_refused(&*open_new()).await;
+    a_zombie_writer_is_fenced(&*open_new()).await;
+    an_unknown_partition_is_refused(&*open_new()).await;
 }
 
 /// Records land in the order they were handed over, each reported once with
 /// the offset where it is then read.
-pub(crate) async fn order_and_reports(open: Open<'_>) {
-    let (log, mut sink) = (open(), Sink::new());
+pub(crate) async fn order_and_reports(open: OpenLog<'_>) {
+    let (log, mut sink) = (open(), ReportCollector::new());
     log.append(0, vec![takeover(1)], &sink.sink);
     for start in (1..1_000).step_by(111) {
         log.append(0, burst(1, start..start + 111), &sink.sink);
@@ -128,7 +128,7 @@ pub(crate) async fn order_and_reports(open: Open<'_>) {
         let stored = &records[usize::try_from(offset).unwrap()];
         assert_eq!(
             (stored.offset, stored.record.stamp()),
-            (offset, Stamp { tenure: report.tenure, n: report.n })
+            (offset, FencingToken { tenure: report.tenure, n: report.n })
         );
     }
     assert!(
@@ -139,8 +139,8 @@ pub(crate) async fn order_and_reports(open: Open<'_>) {
 }
 
 /// What was acknowledged is there after a restart, and the next offset follows.
-pub(crate) async fn durability(open: Open<'_>) {
-    let mut sink = Sink::new();
+pub(crate) async fn durability(open: OpenLog<'_>) {
+    let mut sink = ReportCollector::new();
     {
         let log = open();
         log.append(0, vec![takeover(1)], &sink.sink);
@@ -151,12 +151,12 @@ pub(crate) async fn durability(open: Open<'_>) {
     assert_eq!(log.end(0).await.unwrap(), 50);
     log.append(0, vec![takeover(2)], &sink.sink);
     assert_eq!(sink.take(1).await[0].outcome, Ok(50));
-    assert_eq!(valid(&read(&mut *log.read(0, 0), 51).await).len(), 51);
+    assert_eq!(valid_tokens(&read(&mut *log.read(0, 0), 51).await).len(), 51);
 }
 
 /// Offsets count in each partition.
-pub(crate) async fn partitions_are_apart(open: Open<'_>) {
-    let (log, mut sink) = (open(), Sink::new());
+pub(crate) async fn partitions_have_independent_offsets(open: OpenLog<'_>) {
+    let (log, mut sink) = (open(), ReportCollector::new());
     log.append(0, vec![takeover(1)], &sink.sink);
     log.append(1, vec![takeover(2)], &sink.sink);
     log.append(1, burst(2, 1..4), &sink.sink);
@@ -169,8 +169,8 @@ pub(crate) async fn partitions_are_apart(open: Open<'_>) {
 }
 
 /// A reader starts in the middle, also of one append, and waits at the end.
-pub(crate) async fn reading_from_a_position_and_from_the_end(open: Open<'_>) {
-    let (log, mut sink) = (open(), Sink::new());
+pub(crate) async fn reading_from_a_position_and_from_the_end(open: OpenLog<'_>) {
+    let (log, mut sink) = (open(), ReportCollector::new());
     log.append(0, vec![takeover(1)], &sink.sink);
     log.append(0, burst(1, 1..20), &sink.sink);
     sink.take(20).await;
@@ -186,60 +186,60 @@ pub(crate) async fn reading_from_a_position_and_from_the_end(open: Open<'_>) {
 
 /// A writer that lost the partition still appends; readers void it, and it
 /// sees by its reports that it is over.
-pub(crate) async fn a_zombie_appends_in_vain(open: Open<'_>) {
+pub(crate) async fn a_zombie_writer_is_fenced(open: OpenLog<'_>) {
     let log = open();
-    let (mut old_sink, mut new_sink) = (Sink::new(), Sink::new());
-    let (mut old, mut new) = (Reign::new(), Reign::new());
-    let begin = async |reign: &mut Reign, tenure: u64, sink: &mut Sink| {
-        reign.take_over(tenure);
+    let (mut old_sink, mut new_sink) = (ReportCollector::new(), ReportCollector::new());
+    let (mut old, mut new) = (TenureState::new(), TenureState::new());
+    let begin = async |state: &mut TenureState, tenure: u64, sink: &mut ReportCollector| {
+        state.take_over(tenure);
         log.append(0, vec![takeover(tenure)], &sink.sink);
-        let Progress::TakenOver { offset } = apply(reign, sink.take(1).await).pop().unwrap() else {
+        let Progress::TakenOver { offset } = apply_reports(state, sink.take(1).await).pop().unwrap() else {
             panic!("claimed")
         };
         let mut cursor = Cursor::default();
         let before = usize::try_from(offset + 1).unwrap();
         read(&mut *log.read(0, 0), before).await.iter().take(before).for_each(|stored| {
-            cursor.judge(stored.offset, stored.record.stamp());
+            cursor.advance(stored.offset, stored.record.stamp());
         });
-        assert!(reign.folded(offset + 1, &cursor));
+        assert!(state.on_folded(offset + 1, &cursor));
     };
-    let next = |reign: &mut Reign| {
-        let stamp = reign.next_stamp().unwrap();
+    let next = |state: &mut TenureState| {
+        let stamp = state.next_token().unwrap();
         record(stamp.tenure, stamp.n)
     };
     begin(&mut old, 1, &mut old_sink).await;
     log.append(0, vec![next(&mut old)], &old_sink.sink);
-    assert_eq!(apply(&mut old, old_sink.take(1).await), [Progress::Confirmed { through: 1 }]);
+    assert_eq!(apply_reports(&mut old, old_sink.take(1).await), [Progress::Confirmed { through: 1 }]);
     begin(&mut new, 2, &mut new_sink).await;
     log.append(0, vec![next(&mut old)], &old_sink.sink);
-    assert_eq!(apply(&mut old, old_sink.take(1).await), [Progress::Over], "the zombie is told");
+    assert_eq!(apply_reports(&mut old, old_sink.take(1).await), [Progress::Over], "the zombie is told");
     log.append(0, vec![next(&mut new)], &new_sink.sink);
     assert_eq!(
-        apply(&mut new, new_sink.take(1).await),
+        apply_reports(&mut new, new_sink.take(1).await),
         [Progress::Over],
         "the zombie's record took the place"
     );
     begin(&mut new, 3, &mut new_sink).await;
     log.append(0, vec![next(&mut new)], &new_sink.sink);
-    assert_eq!(apply(&mut new, new_sink.take(1).await), [Progress::Confirmed { through: 1 }]);
+    assert_eq!(apply_reports(&mut new, new_sink.take(1).await), [Progress::Confirmed { through: 1 }]);
     let all = read(&mut *log.read(0, 0), 7).await;
     assert_eq!(
-        valid(&all),
-        [(1, 0), (1, 1), (2, 0), (3, 0), (named(3, 5), 1)],
+        valid_tokens(&all),
+        [(1, 0), (1, 1), (2, 0), (3, 0), (tenure_id(3, 5), 1)],
         "what was not acknowledged is void"
     );
 }
 
-fn apply(reign: &mut Reign, reports: Vec<Report>) -> Vec<Progress> {
+fn apply_reports(state: &mut TenureState, reports: Vec<AppendReport>) -> Vec<Progress> {
     reports
         .into_iter()
-        .map(|report| reign.reported(report.tenure, report.n, report.outcome.map_err(drop)))
+        .map(|report| state.on_report(report.tenure, report.n, report.outcome.map_err(drop)))
         .collect()
 }
 
 /// A partition that is not there is refused for good, and nothing hangs.
-pub(crate) async fn what_does_not_exist_is_refused(open: Open<'_>) {
-    let (log, mut sink) = (open(), Sink::new());
+pub(crate) async fn an_unknown_partition_is_refused(open: OpenLog<'_>) {
+    let (log, mut sink) = (open(), ReportCollector::new());
     log.append(99, vec![takeover(1)], &sink.sink);
     assert!(sink.take(1).await[0].outcome.is_err());
     assert!(log.end(99).await.is_err());

@@ -4,11 +4,11 @@ use std::io;
 use std::sync::{Arc, Mutex};
 
 use bytes::Bytes;
-use usher_log::embedded::{BLOCK, Storage};
+use usher_log::embedded::{BLOCK_BYTES, Storage};
 
 /// Cheap to clone: each is a handle of the same disk.
 #[derive(Debug, Clone, Default)]
-pub(crate) struct Disk(Arc<Mutex<State>>);
+pub(crate) struct FaultyDisk(Arc<Mutex<State>>);
 
 #[derive(Default)]
 struct State {
@@ -16,7 +16,7 @@ struct State {
     /// What a power cut leaves.
     synced: Vec<u8>,
     /// So many changes succeed before one fails.
-    succeeding: Option<usize>,
+    successes_until_failure: Option<usize>,
 }
 
 impl std::fmt::Debug for State {
@@ -27,10 +27,10 @@ impl std::fmt::Debug for State {
 
 impl State {
     fn may_fail(&mut self) -> io::Result<()> {
-        match self.succeeding.take() {
+        match self.successes_until_failure.take() {
             Some(0) => Err(io::Error::other("the disk is told to fail")),
             left => {
-                self.succeeding = left.map(|left| left - 1);
+                self.successes_until_failure = left.map(|left| left - 1);
                 Ok(())
             }
         }
@@ -46,30 +46,34 @@ impl State {
     }
 }
 
-impl Disk {
+impl FaultyDisk {
     /// After `succeeding` more changes, one fails.
     pub(crate) fn fail_after(&self, succeeding: usize) {
-        self.0.lock().unwrap().succeeding = Some(succeeding);
+        self.0.lock().unwrap().successes_until_failure = Some(succeeding);
     }
 
     /// What may be there when the process is killed now, and when the power is
     /// cut: nothing of what was not synced, or some sectors of it.
-    pub(crate) fn left(&self) -> [Self; 4] {
+    pub(crate) fn crash_states(&self) -> [Self; 4] {
         const SECTOR: usize = 512;
         let state = self.0.lock().unwrap();
-        let torn = |kept: usize| {
+        let torn = |first_sector: usize| {
             let mut left = state.synced.clone();
             left.resize(state.written.len(), 0);
             let sectors = left.chunks_mut(SECTOR).zip(state.written.chunks(SECTOR));
-            sectors.skip(kept).step_by(2).for_each(|(left, written)| left.copy_from_slice(written));
+            sectors.skip(first_sector).step_by(2).for_each(|(left, written)| left.copy_from_slice(written));
             left
         };
-        [state.written.clone(), state.synced.clone(), torn(0), torn(1)].map(Self::of)
+        [state.written.clone(), state.synced.clone(), torn(0), torn(1)].map(Self::from_bytes)
     }
 
     /// A disk that holds `bytes`.
-    pub(crate) fn of(bytes: Vec<u8>) -> Self {
-        Self(Arc::new(Mutex::new(State { written: bytes.clone(), synced: bytes, succeeding: None })))
+    pub(crate) fn from_bytes(bytes: Vec<u8>) -> Self {
+        Self(Arc::new(Mutex::new(State {
+            written: bytes.clone(),
+            synced: bytes,
+            successes_until_failure: None,
+        })))
     }
 
     /// All that was written.
@@ -78,7 +82,7 @@ impl Disk {
     }
 }
 
-impl Storage for Disk {
+impl Storage for FaultyDisk {
     fn size(&self) -> io::Result<u64> {
         Ok(self.0.lock().unwrap().written.len() as u64)
     }
@@ -90,7 +94,10 @@ impl Storage for Disk {
 
     fn write(&self, position: u64, blocks: &[u8]) -> io::Result<()> {
         let from = usize::try_from(position).unwrap();
-        assert!(from.is_multiple_of(BLOCK) && blocks.len().is_multiple_of(BLOCK), "disks take whole blocks");
+        assert!(
+            from.is_multiple_of(BLOCK_BYTES) && blocks.len().is_multiple_of(BLOCK_BYTES),
+            "disks take whole blocks"
+        );
         self.0.lock().unwrap().change(|written| {
             let end = written.len().max(from + blocks.len());
             written.resize(end, 0);

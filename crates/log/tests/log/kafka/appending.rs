@@ -8,12 +8,12 @@ use usher_log::kafka::{KafkaConfig, KafkaLog};
 use usher_log::record::MAX_RECORD_BYTES;
 use usher_log::{AppendError, Log, ReadError};
 
-use super::test_topics::{PATIENCE, Reports, TestTopics, read, record};
+use super::test_topics::{ReportCollector, TIMEOUT, TestTopics, read, record};
 
 #[tokio::test]
 async fn a_record_is_read_as_it_was_appended() {
-    let place = TestTopics::new(1).await;
-    let (log, mut reports) = (place.log(), Reports::new());
+    let topics = TestTopics::new(1).await;
+    let (log, mut reports) = (topics.log(), ReportCollector::new());
     let appended = vec![record(u64::MAX, 0), record(5, 1), record(5, 2)];
     log.append(0, appended.clone(), &reports.sink);
     assert_eq!(reports.offsets(3).await, [0, 1, 2]);
@@ -24,8 +24,8 @@ async fn a_record_is_read_as_it_was_appended() {
 
 #[tokio::test]
 async fn each_record_is_reported_once_with_its_own_stamp_and_offset() {
-    let place = TestTopics::new(3).await;
-    let (log, mut reports) = (place.log(), Reports::new());
+    let topics = TestTopics::new(3).await;
+    let (log, mut reports) = (topics.log(), ReportCollector::new());
     for burst in 0..50 {
         for partition in 0..3 {
             let records = (0..20).map(|i| record(u64::from(partition), burst * 20 + i)).collect();
@@ -33,7 +33,7 @@ async fn each_record_is_reported_once_with_its_own_stamp_and_offset() {
         }
     }
     let mut all = reports.take(3_000).await;
-    assert!(reports.nothing_more());
+    assert!(reports.is_drained());
     all.sort_by_key(|report| (report.partition, report.n));
     for (i, report) in (0..).zip(&all) {
         let (partition, n) = (i / 1_000, i % 1_000);
@@ -44,14 +44,14 @@ async fn each_record_is_reported_once_with_its_own_stamp_and_offset() {
 
 #[tokio::test]
 async fn one_call_of_the_sink_tells_of_one_partition() {
-    let place = TestTopics::new(2).await;
-    let log = KafkaLog::new(KafkaConfig { producers: 1, ..place.config.clone() }).unwrap();
-    let mut reports = Reports::new();
-    let (told, mut calls) = tokio::sync::mpsc::unbounded_channel();
+    let topics = TestTopics::new(2).await;
+    let log = KafkaLog::new(KafkaConfig { producers: 1, ..topics.config.clone() }).unwrap();
+    let mut reports = ReportCollector::new();
+    let (sender, mut calls) = tokio::sync::mpsc::unbounded_channel();
     let sink = reports.sink.clone();
     let sink: usher_log::ReportSink = std::sync::Arc::new(move |reports| {
         let partitions: Vec<_> = reports.iter().map(|report| report.partition).collect();
-        drop(told.send(partitions));
+        drop(sender.send(partitions));
         sink(reports);
     });
     for i in 0..200 {
@@ -65,8 +65,8 @@ async fn one_call_of_the_sink_tells_of_one_partition() {
 
 #[tokio::test]
 async fn the_largest_record_is_taken_and_a_larger_one_is_refused_for_good() {
-    let place = TestTopics::new(1).await;
-    let (log, mut reports) = (place.log(), Reports::new());
+    let topics = TestTopics::new(1).await;
+    let (log, mut reports) = (topics.log(), ReportCollector::new());
     let mut largest = record(1, 1);
     largest.value = vec![b'x'; MAX_RECORD_BYTES].into();
     log.append(0, vec![largest.clone()], &reports.sink);
@@ -83,15 +83,15 @@ async fn the_largest_record_is_taken_and_a_larger_one_is_refused_for_good() {
 
 #[tokio::test]
 async fn a_partition_that_does_not_exist_is_refused_for_good() {
-    let place = TestTopics::new(1).await;
-    let (log, mut reports) = (place.log(), Reports::new());
+    let topics = TestTopics::new(1).await;
+    let (log, mut reports) = (topics.log(), ReportCollector::new());
     log.append(1, vec![record(1, 0)], &reports.sink);
     assert!(matches!(reports.take(1).await[0].outcome, Err(AppendError::Terminal(_))));
     assert!(matches!(log.end(1).await, Err(ReadError::Terminal(_))));
 }
 
 /// A log whose broker is not there. The socket stays bound, so that no other test gets its port.
-fn unreachable(message_timeout: Duration) -> KafkaLog {
+fn unreachable_log(message_timeout: Duration) -> KafkaLog {
     static RESERVED: LazyLock<TcpSocket> = LazyLock::new(|| {
         let socket = TcpSocket::new_v4().unwrap();
         socket.bind(([127, 0, 0, 1], 0).into()).unwrap();
@@ -104,7 +104,7 @@ fn unreachable(message_timeout: Duration) -> KafkaLog {
 
 #[tokio::test]
 async fn without_a_broker_each_record_is_reported_as_unknown_after_the_message_timeout() {
-    let (log, mut reports) = (unreachable(Duration::from_secs(1)), Reports::new());
+    let (log, mut reports) = (unreachable_log(Duration::from_secs(1)), ReportCollector::new());
     log.append(0, (0..10).map(|n| record(1, n)).collect(), &reports.sink);
     for report in reports.take(10).await {
         assert!(matches!(report.outcome, Err(AppendError::Unknown(_))), "{report:?}");
@@ -114,7 +114,7 @@ async fn without_a_broker_each_record_is_reported_as_unknown_after_the_message_t
 #[tokio::test]
 async fn without_a_broker_the_queue_fills_and_then_refuses_without_waiting() {
     // An append that waited for room would have it after this timeout, and would refuse nothing.
-    let (log, mut reports) = (unreachable(5 * PATIENCE), Reports::new());
+    let (log, mut reports) = (unreachable_log(5 * TIMEOUT), ReportCollector::new());
     log.append(0, (0..150_000).map(|n| record(1, n)).collect(), &reports.sink);
     let refused = reports.take(50_000).await;
     assert_eq!(refused[0].n, 100_000, "what was taken is the beginning");
@@ -123,16 +123,16 @@ async fn without_a_broker_the_queue_fills_and_then_refuses_without_waiting() {
 
 #[tokio::test]
 async fn a_log_that_is_dropped_still_reports_what_was_in_flight() {
-    let (log, mut reports) = (unreachable(PATIENCE), Reports::new());
+    let (log, mut reports) = (unreachable_log(TIMEOUT), ReportCollector::new());
     log.append(0, (0..10).map(|n| record(1, n)).collect(), &reports.sink);
     tokio::task::spawn_blocking(move || drop(log)).await.unwrap();
     let given_up = reports.take(10).await;
     assert!(given_up.iter().all(|report| report.outcome.is_err()));
-    assert!(reports.nothing_more());
+    assert!(reports.is_drained());
 }
 
 #[tokio::test]
 async fn without_a_broker_the_end_is_not_known_now() {
-    let log = unreachable(PATIENCE);
+    let log = unreachable_log(TIMEOUT);
     assert!(matches!(log.end(0).await, Err(ReadError::Retryable(_))));
 }

@@ -9,12 +9,12 @@ use tokio::sync::{Mutex, MutexGuard};
 use usher_log::kafka::KafkaConfig;
 use usher_testing::{Stack, send_signal};
 
-use super::test_topics::{PATIENCE, config};
+use super::test_topics::{TIMEOUT, config};
 
 /// Held while a test uses private brokers, so that two clusters never compete for the CPU.
-static TURN: Mutex<()> = Mutex::const_new(());
+static CLUSTER_LOCK: Mutex<()> = Mutex::const_new(());
 /// The single broker. It lives while a test uses it or waits for it.
-static SINGLE: std::sync::Mutex<Weak<Stack>> = std::sync::Mutex::new(Weak::new());
+static SINGLE_BROKER_STACK: std::sync::Mutex<Weak<Stack>> = std::sync::Mutex::new(Weak::new());
 
 /// Exclusive use of running brokers.
 pub(crate) struct Cluster {
@@ -27,7 +27,7 @@ impl Cluster {
     /// One broker that tests use in turn. It is restarted if the previous test killed it.
     pub(crate) async fn single() -> Self {
         let stack = {
-            let mut single = SINGLE.lock().unwrap();
+            let mut single = SINGLE_BROKER_STACK.lock().unwrap();
             let stack = single.upgrade().unwrap_or_else(|| Arc::new(Stack::empty()));
             *single = Arc::downgrade(&stack);
             stack
@@ -36,12 +36,12 @@ impl Cluster {
     }
 
     /// Three new brokers.
-    pub(crate) async fn of_three() -> Self {
+    pub(crate) async fn with_three_brokers() -> Self {
         Self::start(Arc::new(Stack::empty()), "3").await
     }
 
     async fn start(stack: Arc<Stack>, count: &str) -> Self {
-        let turn = TURN.lock().await;
+        let turn = CLUSTER_LOCK.lock().await;
         stack.call(&["up", "--only", "kafka", "--brokers", count]);
         let [brokers, ..] = stack.addresses();
         Self { stack, brokers, _turn: turn }
@@ -54,7 +54,7 @@ impl Cluster {
     pub(crate) fn leader(&self, topic: &str) -> i32 {
         let client: BaseConsumer =
             ClientConfig::new().set("bootstrap.servers", &self.brokers).create().unwrap();
-        client.fetch_metadata(Some(topic), PATIENCE).unwrap().topics()[0].partitions()[0].leader()
+        client.fetch_metadata(Some(topic), TIMEOUT).unwrap().topics()[0].partitions()[0].leader()
     }
 
     pub(crate) fn kill(&self, broker: i32) {
@@ -62,18 +62,18 @@ impl Cluster {
     }
 
     /// Starts a broker again that was killed, and waits until it serves.
-    pub(crate) fn start_again(&self, broker: i32) {
+    pub(crate) fn restart(&self, broker: i32) {
         self.stack.call(&["start-broker", &broker.to_string()]);
     }
 
     /// Sends a signal to one of the brokers that this cluster started.
     pub(crate) fn signal(&self, broker: i32, signal: &str) {
-        let pid = process(&self.stack.path().join(format!("kafka-{broker}/pid")));
+        let pid = read_pid(&self.stack.path().join(format!("kafka-{broker}/pid")));
         send_signal(&pid, signal);
     }
 }
 
 /// The process that the stack noted in `file`.
-fn process(file: &Path) -> String {
+fn read_pid(file: &Path) -> String {
     std::fs::read_to_string(file).unwrap().split_whitespace().next().unwrap().to_owned()
 }

@@ -3,7 +3,7 @@
 use usher_log::kafka::{DeadLetter, DeadLetters, KafkaConfig};
 
 use super::test_topics::{TestTopics, record};
-use super::topics::made_with;
+use super::topics::topic_with_settings;
 
 fn letter(offset: u64) -> DeadLetter {
     DeadLetter {
@@ -17,51 +17,51 @@ fn letter(offset: u64) -> DeadLetter {
 
 #[tokio::test]
 async fn a_dead_letter_keeps_the_record_and_says_why_and_where_from() {
-    let place = TestTopics::new(1).await;
-    let letters = DeadLetters::new(place.config.clone()).unwrap();
+    let topics = TestTopics::new(1).await;
+    let letters = DeadLetters::new(topics.config.clone()).unwrap();
     assert_eq!(letters.append(&letter(5)).await, Ok(0));
     let listed = letters.list(10).await.unwrap();
     assert_eq!(listed.len(), 1);
-    let (offset, _, kept) = &listed[0];
-    assert_eq!((offset, kept), (&0, &letter(5)));
+    let (offset, _, stored) = &listed[0];
+    assert_eq!((offset, stored), (&0, &letter(5)));
 }
 
 #[tokio::test]
 async fn the_newest_dead_letters_are_listed_oldest_first() {
-    let place = TestTopics::new(1).await;
-    let letters = DeadLetters::new(place.config.clone()).unwrap();
+    let topics = TestTopics::new(1).await;
+    let letters = DeadLetters::new(topics.config.clone()).unwrap();
     for offset in 0..5 {
         letters.append(&letter(offset)).await.unwrap();
     }
     let listed = letters.list(2).await.unwrap();
-    let offsets: Vec<_> = listed.iter().map(|(_, _, kept)| kept.offset).collect();
+    let offsets: Vec<_> = listed.iter().map(|(_, _, stored)| stored.offset).collect();
     assert_eq!(offsets, [3, 4]);
 }
 
 #[tokio::test]
 async fn no_dead_letters_is_an_empty_list() {
-    let place = TestTopics::new(1).await;
-    let letters = DeadLetters::new(place.config.clone()).unwrap();
+    let topics = TestTopics::new(1).await;
+    let letters = DeadLetters::new(topics.config.clone()).unwrap();
     assert_eq!(letters.list(10).await.unwrap(), []);
 }
 
 #[tokio::test]
 async fn an_endless_reason_is_cut_and_the_letter_kept() {
-    let place = TestTopics::new(1).await;
-    let letters = DeadLetters::new(place.config.clone()).unwrap();
+    let topics = TestTopics::new(1).await;
+    let letters = DeadLetters::new(topics.config.clone()).unwrap();
     letters.append(&DeadLetter { reason: "ü".repeat(1_000_000), ..letter(0) }).await.unwrap();
-    let kept = letters.list(1).await.unwrap().remove(0).2;
-    assert_eq!(kept.reason, "ü".repeat(2_048));
+    let stored = letters.list(1).await.unwrap().remove(0).2;
+    assert_eq!(stored.reason, "ü".repeat(2_048));
 }
 
 #[tokio::test]
 async fn a_record_too_large_for_the_dead_letter_topic_is_kept_truncated() {
-    let small = made_with(&[("max.message.bytes", "100000")]).await;
+    let small = topic_with_settings(&[("max.message.bytes", "100000")]).await;
     let config = KafkaConfig { dead_letter_topic: small.config.topic.clone(), ..small.config.clone() };
     let (letters, mut large) = (DeadLetters::new(config).unwrap(), letter(5));
     large.record.value = vec![b'x'; 200_000].into();
     letters.append(&large).await.unwrap();
-    let kept = letters.list(1).await.unwrap().remove(0).2;
-    assert_eq!((kept.offset, kept.record.value.len()), (5, 16 * 1024));
-    assert!(kept.reason.ends_with("(value truncated from 200000 bytes)"), "{}", kept.reason);
+    let stored = letters.list(1).await.unwrap().remove(0).2;
+    assert_eq!((stored.offset, stored.record.value.len()), (5, 16 * 1024));
+    assert!(stored.reason.ends_with("(value truncated from 200000 bytes)"), "{}", stored.reason);
 }

@@ -12,14 +12,15 @@ const LOGS: usize = 6;
 
 #[tokio::test]
 async fn the_kafka_log_keeps_the_contract() {
-    let mut places = Vec::new();
+    let mut unused_topics = Vec::new();
     for _ in 0..LOGS {
-        places.push(TestTopics::new(2).await);
+        unused_topics.push(TestTopics::new(2).await);
     }
-    let places = Mutex::new(places);
+    let unused_topics = Mutex::new(unused_topics);
     contract::suite(&|| {
-        let place = places.lock().unwrap().pop().expect("the suite asks for no more logs than it did");
-        Box::new(move || place.log() as Arc<dyn Log>)
+        let topics =
+            unused_topics.lock().unwrap().pop().expect("the suite asks for no more logs than it did");
+        Box::new(move || topics.log() as Arc<dyn Log>)
     })
     .await;
 }

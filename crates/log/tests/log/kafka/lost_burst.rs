@@ -8,42 +8,42 @@ use std::time::{Duration, Instant};
 
 use usher_log::kafka::{KafkaConfig, KafkaLog, ensure_topics};
 use usher_log::record::{Offset, StoredRecord};
-use usher_log::tenure::{Cursor, Verdict, named};
-use usher_log::tenure::{Progress, Reign};
-use usher_log::{Log, Report};
+use usher_log::tenure::{Cursor, Verdict, tenure_id};
+use usher_log::tenure::{Progress, TenureState};
+use usher_log::{AppendReport, Log};
 
 use super::cluster::Cluster;
-use super::test_topics::{PATIENCE, Reports, read, record};
+use super::test_topics::{ReportCollector, TIMEOUT, read, record};
 
 /// How many records are sent every [`BEAT`].
-const BURST: usize = 10;
-const BEAT: Duration = Duration::from_millis(2);
+const RECORDS_PER_BURST: usize = 10;
+const BURST_INTERVAL: Duration = Duration::from_millis(2);
 
 #[tokio::test(flavor = "multi_thread")]
 #[ignore = "a trial: needs three brokers"]
 async fn records_that_land_behind_lost_ones_are_void_and_end_the_reign() {
-    let cluster = Cluster::of_three().await;
+    let cluster = Cluster::with_three_brokers().await;
     // Longer than the followers need to elect a leader once they may: what is
     // sent just before the first record is given up must live to land.
     let config = KafkaConfig { message_timeout: Duration::from_secs(12), ..cluster.config(1) };
     ensure_topics(&config).await.unwrap();
     let mut writer = Writer::new(&config, 71);
-    writer.begin().await;
-    writer.send_until(|writer| writer.reign.confirmed() > 1_000).await;
+    writer.take_over_and_serve().await;
+    writer.send_until(|writer| writer.tenure_state.confirmed() > 1_000).await;
 
     let leader = cluster.leader(&config.topic);
     let followers: Vec<_> = (1..=3).filter(|broker| *broker != leader).collect();
     followers.iter().for_each(|follower| cluster.signal(*follower, "STOP"));
     cluster.kill(leader);
-    writer.send_until(|writer| !writer.reign.serving()).await;
-    let confirmed = writer.reign.confirmed();
+    writer.send_until(|writer| !writer.tenure_state.is_serving()).await;
+    let confirmed = writer.tenure_state.confirmed();
     followers.iter().for_each(|follower| cluster.signal(*follower, "CONT"));
-    writer.settle().await;
+    writer.await_all_reports().await;
 
     let lost = writer.first_lost.expect("a record was given up while there was no leader");
-    let behind: Vec<_> = writer.landed.iter().filter(|(n, _)| *n > lost).collect();
+    let behind: Vec<_> = writer.acknowledged.iter().filter(|(n, _)| *n > lost).collect();
     assert!(!behind.is_empty(), "not reproduced: nothing landed behind the lost record {lost}");
-    assert_eq!(writer.reign.confirmed(), confirmed, "nothing is confirmed after the end");
+    assert_eq!(writer.tenure_state.confirmed(), confirmed, "nothing is confirmed after the end");
 
     let stored = writer.read_all().await;
     assert_eq!(offsets(&stored), (0..stored.len() as Offset).collect::<Vec<_>>(), "offsets show no gap");
@@ -51,37 +51,45 @@ async fn records_that_land_behind_lost_ones_are_void_and_end_the_reign() {
     let torn = torn.expect("ranks do");
     assert!(torn[1].record.headers.n > lost, "{:?}", torn[1].record.headers);
 
-    let valid = writer.valid(&stored);
+    let valid = writer.last_valid_sequence(&stored);
     assert!(valid >= confirmed, "what was confirmed is valid: {valid} {confirmed}");
     assert_eq!(torn[0].record.headers.n, valid, "and nothing behind the gap is");
 
-    writer.drawn = 72;
-    writer.begin().await;
-    writer.send_until(|writer| writer.reign.confirmed() > 100).await;
-    writer.settle().await;
-    assert_eq!(writer.valid(&writer.read_all().await), writer.reign.confirmed(), "a new tenure goes on");
+    writer.nonce = 72;
+    writer.take_over_and_serve().await;
+    writer.send_until(|writer| writer.tenure_state.confirmed() > 100).await;
+    writer.await_all_reports().await;
+    assert_eq!(
+        writer.last_valid_sequence(&writer.read_all().await),
+        writer.tenure_state.confirmed(),
+        "a new tenure goes on"
+    );
 }
 
 #[tokio::test(flavor = "multi_thread")]
 #[ignore = "a trial: needs three brokers"]
 async fn a_leader_that_dies_costs_no_tenure_when_records_may_wait_for_the_next() {
-    let cluster = Cluster::of_three().await;
-    let config = KafkaConfig { message_timeout: PATIENCE, ..cluster.config(1) };
+    let cluster = Cluster::with_three_brokers().await;
+    let config = KafkaConfig { message_timeout: TIMEOUT, ..cluster.config(1) };
     ensure_topics(&config).await.unwrap();
     let mut writer = Writer::new(&config, 73);
-    writer.begin().await;
-    writer.send_until(|writer| writer.reign.confirmed() > 1_000).await;
+    writer.take_over_and_serve().await;
+    writer.send_until(|writer| writer.tenure_state.confirmed() > 1_000).await;
     let mut follower = writer.log.read(0, 0);
     read(&mut *follower, 1_000).await;
 
-    let before = writer.reign.confirmed();
+    let before = writer.tenure_state.confirmed();
     cluster.kill(cluster.leader(&config.topic));
-    writer.send_until(|writer| writer.reign.confirmed() > before + 5_000 || !writer.reign.serving()).await;
-    writer.settle().await;
-    assert!(writer.reign.serving(), "every record landed in its place");
+    writer
+        .send_until(|writer| {
+            writer.tenure_state.confirmed() > before + 5_000 || !writer.tenure_state.is_serving()
+        })
+        .await;
+    writer.await_all_reports().await;
+    assert!(writer.tenure_state.is_serving(), "every record landed in its place");
     let stored = writer.read_all().await;
-    assert_eq!(writer.valid(&stored), writer.reign.confirmed());
-    assert_eq!(writer.reign.confirmed(), writer.reign.sent());
+    assert_eq!(writer.last_valid_sequence(&stored), writer.tenure_state.confirmed());
+    assert_eq!(writer.tenure_state.confirmed(), writer.tenure_state.sent());
     read(&mut *follower, 5_000).await;
 }
 
@@ -92,79 +100,80 @@ fn offsets(stored: &[StoredRecord]) -> Vec<Offset> {
 /// A writer as the protocol wants it, with nothing to decide.
 struct Writer {
     log: Arc<dyn Log>,
-    reports: Reports,
-    reign: Reign,
+    reports: ReportCollector,
+    tenure_state: TenureState,
     /// What the takeover drew, and where it stands.
-    drawn: u64,
+    nonce: u64,
     epoch: Offset,
     reported: u64,
     /// Rank and offset of what was reported as durable, in this tenure.
-    landed: BTreeSet<(u64, Offset)>,
+    acknowledged: BTreeSet<(u64, Offset)>,
     first_lost: Option<u64>,
 }
 
 impl Writer {
-    fn new(config: &KafkaConfig, drawn: u64) -> Self {
+    fn new(config: &KafkaConfig, nonce: u64) -> Self {
         Self {
             log: Arc::new(KafkaLog::new(config.clone()).unwrap()),
-            reports: Reports::new(),
-            reign: Reign::new(),
-            drawn,
+            reports: ReportCollector::new(),
+            tenure_state: TenureState::new(),
+            nonce,
             epoch: 0,
             reported: 0,
-            landed: BTreeSet::new(),
+            acknowledged: BTreeSet::new(),
             first_lost: None,
         }
     }
 
     /// Takes over, folds up to the takeover, serves.
-    async fn begin(&mut self) {
-        let stamp = self.reign.take_over(self.drawn);
+    async fn take_over_and_serve(&mut self) {
+        let stamp = self.tenure_state.take_over(self.nonce);
         (self.reported, self.first_lost) = (0, None);
-        self.landed.clear();
+        self.acknowledged.clear();
         self.log.append(0, vec![record(stamp.tenure, stamp.n)], &self.reports.sink);
         let offset = self.reports.offsets(1).await[0];
-        assert_eq!(self.reign.reported(self.drawn, 0, Ok(offset)), Progress::TakenOver { offset });
+        assert_eq!(self.tenure_state.on_report(self.nonce, 0, Ok(offset)), Progress::TakenOver { offset });
         self.epoch = offset;
         let mut cursor = Cursor::default();
         for stored in read(&mut *self.log.read(0, 0), usize::try_from(offset).unwrap() + 1).await {
-            cursor.judge(stored.offset, stored.record.stamp());
+            cursor.advance(stored.offset, stored.record.stamp());
         }
-        assert!(self.reign.folded(offset + 1, &cursor));
+        assert!(self.tenure_state.on_folded(offset + 1, &cursor));
     }
 
     /// Sends on and on, as a queue of visitors would have it.
     async fn send_until(&mut self, done: impl Fn(&Self) -> bool) {
         let start = Instant::now();
         while !done(self) {
-            assert!(start.elapsed() < 2 * PATIENCE, "this takes too long");
-            let stamps: Vec<_> = (0..BURST).map_while(|_| self.reign.next_stamp()).collect();
+            assert!(start.elapsed() < 2 * TIMEOUT, "this takes too long");
+            let stamps: Vec<_> =
+                (0..RECORDS_PER_BURST).map_while(|_| self.tenure_state.next_token()).collect();
             let burst = stamps.into_iter().map(|stamp| record(stamp.tenure, stamp.n)).collect();
             self.log.append(0, burst, &self.reports.sink);
-            tokio::time::sleep(BEAT).await;
-            let reports = self.reports.at_hand();
-            self.take(reports);
+            tokio::time::sleep(BURST_INTERVAL).await;
+            let reports = self.reports.drain_received();
+            self.handle_reports(reports);
         }
     }
 
     /// Waits until every record that was sent is reported.
-    async fn settle(&mut self) {
-        let left = usize::try_from(self.reign.sent() - self.reported).unwrap();
+    async fn await_all_reports(&mut self) {
+        let left = usize::try_from(self.tenure_state.sent() - self.reported).unwrap();
         let reports = self.reports.take(left).await;
-        self.take(reports);
-        assert_eq!(self.reported, self.reign.sent(), "each record is reported once");
+        self.handle_reports(reports);
+        assert_eq!(self.reported, self.tenure_state.sent(), "each record is reported once");
     }
 
-    fn take(&mut self, reports: Vec<Report>) {
+    fn handle_reports(&mut self, reports: Vec<AppendReport>) {
         for report in reports {
             self.reported += 1;
             match &report.outcome {
-                Ok(offset) => drop(self.landed.insert((report.n, *offset))),
+                Ok(offset) => drop(self.acknowledged.insert((report.n, *offset))),
                 Err(_) if self.first_lost.is_none() => self.first_lost = Some(report.n),
                 Err(_) => {}
             }
-            let over = !self.reign.serving();
-            let progress = self.reign.reported(report.tenure, report.n, report.outcome.map_err(drop));
+            let over = !self.tenure_state.is_serving();
+            let progress = self.tenure_state.on_report(report.tenure, report.n, report.outcome.map_err(drop));
             assert!(!over || progress == Progress::Ignored, "{progress:?}");
         }
     }
@@ -175,12 +184,12 @@ impl Writer {
     }
 
     /// The last rank of this tenure that counts.
-    fn valid(&self, stored: &[StoredRecord]) -> u64 {
+    fn last_valid_sequence(&self, stored: &[StoredRecord]) -> u64 {
         let mut cursor = Cursor::default();
-        let (tenure, mut last) = (named(self.drawn, self.epoch), 0);
+        let (tenure, mut last) = (tenure_id(self.nonce, self.epoch), 0);
         for stored in stored {
             let stamp = stored.record.stamp();
-            if cursor.judge(stored.offset, stamp) == Verdict::Valid && stamp.tenure == tenure {
+            if cursor.advance(stored.offset, stamp) == Verdict::Valid && stamp.tenure == tenure {
                 last = stamp.n;
             }
         }

@@ -7,20 +7,20 @@ use rdkafka::ClientConfig;
 use rdkafka::admin::{AdminClient, AdminOptions, NewTopic, TopicReplication};
 use rdkafka::client::DefaultClientContext;
 use usher_log::kafka::{
-    AdminFault, KafkaConfig, KafkaLog, MAX_MESSAGE_BYTES, Setting, Suggestions, TopicFacts, check_topic,
+    KafkaConfig, KafkaLog, MAX_MESSAGE_BYTES, OwnerGroup, Setting, TopicAdminError, TopicInfo, check_topic,
     ensure_topics,
 };
 use usher_log::{AppendError, Log};
 
 use super::cluster::Cluster;
-use super::test_topics::{PATIENCE, Reports, read, record};
+use super::test_topics::{ReportCollector, TIMEOUT, read, record};
 
 #[tokio::test(flavor = "multi_thread")]
 async fn writer_and_reader_go_on_after_an_outage_of_all_brokers() {
     let cluster = Cluster::single().await;
     let config = KafkaConfig { message_timeout: Duration::from_secs(2), ..cluster.config(1) };
     ensure_topics(&config).await.unwrap();
-    let (log, mut reports) = (KafkaLog::new(config).unwrap(), Reports::new());
+    let (log, mut reports) = (KafkaLog::new(config).unwrap(), ReportCollector::new());
     let mut reader = log.read(0, 0);
     log.append(0, vec![record(1, 0), record(1, 1)], &reports.sink);
     reports.offsets(2).await;
@@ -31,7 +31,7 @@ async fn writer_and_reader_go_on_after_an_outage_of_all_brokers() {
     let lost = reports.take(1).await.remove(0);
     assert!(matches!(lost.outcome, Err(AppendError::Unknown(_))), "{lost:?}");
 
-    cluster.start_again(1);
+    cluster.restart(1);
     let mut tenure = 2;
     loop {
         log.append(0, vec![record(tenure, 0)], &reports.sink);
@@ -52,22 +52,22 @@ async fn a_reader_that_asks_seldom_is_not_told_of_an_outage_that_is_over() {
     let cluster = Cluster::single().await;
     let config = cluster.config(1);
     ensure_topics(&config).await.unwrap();
-    let (log, mut reports) = (KafkaLog::new(config).unwrap(), Reports::new());
+    let (log, mut reports) = (KafkaLog::new(config).unwrap(), ReportCollector::new());
     log.append(0, vec![record(1, 0)], &reports.sink);
     reports.offsets(1).await;
     let mut reader = log.read(0, 0);
     cluster.kill(1);
     let killed = Instant::now();
     while killed.elapsed() < Duration::from_secs(15) {
-        let asked = tokio::time::timeout(Duration::from_secs(5), reader.next()).await;
-        assert!(!matches!(asked, Ok(Ok(_))), "{asked:?}");
+        let result = tokio::time::timeout(Duration::from_secs(5), reader.next()).await;
+        assert!(!matches!(result, Ok(Ok(_))), "{result:?}");
         tokio::time::sleep(Duration::from_secs(5)).await;
     }
-    cluster.start_again(1);
-    let mut told = 0;
-    while tokio::time::timeout(PATIENCE, reader.next()).await.unwrap().is_err() {
-        told += 1;
-        assert!(told < 4, "each attempt to connect is told, long after");
+    cluster.restart(1);
+    let mut errors_seen = 0;
+    while tokio::time::timeout(TIMEOUT, reader.next()).await.unwrap().is_err() {
+        errors_seen += 1;
+        assert!(errors_seen < 4, "each attempt to connect is told, long after");
     }
 }
 
@@ -77,41 +77,41 @@ async fn without_contact_the_last_suggestion_stands_and_leaving_does_not_hang() 
     let cluster = Cluster::single().await;
     let config = KafkaConfig { owners_session: Duration::from_secs(2), ..cluster.config(4) };
     ensure_topics(&config).await.unwrap();
-    let member = Suggestions::join(&config).unwrap();
+    let member = OwnerGroup::join(&config).unwrap();
     let mut suggested = member.watch();
     let settled = suggested.wait_for(|now| now.len() == 4);
-    drop(tokio::time::timeout(PATIENCE, settled).await.unwrap().unwrap());
+    drop(tokio::time::timeout(TIMEOUT, settled).await.unwrap().unwrap());
 
     cluster.kill(1);
     let changed = tokio::time::timeout(3 * config.owners_session, suggested.changed()).await;
     assert!(changed.is_err(), "{:?}", suggested.borrow());
 
-    cluster.start_again(1);
-    let other = Suggestions::join(&config).unwrap();
+    cluster.restart(1);
+    let other = OwnerGroup::join(&config).unwrap();
     let mut of_other = other.watch();
     let shared = of_other.wait_for(|now| now.len() == 2);
-    drop(tokio::time::timeout(PATIENCE, shared).await.expect("the group lives again").unwrap());
+    drop(tokio::time::timeout(TIMEOUT, shared).await.expect("the group lives again").unwrap());
     let halved = suggested.wait_for(|now| now.len() == 2);
-    drop(tokio::time::timeout(PATIENCE, halved).await.expect("contact is found again").unwrap());
+    drop(tokio::time::timeout(TIMEOUT, halved).await.expect("contact is found again").unwrap());
 
     cluster.kill(1);
     // The broker stays down, so a member that waited for it would never finish.
     let left = tokio::task::spawn_blocking(|| drop((member, other)));
-    tokio::time::timeout(PATIENCE, left).await.expect("leaving does not wait for the broker").unwrap();
+    tokio::time::timeout(TIMEOUT, left).await.expect("leaving does not wait for the broker").unwrap();
 }
 
 #[tokio::test(flavor = "multi_thread")]
 #[ignore = "a trial: needs three brokers"]
 async fn on_three_brokers_a_record_is_acknowledged_by_two_at_least() {
-    let cluster = Cluster::of_three().await;
+    let cluster = Cluster::with_three_brokers().await;
     let config = cluster.config(2);
     let facts = ensure_topics(&config).await.unwrap();
     assert_eq!((facts.replicas, facts.min_insync_replicas, facts.warnings), (3, 2, vec![]));
 
     for (min_insync, starts) in [("1", false), ("2", true), ("3", true)] {
         let config = cluster.config(2);
-        make(&config, min_insync).await;
-        match check_known(&config).await {
+        create_topic(&config, min_insync).await;
+        match check_topic_once_visible(&config).await {
             Ok(facts) => {
                 let warned: Vec<_> = facts.warnings.iter().map(|fault| fault.setting).collect();
                 let stopped_by_one =
@@ -119,7 +119,7 @@ async fn on_three_brokers_a_record_is_acknowledged_by_two_at_least() {
                 assert!(starts, "{min_insync}");
                 assert_eq!(warned, stopped_by_one);
             }
-            Err(AdminFault::Unfit { faults, .. }) => {
+            Err(TopicAdminError::Unfit { faults, .. }) => {
                 assert!(!starts, "{min_insync}");
                 let named: Vec<_> = faults.iter().map(|fault| (fault.setting, &*fault.actual)).collect();
                 assert_eq!(named, [(Setting::MinInsyncReplicas, "1")]);
@@ -132,10 +132,10 @@ async fn on_three_brokers_a_record_is_acknowledged_by_two_at_least() {
 #[tokio::test(flavor = "multi_thread")]
 #[ignore = "a trial: needs three brokers"]
 async fn the_end_of_a_partition_is_found_at_its_new_leader() {
-    let cluster = Cluster::of_three().await;
+    let cluster = Cluster::with_three_brokers().await;
     let config = cluster.config(1);
     ensure_topics(&config).await.unwrap();
-    let (log, mut reports) = (KafkaLog::new(config.clone()).unwrap(), Reports::new());
+    let (log, mut reports) = (KafkaLog::new(config.clone()).unwrap(), ReportCollector::new());
     log.append(0, vec![record(1, 0)], &reports.sink);
     reports.offsets(1).await;
     assert_eq!(log.end(0).await.unwrap(), 1);
@@ -143,23 +143,23 @@ async fn the_end_of_a_partition_is_found_at_its_new_leader() {
     cluster.kill(cluster.leader(&config.topic));
     let start = Instant::now();
     while log.end(0).await.ok() != Some(1) {
-        assert!(start.elapsed() < PATIENCE, "the end is asked of a broker that is dead");
+        assert!(start.elapsed() < TIMEOUT, "the end is asked of a broker that is dead");
     }
 }
 
 /// Makes a topic as the log needs it, but for `min.insync.replicas`.
 /// Checks the topic when the broker that is asked has heard of it.
-async fn check_known(config: &KafkaConfig) -> Result<TopicFacts, AdminFault> {
+async fn check_topic_once_visible(config: &KafkaConfig) -> Result<TopicInfo, TopicAdminError> {
     let start = Instant::now();
     loop {
         match check_topic(config).await {
-            Err(AdminFault::Missing(_)) if start.elapsed() < PATIENCE => {}
+            Err(TopicAdminError::Missing(_)) if start.elapsed() < TIMEOUT => {}
             checked => return checked,
         }
     }
 }
 
-async fn make(config: &KafkaConfig, min_insync: &str) {
+async fn create_topic(config: &KafkaConfig, min_insync: &str) {
     let largest = MAX_MESSAGE_BYTES.to_string();
     let topic = NewTopic::new(&config.topic, 2, TopicReplication::Fixed(3))
         .set("retention.ms", "-1")
@@ -168,7 +168,7 @@ async fn make(config: &KafkaConfig, min_insync: &str) {
         .set("min.insync.replicas", min_insync);
     let admin: AdminClient<DefaultClientContext> =
         ClientConfig::new().set("bootstrap.servers", &config.brokers).create().unwrap();
-    let options = AdminOptions::new().operation_timeout(Some(PATIENCE));
+    let options = AdminOptions::new().operation_timeout(Some(TIMEOUT));
     let made = admin.create_topics([&topic], &options).await.unwrap();
     assert!(made.iter().all(Result::is_ok), "{made:?}");
 }

@@ -8,99 +8,103 @@ use std::time::Duration;
 use tokio::sync::watch;
 use usher_events::formats;
 use usher_log::Partition;
-use usher_log::kafka::{KafkaConfig, Members, Suggestions};
+use usher_log::kafka::{KafkaConfig, Members, OwnerGroup};
 use usher_testing::ChildGuard;
 
-use super::test_topics::{PATIENCE, Reports, TestTopics, record};
+use super::test_topics::{ReportCollector, TIMEOUT, TestTopics, record};
 
-type Suggested = watch::Receiver<BTreeSet<Partition>>;
+type AssignmentWatch = watch::Receiver<BTreeSet<Partition>>;
 
 /// A member whose silence is noticed soon; the stack's brokers allow it.
-fn config(place: &TestTopics) -> KafkaConfig {
-    KafkaConfig { owners_session: Duration::from_secs(2), ..place.config.clone() }
+fn config(topics: &TestTopics) -> KafkaConfig {
+    KafkaConfig { owners_session: Duration::from_secs(2), ..topics.config.clone() }
 }
 
-async fn until(suggested: &mut Suggested, wanted: impl Fn(&BTreeSet<Partition>) -> bool) {
-    let found = tokio::time::timeout(PATIENCE, suggested.wait_for(|now| wanted(now))).await;
+async fn wait_for_assignment(suggested: &mut AssignmentWatch, wanted: impl Fn(&BTreeSet<Partition>) -> bool) {
+    let found = tokio::time::timeout(TIMEOUT, suggested.wait_for(|now| wanted(now))).await;
     drop(found.expect("the group settles").unwrap());
 }
 
-fn all(partitions: u32) -> BTreeSet<Partition> {
+fn all_partitions(partitions: u32) -> BTreeSet<Partition> {
     (0..partitions).collect()
 }
 
 #[tokio::test]
 async fn one_member_is_suggested_all_partitions() {
-    let place = TestTopics::new(6).await;
-    let member = Suggestions::join(&config(&place)).unwrap();
-    until(&mut member.watch(), |now| *now == all(6)).await;
+    let topics = TestTopics::new(6).await;
+    let member = OwnerGroup::join(&config(&topics)).unwrap();
+    wait_for_assignment(&mut member.watch(), |now| *now == all_partitions(6)).await;
 }
 
 #[tokio::test]
 async fn two_members_share_and_who_stays_takes_over_from_who_leaves() {
-    let place = TestTopics::new(6).await;
+    let topics = TestTopics::new(6).await;
     // Its silence would be noticed only after this test has given up: so it must say that it leaves.
-    let leaver = KafkaConfig { owners_session: PATIENCE * 3 / 2, ..place.config.clone() };
-    let (first, second) = (Suggestions::join(&leaver).unwrap(), Suggestions::join(&config(&place)).unwrap());
+    let leaver = KafkaConfig { owners_session: TIMEOUT * 3 / 2, ..topics.config.clone() };
+    let (first, second) = (OwnerGroup::join(&leaver).unwrap(), OwnerGroup::join(&config(&topics)).unwrap());
     let (mut of_first, mut of_second) = (first.watch(), second.watch());
-    until(&mut of_first, |now| now.len() == 3).await;
-    until(&mut of_second, |now| now.len() == 3).await;
+    wait_for_assignment(&mut of_first, |now| now.len() == 3).await;
+    wait_for_assignment(&mut of_second, |now| now.len() == 3).await;
     let both: BTreeSet<_> = of_first.borrow().union(&of_second.borrow()).copied().collect();
-    assert_eq!(both, all(6), "each partition is suggested to somebody");
+    assert_eq!(both, all_partitions(6), "each partition is suggested to somebody");
 
     tokio::task::spawn_blocking(|| drop(first)).await.unwrap();
-    until(&mut of_second, |now| *now == all(6)).await;
+    wait_for_assignment(&mut of_second, |now| *now == all_partitions(6)).await;
 }
 
 #[tokio::test]
 async fn who_stays_keeps_what_it_had_when_another_joins() {
-    let place = TestTopics::new(6).await;
-    let first = Suggestions::join(&config(&place)).unwrap();
+    let topics = TestTopics::new(6).await;
+    let first = OwnerGroup::join(&config(&topics)).unwrap();
     let mut of_first = first.watch();
-    until(&mut of_first, |now| *now == all(6)).await;
+    wait_for_assignment(&mut of_first, |now| *now == all_partitions(6)).await;
     let mut changes = first.watch();
     changes.mark_unchanged();
-    let least = tokio::spawn(async move {
-        let mut least = 6;
+    let min = tokio::spawn(async move {
+        let mut min = 6;
         while changes.changed().await.is_ok() {
-            least = least.min(changes.borrow_and_update().len());
+            min = min.min(changes.borrow_and_update().len());
         }
-        least
+        min
     });
-    let second = Suggestions::join(&config(&place)).unwrap();
-    until(&mut second.watch(), |now| now.len() == 3).await;
-    until(&mut of_first, |now| now.len() == 3).await;
+    let second = OwnerGroup::join(&config(&topics)).unwrap();
+    wait_for_assignment(&mut second.watch(), |now| now.len() == 3).await;
+    wait_for_assignment(&mut of_first, |now| now.len() == 3).await;
     tokio::task::spawn_blocking(|| drop(first)).await.unwrap();
-    assert_eq!(least.await.unwrap(), 3, "never fewer, so that no tenure ends for nothing");
+    assert_eq!(min.await.unwrap(), 3, "never fewer, so that no tenure ends for nothing");
 }
 
 #[tokio::test]
 async fn the_partitions_of_a_killed_member_are_suggested_to_who_stays() {
-    let place = TestTopics::new(6).await;
-    let (member, other) = (Suggestions::join(&config(&place)).unwrap(), OtherProcess::start(&config(&place)));
+    let topics = TestTopics::new(6).await;
+    let (member, other) =
+        (OwnerGroup::join(&config(&topics)).unwrap(), OtherProcess::start(&config(&topics)));
     let mut suggested = member.watch();
-    until(&mut suggested, |now| now.len() == 3).await;
+    wait_for_assignment(&mut suggested, |now| now.len() == 3).await;
     drop(other);
     // By the session that is set, and not by Kafka's own of 45 seconds.
-    tokio::time::timeout(Duration::from_secs(40), until(&mut suggested, |now| *now == all(6)))
-        .await
-        .expect("its silence is noticed");
+    tokio::time::timeout(
+        Duration::from_secs(40),
+        wait_for_assignment(&mut suggested, |now| *now == all_partitions(6)),
+    )
+    .await
+    .expect("its silence is noticed");
 }
 
 #[tokio::test]
 async fn the_group_commits_nothing_however_much_is_appended() {
-    let place = TestTopics::new(1).await;
-    let (log, mut reports) = (place.log(), Reports::new());
-    let member = Suggestions::join(&config(&place)).unwrap();
-    until(&mut member.watch(), |now| *now == all(1)).await;
+    let topics = TestTopics::new(1).await;
+    let (log, mut reports) = (topics.log(), ReportCollector::new());
+    let member = OwnerGroup::join(&config(&topics)).unwrap();
+    wait_for_assignment(&mut member.watch(), |now| *now == all_partitions(1)).await;
     log.append(0, (0..100).map(|n| record(1, n)).collect(), &reports.sink);
     reports.offsets(100).await;
     tokio::task::spawn_blocking(|| drop(member)).await.unwrap();
-    let committed = committed(&config(&place)).await;
+    let committed = committed_offset(&config(&topics)).await;
     assert_eq!(committed, rdkafka::Offset::Invalid);
 }
 
-async fn committed(config: &KafkaConfig) -> rdkafka::Offset {
+async fn committed_offset(config: &KafkaConfig) -> rdkafka::Offset {
     use rdkafka::consumer::{BaseConsumer, Consumer};
     let (brokers, group, topic) = (config.brokers.clone(), config.owners_group.clone(), config.topic.clone());
     let asked = tokio::task::spawn_blocking(move || {
@@ -109,13 +113,13 @@ async fn committed(config: &KafkaConfig) -> rdkafka::Offset {
         let consumer: BaseConsumer = client.create().unwrap();
         let mut places = rdkafka::TopicPartitionList::new();
         places.add_partition(&topic, 0);
-        consumer.committed_offsets(places, PATIENCE).unwrap().elements()[0].offset()
+        consumer.committed_offsets(places, TIMEOUT).unwrap().elements()[0].offset()
     });
     asked.await.unwrap()
 }
 
 /// As instances of a9d1706 join the group.
-fn join_as_an_older_one(config: &KafkaConfig) -> rdkafka::consumer::BaseConsumer {
+fn join_as_legacy_instance(config: &KafkaConfig) -> rdkafka::consumer::BaseConsumer {
     use rdkafka::consumer::{BaseConsumer, Consumer};
     let mut client = rdkafka::ClientConfig::new();
     client
@@ -132,15 +136,15 @@ fn join_as_an_older_one(config: &KafkaConfig) -> rdkafka::consumer::BaseConsumer
 
 #[tokio::test]
 async fn each_member_knows_what_the_oldest_of_them_reads() {
-    let place = TestTopics::new(6).await;
-    let config = config(&place);
-    let member = Suggestions::join(&config).unwrap();
+    let topics = TestTopics::new(6).await;
+    let config = config(&topics);
+    let member = OwnerGroup::join(&config).unwrap();
     let mut members = member.members();
     let mut until = async |count: usize, format: u32| {
         let wanted = |now: &Option<Members>| {
             now.as_ref().is_some_and(|now| (now.count, now.format) == (count, format))
         };
-        let found = tokio::time::timeout(PATIENCE, members.wait_for(wanted)).await;
+        let found = tokio::time::timeout(TIMEOUT, members.wait_for(wanted)).await;
         drop(
             found
                 .unwrap_or_else(|_| {
@@ -151,7 +155,7 @@ async fn each_member_knows_what_the_oldest_of_them_reads() {
     };
     until(1, formats::NEWEST).await;
     let (stop, stopped) = std::sync::mpsc::channel::<()>();
-    let older = join_as_an_older_one(&config);
+    let older = join_as_legacy_instance(&config);
     let older = std::thread::spawn(move || {
         while stopped.try_recv().is_err() {
             drop(older.poll(Duration::from_millis(100)));
@@ -166,7 +170,7 @@ async fn each_member_knows_what_the_oldest_of_them_reads() {
 }
 
 /// What the other process needs to know: topic and group.
-const MEMBER: &str = "USHER_TEST_MEMBER";
+const MEMBER_ENV_VAR: &str = "USHER_TEST_MEMBER";
 
 /// A member of the group in a process of its own, which is killed at the end.
 struct OtherProcess {
@@ -178,7 +182,7 @@ impl OtherProcess {
     fn start(config: &KafkaConfig) -> Self {
         let mut child = Command::new(std::env::current_exe().unwrap())
             .args(["--exact", "kafka::owners::a_member_in_another_process", "--nocapture"])
-            .env(MEMBER, format!("{} {}", config.topic, config.owners_group))
+            .env(MEMBER_ENV_VAR, format!("{} {}", config.topic, config.owners_group))
             .stdout(Stdio::piped())
             .stdin(Stdio::piped())
             .spawn()
@@ -193,7 +197,7 @@ impl OtherProcess {
 /// Not a test by itself: what [`OtherProcess`] runs.
 #[tokio::test]
 async fn a_member_in_another_process() {
-    let Ok(member) = std::env::var(MEMBER) else { return };
+    let Ok(member) = std::env::var(MEMBER_ENV_VAR) else { return };
     let (topic, group) = member.split_once(' ').unwrap();
     let config = KafkaConfig {
         topic: topic.to_owned(),
@@ -201,8 +205,8 @@ async fn a_member_in_another_process() {
         owners_session: Duration::from_secs(2),
         ..super::test_topics::config(6)
     };
-    let member = Suggestions::join(&config).unwrap();
-    until(&mut member.watch(), |now| now.len() == 3).await;
+    let member = OwnerGroup::join(&config).unwrap();
+    wait_for_assignment(&mut member.watch(), |now| now.len() == 3).await;
     writeln!(std::io::stdout(), "this member is suggested 3").unwrap();
     // Until it is killed, or the test that started it is gone.
     tokio::task::spawn_blocking(|| std::io::stdin().lines().count()).await.unwrap();

@@ -8,14 +8,14 @@ use rdkafka::message::{Header, OwnedHeaders};
 use rdkafka::producer::{BaseProducer, BaseRecord, Producer};
 use usher_events::time::Timestamp;
 use usher_log::ReadError;
-use usher_log::tenure::{Cursor, Verdict, named};
+use usher_log::tenure::{Cursor, Verdict, tenure_id};
 
-use super::test_topics::{PATIENCE, Reports, TestTopics, brokers, read, record};
+use super::test_topics::{ReportCollector, TIMEOUT, TestTopics, brokers, read, record};
 
 #[tokio::test]
 async fn a_reader_starts_in_the_middle() {
-    let place = TestTopics::new(1).await;
-    let (log, mut reports) = (place.log(), Reports::new());
+    let topics = TestTopics::new(1).await;
+    let (log, mut reports) = (topics.log(), ReportCollector::new());
     log.append(0, (0..10).map(|n| record(1, n)).collect(), &reports.sink);
     reports.offsets(10).await;
     let stored = read(&mut *log.read(0, 7), 3).await;
@@ -24,8 +24,8 @@ async fn a_reader_starts_in_the_middle() {
 
 #[tokio::test]
 async fn a_reader_at_the_end_waits_for_the_next_record() {
-    let place = TestTopics::new(1).await;
-    let (log, mut reports) = (place.log(), Reports::new());
+    let topics = TestTopics::new(1).await;
+    let (log, mut reports) = (topics.log(), ReportCollector::new());
     log.append(0, vec![record(1, 0)], &reports.sink);
     reports.offsets(1).await;
     let mut reader = log.read(0, log.end(0).await.unwrap());
@@ -40,8 +40,8 @@ async fn a_reader_at_the_end_waits_for_the_next_record() {
 
 #[tokio::test]
 async fn a_dropped_future_loses_no_record() {
-    let place = TestTopics::new(1).await;
-    let (log, mut reports) = (place.log(), Reports::new());
+    let topics = TestTopics::new(1).await;
+    let (log, mut reports) = (topics.log(), ReportCollector::new());
     let mut reader = log.read(0, 0);
     let mut offsets = Vec::new();
     for n in 0..2_000 {
@@ -58,19 +58,19 @@ async fn a_dropped_future_loses_no_record() {
 
 #[tokio::test]
 async fn a_position_beyond_the_end_cannot_be_read() {
-    let place = TestTopics::new(1).await;
-    let (log, mut reports) = (place.log(), Reports::new());
+    let topics = TestTopics::new(1).await;
+    let (log, mut reports) = (topics.log(), ReportCollector::new());
     log.append(0, vec![record(1, 0)], &reports.sink);
     reports.offsets(1).await;
     let mut reader = log.read(0, 5);
-    let beyond = tokio::time::timeout(PATIENCE, reader.next()).await.unwrap();
+    let beyond = tokio::time::timeout(TIMEOUT, reader.next()).await.unwrap();
     assert!(matches!(beyond, Err(ReadError::Terminal(_))), "{beyond:?}");
 }
 
 #[tokio::test]
 async fn the_time_of_a_record_is_the_brokers() {
-    let place = TestTopics::new(1).await;
-    let (log, mut reports) = (place.log(), Reports::new());
+    let topics = TestTopics::new(1).await;
+    let (log, mut reports) = (topics.log(), ReportCollector::new());
     let before = Timestamp::now();
     log.append(0, vec![record(1, 0)], &reports.sink);
     reports.offsets(1).await;
@@ -81,8 +81,8 @@ async fn the_time_of_a_record_is_the_brokers() {
 
 #[tokio::test]
 async fn a_record_that_is_not_ours_is_void_and_followers_go_on() {
-    let place = TestTopics::new(1).await;
-    let (log, mut reports) = (place.log(), Reports::new());
+    let topics = TestTopics::new(1).await;
+    let (log, mut reports) = (topics.log(), ReportCollector::new());
     log.append(0, vec![record(8, 0), record(8, 1)], &reports.sink);
     reports.offsets(2).await;
     let stranger: BaseProducer = ClientConfig::new().set("bootstrap.servers", brokers()).create().unwrap();
@@ -91,17 +91,17 @@ async fn a_record_that_is_not_ours_is_void_and_followers_go_on() {
     for header in [torn, text] {
         let headers = OwnedHeaders::new().insert(header);
         let message =
-            BaseRecord::to(&place.config.topic).partition(0).key("k").payload("junk").headers(headers);
+            BaseRecord::to(&topics.config.topic).partition(0).key("k").payload("junk").headers(headers);
         stranger.send(message).map_err(|(fault, _)| fault).unwrap();
     }
-    stranger.flush(PATIENCE).unwrap();
-    log.append(0, vec![record(8, 2), record(9, 0), record(named(9, 5), 1)], &reports.sink);
+    stranger.flush(TIMEOUT).unwrap();
+    log.append(0, vec![record(8, 2), record(9, 0), record(tenure_id(9, 5), 1)], &reports.sink);
     assert_eq!(reports.offsets(3).await, [4, 5, 6]);
 
     let stored = read(&mut *log.read(0, 0), 7).await;
     let mut cursor = Cursor::default();
     let verdicts: Vec<_> =
-        stored.iter().map(|stored| cursor.judge(stored.offset, stored.record.stamp())).collect();
+        stored.iter().map(|stored| cursor.advance(stored.offset, stored.record.stamp())).collect();
     use Verdict::{Takeover, Valid, Void};
     assert_eq!(verdicts, [Takeover, Valid, Void, Void, Void, Takeover, Valid]);
     assert_eq!(&*stored[2].record.value, b"junk", "it can still be looked at");
@@ -109,30 +109,30 @@ async fn a_record_that_is_not_ours_is_void_and_followers_go_on() {
 
 #[tokio::test]
 async fn what_a_newer_usher_wrote_is_not_passed_over() {
-    let place = TestTopics::new(1).await;
-    let (log, mut reports) = (place.log(), Reports::new());
+    let topics = TestTopics::new(1).await;
+    let (log, mut reports) = (topics.log(), ReportCollector::new());
     log.append(0, vec![record(8, 0)], &reports.sink);
     reports.offsets(1).await;
     let newer: BaseProducer = ClientConfig::new().set("bootstrap.servers", brokers()).create().unwrap();
     let head = OwnedHeaders::new().insert(Header { key: "usher", value: Some(&[2, 0, 0, 0]) });
-    let message = BaseRecord::<(), _>::to(&place.config.topic).partition(0).payload("{}").headers(head);
+    let message = BaseRecord::<(), _>::to(&topics.config.topic).partition(0).payload("{}").headers(head);
     newer.send(message).map_err(|(fault, _)| fault).unwrap();
-    newer.flush(PATIENCE).unwrap();
+    newer.flush(TIMEOUT).unwrap();
     log.append(0, vec![record(8, 1)], &reports.sink);
     reports.offsets(1).await;
 
     let mut reader = log.read(0, 0);
     assert_eq!(read(&mut *reader, 1).await[0].offset, 0);
     for _ in 0..2 {
-        let stopped = tokio::time::timeout(PATIENCE, reader.next()).await.unwrap();
+        let stopped = tokio::time::timeout(TIMEOUT, reader.next()).await.unwrap();
         assert!(matches!(&stopped, Err(ReadError::Terminal(why)) if why.contains("newer")), "{stopped:?}");
     }
 }
 
 #[tokio::test]
 async fn dropping_a_reader_does_not_hold_up_the_runtime() {
-    let place = TestTopics::new(4).await;
-    let (log, mut reports) = (place.log(), Reports::new());
+    let topics = TestTopics::new(4).await;
+    let (log, mut reports) = (topics.log(), ReportCollector::new());
     let mut readers = Vec::new();
     for partition in 0..4 {
         log.append(partition, vec![record(1, 0)], &reports.sink);
@@ -141,14 +141,14 @@ async fn dropping_a_reader_does_not_hold_up_the_runtime() {
         readers.push(reader);
     }
     reports.offsets(4).await;
-    let before = waits();
+    let before = voluntary_context_switches();
     drop(readers);
-    let waited = waits() - before;
+    let waited = voluntary_context_switches() - before;
     assert!(waited < 4, "this thread waited {waited} times for 4 readers");
 }
 
 /// How often this thread has waited for something: a busy machine does not count.
-fn waits() -> u64 {
+fn voluntary_context_switches() -> u64 {
     let status = std::fs::read_to_string("/proc/thread-self/status").unwrap();
     let count = status.lines().find_map(|line| line.strip_prefix("voluntary_ctxt_switches:"));
     count.unwrap().trim().parse().unwrap()
@@ -156,8 +156,8 @@ fn waits() -> u64 {
 
 #[tokio::test]
 async fn the_end_is_the_offset_after_the_last_record() {
-    let place = TestTopics::new(2).await;
-    let (log, mut reports) = (place.log(), Reports::new());
+    let topics = TestTopics::new(2).await;
+    let (log, mut reports) = (topics.log(), ReportCollector::new());
     assert_eq!(log.end(1).await, Ok(0));
     log.append(1, (0..3).map(|n| record(1, n)).collect(), &reports.sink);
     reports.offsets(3).await;

@@ -10,11 +10,11 @@ use tokio::sync::mpsc;
 use usher_events::ids::{CommandId, Hash, OpeningId};
 use usher_log::kafka::{KafkaConfig, KafkaLog, ensure_topics};
 use usher_log::record::{Headers, Offset, Record, StoredRecord};
-use usher_log::{Log, LogReader, ReadError, Report, ReportSink};
+use usher_log::{AppendReport, Log, LogReader, ReadError, ReportSink};
 use uuid::Uuid;
 
 /// Longer than anything here takes, however loaded the machine is.
-pub(crate) const PATIENCE: Duration = Duration::from_secs(60);
+pub(crate) const TIMEOUT: Duration = Duration::from_secs(60);
 
 /// Where the stack's brokers are.
 pub(crate) fn brokers() -> String {
@@ -40,9 +40,9 @@ pub(crate) struct TestTopics {
 
 impl TestTopics {
     pub(crate) async fn new(partitions: u32) -> Self {
-        let place = Self { config: config(partitions) };
-        ensure_topics(&place.config).await.expect("the topics can be made");
-        place
+        let topics = Self { config: config(partitions) };
+        ensure_topics(&topics.config).await.expect("the topics can be made");
+        topics
     }
 
     pub(crate) fn log(&self) -> Arc<dyn Log> {
@@ -67,22 +67,22 @@ pub(crate) fn admin() -> AdminClient<DefaultClientContext> {
 }
 
 /// Reports, as they come.
-pub(crate) struct Reports {
+pub(crate) struct ReportCollector {
     pub(crate) sink: ReportSink,
-    came: mpsc::UnboundedReceiver<Vec<Report>>,
+    received: mpsc::UnboundedReceiver<Vec<AppendReport>>,
 }
 
-impl Reports {
+impl ReportCollector {
     pub(crate) fn new() -> Self {
         let (send, came) = mpsc::unbounded_channel();
-        Self { sink: Arc::new(move |reports| drop(send.send(reports))), came }
+        Self { sink: Arc::new(move |reports| drop(send.send(reports))), received: came }
     }
 
     /// The next `count` reports, in the order in which they came.
-    pub(crate) async fn take(&mut self, count: usize) -> Vec<Report> {
+    pub(crate) async fn take(&mut self, count: usize) -> Vec<AppendReport> {
         let mut reports = Vec::new();
         while reports.len() < count {
-            let more = tokio::time::timeout(PATIENCE, self.came.recv()).await;
+            let more = tokio::time::timeout(TIMEOUT, self.received.recv()).await;
             reports.extend(more.expect("every record is reported").unwrap());
         }
         reports
@@ -94,13 +94,13 @@ impl Reports {
     }
 
     /// The reports that have come by now.
-    pub(crate) fn at_hand(&mut self) -> Vec<Report> {
-        std::iter::from_fn(|| self.came.try_recv().ok()).flatten().collect()
+    pub(crate) fn drain_received(&mut self) -> Vec<AppendReport> {
+        std::iter::from_fn(|| self.received.try_recv().ok()).flatten().collect()
     }
 
     /// Whether nothing more is to be had now.
-    pub(crate) fn nothing_more(&mut self) -> bool {
-        self.came.try_recv().is_err()
+    pub(crate) fn is_drained(&mut self) -> bool {
+        self.received.try_recv().is_err()
     }
 }
 
@@ -126,11 +126,11 @@ pub(crate) fn record(tenure: u64, n: u64) -> Record {
 pub(crate) async fn read(reader: &mut dyn LogReader, count: usize) -> Vec<StoredRecord> {
     let mut records = Vec::new();
     while records.len() < count {
-        let more = tokio::time::timeout(PATIENCE, reader.next()).await;
+        let more = tokio::time::timeout(TIMEOUT, reader.next()).await;
         match more.expect("there is more to read") {
             Ok(more) => records.extend(more),
             Err(ReadError::Retryable(_)) => {}
-            Err(fault) => panic!("{fault}"),
+            Err(error) => panic!("{error}"),
         }
     }
     records

@@ -2,26 +2,26 @@
 
 use rdkafka::admin::{AdminOptions, NewTopic, TopicReplication};
 use usher_log::kafka::{
-    AdminFault, KafkaConfig, MAX_MESSAGE_BYTES, MIN_MESSAGE_BYTES, Setting, Severity, check_topic,
+    KafkaConfig, MAX_MESSAGE_BYTES, MIN_MESSAGE_BYTES, Setting, Severity, TopicAdminError, check_topic,
     ensure_topics, repair_topic,
 };
 
-use super::test_topics::{Reports, TestTopics, admin, config, read, record};
+use super::test_topics::{ReportCollector, TestTopics, admin, config, read, record};
 
 #[tokio::test]
 async fn the_topics_that_migrate_makes_are_fit_for_the_log() {
-    let place = TestTopics::new(16).await;
-    let facts = check_topic(&place.config).await.unwrap();
+    let topics = TestTopics::new(16).await;
+    let facts = check_topic(&topics.config).await.unwrap();
     assert_eq!(facts.partitions, 16);
     assert!(facts.max_message_bytes >= MAX_MESSAGE_BYTES as u64);
-    let again = ensure_topics(&place.config).await.unwrap();
+    let again = ensure_topics(&topics.config).await.unwrap();
     assert_eq!(facts, again, "making them again changes nothing");
 }
 
 #[tokio::test]
 async fn with_one_broker_a_start_warns_that_its_loss_is_the_logs() {
-    let place = TestTopics::new(1).await;
-    let facts = check_topic(&place.config).await.unwrap();
+    let topics = TestTopics::new(1).await;
+    let facts = check_topic(&topics.config).await.unwrap();
     let warned: Vec<_> = facts.warnings.iter().map(|fault| (fault.setting, fault.severity)).collect();
     assert_eq!((facts.replicas, warned), (1, vec![(Setting::Replicas, Severity::Warn)]));
 }
@@ -31,15 +31,15 @@ async fn a_missing_topic_is_named_and_not_made_by_asking() {
     let config = config(1);
     for _ in 0..2 {
         let fault = check_topic(&config).await.unwrap_err();
-        assert!(matches!(&fault, AdminFault::Missing(topic) if *topic == config.topic), "{fault}");
+        assert!(matches!(&fault, TopicAdminError::Missing(topic) if *topic == config.topic), "{fault}");
     }
 }
 
 #[tokio::test]
 async fn another_number_of_partitions_than_configured_is_refused() {
-    let place = TestTopics::new(3).await;
-    let config = KafkaConfig { partitions: 4, ..place.config.clone() };
-    assert_eq!(refused(&config).await, [(Setting::Partitions, "4".to_owned(), "3".to_owned())]);
+    let topics = TestTopics::new(3).await;
+    let config = KafkaConfig { partitions: 4, ..topics.config.clone() };
+    assert_eq!(fatal_problems(&config).await, [(Setting::Partitions, "4".to_owned(), "3".to_owned())]);
 }
 
 #[tokio::test]
@@ -53,28 +53,28 @@ async fn each_setting_that_could_lose_records_is_refused_by_name() {
         (Setting::TimestampType, "LogAppendTime", "CreateTime"),
         (Setting::MaxMessageBytes, largest.as_str(), "1048588"),
     ] {
-        let place = made_with(&[(setting.name(), actual)]).await;
-        let found = refused(&place.config).await;
+        let topics = topic_with_settings(&[(setting.name(), actual)]).await;
+        let found = fatal_problems(&topics.config).await;
         assert_eq!(found, [(setting, expected.to_owned(), actual.to_owned())]);
     }
 }
 
 #[tokio::test]
 async fn a_start_warns_of_brokers_that_compress_anew_and_a_repair_ends_it() {
-    let place = made_with(&[("compression.type", "zstd")]).await;
+    let topics = topic_with_settings(&[("compression.type", "zstd")]).await;
     let warned = async || -> Vec<Setting> {
-        check_topic(&place.config).await.unwrap().warnings.iter().map(|fault| fault.setting).collect()
+        check_topic(&topics.config).await.unwrap().warnings.iter().map(|fault| fault.setting).collect()
     };
     assert_eq!(warned().await, [Setting::Replicas, Setting::CompressionType]);
-    repair_topic(&place.config).await.unwrap();
+    repair_topic(&topics.config).await.unwrap();
     assert_eq!(warned().await, [Setting::Replicas]);
 }
 
 #[tokio::test]
 async fn whatever_brokers_compress_by_is_read() {
     for compression in ["producer", "uncompressed", "gzip", "snappy", "lz4", "zstd"] {
-        let place = made_with(&[("compression.type", compression)]).await;
-        let (log, mut reports) = (place.log(), Reports::new());
+        let topics = topic_with_settings(&[("compression.type", compression)]).await;
+        let (log, mut reports) = (topics.log(), ReportCollector::new());
         log.append(0, (0..100).map(|n| record(1, n)).collect(), &reports.sink);
         reports.offsets(100).await;
         let stored = read(&mut *log.read(0, 0), 100).await;
@@ -85,13 +85,13 @@ async fn whatever_brokers_compress_by_is_read() {
 
 #[tokio::test]
 async fn a_topic_with_a_lower_limit_accepts_a_burst_with_its_largest_record() {
-    let place = made_with(&[("max.message.bytes", "8388608")]).await;
-    assert_eq!(repair_topic(&place.config).await.unwrap(), []);
-    let limit = ensure_topics(&place.config).await.unwrap().max_record_bytes();
+    let topics = topic_with_settings(&[("max.message.bytes", "8388608")]).await;
+    assert_eq!(repair_topic(&topics.config).await.unwrap(), []);
+    let limit = ensure_topics(&topics.config).await.unwrap().max_record_bytes();
     assert_eq!(limit, 8_372_224);
     let mut records: Vec<_> = (0..2_000).map(|n| record(1, n)).collect();
     records[1_000].value = vec![b'x'; limit].into();
-    let (log, mut reports) = (place.log(), Reports::new());
+    let (log, mut reports) = (topics.log(), ReportCollector::new());
     log.append(0, records, &reports.sink);
     reports.offsets(2_000).await;
     assert_eq!(read(&mut *log.read(0, 0), 2_000).await[1_000].record.value.len(), limit);
@@ -99,38 +99,38 @@ async fn a_topic_with_a_lower_limit_accepts_a_burst_with_its_largest_record() {
 
 #[tokio::test]
 async fn all_faults_are_told_at_once() {
-    let place = made_with(&[("cleanup.policy", "compact"), ("retention.ms", "1000")]).await;
-    let told = check_topic(&place.config).await.unwrap_err().to_string();
-    assert!(told.contains("cleanup.policy is compact, expected delete"), "{told}");
-    assert!(told.contains("retention.ms is 1000, expected -1"), "{told}");
+    let topics = topic_with_settings(&[("cleanup.policy", "compact"), ("retention.ms", "1000")]).await;
+    let message = check_topic(&topics.config).await.unwrap_err().to_string();
+    assert!(message.contains("cleanup.policy is compact, expected delete"), "{message}");
+    assert!(message.contains("retention.ms is 1000, expected -1"), "{message}");
 }
 
 #[tokio::test]
 async fn a_repair_mends_what_is_wrong_and_says_what_it_was() {
     let wrong = [("cleanup.policy", "compact"), ("retention.ms", "1000"), ("max.message.bytes", "1048588")];
-    let place = made_with(&wrong).await;
-    let mended = repair_topic(&place.config).await.unwrap();
-    let mut was: Vec<_> = mended.iter().map(|fault| (fault.setting.name(), &*fault.actual)).collect();
+    let topics = topic_with_settings(&wrong).await;
+    let repaired = repair_topic(&topics.config).await.unwrap();
+    let mut was: Vec<_> = repaired.iter().map(|fault| (fault.setting.name(), &*fault.actual)).collect();
     was.sort_unstable();
     let mut expected = wrong;
     expected.sort_unstable();
     assert_eq!(was, expected);
-    check_topic(&place.config).await.unwrap();
-    assert_eq!(repair_topic(&place.config).await.unwrap(), [], "again there is nothing to do");
+    check_topic(&topics.config).await.unwrap();
+    assert_eq!(repair_topic(&topics.config).await.unwrap(), [], "again there is nothing to do");
 }
 
 #[tokio::test]
 async fn brokers_that_are_not_there_are_not_a_missing_topic() {
     let config = KafkaConfig { brokers: "127.0.0.1:1".to_owned(), ..config(1) };
     let fault = check_topic(&config).await.unwrap_err();
-    assert!(matches!(fault, AdminFault::Unreachable(_)), "{fault}");
+    assert!(matches!(fault, TopicAdminError::Unreachable(_)), "{fault}");
 }
 
 /// A topic as the log needs it, but for `settings`.
-pub(crate) async fn made_with(settings: &[(&str, &str)]) -> TestTopics {
-    let place = TestTopics { config: config(1) };
+pub(crate) async fn topic_with_settings(settings: &[(&str, &str)]) -> TestTopics {
+    let topics = TestTopics { config: config(1) };
     let largest = MAX_MESSAGE_BYTES.to_string();
-    let mut topic = NewTopic::new(&place.config.topic, 1, TopicReplication::Fixed(1));
+    let mut topic = NewTopic::new(&topics.config.topic, 1, TopicReplication::Fixed(1));
     for (name, fit) in [
         ("retention.ms", "-1"),
         ("retention.bytes", "-1"),
@@ -145,18 +145,18 @@ pub(crate) async fn made_with(settings: &[(&str, &str)]) -> TestTopics {
     for (name, value) in settings.iter().filter(|(name, _)| *name == "cleanup.policy") {
         topic = topic.set(name, value);
     }
-    let options = AdminOptions::new().operation_timeout(Some(super::test_topics::PATIENCE));
+    let options = AdminOptions::new().operation_timeout(Some(super::test_topics::TIMEOUT));
     let made = admin().create_topics([&topic], &options).await.unwrap();
     assert!(made.iter().all(Result::is_ok), "{made:?}");
     // The broker has it before everybody who asks is told of it.
-    while let Err(AdminFault::Missing(_)) = check_topic(&place.config).await {}
-    place
+    while let Err(TopicAdminError::Missing(_)) = check_topic(&topics.config).await {}
+    topics
 }
 
 /// What the start is refused for: setting, expected, actual.
-async fn refused(config: &KafkaConfig) -> Vec<(Setting, String, String)> {
+async fn fatal_problems(config: &KafkaConfig) -> Vec<(Setting, String, String)> {
     match check_topic(config).await {
-        Err(AdminFault::Unfit { faults, .. }) => faults
+        Err(TopicAdminError::Unfit { faults, .. }) => faults
             .into_iter()
             .filter(|fault| fault.severity == Severity::Refuse)
             .map(|fault| (fault.setting, fault.expected, fault.actual))

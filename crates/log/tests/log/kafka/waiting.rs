@@ -8,7 +8,7 @@ use usher_log::Log;
 use usher_log::kafka::{KafkaConfig, KafkaLog, ensure_topics};
 
 use super::cluster::Cluster;
-use super::test_topics::{PATIENCE, Reports, record};
+use super::test_topics::{ReportCollector, TIMEOUT, record};
 
 /// librdkafka sends nothing while this many records of a partition are unacknowledged.
 const WINDOW: u64 = 5;
@@ -29,10 +29,10 @@ fn busy_times() -> BTreeMap<PathBuf, Duration> {
 #[tokio::test(flavor = "multi_thread")]
 async fn the_producer_sleeps_while_the_broker_is_paused_and_then_writes_everything_in_order() {
     let cluster = Cluster::single().await;
-    let config = KafkaConfig { message_timeout: PATIENCE, ..cluster.config(1) };
+    let config = KafkaConfig { message_timeout: TIMEOUT, ..cluster.config(1) };
     ensure_topics(&config).await.unwrap();
     let of_other_tests = busy_times();
-    let (log, mut reports) = (KafkaLog::new(config).unwrap(), Reports::new());
+    let (log, mut reports) = (KafkaLog::new(config).unwrap(), ReportCollector::new());
     log.append(0, vec![record(1, 0)], &reports.sink);
     reports.offsets(1).await;
     let mut before = busy_times();

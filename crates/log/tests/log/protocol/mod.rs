@@ -19,7 +19,7 @@ use self::world::{Bounds, Protocol};
 /// Explores all that may happen, and asserts that nothing goes wrong and that
 /// what makes it hard does happen. At least so many states show that the model
 /// does not do less than it did.
-fn explore(bounds: Bounds, at_least: usize) {
+fn explore(bounds: Bounds, min_states: usize) {
     let start = Instant::now();
     let checker = Protocol::within(bounds).checker().spawn_dfs().join();
     let (states, depth) = (checker.unique_state_count(), checker.max_depth());
@@ -31,7 +31,7 @@ fn explore(bounds: Bounds, at_least: usize) {
             (_, None) => {}
         }
     }
-    assert!(states >= at_least, "only {states} states");
+    assert!(states >= min_states, "only {states} states");
 }
 
 #[test]

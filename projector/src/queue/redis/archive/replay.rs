@@ -8,22 +8,22 @@ use usher_log::record::{Offset, StoredRecord};
 use usher_log::tenure::Cursor;
 use usher_log::{Log, Partition};
 
-use super::{Archive, ArchiveError, Closed, RedisQueues};
-use crate::judge::judge;
-use crate::lineage::belongs_to;
+use super::{Archive, ArchiveError, ClosedOpening, RedisQueues};
+use crate::lineage::checkpoint_matches_log;
 use crate::queue::memory::MemoryQueues;
 use crate::store::{Batch, Checkpoint, Store, StoreError};
+use crate::validation::validate_records;
 
 /// One opening's queue, in partition 0 of a view of its own.
-pub(super) struct Replayed {
-    pub(super) closed: Closed,
+pub(super) struct ReplayedQueue {
+    pub(super) closed: ClosedOpening,
     pub(super) queues: MemoryQueues,
     pub(super) tickets: Vec<Ticket>,
 }
 
-impl Replayed {
+impl ReplayedQueue {
     async fn apply(&mut self, before: Checkpoint, stored: &StoredRecord) -> Result<(), StoreError> {
-        let batch = judge(0, before, std::slice::from_ref(stored)).batch;
+        let batch = validate_records(0, before, std::slice::from_ref(stored)).batch;
         match batch.events.first().map(|located| &*located.event) {
             Some(Event::VisitorJoined(event)) => self.tickets.push(event.ticket),
             Some(Event::TicketMoved(event)) => self.tickets.push(event.to),
@@ -38,10 +38,10 @@ impl Replayed {
 }
 
 /// The checkpoint before the record at `hint` if that schedules the opening, else the log's start.
-async fn start_of(
+async fn replay_start(
     log: &dyn Log,
     partition: Partition,
-    closed: &Closed,
+    closed: &ClosedOpening,
     hint: Option<Offset>,
 ) -> Result<Checkpoint, ArchiveError> {
     let Some(hint) = hint.filter(|hint| *hint < closed.checkpoint.position) else {
@@ -68,22 +68,22 @@ impl RedisQueues {
         archive: &Archive,
         log: &dyn Log,
         partition: Partition,
-        openings: Vec<(Closed, Option<Offset>)>,
+        openings: Vec<(ClosedOpening, Option<Offset>)>,
     ) -> Result<(), ArchiveError> {
         let Some((first, hint)) = openings.iter().min_by_key(|(_, hint)| *hint) else { return Ok(()) };
         let checkpoints = openings.iter().map(|(closed, _)| closed.checkpoint);
         let last = checkpoints.max_by_key(|checkpoint| checkpoint.position).unwrap_or_default();
         let _one_partition_at_a_time = archive.replaying.lock().await;
-        if !belongs_to(log, partition, last).await? {
+        if !checkpoint_matches_log(log, partition, last).await? {
             // The projection is about to rebuild this view.
             return Ok(());
         }
-        let mut at = start_of(log, partition, first, *hint).await?;
+        let mut at = replay_start(log, partition, first, *hint).await?;
         let mut pending = HashMap::new();
         for (closed, _) in openings {
             pending.insert(
                 closed.opening.clone(),
-                Replayed { closed, queues: MemoryQueues::new(1), tickets: Vec::new() },
+                ReplayedQueue { closed, queues: MemoryQueues::new(1), tickets: Vec::new() },
             );
         }
         let mut reader = log.read(partition, at.position);
@@ -91,7 +91,7 @@ impl RedisQueues {
             for stored in reader.next().await? {
                 let before = at;
                 at.position = stored.offset + 1;
-                at.cursor.judge(stored.offset, stored.record.stamp());
+                at.cursor.advance(stored.offset, stored.record.stamp());
                 let Some(opening) = &stored.record.key else { continue };
                 let Some(replayed) = pending.get_mut(opening) else { continue };
                 replayed.apply(before, &stored).await?;

@@ -14,16 +14,16 @@ use usher_log::record::Offset;
 use usher_reach::database::Database;
 
 use super::super::encode;
-use super::replay::Replayed;
-use super::{ArchiveError, Closed};
-use crate::answers::Query;
-use crate::checkpoints::{signed, unsigned};
-use crate::pool::{Cancellable, in_time};
+use super::replay::ReplayedQueue;
+use super::{ArchiveError, ClosedOpening};
+use crate::checkpoints::{from_bigint, to_bigint};
+use crate::pool::{CancellableConnection, with_statement_timeout};
 use crate::queue::{QueueReader, TicketView};
 use crate::store::{Deadline, ViewError};
+use crate::view_queries::Query;
 
 /// Tickets per statement.
-const INSERT_ROWS: usize = 4_096;
+const TICKETS_PER_INSERT: usize = 4_096;
 
 /// The archive. Cheap to clone.
 #[derive(Clone)]
@@ -34,34 +34,34 @@ pub(crate) struct Archive {
 
 /// The lists of a draw.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) enum List {
+pub(crate) enum DrawList {
     Cohort,
     Order,
 }
 
 /// What Postgres knows of a closed opening.
-pub(super) struct Known {
+pub(super) struct ArchiveStatus {
     pub(super) is_archived: bool,
     /// The later of its closing and its last showing; none while those views lag.
     pub(super) over_at: Option<Timestamp>,
     pub(super) scheduled_offset: Option<Offset>,
 }
 
-fn unreadable(reason: impl ToString) -> ViewError {
+fn view_error(reason: impl ToString) -> ViewError {
     ViewError { view: "queue archive", reason: reason.to_string() }
 }
 
-fn ticket_of(row: &PgRow) -> Result<Option<(Ticket, TicketView)>, sqlx::Error> {
+fn ticket_from_row(row: &PgRow) -> Result<Option<(Ticket, TicketView)>, sqlx::Error> {
     let ticket = |column| row.try_get::<Option<[u8; 32]>, _>(column).map(|bytes| bytes.map(Ticket));
     let count = |column| row.try_get::<Option<i32>, _>(column).map(|count| count.map(i32::cast_unsigned));
     let Some(own) = ticket("ticket")? else { return Ok(None) };
-    let state = encode::state(row.try_get::<i8, _>("state")?.cast_unsigned());
+    let state = encode::decode_state(row.try_get::<i8, _>("state")?.cast_unsigned());
     let deadline = Option::zip(row.try_get("deadline_at")?, row.try_get("deadline_given")?);
     let view = TicketView {
         state: state.ok_or_else(|| sqlx::Error::Decode("unknown ticket state".into()))?,
         number: count("number")?,
         ahead: count("ahead")?,
-        deadline: deadline.map(|(at, given)| Deadline { at: Timestamp(at), given: unsigned(given) }),
+        deadline: deadline.map(|(at, given)| Deadline { at: Timestamp(at), given: from_bigint(given) }),
         moved_from: ticket("moved_from")?,
         moved_to: ticket("moved_to")?,
     };
@@ -83,13 +83,13 @@ async fn insert_tickets(
     insert.push_values(tickets, |mut row, (ticket, view)| {
         row.push_bind(opening.as_str())
             .push_bind(ticket.0)
-            .push_bind(encode::letter(view.state).cast_signed());
+            .push_bind(encode::encode_state(view.state).cast_signed());
         row.push_bind(view.number.map(u32::cast_signed)).push_bind(view.ahead.map(u32::cast_signed));
         row.push_bind(view.deadline.map(|deadline| deadline.at.0));
-        row.push_bind(view.deadline.map(|deadline| signed(deadline.given)));
+        row.push_bind(view.deadline.map(|deadline| to_bigint(deadline.given)));
         row.push_bind(view.moved_from.map(|from| from.0)).push_bind(view.moved_to.map(|to| to.0));
     });
-    in_time(insert.build().persistent(false).execute(connection), identity).await.map(drop)
+    with_statement_timeout(insert.build().persistent(false).execute(connection), identity).await.map(drop)
 }
 
 impl Archive {
@@ -101,8 +101,8 @@ impl Archive {
     pub(super) async fn look_up(
         &self,
         partition: Partition,
-        openings: &[Closed],
-    ) -> Result<Vec<Known>, sqlx::Error> {
+        openings: &[ClosedOpening],
+    ) -> Result<Vec<ArchiveStatus>, sqlx::Error> {
         // The history files events that concern all visitors under the house's ticket.
         let query = sqlx::query_as(
             "SELECT archived.opening IS NOT NULL,
@@ -126,23 +126,23 @@ impl Archive {
             .bind(Ticket::HOUSE.0)
             .bind(openings.iter().map(|closed| closed.opening.as_str()).collect::<Vec<_>>())
             .bind(openings.iter().map(|closed| closed.source.as_str()).collect::<Vec<_>>())
-            .bind(openings.iter().map(|closed| signed(closed.checkpoint.position)).collect::<Vec<_>>())
+            .bind(openings.iter().map(|closed| to_bigint(closed.checkpoint.position)).collect::<Vec<_>>())
             .bind(openings.iter().map(|closed| closed.closes_at.0).collect::<Vec<_>>());
         let rows: Vec<(bool, Option<i64>, Option<i64>)> =
-            in_time(query.fetch_all(&self.pool), identity).await?;
-        let known = rows.into_iter().map(|(is_archived, over_at, offset)| Known {
+            with_statement_timeout(query.fetch_all(&self.pool), identity).await?;
+        let statuses = rows.into_iter().map(|(is_archived, over_at, offset)| ArchiveStatus {
             is_archived,
             over_at: over_at.map(Timestamp),
-            scheduled_offset: offset.map(unsigned),
+            scheduled_offset: offset.map(from_bigint),
         });
-        Ok(known.collect())
+        Ok(statuses.collect())
     }
 
     /// Replaces the opening's archive in one transaction.
-    pub(super) async fn write(&self, replayed: &Replayed) -> Result<(), ArchiveError> {
-        let Replayed { closed: Closed { opening, source, .. }, queues, tickets } = replayed;
+    pub(super) async fn write(&self, replayed: &ReplayedQueue) -> Result<(), ArchiveError> {
+        let ReplayedQueue { closed: ClosedOpening { opening, source, .. }, queues, tickets } = replayed;
         if queues.status(opening, 0).await?.value.is_none() {
-            return Err(unreadable(format!("the replay missed the first event of `{opening}`")).into());
+            return Err(view_error(format!("the replay missed the first event of `{opening}`")).into());
         }
         // This row comes first: its lock makes a second projector wait.
         let upsert = sqlx::query(
@@ -151,29 +151,32 @@ impl Archive {
              SET source = excluded.source, cohort = excluded.cohort, drawn = excluded.drawn",
         );
         let (cohort, order) = (queues.cohort(opening).await?, queues.order(opening).await?);
-        let upsert =
-            upsert.bind(opening.as_str()).bind(source).bind(encode::list(&cohort)).bind(encode::list(&order));
+        let upsert = upsert
+            .bind(opening.as_str())
+            .bind(source)
+            .bind(encode::pack_tickets(&cohort))
+            .bind(encode::pack_tickets(&order));
         let delete = sqlx::query("DELETE FROM archived_tickets WHERE opening = $1").bind(opening.as_str());
-        let mut held = Cancellable::acquire(&self.pool).await?;
-        let mut transaction = in_time(held.connection.begin(), identity).await?;
-        in_time(upsert.execute(&mut *transaction), identity).await?;
-        in_time(delete.execute(&mut *transaction), identity).await?;
-        for chunk in tickets.chunks(INSERT_ROWS) {
+        let mut held = CancellableConnection::acquire(&self.pool).await?;
+        let mut transaction = with_statement_timeout(held.connection.begin(), identity).await?;
+        with_statement_timeout(upsert.execute(&mut *transaction), identity).await?;
+        with_statement_timeout(delete.execute(&mut *transaction), identity).await?;
+        for chunk in tickets.chunks(TICKETS_PER_INSERT) {
             let mut rows = Vec::with_capacity(chunk.len());
             for ticket in chunk {
                 rows.extend(queues.ticket(opening, 0, ticket).await?.value.map(|view| (*ticket, view)));
             }
             insert_tickets(&mut transaction, opening, rows).await?;
         }
-        in_time(transaction.commit(), identity).await?;
+        with_statement_timeout(transaction.commit(), identity).await?;
         held.release();
         Ok(())
     }
 
     /// The rows of a query of `archived_queues`: at least one.
-    async fn rows(&self, query: Query<'_>) -> Result<Vec<PgRow>, ViewError> {
-        let rows = in_time(query.fetch_all(&self.pool), identity).await.map_err(unreadable)?;
-        if rows.is_empty() { Err(unreadable("it is being rebuilt from the log")) } else { Ok(rows) }
+    async fn fetch_rows(&self, query: Query<'_>) -> Result<Vec<PgRow>, ViewError> {
+        let rows = with_statement_timeout(query.fetch_all(&self.pool), identity).await.map_err(view_error)?;
+        if rows.is_empty() { Err(view_error("it is being rebuilt from the log")) } else { Ok(rows) }
     }
 
     /// One answer for each of `tickets`, in order.
@@ -188,10 +191,10 @@ impl Archive {
              LEFT JOIN archived_tickets tickets ON tickets.opening = $1 AND ticket = ANY($3)
              WHERE queues.opening = $1 AND source = $2",
         );
-        let asked: Vec<&[u8]> = tickets.iter().map(|ticket| &ticket.0[..]).collect();
-        let rows = self.rows(query.bind(opening.as_str()).bind(source).bind(asked)).await?;
-        let found = rows.iter().filter_map(|row| ticket_of(row).transpose());
-        let found: HashMap<_, _> = found.collect::<Result<_, _>>().map_err(unreadable)?;
+        let requested: Vec<&[u8]> = tickets.iter().map(|ticket| &ticket.0[..]).collect();
+        let rows = self.fetch_rows(query.bind(opening.as_str()).bind(source).bind(requested)).await?;
+        let found = rows.iter().filter_map(|row| ticket_from_row(row).transpose());
+        let found: HashMap<_, _> = found.collect::<Result<_, _>>().map_err(view_error)?;
         Ok(tickets.iter().map(|ticket| found.get(ticket).copied()).collect())
     }
 
@@ -206,22 +209,23 @@ impl Archive {
             "SELECT (SELECT min(number) FROM archived_tickets WHERE opening = $1 AND state = 'W' AND ahead = $3)
              FROM archived_queues WHERE opening = $1 AND source = $2",
         );
-        let rows = self.rows(query.bind(opening.as_str()).bind(source).bind(skip.cast_signed())).await?;
-        Ok(rows[0].try_get::<Option<i32>, _>(0).map_err(unreadable)?.map(i32::cast_unsigned))
+        let rows =
+            self.fetch_rows(query.bind(opening.as_str()).bind(source).bind(skip.cast_signed())).await?;
+        Ok(rows[0].try_get::<Option<i32>, _>(0).map_err(view_error)?.map(i32::cast_unsigned))
     }
 
-    pub(crate) async fn list(
+    pub(crate) async fn draw_list(
         &self,
         opening: &OpeningId,
         source: &str,
-        list: List,
+        list: DrawList,
     ) -> Result<Arc<[Ticket]>, ViewError> {
         let query = sqlx::query(match list {
-            List::Cohort => "SELECT cohort FROM archived_queues WHERE opening = $1 AND source = $2",
-            List::Order => "SELECT drawn FROM archived_queues WHERE opening = $1 AND source = $2",
+            DrawList::Cohort => "SELECT cohort FROM archived_queues WHERE opening = $1 AND source = $2",
+            DrawList::Order => "SELECT drawn FROM archived_queues WHERE opening = $1 AND source = $2",
         });
-        let rows = self.rows(query.bind(opening.as_str()).bind(source)).await?;
-        let bytes: &[u8] = rows[0].try_get(0).map_err(unreadable)?;
+        let rows = self.fetch_rows(query.bind(opening.as_str()).bind(source)).await?;
+        let bytes: &[u8] = rows[0].try_get(0).map_err(view_error)?;
         Ok(bytes.as_chunks().0.iter().copied().map(Ticket).collect())
     }
 }

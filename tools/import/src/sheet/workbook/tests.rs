@@ -3,8 +3,8 @@ use std::io::Write;
 use zip::write::{SimpleFileOptions, ZipWriter};
 
 use super::*;
-use crate::files::Understood;
-use crate::prices::{Hints, Mapping};
+use crate::files::ImportResult;
+use crate::prices::{PriceHints, TableMapping};
 
 const RELATIONSHIPS: &str = "http://schemas.openxmlformats.org/officeDocument/2006/relationships";
 const HALL: &str = "Row|Seat|Category\nA|1|Prime\nA|2|Prime\n\nB|1|R석";
@@ -45,7 +45,7 @@ fn workbook(sheets: &[(&str, &str)], others: &[(&str, &str)]) -> Vec<u8> {
 }
 
 /// A table with `|` between its cells. Numbers become number cells, and XML stays as it is.
-fn rows(table: &str) -> String {
+fn rows_xml(table: &str) -> String {
     let cell = |text: &str| match text.parse::<f64>() {
         Ok(_) => format!("<c><v>{text}</v></c>"),
         _ if text.starts_with('<') => text.to_owned(),
@@ -54,22 +54,27 @@ fn rows(table: &str) -> String {
     table.lines().map(|line| format!("<row>{}</row>", String::from_iter(line.split('|').map(cell)))).collect()
 }
 
-fn hall_fault(bytes: Vec<u8>) -> String {
-    Understood::of(bytes, None, &Hints::default()).faults[0].to_string()
+fn first_hall_error(bytes: Vec<u8>) -> String {
+    ImportResult::from_files(bytes, None, &PriceHints::default()).faults[0].to_string()
 }
 
 #[test]
 fn a_hall_and_its_prices_are_read_from_the_chosen_sheets_as_from_csv() {
-    let prices = rows("2027; \"draft\"\n\nCategory|Price (KWD)\nPrime|1.234\nR석|19.499999999999996");
-    let both = workbook(&[("Hall", &rows(HALL)), ("Empty", ""), ("Prices", &prices)], &[]);
-    let mut mapping = Mapping::default();
-    let read = |mapping: &Mapping| Understood::mapped(both.clone(), Some(&both), &Hints::default(), mapping);
+    let prices = rows_xml("2027; \"draft\"\n\nCategory|Price (KWD)\nPrime|1.234\nR석|19.499999999999996");
+    let both = workbook(&[("Hall", &rows_xml(HALL)), ("Empty", ""), ("Prices", &prices)], &[]);
+    let mut mapping = TableMapping::default();
+    let read = |mapping: &TableMapping| {
+        ImportResult::with_mapping(both.clone(), Some(&both), &PriceHints::default(), mapping)
+    };
     assert!(read(&mapping).faults[0].problem.ends_with("Candidates: Hall (`Hall`), Prices (`Prices`)"));
     mapping.hall.plan_sheet = Some("Hall".to_owned());
-    assert_eq!(read(&mapping).faults[0].candidates[1].field, Field::PricesSheet);
+    assert_eq!(read(&mapping).faults[0].candidates[1].field, MappingField::PricesSheet);
     mapping.prices_sheet = Some("Prices".to_owned());
-    let csv =
-        Understood::of(HALL.into(), Some("Prime;1,2340 KWD\nR석;19,5 KWD".as_bytes()), &Hints::default());
+    let csv = ImportResult::from_files(
+        HALL.into(),
+        Some("Prime;1,2340 KWD\nR석;19,5 KWD".as_bytes()),
+        &PriceHints::default(),
+    );
     assert_eq!(csv.plan.as_ref().unwrap().details.category_prices["Prime"].amount, 1_234);
     let read = read(&mapping);
     assert_eq!((read.plan, read.ignored_lines), (csv.plan, vec![1]));
@@ -84,12 +89,12 @@ fn cells_without_a_usable_value_and_other_archives_are_named() {
         (r#"<c s="1"><v>46024</v></c>"#, "line 2: `2026-01-02` is not a seat"),
         (r#"<c s="1"><v>1e300</v></c>"#, "line 2: "),
     ] {
-        let sheet = rows(&format!("Row|Seat\nA|{cell}"));
-        let fault = hall_fault(workbook(&[("Hall", &sheet)], &[("xl/styles.xml", styles)]));
-        assert!(fault.starts_with(start), "{fault}");
+        let sheet = rows_xml(&format!("Row|Seat\nA|{cell}"));
+        let error = first_hall_error(workbook(&[("Hall", &sheet)], &[("xl/styles.xml", styles)]));
+        assert!(error.starts_with(start), "{error}");
     }
-    assert!(hall_fault(archive(&[("content.xml".to_owned(), String::new())])).contains("OpenDocument"));
-    assert!(hall_fault(workbook(&[], &[])[..100].to_vec()).contains("not a readable xlsx"));
+    assert!(first_hall_error(archive(&[("content.xml".to_owned(), String::new())])).contains("OpenDocument"));
+    assert!(first_hall_error(workbook(&[], &[])[..100].to_vec()).contains("not a readable xlsx"));
 }
 
 #[test]
@@ -110,17 +115,17 @@ fn workbooks_that_would_fill_the_memory_are_refused() {
         workbook(&[("Hall", "")], &[("xl/styles.xml", &styles)]),
         workbook(&[("Hall", &far_right)], &[]),
     ] {
-        assert!(hall_fault(bytes).starts_with("the workbook is too large"));
+        assert!(first_hall_error(bytes).starts_with("the workbook is too large"));
     }
     let corners = r#"<c r="A1"><v>1</v></c><c r="XFD1048576"><v>1</v></c>"#;
-    assert!(hall_fault(workbook(&[("Hall", corners)], &[])).starts_with("the table has more than"));
+    assert!(first_hall_error(workbook(&[("Hall", corners)], &[])).starts_with("the table has more than"));
 
     // The first entry of the central directory is the sheet. Its unpacked size is at offset 24.
     let declaring = |size: u32| {
-        let mut bytes = workbook(&[("Hall", &rows(HALL))], &[]);
+        let mut bytes = workbook(&[("Hall", &rows_xml(HALL))], &[]);
         let at = bytes.windows(4).position(|mark| mark == b"PK\x01\x02").unwrap() + 24;
         bytes[at..at + 4].copy_from_slice(&size.to_le_bytes());
-        Understood::of(bytes, None, &Hints::default()).faults[0].cause
+        ImportResult::from_files(bytes, None, &PriceHints::default()).faults[0].cause
     };
     assert_eq!(declaring(1 << 30), Cause::WorkbookTooLarge);
     assert!(matches!(declaring(10), Cause::WorkbookTooLarge | Cause::BrokenWorkbook));

@@ -1,0 +1,83 @@
+//! Requests as they go over a connection, and visitors who are inside.
+
+use std::io::Write;
+use std::net::SocketAddr;
+
+use tokio::io::{AsyncReadExt, AsyncWriteExt};
+use tokio::net::TcpStream;
+use usher_testing::Visitor;
+
+const OPENING_PATH: &str = "/v1/openings/premiere-2026";
+
+/// The `i`th seat's id; all have the same length.
+pub(crate) fn seat_id(i: usize) -> String {
+    format!("S{i:06}")
+}
+
+/// A connection that is used again and again.
+pub(crate) struct Connection {
+    stream: TcpStream,
+    request: Vec<u8>,
+    response: Vec<u8>,
+}
+
+impl Connection {
+    pub(crate) async fn new(address: SocketAddr) -> Self {
+        let stream = TcpStream::connect(address).await.unwrap();
+        stream.set_nodelay(true).unwrap();
+        Self { stream, request: Vec::new(), response: Vec::new() }
+    }
+
+    /// Sends a request, and reads its answer whole; the answer's status.
+    pub(crate) async fn send(&mut self, method: &str, path: &str, bearer: &str, body: &str) -> u16 {
+        self.request.clear();
+        let authorization =
+            if bearer.is_empty() { String::new() } else { format!("authorization: Bearer {bearer}\r\n") };
+        write!(
+            self.request,
+            "{method} {OPENING_PATH}{path} HTTP/1.1\r\nhost: usher\r\n{authorization}\
+             content-type: application/json\r\ncontent-length: {}\r\n\r\n{body}",
+            body.len(),
+        )
+        .unwrap();
+        self.stream.write_all(&self.request).await.unwrap();
+        self.response.clear();
+        loop {
+            assert_ne!(
+                self.stream.read_buf(&mut self.response).await.unwrap(),
+                0,
+                "the connection was closed"
+            );
+            if let Some(head) = self.response.windows(4).position(|window| window == b"\r\n\r\n")
+                && self.response.len() >= head + 4 + content_length(&self.response[..head])
+            {
+                return std::str::from_utf8(&self.response[9..12]).unwrap().parse().unwrap();
+            }
+        }
+    }
+}
+
+fn content_length(head: &[u8]) -> usize {
+    let head = std::str::from_utf8(head).unwrap();
+    let length = head.lines().find_map(|line| line.strip_prefix("content-length: "));
+    length.map_or(0, |length| length.parse().unwrap())
+}
+
+impl Connection {
+    pub(crate) async fn join(&mut self, visitor: &Visitor) {
+        let path = format!("/tickets/{}", visitor.ticket);
+        assert_eq!(self.send("PUT", &path, &visitor.secret, "{}").await, 201);
+    }
+
+    /// Enters as soon as they are admitted.
+    pub(crate) async fn enter(&mut self, visitor: &Visitor) {
+        let path = format!("/tickets/{}/entry", visitor.ticket);
+        loop {
+            match self.send("PUT", &path, &visitor.secret, "{}").await {
+                201 => return,
+                403 => tokio::time::sleep(std::time::Duration::from_millis(5)).await,
+                other => panic!("{other}: {}", String::from_utf8_lossy(&self.response)),
+            }
+        }
+    }
+}

@@ -1,0 +1,167 @@
+//! How many joins are taken from one address where no limit is configured.
+//!
+//! One client could send 27,000 a second, and leave no place in the lobby to
+//! anybody. What is taken is far above what people do, who never notice it.
+
+use std::net::IpAddr;
+use std::num::NonZeroU32;
+use std::sync::Once;
+
+use governor::Quota;
+use governor::clock::DefaultClock;
+use tracing::warn;
+
+use super::origin::JoinOrigin;
+use super::rate::{RateLimit, RemainingQuota};
+use super::unlisted::UnlistedProxyTracker;
+use super::{RETRY_JITTER_S, address_key};
+
+/// Differs from the module path because operators' log filters match on it.
+const LOG_TARGET: &str = "usher_command::http::rates::shares";
+
+/// Joins of one address in an hour, also all at once: a school of 2,000 may all
+/// join within a minute, each of them five times. By the hour and not by the
+/// minute, since a lobby may be open for days: at this rate two million places
+/// last a client for more than a week.
+const JOINS_PER_ADDRESS_PER_HOUR: NonZeroU32 = NonZeroU32::new(10_000).unwrap();
+/// The same for a network: who has one, has hundreds of addresses. Also for who
+/// says that they ask for others and may be an unknown proxy, with a town behind
+/// it, or may not: this leaves a client that makes it up ten hours.
+const JOINS_PER_NETWORK_PER_HOUR: NonZeroU32 = NonZeroU32::new(200_000).unwrap();
+const HOUR_S: u64 = 3_600;
+
+/// What was taken lately from each address and each network.
+#[derive(Debug)]
+pub(super) struct PerClientUsage {
+    addresses: RateLimit,
+    networks: RateLimit,
+    refusal_warning: Once,
+    private_address_warning: Once,
+}
+
+impl PerClientUsage {
+    pub(super) fn new() -> Self {
+        let rate = |name, limit| {
+            let rate = RateLimit::new(name, Quota::per_hour(limit), HOUR_S, DefaultClock::default());
+            rate.with_retry_jitter(RETRY_JITTER_S)
+        };
+        Self {
+            addresses: rate("address", JOINS_PER_ADDRESS_PER_HOUR),
+            networks: rate("network", JOINS_PER_NETWORK_PER_HOUR),
+            refusal_warning: Once::new(),
+            private_address_warning: Once::new(),
+        }
+    }
+
+    /// Counts a join: returns the limit that applies, if any, and what is left of it. What there may be to set is
+    /// logged once: a flood is not a line for each join.
+    pub(super) fn take(
+        &self,
+        origin: JoinOrigin,
+        unlisted: &UnlistedProxyTracker,
+    ) -> Option<(&RateLimit, RemainingQuota)> {
+        match origin {
+            JoinOrigin::Visitor(address) => {
+                let (rate, remaining) = self.take_for_visitor(address);
+                if remaining.wait.is_some() {
+                    self.refusal_warning.call_once(|| {
+                        warn!(target: LOG_TARGET, %address, "an address exceeded the join rate limit; if many people share it, set \
+                            `limits.joins_per_address_per_minute`");
+                    });
+                }
+                Some((rate, remaining))
+            }
+            JoinOrigin::Crowd(address) => {
+                let remaining = self.networks.take(&network_key(address));
+                if exceeds_single_address_quota(remaining) {
+                    unlisted.record_proxy(address);
+                }
+                if remaining.wait.is_some() {
+                    unlisted.record_refusal(address);
+                }
+                Some((&self.networks, remaining))
+            }
+            JoinOrigin::Unnamed(address) => {
+                if !self.private_address_warning.is_completed()
+                    && exceeds_single_address_quota(self.networks.take(&network_key(address)))
+                {
+                    self.private_address_warning.call_once(|| {
+                        warn!(target: LOG_TARGET, %address, "many joins from a private address that has no rate limit; if it is a \
+                            proxy, configure it to send `X-Forwarded-For`");
+                    });
+                }
+                None
+            }
+        }
+    }
+
+    /// What is left to a visitor, and of what. Who is refused for their address
+    /// takes nothing from their neighbours.
+    fn take_for_visitor(&self, address: IpAddr) -> (&RateLimit, RemainingQuota) {
+        let own = self.addresses.take(&address_key(address));
+        if own.wait.is_none() {
+            let shared = self.networks.take(&network_key(address));
+            if shared.wait.is_some() {
+                return (&self.networks, shared);
+            }
+        }
+        (&self.addresses, own)
+    }
+}
+
+fn exceeds_single_address_quota(remaining: RemainingQuota) -> bool {
+    JOINS_PER_NETWORK_PER_HOUR.get() - remaining.joins > JOINS_PER_ADDRESS_PER_HOUR.get()
+}
+
+/// What one provider or company has side by side: 256 IPv4 addresses, or the
+/// 65,536 IPv6 networks that a customer may get.
+fn network_key(address: IpAddr) -> [u8; 8] {
+    let mut key = address_key(address);
+    key[if address.is_ipv4() { 3 } else { 6 }..].fill(0);
+    key
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// How many of so many joins `address` may send at once, and which limit
+    /// ends them.
+    fn count_allowed_joins(
+        shares: &PerClientUsage,
+        address: &str,
+        joins: u32,
+    ) -> (u32, Option<&'static str>) {
+        let address = address.parse().unwrap();
+        for taken in 0..joins {
+            let (rate, remaining) = shares.take_for_visitor(address);
+            if remaining.wait.is_some() {
+                return (taken, Some(rate.name));
+            }
+        }
+        (joins, None)
+    }
+
+    #[test]
+    fn a_school_joins_at_once_and_a_client_that_goes_on_takes_nothing_from_its_neighbours() {
+        let shares = PerClientUsage::new();
+        assert_eq!(count_allowed_joins(&shares, "192.0.2.7", 10_000), (10_000, None));
+        let (more, limit) = count_allowed_joins(&shares, "192.0.2.7", 300_000);
+        assert!(more < 1_000 && limit == Some("address"), "{more}");
+        assert_eq!(count_allowed_joins(&shares, "192.0.2.8", 10_000), (10_000, None));
+    }
+
+    #[test]
+    fn who_has_a_whole_network_does_not_have_as_many_shares() {
+        for network in ["192.0.2.", "2001:db8:7:"] {
+            let shares = PerClientUsage::new();
+            let address = |n: u32| {
+                if network.contains(':') { format!("{network}{n}::1") } else { format!("{network}{n}") }
+            };
+            let all: Vec<_> = (0..21).map(|n| count_allowed_joins(&shares, &address(n), 10_000)).collect();
+            assert_eq!(all[..20], [(10_000, None); 20], "{network}");
+            assert_eq!(all[20].1, Some("network"), "{network}");
+            assert_eq!(count_allowed_joins(&shares, "198.51.100.1", 100), (100, None));
+        }
+    }
+}

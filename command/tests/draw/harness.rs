@@ -1,0 +1,240 @@
+//! A partition's writers over a log in a list, driven by hand: nothing
+//! happens before the test says so.
+
+use std::collections::VecDeque;
+use std::sync::Arc;
+
+use secrecy::SecretString;
+use usher_command::draw_keys::DrawKeys;
+use usher_command::writer::{HashRequest, Output, Partition, Reply, SubmittedCommand, WriterConfig};
+use usher_events::event::{Beacon, BeaconValue, Event};
+use usher_events::ids::{Actor, CommandId, Hash, OpeningId, Ticket};
+use usher_events::policy::Policy;
+use usher_events::time::Timestamp;
+use usher_log::AppendReport;
+use usher_log::record::{Record, StoredRecord};
+use usher_opening::{Command, Request, Schedule, schedule_id};
+use uuid::Uuid;
+
+/// When quicknet's round 1,000 came out.
+const ROUND_AT: Timestamp = Timestamp(1_692_806_364_000);
+const RANDOM: u64 = 0x5eed;
+
+/// The moment `seconds` after round 1,000 came out.
+pub(crate) fn at(seconds: i64) -> Timestamp {
+    Timestamp(ROUND_AT.0 + seconds * 1_000)
+}
+
+/// Opens a minute before the round.
+pub(crate) const OPENS_AT_S: i64 = -60;
+
+pub(crate) fn opening(name: &str) -> OpeningId {
+    OpeningId::new(name).unwrap()
+}
+
+pub(crate) fn ticket(i: u8) -> Ticket {
+    Ticket::from_secret(&[i; 32])
+}
+
+pub(crate) fn beacon() -> Beacon {
+    Beacon { source: "drand-quicknet".to_owned(), round: 1_000, round_at: ROUND_AT }
+}
+
+/// The round as the edge hands it on.
+pub(crate) fn beacon_value() -> BeaconValue {
+    BeaconValue {
+        source: "drand-quicknet".to_owned(),
+        round: 1_000,
+        randomness: "fe290beca10872ef2fb164d2aa4442de4566183ec51c56ff3cd603d930e54fdd".parse().unwrap(),
+        signature:
+            "b44679b9a59af2ec876b1a6b1ad52ea9b1615fc3982b19576350f93447cb1125e342b73a8dd2bacbe47e4b6b63ed5e39"
+                .to_owned(),
+    }
+}
+
+/// The command that brings it.
+pub(crate) fn submit_beacon_command() -> Command {
+    Command::BringBeacon { beacon: beacon_value(), drawn: None }
+}
+
+fn draw_keys() -> Arc<DrawKeys> {
+    let key = SecretString::from("a-draw-key-of-at-least-32-characters");
+    Arc::new(DrawKeys::new(vec![("test".to_owned(), key)]).unwrap())
+}
+
+/// The log: what landed, for all desks.
+#[derive(Default)]
+pub(crate) struct TestLog {
+    records: Vec<Record>,
+}
+
+impl TestLog {
+    /// What happened to `opening`.
+    pub(crate) fn events(&self, opening: &OpeningId) -> Vec<Event> {
+        let records = self.records.iter().filter(|record| record.key.as_ref() == Some(opening));
+        records.map(|record| Arc::unwrap_or_clone(record.event().unwrap())).collect()
+    }
+
+    pub(crate) fn len(&self) -> usize {
+        self.records.len()
+    }
+}
+
+/// One instance's partition.
+pub(crate) struct TestWriter {
+    pub(crate) partition: Partition<u64>,
+    keys: Arc<DrawKeys>,
+    /// Hashes that are asked for and not made.
+    pub(crate) hash_requests: VecDeque<HashRequest>,
+    /// Records handed over that have not landed.
+    pub(crate) unappended: VecDeque<Record>,
+    pub(crate) replies: Vec<(u64, Reply)>,
+    /// Who waits for which beacon, as it was told last.
+    pub(crate) beacons: Vec<(OpeningId, Beacon)>,
+    last_token: u64,
+}
+
+impl TestWriter {
+    /// One that hashes everything in another thread.
+    pub(crate) fn new() -> Self {
+        let keys = draw_keys();
+        let config = WriterConfig::new(1, "http://127.0.0.1:1".to_owned(), Arc::clone(&keys));
+        let config = WriterConfig { hash_inline: 0, ..config };
+        Self {
+            partition: Partition::new(0, Arc::new(config)),
+            keys,
+            hash_requests: VecDeque::new(),
+            unappended: VecDeque::new(),
+            replies: Vec::new(),
+            beacons: Vec::new(),
+            last_token: 0,
+        }
+    }
+
+    /// Reads what it has not read, and owns the partition from now on.
+    pub(crate) fn take_over(&mut self, log: &mut TestLog, now: Timestamp) {
+        self.request_ownership(now);
+        self.append_pending(log, now);
+        self.read(log, now);
+        assert!(self.partition.is_serving());
+    }
+
+    /// Is asked to own the partition.
+    pub(crate) fn request_ownership(&mut self, now: Timestamp) {
+        self.partition.set_wanted(true, now, RANDOM ^ now.0.cast_unsigned());
+        self.drain_outputs();
+    }
+
+    /// Reads what it has not folded.
+    pub(crate) fn read(&mut self, log: &TestLog, now: Timestamp) {
+        let from = usize::try_from(self.partition.state().position).unwrap();
+        self.read_from(log, from, now);
+    }
+
+    /// Reads from a place in the log on.
+    pub(crate) fn read_from(&mut self, log: &TestLog, from: usize, now: Timestamp) {
+        let stored = |(at, record): (usize, &Record)| StoredRecord {
+            offset: at as u64,
+            appended_at: now,
+            record: record.clone(),
+        };
+        let new = log.records.iter().enumerate().skip(from).map(stored).collect();
+        self.partition.on_records_read(new, now, RANDOM);
+        self.drain_outputs();
+    }
+
+    /// Sends a command; its answer comes under the number given back.
+    pub(crate) fn send(&mut self, opening: &OpeningId, command: Command, now: Timestamp) -> u64 {
+        self.last_token += 1;
+        let digest = command.digest(opening);
+        let id = match &command {
+            Command::Schedule(_) => schedule_id(opening),
+            command => command.own_id(&digest).unwrap_or(CommandId(Uuid::from_u128(self.last_token.into()))),
+        };
+        let actor = Actor::Operator("desk".into());
+        let request = Request { id, digest, actor, now, command };
+        let patience_until = Timestamp(now.0 + 8_000);
+        let submitted =
+            SubmittedCommand { opening: opening.clone(), request, patience_until, reply_to: self.last_token };
+        self.partition.submit(Box::new(submitted), now);
+        self.drain_outputs();
+        self.last_token
+    }
+
+    pub(crate) fn tick(&mut self, now: Timestamp) {
+        self.partition.tick(now, RANDOM);
+        self.drain_outputs();
+    }
+
+    /// Everything that was handed over lands, and is reported.
+    pub(crate) fn append_pending(&mut self, log: &mut TestLog, now: Timestamp) {
+        while let Some(record) = self.unappended.pop_front() {
+            let (tenure, n) = (record.headers.tenure, record.headers.n);
+            let outcome = Ok(log.records.len() as u64);
+            log.records.push(record);
+            self.partition.on_delivery_reports(
+                vec![AppendReport { partition: 0, tenure, n, outcome }],
+                now,
+                RANDOM,
+            );
+            self.drain_outputs();
+        }
+    }
+
+    /// Makes the hashes that were asked for first.
+    pub(crate) fn run_next_hash_job(&mut self, now: Timestamp) {
+        let HashRequest { purpose, opening, job, seed } =
+            self.hash_requests.pop_front().expect("no hashes are asked for");
+        self.partition.on_hash_result(purpose, &opening, job.run(seed), now, RANDOM);
+        self.drain_outputs();
+    }
+
+    fn drain_outputs(&mut self) {
+        loop {
+            let outputs = self.partition.take_outputs();
+            if outputs.is_empty() {
+                return;
+            }
+            for output in outputs {
+                match output {
+                    Output::Append(records) => self.unappended.extend(records),
+                    Output::Reply(token, reply) => self.replies.push((token, reply)),
+                    Output::Hash(order) => self.hash_requests.push_back(*order),
+                    Output::Beacons(awaited) => self.beacons = awaited,
+                    Output::Follow(_) | Output::Unfollow | Output::Owner(_) => {}
+                    Output::Fault(_) | Output::Changed(..) => {}
+                }
+            }
+        }
+    }
+
+    /// The answer to a command, if there is one.
+    pub(crate) fn reply(&self, token: u64) -> Option<&Reply> {
+        self.replies.iter().find(|(answered, _)| *answered == token).map(|(_, reply)| reply)
+    }
+
+    /// A schedule whose draw takes `beacon`.
+    pub(crate) fn schedule(&self, name: &str, beacon: Option<Beacon>) -> Command {
+        let opening = opening(name);
+        let (draw_key_id, seed_commitment) = self.keys.commit(&opening, schedule_id(&opening)).unwrap();
+        Command::Schedule(Box::new(Schedule {
+            titles: Default::default(),
+            title: name.to_owned(),
+            opens_at: at(OPENS_AT_S),
+            drains_at: None,
+            closes_at: at(36_000),
+            policy: Policy::default(),
+            beacon,
+            plans: Default::default(),
+            showings: Vec::new(),
+            seed_commitment,
+            draw_key_id,
+            poster: None,
+        }))
+    }
+
+    pub(crate) fn seed(&self, name: &str) -> Hash {
+        let opening = opening(name);
+        self.keys.seed("test", &opening, schedule_id(&opening)).unwrap()
+    }
+}

@@ -1,0 +1,173 @@
+//! The rules that never bend, checked from the log and what callers were
+//! told; by code that is not the writer's.
+
+mod replies;
+mod views;
+
+use std::collections::HashSet;
+use std::sync::Arc;
+
+use usher_command::writer::PartitionState;
+use usher_events::event::Event;
+use usher_events::ids::Hash;
+use usher_log::record::{StoredRecord, chain};
+use usher_opening::schedule_id;
+use usher_rule_check::rule;
+
+use crate::simulation::crowd::{self, opening};
+use crate::simulation::summary::CoverageCounts;
+use crate::simulation::world::World;
+
+/// A valid record with its event.
+struct ValidRecord<'a> {
+    stored: &'a StoredRecord,
+    event: Arc<Event>,
+}
+
+/// Which records count, by the protocol's text: a takeover opens a tenure, and
+/// only its unbroken continuation counts.
+fn valid_records(records: &[StoredRecord]) -> Vec<ValidRecord<'_>> {
+    let mut next: Option<(u64, u64)> = None;
+    let mut valid = Vec::new();
+    for stored in records {
+        let (tenure, n) = (stored.record.headers.tenure, stored.record.headers.n);
+        let is_valid = n == 0 || next == Some((tenure, n));
+        // A takeover's tenure is what it drew plus where it stands.
+        let tenure = if n == 0 { tenure.wrapping_add(stored.offset) } else { tenure };
+        next = is_valid.then_some((tenure, n + 1));
+        if is_valid {
+            valid.push(ValidRecord {
+                stored,
+                event: stored.record.event().expect("a writer writes what it can read"),
+            });
+        }
+    }
+    valid
+}
+
+/// Checks everything; what happened, or what broke.
+pub(crate) fn check(world: &World) -> Result<CoverageCounts, String> {
+    let records = world.log.records(0, 0, usize::MAX);
+    let valid = valid_records(&records);
+    check_hash_chain(&valid)?;
+    check_no_duplicate_effects(&valid)?;
+    check_no_secrets_logged(&records)?;
+    replies::check(world, &records, &valid)?;
+    views::check(world, &records, &valid)?;
+    Ok(summary(world, &records, &valid))
+}
+
+fn summary(world: &World, records: &[StoredRecord], valid: &[ValidRecord<'_>]) -> CoverageCounts {
+    let mut owner = None;
+    let mut all = CoverageCounts {
+        records: records.len() as u64,
+        void_records: (records.len() - valid.len()) as u64,
+        replies: world.replies.len() as u64,
+        archived: world.replies.iter().filter(|answer| answer.is_archived()).count() as u64,
+        ..world.counts
+    };
+    for record in valid {
+        match &*record.event {
+            Event::WriterClaimed(event) => {
+                all.takeovers += 1;
+                all.owner_changes += u64::from(owner.is_some_and(|owner| owner != &event.address));
+                owner = Some(&event.address);
+            }
+            Event::BookingConfirmed(event) => {
+                all.bookings += 1;
+                all.late_bookings += u64::from(event.late);
+            }
+            Event::RefundDue(_) => all.refunds += 1,
+            Event::BookingCancelled(_) => all.cancelled += 1,
+            Event::HoldsExpired(event) => all.expired_holds += event.holds.len() as u64,
+            Event::AdmissionsExpired(event) => {
+                all.missed_admissions += (event.away.len() + event.spent.len()) as u64
+            }
+            Event::OpeningClosed(_) => all.closed += 1,
+            _ => {}
+        }
+    }
+    all
+}
+
+/// Every opening's records form one chain without a gap.
+fn check_hash_chain(valid: &[ValidRecord<'_>]) -> Result<(), String> {
+    let (mut seq, mut last) = (0, Hash::default());
+    for record in valid {
+        let Some(key) = &record.stored.record.key else { continue };
+        let headers = &record.stored.record.headers;
+        seq += 1;
+        let expected = chain(&last, key, &record.stored.record.value, headers);
+        rule!(headers.seq == seq, "offset {}: seq {} where {seq} follows", record.stored.offset, headers.seq);
+        rule!(headers.chain == expected, "offset {}: the chain is broken", record.stored.offset);
+        last = headers.chain;
+    }
+    Ok(())
+}
+
+/// An accepted command has no second effect.
+fn check_no_duplicate_effects(valid: &[ValidRecord<'_>]) -> Result<(), String> {
+    let mut seen = HashSet::new();
+    for record in valid {
+        let headers = &record.stored.record.headers;
+        rule!(
+            headers.actor.starts_with("timer:") || seen.insert(headers.command_id),
+            "offset {}: command {} has a second effect: {}",
+            record.stored.offset,
+            headers.command_id,
+            record.event.kind()
+        );
+    }
+    Ok(())
+}
+
+/// No visitor's secret and no draw key is ever in the log, void records
+/// included, and no seed before its draw.
+fn check_no_secrets_logged(records: &[StoredRecord]) -> Result<(), String> {
+    let seed = crowd::draw_keys().seed("a", &opening(), schedule_id(&opening())).unwrap().to_string();
+    let secrets = crowd::secret_encodings();
+    let mut drawn = false;
+    for stored in records {
+        let value = String::from_utf8_lossy(&stored.record.value);
+        drawn |= value.contains("\"DrawHeld\"");
+        let seed = (!drawn).then_some(seed.as_str());
+        for secret in secrets.iter().map(String::as_str).chain(seed) {
+            let is_leaked = value.contains(secret) || stored.record.headers.actor.contains(secret);
+            rule!(!is_leaked, "offset {}: a secret is in the log", stored.offset);
+        }
+    }
+    Ok(())
+}
+
+/// The owner's state is what the log makes, by whoever folds it, as far as
+/// the owner has read.
+fn check_same_state(state: &PartitionState, owner: &PartitionState) -> Result<(), String> {
+    let comparable = |state: &PartitionState| {
+        let chained = state.openings.get(&opening());
+        let chained = chained.map(|chained| {
+            let opening = serde_json::to_value(&chained.opening).expect("an opening can be kept");
+            (opening, chained.seq, chained.chain)
+        });
+        (chained, state.archived.get(&opening()).cloned())
+    };
+    rule!(
+        state.cursor == owner.cursor,
+        "the owner thinks to be at {:?}, not {:?}",
+        owner.cursor,
+        state.cursor
+    );
+    rule!(comparable(state) == comparable(owner), "the owner's opening is not what the log makes");
+    Ok(())
+}
+
+/// Behind what the owner has read no record counts, unless it is a takeover that
+/// landed late.
+fn check_owner_has_all_events(state: &PartitionState, owner: &PartitionState) -> Result<(), String> {
+    let seq = |state: &PartitionState| {
+        let archived = state.archived.get(&opening()).map(|archived| archived.seq);
+        state.openings.get(&opening()).map(|chained| chained.seq).or(archived)
+    };
+    let (known, logged) = (seq(owner), seq(state));
+    rule!(known == logged, "the owner has {known:?} records of the opening, the log {logged:?}");
+    Ok(())
+}

@@ -1,0 +1,232 @@
+//! What callers were told, and what the writer decided and knows, replayed on
+//! the log.
+
+use std::collections::{BTreeMap, HashMap};
+
+use usher_command::writer::{PartitionState, Reply};
+use usher_events::event::Event;
+use usher_events::ids::{Actor, CommandId, Hash};
+use usher_events::time::Timestamp;
+use usher_log::record::{Offset, StoredRecord};
+use usher_opening::{Command, CommandResult, Decision, DueTimer, Opening, Refusal, Request};
+use usher_rule_check::{HistoryChecker, rule};
+
+use super::{ValidRecord, check_owner_has_all_events, check_same_state};
+use crate::simulation::crowd::opening;
+use crate::simulation::world::{HALF_A_YEAR_S, ObservedReply, World};
+
+/// What the log tells at one position.
+struct LogReplay<'a> {
+    state: PartitionState,
+    rules: HistoryChecker,
+    /// Accepted commands so far: where, and of which content.
+    effects: HashMap<CommandId, Hash>,
+    taken_over_at: Timestamp,
+    closed_at: Option<Timestamp>,
+    empty_opening: Opening,
+    replies: BTreeMap<Offset, Vec<&'a ObservedReply>>,
+}
+
+/// Goes through the log, and checks each decision and each answer where it
+/// was true.
+pub(super) fn check(
+    world: &World,
+    records: &[StoredRecord],
+    valid: &[ValidRecord<'_>],
+) -> Result<(), String> {
+    let mut replay = LogReplay {
+        state: PartitionState::default(),
+        rules: HistoryChecker::new(opening()),
+        effects: HashMap::new(),
+        taken_over_at: Timestamp::default(),
+        closed_at: None,
+        empty_opening: Opening::default(),
+        replies: BTreeMap::new(),
+    };
+    for observed in &world.replies {
+        match &observed.reply {
+            Reply::Done { position, .. } | Reply::Refused { position, .. } => {
+                replay.replies.entry(*position).or_default().push(observed);
+            }
+            Reply::Unknown | Reply::Elsewhere(_) => {}
+        }
+    }
+    // It may be at rest.
+    let mut owner = world.owner().state().clone();
+    owner.restore_evicted(&opening()).map_err(|fault| fault.to_string())?;
+    let mut remaining_valid = valid.iter().peekable();
+    for stored in records {
+        let event =
+            remaining_valid.next_if(|valid| valid.stored.offset == stored.offset).map(|valid| &*valid.event);
+        replay.step(stored, event).map_err(|violation| format!("offset {}: {violation}", stored.offset))?;
+        if replay.state.position == owner.position {
+            check_same_state(&replay.state, &owner)?;
+        }
+    }
+    check_owner_has_all_events(&replay.state, &owner)?;
+    let beyond = replay.replies.keys().find(|position| **position > records.len() as u64);
+    rule!(beyond.is_none(), "an answer is as of {beyond:?}, which is not there");
+    Ok(())
+}
+
+impl LogReplay<'_> {
+    fn opening(&self) -> &Opening {
+        self.state.openings.get(&opening()).map_or(&self.empty_opening, |chained| &chained.opening)
+    }
+
+    /// The next record; `event` when it counts.
+    fn step(&mut self, stored: &StoredRecord, event: Option<&Event>) -> Result<(), String> {
+        let answers = self.replies.remove(&(stored.offset + 1)).unwrap_or_default();
+        if let (Some(event), true) = (event, stored.record.key.is_some()) {
+            self.check_timer_order(event, stored)?;
+            let own = answers.iter().find(|observed| is_created(observed));
+            if let Some(observed) = own {
+                self.check_decision_repeats(&observed.request, event)?;
+            }
+            // The hall has no places for wheelchairs.
+            self.rules.apply(event, &stored.record.headers.actor, false)?;
+            self.effects.insert(stored.record.headers.command_id, stored.record.headers.digest);
+        }
+        match event {
+            Some(Event::WriterClaimed(takeover)) => {
+                self.taken_over_at = self.taken_over_at.max(takeover.at);
+                self.rules.taken_over(self.taken_over_at);
+            }
+            Some(Event::OpeningClosed(closed)) => self.closed_at = Some(closed.at),
+            _ => {}
+        }
+        self.state.fold(stored.clone()).map_err(|fault| fault.to_string())?;
+        let id = stored.record.headers.command_id;
+        for observed in answers {
+            let name = observed.request.command.name();
+            self.check_reply(observed, event.is_some().then_some(id))
+                .map_err(|violation| format!("{name} {}: {violation}", observed.request.id))?;
+        }
+        Ok(())
+    }
+
+    /// Before a command all due timers are decided, and a timer's event is
+    /// what was due.
+    fn check_timer_order(&self, event: &Event, stored: &StoredRecord) -> Result<(), String> {
+        let actor = &stored.record.headers.actor;
+        if matches!(event, Event::RefusalsCounted(_)) {
+            return Ok(());
+        }
+        let due = self.opening().due(event.at());
+        let noticed = matches!(event, Event::VisitorsWentAway(_) | Event::VisitorsReturned(_));
+        if noticed || !actor.starts_with("timer:") {
+            rule!(due.is_none(), "{} was decided before {due:?}, which was due", event.kind());
+            return Ok(());
+        }
+        // Hashes are checked by the rules.
+        if let Some(DueTimer::Decide(command)) = due {
+            let due = self.opening().due_at(&command, event.at()).unwrap_or_default();
+            let id = command.timer_id(&opening(), due);
+            rule!(stored.record.headers.command_id == id, "{actor} has another id than its deadline gives");
+            let digest = command.digest(&opening());
+            let actor = Actor::Timer(command.name());
+            return self
+                .check_decision_repeats(&Request { id, digest, actor, now: event.at(), command }, event);
+        }
+        let hashed = matches!(event, Event::LobbyClosed(_) | Event::DrawHeld(_));
+        rule!(hashed, "{actor} was not due");
+        Ok(())
+    }
+
+    /// Deciding is pure: the same request at the same time on the same past
+    /// leads to the same event.
+    fn check_decision_repeats(&self, request: &Request, event: &Event) -> Result<(), String> {
+        let again = self.opening().decide(&Request { now: event.at(), ..request.clone() });
+        rule!(
+            again.as_ref() == Ok(&Decision::Accepted(event.clone())),
+            "{} led to {event:?}, and again to {again:?}",
+            request.command.name()
+        );
+        Ok(())
+    }
+
+    /// An answer is true of its position, which the last record, if it
+    /// counts, has the id `last` at.
+    fn check_reply(&self, observed: &ObservedReply, last: Option<CommandId>) -> Result<(), String> {
+        let Request { id, digest, command, .. } = &observed.request;
+        match &observed.reply {
+            Reply::Done { created, resource, .. } => {
+                rule!(!created || last == Some(*id), "was acknowledged, and is not in the log");
+                let mut now = self.opening().resource(command);
+                if let CommandResult::Receipt { seq, chain, .. } = &mut now {
+                    let chained = &self.state.openings[&opening()];
+                    (*seq, *chain) = (chained.seq, chained.chain);
+                }
+                rule!(**resource == now, "was told {resource:?}, and is {now:?}");
+                self.check_prior_effect(command, *id, digest)?;
+                self.check_settlement(command, resource)
+            }
+            Reply::Refused { .. } if observed.is_archived() => {
+                let archived_at = self.closed_at.map(|closed_at| closed_at.plus_s(HALF_A_YEAR_S));
+                rule!(archived_at.is_some_and(|at| at <= observed.at), "an opening was archived too soon");
+                Ok(())
+            }
+            Reply::Refused { refusal, .. } => self.check_refusal(&observed.request, refusal),
+            Reply::Unknown | Reply::Elsewhere(_) => Ok(()),
+        }
+    }
+
+    /// "Done before" was done before, with this content; where it can be so
+    /// without, the resource shows it.
+    fn check_prior_effect(&self, command: &Command, id: CommandId, digest: &Hash) -> Result<(), String> {
+        let effect = self.effects.get(&id);
+        let known = matches!(
+            command,
+            Command::Join { .. }
+                | Command::Hold { .. }
+                | Command::HoldBest { .. }
+                | Command::Extend { .. }
+                | Command::AdmitByHand { .. }
+                | Command::AddShowing { .. }
+        );
+        rule!(!known || effect.is_some(), "was said to be done before, and was not");
+        // A payment is settled under whichever booking id comes.
+        let same = matches!(command, Command::Confirm { .. }) || effect.is_none_or(|effect| effect == digest);
+        rule!(same, "passed for another command of the same id");
+        Ok(())
+    }
+
+    /// A payment ended as it was told, and is never lost without a trace.
+    fn check_settlement(&self, command: &Command, resource: &CommandResult) -> Result<(), String> {
+        let Command::Confirm { hold, payment_reference, .. } = command else { return Ok(()) };
+        let booked = self.rules.settlement(*hold, payment_reference);
+        let told = matches!(resource, CommandResult::Booking { .. });
+        rule!(booked == Some(told), "was told to be booked: {told}, and the log says {booked:?}");
+        Ok(())
+    }
+
+    fn check_refusal(&self, request: &Request, refusal: &Refusal) -> Result<(), String> {
+        let last_at = self.state.openings.get(&opening()).map_or(Timestamp(0), |chained| chained.last_at);
+        let now = match refusal {
+            // What is too late stays so, until the opening is archived.
+            Refusal::TooLateToHold { until } => *until,
+            Refusal::HoldOver { .. } => last_at.plus_s(30 * 24 * 3_600),
+            _ => last_at,
+        };
+        let again = self.opening().decide(&Request { now, ..request.clone() });
+        rule!(again.as_ref() == Err(refusal), "was refused with {refusal:?}, and again leads to {again:?}");
+        let id_known = self.effects.get(&request.id).is_some_and(|effect| *effect != request.digest);
+        let is_id_conflict = matches!(refusal, Refusal::IdReused | Refusal::IdInUse);
+        // Another showing of the same name has the name, not the command's id.
+        let is_name_conflict = matches!(request.command, Command::AddShowing { .. });
+        rule!(!is_id_conflict || id_known || is_name_conflict, "the id was used by nobody");
+        let merchant = matches!(request.actor, Actor::Merchant(_));
+        if let (Command::Confirm { hold, payment_reference, .. }, true) = (&request.command, merchant) {
+            let settled = self.rules.settlement(*hold, payment_reference);
+            rule!(settled.is_none(), "was refused with {refusal:?}, and is settled: {settled:?}");
+            let unknown = *refusal == Refusal::UnknownOpening
+                || *refusal == Refusal::UnknownHold && !self.rules.knows_hold(*hold);
+            rule!(unknown || is_id_conflict, "a payment was refused with {refusal:?}");
+        }
+        Ok(())
+    }
+}
+
+fn is_created(observed: &ObservedReply) -> bool {
+    matches!(observed.reply, Reply::Done { created: true, .. })
+}

@@ -1,0 +1,204 @@
+//! A partition goes from one owner to the next.
+
+use usher_command::writer::{Owner, Reply};
+use usher_events::event::Event;
+use usher_events::time::Timestamp;
+use usher_opening::Command;
+
+use crate::writer::cluster::TestCluster;
+use crate::writer::commands::{at, enter, hold, join, ticket};
+
+fn redirects_to(reply: Option<&Reply>, address: &str) -> bool {
+    matches!(reply, Some(Reply::Elsewhere(Owner::Other(to))) if &**to == address)
+}
+
+#[test]
+fn an_owner_that_is_not_wanted_any_more_finishes_what_is_in_flight_and_then_follows() {
+    let mut cluster = TestCluster::scheduled();
+    let sent = cluster.send(0, join(1));
+    cluster.set_wanted(0, false);
+    assert!(cluster.is_serving(0), "its record is in flight");
+    cluster.append_and_report(0);
+    cluster.expect_done(sent);
+    assert!(!cluster.is_serving(0));
+    assert!(cluster.partition(0).is_following());
+    cluster.read(1);
+    cluster.make_owner(1);
+    cluster.send_ok(1, join(2));
+    cluster.read(0);
+    assert_eq!(*cluster.owner(0), Owner::Other("http://1".into()));
+    assert_eq!(*cluster.owner(1), Owner::Me);
+}
+
+#[test]
+fn an_owner_that_is_not_wanted_any_more_begins_nothing() {
+    let mut cluster = TestCluster::scheduled();
+    cluster.advance_to(at(-1));
+    let sent = cluster.send(0, join(1));
+    cluster.set_wanted(0, false);
+    let waiting = cluster.send(0, join(2));
+    // Not even what is due.
+    cluster.advance_to(at(1));
+    cluster.append_next(0, 1);
+    assert_eq!(cluster.in_flight(0), 0, "else it would never be done with what is in flight");
+    assert!(cluster.partition(0).next_tick() > at(1), "it has nothing to do");
+    cluster.deliver_reports(0);
+    cluster.expect_done(sent);
+    cluster.expect_no_reply(waiting);
+    cluster.make_owner(1);
+    cluster.read(0);
+    assert!(redirects_to(cluster.reply(waiting), "http://1"));
+}
+
+#[test]
+fn who_asks_a_follower_is_sent_to_the_owner() {
+    let mut cluster = TestCluster::scheduled();
+    cluster.read(1);
+    cluster.set_wanted(1, false);
+    let token = cluster.send(1, join(1));
+    assert!(redirects_to(cluster.reply(token), "http://0"));
+}
+
+#[test]
+fn an_owner_that_was_replaced_unknown_to_it_acknowledges_nothing_more() {
+    let mut cluster = TestCluster::opened();
+    cluster.read(1);
+    cluster.make_owner(1);
+    // The old owner was asleep, and still thinks that it owns the partition.
+    assert!(cluster.is_serving(0) && cluster.is_serving(1));
+    let held = cluster.send(0, hold(1, 1, &[0]));
+    let already = cluster.send(0, enter(2));
+    cluster.append_next(0, 2);
+    cluster.deliver_reports(0);
+    assert!(!cluster.is_serving(0));
+    cluster.expect_no_reply(held);
+    cluster.expect_no_reply(already);
+    // What it wrote is void, and stands where the new owner's records should:
+    // that one takes over again, and what it was asked is decided then.
+    cluster.set_wanted(0, false);
+    let other = cluster.send(1, hold(2, 2, &[0]));
+    cluster.append_next(1, 1);
+    cluster.deliver_reports(1);
+    cluster.expect_no_reply(other);
+    cluster.advance_ms(1_500);
+    cluster.read(1);
+    cluster.complete_takeover(1);
+    cluster.append_and_report(1);
+    cluster.expect_done(other);
+    assert_eq!(cluster.partition(1).state().voids, 3);
+}
+
+#[test]
+fn an_owner_that_sees_more_in_the_log_than_it_wrote_is_no_owner() {
+    let mut cluster = TestCluster::opened();
+    cluster.check_end_offset(0);
+    assert!(cluster.is_serving(0));
+    cluster.read(1);
+    cluster.make_owner(1);
+    cluster.check_end_offset(0);
+    assert!(!cluster.is_serving(0));
+}
+
+#[test]
+fn a_command_whose_owner_lost_the_partition_has_one_effect_wherever_it_is_asked_again() {
+    let mut cluster = TestCluster::opened();
+    let lost = cluster.send_with_key(0, hold(1, 1, &[0]), 1);
+    // It lands, and its owner never hears of it.
+    cluster.append_next(0, 1);
+    cluster.take_reports(0);
+    cluster.read(1);
+    cluster.make_owner(1);
+    let again = cluster.send_with_key(1, hold(1, 1, &[0]), 1);
+    cluster.append_and_report(1);
+    cluster.expect_no_reply(lost);
+    assert!(matches!(cluster.reply(again), Some(Reply::Done { created: false, .. })));
+    let held = cluster.events().iter().filter(|event| matches!(event, Event::SeatsHeld(_))).count();
+    assert_eq!(held, 1);
+}
+
+#[test]
+fn what_was_not_durable_is_forgotten_with_the_tenure() {
+    let mut cluster = TestCluster::opened();
+    let lost = cluster.send(0, hold(1, 1, &[0]));
+    cluster.lose_next(0, 1);
+    cluster.deliver_reports(0);
+    // Its caller stops waiting while nobody serves.
+    cluster.now = Timestamp(cluster.now.0 + 60_000);
+    cluster.tick(0);
+    cluster.expect_unknown(lost);
+    cluster.read(0);
+    cluster.complete_takeover(0);
+    let other = cluster.send(0, hold(2, 2, &[0]));
+    cluster.append_and_report(0);
+    cluster.expect_done(other);
+}
+
+#[test]
+fn an_owner_that_retires_decides_until_somebody_else_owns_the_partition() {
+    let mut cluster = TestCluster::opened();
+    cluster.partition(0).retire();
+    cluster.send_ok(0, hold(1, 1, &[0]));
+    assert!(cluster.is_serving(0), "nobody else decides yet");
+    cluster.read(1);
+    cluster.make_owner(1);
+    // The new owner's takeover has landed, and the old one does not know.
+    let late = cluster.send(0, hold(2, 2, &[1]));
+    cluster.append_next(0, 1);
+    cluster.deliver_reports(0);
+    cluster.read(0);
+    assert!(redirects_to(cluster.reply(late), "http://1"), "{:?}", cluster.reply(late));
+    cluster.advance_ms(60_000);
+    assert_eq!(cluster.in_flight(0), 0, "it takes nothing back, though it is still suggested to it");
+    assert_eq!(*cluster.owner(0), Owner::Other("http://1".into()));
+}
+
+#[test]
+fn an_owner_that_loses_its_assignment_decides_until_the_takeover_and_can_be_assigned_again() {
+    let mut cluster = TestCluster::opened();
+    cluster.assign(0, false);
+    cluster.advance_ms(60_000);
+    cluster.send_ok(0, join(4));
+    cluster.make_owner(1);
+    cluster.check_end_offset(0);
+    cluster.read(0);
+    assert_eq!(*cluster.owner(0), Owner::Other("http://1".into()));
+    cluster.advance_ms(2_000);
+    cluster.assign(0, true);
+    cluster.complete_takeover(0);
+    cluster.send_ok(0, join(5));
+}
+
+#[test]
+fn an_owner_that_lost_its_assignment_still_stops_at_once_when_it_is_not_wanted() {
+    let mut cluster = TestCluster::opened();
+    cluster.assign(0, false);
+    cluster.set_wanted(0, false);
+    assert!(!cluster.is_serving(0));
+}
+
+#[test]
+fn an_owner_that_lost_its_assignment_refuses_nothing_that_its_successor_would_accept() {
+    let mut cluster = TestCluster::opened();
+    cluster.make_owner(1);
+    cluster.send_ok(1, join(9));
+    cluster.now = at(2);
+    cluster.assign(0, false);
+    let token = cluster.send(0, enter(9));
+    cluster.expect_no_reply(token);
+    cluster.append_and_report(0);
+    cluster.read(0);
+    assert!(redirects_to(cluster.reply(token), "http://1"), "{:?}", cluster.reply(token));
+}
+
+#[test]
+fn a_follower_gives_receipts_only_once_it_has_caught_up() {
+    let mut cluster = TestCluster::opened();
+    let receipt = || Command::AskReceipt { ticket: ticket(3) };
+    cluster.read(1);
+    let end = cluster.end_offset();
+    let token = cluster.send(1, receipt());
+    assert_eq!(cluster.expect_done(token), end);
+    cluster.partition(1).catch_up_to(end + 1);
+    let token = cluster.send(1, receipt());
+    assert!(redirects_to(cluster.reply(token), "http://0"));
+}

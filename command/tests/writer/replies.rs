@@ -1,0 +1,281 @@
+//! An answer comes when what it tells is durable, and says as of when.
+
+use usher_command::writer::{Reply, WriterConfig};
+use usher_events::event::{Event, TicketState};
+use usher_events::ids::PlanName;
+use usher_events::plan::Seat;
+use usher_events::time::Timestamp;
+use usher_log::record::MAX_RECORD_BYTES;
+use usher_opening::{Command, CommandResult, Refusal, SeatProblem};
+
+use crate::writer::cluster::{COMMAND_TIMEOUT_S, TestCluster, config};
+use crate::writer::commands::{draw_keys, enter, hold, join, message, schedule};
+
+#[test]
+fn a_success_is_told_when_its_event_is_durable_and_not_before() {
+    let mut cluster = TestCluster::scheduled();
+    let token = cluster.send(0, join(1));
+    cluster.expect_no_reply(token);
+    cluster.append_next(0, 1);
+    cluster.expect_no_reply(token);
+    cluster.deliver_reports(0);
+    assert_eq!(cluster.expect_done(token), cluster.end_offset());
+}
+
+#[test]
+fn a_success_waits_for_every_earlier_record() {
+    let mut cluster = TestCluster::scheduled();
+    let tokens = [cluster.send(0, join(1)), cluster.send(0, join(2))];
+    cluster.append_next(0, 1);
+    let first = cluster.take_reports(0);
+    cluster.append_next(0, 1);
+    cluster.deliver_reports(0);
+    for token in tokens {
+        cluster.expect_no_reply(token);
+    }
+    cluster.deliver_given_reports(0, first);
+    for token in tokens {
+        cluster.expect_done(token);
+    }
+}
+
+#[test]
+fn who_waits_too_long_for_a_record_is_told_that_nobody_knows_and_what_lands_later_counts() {
+    let mut cluster = TestCluster::scheduled();
+    let token = cluster.send(0, join(1));
+    cluster.advance_ms(COMMAND_TIMEOUT_S * 1_000 - 1);
+    cluster.expect_no_reply(token);
+    cluster.advance_ms(1);
+    cluster.expect_unknown(token);
+    cluster.append_and_report(0);
+    let again = cluster.send(0, join(1));
+    cluster.append_and_report(0);
+    assert!(matches!(cluster.reply(again), Some(Reply::Done { created: false, .. })), "it had joined");
+}
+
+#[test]
+fn commands_are_decided_while_earlier_ones_are_in_flight_and_build_on_them() {
+    let mut cluster = TestCluster::opened();
+    let held = cluster.send(0, hold(1, 1, &[0, 1]));
+    let refused = cluster.send(0, hold(2, 2, &[1]));
+    let end = cluster.end_offset();
+    cluster.expect_no_reply(refused);
+    cluster.append_and_report(0);
+    assert_eq!(cluster.expect_done(held), end + 1);
+    let (refusal, position) = cluster.expect_refused(refused);
+    assert_eq!(position, end + 1, "true of what it was decided on");
+    let Refusal::SeatsTaken { conflicts, .. } = refusal else { panic!("{refusal:?}") };
+    assert_eq!((conflicts.len(), conflicts[0].why), (1, SeatProblem::Held));
+}
+
+#[test]
+fn a_refusal_waits_for_what_is_in_flight_at_its_decision_and_for_no_more() {
+    let mut cluster = TestCluster::opened();
+    let invalid_command = || Command::SetMessage { message: Some(String::new()) };
+    let immediate = cluster.send(0, invalid_command());
+    cluster.expect_refused(immediate);
+    let held = cluster.send(0, hold(1, 1, &[0]));
+    let refused = cluster.send(0, hold(2, 2, &[0]));
+    let later = cluster.send(0, join(9));
+    cluster.expect_no_reply(refused);
+    cluster.append_next(0, 1);
+    cluster.deliver_reports(0);
+    cluster.expect_done(held);
+    cluster.expect_refused(refused);
+    cluster.expect_no_reply(later);
+}
+
+#[test]
+fn a_refusal_of_a_writer_that_sent_nothing_of_late_waits_for_one_own_record() {
+    let mut cluster = TestCluster::opened();
+    let invalid_command = || Command::SetMessage { message: Some(String::new()) };
+    let end = cluster.end_offset();
+    cluster.now = Timestamp(cluster.now.0 + 1_001);
+    let tokens = cluster.send_together(0, [invalid_command(), enter(9)]);
+    for token in tokens {
+        cluster.expect_no_reply(token);
+    }
+    cluster.append_and_report(0);
+    for token in tokens {
+        assert_eq!(cluster.expect_refused(token).1, end, "true of what it was decided on");
+    }
+    assert_eq!((cluster.heartbeat_count(), cluster.end_offset()), (1, end + 1));
+    let immediate = cluster.send(0, invalid_command());
+    cluster.expect_refused(immediate);
+}
+
+#[test]
+fn a_writer_that_was_stopped_does_not_refuse_by_what_it_knew_before() {
+    let mut cluster = TestCluster::opened();
+    cluster.read(1);
+    cluster.set_wanted(1, true);
+    cluster.now = Timestamp(cluster.now.0 + 20_000);
+    cluster.tick(1);
+    cluster.complete_takeover(1);
+    assert!(cluster.is_serving(1));
+    cluster.send_ok(1, join(9));
+    // It does not know the ticket, nor that another has taken over.
+    let left = cluster.send(0, enter(9));
+    cluster.expect_no_reply(left);
+    cluster.append_and_report(0);
+    cluster.expect_no_reply(left);
+    assert!(!cluster.is_serving(0));
+}
+
+#[test]
+fn a_refusal_of_what_is_lost_with_its_reason_is_not_told() {
+    let mut cluster = TestCluster::opened();
+    let held = cluster.send(0, hold(1, 1, &[0]));
+    let refused = cluster.send(0, hold(2, 2, &[0]));
+    cluster.lose_next(0, 1);
+    // While the tenure is over, the first one's caller goes away.
+    cluster.deliver_reports(0);
+    cluster.expect_no_reply(held);
+    cluster.expect_no_reply(refused);
+    assert!(!cluster.is_serving(0));
+}
+
+#[test]
+fn what_is_so_already_waits_for_one_own_record_and_one_sign_of_life_serves_all() {
+    let mut cluster = TestCluster::opened();
+    let end = cluster.end_offset();
+    // In one batch: nothing is taken out before both are decided.
+    let tokens = cluster.send_together(0, [enter(1), enter(2), enter(1)]);
+    for token in tokens {
+        cluster.expect_no_reply(token);
+    }
+    assert_eq!((cluster.in_flight(0), cluster.heartbeat_count()), (1, 0));
+    cluster.append_and_report(0);
+    for token in tokens {
+        assert_eq!(cluster.expect_done(token), end, "true of what it was decided on");
+        let Some(Reply::Done { created: false, resource, .. }) = cluster.reply(token) else { panic!() };
+        assert!(matches!(resource.as_ref(), CommandResult::Entry { state: TicketState::Inside, .. }));
+    }
+    assert_eq!(cluster.heartbeat_count(), 1);
+}
+
+#[test]
+fn what_is_so_already_is_served_by_the_next_event_when_one_follows() {
+    let mut cluster = TestCluster::opened();
+    let [already, joined] = cluster.send_together(0, [enter(1), join(9)]);
+    cluster.append_and_report(0);
+    cluster.expect_done(already);
+    cluster.expect_done(joined);
+    assert_eq!(cluster.heartbeat_count(), 0);
+}
+
+#[test]
+fn an_own_record_that_was_sent_before_does_not_serve_what_is_so_already() {
+    let mut cluster = TestCluster::opened();
+    let joined = cluster.send(0, join(9));
+    let already = cluster.send(0, enter(1));
+    cluster.append_next(0, 1);
+    cluster.deliver_reports(0);
+    cluster.expect_done(joined);
+    cluster.expect_no_reply(already);
+    cluster.append_and_report(0);
+    cluster.expect_done(already);
+}
+
+#[test]
+fn what_was_done_before_is_told_when_the_original_is_durable() {
+    let mut cluster = TestCluster::opened();
+    let first = cluster.send(0, hold(1, 1, &[0]));
+    let again = cluster.send(0, hold(1, 1, &[0]));
+    cluster.expect_no_reply(again);
+    cluster.append_and_report(0);
+    let position = cluster.expect_done(first);
+    assert_eq!(cluster.expect_done(again), position);
+    assert!(matches!(cluster.reply(again), Some(Reply::Done { created: false, .. })));
+    let later = cluster.send(0, hold(1, 1, &[0]));
+    cluster.expect_done(later);
+    assert_eq!(cluster.in_flight(0), 0, "a repeat needs no record");
+}
+
+#[test]
+fn after_a_failed_append_those_who_still_wait_are_decided_again() {
+    let mut cluster = TestCluster::opened();
+    let before = cluster.events().len();
+    let held = cluster.send(0, hold(1, 1, &[0]));
+    let refused = cluster.send(0, hold(2, 2, &[0]));
+    let joined = cluster.send(0, join(9));
+    // The first is lost, the second lands: it is void.
+    cluster.lose_next(0, 1);
+    cluster.append_next(0, 1);
+    cluster.deliver_reports(0);
+    assert!(!cluster.is_serving(0));
+    cluster.advance_ms(1_000);
+    cluster.read(0);
+    cluster.complete_takeover(0);
+    assert!(cluster.is_serving(0));
+    cluster.append_and_report(0);
+    cluster.expect_done(held);
+    cluster.expect_refused(refused);
+    cluster.expect_done(joined);
+    let events = cluster.events();
+    let held = |event: &&Event| matches!(event, Event::SeatsHeld(_));
+    assert_eq!(events[before..].iter().filter(held).count(), 1);
+    assert_eq!(cluster.partition(0).state().voids, 1);
+}
+
+#[test]
+fn a_success_that_was_reported_in_another_place_is_none() {
+    let mut cluster = TestCluster::scheduled();
+    let token = cluster.send(0, join(1));
+    cluster.append_next(0, 1);
+    let mut reports = cluster.take_reports(0);
+    reports[0].outcome = Ok(0);
+    cluster.deliver_given_reports(0, reports);
+    assert!(!cluster.is_serving(0));
+    cluster.expect_no_reply(token);
+    cluster.advance_ms(1_000);
+    cluster.read(0);
+    cluster.complete_takeover(0);
+    cluster.append_and_report(0);
+    assert!(matches!(cluster.reply(token), Some(Reply::Done { created: false, .. })), "it had landed");
+}
+
+#[test]
+fn no_more_is_in_flight_than_is_allowed_and_the_rest_waits() {
+    let mut cluster = TestCluster::with_config(1, WriterConfig { max_in_flight: 2, ..config() });
+    cluster.make_owner(0);
+    cluster.send_ok(0, schedule(&draw_keys("k")));
+    let tokens: Vec<u64> = (1..=5).map(|visitor| cluster.send(0, join(visitor))).collect();
+    assert_eq!(cluster.in_flight(0), 2);
+    cluster.append_next(0, 1);
+    cluster.deliver_reports(0);
+    assert_eq!(cluster.in_flight(0), 2);
+    cluster.append_and_report(0);
+    for token in tokens {
+        cluster.expect_done(token);
+    }
+}
+
+#[test]
+fn answers_say_as_of_which_position_they_are_true() {
+    let mut cluster = TestCluster::scheduled();
+    let tokens = [cluster.send(0, join(1)), cluster.send(0, join(1)), cluster.send(0, message("Welcome"))];
+    cluster.append_and_report(0);
+    let positions = tokens.map(|token| cluster.expect_done(token));
+    let end = cluster.end_offset();
+    assert_eq!(positions, [end - 1, end - 1, end]);
+}
+
+#[test]
+fn what_is_larger_than_a_record_may_be_is_refused_and_ends_no_tenure() {
+    let mut cluster = TestCluster::new(1);
+    cluster.make_owner(0);
+    let Command::Schedule(mut large_schedule) = schedule(&draw_keys("k")) else { panic!("it schedules") };
+    let mut plan = large_schedule.plans.values().next().unwrap().clone();
+    let row = &mut plan.seating.zones[0].rows[0].seats;
+    let seat = row[0].clone();
+    row.extend(
+        (0..90_000).map(|i| Seat { seat_guid: crate::writer::commands::seat(1_000 + i), ..seat.clone() }),
+    );
+    large_schedule.plans.extend((0..3).map(|i| (PlanName::new(&format!("hall-{i}")).unwrap(), plan.clone())));
+    let token = cluster.send(0, Command::Schedule(large_schedule));
+    let (refusal, _) = cluster.expect_refused(token);
+    assert_eq!(*refusal, Refusal::TooLarge { max_bytes: MAX_RECORD_BYTES });
+    assert_eq!(cluster.in_flight(0), 0);
+    cluster.send_ok(0, schedule(&draw_keys("k")));
+}

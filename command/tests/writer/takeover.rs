@@ -1,0 +1,240 @@
+//! When an instance takes a partition over, and when it serves.
+
+use usher_command::writer::{Owner, WriterConfig};
+use usher_events::event::{Event, WriterClaimed};
+use usher_events::ids::{CommandId, Hash};
+use usher_events::time::Timestamp;
+use usher_log::record::{Headers, Record};
+use usher_log::tenure::FencingToken;
+use usher_opening::{Command, DueTimer};
+use uuid::Uuid;
+
+use crate::writer::cluster::{COMMAND_TIMEOUT_S, TestCluster, config};
+use crate::writer::commands::{at, draw_keys, join, opening, schedule};
+
+#[test]
+fn commands_wait_while_it_takes_over_and_are_decided_when_it_serves() {
+    let mut cluster = TestCluster::new(1);
+    cluster.set_wanted(0, true);
+    let early = cluster.send(0, schedule(&draw_keys("k")));
+    cluster.append_next(0, 1);
+    cluster.deliver_reports(0);
+    let earlier = cluster.send(0, join(1));
+    assert!(!cluster.is_serving(0), "the takeover is not folded");
+    cluster.expect_no_reply(early);
+    cluster.read(0);
+    assert!(cluster.is_serving(0));
+    assert_eq!(*cluster.owner(0), Owner::Me);
+    cluster.append_and_report(0);
+    cluster.expect_done(early);
+    cluster.expect_done(earlier);
+}
+
+#[test]
+fn who_waits_longer_than_the_patience_is_told_that_nobody_knows() {
+    let mut cluster = TestCluster::new(1);
+    let first = cluster.send(0, schedule(&draw_keys("k")));
+    cluster.advance_ms(1_000);
+    let second = cluster.send(0, join(1));
+    cluster.advance_to(Timestamp(cluster.now.0 + COMMAND_TIMEOUT_S * 1_000 - 1_001));
+    cluster.expect_no_reply(first);
+    cluster.advance_ms(1);
+    cluster.expect_unknown(first);
+    cluster.expect_no_reply(second);
+    cluster.advance_ms(1_000);
+    cluster.expect_unknown(second);
+    cluster.make_owner(0);
+    assert_eq!(cluster.events(), [], "who was told so is decided no more");
+}
+
+#[test]
+fn an_instance_that_is_not_wanted_takes_over_nothing() {
+    let mut cluster = TestCluster::new(1);
+    cluster.advance_ms(60_000);
+    assert_eq!(cluster.in_flight(0), 0);
+    assert_eq!(*cluster.owner(0), Owner::Nobody);
+}
+
+#[test]
+fn nothing_is_claimed_before_what_was_there_at_the_start_is_folded() {
+    let mut cluster = TestCluster::scheduled();
+    let late = cluster.add_node(config());
+    let end = cluster.end_offset();
+    cluster.partition(late).catch_up_to(end);
+    cluster.set_wanted(late, true);
+    cluster.advance_ms(60_000);
+    assert_eq!(cluster.in_flight(late), 0);
+    cluster.read(late);
+    assert_eq!(cluster.in_flight(late), 1, "it takes over");
+}
+
+#[test]
+fn a_takeover_that_is_lost_is_followed_by_another_and_never_sooner_than_its_wait() {
+    let mut cluster = TestCluster::new(1);
+    cluster.set_wanted(0, true);
+    cluster.lose_next(0, 1);
+    cluster.deliver_reports(0);
+    assert_eq!(cluster.in_flight(0), 0, "not at once");
+    cluster.advance_ms(100);
+    cluster.complete_takeover(0);
+    assert!(cluster.is_serving(0));
+}
+
+#[test]
+fn clocks_that_differ_by_more_than_two_seconds_do_not_serve() {
+    for (behind_ms, serves) in [(2_000, true), (2_001, false)] {
+        let mut cluster = TestCluster::new(1);
+        cluster.set_wanted(0, true);
+        // The log's clock stamps the takeover; this one goes on slower.
+        cluster.now = Timestamp(cluster.now.0 - behind_ms);
+        cluster.append_next(0, 1);
+        cluster.now = Timestamp(cluster.now.0 + behind_ms);
+        cluster.deliver_reports(0);
+        cluster.read(0);
+        assert_eq!(cluster.is_serving(0), serves, "{behind_ms} ms");
+    }
+    let mut ahead = TestCluster::new(1);
+    ahead.set_wanted(0, true);
+    ahead.now = Timestamp(ahead.now.0 + 2_001);
+    ahead.append_next(0, 1);
+    ahead.now = Timestamp(ahead.now.0 - 2_001);
+    ahead.deliver_reports(0);
+    ahead.read(0);
+    assert!(!ahead.is_serving(0));
+    assert!(ahead.blocking_error(0).contains("clock"), "{}", ahead.blocking_error(0));
+    ahead.advance_ms(10_000);
+    ahead.complete_takeover(0);
+    assert!(ahead.is_serving(0), "once the clocks agree, it serves");
+    assert_eq!(ahead.blocking_error(0), "");
+}
+
+#[test]
+fn draw_keys_that_do_not_open_a_commitment_do_not_take_over() {
+    let mut cluster = TestCluster::scheduled();
+    for wrong in [draw_keys("z"), {
+        let keys = vec![("another".to_owned(), "k".repeat(32).into())];
+        std::sync::Arc::new(usher_command::draw_keys::DrawKeys::new(keys).unwrap())
+    }] {
+        let other = cluster.add_node(WriterConfig { draw_keys: wrong, ..config() });
+        cluster.read(other);
+        cluster.set_wanted(other, true);
+        cluster.advance_ms(20_000);
+        assert_eq!(cluster.in_flight(other), 0);
+        assert!(
+            cluster.blocking_error(other).contains("does not match the commitment"),
+            "{}",
+            cluster.blocking_error(other)
+        );
+    }
+    cluster.read(1);
+    cluster.set_wanted(1, true);
+    assert_eq!(cluster.in_flight(1), 1, "with the right keys it takes over");
+}
+
+#[test]
+fn a_drawn_opening_needs_its_key_no_more() {
+    let mut cluster = TestCluster::scheduled();
+    cluster.advance_to(at(1));
+    cluster.append_and_report(0);
+    let other = cluster.add_node(WriterConfig { draw_keys: draw_keys("z"), ..config() });
+    cluster.read(other);
+    cluster.set_wanted(other, true);
+    assert_eq!(cluster.in_flight(other), 1);
+}
+
+#[test]
+fn a_takeover_that_is_news_is_let_settle_before_it_is_answered_with_another() {
+    let mut cluster = TestCluster::new(2);
+    cluster.set_wanted(1, true);
+    cluster.set_wanted(0, true);
+    cluster.append_next(0, 1);
+    cluster.deliver_reports(0);
+    cluster.read(1);
+    cluster.append_next(1, 1);
+    // Both takeovers landed; the second stands, and the first one's reign is over.
+    cluster.deliver_reports(1);
+    cluster.read(1);
+    cluster.read(0);
+    assert!(cluster.is_serving(1) && !cluster.is_serving(0));
+    cluster.advance_ms(999);
+    assert_eq!(cluster.in_flight(0), 0);
+    cluster.advance_ms(501);
+    assert_eq!(cluster.in_flight(0), 1, "it is still wanted, too");
+}
+
+/// A record whose event this binary does not know.
+fn record_with_unknown_event(tenure: u64, n: u64) -> Record {
+    let headers = Headers {
+        tenure,
+        n,
+        seq: 2,
+        command_id: CommandId(Uuid::from_u128(1)),
+        digest: Hash::default(),
+        actor: "operator:desk".into(),
+        chain: Hash::default(),
+    };
+    let value = br#"{"type":"SeatsPainted","v":1,"at":1}"#.to_vec();
+    Record { key: Some(opening()), value: value.into(), headers }
+}
+
+#[test]
+fn a_partition_with_a_record_that_cannot_be_folded_is_taken_over_no_more() {
+    let mut cluster = TestCluster::new(2);
+    let takeover = WriterClaimed {
+        at: cluster.now,
+        address: "http://newer".to_owned(),
+        version: "99.0.0".to_owned(),
+        partitions: 1,
+    };
+    let takeover =
+        Record::for_writer(FencingToken { tenure: 5, n: 0 }, &Event::WriterClaimed(takeover)).unwrap();
+    cluster.append_external(takeover);
+    cluster.append_external(record_with_unknown_event(5, 1));
+    cluster.read(0);
+    cluster.set_wanted(0, true);
+    let waiting = cluster.send(0, join(1));
+    cluster.advance_ms(60_000);
+    assert_eq!(cluster.in_flight(0), 0);
+    cluster.expect_unknown(waiting);
+    assert_eq!(cluster.partition(0).state().position, 1, "it stands before the record");
+    assert!(
+        cluster.blocking_error(0).starts_with("record at offset 1 cannot be folded"),
+        "{}",
+        cluster.blocking_error(0)
+    );
+}
+
+#[test]
+fn a_partition_whose_log_cannot_be_read_on_is_taken_over_no_more() {
+    let mut cluster = TestCluster::new(1);
+    cluster.partition(0).on_read_error("a record is in format 2".to_owned(), Timestamp(0));
+    cluster.set_wanted(0, true);
+    cluster.advance_ms(60_000);
+    assert_eq!(cluster.in_flight(0), 0);
+    assert_eq!(cluster.blocking_error(0), "a record is in format 2");
+}
+
+#[test]
+fn a_void_record_that_cannot_be_folded_is_in_nobodys_way() {
+    let mut cluster = TestCluster::scheduled();
+    cluster.append_external(record_with_unknown_event(5, 1));
+    cluster.set_wanted(0, false);
+    cluster.make_owner(1);
+    cluster.send_ok(1, join(1));
+}
+
+#[test]
+fn a_follower_has_what_the_owner_has() {
+    let mut cluster = TestCluster::opened();
+    cluster.read(1);
+    let opening_json = |cluster: &mut TestCluster, node| {
+        let chained = &cluster.partition(node).state().openings[&opening()];
+        serde_json::to_value(&chained.opening).unwrap()
+    };
+    assert_eq!(opening_json(&mut cluster, 1), opening_json(&mut cluster, 0));
+    let due = cluster.partition(1).state().openings[&opening()].opening.due(at(700));
+    assert!(matches!(due, Some(DueTimer::Decide(Command::EndVisits))), "{due:?}");
+    cluster.now = at(700);
+    cluster.tick(1);
+    assert_eq!(cluster.in_flight(1), 0, "a follower has no timers");
+}

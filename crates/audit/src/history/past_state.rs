@@ -1,0 +1,27 @@
+//! What was so before a position: what a screen has to show that is as old.
+
+use std::collections::BTreeMap;
+
+use usher_events::event::TicketState;
+use usher_log::record::Offset;
+
+use super::History;
+
+impl History {
+    /// How many places are in each state.
+    pub fn queue_counts_at(&self, position: Offset) -> BTreeMap<TicketState, u32> {
+        let mut states = vec![None; self.visitors.len()];
+        for step in self.steps.iter().take_while(|step| step.when.offset < position) {
+            states[step.visitor as usize] = Some(step.became);
+        }
+        let mut counts = BTreeMap::new();
+        states.into_iter().flatten().for_each(|state| *counts.entry(state).or_default() += 1);
+        counts
+    }
+
+    /// The state of one place, if it was there.
+    pub fn ticket_state_at(&self, visitor: u32, position: Offset) -> Option<TicketState> {
+        let steps = self.steps.iter().take_while(|step| step.when.offset < position);
+        steps.filter(|step| step.visitor == visitor).last().map(|step| step.became)
+    }
+}

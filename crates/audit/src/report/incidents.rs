@@ -1,0 +1,39 @@
+//! Server changes during the sale, and visitors who entered a sold-out sale.
+
+use maud::{Markup, html};
+use usher_events::event::TAKEOVER_GRACE_S;
+
+use super::figures::Outage;
+use super::{MAX_TABLE_ROWS, ReportPage};
+
+impl ReportPage<'_> {
+    pub(super) fn incidents_section(&self) -> Markup {
+        let during = self.figures.outages.iter().filter(|outage| outage.from >= self.opened);
+        let outages: Vec<&Outage> = during.collect();
+        let in_vain =
+            t!(self, "wrong-in-vain", visitors = self.count_with_unit("visitors", self.figures.in_vain));
+        let answer = match (outages.len(), self.figures.in_vain) {
+            (0, 0) => t!(self, "wrong-nothing"),
+            (0, _) => in_vain.clone(),
+            (times, _) => t!(self, "wrong-outages", times = self.count_with_unit("times", times)),
+        };
+        let row = |outage: &&Outage| {
+            html! {
+                th scope="row" { (self.time(outage.from)) }
+                td { (self.time(outage.to)) }
+                td { (self.duration(outage.to.ms_since(outage.from))) }
+            }
+        };
+        self.section(
+            "wrong",
+            &answer,
+            html! {
+                @if !outages.is_empty() {
+                    p { (t!(self, "wrong-text", grace = TAKEOVER_GRACE_S)) }
+                    (self.table("rows", &["before", "after", "gap"], MAX_TABLE_ROWS, outages.iter(), row))
+                    @if self.figures.in_vain > 0 { p { (in_vain) } }
+                }
+            },
+        )
+    }
+}

@@ -1,0 +1,377 @@
+//! What happens to a booking: cancellations, moves, check-ins and new codes.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::hash::BuildHasher;
+
+use hashbrown::{HashMap, HashSet};
+use usher_events::event::{
+    BookingCancelled, BookingConfirmed, BookingMoved, CheckInUndone, CheckedIn, CodeReplaced,
+};
+use usher_events::ids::{
+    BookingId, CheckInId, HoldId, PaymentReference, RefundId, SeatId, ShowingId, Ticket,
+};
+use usher_events::prices::Fares;
+use usher_events::reference::BookingReference;
+use usher_events::time::Timestamp;
+
+use super::check::{ActorKind, EventCheck, saturating_u32};
+use super::list::{Keyed, KeyedList};
+use super::payments::are_same_seats;
+use super::sale::SaleState;
+use super::seats::{BLOCKED, FREE};
+use crate::deadlines;
+
+const MAX_DOOR_CHARS: usize = 60;
+
+/// A booking, also after its cancellation. Its owner, showing and payment are those of its hold.
+#[derive(Debug)]
+pub(super) struct Booking {
+    pub(super) id: BookingId,
+    pub(super) hold: u32,
+    /// Those that are still booked.
+    pub(super) seats: Box<[u32]>,
+    /// False if its visitor confirmed it.
+    is_paid: bool,
+    details: Option<Box<BookingDetails>>,
+}
+
+/// What most bookings lack until the day of the showing.
+#[derive(Debug, Clone)]
+struct BookingDetails {
+    fares: Fares,
+    cancelled: Vec<SeatId>,
+    /// For each seat that it was moved from, where that guest sits now.
+    moved: BTreeMap<SeatId, SeatId>,
+    check_ins: Vec<CheckIn>,
+}
+
+static NO_DETAILS: BookingDetails = BookingDetails {
+    fares: Fares(BTreeMap::new()),
+    cancelled: Vec::new(),
+    moved: BTreeMap::new(),
+    check_ins: Vec::new(),
+};
+
+#[derive(Debug, Clone)]
+struct CheckIn {
+    id: CheckInId,
+    door: String,
+    entered_at: Timestamp,
+    /// Empty for the whole booking.
+    seats: Vec<SeatId>,
+}
+
+impl Booking {
+    fn details(&self) -> &BookingDetails {
+        self.details.as_deref().unwrap_or(&NO_DETAILS)
+    }
+
+    fn details_mut(&mut self) -> &mut BookingDetails {
+        self.details.get_or_insert_with(|| Box::new(NO_DETAILS.clone()))
+    }
+}
+
+impl Keyed for Booking {
+    fn key(&self) -> &[u8; 16] {
+        self.id.0.as_bytes()
+    }
+}
+
+#[derive(Debug, Default)]
+pub(super) struct Bookings {
+    pub(super) list: KeyedList<Booking>,
+    /// Those that a timer must cancel, because their showing was cancelled.
+    pub(super) pending_cancellations: BTreeSet<BookingId>,
+    /// How many booking references were given.
+    reference_count: u64,
+    /// Payments that booked nothing: the hold's index and the hash of the reference.
+    pub(super) refused_payments: HashSet<(u32, u64)>,
+    /// Refunds that were not paid yet, with the owner's index and the hash of the payment reference.
+    pub(super) unpaid_refunds: HashMap<RefundId, (u32, u64)>,
+}
+
+impl Bookings {
+    /// Whether the booking that a timer cancels next was paid for, if there is one.
+    pub(super) fn is_next_cancellation_paid(&self) -> Option<bool> {
+        Some(self.list[self.list.find(self.pending_cancellations.first()?.0.as_bytes())?].is_paid)
+    }
+}
+
+impl SaleState {
+    pub(super) fn add_booking(
+        &mut self,
+        check: &mut EventCheck<'_>,
+        event: &BookingConfirmed,
+        hold: u32,
+        seats: Box<[u32]>,
+    ) {
+        self.require_unused_id(check, event.booking.0.as_bytes());
+        self.check_next_reference(check, event.reference.as_ref());
+        if self.bookings.list.find(event.booking.0.as_bytes()).is_none() {
+            let is_paid = !check.actor_kind.is_visitor();
+            let index =
+                self.bookings.list.push(Booking { id: event.booking, hold, seats, is_paid, details: None });
+            if !event.fares.is_empty() {
+                self.bookings.list[index].details_mut().fares = event.fares.clone();
+            }
+        }
+    }
+
+    fn check_next_reference(&mut self, check: &mut EventCheck<'_>, reference: Option<&String>) {
+        let expected =
+            BookingReference::nth(&self.lobby.commitment, self.bookings.reference_count).to_string();
+        self.bookings.reference_count += 1;
+        if reference.is_some() || !check.is_legacy {
+            check.expect_field("reference", &reference, &Some(&expected));
+        }
+    }
+
+    /// The booking that an event names, whose owner, showing and payment it must repeat.
+    fn find_booking(
+        &self,
+        check: &mut EventCheck<'_>,
+        (booking, ticket, showing): (BookingId, &Ticket, &ShowingId),
+        payment: Option<&PaymentReference>,
+    ) -> Option<u32> {
+        let index =
+            check.require_some(self.bookings.list.find(booking.0.as_bytes()), "a booking that exists")?;
+        let hold = &self.holds.list[self.bookings.list[index].hold];
+        self.tickets.require_owner(check, hold.owner, ticket);
+        check.expect_field("showing", showing, self.seats.showing(hold.showing).id());
+        let is_its_payment = |payment| self.hasher.hash_one(payment) == hold.payment;
+        check.require(payment.is_none_or(is_its_payment), "the reference of its payment");
+        Some(index)
+    }
+
+    fn require_not_cancelled(&self, check: &mut EventCheck<'_>, booking: &Booking) {
+        let is_active =
+            !booking.seats.is_empty() && !self.bookings.pending_cancellations.contains(&booking.id);
+        check.require(is_active, "a booking that is not cancelled");
+    }
+
+    /// Checks that the seats which a booking gives back are its own.
+    fn check_booked(
+        &self,
+        check: &mut EventCheck<'_>,
+        booking: BookingId,
+        showing: &ShowingId,
+        seats: &[SeatId],
+    ) {
+        let hold = self.bookings.list.find(booking.0.as_bytes()).map(|index| self.bookings.list[index].hold);
+        self.check_seats_belong_to(
+            check,
+            hold.map_or(HoldId(booking.0), |index| self.holds.list[index].id),
+            showing,
+            seats,
+        );
+    }
+
+    pub(super) fn on_booking_cancelled(
+        &mut self,
+        check: &mut EventCheck<'_>,
+        event: &BookingCancelled,
+    ) -> Option<()> {
+        self.check_booked(check, event.booking, &event.showing, &event.freed);
+        let named = (event.booking, &event.ticket, &event.showing);
+        let index = self.find_booking(check, named, Some(&event.payment_reference))?;
+        let booking = &self.bookings.list[index];
+        let (hold_index, hold) = (booking.hold, &self.holds.list[booking.hold]);
+        let (owner, showing, payment) = (hold.owner, hold.showing, hold.payment);
+        let shown = self.seats.showing(showing);
+        self.check_canceller(check, event, booking);
+        check.validate_text(event.blocked.as_ref());
+        let is_freed = |seat: &u32| event.freed.contains(shown.hall.id(*seat));
+        let (freed, remaining): (Vec<u32>, Vec<u32>) = booking.seats.iter().copied().partition(is_freed);
+        check.require(
+            freed.len() == 1 || !freed.is_empty() && remaining.is_empty(),
+            "one booked seat, or all",
+        );
+        check.expect_field("freed", &event.freed, &shown.hall.ids(&freed));
+        check.expect_field("remaining", &event.remaining, &shown.hall.ids(&remaining));
+        check.expect_field("fares", &event.fares, &booking.details().fares);
+        let is_free = shown.total(hold, &event.freed, &event.fares).is_some_and(|total| total.amount == 0);
+        // Releases 0.1.0 and 0.2.0 owed a refund for every cancellation.
+        if event.unpaid || !check.is_legacy {
+            check.expect_field("unpaid", &event.unpaid, &(!booking.is_paid || is_free));
+        }
+
+        self.vacate(hold_index, &freed, if event.blocked.is_some() { BLOCKED } else { FREE });
+        self.record_cancelled_seats(showing, &freed);
+        let person = self.tickets.person_mut(owner);
+        person.booked = person.booked.saturating_sub(u16::try_from(freed.len()).unwrap_or(u16::MAX));
+        if !event.unpaid {
+            let refund = RefundId { booking: event.booking, seats_left: saturating_u32(remaining.len()) };
+            self.bookings.unpaid_refunds.insert(refund, (owner, payment));
+        }
+        if remaining.is_empty() {
+            self.bookings.pending_cancellations.remove(&event.booking);
+        }
+        let booking = &mut self.bookings.list[index];
+        booking.seats = remaining.into();
+        let details = booking.details_mut();
+        details.fares = event.fares.restricted_to(&event.remaining);
+        details.cancelled.extend_from_slice(&event.freed);
+        Some(())
+    }
+
+    fn check_canceller(&self, check: &mut EventCheck<'_>, event: &BookingCancelled, booking: &Booking) {
+        let hold = &self.holds.list[booking.hold];
+        match check.actor_kind {
+            _ if event.blocked.is_some() => check.require_actor(&[ActorKind::Operator]),
+            ActorKind::Timer => check.require(
+                self.bookings.pending_cancellations.first() == Some(&booking.id)
+                    && event.remaining.is_empty(),
+                "the next whole booking of a cancelled showing, if a timer cancels it",
+            ),
+            ActorKind::Visitor(name) => {
+                let person = self.tickets.list[hold.owner].person;
+                if !self.people.later_tickets.contains(&(person, name)) {
+                    check.require_actor(&[ActorKind::Visitor(self.tickets.list[person].prefix())]);
+                }
+                let starts_at = self.seats.showing(hold.showing).showing.starts_at;
+                let is_in_time = deadlines::allows_cancellation(&self.policy, starts_at, check.at);
+                check.require(is_in_time, "time left under `cancel_until_s`");
+                let is_checked_in = |scan: &CheckIn| {
+                    scan.seats.is_empty() || scan.seats.iter().any(|seat| event.freed.contains(seat))
+                };
+                // Release 0.2.0 let visitors cancel after their check-in.
+                let is_used = booking.details().check_ins.iter().any(is_checked_in) && !check.is_legacy;
+                check.require(!is_used, "seats that are not checked in");
+            }
+            ActorKind::Operator | ActorKind::Merchant | ActorKind::Unknown => {
+                check.require_actor(&[ActorKind::Operator, ActorKind::Merchant])
+            }
+        }
+    }
+
+    pub(super) fn on_booking_moved(
+        &mut self,
+        check: &mut EventCheck<'_>,
+        event: &BookingMoved,
+    ) -> Option<()> {
+        check.require_actor(&[ActorKind::Operator]);
+        check.validate_text(event.blocked.as_ref());
+        self.check_booked(check, event.booking, &event.showing, &event.left);
+        let named = (event.booking, &event.ticket, &event.showing);
+        let index = self.find_booking(check, named, Some(&event.payment_reference))?;
+        let booking = &self.bookings.list[index];
+        let (hold, shown) = (booking.hold, self.seats.showing(self.holds.list[booking.hold].showing));
+        self.require_not_cancelled(check, booking);
+        let seats = shown.checked_indexes(check, &event.seats);
+        check.require(seats.len() == booking.seats.len(), "as many seats as are booked");
+        let was_cancelled = |seat| booking.details().cancelled.contains(seat);
+        check.require(
+            !event.seats.iter().any(was_cancelled),
+            "seats that were not cancelled from this booking",
+        );
+        let by_price = |seats: &[u32], except: &[u32]| {
+            let price = |seat: u32| {
+                let price = shown
+                    .showing
+                    .prices
+                    .with_standard_price(&shown.hall.prices, shown.hall.label(seat)?)
+                    .price?;
+                Some((price.amount, price.currency))
+            };
+            let mut priced: Vec<_> = seats
+                .iter()
+                .filter(|seat| !except.contains(seat))
+                .map(|seat| (price(*seat), *seat))
+                .collect();
+            priced.sort_by(|one, other| one.0.cmp(&other.0));
+            priced.into_iter().unzip::<_, _, Vec<_>, Vec<u32>>()
+        };
+        let (old_prices, left) = by_price(&booking.seats, &seats);
+        let (new_prices, taken) = by_price(&seats, &booking.seats);
+        check.require(!taken.is_empty(), "a change");
+        check.require(old_prices == new_prices, "seats at the same prices");
+        for (field, found, expected) in [("left", &event.left, &left), ("taken", &event.taken, &taken)] {
+            let expected = shown.hall.ids(expected);
+            // Release 0.2.0 did not sort them by price.
+            if !(check.is_legacy && are_same_seats(found, &expected)) {
+                check.expect_field(field, found, &expected);
+            }
+        }
+        let (own, mut fares) = (&booking.details().fares, booking.details().fares.clone());
+        let labels =
+            left.iter().zip(&taken).map(|(old, new)| shown.hall.label(*old).zip(shown.hall.label(*new)));
+        labels.flatten().for_each(|(old, new)| fares.set(&new, own.fare_for(&old)));
+        if !check.is_legacy {
+            check.expect_field("fares", &event.fares, &fares);
+        }
+
+        self.vacate(hold, &left, if event.blocked.is_some() { BLOCKED } else { FREE });
+        self.assign_seats(check, hold, &taken);
+        let booking = &mut self.bookings.list[index];
+        booking.seats = seats.into();
+        let BookingDetails { fares, moved, check_ins, .. } = booking.details_mut();
+        *fares = event.fares.restricted_to(&event.seats);
+        moved.extend(event.left.iter().map(|seat| (seat.clone(), seat.clone())));
+        for seat in check_ins.iter_mut().flat_map(|check_in| &mut check_in.seats).chain(moved.values_mut()) {
+            if let Some((_, new)) = event.left.iter().zip(&event.taken).find(|(old, _)| *old == seat) {
+                *seat = new.clone();
+            }
+        }
+        Some(())
+    }
+
+    /// A door without a network reports what has happened, so a check-in may repeat another or follow a
+    /// cancellation.
+    pub(super) fn on_checked_in(&mut self, check: &mut EventCheck<'_>, event: &CheckedIn) -> Option<()> {
+        check.require_actor(&[ActorKind::Operator]);
+        self.claim_id(check, event.check_in.0.as_bytes());
+        check.validate_text(Some(&event.door));
+        check.require_valid_input(
+            event.door.chars().count() <= MAX_DOOR_CHARS,
+            "a door name of at most 60 characters",
+        );
+        check.validate_date(event.entered_at);
+        check.require(event.entered_at <= check.at, "an `entered_at` that is not in the future");
+        let index = self.find_booking(check, (event.booking, &event.ticket, &event.showing), None)?;
+        let booking = &mut self.bookings.list[index];
+        let shown = self.seats.showing(self.holds.list[booking.hold].showing);
+        shown.checked_indexes(check, &event.seats);
+        let booked = shown.hall.ids(&booking.seats);
+        check.require(
+            event.seats.is_empty() || !are_same_seats(&event.seats, &booked),
+            "no `seats` for a whole booking",
+        );
+        let BookingDetails { moved, check_ins, .. } = booking.details_mut();
+        let is_current = |seat| {
+            booked.contains(seat) || !moved.contains_key(seat) || moved.values().any(|now| now == seat)
+        };
+        check.require(event.seats.iter().all(is_current), "the seats that the guests were moved to");
+        let (door, seats) = (event.door.clone(), event.seats.clone());
+        check_ins.push(CheckIn { id: event.check_in, door, entered_at: event.entered_at, seats });
+        Some(())
+    }
+
+    pub(super) fn on_check_in_undone(
+        &mut self,
+        check: &mut EventCheck<'_>,
+        event: &CheckInUndone,
+    ) -> Option<()> {
+        check.require_actor(&[ActorKind::Operator]);
+        let index = self.find_booking(check, (event.booking, &event.ticket, &event.showing), None)?;
+        let check_ins = &mut self.bookings.list[index].details_mut().check_ins;
+        let found = check_ins.iter().position(|scan| scan.id == event.check_in);
+        let scan =
+            check_ins.remove(check.require_some(found, "a check-in of this booking that was not undone")?);
+        check.expect_field("door", &event.door, &scan.door);
+        check.expect_time("entered_at", event.entered_at, scan.entered_at);
+        Some(())
+    }
+
+    pub(super) fn on_code_replaced(
+        &mut self,
+        check: &mut EventCheck<'_>,
+        event: &CodeReplaced,
+    ) -> Option<()> {
+        check.require_actor(&[ActorKind::Operator, ActorKind::Merchant]);
+        self.check_next_reference(check, Some(&event.reference));
+        let named = (event.booking, &event.ticket, &event.showing);
+        let index = self.find_booking(check, named, Some(&event.payment_reference))?;
+        self.require_not_cancelled(check, &self.bookings.list[index]);
+        Some(())
+    }
+}

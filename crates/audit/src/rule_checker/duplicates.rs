@@ -1,0 +1,170 @@
+//! Showings that share an external id, and seats that were booked in two of them at once.
+//!
+//! Partitions are read in any order, so bookings are compared by time after the log has been read.
+
+use std::collections::BTreeMap;
+use std::fmt;
+
+use serde::Serialize;
+use usher_events::event::{Event, HallChanged, ShowingChanged};
+use usher_events::ids::{OpeningId, SeatId, ShowingId};
+use usher_events::plan::Showing;
+use usher_events::time::{Timestamp, rfc3339};
+use usher_events::{queue_events, sale_events, setup_events, writer_events};
+
+use super::sale::SaleState;
+use crate::history::is_rehearsal;
+
+/// The end of a booking that was not cancelled.
+const NOT_CANCELLED: Timestamp = Timestamp(i64::MAX);
+
+/// A showing of an opening.
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize)]
+pub struct ShowingRef {
+    pub opening: OpeningId,
+    pub showing: ShowingId,
+}
+
+impl fmt::Display for ShowingRef {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{}/{}", self.opening, self.showing)
+    }
+}
+
+/// A seat that was booked in two showings at once.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct DoubleBooking {
+    pub seat: SeatId,
+    /// When it was booked the second time.
+    #[serde(with = "rfc3339")]
+    pub since: Timestamp,
+    /// In the order of the bookings.
+    pub showings: [ShowingRef; 2],
+}
+
+/// Showings that sell the same performance.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct DuplicateShowings {
+    pub external_id: String,
+    pub showings: Vec<ShowingRef>,
+    /// The first overlap of each seat that had one.
+    pub double_bookings: Vec<DoubleBooking>,
+}
+
+#[derive(Debug, Default)]
+struct Performance {
+    external_id: String,
+    is_cancelled: bool,
+    /// From when until when each seat was booked, since the showing has had this id.
+    booked: BTreeMap<SeatId, Vec<(Timestamp, Timestamp)>>,
+}
+
+/// The showings of one opening that have an external id.
+#[derive(Debug, Default)]
+pub(super) struct Performances {
+    /// A rehearsal copies showings, and sells nothing.
+    is_rehearsal: bool,
+    showings: BTreeMap<ShowingId, Performance>,
+}
+
+impl Performances {
+    pub(super) fn apply(&mut self, opening: &OpeningId, event: &Event, sale: &SaleState) {
+        match event {
+            Event::OpeningScheduled(event) => {
+                self.is_rehearsal = is_rehearsal(opening.as_str(), &event.title);
+                event.showings.iter().for_each(|showing| self.set_external_id(event.at, showing, sale));
+            }
+            Event::ShowingAdded(event) => self.set_external_id(event.at, &event.showing, sale),
+            Event::ShowingChanged(ShowingChanged { at, showing })
+            | Event::HallChanged(HallChanged { at, showing, .. }) => self.set_external_id(*at, showing, sale),
+            Event::BookingConfirmed(event) => {
+                self.update_booked_seats(event.at, &event.showing, &[], &event.seats)
+            }
+            Event::BookingMoved(event) => {
+                self.update_booked_seats(event.at, &event.showing, &event.left, &event.taken)
+            }
+            Event::BookingCancelled(event) => {
+                self.update_booked_seats(event.at, &event.showing, &event.freed, &[])
+            }
+            setup_events!() | queue_events!() | sale_events!() | writer_events!() => {}
+        }
+    }
+
+    /// Only the latest id counts, so that an operator can correct a wrong one.
+    fn set_external_id(&mut self, at: Timestamp, showing: &Showing, sale: &SaleState) {
+        let known = self.showings.remove(&showing.showing);
+        let Some(id) = showing.external_id.as_ref().filter(|_| !self.is_rehearsal) else { return };
+        let booked = match known {
+            Some(known) if known.external_id == *id => known.booked,
+            _ => sale
+                .booked_seats(&showing.showing)
+                .map(|seat| (seat.clone(), vec![(at, NOT_CANCELLED)]))
+                .collect(),
+        };
+        let performance = Performance { external_id: id.clone(), is_cancelled: showing.cancelled, booked };
+        self.showings.insert(showing.showing.clone(), performance);
+    }
+
+    fn update_booked_seats(
+        &mut self,
+        at: Timestamp,
+        showing: &ShowingId,
+        freed: &[SeatId],
+        taken: &[SeatId],
+    ) {
+        let Some(Performance { booked, .. }) = self.showings.get_mut(showing) else { return };
+        for seat in freed {
+            if let Some((_, until)) = booked.get_mut(seat).and_then(|times| times.last_mut()) {
+                *until = at;
+            }
+        }
+        taken.iter().for_each(|seat| booked.entry(seat.clone()).or_default().push((at, NOT_CANCELLED)));
+    }
+}
+
+/// A cancelled showing may be replaced by another with its id. That is reported only with a double booking.
+pub(super) fn find_duplicates<'a>(
+    openings: impl Iterator<Item = (&'a OpeningId, &'a Performances)>,
+) -> Vec<DuplicateShowings> {
+    let mut by_id = BTreeMap::<&str, BTreeMap<ShowingRef, &Performance>>::new();
+    for (opening, performances) in openings {
+        for (showing, performance) in &performances.showings {
+            let showing = ShowingRef { opening: opening.clone(), showing: showing.clone() };
+            by_id.entry(&performance.external_id).or_default().insert(showing, performance);
+        }
+    }
+    let shared = by_id.into_iter().filter(|(_, showings)| showings.len() > 1);
+    let duplicates = shared.filter_map(|(id, showings)| {
+        let double_bookings = double_bookings(&showings);
+        let on_sale = showings.values().filter(|performance| !performance.is_cancelled).count();
+        (on_sale > 1 || !double_bookings.is_empty()).then(|| DuplicateShowings {
+            external_id: id.to_owned(),
+            showings: showings.into_keys().collect(),
+            double_bookings,
+        })
+    });
+    duplicates.collect()
+}
+
+fn double_bookings(showings: &BTreeMap<ShowingRef, &Performance>) -> Vec<DoubleBooking> {
+    let mut by_seat = BTreeMap::<&SeatId, Vec<_>>::new();
+    for (showing, performance) in showings {
+        for (seat, times) in &performance.booked {
+            by_seat
+                .entry(seat)
+                .or_default()
+                .extend(times.iter().map(|(from, until)| (*from, *until, showing)));
+        }
+    }
+    let overlaps = by_seat.into_iter().filter_map(|(seat, mut times)| {
+        times.sort_unstable();
+        let mut pairs = times.iter().zip(times.iter().skip(1));
+        let ((_, _, first), (since, _, second)) = pairs.find(|((_, until, _), (from, ..))| from < until)?;
+        Some(DoubleBooking {
+            seat: seat.clone(),
+            since: *since,
+            showings: [(*first).clone(), (*second).clone()],
+        })
+    });
+    overlaps.collect()
+}

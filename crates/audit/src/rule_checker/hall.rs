@@ -1,0 +1,124 @@
+//! What the checks need of a seating plan. Seats are known by their index in it.
+
+use std::collections::BTreeMap;
+
+use hashbrown::HashMap;
+use usher_events::ids::SeatId;
+use usher_events::plan::{Money, Names, OpensAt, Plan, Point, SeatKind, SeatLabel};
+use usher_events::prices::Prices;
+use usher_events::time::Timestamp;
+
+use super::check::saturating_u32;
+
+/// A gap of more than this times the zone's median is an aisle.
+const AISLE_GAP_FACTOR: f64 = 1.5;
+
+/// A seat that is not for everybody.
+#[derive(Debug)]
+pub(super) enum SeatRestriction {
+    House,
+    Wheelchair,
+    /// With the wheelchair spaces that it belongs to.
+    Companion(Vec<u32>),
+}
+
+#[derive(Debug)]
+pub(super) struct Hall {
+    pub(super) seats: Vec<SeatId>,
+    index: HashMap<SeatId, u32>,
+    names: Names,
+    pub(super) categories: Vec<String>,
+    pub(super) prices: Prices,
+    /// The seats that a new showing does not sell, or not yet.
+    pub(super) blocked: Vec<u32>,
+    pub(super) release_times: Vec<(Timestamp, u32)>,
+    pub(super) restrictions: BTreeMap<u32, SeatRestriction>,
+}
+
+impl Hall {
+    pub(super) fn new(plan: &Plan) -> Self {
+        let seats: Vec<SeatId> = plan.seating.seats().map(|seat| seat.seat_guid.clone()).collect();
+        let index: HashMap<SeatId, u32> = seats.iter().cloned().zip(0..).collect();
+        let find = |seat: &SeatId| index.get(seat).copied();
+        let opens = plan.details.opens_at.iter();
+        Self {
+            names: Names::from_plan(plan),
+            categories: plan.seating.categories.iter().map(|category| category.name.clone()).collect(),
+            prices: plan.details.prices(),
+            blocked: plan.details.initially_blocked().into_iter().filter_map(find).collect(),
+            release_times: opens.filter_map(|(seat, OpensAt(at))| Some((*at, find(seat)?))).collect(),
+            restrictions: reserved(plan, &seats),
+            seats,
+            index,
+        }
+    }
+
+    pub(super) fn find(&self, seat: &SeatId) -> Option<u32> {
+        self.index.get(seat).copied()
+    }
+
+    pub(super) fn id(&self, seat: u32) -> &SeatId {
+        &self.seats[seat as usize]
+    }
+
+    pub(super) fn ids(&self, seats: &[u32]) -> Vec<SeatId> {
+        seats.iter().map(|seat| self.id(*seat).clone()).collect()
+    }
+
+    /// A seat's name, category and price in the plan.
+    pub(super) fn label(&self, seat: u32) -> Option<SeatLabel> {
+        self.names.label(seat as usize, self.id(seat).clone())
+    }
+
+    pub(super) fn plan_price(&self, seat: &SeatId) -> Option<Money> {
+        self.label(self.find(seat)?)?.price
+    }
+
+    pub(super) fn is_house_seat(&self, seat: u32) -> bool {
+        matches!(self.restrictions.get(&seat), Some(SeatRestriction::House))
+    }
+}
+
+/// A companion seat belongs to the wheelchair spaces in its unbroken run of such spaces and seats.
+fn reserved(plan: &Plan, seats: &[SeatId]) -> BTreeMap<u32, SeatRestriction> {
+    let mut reserved = BTreeMap::new();
+    if plan.details.kinds.is_empty() {
+        return reserved;
+    }
+    let kind = |seat: &u32| plan.details.kinds.get(&seats[*seat as usize]).copied();
+    let is_special = |seat: &u32| matches!(kind(seat), Some(SeatKind::Wheelchair | SeatKind::Companion));
+    let (all, beside): (Vec<u32>, _) =
+        ((0..saturating_u32(seats.len())).collect(), adjacent_to_previous(plan));
+    for run in all.chunk_by(|one, next| beside[*next as usize] && is_special(one) && is_special(next)) {
+        let spaces = || run.iter().copied().filter(|seat| kind(seat) == Some(SeatKind::Wheelchair)).collect();
+        reserved.extend(run.iter().filter_map(|seat| match kind(seat)? {
+            SeatKind::House => Some((*seat, SeatRestriction::House)),
+            SeatKind::Wheelchair => Some((*seat, SeatRestriction::Wheelchair)),
+            SeatKind::Companion => Some((*seat, SeatRestriction::Companion(spaces()))),
+            SeatKind::RestrictedView => None,
+        }));
+    }
+    reserved
+}
+
+/// For each seat, whether it adjoins the one before it, in the same row and without an aisle between them.
+fn adjacent_to_previous(plan: &Plan) -> Vec<bool> {
+    let distance = |a: Point, b: Point| ((a.x - b.x) * (a.x - b.x) + (a.y - b.y) * (a.y - b.y)).sqrt();
+    let mut beside = Vec::new();
+    for zone in &plan.seating.zones {
+        let mut gaps = Vec::new();
+        for row in &zone.rows {
+            let (x, y) = (zone.position.x + row.position.x, zone.position.y + row.position.y);
+            let mut before = None;
+            for seat in &row.seats {
+                let here = Point { x: x + seat.position.x, y: y + seat.position.y };
+                gaps.push(before.replace(here).map(|before| distance(before, here)));
+            }
+        }
+        let mut sorted: Vec<f64> = gaps.iter().copied().flatten().collect();
+        sorted.sort_unstable_by(f64::total_cmp);
+        let median = sorted.get(sorted.len().saturating_sub(1) / 2).copied().unwrap_or_default();
+        beside.extend(gaps.into_iter().map(|gap| gap.is_some_and(|gap| gap <= AISLE_GAP_FACTOR * median)));
+    }
+    beside
+}

@@ -1,0 +1,431 @@
+//! Holds: who may have one, of which seats, and until when.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use hashbrown::HashMap;
+use usher_events::event::{
+    HoldExtended, HoldReleased, HoldSwapped, HoldsExpired, ReleasedHold, SeatsHeld, TicketState,
+};
+use usher_events::ids::{ExtensionId, HoldId, PaymentId, Ticket};
+use usher_events::plan::SeatLabel;
+use usher_events::prices::Fares;
+use usher_events::states::HoldState;
+use usher_events::time::Timestamp;
+
+use super::check::{ActorKind, EventCheck, take_batch};
+use super::fares::RepricingCause;
+use super::list::{Keyed, KeyedList};
+use super::sale::SaleState;
+use super::seats::FREE;
+use super::tickets::BOX_OFFICE;
+use super::{DeadlineKind, ViolationKind};
+
+/// How often one visit may hold, swap or start a payment.
+const MAX_CHOICES_PER_VISIT: u32 = 200;
+
+/// A hold as it is, or as it ended.
+#[derive(Debug)]
+pub(super) struct Hold {
+    pub(super) id: HoldId,
+    /// The index of its ticket.
+    pub(super) owner: u32,
+    pub(super) showing: u32,
+    pub(super) seats: Box<[u32]>,
+    pub(super) state: HoldState,
+    pub(super) expires_at: Timestamp,
+    /// The limit when the seats were chosen. A stricter one does not apply to them.
+    pub(super) max_seats: u32,
+    /// The hash of the payment reference, once it is booked.
+    pub(super) payment: u64,
+    details: Option<Box<HoldDetails>>,
+}
+
+/// What most finished holds lack.
+#[derive(Debug, Clone, PartialEq)]
+pub(super) struct HoldDetails {
+    pub(super) fares: Fares,
+    pub(super) repriced: RepricingCause,
+    pub(super) was_paying: bool,
+    /// The payments under way.
+    pub(super) payments: Vec<PaymentId>,
+    pub(super) slow: Option<SlowPayments>,
+    /// Its seats, if the showing has left their hall.
+    pub(super) former_seats: Vec<SeatLabel>,
+}
+
+/// The slow payments of a hold.
+#[derive(Debug, Clone, PartialEq)]
+pub(super) struct SlowPayments {
+    /// When the first began, and the hold's deadline before that.
+    pub(super) since: Timestamp,
+    pub(super) ordinary_deadline: Timestamp,
+    pub(super) payments: Vec<PaymentId>,
+}
+
+static NO_DETAILS: HoldDetails = HoldDetails {
+    fares: Fares(BTreeMap::new()),
+    repriced: RepricingCause::No,
+    was_paying: false,
+    payments: Vec::new(),
+    slow: None,
+    former_seats: Vec::new(),
+};
+
+impl Hold {
+    pub(super) fn details(&self) -> &HoldDetails {
+        self.details.as_deref().unwrap_or(&NO_DETAILS)
+    }
+
+    pub(super) fn details_mut(&mut self) -> &mut HoldDetails {
+        self.details.get_or_insert_with(|| Box::new(NO_DETAILS.clone()))
+    }
+}
+
+impl Keyed for Hold {
+    fn key(&self) -> &[u8; 16] {
+        self.id.0.as_bytes()
+    }
+}
+
+/// The live holds of one person.
+#[derive(Debug, Default)]
+pub(super) struct PersonHolds {
+    /// Those that end with the visit.
+    pub(super) in_visit: Vec<u32>,
+    /// Those that wait for a slow payment.
+    pub(super) slow: Vec<u32>,
+}
+
+static NOTHING_HELD: PersonHolds = PersonHolds { in_visit: Vec::new(), slow: Vec::new() };
+
+#[derive(Debug, Default)]
+pub(super) struct Holds {
+    pub(super) list: KeyedList<Hold>,
+    /// The live ones, in the order in which they expire.
+    pub(super) by_deadline: BTreeSet<(Timestamp, HoldId, u32)>,
+    by_person: HashMap<u32, PersonHolds>,
+    /// How many visitors have a hold that ends with their visit.
+    pub(super) visitors_with_holds: usize,
+}
+
+impl Holds {
+    pub(super) fn live_in(&self, showing: u32) -> impl Iterator<Item = u32> {
+        self.by_deadline
+            .iter()
+            .map(|(.., index)| *index)
+            .filter(move |index| self.list[*index].showing == showing)
+    }
+
+    /// Moves the deadline of a live hold.
+    pub(super) fn set_deadline(&mut self, index: u32, expires_at: Timestamp) {
+        let hold = &mut self.list[index];
+        self.by_deadline.remove(&(hold.expires_at, hold.id, index));
+        self.by_deadline.insert((expires_at, hold.id, index));
+        hold.expires_at = expires_at;
+    }
+
+    pub(super) fn raise_deadlines(&mut self, floor: Timestamp) {
+        while let Some((.., index)) =
+            self.by_deadline.first().copied().filter(|(deadline, ..)| *deadline < floor)
+        {
+            self.set_deadline(index, floor);
+        }
+    }
+}
+
+impl SaleState {
+    pub(super) fn holds_of_person(&self, ticket: u32) -> &PersonHolds {
+        self.holds.by_person.get(&self.tickets.list[ticket].person).unwrap_or(&NOTHING_HELD)
+    }
+
+    /// Puts a hold at the end of the list of its person that it now belongs to, if any.
+    pub(super) fn update_person_holds(&mut self, index: u32) {
+        let hold = &self.holds.list[index];
+        let person = self.tickets.list[hold.owner].person;
+        let held = self.holds.by_person.entry(person).or_default();
+        let is_holding = |held: &PersonHolds| usize::from(person != BOX_OFFICE && !held.in_visit.is_empty());
+        self.holds.visitors_with_holds -= is_holding(held);
+        held.in_visit.retain(|other| *other != index);
+        held.slow.retain(|other| *other != index);
+        if hold.state == HoldState::Live {
+            if hold.details().slow.is_some() { &mut held.slow } else { &mut held.in_visit }.push(index);
+        }
+        self.holds.visitors_with_holds += is_holding(held);
+        if held.in_visit.is_empty() && held.slow.is_empty() {
+            self.holds.by_person.remove(&person);
+        }
+    }
+
+    /// The live hold that an event names, with its owner's ticket.
+    pub(super) fn live_hold(&self, check: &mut EventCheck<'_>, hold: HoldId, ticket: &Ticket) -> Option<u32> {
+        let index = self.holds.list.find(hold.0.as_bytes());
+        let index = check.require_some(
+            index.filter(|index| self.holds.list[*index].state == HoldState::Live),
+            "a live hold",
+        )?;
+        self.tickets.require_owner(check, self.holds.list[index].owner, ticket);
+        Some(index)
+    }
+
+    /// Visitors choose seats while inside and until the close. The box office may at any time.
+    fn check_seat_choice(&mut self, check: &mut EventCheck<'_>, ticket: Ticket) -> Option<u32> {
+        check.require_actor(&[ActorKind::holder(&ticket)]);
+        let owner = self.tickets.find_owner(&ticket);
+        match owner.map(|index| self.tickets.list[index].state) {
+            _ if owner == Some(BOX_OFFICE) => {}
+            Some(TicketState::Inside) if self.is_closed() => {
+                check.report(ViolationKind::HeldAfterClose { ticket })
+            }
+            Some(TicketState::Inside) => {}
+            state => check.report(ViolationKind::HeldOutside { ticket, state }),
+        }
+        self.count_choice(check, owner?);
+        owner
+    }
+
+    pub(super) fn count_choice(&mut self, check: &mut EventCheck<'_>, owner: u32) {
+        let has_choices = self.tickets.visit(owner).is_none_or(|visit| visit.choices < MAX_CHOICES_PER_VISIT);
+        check.require(has_choices, "a visit with fewer than 200 choices");
+        self.tickets.count_choice(owner);
+    }
+
+    fn require_visit_time(&self, check: &mut EventCheck<'_>, owner: u32) {
+        let has_time = self.tickets.visit(owner).is_none_or(|visit| check.at < visit.ends_at);
+        check.require(has_time, "a visit whose own time has not ended");
+    }
+
+    /// All that a person holds and has booked counts together, except the hold that is `swapped`.
+    pub(super) fn require_within_max_seats(
+        &self,
+        check: &mut EventCheck<'_>,
+        owner: u32,
+        added_seats: usize,
+        swapped: Option<u32>,
+    ) {
+        if owner == BOX_OFFICE {
+            return;
+        }
+        let held = self.holds_of_person(owner);
+        let others = held.in_visit.iter().chain(&held.slow).filter(|index| Some(**index) != swapped);
+        let held: usize = others.map(|index| self.holds.list[*index].seats.len()).sum();
+        let booked =
+            if self.ignores_earlier_tickets(check, owner) { 0 } else { self.tickets.booked_seats(owner) };
+        check.require(
+            held + booked as usize + added_seats <= self.policy.max_seats as usize,
+            "room under `max_seats`",
+        );
+    }
+
+    fn require_on_sale(&self, check: &mut EventCheck<'_>, owner: u32, showing: u32) {
+        let shown = self.seats.showing(showing);
+        // Release 0.1.0 sold seats however long ago the showing had started.
+        let is_sold = owner == BOX_OFFICE || check.is_legacy || shown.is_on_sale(&self.policy, check.at);
+        check.require(is_sold && !shown.showing.cancelled, "a showing that is on sale");
+    }
+
+    /// Whether a visitor claimed a wheelchair is not recorded, so it is assumed.
+    fn require_allowed(&self, check: &mut EventCheck<'_>, owner: u32, showing: u32, seats: &[u32]) {
+        let shown = self.seats.showing(showing);
+        let is_allowed = |seat: &u32| shown.allows_seat(&self.policy, check.at, *seat, seats, true);
+        let are_allowed = owner == BOX_OFFICE || seats.iter().all(is_allowed);
+        check.require(
+            are_allowed,
+            "seats that are not reserved for the house or for a wheelchair user's companion",
+        );
+    }
+
+    pub(super) fn on_seats_held(&mut self, check: &mut EventCheck<'_>, event: &SeatsHeld) -> Option<()> {
+        check.totals.held += event.seats.len() as u64;
+        let owner = self.check_seat_choice(check, event.ticket)?;
+        let showing = self.seats.find(check, &event.showing)?;
+        self.require_unused_id(check, event.hold.0.as_bytes()).then_some(())?;
+        let seats = self.seats.showing(showing).checked_indexes(check, &event.seats);
+        check.require(!seats.is_empty(), "at least one seat");
+        self.require_visit_time(check, owner);
+        self.require_within_max_seats(check, owner, seats.len(), None);
+        self.require_on_sale(check, owner, showing);
+        self.require_allowed(check, owner, showing, &seats);
+        check.expect_time("expires_at", event.expires_at, check.at.plus_s(self.policy.hold_for_s));
+        check.expect_time("leave_by", event.leave_by, self.tickets.leave_by(owner, event.expires_at));
+        check.expect_field(
+            "fares",
+            &event.fares,
+            &self.seats.showing(showing).expected_fares(&seats, &event.fares, None),
+        );
+        let index = self.holds.list.push(Hold {
+            id: event.hold,
+            owner,
+            showing,
+            seats: seats.as_slice().into(),
+            state: HoldState::Live,
+            expires_at: event.expires_at,
+            max_seats: self.policy.max_seats,
+            payment: 0,
+            details: None,
+        });
+        if !event.fares.is_empty() {
+            self.holds.list[index].details_mut().fares = event.fares.clone();
+        }
+        self.holds.by_deadline.insert((event.expires_at, event.hold, index));
+        self.update_person_holds(index);
+        self.assign_seats(check, index, &seats);
+        self.tickets.set_deadline(owner, event.leave_by);
+        Some(())
+    }
+
+    pub(super) fn on_hold_swapped(&mut self, check: &mut EventCheck<'_>, event: &HoldSwapped) -> Option<()> {
+        self.check_seat_choice(check, event.ticket);
+        self.check_seats_belong_to(check, event.hold, &event.showing, &event.freed);
+        let index = self.live_hold(check, event.hold, &event.ticket)?;
+        let hold = &self.holds.list[index];
+        let (owner, showing, shown) = (hold.owner, hold.showing, self.seats.showing(hold.showing));
+        check.expect_field("showing", &event.showing, shown.id());
+        check.require(hold.details().payments.is_empty(), "that no payment is under way");
+        check.expect_time("expires_at", event.expires_at, hold.expires_at);
+        let seats = shown.checked_indexes(check, &event.seats);
+        check.require(!seats.is_empty(), "at least one seat");
+        self.require_within_max_seats(check, owner, seats.len(), Some(index));
+        let freed: Vec<u32> = hold.seats.iter().copied().filter(|seat| !seats.contains(seat)).collect();
+        check.expect_field("freed", &event.freed, &shown.hall.ids(&freed));
+        check.expect_field("fares", &event.fares, &shown.expected_fares(&seats, &event.fares, Some(hold)));
+        let takes_more = seats.iter().any(|seat| !hold.seats.contains(seat));
+        if takes_more {
+            self.require_on_sale(check, owner, showing);
+            if self.policy.return_within_s.is_some() {
+                self.require_visit_time(check, owner);
+            }
+        }
+        if takes_more || !freed.is_empty() {
+            self.require_allowed(check, owner, showing, &seats);
+        } else {
+            check.require(event.fares != hold.details().fares, "a change");
+        }
+        let (repriced, fares) = (shown.repricing_cause(hold, event), event.fares.restricted_to(&event.seats));
+        self.vacate(index, &freed, FREE);
+        self.record_freed_seats(showing, &freed, owner == BOX_OFFICE);
+        self.assign_seats(check, index, &seats);
+        let hold = &mut self.holds.list[index];
+        (hold.seats, hold.max_seats) = (seats.into(), self.policy.max_seats);
+        let details = hold.details_mut();
+        (details.repriced, details.fares) = (details.repriced.max(repriced), fares);
+        Some(())
+    }
+
+    fn can_extend(&self, owner: u32) -> bool {
+        self.tickets.visit(owner).is_some_and(|visit| visit.extensions < self.policy.max_extensions)
+    }
+
+    /// Whether a timer extends the hold instead of ending it, because it is being paid for.
+    fn is_auto_extended(&self, index: u32) -> bool {
+        let hold = &self.holds.list[index];
+        !hold.details().payments.is_empty()
+            && hold.details().slow.is_none()
+            && !self.seats.showing(hold.showing).showing.cancelled
+            && self.can_extend(hold.owner)
+    }
+
+    fn holds_due(&self, now: Timestamp) -> impl Iterator<Item = u32> {
+        self.holds
+            .by_deadline
+            .iter()
+            .take_while(move |(deadline, ..)| *deadline <= now)
+            .map(|(.., index)| *index)
+    }
+
+    pub(super) fn on_hold_extended(
+        &mut self,
+        check: &mut EventCheck<'_>,
+        event: &HoldExtended,
+    ) -> Option<()> {
+        let index = self.live_hold(check, event.hold, &event.ticket)?;
+        if check.actor_kind == ActorKind::Timer {
+            check.expect_field("extension", &event.extension, &ExtensionId::FOR_PAYMENT);
+            let due = self.holds_due(check.at).find(|index| self.is_auto_extended(*index));
+            check.require(due == Some(index), "a hold whose time ended during a payment");
+        } else {
+            check.require_actor(&[ActorKind::holder(&event.ticket), ActorKind::Merchant]);
+        }
+        if event.extension != ExtensionId::FOR_PAYMENT {
+            self.claim_id(check, event.extension.0.as_bytes());
+        }
+        let hold = &self.holds.list[index];
+        let owner = hold.owner;
+        check.require(hold.details().slow.is_none(), "a hold without a slow payment");
+        check.require(owner == BOX_OFFICE || self.can_extend(owner), "room under `max_extensions`");
+        check.expect_time("expires_at", event.expires_at, hold.expires_at.plus_s(self.policy.hold_for_s));
+        check.expect_time("leave_by", event.leave_by, self.tickets.leave_by(owner, event.expires_at));
+        self.holds.set_deadline(index, event.expires_at);
+        self.tickets.set_deadline(owner, event.leave_by);
+        if let Some(visit) = self.tickets.slots.get_mut(&owner) {
+            visit.extensions += 1;
+        }
+        Some(())
+    }
+
+    pub(super) fn on_hold_released(
+        &mut self,
+        check: &mut EventCheck<'_>,
+        event: &HoldReleased,
+    ) -> Option<()> {
+        if let Some(index) = self.live_hold(check, event.released.hold, &event.ticket) {
+            let holder = ActorKind::holder(&event.ticket);
+            match self.holds.list[index].details().slow {
+                Some(_) => check.require_actor(&[holder, ActorKind::Merchant, ActorKind::Operator]),
+                None => check.require_actor(&[holder]),
+            }
+        }
+        self.release_hold(check, &event.released, HoldState::Released)
+    }
+
+    pub(super) fn on_holds_expired(&mut self, check: &mut EventCheck<'_>, event: &HoldsExpired) {
+        check.require_actor(&[ActorKind::Timer]);
+        let due = self.holds_due(check.at).filter(|index| !self.is_auto_extended(*index));
+        let due = take_batch(due.map(|index| &self.holds.list[index]), |hold| 1 + hold.seats.len());
+        check.require(!due.is_empty(), "a hold whose time is over");
+        let listed: Vec<HoldId> = event.holds.iter().map(|expired| expired.released.hold).collect();
+        check.expect_field("holds", &listed, &due.iter().map(|hold| hold.id).collect());
+        for expired in &event.holds {
+            let index = self.live_hold(check, expired.released.hold, &expired.ticket);
+            if let Some(until) =
+                index.map(|index| self.holds.list[index].expires_at).filter(|until| *until > check.at)
+            {
+                check.report(ViolationKind::TooEarly {
+                    ticket: expired.ticket,
+                    time: DeadlineKind::Hold,
+                    until,
+                });
+            }
+            self.release_hold(check, &expired.released, HoldState::Expired);
+        }
+    }
+
+    /// A live hold ends without a booking.
+    pub(super) fn release_hold(
+        &mut self,
+        check: &mut EventCheck<'_>,
+        released: &ReleasedHold,
+        state: HoldState,
+    ) -> Option<()> {
+        self.check_seats_belong_to(check, released.hold, &released.showing, &released.seats);
+        let index = self.holds.list.find(released.hold.0.as_bytes());
+        let index = index.filter(|index| self.holds.list[*index].state == HoldState::Live)?;
+        let hold = &self.holds.list[index];
+        let (owner, showing, seats) = (hold.owner, hold.showing, hold.seats.clone());
+        check.expect_field("seats", &released.seats, &self.seats.showing(showing).hall.ids(&seats));
+        self.vacate(index, &seats, FREE);
+        self.record_freed_seats(showing, &seats, owner == BOX_OFFICE);
+        self.end_hold(index, state);
+        Some(())
+    }
+
+    pub(super) fn end_hold(&mut self, index: u32, state: HoldState) {
+        let hold = &mut self.holds.list[index];
+        hold.state = state;
+        self.holds.by_deadline.remove(&(hold.expires_at, hold.id, index));
+        if let Some(details) = &mut hold.details {
+            (details.payments, details.slow, details.was_paying) = (Vec::new(), None, false);
+        }
+        hold.details.take_if(|details| **details == NO_DETAILS);
+        self.update_person_holds(index);
+    }
+}

@@ -1,0 +1,148 @@
+//! What texts, times, policies and showings must be when staff enter them.
+//!
+//! A check here must never become stricter for logs that exist. Releases 0.1.0 and 0.2.0 accepted more, so their
+//! input is not checked.
+
+use garde::Validate;
+use jiff::tz::{TimeZone, TimeZoneDatabase};
+use usher_events::plan::{Plan, Showing, Titles};
+use usher_events::policy::{Join, Phase, Policy};
+use usher_events::text;
+use usher_events::time::Timestamp;
+
+use super::check::EventCheck;
+use super::hall::Hall;
+
+const MAX_TEXT_CHARS: usize = 2_000;
+
+fn is_valid_text(text: &str) -> bool {
+    !text.trim().is_empty()
+        && text.chars().count() <= MAX_TEXT_CHARS
+        && text::validation_error(text).is_none()
+}
+
+fn is_language_tag(tag: &str) -> bool {
+    let mut parts = tag.split('-');
+    let is_first = |part: &str| matches!(part.len(), 2 | 3) && part.bytes().all(|b| b.is_ascii_lowercase());
+    let is_later =
+        |part: &str| (1..=8).contains(&part.len()) && part.bytes().all(|b| b.is_ascii_alphanumeric());
+    parts.next().is_some_and(is_first) && parts.all(is_later)
+}
+
+/// The auditor's machine may know fewer zones than the writer's did.
+fn is_time_zone(name: &str) -> bool {
+    TimeZone::get(name).is_ok() || TimeZoneDatabase::bundled().get(name).is_ok()
+}
+
+impl EventCheck<'_> {
+    pub(super) fn require_valid_input(&mut self, is_valid: bool, requires: &'static str) {
+        self.require(is_valid || self.is_legacy, requires);
+    }
+
+    pub(super) fn validate_text(&mut self, text: Option<&String>) {
+        self.require_valid_input(
+            text.is_none_or(|text| is_valid_text(text)),
+            "texts that are not blank and are printable",
+        );
+    }
+
+    pub(super) fn validate_date(&mut self, time: Timestamp) {
+        self.require_valid_input(time.validation_error().is_none(), "times between the years 1970 and 2200");
+    }
+
+    pub(super) fn validate_titles(&mut self, title: &String, titles: &Titles) {
+        titles.values().chain([title]).for_each(|title| self.validate_text(Some(title)));
+        self.require_valid_input(titles.keys().all(|tag| is_language_tag(tag)), "valid language tags");
+    }
+
+    pub(super) fn validate_poster(&mut self, url: Option<&String>) {
+        self.validate_text(url);
+        let is_https = |url: &String| url.starts_with("https://") && !url.contains(char::is_whitespace);
+        self.require_valid_input(url.is_none_or(is_https), "an HTTPS address for the poster");
+    }
+
+    pub(super) fn validate_plan(&mut self, plan: &Plan) {
+        self.require_valid_input(plan.check().is_ok(), "a valid seating plan");
+    }
+
+    pub(super) fn validate_showing(&mut self, showing: &Showing) {
+        self.validate_titles(&showing.title, &showing.titles);
+        for text in [&showing.venue, &showing.region, &showing.external_id] {
+            self.validate_text(text.as_ref());
+        }
+        self.require_valid_input(showing.time_zone.as_deref().is_none_or(is_time_zone), "a known time zone");
+        showing.ends_at.into_iter().chain([showing.starts_at]).for_each(|time| self.validate_date(time));
+        self.require_valid_input(
+            showing.ends_at.is_none_or(|end| end > showing.starts_at),
+            "a showing that ends after its start",
+        );
+    }
+
+    pub(super) fn validate_prices(&mut self, showing: &Showing, hall: &Hall) {
+        let has_category = |name: &str| hall.categories.iter().any(|known| text::eq_normalized(known, name));
+        let errors = || showing.prices.errors(&hall.prices, |seat| hall.find(seat).is_some(), has_category);
+        self.require_valid_input(
+            showing.prices.is_empty() || errors().is_empty(),
+            "prices that fit the hall",
+        );
+    }
+
+    /// `before` has the phases that were announced already, which may be in the past by now.
+    pub(super) fn validate_policy(&mut self, policy: &Policy, before: &Policy) {
+        // No `..`: a new rule must be validated here, and the rule checker must verify that it was enforced.
+        let Policy {
+            join,
+            groups,
+            phases,
+            max_per_source,
+            max_per_source_after_draw,
+            only_while_seats_last,
+            return_within_s,
+            waitlist_enter_within_s,
+            // `validate` checks all that these require.
+            capacity: _,
+            admissions_per_minute: _,
+            enter_within_s: _,
+            stay_for_s: _,
+            hold_for_s: _,
+            max_extensions: _,
+            max_seats: _,
+            payment: _,
+            late_payment_grace_s: _,
+            away_after_s: _,
+            misses: _,
+            max_tickets: _,
+            no_single_seat: _,
+            wheelchair_until_s: _,
+            companion_with_wheelchair: _,
+            booking_names_seats: _,
+            sold_until_s: _,
+            books_again: _,
+            cancel_until_s: _,
+            max_payment_s: _,
+            rejoin: _,
+        } = policy;
+        self.require_valid_input(policy.validate().is_ok(), "a policy within the documented ranges");
+        let phase_rules =
+            phases.iter().map(|Phase { join, groups, starts_at: _, max_seats: _ }| (join, groups));
+        for (join, groups) in phase_rules.chain([(join, groups)]) {
+            self.require(*join == Join::Claim || groups.is_empty(), "claims where groups are required");
+            groups.iter().for_each(|group| self.validate_text(Some(group)));
+        }
+        let is_higher = |after_draw| max_per_source.is_some_and(|in_lobby| in_lobby <= after_draw);
+        self.require(
+            max_per_source_after_draw.is_none_or(is_higher),
+            "a limit per source that does not fall after the draw",
+        );
+        self.require(
+            *only_while_seats_last || return_within_s.or(*waitlist_enter_within_s).is_none(),
+            "`only_while_seats_last` for withheld returns and the waitlist",
+        );
+        if !before.phases.ends_with(phases) {
+            let starts = phases.iter().map(|phase| phase.starts_at);
+            starts.clone().for_each(|start| self.validate_date(start));
+            let is_ordered = [self.at].into_iter().chain(starts).is_sorted_by(|one, next| one < next);
+            self.require(is_ordered, "phases that are in the future and in order");
+        }
+    }
+}

@@ -1,0 +1,59 @@
+//! A compact list whose items are found by a 16-byte key.
+
+use std::hash::BuildHasher;
+use std::ops::{Index, IndexMut};
+
+use hashbrown::{DefaultHashBuilder, HashTable};
+
+use super::check::saturating_u32;
+
+pub(super) trait Keyed {
+    fn key(&self) -> &[u8; 16];
+}
+
+/// Items keep their index for good. The table stores only indexes, so its spare room costs little.
+#[derive(Debug)]
+pub(super) struct KeyedList<T> {
+    pub(super) items: Vec<T>,
+    table: HashTable<u32>,
+    hasher: DefaultHashBuilder,
+}
+
+impl<T> Default for KeyedList<T> {
+    fn default() -> Self {
+        Self { items: Vec::new(), table: HashTable::new(), hasher: DefaultHashBuilder::default() }
+    }
+}
+
+impl<T: Keyed> KeyedList<T> {
+    pub(super) fn find(&self, key: &[u8; 16]) -> Option<u32> {
+        self.table.find(self.hasher.hash_one(key), |index| self.items[*index as usize].key() == key).copied()
+    }
+
+    /// Adds an item whose key is new.
+    pub(super) fn push(&mut self, item: T) -> u32 {
+        let Self { items, table, hasher } = self;
+        let (index, hash) = (saturating_u32(items.len()), hasher.hash_one(item.key()));
+        items.push(item);
+        table.insert_unique(hash, index, |index| hasher.hash_one(items[*index as usize].key()));
+        index
+    }
+
+    pub(super) fn shrink(&mut self) {
+        self.items.shrink_to_fit();
+    }
+}
+
+impl<T> Index<u32> for KeyedList<T> {
+    type Output = T;
+
+    fn index(&self, index: u32) -> &T {
+        &self.items[index as usize]
+    }
+}
+
+impl<T> IndexMut<u32> for KeyedList<T> {
+    fn index_mut(&mut self, index: u32) -> &mut T {
+        &mut self.items[index as usize]
+    }
+}

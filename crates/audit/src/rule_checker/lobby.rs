@@ -1,0 +1,129 @@
+//! The lobby's end and its draw, computed again from what was published.
+
+use hashbrown::HashMap;
+use usher_events::event::{Beacon, DrawHeld, LobbyClosed, OpeningScheduled};
+use usher_events::ids::{Hash, Ticket};
+use usher_events::states::OpeningState;
+
+use super::ViolationKind;
+use super::check::{ActorKind, EventCheck, saturating_u32};
+use super::sale::SaleState;
+use crate::draw::{self, BeaconError};
+
+/// When round 0 of drand's quicknet would have come out, and the time between rounds.
+const ROUND_0_MS: i128 = 1_692_803_364_000;
+const ROUND_MS: i128 = 3_000;
+
+/// What the draw rests on.
+#[derive(Debug, Default)]
+pub(super) struct Lobby {
+    pub(super) commitment: Hash,
+    pub(super) beacon: Option<Beacon>,
+    /// Everybody who joined the lobby; once it has closed, the cohort.
+    pub(super) tickets: Vec<Ticket>,
+    /// Which ticket took over which place before it had a number.
+    pub(super) transfers: HashMap<u32, u32>,
+    cohort_root: Hash,
+    pub(super) is_drawn: bool,
+}
+
+impl SaleState {
+    pub(super) fn on_lobby_closed(&mut self, check: &mut EventCheck<'_>, event: &LobbyClosed) {
+        check.require_actor(&[ActorKind::Timer]);
+        check.require(self.state == OpeningState::Scheduled, "a lobby that is open");
+        check.require(self.announced.opens_at <= check.at, "that the opening time has come");
+        let cohort = &mut self.lobby.tickets;
+        cohort.retain(|ticket| self.tickets.state(ticket).is_some_and(|state| !state.is_final()));
+        cohort.sort_unstable();
+        let (root, count) = (draw::merkle_root_of(cohort), saturating_u32(cohort.len()));
+        if (event.cohort_root, event.count) != (root, count) {
+            check.report(ViolationKind::Lobby {
+                told: event.cohort_root,
+                told_count: event.count,
+                root,
+                count,
+            });
+        }
+        self.lobby.cohort_root = event.cohort_root;
+        self.tickets.last_number = self.tickets.last_number.max(count);
+        self.state = OpeningState::Drawing;
+    }
+
+    pub(super) fn on_draw_held(&mut self, check: &mut EventCheck<'_>, event: &DrawHeld) {
+        let lobby = &mut self.lobby;
+        // Staff may deliver the beacon's round when the writer cannot fetch it.
+        check.require_actor(if lobby.beacon.is_some() {
+            &[ActorKind::Timer, ActorKind::Operator]
+        } else {
+            &[ActorKind::Timer]
+        });
+        check.require(
+            self.state == OpeningState::Drawing && !lobby.is_drawn,
+            "a closed lobby that was not drawn",
+        );
+        if !draw::matches_commitment(&event.seed, &lobby.commitment) {
+            check.report(ViolationKind::Seed);
+        }
+        if let Err(fault) = lobby.verify_announced_beacon(event) {
+            check.report(ViolationKind::Beacon { fault: fault.to_string() });
+        }
+        let beacon = event.beacon.as_ref().map(|value| &value.randomness);
+        let order = draw::compute_drawn_order(
+            &event.seed,
+            &lobby.cohort_root,
+            beacon,
+            std::mem::take(&mut lobby.tickets),
+        );
+        let root = draw::merkle_root_of(&order);
+        if root != event.order_root {
+            check.report(ViolationKind::DrawnOrder { told: event.order_root, root });
+        }
+        check.totals.drawn += order.len() as u64;
+        let moved = std::mem::take(&mut lobby.transfers);
+        lobby.is_drawn = true;
+        for (number, ticket) in (1..).zip(&order) {
+            // A place moves only to a newer ticket, so this ends.
+            for at in std::iter::successors(self.tickets.find(ticket), |at| moved.get(at).copied()) {
+                self.tickets.assign_number(at, number);
+            }
+        }
+    }
+}
+
+impl Lobby {
+    pub(super) fn on_opening_scheduled(&mut self, check: &mut EventCheck<'_>, event: &OpeningScheduled) {
+        self.commitment = event.seed_commitment;
+        self.beacon.clone_from(&event.beacon);
+        let is_real = |beacon: &Beacon| {
+            beacon.source == "drand-quicknet"
+                && beacon.round > 0
+                && i128::from(beacon.round_at.0) == ROUND_0_MS + i128::from(beacon.round) * ROUND_MS
+        };
+        check.require(
+            event.beacon.as_ref().is_none_or(is_real),
+            "a round of drand's quicknet with its true time",
+        );
+    }
+
+    pub(super) fn forget_tickets(&mut self) {
+        (self.tickets, self.transfers) = (Vec::new(), HashMap::new());
+    }
+
+    /// The beacon's value is the signed one of the announced round.
+    fn verify_announced_beacon(&self, event: &DrawHeld) -> Result<(), BeaconError> {
+        match (&self.beacon, &event.beacon) {
+            (None, None) => Ok(()),
+            (Some(announced), Some(value))
+                if (&announced.source, announced.round) == (&value.source, value.round) =>
+            {
+                draw::verify_beacon(announced, value)
+            }
+            (Some(announced), Some(value)) => Err(BeaconError::OtherRound {
+                used: (value.round, value.source.clone()),
+                announced: (announced.round, announced.source.clone()),
+            }),
+            (Some(_), None) => Err(BeaconError::Unused),
+            (None, Some(_)) => Err(BeaconError::Unannounced),
+        }
+    }
+}

@@ -1,0 +1,286 @@
+//! Payments: each ends once, in a booking or in a refund.
+
+use std::hash::BuildHasher;
+
+use usher_events::event::{
+    BookingConfirmed, PaymentEnded, PaymentStarted, RefundDue, RefundPaid, RefundReason, TicketState,
+};
+use usher_events::ids::{PaymentReference, RefundId, SeatId};
+use usher_events::policy::Payment;
+use usher_events::prices::{Fare, Fares};
+use usher_events::states::HoldState;
+use usher_events::time::Timestamp;
+
+use super::ViolationKind;
+use super::check::{ActorKind, EventCheck, saturating_u32};
+use super::fares::RepricingCause;
+use super::holds::{Hold, SlowPayments};
+use super::sale::SaleState;
+use super::seats::FREE;
+use super::tickets::BOX_OFFICE;
+
+/// Whether two lists have the same seats, in any order.
+pub(super) fn are_same_seats(one: &[SeatId], other: &[SeatId]) -> bool {
+    one == other || {
+        let (mut one, mut other) = (one.to_vec(), other.to_vec());
+        one.sort_unstable();
+        other.sort_unstable();
+        one == other
+    }
+}
+
+impl SaleState {
+    /// The limit for a hold's booking: the one when its seats were chosen, or a higher one since.
+    fn seat_limit(&self, hold: &Hold) -> u32 {
+        hold.max_seats.max(self.policy.max_seats)
+    }
+
+    fn is_within_seat_limit(&self, hold: &Hold) -> bool {
+        hold.owner == BOX_OFFICE
+            || self.tickets.booked_seats(hold.owner) + saturating_u32(hold.seats.len())
+                <= self.seat_limit(hold)
+    }
+
+    pub(super) fn on_payment_started(
+        &mut self,
+        check: &mut EventCheck<'_>,
+        event: &PaymentStarted,
+    ) -> Option<()> {
+        let at = self.live_hold(check, event.hold, &event.ticket)?;
+        let owner = self.holds.list[at].owner;
+        match self.tickets.visit(owner).filter(|_| event.pay_by.is_none()) {
+            Some(_) => check.require_actor(&[
+                ActorKind::visitor(&event.ticket),
+                ActorKind::Merchant,
+                ActorKind::Operator,
+            ]),
+            None => check.require_actor(&[ActorKind::Merchant, ActorKind::Operator]),
+        }
+        self.claim_id(check, event.payment.0.as_bytes());
+        self.count_choice(check, owner);
+        check.require(self.is_within_seat_limit(&self.holds.list[at]), "room under `max_seats`");
+        let hold = &mut self.holds.list[at];
+        let (ordinary_deadline, details) = (hold.expires_at, hold.details_mut());
+        details.payments.push(event.payment);
+        if !std::mem::replace(&mut details.was_paying, true) {
+            details.repriced = RepricingCause::No;
+        }
+        let Some(pay_by) = event.pay_by else { return Some(()) };
+        let slow = details.slow.get_or_insert(SlowPayments {
+            since: check.at,
+            ordinary_deadline,
+            payments: Vec::new(),
+        });
+        slow.payments.push(event.payment);
+        let latest = self.policy.max_payment_s.map_or(check.at, |max_s| slow.since.plus_s(max_s));
+        check.require(check.at < latest.min(pay_by), "time left under `max_payment_s`");
+        check.require(
+            (ordinary_deadline..=latest.max(ordinary_deadline)).contains(&pay_by),
+            "a `pay_by` between the hold's deadline and the end of `max_payment_s`",
+        );
+        self.holds.set_deadline(at, pay_by);
+        self.update_person_holds(at);
+        Some(())
+    }
+
+    pub(super) fn on_payment_ended(
+        &mut self,
+        check: &mut EventCheck<'_>,
+        event: &PaymentEnded,
+    ) -> Option<()> {
+        check.require_actor(&[ActorKind::Merchant, ActorKind::Operator]);
+        let at = self.live_hold(check, event.hold, &event.ticket)?;
+        let hold = &mut self.holds.list[at];
+        let is_inside = hold.owner == BOX_OFFICE || self.tickets.visit(hold.owner).is_some();
+        let details = hold.details_mut();
+        check.require(details.payments.contains(&event.payment), "a payment that is under way");
+        details.payments.retain(|payment| *payment != event.payment);
+        let last = details.slow.take_if(|slow| slow.payments == [event.payment]);
+        if let Some(slow) = &mut details.slow {
+            slow.payments.retain(|payment| *payment != event.payment);
+        }
+        let expires_at =
+            last.map(|slow| if is_inside { slow.ordinary_deadline.max(check.at) } else { check.at });
+        check.expect_field("expires_at", &event.expires_at, &expires_at);
+        if let Some(expires_at) = expires_at {
+            self.holds.set_deadline(at, expires_at);
+            self.update_person_holds(at);
+        }
+        Some(())
+    }
+
+    /// Why a payment cannot book the hold, if it cannot.
+    fn refund_reason(&self, hold: &Hold, at: Timestamp, is_for_other_seats: bool) -> Option<RefundReason> {
+        let (shown, is_expired) = (self.seats.showing(hold.showing), hold.state == HoldState::Expired);
+        Some(match hold.state {
+            HoldState::Booked => RefundReason::AlreadyBooked,
+            HoldState::Released => RefundReason::HoldReleased,
+            _ if shown.showing.cancelled || hold.seats.is_empty() => RefundReason::TooLate,
+            _ if is_for_other_seats => RefundReason::OtherSeats,
+            _ if is_expired && at > hold.expires_at.plus_s(self.policy.late_payment_grace_s) => {
+                RefundReason::TooLate
+            }
+            _ if is_expired && !shown.all_have_holder(&hold.seats, FREE) => RefundReason::SeatsTaken,
+            _ if !self.is_within_seat_limit(hold) => RefundReason::TooManySeats,
+            _ => return None,
+        })
+    }
+
+    /// Checks that the payment of a hold was not settled before, and returns its hash.
+    fn check_not_settled(&self, check: &mut EventCheck<'_>, at: u32, payment: &PaymentReference) -> u64 {
+        let (hold, hash) = (&self.holds.list[at], self.hasher.hash_one(payment));
+        let is_booked = hold.state == HoldState::Booked && hold.payment == hash;
+        if is_booked || self.bookings.refused_payments.contains(&(at, hash)) {
+            check.report(ViolationKind::SettledTwice { hold: hold.id, payment: payment.clone() });
+        }
+        hash
+    }
+
+    pub(super) fn on_booking_confirmed(
+        &mut self,
+        check: &mut EventCheck<'_>,
+        event: &BookingConfirmed,
+    ) -> Option<()> {
+        check.totals.bookings += 1;
+        check.totals.booked += event.seats.len() as u64;
+        let not_bookable = |state| ViolationKind::NotBookable {
+            hold: event.hold,
+            payment: event.payment_reference.clone(),
+            state,
+        };
+        let Some(at) = self.holds.list.find(event.hold.0.as_bytes()) else {
+            check.report(not_bookable(None));
+            return None;
+        };
+        let payment = self.check_not_settled(check, at, &event.payment_reference);
+        let hold = &self.holds.list[at];
+        let (owner, shown, seats) = (hold.owner, self.seats.showing(hold.showing), hold.seats.clone());
+        let (held, state) =
+            (shown.hall.ids(&seats), if event.late { HoldState::Expired } else { HoldState::Live });
+        if hold.state != state || !are_same_seats(&event.seats, &held) {
+            check.report(not_bookable(Some(hold.state)));
+        }
+        self.tickets.require_owner(check, owner, &event.ticket);
+        self.check_confirmer(check, event, hold);
+        check.expect_field("showing", &event.showing, shown.id());
+        check.expect_field("seats", &event.seats, &held);
+        // A booking over the limit is reported under its own rule, below.
+        let reason = self.refund_reason(hold, check.at, false).filter(|it| *it != RefundReason::TooManySeats);
+        check.require(
+            reason.is_none(),
+            "a hold that is live or within its grace period, in a showing that takes place",
+        );
+        if check.actor_kind.is_visitor() || !shown.are_stated_amounts(hold, &held, &event.fares) {
+            check.expect_field("fares", &event.fares, &hold.details().fares);
+        }
+        let (booked, max_seats) =
+            (self.tickets.booked_seats(owner) + saturating_u32(seats.len()), self.seat_limit(hold));
+        let visit_continues = self.tickets.visit(owner).map(|visit| {
+            self.holds_of_person(owner).in_visit.iter().any(|other| *other != at)
+                || self.policy.books_again && check.at < visit.ends_at && booked < self.policy.max_seats
+        });
+        check.expect_field("visit_ended", &event.visit_ended, &(visit_continues == Some(false)));
+        if owner != BOX_OFFICE && booked > max_seats {
+            check.report(ViolationKind::MoreThanTheirShare { ticket: event.ticket, booked, max_seats });
+        }
+        self.assign_seats(check, at, &seats);
+        self.end_hold(at, HoldState::Booked);
+        self.holds.list[at].payment = payment;
+        self.seats.showing_mut(self.holds.list[at].showing).was_booked = true;
+        let person = self.tickets.person_mut(owner);
+        (person.booked, person.had_showing_cancelled) = (u16::try_from(booked).unwrap_or(u16::MAX), false);
+        if event.visit_ended && owner != BOX_OFFICE {
+            self.set_state(check, owner, TicketState::Done);
+        }
+        self.add_booking(check, event, at, seats);
+        Some(())
+    }
+
+    /// The shop confirms. Staff confirm the house's holds, and visitors their own where nothing is paid.
+    fn check_confirmer(&self, check: &mut EventCheck<'_>, event: &BookingConfirmed, hold: &Hold) {
+        if hold.owner == BOX_OFFICE || self.policy.payment == Payment::None {
+            check.require_actor(&[ActorKind::Merchant, ActorKind::holder(&event.ticket)]);
+        } else {
+            check.require_actor(&[ActorKind::Merchant]);
+        }
+        if check.actor_kind.is_visitor() && event.late {
+            self.require_within_max_seats(check, hold.owner, hold.seats.len(), None);
+        }
+    }
+
+    pub(super) fn on_refund_due(&mut self, check: &mut EventCheck<'_>, event: &RefundDue) -> Option<()> {
+        check.totals.refunds += 1;
+        let RefundDue { hold: id, reason, .. } = *event;
+        let refused =
+            || ViolationKind::RefusedPayment { hold: id, payment: event.payment_reference.clone(), reason };
+        let Some(at) = self.holds.list.find(id.0.as_bytes()) else {
+            check.report(refused());
+            return None;
+        };
+        let payment = self.check_not_settled(check, at, &event.payment_reference);
+        self.claim_id(check, event.booking.0.as_bytes());
+        let hold = &self.holds.list[at];
+        self.tickets.require_owner(check, hold.owner, &event.ticket);
+        check.require_actor(if hold.owner == BOX_OFFICE {
+            &[ActorKind::Merchant, ActorKind::Operator]
+        } else {
+            &[ActorKind::Merchant]
+        });
+        // Releases 0.1.0 and 0.2.0 did not record what was paid for.
+        let is_for_other_seats = if check.is_legacy {
+            reason == RefundReason::OtherSeats
+        } else {
+            self.check_paid_for(check, event, hold)
+        };
+        if self.refund_reason(hold, check.at, is_for_other_seats) != Some(reason) {
+            check.report(refused());
+        }
+        let refund = RefundId { booking: event.booking, seats_left: 0 };
+        self.bookings.unpaid_refunds.insert(refund, (hold.owner, payment));
+        self.bookings.refused_payments.insert((at, payment));
+        Some(())
+    }
+
+    /// Checks the seats and fares of a payment that booked nothing, and returns whether they are not the hold's.
+    fn check_paid_for(&self, check: &mut EventCheck<'_>, event: &RefundDue, hold: &Hold) -> bool {
+        let shown = self.seats.showing(hold.showing);
+        let held = shown.seats_of(hold);
+        let seats = event.seats.as_ref().unwrap_or(&held);
+        let are_held = are_same_seats(seats, &held);
+        check.require(!seats.is_empty(), "at least one seat");
+        if are_held {
+            check.expect_field(
+                "seats",
+                &event.seats.as_ref(),
+                &(hold.state == HoldState::Live).then_some(&held),
+            );
+        }
+        // Without stated amounts the fares are the hold's, or unknown if they may be others than were paid.
+        let repriced = hold.details().repriced;
+        let may_be_unnamed = !self.policy.booking_names_seats || hold.owner == BOX_OFFICE;
+        let may_be_own = are_held && repriced < RepricingCause::ByTicketType;
+        let may_be_unknown = !may_be_own || repriced == RepricingCause::ByOtherSeats && may_be_unnamed;
+        let unknown = || Fares(seats.iter().map(|seat| (seat.clone(), Fare::default())).collect());
+        check.require(
+            may_be_own && event.fares == hold.details().fares.restricted_to(seats)
+                || may_be_unknown && event.fares == unknown()
+                || shown.are_stated_amounts(hold, seats, &event.fares),
+            "the hold's fares, or the amounts that the shop stated",
+        );
+        let is_free = shown.total(hold, seats, &event.fares).is_some_and(|total| total.amount == 0);
+        check.require(!is_free, "an amount above zero");
+        !are_held
+    }
+
+    pub(super) fn on_refund_paid(&mut self, check: &mut EventCheck<'_>, event: &RefundPaid) -> Option<()> {
+        check.require_actor(&[ActorKind::Merchant, ActorKind::Operator]);
+        let owed = self.bookings.unpaid_refunds.remove(&event.refund);
+        let (owner, payment) = check.require_some(owed, "a refund that is owed and was not paid before")?;
+        self.tickets.require_owner(check, owner, &event.ticket);
+        check.require(
+            self.hasher.hash_one(&event.payment_reference) == payment,
+            "the reference of its payment",
+        );
+        Some(())
+    }
+}

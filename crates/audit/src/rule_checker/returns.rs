@@ -1,0 +1,218 @@
+//! Blocked seats: those that staff block, those that go on sale later, and returns that the policy withholds.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use hashbrown::HashSet;
+use usher_events::event::{SeatsBlocked, SeatsUnblocked};
+use usher_events::time::Timestamp;
+
+use super::ViolationKind;
+use super::check::{ActorKind, EventCheck, MAX_ITEMS_PER_EVENT};
+use super::sale::SaleState;
+use super::seats::{BLOCKED, FREE};
+
+/// The reason of a block that withholds returned seats.
+const WITHHELD_REASON: &str = "returned; on sale again after a random delay";
+
+/// Seats are listed by the index of their showing.
+#[derive(Debug, Default)]
+pub(super) struct Returns {
+    /// Blocked seats, by when a timer puts them on sale.
+    scheduled: BTreeMap<(Timestamp, u32), Vec<u32>>,
+    /// The keys of `scheduled` that are returns. Only these go on sale after the close.
+    withheld: BTreeSet<(Timestamp, u32)>,
+    /// What the current event frees from visitors' holds, and how many seats from all holds.
+    freed: BTreeMap<u32, (Vec<u32>, usize)>,
+    /// Free seats that a timer must withhold next.
+    pending: BTreeMap<u32, Vec<u32>>,
+}
+
+impl Returns {
+    pub(super) fn has_pending(&self) -> bool {
+        !self.pending.is_empty()
+    }
+
+    pub(super) fn unblock_at(&mut self, time: Timestamp, showing: u32, seats: &[u32]) {
+        self.scheduled.entry((time, showing)).or_default().extend(seats);
+    }
+
+    /// The seats of a showing that a timer puts on sale by `until`.
+    fn due_seats(&self, showing: u32, until: Timestamp) -> HashSet<u32> {
+        let due = self
+            .scheduled
+            .range(..=(until, u32::MAX))
+            .filter(|((_, showing_index), _)| *showing_index == showing);
+        due.flat_map(|(_, seats)| seats).copied().collect()
+    }
+
+    pub(super) fn renumber(&mut self, showing: u32, renumbered: impl Fn(&[u32]) -> Vec<u32>) {
+        self.scheduled.retain(|(_, showing_index), seats| {
+            if *showing_index == showing {
+                *seats = renumbered(seats);
+            }
+            !seats.is_empty()
+        });
+    }
+}
+
+impl SaleState {
+    /// The next seats that a timer puts on sale.
+    pub(super) fn next_unblock(&self) -> Option<(&(Timestamp, u32), &Vec<u32>)> {
+        let Returns { scheduled, withheld, .. } = &self.returns;
+        match self.is_closed() {
+            true => withheld.iter().find_map(|key| scheduled.get_key_value(key)),
+            false => scheduled.first_key_value(),
+        }
+    }
+
+    /// Makes seats free or blocked for good. Held and booked ones stay with their holders.
+    pub(super) fn set_unheld_seats(&mut self, showing: u32, seats: &[u32], holder: u32) {
+        let shown = self.seats.showing_mut(showing);
+        for seat in seats {
+            if matches!(shown.holders[*seat as usize], FREE | BLOCKED) {
+                shown.set_holder(&[*seat], holder);
+            }
+        }
+        let seats: HashSet<u32> = seats.iter().copied().collect();
+        self.returns
+            .renumber(showing, |later| later.iter().copied().filter(|it| !seats.contains(it)).collect());
+    }
+
+    pub(super) fn on_seats_blocked(
+        &mut self,
+        check: &mut EventCheck<'_>,
+        event: &SeatsBlocked,
+    ) -> Option<()> {
+        let showing = self.seats.find(check, &event.showing)?;
+        let shown = self.seats.showing(showing);
+        let (seats, kept) =
+            (shown.checked_indexes(check, &event.seats), shown.checked_indexes(check, &event.kept));
+        check.require(shown.all_have_holder(&seats, FREE), "seats that are free");
+        check.require(!seats.is_empty() || !kept.is_empty(), "at least one seat");
+        if let Some(until) = event.until {
+            self.check_withholding(check, event, showing, until);
+        } else {
+            check.require_actor(&[ActorKind::Operator]);
+            check.validate_text(Some(&event.reason));
+            let later = self.returns.due_seats(showing, Timestamp::MAX);
+            check.require(
+                kept.iter().all(|seat| later.contains(seat)),
+                "`kept` seats that would go on sale later",
+            );
+        }
+        self.set_unheld_seats(showing, &[seats.as_slice(), &kept].concat(), BLOCKED);
+        let returns = &mut self.returns;
+        returns.withheld.retain(|key| returns.scheduled.contains_key(key));
+        if let Some(until) = event.until {
+            returns.unblock_at(until, showing, &seats);
+            returns.withheld.insert((until, showing));
+        }
+        Some(())
+    }
+
+    fn check_withholding(
+        &self,
+        check: &mut EventCheck<'_>,
+        event: &SeatsBlocked,
+        showing: u32,
+        until: Timestamp,
+    ) {
+        check.require_actor(&[ActorKind::Timer]);
+        check.expect_field("reason", event.reason.as_str(), WITHHELD_REASON);
+        check.expect_field("kept", event.kept.as_slice(), &[]);
+        let pending = self.returns.pending.first_key_value().filter(|(first, _)| **first == showing);
+        if let Some((_, seats)) = check.require_some(pending, "returned seats that the policy withholds") {
+            let seats = self.seats.showing(showing).hall.ids(&seats[..seats.len().min(MAX_ITEMS_PER_EVENT)]);
+            check.expect_field("seats", &event.seats, &seats);
+        }
+        let inside = self.tickets.visit_deadlines.last().map(|(leave_by, _)| *leave_by);
+        let admitted =
+            self.tickets.entry_deadlines.last().map(|(enter_by, _)| enter_by.plus_s(self.policy.stay_for_s));
+        let earliest = inside.into_iter().chain(admitted).fold(check.at, Timestamp::max);
+        if until <= earliest {
+            check.report(ViolationKind::WithheldTooBriefly {
+                showing: event.showing.clone(),
+                until,
+                earliest,
+            });
+        }
+        let latest = earliest.plus_s(self.policy.return_within_s.unwrap_or(0));
+        check.require(until <= latest, "a delay of at most `return_within_s`");
+    }
+
+    pub(super) fn on_seats_unblocked(
+        &mut self,
+        check: &mut EventCheck<'_>,
+        event: &SeatsUnblocked,
+    ) -> Option<()> {
+        let showing = self.seats.find(check, &event.showing)?;
+        let shown = self.seats.showing(showing);
+        let seats = shown.checked_indexes(check, &event.seats);
+        check.require_actor(&[if event.by_hand { ActorKind::Operator } else { ActorKind::Timer }]);
+        check.require(!seats.is_empty(), "at least one seat");
+        if check.actor_kind != ActorKind::Timer {
+            self.unblock_manually(check, showing, &seats);
+            return Some(());
+        }
+        let due = self.returns.due_seats(showing, check.at);
+        for seat in seats.iter().filter(|seat| !due.contains(*seat)) {
+            check.report(ViolationKind::UnblockedEarly {
+                showing: shown.id().clone(),
+                seat: shown.hall.id(*seat).clone(),
+            });
+        }
+        let next = self.next_unblock().filter(|((_, showing_index), _)| *showing_index == showing);
+        if let Some((_, next)) = check.require_some(next, "the seats that are next to go on sale") {
+            check.expect_field(
+                "seats",
+                &event.seats,
+                &shown.hall.ids(&next[..next.len().min(MAX_ITEMS_PER_EVENT)]),
+            );
+        }
+        self.set_unheld_seats(showing, &seats, FREE);
+        Some(())
+    }
+
+    /// Seats of a hold are free again. The house's are never withheld, but they show that none was left.
+    pub(super) fn record_freed_seats(&mut self, showing: u32, seats: &[u32], is_house: bool) {
+        if self.policy.return_within_s.is_some() {
+            let (of_visitors, count) = self.returns.freed.entry(showing).or_default();
+            of_visitors.extend(seats.iter().filter(|_| !is_house));
+            *count += seats.len();
+        }
+    }
+
+    pub(super) fn record_cancelled_seats(&mut self, showing: u32, seats: &[u32]) {
+        self.returns.pending.entry(showing).or_default().extend(seats);
+    }
+
+    /// After each event, decides which seats are still to be withheld.
+    pub(super) fn update_pending_returns(&mut self, at: Timestamp) {
+        let applies = self.policy.return_within_s.is_some() && !self.is_closed();
+        let Returns { freed, pending, .. } = &mut self.returns;
+        while let Some((showing, (seats, count))) = freed.pop_first() {
+            let was_sold_out = self.seats.showing(showing).available_count(&self.policy, at) <= count;
+            if was_sold_out {
+                pending.entry(showing).or_default().extend(seats);
+            }
+        }
+        pending.retain(|showing, seats| {
+            let shown = self.seats.showing(*showing);
+            seats.retain(|seat| shown.holders.get(*seat as usize) == Some(&FREE));
+            applies && shown.is_on_sale(&self.policy, at) && !seats.is_empty()
+        });
+    }
+
+    /// Nobody gets a returned seat before it has been withheld.
+    pub(super) fn check_withheld(&self, check: &mut EventCheck<'_>, showing: u32, seats: &[u32]) {
+        let (Some(pending), shown) = (self.returns.pending.get(&showing), self.seats.showing(showing)) else {
+            return;
+        };
+        for seat in seats.iter().filter(|seat| self.runs_timers() && pending.contains(seat)) {
+            check.report(ViolationKind::NotWithheld {
+                showing: shown.id().clone(),
+                seat: shown.hall.id(*seat).clone(),
+            });
+        }
+    }
+}

@@ -1,0 +1,174 @@
+//! The state of one opening, and which check each event gets.
+//!
+//! Each check compares the event with the state before it, and then applies it as far as that is possible, so
+//! that one falsified record is not reported again for every later one.
+
+use hashbrown::{DefaultHashBuilder, HashSet};
+use usher_events::event::Event;
+use usher_events::policy::Policy;
+use usher_events::states::{ARCHIVED_AFTER_S, OpeningState};
+use usher_events::time::Timestamp;
+
+use super::admissions::AdmissionRate;
+use super::bookings::Bookings;
+use super::check::{ActorKind, EventCheck};
+use super::holds::Holds;
+use super::joins::{People, Sources};
+use super::lobby::Lobby;
+use super::returns::Returns;
+use super::seats::SeatInventory;
+use super::setup::AnnouncedSchedule;
+use super::tickets::Tickets;
+use super::timers::TimerState;
+
+/// One opening, as its events describe it.
+#[derive(Debug, Default)]
+pub(super) struct SaleState {
+    pub(super) exists: bool,
+    pub(super) state: OpeningState,
+    pub(super) closed_at: Timestamp,
+    pub(super) announced: AnnouncedSchedule,
+    pub(super) policy: Policy,
+    pub(super) lobby: Lobby,
+    pub(super) tickets: Tickets,
+    pub(super) people: People,
+    pub(super) sources: Sources,
+    pub(super) admission_rate: AdmissionRate,
+    pub(super) seats: SeatInventory,
+    pub(super) returns: Returns,
+    pub(super) holds: Holds,
+    pub(super) bookings: Bookings,
+    pub(super) timers: TimerState,
+    /// The ids that clients chose, except those of holds and bookings.
+    pub(super) used_ids: HashSet<[u8; 16]>,
+    /// Payment references are only compared, so a keyed hash stands for them.
+    pub(super) hasher: DefaultHashBuilder,
+}
+
+impl SaleState {
+    pub(super) fn check_event(&mut self, check: &mut EventCheck<'_>) {
+        let event = check.recorded.event;
+        if !matches!(event, Event::OpeningScheduled(_)) {
+            check.require(self.exists, "an opening that was scheduled");
+        }
+        if !matches!(event, Event::RefusalsCounted(_)) {
+            check.require(!self.is_archived(check.at), "an opening that is not archived");
+        }
+        self.check_phase(check);
+        self.check_timers(check);
+        self.dispatch(check);
+        self.update_pending_returns(check.at);
+    }
+
+    /// None if the event cannot be applied, which the check has then reported.
+    fn dispatch(&mut self, check: &mut EventCheck<'_>) -> Option<()> {
+        match check.recorded.event {
+            Event::OpeningScheduled(event) => self.on_opening_scheduled(check, event)?,
+            Event::OpeningRescheduled(event) => self.on_opening_rescheduled(check, event),
+            Event::PolicyChanged(event) => self.on_policy_changed(check, event),
+            Event::MessageChanged(event) => self.on_message_changed(check, event),
+            Event::OpeningOpened(_) => self.on_opening_opened(check),
+            Event::OpeningPaused(_) => self.on_opening_paused(check),
+            Event::OpeningResumed(_) => self.on_opening_resumed(check),
+            Event::OpeningDrained(_) => self.on_opening_drained(check),
+            Event::OpeningClosed(_) => self.on_opening_closed(check),
+            Event::PlanAdded(event) => self.on_plan_added(check, event),
+            Event::ShowingAdded(event) => self.on_showing_added(check, event)?,
+            Event::ShowingChanged(event) => self.on_showing_changed(check, event)?,
+            Event::HallChanged(event) => self.on_hall_changed(check, event)?,
+            Event::HouseSeatsReleased(event) => self.on_house_seats_released(check, event)?,
+            Event::SeatsBlocked(event) => self.on_seats_blocked(check, event)?,
+            Event::SeatsUnblocked(event) => self.on_seats_unblocked(check, event)?,
+            Event::VisitorJoined(event) => self.on_visitor_joined(check, event)?,
+            Event::TicketMoved(event) => self.on_ticket_moved(check, event)?,
+            Event::SourceRuled(event) => self.on_source_ruled(check, event)?,
+            Event::TicketsRemoved(event) => self.on_tickets_removed(check, event),
+            Event::LobbyClosed(event) => self.on_lobby_closed(check, event),
+            Event::DrawHeld(event) => self.on_draw_held(check, event),
+            Event::VisitorsAdmitted(event) => self.on_visitors_admitted(check, event),
+            Event::AdmissionsExpired(event) => self.on_admissions_expired(check, event),
+            Event::VisitorsWentAway(event) => self.on_visitors_went_away(check, &event.tickets),
+            Event::VisitorsReturned(event) => self.on_visitors_returned(check, &event.tickets),
+            Event::VisitorWaitlisted(event) => self.on_visitor_waitlisted(check, event.ticket),
+            Event::VisitorEntered(event) => self.on_visitor_entered(check, event)?,
+            Event::VisitorLeft(event) => self.on_visitor_left(check, event)?,
+            Event::VisitsEnded(event) => self.on_visits_ended(check, event),
+            Event::SeatsHeld(event) => self.on_seats_held(check, event)?,
+            Event::HoldSwapped(event) => self.on_hold_swapped(check, event)?,
+            Event::HoldExtended(event) => self.on_hold_extended(check, event)?,
+            Event::HoldReleased(event) => self.on_hold_released(check, event)?,
+            Event::HoldsExpired(event) => self.on_holds_expired(check, event),
+            Event::PaymentStarted(event) => self.on_payment_started(check, event)?,
+            Event::PaymentEnded(event) => self.on_payment_ended(check, event)?,
+            Event::BookingConfirmed(event) => self.on_booking_confirmed(check, event)?,
+            Event::RefundDue(event) => self.on_refund_due(check, event)?,
+            Event::RefundPaid(event) => self.on_refund_paid(check, event)?,
+            Event::BookingCancelled(event) => self.on_booking_cancelled(check, event)?,
+            Event::BookingMoved(event) => self.on_booking_moved(check, event)?,
+            Event::CheckedIn(event) => self.on_checked_in(check, event)?,
+            Event::CheckInUndone(event) => self.on_check_in_undone(check, event)?,
+            Event::CodeReplaced(event) => self.on_code_replaced(check, event)?,
+            // Refused requests leave no other trace, so their counts cannot be checked.
+            Event::RefusalsCounted(_) => check.require_actor(&[ActorKind::Timer]),
+            Event::WriterClaimed(_) | Event::WriterAlive(_) | Event::KeysChanged(_) => {
+                check.require(false, "a record without an opening");
+            }
+        }
+        Some(())
+    }
+
+    pub(super) fn is_closed(&self) -> bool {
+        self.state == OpeningState::Closed
+    }
+
+    pub(super) fn require_not_closed(&self, check: &mut EventCheck<'_>) {
+        check.require(!self.is_closed(), "an opening that is not closed");
+    }
+
+    /// Whether the writer runs due timers before each command. It does not while it computes the draw.
+    pub(super) fn runs_timers(&self) -> bool {
+        !self.is_closed() && (self.state != OpeningState::Drawing || self.lobby.is_drawn)
+    }
+
+    /// Checks that a client's id is unused, and returns whether it is. All kinds of ids share one namespace.
+    pub(super) fn require_unused_id(&self, check: &mut EventCheck<'_>, id: &[u8; 16]) -> bool {
+        let is_new = !self.used_ids.contains(id)
+            && self.holds.list.find(id).is_none()
+            && self.bookings.list.find(id).is_none();
+        check.require(is_new, "an id that was not used before");
+        is_new
+    }
+
+    /// The same, and marks it as used.
+    pub(super) fn claim_id(&mut self, check: &mut EventCheck<'_>, id: &[u8; 16]) {
+        self.require_unused_id(check, id);
+        self.used_ids.insert(*id);
+    }
+
+    fn is_archived(&self, at: Timestamp) -> bool {
+        let last_start = || self.seats.showings.iter().map(|shown| shown.showing.starts_at).max();
+        self.is_closed()
+            && at >= self.closed_at.plus_s(ARCHIVED_AFTER_S)
+            && at >= last_start().unwrap_or(self.announced.closes_at).plus_s(ARCHIVED_AFTER_S)
+            && self.holds.by_deadline.is_empty()
+            && self.bookings.pending_cancellations.is_empty()
+            && self.tickets.slots.is_empty()
+            && self.next_unblock().is_none()
+    }
+
+    /// After a takeover no deadline is before `floor`.
+    pub(super) fn extend_deadlines(&mut self, floor: Timestamp) {
+        self.tickets.raise_deadlines(floor);
+        self.holds.raise_deadlines(floor);
+    }
+
+    /// Frees what only joins and admissions need. Tickets, holds and bookings stay: people still leave, pay late,
+    /// cancel and check in.
+    pub(super) fn shrink(&mut self) {
+        self.people.forget_subjects();
+        self.lobby.forget_tickets();
+        self.tickets.shrink();
+        self.holds.list.shrink();
+        self.bookings.list.shrink();
+    }
+}

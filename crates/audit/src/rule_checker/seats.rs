@@ -1,0 +1,197 @@
+//! Who has which seat, and how many are left.
+
+use std::sync::Arc;
+
+use hashbrown::{HashMap, HashSet};
+use usher_events::ids::{HoldId, PlanName, SeatId, ShowingId};
+use usher_events::plan::Showing;
+use usher_events::policy::Policy;
+use usher_events::states::HoldState;
+use usher_events::time::Timestamp;
+
+use super::ViolationKind;
+use super::check::EventCheck;
+use super::hall::{Hall, SeatRestriction};
+use super::sale::SaleState;
+use crate::deadlines;
+
+/// A seat's holder is one of these, or the index of a hold. A booking's seats stay with its hold.
+pub(super) const FREE: u32 = u32::MAX;
+pub(super) const BLOCKED: u32 = u32::MAX - 1;
+
+/// A showing with its seats.
+#[derive(Debug)]
+pub(super) struct ShowingSeats {
+    pub(super) showing: Showing,
+    pub(super) hall: Arc<Hall>,
+    pub(super) holders: Vec<u32>,
+    free_count: usize,
+    /// The house seats that are on general sale.
+    pub(super) released: HashSet<u32>,
+    pub(super) was_booked: bool,
+}
+
+impl ShowingSeats {
+    pub(super) fn new(showing: &Showing, hall: &Arc<Hall>) -> Self {
+        let (showing, free) = (showing.clone(), hall.seats.len());
+        let (holders, released) = (vec![FREE; free], HashSet::new());
+        let mut shown =
+            Self { showing, hall: Arc::clone(hall), holders, free_count: free, released, was_booked: false };
+        shown.set_holder(&hall.blocked, BLOCKED);
+        shown
+    }
+
+    pub(super) fn id(&self) -> &ShowingId {
+        &self.showing.showing
+    }
+
+    pub(super) fn set_holder(&mut self, seats: &[u32], holder: u32) {
+        for seat in seats {
+            let before = std::mem::replace(&mut self.holders[*seat as usize], holder);
+            self.free_count = self.free_count + usize::from(holder == FREE) - usize::from(before == FREE);
+        }
+    }
+
+    pub(super) fn all_have_holder(&self, seats: &[u32], holder: u32) -> bool {
+        seats.iter().all(|seat| self.holders[*seat as usize] == holder)
+    }
+
+    /// The indexes of seats, which must exist and be listed once. Others are left out.
+    pub(super) fn checked_indexes(&self, check: &mut EventCheck<'_>, seats: &[SeatId]) -> Vec<u32> {
+        let found: Vec<u32> = seats.iter().filter_map(|seat| self.hall.find(seat)).collect();
+        check.require(found.len() == seats.len(), "seats that the hall has");
+        let mut sorted = found.clone();
+        sorted.sort_unstable();
+        check.require(sorted.is_sorted_by(|one, next| one < next), "each seat only once");
+        found
+    }
+
+    pub(super) fn is_on_sale(&self, policy: &Policy, at: Timestamp) -> bool {
+        !self.showing.cancelled && deadlines::allows_sale(policy, self.showing.starts_at, at)
+    }
+
+    /// Whether a visitor may have `seat` as one of `chosen`.
+    pub(super) fn allows_seat(
+        &self,
+        policy: &Policy,
+        at: Timestamp,
+        seat: u32,
+        chosen: &[u32],
+        has_wheelchair: bool,
+    ) -> bool {
+        let is_reserved = deadlines::reserves_wheelchair_spaces(policy, self.showing.starts_at, at);
+        match self.hall.restrictions.get(&seat) {
+            None => true,
+            Some(SeatRestriction::House) => self.released.contains(&seat),
+            Some(SeatRestriction::Wheelchair) => has_wheelchair || is_reserved != Some(true),
+            Some(SeatRestriction::Companion(spaces)) => {
+                let applies = policy.companion_with_wheelchair && is_reserved != Some(false);
+                !applies || spaces.is_empty() || spaces.iter().any(|space| chosen.contains(space))
+            }
+        }
+    }
+
+    /// How many seats any visitor could take.
+    pub(super) fn available_count(&self, policy: &Policy, at: Timestamp) -> usize {
+        if !self.is_on_sale(policy, at) {
+            return 0;
+        }
+        let free = self.hall.restrictions.keys().filter(|seat| self.holders[**seat as usize] == FREE);
+        self.free_count - free.filter(|seat| !self.allows_seat(policy, at, **seat, &[], false)).count()
+    }
+}
+
+/// The plans and showings of one opening.
+#[derive(Debug, Default)]
+pub(super) struct SeatInventory {
+    pub(super) halls: HashMap<PlanName, Arc<Hall>>,
+    pub(super) showings: Vec<ShowingSeats>,
+    pub(super) index: HashMap<ShowingId, u32>,
+}
+
+impl SeatInventory {
+    pub(super) fn find(&self, check: &mut EventCheck<'_>, showing: &ShowingId) -> Option<u32> {
+        check.require_some(self.index.get(showing).copied(), "a showing that exists")
+    }
+
+    pub(super) fn showing(&self, showing: u32) -> &ShowingSeats {
+        &self.showings[showing as usize]
+    }
+
+    pub(super) fn showing_mut(&mut self, showing: u32) -> &mut ShowingSeats {
+        &mut self.showings[showing as usize]
+    }
+}
+
+impl SaleState {
+    /// How many more visitors, at most `most`, would each find a seat. Whoever is admitted or inside and holds none
+    /// may still take one.
+    pub(super) fn admissible_count(&self, max_count: usize, at: Timestamp) -> usize {
+        if !self.policy.only_while_seats_last || self.seats.showings.is_empty() {
+            return max_count;
+        }
+        let choosing = self.tickets.slots.len().saturating_sub(self.holds.visitors_with_holds);
+        let mut left = 0;
+        for shown in &self.seats.showings {
+            left += shown.available_count(&self.policy, at);
+            if left >= choosing + max_count {
+                return max_count;
+            }
+        }
+        left.saturating_sub(choosing)
+    }
+
+    /// Gives seats to a hold or its booking.
+    pub(super) fn assign_seats(&mut self, check: &mut EventCheck<'_>, hold_index: u32, seats: &[u32]) {
+        let (hold, showing) = (self.holds.list[hold_index].id, self.holds.list[hold_index].showing);
+        self.check_withheld(check, showing, seats);
+        let shown = self.seats.showing_mut(showing);
+        for seat in seats {
+            let before = shown.holders[*seat as usize];
+            if before != FREE && before != hold_index {
+                let (showing, seat) = (shown.id().clone(), shown.hall.id(*seat).clone());
+                check.report(match self.holds.list.items.get(before as usize) {
+                    Some(other) => ViolationKind::SeatTwice { showing, seat, hold, other: other.id },
+                    None => ViolationKind::NotForSale { showing, seat, hold },
+                });
+            }
+        }
+        shown.set_holder(seats, hold_index);
+    }
+
+    /// Checks that the seats which an event gives back belong to `hold`.
+    pub(super) fn check_seats_belong_to(
+        &self,
+        check: &mut EventCheck<'_>,
+        hold: HoldId,
+        showing: &ShowingId,
+        seats: &[SeatId],
+    ) {
+        let at = self.holds.list.find(hold.0.as_bytes());
+        let shown = self.seats.index.get(showing).map(|showing| self.seats.showing(*showing));
+        for seat in seats {
+            let holder = shown.and_then(|shown| Some(shown.holders[shown.hall.find(seat)? as usize]));
+            if holder.is_none() || holder != at {
+                check.report(ViolationKind::NotTheirs { showing: showing.clone(), seat: seat.clone(), hold });
+            }
+        }
+    }
+
+    /// Takes from a hold those of `seats` that it has, and makes them free or blocked.
+    pub(super) fn vacate(&mut self, hold_index: u32, seats: &[u32], holder: u32) {
+        let shown = self.seats.showing_mut(self.holds.list[hold_index].showing);
+        for seat in seats {
+            if shown.holders[*seat as usize] == hold_index {
+                shown.set_holder(&[*seat], holder);
+            }
+        }
+    }
+
+    pub(super) fn booked_seats(&self, showing: &ShowingId) -> impl Iterator<Item = &SeatId> {
+        let shown = self.seats.index.get(showing).map(|showing| self.seats.showing(*showing));
+        let seats = shown.into_iter().flat_map(|shown| shown.hall.seats.iter().zip(&shown.holders));
+        seats.filter_map(|(seat, holder)| {
+            (self.holds.list.items.get(*holder as usize)?.state == HoldState::Booked).then_some(seat)
+        })
+    }
+}

@@ -1,0 +1,187 @@
+//! Plans and showings, and changes to them.
+
+use std::sync::Arc;
+
+use usher_events::event::{HallChanged, HouseSeatsReleased, PlanAdded, ShowingAdded, ShowingChanged};
+use usher_events::ids::PlanName;
+use usher_events::plan::{Plan, Showing};
+
+use super::ViolationKind;
+use super::check::{ActorKind, EventCheck, saturating_u32};
+use super::hall::Hall;
+use super::sale::SaleState;
+use super::seats::{BLOCKED, FREE, ShowingSeats};
+
+/// Checks the details of a showing if staff changed any. Cancelling alone works whatever they are.
+fn check_details(check: &mut EventCheck<'_>, before: &Showing, after: &Showing) {
+    let (plan, released) = (after.plan.clone(), after.released.clone());
+    if *after != (Showing { cancelled: after.cancelled, plan, released, ..before.clone() }) {
+        check.validate_showing(after);
+    }
+}
+
+impl SaleState {
+    pub(super) fn on_plan_added(&mut self, check: &mut EventCheck<'_>, event: &PlanAdded) {
+        check.require_actor(&[ActorKind::Operator]);
+        self.require_not_closed(check);
+        self.add_plan(check, &event.name, &event.plan);
+    }
+
+    pub(super) fn add_plan(&mut self, check: &mut EventCheck<'_>, name: &PlanName, plan: &Plan) {
+        check.validate_plan(plan);
+        let before = self.seats.halls.insert(name.clone(), Arc::new(Hall::new(plan)));
+        check.require(before.is_none(), "a plan name that was not used before");
+    }
+
+    pub(super) fn on_showing_added(
+        &mut self,
+        check: &mut EventCheck<'_>,
+        event: &ShowingAdded,
+    ) -> Option<()> {
+        check.require_actor(&[ActorKind::Operator]);
+        self.require_not_closed(check);
+        self.add_showing(check, &event.showing)
+    }
+
+    pub(super) fn add_showing(&mut self, check: &mut EventCheck<'_>, showing: &Showing) -> Option<()> {
+        check.validate_showing(showing);
+        let is_new = !self.seats.index.contains_key(&showing.showing);
+        check.require_some(is_new.then_some(()), "a showing id that was not used before")?;
+        let hall = self.hall_for(check, showing)?;
+        let index = saturating_u32(self.seats.showings.len());
+        self.seats.index.insert(showing.showing.clone(), index);
+        self.seats.showings.push(ShowingSeats::new(showing, &hall));
+        hall.release_times.iter().for_each(|(time, seat)| self.returns.unblock_at(*time, index, &[*seat]));
+        Some(())
+    }
+
+    fn hall_for(&self, check: &mut EventCheck<'_>, showing: &Showing) -> Option<Arc<Hall>> {
+        let hall = check.require_some(self.seats.halls.get(&showing.plan), "a plan that exists")?;
+        check.validate_prices(showing, hall);
+        Some(Arc::clone(hall))
+    }
+
+    pub(super) fn on_showing_changed(
+        &mut self,
+        check: &mut EventCheck<'_>,
+        event: &ShowingChanged,
+    ) -> Option<()> {
+        check.require_actor(&[ActorKind::Operator]);
+        let (index, after) = (self.seats.find(check, &event.showing.showing)?, &event.showing);
+        let shown = self.seats.showing_mut(index);
+        let before = std::mem::replace(&mut shown.showing, after.clone());
+        check.require(*after != before, "a change");
+        check.expect_field("showing.plan", &after.plan, &before.plan);
+        check.expect_field("showing.released", &after.released, &before.released);
+        check_details(check, &before, after);
+        check.validate_prices(after, &shown.hall);
+        if after.cancelled && !before.cancelled {
+            self.cancel_showing(check, index);
+        }
+        Some(())
+    }
+
+    /// The holds of a cancelled showing expire at once, and a timer must cancel its bookings.
+    fn cancel_showing(&mut self, check: &EventCheck<'_>, showing: u32) {
+        for hold in self.holds.live_in(showing).collect::<Vec<_>>() {
+            self.holds.set_deadline(hold, check.at);
+            self.tickets.person_mut(self.holds.list[hold].owner).had_showing_cancelled = true;
+        }
+        for booking in self.bookings.list.items.iter().filter(|booking| !booking.seats.is_empty()) {
+            let hold = &self.holds.list[booking.hold];
+            if hold.showing == showing {
+                self.bookings.pending_cancellations.insert(booking.id);
+                self.tickets.person_mut(hold.owner).had_showing_cancelled = true;
+            }
+        }
+    }
+
+    pub(super) fn on_hall_changed(&mut self, check: &mut EventCheck<'_>, event: &HallChanged) -> Option<()> {
+        check.require_actor(&[ActorKind::Operator]);
+        let (index, after) = (self.seats.find(check, &event.showing.showing)?, &event.showing);
+        let (new, old) = (self.hall_for(check, after)?, self.seats.showing(index));
+        let is_unsold = !old.was_booked && self.holds.live_in(index).next().is_none();
+        let is_added_again = old.showing.cancelled && is_unsold && !self.is_closed();
+        check.require(after.plan != old.showing.plan || is_added_again, "another plan");
+        check.require(!after.cancelled, "a showing that is not cancelled");
+        check.expect_field("fresh", &event.fresh, &is_unsold);
+        let released = if is_unsold { Default::default() } else { old.showing.released.clone() };
+        check.expect_field("showing.released", &after.released, &released);
+        check_details(check, &old.showing, after);
+
+        let moved: Vec<_> =
+            old.hall.seats.iter().map(|seat| new.find(seat).filter(|_| !event.fresh)).collect();
+        let mut shown = ShowingSeats::new(after, &new);
+        shown.was_booked = old.was_booked;
+        shown.released = after.released.iter().filter_map(|seat| new.find(seat)).collect();
+        for ((seat, holder), to) in (0..).zip(&old.holders).zip(&moved) {
+            let is_same = || old.hall.label(seat) == to.and_then(|to| new.label(to));
+            check
+                .require(is_unsold || is_same(), "a plan with all seats as before, once any is held or sold");
+            if let Some(to) = to {
+                shown.set_holder(&[*to], *holder);
+            } else if let Some(hold) = self.holds.list.items.get(*holder as usize) {
+                let (showing, seat) = (old.id().clone(), old.hall.id(seat).clone());
+                check.report(ViolationKind::SeatLost { showing, seat, hold: hold.id });
+            }
+        }
+        let old = std::mem::replace(self.seats.showing_mut(index), shown);
+        self.renumber_seats(index, &old.hall, &moved, event.fresh);
+        let is_new = |seat: u32| event.fresh || old.hall.find(new.id(seat)).is_none();
+        for (time, seat) in new.release_times.iter().filter(|(_, seat)| is_new(*seat)) {
+            self.returns.unblock_at(*time, index, &[*seat]);
+        }
+        Some(())
+    }
+
+    /// `moved` has the new index of each seat of the `old` hall.
+    fn renumber_seats(&mut self, showing: u32, old: &Hall, moved: &[Option<u32>], is_fresh: bool) {
+        let renumbered =
+            |seats: &[u32]| seats.iter().filter_map(|seat| moved[*seat as usize]).collect::<Vec<_>>();
+        for hold in self.holds.list.items.iter_mut().filter(|hold| hold.showing == showing) {
+            if is_fresh && !hold.seats.is_empty() {
+                hold.details_mut().former_seats =
+                    hold.seats.iter().filter_map(|seat| old.label(*seat)).collect();
+            }
+            hold.seats = renumbered(&hold.seats).into();
+        }
+        for booking in &mut self.bookings.list.items {
+            if self.holds.list[booking.hold].showing == showing {
+                booking.seats = renumbered(&booking.seats).into();
+            }
+        }
+        self.returns.renumber(showing, renumbered);
+    }
+
+    pub(super) fn on_house_seats_released(
+        &mut self,
+        check: &mut EventCheck<'_>,
+        event: &HouseSeatsReleased,
+    ) -> Option<()> {
+        check.require_actor(&[ActorKind::Operator]);
+        let (index, after) = (self.seats.find(check, &event.showing.showing)?, &event.showing);
+        let shown = self.seats.showing_mut(index);
+        let before = std::mem::replace(&mut shown.showing.released, after.released.clone());
+        check.expect_field("showing", after, &shown.showing);
+        check.require(before.is_subset(&after.released) && before != after.released, "more released seats");
+        let added =
+            shown.checked_indexes(check, &after.released.difference(&before).cloned().collect::<Vec<_>>());
+        check.require(added.iter().all(|seat| shown.hall.is_house_seat(*seat)), "house seats");
+        shown.released = after.released.iter().filter_map(|seat| shown.hall.find(seat)).collect();
+        let unblocked = shown.checked_indexes(check, &event.unblocked);
+        self.unblock_manually(check, index, &unblocked);
+        let is_blocked = |seat: &u32| self.seats.showing(index).all_have_holder(&[*seat], BLOCKED);
+        check.require(!added.iter().any(is_blocked), "that the released seats are unblocked");
+        Some(())
+    }
+
+    pub(super) fn unblock_manually(&mut self, check: &mut EventCheck<'_>, showing: u32, seats: &[u32]) {
+        let shown = self.seats.showing(showing);
+        check.require(shown.all_have_holder(seats, BLOCKED), "seats that are blocked");
+        let is_house_only = |seat: &u32| {
+            shown.hall.is_house_seat(*seat) && !shown.showing.released.contains(shown.hall.id(*seat))
+        };
+        check.require(!seats.iter().any(is_house_only), "that house seats among them are released");
+        self.set_unheld_seats(showing, seats, FREE);
+    }
+}

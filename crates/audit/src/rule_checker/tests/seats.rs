@@ -1,0 +1,297 @@
+//! Who had which seat, who paid, and whose time was over.
+
+use usher_events::ids::{BookingId, HoldId, PaymentReference, SeatId, ShowingId};
+use usher_events::states::HoldState;
+use uuid::Uuid;
+
+use super::*;
+use crate::rule_checker::DeadlineKind;
+
+// --- seats ----------------------------------------------------------------------
+
+fn hold_id(id: u128) -> HoldId {
+    HoldId(Uuid::from_u128(id))
+}
+
+fn evening_showing() -> ShowingId {
+    ShowingId::new("evening").unwrap()
+}
+
+fn seats(names: &[&str]) -> Vec<SeatId> {
+    names.iter().map(|name| SeatId::new(name).unwrap()).collect()
+}
+
+/// Ann and Ben are inside: four events.
+fn two_visitors_inside() -> Vec<Event> {
+    vec![joined(ANN, 1), joined(BEN, 2), admitted(&[(ANN, 1), (BEN, 2)]), entered(ANN), entered(BEN)]
+}
+
+/// What breaks when they do this: `offset` counts from there.
+fn violations_inside(events: impl IntoIterator<Item = Event>) -> Vec<(u64, ViolationKind)> {
+    let first = two_visitors_inside().len() as u64;
+    violations_in(followed_by(two_visitors_inside(), events))
+        .into_iter()
+        .map(|(offset, broken)| (offset - first, broken))
+        .collect()
+}
+
+pub(super) fn held_by(ticket: Ticket, id: u128, names: &[&str]) -> Event {
+    let (showing, seats) = (evening_showing(), seats(names));
+    SeatsHeld {
+        at: NOW,
+        hold: hold_id(id),
+        ticket,
+        showing,
+        seats,
+        expires_at: NOW,
+        leave_by: NOW,
+        fares: Default::default(),
+    }
+    .into()
+}
+
+fn held(id: u128, names: &[&str]) -> Event {
+    held_by(ANN, id, names)
+}
+
+fn released_hold(id: u128, names: &[&str]) -> ReleasedHold {
+    ReleasedHold { hold: hold_id(id), showing: evening_showing(), seats: seats(names) }
+}
+
+fn released(id: u128, names: &[&str]) -> Event {
+    HoldReleased { at: NOW, ticket: ANN, released: released_hold(id, names) }.into()
+}
+
+fn expired(id: u128, names: &[&str]) -> Event {
+    HoldsExpired { at: NOW, holds: vec![ExpiredHold { ticket: ANN, released: released_hold(id, names) }] }
+        .into()
+}
+
+fn payment(name: &str) -> PaymentReference {
+    PaymentReference::new(name).unwrap()
+}
+
+fn booked_by(ticket: Ticket, id: u128, names: &[&str]) -> BookingConfirmed {
+    BookingConfirmed {
+        at: NOW,
+        booking: BookingId(Uuid::from_u128(id)),
+        hold: hold_id(id),
+        ticket,
+        showing: evening_showing(),
+        seats: seats(names),
+        payment_reference: payment("p"),
+        late: false,
+        visit_ended: false,
+        reference: None,
+        fares: Default::default(),
+    }
+}
+
+fn booked(id: u128, names: &[&str]) -> Event {
+    booked_by(ANN, id, names).into()
+}
+
+fn cancelled(id: u128, names: &[&str]) -> Event {
+    BookingCancelled {
+        at: NOW,
+        booking: BookingId(Uuid::from_u128(id)),
+        ticket: ANN,
+        payment_reference: payment("p"),
+        showing: evening_showing(),
+        freed: seats(names),
+        remaining: vec![],
+        fares: Default::default(),
+        unpaid: false,
+        blocked: None,
+    }
+    .into()
+}
+
+fn seat_twice(hold: u128, other: u128) -> ViolationKind {
+    let seat = seats(&["G7"]).remove(0);
+    ViolationKind::SeatTwice { showing: evening_showing(), seat, hold: hold_id(hold), other: hold_id(other) }
+}
+
+#[test]
+fn a_seat_in_two_live_holds_is_a_violation() {
+    assert_eq!(violations_inside([held(1, &["G7"]), held(2, &["G7", "G8"])]), [(2, seat_twice(2, 1))]);
+    assert_eq!(violations_inside([held(1, &["G7"]), released(1, &["G7"]), held(2, &["G7"])]), []);
+}
+
+#[test]
+fn a_booked_seat_is_nobody_elses_until_the_booking_is_cancelled() {
+    let bought = [held(1, &["G7"]), booked(1, &["G7"])];
+    assert_eq!(violations_inside(followed_by(bought.to_vec(), [held(2, &["G7"])])), [(3, seat_twice(2, 1))]);
+    let cancelled = followed_by(bought.to_vec(), [cancelled(1, &["G7"]), held(2, &["G7"])]);
+    assert_eq!(violations_inside(cancelled), []);
+}
+
+#[test]
+fn a_hold_gives_back_only_what_it_has() {
+    let seat = seats(&["G8"]).remove(0);
+    let not_theirs = ViolationKind::NotTheirs { showing: evening_showing(), seat, hold: hold_id(1) };
+    assert_eq!(violations_inside([held(1, &["G7"]), released(1, &["G8"])]), [(2, not_theirs)]);
+}
+
+#[test]
+fn a_seat_that_is_not_for_sale_is_given_to_nobody() {
+    let seat = seats(&["G9"]).remove(0);
+    let not_for_sale = ViolationKind::NotForSale { showing: evening_showing(), seat, hold: hold_id(1) };
+    assert_eq!(violations_inside([held(1, &["G9"])]), [(1, not_for_sale)]);
+}
+
+#[test]
+fn seats_are_chosen_inside_and_by_the_house() {
+    let outside = ViolationKind::HeldOutside { ticket: CAT, state: None };
+    assert_eq!(violations_in([held_by(CAT, 1, &["G7"])]), [(1, outside)]);
+    assert_eq!(violations_in([held_by(Ticket::HOUSE, 1, &["G7"])]), []);
+}
+
+// --- payments -------------------------------------------------------------------
+
+fn refund(id: u128, name: &str, reason: RefundReason) -> Event {
+    let (booking, hold, payment_reference) = (BookingId(Uuid::from_u128(9)), hold_id(id), payment(name));
+    RefundDue {
+        at: NOW,
+        booking,
+        hold,
+        ticket: ANN,
+        payment_reference,
+        reason,
+        fares: Default::default(),
+        seats: None,
+    }
+    .into()
+}
+
+#[test]
+fn a_payment_must_not_book_a_seat_that_another_hold_has() {
+    let history = [held(1, &["G7"]), expired(1, &["G7"]), held(2, &["G7"]), booked(1, &["G7"])];
+    let state = Some(HoldState::Expired);
+    let not_bookable = ViolationKind::NotBookable { hold: hold_id(1), payment: payment("p"), state };
+    assert_eq!(violations_inside(history), [(4, not_bookable), (4, seat_twice(1, 2))]);
+}
+
+#[test]
+fn a_late_payment_books_if_the_seats_are_still_free() {
+    let late = BookingConfirmed { late: true, ..booked_by(ANN, 1, &["G7"]) };
+    assert_eq!(violations_inside([held(1, &["G7"]), expired(1, &["G7"]), late.into()]), []);
+}
+
+#[test]
+fn a_payment_is_settled_once_and_goes_back_only_for_a_true_reason() {
+    let bought = [held(1, &["G7"]), booked(1, &["G7"])];
+    let again = followed_by(bought.to_vec(), [refund(1, "q", RefundReason::AlreadyBooked)]);
+    assert_eq!(violations_inside(again), []);
+    let twice = followed_by(bought.to_vec(), [refund(1, "p", RefundReason::AlreadyBooked)]);
+    assert_eq!(
+        violations_inside(twice),
+        [(3, ViolationKind::SettledTwice { hold: hold_id(1), payment: payment("p") })]
+    );
+    let reason = RefundReason::SeatsTaken;
+    let untrue = [held(1, &["G7"]), expired(1, &["G7"]), refund(1, "p", reason)];
+    let refused = ViolationKind::RefusedPayment { hold: hold_id(1), payment: payment("p"), reason };
+    assert_eq!(violations_inside(untrue), [(3, refused)]);
+}
+
+// --- time -----------------------------------------------------------------------
+
+fn delayed_by(mut event: Event, seconds: u32) -> Event {
+    let at = NOW.plus_s(seconds);
+    match &mut event {
+        Event::HoldsExpired(event) => event.at = at,
+        Event::AdmissionsExpired(event) => event.at = at,
+        Event::VisitsEnded(event) => event.at = at,
+        _ => unreachable!("these end somebody's time"),
+    }
+    event
+}
+
+#[test]
+fn nobodys_time_ends_before_they_were_told() {
+    let hold = |seconds| {
+        let until = NOW.plus_s(60);
+        let showing = evening_showing();
+        let seats = seats(&["G7"]);
+        let held = SeatsHeld {
+            at: NOW,
+            hold: hold_id(1),
+            ticket: ANN,
+            showing,
+            seats,
+            expires_at: until,
+            leave_by: until,
+            fares: Default::default(),
+        };
+        violations_inside([held.into(), delayed_by(expired(1, &["G7"]), seconds)])
+    };
+    assert_eq!(hold(60), []);
+    assert_eq!(
+        hold(59),
+        [(2, ViolationKind::TooEarly { ticket: ANN, time: DeadlineKind::Hold, until: NOW.plus_s(60) })]
+    );
+}
+
+#[test]
+fn a_takeover_gives_everybody_half_a_minute() {
+    let ended = |ticket| EndedVisit { ticket, state: TicketState::Spent, released: vec![] };
+    let ended: Event = VisitsEnded { at: NOW, visits: vec![ended(ANN)] }.into();
+    for (seconds, early) in [(29, 1), (30, 0)] {
+        let mut checker = checker_after(two_visitors_inside());
+        checker.record_takeover(0, NOW);
+        checker.record_takeover(1, NOW.plus_s(60));
+        check_event(&mut checker, 9, "concert", &delayed_by(ended.clone(), seconds));
+        assert_eq!(
+            checker.violations_of_rule(Rule::Deadlines),
+            early,
+            "after {seconds} s: {:?}",
+            checker.violations()
+        );
+    }
+}
+
+// --- shares ---------------------------------------------------------------------
+
+fn max_seats_changed(max_seats: u32) -> Event {
+    let policy = Policy { max_seats, ..Policy::default() };
+    PolicyChanged { at: NOW, policy, changed: vec![] }.into()
+}
+
+#[test]
+fn all_that_a_person_booked_counts_together_whatever_the_ticket() {
+    let more = |ticket, booked| ViolationKind::MoreThanTheirShare { ticket, booked, max_seats: 2 };
+    let two_each = |subjects: [u8; 2]| {
+        let join = |(ticket, number, subject)| {
+            VisitorJoined {
+                at: NOW,
+                ticket,
+                number: Some(number),
+                subject: Some(Hash([subject; 32])),
+                source: None,
+            }
+            .into()
+        };
+        let joined = [(ANN, 1, subjects[0]), (BEN, 2, subjects[1])].map(join);
+        let history = two_visitors_inside().into_iter().skip(2).chain([
+            held_by(ANN, 1, &["G1", "G2"]),
+            held_by(BEN, 2, &["G3"]),
+            booked_by(ANN, 1, &["G1", "G2"]).into(),
+            booked_by(BEN, 2, &["G3"]).into(),
+        ]);
+        violations_in([max_seats_changed(2)].into_iter().chain(joined).chain(history))
+    };
+    let again = ViolationKind::JoinedAgain { ticket: BEN, earlier: ANN, state: Some(TicketState::Waiting) };
+    assert_eq!(two_each([1, 1]), [(3, again), (10, more(BEN, 3))]);
+    assert_eq!(two_each([1, 2]), []);
+}
+
+#[test]
+fn a_stricter_limit_is_not_for_seats_that_were_held_before_it() {
+    let seats = ["G1", "G2"];
+    assert_eq!(
+        violations_inside([max_seats_changed(2), held(1, &seats), max_seats_changed(1), booked(1, &seats)]),
+        []
+    );
+    let more = ViolationKind::MoreThanTheirShare { ticket: ANN, booked: 2, max_seats: 1 };
+    assert_eq!(violations_inside([max_seats_changed(1), held(1, &seats), booked(1, &seats)]), [(3, more)]);
+}

@@ -1,0 +1,233 @@
+//! The queue tickets of one opening: their states, numbers and deadlines.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::hash::BuildHasher;
+
+use hashbrown::{DefaultHashBuilder, HashMap};
+use usher_events::event::TicketState;
+use usher_events::ids::Ticket;
+use usher_events::time::Timestamp;
+
+use super::check::{EventCheck, saturating_u32, ticket_prefix};
+use super::list::{Keyed, KeyedList};
+use super::sale::SaleState;
+
+/// The index of the house's ticket, which owns the box office's holds and never queues.
+pub(super) const BOX_OFFICE: u32 = 0;
+
+/// One ticket. There are millions, so it takes 32 bytes.
+#[derive(Debug)]
+pub(super) struct TicketEntry {
+    /// The ticket's first eight bytes, and a keyed hash of all of it.
+    key: [u8; 16],
+    /// 0 until it has one.
+    pub(super) number: u32,
+    /// The index of the same person's first ticket, where `booked` and `lost_showing` are kept.
+    pub(super) person: u32,
+    pub(super) booked: u16,
+    /// Whether the venue cancelled a showing of theirs since they last booked.
+    pub(super) had_showing_cancelled: bool,
+    pub(super) state: TicketState,
+    pub(super) misses: u8,
+    pub(super) is_waitlisted: bool,
+    pub(super) is_removed: bool,
+}
+
+impl Keyed for TicketEntry {
+    fn key(&self) -> &[u8; 16] {
+        &self.key
+    }
+}
+
+impl TicketEntry {
+    pub(super) fn prefix(&self) -> u64 {
+        self.key.first_chunk().copied().map_or(0, u64::from_be_bytes)
+    }
+
+    /// Its state while its visitor queues and is present.
+    pub(super) fn state_when_present(&self) -> TicketState {
+        if self.number == 0 { TicketState::Lobby } else { TicketState::Waiting }
+    }
+}
+
+/// A visitor who is admitted or inside.
+#[derive(Debug)]
+pub(super) struct WindowSlot {
+    pub(super) ticket: Ticket,
+    /// To enter, or to leave by.
+    pub(super) deadline: Timestamp,
+    /// The end of the visit without the time that holds add.
+    pub(super) ends_at: Timestamp,
+    pub(super) choices: u32,
+    pub(super) extensions: u32,
+}
+
+#[derive(Debug)]
+pub(super) struct Tickets {
+    pub(super) list: KeyedList<TicketEntry>,
+    hasher: DefaultHashBuilder,
+    /// How many are not in a final state.
+    pub(super) live: u32,
+    pub(super) last_number: u32,
+    /// Waiting visitors who are present, by number.
+    pub(super) present: BTreeMap<u32, u32>,
+    pub(super) slots: HashMap<u32, WindowSlot>,
+    /// The deadlines of admitted visitors, and of those inside.
+    pub(super) entry_deadlines: BTreeSet<(Timestamp, u32)>,
+    pub(super) visit_deadlines: BTreeSet<(Timestamp, u32)>,
+}
+
+impl Default for Tickets {
+    fn default() -> Self {
+        let mut tickets = Self {
+            list: KeyedList::default(),
+            hasher: DefaultHashBuilder::default(),
+            live: 0,
+            last_number: 0,
+            present: BTreeMap::new(),
+            slots: HashMap::new(),
+            entry_deadlines: BTreeSet::new(),
+            visit_deadlines: BTreeSet::new(),
+        };
+        tickets.add(&Ticket::HOUSE);
+        (tickets.list[BOX_OFFICE].state, tickets.live) = (TicketState::Done, 0);
+        tickets
+    }
+}
+
+impl Tickets {
+    fn key(&self, ticket: &Ticket) -> [u8; 16] {
+        (u128::from(ticket_prefix(ticket)) << 64 | u128::from(self.hasher.hash_one(ticket))).to_be_bytes()
+    }
+
+    /// A visitor's ticket or the house's.
+    pub(super) fn find_owner(&self, ticket: &Ticket) -> Option<u32> {
+        self.list.find(&self.key(ticket))
+    }
+
+    /// A visitor's ticket.
+    pub(super) fn find(&self, ticket: &Ticket) -> Option<u32> {
+        self.find_owner(ticket).filter(|index| *index != BOX_OFFICE)
+    }
+
+    pub(super) fn state(&self, ticket: &Ticket) -> Option<TicketState> {
+        self.find(ticket).map(|index| self.list[index].state)
+    }
+
+    /// Checks that an event names the ticket at `owner`.
+    pub(super) fn require_owner(&self, check: &mut EventCheck<'_>, owner: u32, ticket: &Ticket) {
+        check.require(self.list[owner].key == self.key(ticket), "the ticket of the owner");
+    }
+
+    /// Adds a new ticket to the lobby.
+    pub(super) fn add(&mut self, ticket: &Ticket) -> u32 {
+        self.live += 1;
+        self.list.push(TicketEntry {
+            key: self.key(ticket),
+            number: 0,
+            person: saturating_u32(self.list.items.len()),
+            booked: 0,
+            had_showing_cancelled: false,
+            state: TicketState::Lobby,
+            misses: 0,
+            is_waitlisted: false,
+            is_removed: false,
+        })
+    }
+
+    pub(super) fn person(&self, index: u32) -> &TicketEntry {
+        &self.list[self.list[index].person]
+    }
+
+    pub(super) fn person_mut(&mut self, index: u32) -> &mut TicketEntry {
+        let person = self.list[index].person;
+        &mut self.list[person]
+    }
+
+    /// How many seats the person has booked, with all of their tickets.
+    pub(super) fn booked_seats(&self, index: u32) -> u32 {
+        self.person(index).booked.into()
+    }
+
+    /// Gives a ticket its number. Whoever is in the lobby waits from now on.
+    pub(super) fn assign_number(&mut self, index: u32, number: u32) {
+        let entry = &mut self.list[index];
+        if entry.number == 0 && number > 0 {
+            entry.number = number;
+            if entry.state == TicketState::Lobby {
+                entry.state = TicketState::Waiting;
+                self.present.insert(number, index);
+            }
+        }
+    }
+
+    /// The visit of a ticket that is inside.
+    pub(super) fn visit(&self, index: u32) -> Option<&WindowSlot> {
+        self.slots.get(&index).filter(|_| self.list[index].state == TicketState::Inside)
+    }
+
+    /// When the visit ends if it has a hold until `expires_at`.
+    pub(super) fn leave_by(&self, index: u32, expires_at: Timestamp) -> Timestamp {
+        self.slots.get(&index).map_or(expires_at, |slot| slot.deadline.max(expires_at))
+    }
+
+    pub(super) fn set_deadline(&mut self, index: u32, deadline: Timestamp) {
+        let Some(slot) = self.slots.get_mut(&index) else { return };
+        let is_inside = self.list[index].state == TicketState::Inside;
+        let order = if is_inside { &mut self.visit_deadlines } else { &mut self.entry_deadlines };
+        order.remove(&(slot.deadline, index));
+        order.insert((deadline, index));
+        slot.deadline = deadline;
+    }
+
+    pub(super) fn count_choice(&mut self, index: u32) {
+        if let Some(slot) = self.slots.get_mut(&index) {
+            slot.choices += 1;
+        }
+    }
+
+    pub(super) fn raise_deadlines(&mut self, floor: Timestamp) {
+        self.slots.values_mut().for_each(|slot| slot.ends_at = slot.ends_at.max(floor));
+        let early = self.slots.iter().filter(|(_, slot)| slot.deadline < floor);
+        for index in early.map(|(index, _)| *index).collect::<Vec<_>>() {
+            self.set_deadline(index, floor);
+        }
+    }
+
+    pub(super) fn shrink(&mut self) {
+        self.present = BTreeMap::new();
+        self.slots.shrink_to_fit();
+        self.list.shrink();
+    }
+}
+
+impl SaleState {
+    /// Moves a ticket to `state`. One that is admitted or inside then needs [`Self::give_slot`].
+    pub(super) fn set_state(&mut self, check: &mut EventCheck<'_>, index: u32, state: TicketState) {
+        let tickets = &mut self.tickets;
+        let entry = &mut tickets.list[index];
+        let before = std::mem::replace(&mut entry.state, state);
+        entry.is_waitlisted = false;
+        if before == TicketState::Waiting {
+            tickets.present.remove(&entry.number);
+        } else if let Some(slot) = tickets.slots.remove(&index) {
+            tickets.entry_deadlines.remove(&(slot.deadline, index));
+            tickets.visit_deadlines.remove(&(slot.deadline, index));
+        }
+        if state == TicketState::Waiting {
+            tickets.present.insert(entry.number, index);
+        }
+        if state.is_final() && !before.is_final() {
+            tickets.live = tickets.live.saturating_sub(1);
+            check.totals.ended += 1;
+            self.sources.remove_ticket(index);
+        }
+    }
+
+    pub(super) fn assign_slot(&mut self, index: u32, ticket: Ticket, deadline: Timestamp) {
+        self.tickets
+            .slots
+            .insert(index, WindowSlot { ticket, deadline, ends_at: deadline, choices: 0, extensions: 0 });
+        self.tickets.set_deadline(index, deadline);
+    }
+}

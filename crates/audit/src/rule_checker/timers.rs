@@ -1,0 +1,75 @@
+//! The writer runs every due timer before it decides a command, so no command can outlive a deadline.
+
+use usher_events::event::Event;
+use usher_events::states::OpeningState;
+use usher_events::time::Timestamp;
+
+use super::ViolationKind;
+use super::check::{ActorKind, EventCheck};
+use super::sale::SaleState;
+
+/// After this many timer events in a row, the writer lets one command pass.
+const MAX_CONSECUTIVE_TIMER_EVENTS: u32 = 1_024;
+
+#[derive(Debug, Default)]
+pub(super) struct TimerState {
+    /// How many of the latest events were timers'.
+    consecutive_events: u32,
+    has_legacy_events: bool,
+    /// One omission is reported once, and not for every later event.
+    is_reported: bool,
+}
+
+impl SaleState {
+    pub(super) fn check_timers(&mut self, check: &mut EventCheck<'_>) {
+        self.timers.has_legacy_events |= check.is_legacy;
+        let (is_timer, in_a_row) = (check.actor_kind == ActorKind::Timer, self.timers.consecutive_events);
+        self.timers.consecutive_events = if is_timer { in_a_row.saturating_add(1) } else { 0 };
+        // Admissions are the last timer to run.
+        let comes_after_timers = !is_timer || matches!(check.recorded.event, Event::VisitorsAdmitted(_));
+        // No timer runs while the draw is computed.
+        let is_drawing = self.state != OpeningState::Scheduled && !self.lobby.is_drawn;
+        if !self.exists
+            || !comes_after_timers
+            || is_drawing
+            || check.is_legacy
+            || in_a_row >= MAX_CONSECUTIVE_TIMER_EVENTS
+        {
+            return;
+        }
+        let overdue = self.first_overdue_event(check.at);
+        if let Some(missing) = overdue.filter(|_| !self.timers.is_reported) {
+            check.report_earlier(ViolationKind::TimerSkipped { event: check.recorded.event.kind(), missing });
+        }
+        self.timers.is_reported = overdue.is_some();
+    }
+
+    /// The type of the first event that timers should have written by `now`.
+    fn first_overdue_event(&self, now: Timestamp) -> Option<&'static str> {
+        use OpeningState::{Closed, Drawing, Open, Paused, Scheduled};
+        let is_due = |deadline: Option<Timestamp>| deadline.is_some_and(|deadline| deadline <= now);
+        let earlier = [
+            ("LobbyClosed", self.state == Scheduled && self.announced.opens_at <= now),
+            ("OpeningOpened", self.state == Drawing),
+            ("OpeningDrained", matches!(self.state, Open | Paused) && is_due(self.announced.drains_at)),
+            ("SeatsUnblocked", is_due(self.next_unblock().map(|((time, _), _)| *time))),
+            ("HoldsExpired", is_due(self.holds.by_deadline.first().map(|(time, ..)| *time))),
+        ];
+        let later = [
+            ("BookingCancelled", !self.bookings.pending_cancellations.is_empty()),
+            ("AdmissionsExpired", is_due(self.tickets.entry_deadlines.first().map(|(time, _)| *time))),
+            ("VisitsEnded", is_due(self.tickets.visit_deadlines.first().map(|(time, _)| *time))),
+            ("OpeningClosed", !matches!(self.state, Scheduled | Closed) && self.announced.closes_at <= now),
+        ];
+        // During an upgrade, a cancellation that older instances could not read waits, and the later timers with it.
+        let may_wait = self
+            .bookings
+            .is_next_cancellation_paid()
+            .is_some_and(|is_paid| !is_paid || self.timers.has_legacy_events);
+        earlier
+            .into_iter()
+            .chain(later.into_iter().filter(|_| !may_wait))
+            .find(|(_, is_due)| *is_due)
+            .map(|(kind, _)| kind)
+    }
+}

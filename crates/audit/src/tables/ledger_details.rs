@@ -1,0 +1,131 @@
+//! What the tables need from the ledger and a history does not keep: check-ins by seat, when each refund was paid,
+//! and which seats are withheld.
+
+use std::collections::{HashMap, HashSet};
+
+use usher_events::event::{Event, RefundReason};
+use usher_events::ids::{BookingId, CheckInId, HoldId, RefundId, SeatId, ShowingId};
+use usher_events::ledger::{self, Cause, Entry};
+use usher_events::time::Timestamp;
+
+use crate::history::{EventTime, History};
+
+#[derive(Debug)]
+pub(super) struct CheckIn {
+    pub(super) id: CheckInId,
+    /// From 1, in the order of first use. A door's name is free text.
+    pub(super) door: usize,
+    /// Where its guests sit now; empty for the whole booking.
+    pub(super) seats: Vec<SeatId>,
+    pub(super) entered_at: Timestamp,
+    pub(super) recorded: EventTime,
+    pub(super) undone_at: Option<Timestamp>,
+}
+
+/// Why a refund is due.
+#[derive(Debug, Clone, Copy)]
+pub(super) enum RefundCause {
+    Cancelled,
+    ShowingCancelled,
+    /// No reason if the showing was cancelled, which the log records as `too-late`.
+    Unbooked(HoldId, Option<RefundReason>),
+}
+
+#[derive(Debug, Default)]
+pub(super) struct LedgerDetails {
+    pub(super) check_ins: HashMap<BookingId, Vec<CheckIn>>,
+    pub(super) refunds: Vec<(RefundId, Timestamp, RefundCause)>,
+    pub(super) paid_at: HashMap<RefundId, Timestamp>,
+    pub(super) withheld: HashMap<ShowingId, HashSet<SeatId>>,
+    doors: HashMap<Box<str>, usize>,
+}
+
+impl LedgerDetails {
+    /// `history` has seen the event.
+    pub(super) fn apply(&mut self, when: EventTime, event: &Event, history: &History) {
+        if let Event::SeatsBlocked(event) = event {
+            self.stop_withholding(&event.showing, &event.kept);
+            if event.until.is_some() {
+                self.withheld.entry(event.showing.clone()).or_default().extend(event.seats.iter().cloned());
+            }
+        } else if let Event::HallChanged(event) = event
+            && event.fresh
+        {
+            self.withheld.remove(&event.showing.showing);
+        }
+        let mut vacated: &[SeatId] = &[];
+        for entry in ledger::entries(event, None) {
+            self.apply_entry(when, &entry, vacated, history);
+            vacated = entry.seats;
+        }
+    }
+
+    fn stop_withholding(&mut self, showing: &ShowingId, seats: &[SeatId]) {
+        if let Some(withheld) = self.withheld.get_mut(showing) {
+            for seat in seats {
+                withheld.remove(seat);
+            }
+        }
+    }
+
+    /// `vacated` are the seats of the entry before, which in a move is its first half.
+    fn apply_entry(
+        &mut self,
+        when: EventTime,
+        entry: &Entry<'_>,
+        vacated: &[SeatId],
+        history: &History,
+    ) -> Option<()> {
+        let halls = &history.halls;
+        match entry.cause {
+            Cause::Unblocked => self.stop_withholding(entry.showing?, entry.seats),
+            Cause::Cancelled => {
+                let is_showing_cancelled = halls.showing_at(halls.find(entry.showing?)?)?.showing.cancelled;
+                let reason =
+                    if is_showing_cancelled { RefundCause::ShowingCancelled } else { RefundCause::Cancelled };
+                self.refunds.push((entry.refund?, when.at, reason));
+            }
+            Cause::Unbooked(reason) => {
+                let shown = halls.showing_at(history.sales.hold(&entry.hold?)?.showing);
+                let is_showing_cancelled =
+                    reason == RefundReason::TooLate && shown.is_some_and(|it| it.showing.cancelled);
+                let reason =
+                    RefundCause::Unbooked(entry.hold?, Some(reason).filter(|_| !is_showing_cancelled));
+                self.refunds.push((entry.refund?, when.at, reason));
+            }
+            Cause::Refunded => {
+                self.paid_at.insert(entry.refund?, when.at);
+            }
+            Cause::CheckedIn(scan) => {
+                let next = self.doors.len() + 1;
+                let check_in = CheckIn {
+                    id: scan.check_in,
+                    door: *self.doors.entry(scan.door.into()).or_insert(next),
+                    seats: entry.seats.to_vec(),
+                    entered_at: scan.at,
+                    recorded: when,
+                    undone_at: None,
+                };
+                // Most bookings have one.
+                self.check_ins.entry(entry.booking?).or_insert_with(|| Vec::with_capacity(1)).push(check_in);
+            }
+            Cause::CheckInUndone(scan) => {
+                let mut known = self.check_ins.get_mut(&entry.booking?)?.iter_mut();
+                known.find(|it| it.id == scan.check_in && it.undone_at.is_none())?.undone_at = Some(when.at);
+            }
+            Cause::MovedTo => {
+                for seat in self.check_ins.get_mut(&entry.booking?)?.iter_mut().flat_map(|it| &mut it.seats) {
+                    if let Some((_, new)) = vacated.iter().zip(entry.seats).find(|(old, _)| *old == seat) {
+                        seat.clone_from(new);
+                    }
+                }
+            }
+            _ => {}
+        }
+        Some(())
+    }
+
+    pub(super) fn check_ins_of(&self, booking: &BookingId) -> &[CheckIn] {
+        self.check_ins.get(booking).map_or(&[], Vec::as_slice)
+    }
+}

@@ -1,0 +1,337 @@
+//! A log, record after record: which of them count, and whether each is as it
+//! was written. `docs/log.md`, written down a second time.
+
+mod prefetch;
+
+use std::collections::VecDeque;
+use std::sync::Arc;
+
+use hashbrown::HashMap;
+use usher_events::event::Event;
+use usher_events::ids::{Hash, OpeningId};
+use usher_events::time::Timestamp;
+use usher_log::Partition;
+use usher_log::record::{DecodeError, Offset, Record, StoredRecord};
+
+use self::prefetch::PreparedRecord;
+pub use crate::deprecated::validation::*;
+use crate::evidence::Evidence;
+use crate::published_heads::{ChainHead, PublishedHeads};
+use crate::rule_checker::{RecordedEvent, RuleChecker, ViolationKind};
+
+/// So many void records of an opening are remembered, should one be obeyed.
+const MAX_REMEMBERED_VOIDS: usize = 16;
+
+/// Why a log cannot be judged.
+#[derive(Debug, thiserror::Error)]
+pub enum LogValidationError {
+    /// The log does not begin with its first record.
+    #[error(
+        "partition {partition} begins with record {offset}: the audit needs the earlier records, which are \
+         missing"
+    )]
+    NoBeginning { partition: Partition, offset: Offset },
+    /// There are offsets without records, where there are none.
+    #[error("records {from} to {to} of partition {partition} are missing: they were removed")]
+    Missing { partition: Partition, from: Offset, to: Offset },
+    /// A record that counts cannot be read.
+    #[error("record {offset} of partition {partition}: {error}")]
+    Unreadable { partition: Partition, offset: Offset, error: DecodeError },
+}
+
+/// Which records of a partition count.
+#[derive(Debug, Default)]
+struct FencingState {
+    tenure: u64,
+    n: u64,
+    is_open: bool,
+    next_offset: Offset,
+}
+
+#[derive(Debug, PartialEq, Eq)]
+enum FencingVerdict {
+    Takeover,
+    Valid,
+    Void,
+}
+
+impl FencingState {
+    fn classify(&mut self, offset: Offset, record: &Record) -> FencingVerdict {
+        let (tenure, n) = (record.headers.tenure, record.headers.n);
+        self.next_offset = offset + 1;
+        if n == 0 {
+            (self.tenure, self.n, self.is_open) = (tenure.wrapping_add(offset), 0, true);
+            return FencingVerdict::Takeover;
+        }
+        if self.is_open && tenure == self.tenure && n.checked_sub(1) == Some(self.n) {
+            self.n = n;
+            return FencingVerdict::Valid;
+        }
+        self.is_open = false;
+        FencingVerdict::Void
+    }
+}
+
+/// A record of an opening, as the next one follows from it.
+#[derive(Debug, Clone, Copy, Default)]
+struct ChainLink {
+    offset: Offset,
+    seq: u64,
+    chain: Hash,
+}
+
+impl ChainLink {
+    fn from_record(stored: &StoredRecord) -> Self {
+        let headers = &stored.record.headers;
+        Self { offset: stored.offset, seq: headers.seq, chain: headers.chain }
+    }
+
+    /// Whether `record` is the next one after this.
+    fn is_followed_by(&self, opening: &OpeningId, record: &Record) -> bool {
+        record.headers.seq == self.seq + 1 && record.headers.chain == chain_hash(&self.chain, opening, record)
+    }
+}
+
+/// What a record's chain value has to be: BLAKE3 over its parts, each after its
+/// length.
+fn chain_hash(previous: &Hash, opening: &OpeningId, record: &Record) -> Hash {
+    let headers = &record.headers;
+    let seq = headers.seq.to_le_bytes();
+    let parts: [&[u8]; 7] = [
+        &previous.0,
+        opening.as_str().as_bytes(),
+        &record.value,
+        &seq,
+        headers.command_id.0.as_bytes(),
+        &headers.digest.0,
+        headers.actor.as_bytes(),
+    ];
+    let mut text = Vec::with_capacity(record.value.len() + 320);
+    for part in parts {
+        text.extend_from_slice(&(part.len() as u64).to_le_bytes());
+        text.extend_from_slice(part);
+    }
+    Hash(blake3::hash(&text).into())
+}
+
+/// The records of one opening.
+#[derive(Debug, Default)]
+struct OpeningChain {
+    partition: Partition,
+    last: ChainLink,
+    latest_time: Timestamp,
+    /// The newest ones that do not count.
+    voids: VecDeque<ChainLink>,
+}
+
+impl OpeningChain {
+    /// `follows` is a chain value that the record is already known to follow from.
+    fn verify_and_append(
+        &mut self,
+        opening: &OpeningId,
+        stored: &StoredRecord,
+        at: Timestamp,
+        follows: Option<Hash>,
+    ) -> Option<ViolationKind> {
+        let (record, before) =
+            (&stored.record, std::mem::replace(&mut self.last, ChainLink::from_record(stored)));
+        let went_back = ViolationKind::WentBack { at, before: self.latest_time };
+        let is_later = at >= self.latest_time;
+        self.latest_time = self.latest_time.max(at);
+        let is_verified = follows == Some(before.chain) && record.headers.seq == before.seq + 1;
+        if is_verified || before.is_followed_by(opening, record) {
+            return (!is_later).then_some(went_back);
+        }
+        if let Some(obeyed) = self.voids.iter().find(|void| void.is_followed_by(opening, record)) {
+            return Some(ViolationKind::Obeyed { void: obeyed.offset });
+        }
+        let (seq, expected) = (record.headers.seq, before.seq + 1);
+        Some(if seq == expected { ViolationKind::Changed } else { ViolationKind::Missing { seq, expected } })
+    }
+
+    fn remember_void(&mut self, stored: &StoredRecord) {
+        self.voids.truncate(MAX_REMEMBERED_VOIDS - 1);
+        self.voids.push_front(ChainLink::from_record(stored));
+    }
+}
+
+/// A record that counts, with its event.
+#[derive(Debug)]
+pub struct ValidRecord<'a> {
+    /// In which partition.
+    pub partition: Partition,
+    /// As it stands there.
+    pub stored: &'a StoredRecord,
+    /// Of which opening.
+    pub opening: &'a OpeningId,
+    /// What happened.
+    pub event: Arc<Event>,
+}
+
+impl ValidRecord<'_> {
+    /// What the rules are about.
+    pub fn recorded_event(&self) -> RecordedEvent<'_> {
+        RecordedEvent {
+            partition: self.partition,
+            offset: self.stored.offset,
+            opening: self.opening,
+            actor: &self.stored.record.headers.actor,
+            event: &self.event,
+        }
+    }
+}
+
+/// What a record is for its reader.
+#[derive(Debug)]
+pub enum RecordClass<'a> {
+    /// Something happened in an opening.
+    Counted(ValidRecord<'a>),
+    /// A writer took the partition over.
+    Takeover,
+    /// It counts for nobody.
+    Void,
+    /// A sign of life, another opening's, or without effect.
+    Nothing,
+}
+
+/// Judges a log.
+#[derive(Debug, Default)]
+pub struct LogValidator {
+    /// What it knows of the rules.
+    pub referee: RuleChecker,
+    /// Whether offsets may be left out, as Kafka does.
+    pub has_gaps: bool,
+    /// What the log was compared with.
+    pub evidence: Evidence,
+    tenures: HashMap<Partition, FencingState>,
+    chains: HashMap<OpeningId, OpeningChain>,
+    only_opening: Option<OpeningId>,
+    excluded_records: Vec<(Partition, Offset)>,
+    published: PublishedHeads,
+    /// Records read, and those of them that count for nobody.
+    pub records: u64,
+    pub void: u64,
+}
+
+impl LogValidator {
+    /// Judges one opening, or all of them. The records of `pass_over` are
+    /// without effect, by an operator's word.
+    pub fn new(only: Option<OpeningId>, pass_over: Vec<(Partition, Offset)>) -> Self {
+        Self { only_opening: only, excluded_records: pass_over, ..Self::default() }
+    }
+
+    /// Somebody was told so of the log: it has to say the same when it comes there.
+    pub fn add_published_head(&mut self, head: ChainHead) {
+        if self.only_opening.as_ref().is_none_or(|only| *only == head.opening) {
+            self.published.add(head);
+        }
+    }
+
+    /// Compares what was told of the log up to where it was read.
+    pub fn compare_published_heads(&mut self) {
+        let ends: Vec<_> =
+            self.tenures.iter().map(|(partition, tenure)| (*partition, tenure.next_offset)).collect();
+        ends.into_iter().for_each(|(partition, next)| self.compare_heads_up_to(partition, next));
+    }
+
+    /// The same when the log has no more: what else was told is not in it.
+    pub fn finish(&mut self) {
+        self.compare_published_heads();
+        for head in self.published.take_remaining() {
+            self.referee.record_violation(
+                head.position,
+                &head.opening,
+                ViolationKind::CutOff { told_seq: head.seq },
+            );
+        }
+    }
+
+    fn compare_heads_up_to(&mut self, partition: Partition, position: Offset) {
+        for head in self.published.take_due(partition, position) {
+            let last = self.chains.get(&head.opening).map_or_else(ChainLink::default, |chain| chain.last);
+            if (last.seq, last.chain) != (head.seq, head.chain) {
+                let (told_seq, told, seq, chain) = (head.seq, head.chain, last.seq, last.chain);
+                let rewritten = ViolationKind::Rewritten { told_seq, told, seq, chain };
+                self.referee.record_violation(head.position, &head.opening, rewritten);
+            }
+        }
+    }
+
+    /// Where each opening's chain stands now.
+    pub fn heads(&self) -> impl Iterator<Item = ChainHead> {
+        self.chains.iter().filter(|(_, chain)| chain.last.seq > 0).map(|(opening, chain)| ChainHead {
+            opening: opening.clone(),
+            partition: chain.partition,
+            position: chain.last.offset + 1,
+            seq: chain.last.seq,
+            chain: chain.last.chain,
+        })
+    }
+
+    /// Takes note of the next record of a partition.
+    pub fn validate<'a>(
+        &mut self,
+        partition: Partition,
+        stored: &'a StoredRecord,
+    ) -> Result<RecordClass<'a>, LogValidationError> {
+        self.validate_prepared(partition, stored, PreparedRecord::default())
+    }
+
+    fn validate_prepared<'a>(
+        &mut self,
+        partition: Partition,
+        stored: &'a StoredRecord,
+        prepared: PreparedRecord,
+    ) -> Result<RecordClass<'a>, LogValidationError> {
+        let (offset, record) = (stored.offset, &stored.record);
+        let tenure = self.tenures.entry(partition).or_default();
+        if tenure.next_offset == 0 && offset > 0 {
+            return Err(LogValidationError::NoBeginning { partition, offset });
+        }
+        if tenure.next_offset < offset && !self.has_gaps {
+            return Err(LogValidationError::Missing { partition, from: tenure.next_offset, to: offset - 1 });
+        }
+        self.records += 1;
+        self.compare_heads_up_to(partition, offset);
+        let tenure = self.tenures.entry(partition).or_default();
+        let verdict = tenure.classify(offset, record);
+        let opening =
+            record.key.as_ref().filter(|key| self.only_opening.as_ref().is_none_or(|only| only == *key));
+        if verdict == FencingVerdict::Void {
+            self.void += 1;
+            if let Some(opening) = opening {
+                self.chains.entry_ref(opening).or_default().remember_void(stored);
+            }
+            return Ok(RecordClass::Void);
+        }
+        if opening.is_none() && verdict == FencingVerdict::Valid {
+            return Ok(RecordClass::Nothing);
+        }
+        let event = prepared.event.map_or_else(|| record.event(), Ok);
+        let event = event.map_err(|error| LogValidationError::Unreadable { partition, offset, error })?;
+        let Some(opening) = opening else {
+            self.referee.record_takeover(partition, event.at());
+            if let Event::WriterClaimed(claim) = &*event {
+                self.referee.set_writer_version(partition, &claim.version);
+            }
+            return Ok(RecordClass::Takeover);
+        };
+        let chain = self.chains.entry_ref(opening).or_default();
+        chain.partition = partition;
+        if let Some(violation) = chain.verify_and_append(opening, stored, event.at(), prepared.follows) {
+            self.referee.record_violation(offset, opening, violation);
+        }
+        if self.excluded_records.contains(&(partition, offset)) {
+            return Ok(RecordClass::Nothing);
+        }
+        let valid_record = ValidRecord { partition, stored, opening, event };
+        self.evidence.legacy_records += u64::from(self.referee.has_legacy_writer(partition));
+        self.referee.check_event(valid_record.recorded_event());
+        Ok(RecordClass::Counted(valid_record))
+    }
+
+    /// The openings that were met.
+    pub fn openings(&self) -> impl Iterator<Item = &OpeningId> {
+        self.chains.keys()
+    }
+}

@@ -1,0 +1,84 @@
+//! Decoding and hashing on other threads, ahead of the rules, which must run in order.
+
+use std::num::NonZero;
+use std::sync::mpsc::sync_channel;
+use std::sync::{Arc, LazyLock};
+use std::thread;
+
+use hashbrown::HashMap;
+use usher_events::event::Event;
+use usher_events::ids::{Hash, OpeningId};
+use usher_log::Partition;
+use usher_log::record::StoredRecord;
+
+use super::{LogValidationError, LogValidator, RecordClass, chain_hash};
+
+/// How many records a thread prepares at a time.
+const CHUNK_RECORDS: usize = 256;
+/// How many chunks may wait for the rules. A thread that blocks is often woken on the rules' own core.
+const MAX_QUEUED_CHUNKS: usize = 128;
+/// The rules keep up with no more threads than this.
+const MAX_THREADS: usize = 3;
+
+/// One core is left for the rules.
+static DECODE_THREADS: LazyLock<usize> =
+    LazyLock::new(|| (thread::available_parallelism().map_or(1, NonZero::get) - 1).clamp(1, MAX_THREADS));
+
+/// What is known of a record in advance. The judge computes whatever is missing, and reports any fault.
+#[derive(Debug, Default)]
+pub(super) struct PreparedRecord {
+    pub(super) event: Option<Arc<Event>>,
+    /// The chain value that the record's own follows from.
+    pub(super) follows: Option<Hash>,
+}
+
+fn prepare(records: &[StoredRecord], only: Option<&OpeningId>) -> Vec<PreparedRecord> {
+    let mut previous = HashMap::new();
+    let mut prepared = Vec::with_capacity(records.len());
+    for StoredRecord { record, .. } in records {
+        let opening = record.key.as_ref().filter(|key| only.is_none_or(|only| only == *key));
+        prepared.push(opening.map_or_else(PreparedRecord::default, |opening| {
+            let before = previous.insert(opening, record.headers.chain);
+            let follows = before.filter(|before| chain_hash(before, opening, record) == record.headers.chain);
+            PreparedRecord { event: record.event().ok(), follows }
+        }));
+    }
+    prepared
+}
+
+impl LogValidator {
+    /// Does what [`Judge::see`] does for each of a partition's next records, and passes the results to `each` in
+    /// order, on the calling thread. Other threads decode and hash meanwhile, which pays off from a few thousand
+    /// records per call.
+    pub fn validate_batch(
+        &mut self,
+        partition: Partition,
+        records: &[StoredRecord],
+        mut each: impl FnMut(&RecordClass<'_>),
+    ) -> Result<(), LogValidationError> {
+        // The first chunk is judged here while the threads start.
+        let (first, rest) = records.split_at(records.len().min(CHUNK_RECORDS));
+        let (only, threads) =
+            (self.only_opening.clone(), rest.len().div_ceil(CHUNK_RECORDS).min(*DECODE_THREADS));
+        thread::scope(|scope| {
+            let start = |nth| {
+                let ((sender, receiver), only) = (sync_channel(MAX_QUEUED_CHUNKS), only.as_ref());
+                let mut chunks = rest.chunks(CHUNK_RECORDS).skip(nth).step_by(threads);
+                let work = move || chunks.all(|chunk| sender.send(prepare(chunk, only)).is_ok());
+                // If no thread can be started, its channel is closed and its chunks are judged unprepared.
+                drop(thread::Builder::new().name("audit-decode".to_owned()).spawn_scoped(scope, work));
+                receiver
+            };
+            let receivers: Vec<_> = (0..threads).map(start).collect();
+            let later = rest.chunks(CHUNK_RECORDS).zip(receivers.iter().cycle());
+            let later = later.map(|(chunk, receiver)| (chunk, receiver.recv().unwrap_or_default()));
+            for (chunk, prepared) in [(first, Vec::new())].into_iter().chain(later) {
+                let mut prepared = prepared.into_iter();
+                for stored in chunk {
+                    each(&self.validate_prepared(partition, stored, prepared.next().unwrap_or_default())?);
+                }
+            }
+            Ok(())
+        })
+    }
+}

@@ -1,0 +1,214 @@
+//! What each visitor showed of themselves.
+
+use usher_events::event::{RefundReason, TicketState};
+use usher_events::time::Timestamp;
+
+use crate::history::{EventTime, History, Hold, HoldEnd, Refund, TicketTransition, TransitionCause};
+
+/// Some seats that somebody kept. Times are in milliseconds.
+#[derive(Debug, Clone, Copy)]
+pub(super) struct ObservedHold {
+    /// From coming in, or from the end of the ones before.
+    pub(super) delay_ms: i64,
+    pub(super) seats: i64,
+    pub(super) duration_ms: i64,
+    pub(super) end: HoldEnd,
+    /// From its start until it was paid for, even if too late.
+    pub(super) paid_after: Option<i64>,
+    /// How often it was extended, and whether it would be again if time ran out.
+    pub(super) extensions: u32,
+    pub(super) extends: bool,
+    /// Whether a slow payment's deadline replaced the hold's.
+    pub(super) is_slow: bool,
+}
+
+/// A visit from being called on.
+#[derive(Debug, Clone, Default)]
+pub(super) struct ObservedVisit {
+    /// Missed the first call, and was back so long after.
+    pub(super) returned_after_ms: Option<i64>,
+    /// From the call to coming in; none: did not come.
+    pub(super) entered_after_ms: Option<i64>,
+    pub(super) holds: Vec<ObservedHold>,
+    /// From the last of it to leaving.
+    pub(super) left_after: i64,
+}
+
+/// When somebody is there or not, before they are called.
+#[derive(Debug, Clone, Copy)]
+pub(super) struct PresenceChange {
+    pub(super) visitor: u32,
+    pub(super) at: Timestamp,
+    pub(super) is_present: bool,
+}
+
+/// All of them.
+#[derive(Debug, Default)]
+pub(super) struct VisitorBehaviour {
+    pub(super) presence: Vec<PresenceChange>,
+    /// Of those who were called, and found seats if they came.
+    visits: Vec<Option<ObservedVisit>>,
+    /// Whose visits stand for others'.
+    typical_visitors: Vec<u32>,
+    /// How long a visit takes in which nothing is free.
+    pub(super) sold_out_visit_ms: i64,
+}
+
+impl VisitorBehaviour {
+    pub(super) fn from_history(history: &History) -> Self {
+        let mut by_visitor: Vec<Vec<TicketTransition>> = vec![Vec::new(); history.visitors.len()];
+        for step in &history.steps {
+            by_visitor[step.visitor as usize].push(*step);
+        }
+        let mut ends: Vec<_> = history.sales.holds.iter().map(|hold| hold.ended).collect();
+        // A late payment is one, too.
+        for late in history.sales.bookings.iter().filter(|booking| booking.late) {
+            ends[late.hold as usize] = Some((late.when, HoldEnd::Booked));
+        }
+        let mut paid: Vec<_> = ends
+            .iter()
+            .map(|end| end.filter(|(_, end)| *end == HoldEnd::Booked).map(|(when, _)| when))
+            .collect();
+        let is_late = |it: &&Refund| matches!(it.reason, RefundReason::TooLate | RefundReason::SeatsTaken);
+        for refund in history.sales.refunds.iter().filter(is_late) {
+            paid[refund.hold as usize].get_or_insert(refund.when);
+        }
+        let mut holds: Vec<Vec<HoldOutcome<'_>>> = vec![Vec::new(); history.visitors.len()];
+        for ((hold, end), paid) in history.sales.holds.iter().zip(ends).zip(paid) {
+            if let Some(visitor) = hold.visitor {
+                let is_slow =
+                    hold.paid_since.is_some() && history.hold_records(hold).any(|it| it.pay_by().is_some());
+                holds[visitor as usize].push((hold, end, paid, is_slow));
+            }
+        }
+        let stock = history.seat_counts(None);
+        // Whoever may want most finds it.
+        let has_choice = |when: EventTime| {
+            let now = stock.partition_point(|stock| stock.when <= when).checked_sub(1).map(|at| stock[at]);
+            let max_seats = history.policy_at(when.at).map_or(1, |policy| i64::from(policy.max_seats));
+            // Behind a gate there is nothing to sell out.
+            history.halls.showings.is_empty()
+                || now.is_some_and(|now| now.for_sale - now.held - now.sold >= max_seats)
+        };
+        let mut people = Self { sold_out_visit_ms: 5_000, ..Self::default() };
+        let mut in_vain = Vec::new();
+        for (visitor, steps) in (0..).zip(&by_visitor) {
+            people.record_presence(visitor, steps);
+            let visit = visit(steps, &holds[visitor as usize]);
+            let came = steps.iter().find(|step| step.how == TransitionCause::Entered);
+            let visit = visit.filter(|visit| {
+                let is_informative = !visit.holds.is_empty() || came.is_none_or(|came| has_choice(came.when));
+                if !is_informative {
+                    in_vain.push(visit.left_after);
+                }
+                is_informative
+            });
+            // A long time to enter, or a visit that was cut short, is not typical of others.
+            let is_typical = !steps
+                .iter()
+                .any(|step| matches!(step.how, TransitionCause::Waitlisted | TransitionCause::Removed));
+            if visit.is_some() && is_typical {
+                people.typical_visitors.push(visitor);
+            }
+            people.visits.push(visit);
+        }
+        in_vain.sort_unstable();
+        if let Some(middle) = in_vain.get(in_vain.len() / 2) {
+            people.sold_out_visit_ms = *middle;
+        }
+        people
+    }
+
+    fn record_presence(&mut self, visitor: u32, steps: &[TicketTransition]) {
+        for step in steps.iter().take_while(|step| step.how != TransitionCause::Admitted) {
+            // The lobby is let in only once it has numbers.
+            let is_present = match step.how {
+                TransitionCause::Joined
+                | TransitionCause::Moved
+                | TransitionCause::CameBack
+                | TransitionCause::Drawn
+                | TransitionCause::Waitlisted => step.became == TicketState::Waiting,
+                _ => false,
+            };
+            self.presence.push(PresenceChange { visitor, at: step.when.at, is_present });
+        }
+    }
+
+    /// What somebody does when they are called.
+    pub(super) fn visit_of(&self, visitor: u32, ticket: &[u8; 32]) -> ObservedVisit {
+        if let Some(Some(visit)) = self.visits.get(visitor as usize) {
+            return visit.clone();
+        }
+        let chance = ticket.iter().take(8).fold(0_u64, |chance, byte| chance << 8 | u64::from(*byte));
+        let other = chance % (self.typical_visitors.len() as u64).max(1);
+        let other = usize::try_from(other).ok().and_then(|at| self.typical_visitors.get(at));
+        other.and_then(|at| self.visits[*at as usize].clone()).unwrap_or_default()
+    }
+}
+
+/// A hold, when and how it ended, when it was paid for, and whether that payment was slow.
+type HoldOutcome<'a> = (&'a Hold, Option<(EventTime, HoldEnd)>, Option<EventTime>, bool);
+
+/// The visit after the first call, or after the second if that was missed; if
+/// all of it is in the log.
+fn visit(steps: &[TicketTransition], holds: &[HoldOutcome<'_>]) -> Option<ObservedVisit> {
+    let admission = steps.iter().position(|step| step.how == TransitionCause::Admitted)?;
+    let (first, next) = (steps[admission], steps.get(admission + 1)?);
+    if next.how == TransitionCause::Entered {
+        return visit_from_entry(steps, holds, first, *next);
+    }
+    let rest = &steps[admission + 2..];
+    let again = rest
+        .iter()
+        .position(|step| step.how == TransitionCause::Admitted)
+        .and_then(|at| rest.get(at..at + 2));
+    match (rest.first(), again) {
+        (Some(back), Some([again, entered]))
+            if back.how == TransitionCause::CameBack && entered.how == TransitionCause::Entered =>
+        {
+            let was_back_after = Some(back.when.at.ms_since(next.when.at));
+            Some(ObservedVisit {
+                returned_after_ms: was_back_after,
+                ..visit_from_entry(steps, holds, *again, *entered)?
+            })
+        }
+        _ => Some(ObservedVisit::default()),
+    }
+}
+
+fn visit_from_entry(
+    steps: &[TicketTransition],
+    holds: &[HoldOutcome<'_>],
+    admission: TicketTransition,
+    next: TicketTransition,
+) -> Option<ObservedVisit> {
+    let over =
+        steps.iter().find(|step| step.when > next.when && step.how != TransitionCause::Entered)?.when.at;
+    let (mut last, mut held) = (next.when.at, Vec::new());
+    for (hold, end, paid, is_slow) in holds {
+        let (ended, end) = (*end)?;
+        let began = hold.created_at();
+        if began < next.when || began.at > over {
+            continue;
+        }
+        held.push(ObservedHold {
+            delay_ms: began.at.ms_since(last).max(0),
+            seats: i64::try_from(hold.seats().len()).unwrap_or(0),
+            duration_ms: ended.at.ms_since(began.at),
+            end,
+            paid_after: paid.map(|paid| paid.at.ms_since(began.at)),
+            extensions: hold.extensions,
+            // A hold whose payment has started is extended automatically.
+            extends: hold.extensions > 0 || hold.paid_since.is_some(),
+            is_slow: *is_slow,
+        });
+        last = ended.at;
+    }
+    let came_after = Some(next.when.at.ms_since(admission.when.at));
+    Some(ObservedVisit {
+        entered_after_ms: came_after,
+        holds: held,
+        left_after: over.ms_since(last).max(0),
+        returned_after_ms: None,
+    })
+}

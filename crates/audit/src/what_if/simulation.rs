@@ -1,0 +1,294 @@
+//! An evening, played again by other rules.
+
+use std::cmp::Reverse;
+use std::collections::{BTreeMap, BinaryHeap};
+
+use usher_events::event::Event;
+use usher_events::time::Timestamp;
+
+use super::behaviour::{ObservedHold, ObservedVisit, VisitorBehaviour};
+use super::{RuleOverrides, SaleOutcome, is_mostly_sold};
+use crate::history::{History, HoldEnd, SeatCounts};
+
+/// So much of the rate may be caught up at once.
+const MAX_BURST_MS: i64 = 1_000;
+
+/// What happens next, and to whom.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum SimulatedEvent {
+    /// Somebody is there, or not any more.
+    Presence(u32, bool),
+    /// Seats are free again, or paid for.
+    Seats {
+        freed: i64,
+        sold: i64,
+    },
+    /// A visitor pays for this many seats after the hold expired, within the grace period.
+    PaysLate(u32, i64),
+    /// A visitor wants seats, as the hold at this place of their visit; or looks
+    /// once more, as there were too few.
+    Choose(u32, u32),
+    ChooseAgain(u32, u32),
+    /// A place in the window is free.
+    SlotFreed,
+    /// More may be called, or the stock changed.
+    Recheck,
+}
+
+struct Simulation<'a> {
+    history: &'a History,
+    rules: &'a RuleOverrides,
+    people: VisitorBehaviour,
+    pending_events: BinaryHeap<Reverse<(Timestamp, SimulatedEvent)>>,
+    /// By number.
+    present: BTreeMap<u32, u32>,
+    /// Where the line moves, and from when on.
+    admission_periods: Vec<(Timestamp, bool)>,
+    stock: Vec<SeatCounts>,
+    occupied_slots: u32,
+    next_admission_at: Timestamp,
+    /// When that is looked at next.
+    next_recheck_at: Timestamp,
+    held: i64,
+    sold: i64,
+    /// How many of those in the window hold seats.
+    visitors_with_holds: u32,
+    visits: Vec<Option<ObservedVisit>>,
+    waits: Vec<i64>,
+    admitted: Vec<bool>,
+    bought: Vec<bool>,
+    mostly_sold: Option<Timestamp>,
+    sold_out: Option<Timestamp>,
+}
+
+pub(super) fn run_simulation(history: &History, rules: &RuleOverrides) -> SaleOutcome {
+    let people = VisitorBehaviour::from_history(history);
+    let mut simulation = Simulation {
+        history,
+        rules,
+        pending_events: BinaryHeap::with_capacity(people.presence.len()),
+        people,
+        present: BTreeMap::new(),
+        admission_periods: admission_periods(history),
+        stock: history.seat_counts(None),
+        occupied_slots: 0,
+        next_admission_at: Timestamp::default(),
+        next_recheck_at: Timestamp::default(),
+        held: 0,
+        sold: 0,
+        visitors_with_holds: 0,
+        visits: vec![None; history.visitors.len()],
+        waits: Vec::new(),
+        admitted: vec![false; history.visitors.len()],
+        bought: vec![false; history.visitors.len()],
+        mostly_sold: None,
+        sold_out: None,
+    };
+    for presence in &simulation.people.presence {
+        simulation
+            .pending_events
+            .push(Reverse((presence.at, SimulatedEvent::Presence(presence.visitor, presence.is_present))));
+    }
+    let changes = history
+        .policies()
+        .map(|(from, _)| from.at)
+        .chain(simulation.admission_periods.iter().map(|(at, _)| *at));
+    let stock = simulation.stock.iter().map(|stock| stock.when.at);
+    let looks: Vec<Timestamp> = changes.chain(stock).collect();
+    simulation.pending_events.extend(looks.into_iter().map(|at| Reverse((at, SimulatedEvent::Recheck))));
+    // Staff close when nobody is left, so it is open until it has to close.
+    let end = history.closes_at();
+    while let Some(Reverse((now, next))) =
+        simulation.pending_events.pop().filter(|Reverse((now, _))| *now < end)
+    {
+        simulation.handle_event(now, next);
+        simulation.admit_waiting(now);
+    }
+    simulation.outcome()
+}
+
+/// From when on people were called, and from when on not.
+fn admission_periods(history: &History) -> Vec<(Timestamp, bool)> {
+    let turns = history.acts.iter().filter_map(|act| {
+        let starts = matches!(*act.event, Event::OpeningOpened(_) | Event::OpeningResumed(_));
+        (starts || matches!(*act.event, Event::OpeningPaused(_))).then_some((act.when.at, starts))
+    });
+    turns.collect()
+}
+
+impl Simulation<'_> {
+    fn for_sale(&self, now: Timestamp) -> i64 {
+        let at = self.stock.partition_point(|stock| stock.when.at <= now);
+        at.checked_sub(1).map_or(0, |at| self.stock[at].for_sale)
+    }
+
+    fn handle_event(&mut self, now: Timestamp, next: SimulatedEvent) {
+        match next {
+            SimulatedEvent::Presence(visitor, is_present) => {
+                let number = self.history.visitors[visitor as usize].number;
+                if is_present && self.visits[visitor as usize].is_none() {
+                    self.present.insert(number, visitor);
+                } else {
+                    self.present.remove(&number);
+                }
+            }
+            SimulatedEvent::Seats { freed, sold } => {
+                self.held -= freed + sold;
+                self.visitors_with_holds = self.visitors_with_holds.saturating_sub(1);
+                self.sell(now, sold);
+            }
+            SimulatedEvent::PaysLate(visitor, seats) => {
+                if self.for_sale(now) - self.held - self.sold >= seats {
+                    self.bought[visitor as usize] = true;
+                    self.sell(now, seats);
+                }
+            }
+            SimulatedEvent::Choose(visitor, nth) => {
+                self.choose_seats(now, visitor, nth, SimulatedEvent::ChooseAgain(visitor, nth))
+            }
+            SimulatedEvent::ChooseAgain(visitor, nth) => {
+                self.choose_seats(now, visitor, nth, SimulatedEvent::SlotFreed)
+            }
+            SimulatedEvent::SlotFreed => self.occupied_slots = self.occupied_slots.saturating_sub(1),
+            SimulatedEvent::Recheck => {}
+        }
+    }
+
+    fn sell(&mut self, now: Timestamp, seats: i64) {
+        self.sold += seats;
+        let for_sale = self.for_sale(now);
+        if is_mostly_sold(self.sold, for_sale) {
+            self.mostly_sold.get_or_insert(now);
+        }
+        if self.sold >= for_sale {
+            self.sold_out.get_or_insert(now);
+        }
+    }
+
+    /// How long a hold lasts under the rules, whether it is booked then, and when a late payment follows.
+    fn hold_outcome(&self, now: Timestamp, held: &ObservedHold) -> (i64, bool, Option<i64>) {
+        let rules = self
+            .rules
+            .hold_for_s
+            .zip(self.history.policy_at(now))
+            .filter(|(hold_for_s, policy)| *hold_for_s != policy.hold_for_s && !held.is_slow);
+        let Some((hold_for_s, policy)) = rules else {
+            return (held.duration_ms, held.end == HoldEnd::Booked, None);
+        };
+        // Whoever did not pay extends only as often as they did.
+        let extends = held.extends && held.paid_after.is_some();
+        let extensions = if extends { policy.max_extensions } else { held.extensions };
+        let deadline = i64::from(hold_for_s) * 1_000 * i64::from(1 + extensions);
+        let grace = i64::from(policy.late_payment_grace_s) * 1_000;
+        match held.paid_after {
+            Some(paid) if paid < deadline => (paid, true, None),
+            Some(paid) => (deadline, false, (paid <= deadline + grace).then_some(paid)),
+            None if held.end == HoldEnd::Expired => (deadline, false, None),
+            None => (held.duration_ms.min(deadline), false, None),
+        }
+    }
+
+    /// Calls who is next, as far as the rules allow.
+    fn admit_waiting(&mut self, now: Timestamp) {
+        let moves =
+            self.admission_periods.iter().rev().find(|(at, _)| *at <= now).is_some_and(|(_, moves)| *moves);
+        let Some(policy) = self.history.policy_at(now).filter(|_| moves) else { return };
+        let capacity = self.rules.capacity.unwrap_or(policy.capacity);
+        let rate = self.rules.admissions_per_minute.or(policy.admissions_per_minute);
+        let interval_ms = rate.map(|rate| 60_000 / i64::from(rate.max(1)));
+        while self.occupied_slots < capacity && !self.present.is_empty() {
+            // Whoever is in and holds no seats may still take one.
+            let choosing = i64::from(self.occupied_slots.saturating_sub(self.visitors_with_holds));
+            if policy.only_while_seats_last && self.for_sale(now) - self.held - self.sold <= choosing {
+                return;
+            }
+            if interval_ms.is_some() && now < self.next_admission_at {
+                // Once: whatever happens meanwhile comes here too.
+                if self.next_recheck_at != self.next_admission_at {
+                    self.next_recheck_at = self.next_admission_at;
+                    self.pending_events.push(Reverse((self.next_admission_at, SimulatedEvent::Recheck)));
+                }
+                return;
+            }
+            if let Some(interval_ms) = interval_ms {
+                let from = self.next_admission_at.0.max(now.0 - MAX_BURST_MS.max(interval_ms) + interval_ms);
+                self.next_admission_at = Timestamp(from + interval_ms);
+            }
+            let Some((_, visitor)) = self.present.pop_first() else { return };
+            self.occupied_slots += 1;
+            self.admitted(now, visitor, policy.enter_within_s);
+        }
+    }
+
+    fn admitted(&mut self, now: Timestamp, visitor: u32, enter_within_s: u32) {
+        let record = &self.history.visitors[visitor as usize];
+        let visit = self.people.visit_of(visitor, &record.ticket.0);
+        let is_first = !std::mem::replace(&mut self.admitted[visitor as usize], true);
+        if is_first {
+            self.waits.push(now.ms_since(record.joined.at.max(self.history.began_at())));
+            if let Some(back_after) = visit.returned_after_ms {
+                let missed = i64::from(enter_within_s) * 1_000;
+                self.schedule(now, missed, SimulatedEvent::SlotFreed);
+                return self.schedule(now, missed + back_after, SimulatedEvent::Presence(visitor, true));
+            }
+        }
+        match visit.entered_after_ms {
+            None => self.schedule(now, i64::from(enter_within_s) * 1_000, SimulatedEvent::SlotFreed),
+            Some(after) => self.schedule_next_step(now, after, visitor, &visit, 0),
+        }
+        self.visits[visitor as usize] = Some(visit);
+    }
+
+    /// After `ms` somebody inside goes on to their next wish, or leaves.
+    fn schedule_next_step(&mut self, now: Timestamp, ms: i64, visitor: u32, visit: &ObservedVisit, nth: u32) {
+        match visit.holds.get(nth as usize) {
+            Some(held) => self.schedule(now, ms + held.delay_ms, SimulatedEvent::Choose(visitor, nth)),
+            None => self.schedule(now, ms + visit.left_after, SimulatedEvent::SlotFreed),
+        }
+    }
+
+    fn schedule(&mut self, now: Timestamp, ms: i64, next: SimulatedEvent) {
+        self.pending_events.push(Reverse((Timestamp(now.0 + ms), next)));
+    }
+
+    fn choose_seats(&mut self, now: Timestamp, visitor: u32, nth: u32, if_too_few: SimulatedEvent) {
+        let Some(visit) = self.visits[visitor as usize].take() else { return };
+        if let Some(held @ ObservedHold { delay_ms: after, seats, .. }) =
+            visit.holds.get(nth as usize).copied()
+        {
+            let seats = self.rules.max_seats.map_or(seats, |max_seats| seats.min(i64::from(max_seats)));
+            if self.for_sale(now) - self.held - self.sold < seats {
+                // Looking for them was a part of the visit in vain, and so is looking again.
+                let stays = (self.people.sold_out_visit_ms - after).max(0) / 2;
+                self.schedule(now, stays, if_too_few);
+            } else {
+                let (lasts, buys, late) = self.hold_outcome(now, &held);
+                if let Some(paid_after) = late {
+                    self.schedule(now, paid_after, SimulatedEvent::PaysLate(visitor, seats));
+                }
+                self.held += seats;
+                self.visitors_with_holds += 1;
+                self.bought[visitor as usize] |= buys;
+                let (freed, sold) = if buys { (0, seats) } else { (seats, 0) };
+                self.schedule(now, lasts, SimulatedEvent::Seats { freed, sold });
+                self.schedule_next_step(now, lasts, visitor, &visit, nth + 1);
+            }
+        }
+        self.visits[visitor as usize] = Some(visit);
+    }
+
+    fn outcome(self) -> SaleOutcome {
+        let called = self.waits.len();
+        let after = |at: Option<Timestamp>| at.map(|at| at.ms_since(self.history.began_at()));
+        SaleOutcome {
+            mostly_sold_after_ms: after(self.mostly_sold),
+            sold_out_after_ms: after(self.sold_out),
+            seats_sold: self.sold,
+            called,
+            never_called: self.history.visitors.len() - called,
+            buyers: self.bought.iter().filter(|bought| **bought).count(),
+            ..SaleOutcome::default()
+        }
+        .with_waits(self.waits)
+    }
+}

@@ -1,0 +1,126 @@
+//! What happened to one queue ticket.
+
+use usher_events::event::TicketState;
+use usher_events::ids::Ticket;
+
+use super::{ExplainError, Explanation, LocalizedExplainer, Statement, join_sentences, statement};
+use crate::history::{TicketTransition, TransitionCause};
+use crate::messages::say;
+
+impl LocalizedExplainer<'_> {
+    /// What happened to a ticket, and why it was not admitted sooner.
+    pub fn ticket(&self, ticket: &Ticket) -> Result<Explanation, ExplainError> {
+        let at = self.history.find(ticket).ok_or(ExplainError::Ticket(*ticket))?;
+        let number = self.history.visitors[at as usize].number;
+        let steps: Vec<TicketTransition> =
+            self.history.steps.iter().filter(|step| step.visitor == at).copied().collect();
+        let mut told: Vec<Statement> = steps
+            .iter()
+            .enumerate()
+            .filter_map(|(nth, step)| self.explain_transition(step, &steps[..nth], number))
+            .collect();
+        for (hold, index) in self.history.sales.holds.iter().zip(0..) {
+            if hold.visitor == Some(at) {
+                told.extend(self.explain_hold(index));
+            }
+        }
+        told.sort_by_key(|told| told.when);
+        // The end of a hold repeats the end of the visit that caused it.
+        told.dedup_by(|later, earlier| {
+            let repeats = later.when == earlier.when && later.says.starts_with(&earlier.says);
+            if repeats {
+                std::mem::swap(later, earlier);
+            }
+            repeats
+        });
+        let id = if number == 0 { "why-ticket-title-unnumbered" } else { "why-ticket-title" };
+        let title =
+            say!(self.language, id, ticket = ticket.to_string(), number = number, opening = self.opening());
+        Ok(Explanation {
+            title,
+            told,
+            ends: self.explain_unfinished_wait(&steps, number).into_iter().collect(),
+        })
+    }
+
+    /// `before` are the same visitor's earlier steps.
+    fn explain_transition(
+        &self,
+        step: &TicketTransition,
+        before: &[TicketTransition],
+        number: u32,
+    ) -> Option<Statement> {
+        let language = self.language;
+        let until = step.until.map(|until| self.time(until, step.when.at)).unwrap_or_default();
+        let with_ahead = |says| {
+            join_sentences([
+                Some(says),
+                Some(say!(language, "why-ahead", ahead = self.count_ahead(number, step.when))),
+            ])
+        };
+        let is_in_lobby = step.became == TicketState::Lobby;
+        let (event, says) = match step.how {
+            TransitionCause::Joined if is_in_lobby => ("VisitorJoined", say!(language, "why-joined-lobby")),
+            TransitionCause::Joined => {
+                ("VisitorJoined", with_ahead(say!(language, "why-joined", number = number)))
+            }
+            TransitionCause::Drawn => {
+                let drawn =
+                    self.history.steps.iter().filter(|step| step.how == TransitionCause::Drawn).count();
+                ("DrawHeld", with_ahead(say!(language, "why-drawn", number = number, drawn = drawn)))
+            }
+            TransitionCause::Moved => ("TicketMoved", say!(language, "why-ticket-moved")),
+            TransitionCause::FellSilent => ("VisitorsWentAway", say!(language, "why-away")),
+            TransitionCause::CameBack if is_in_lobby => ("VisitorsReturned", say!(language, "why-returned")),
+            TransitionCause::CameBack => ("VisitorsReturned", with_ahead(say!(language, "why-returned"))),
+            TransitionCause::Admitted => {
+                let says = match self.event_at(step.when) {
+                    Some(act) => {
+                        let says = say!(
+                            language,
+                            "why-admitted-by-staff",
+                            until = until,
+                            actor = self.actor_name(&act.actor)
+                        );
+                        self.with_reason(says, &act.actor)
+                    }
+                    None => say!(language, "why-admitted", until = until),
+                };
+                (
+                    "VisitorsAdmitted",
+                    join_sentences([Some(says), self.explain_finished_wait(before, number, step.when)]),
+                )
+            }
+            TransitionCause::Missed => ("AdmissionsExpired", self.explain_missed_admission(step, before)),
+            TransitionCause::Entered => ("VisitorEntered", say!(language, "why-entered", until = until)),
+            TransitionCause::Left => ("VisitorLeft", say!(language, "why-left")),
+            TransitionCause::Waitlisted => ("VisitorWaitlisted", say!(language, "why-waitlisted")),
+            TransitionCause::Removed => ("TicketsRemoved", self.explain_removal(step.when)?),
+            TransitionCause::WentOut => {
+                let actor = self.history.visits_ended_by.get(&step.when.offset).map_or("", |actor| actor);
+                (
+                    "VisitsEnded",
+                    self.with_reason(
+                        say!(language, "why-left-window", actor = self.actor_name(actor)),
+                        actor,
+                    ),
+                )
+            }
+            TransitionCause::TimeUp => ("VisitsEnded", say!(language, "why-visit-over")),
+            // The booking has its own statement.
+            TransitionCause::Booked => return None,
+        };
+        Some(statement(step.when, event, says))
+    }
+
+    fn explain_missed_admission(&self, step: &TicketTransition, before: &[TicketTransition]) -> String {
+        let deadline =
+            before.iter().rfind(|step| step.how == TransitionCause::Admitted).and_then(|step| step.until);
+        if self.history.closed().is_some_and(|closed| closed < step.when && Some(closed.at) < deadline) {
+            return say!(self.language, "why-missed-closed");
+        }
+        let misses = 1 + before.iter().filter(|step| step.how == TransitionCause::Missed).count();
+        let id = if step.became == TicketState::Spent { "why-missed-last" } else { "why-missed" };
+        say!(self.language, id, misses = misses)
+    }
+}

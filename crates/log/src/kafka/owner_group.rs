@@ -1,0 +1,319 @@
+//! Who should own what: a consumer group that only suggests.
+//!
+//! The group's coordinator spreads the partitions over the instances that
+//! live, and notices when one dies. Nothing depends on it being right: two
+//! instances that both believe to own a partition are kept apart by their
+//! tenures. No record is read through the group and no offset is committed.
+
+use std::collections::BTreeSet;
+use std::sync::Arc;
+use std::sync::atomic::{AtomicBool, Ordering};
+use std::thread::JoinHandle;
+use std::time::{Duration, Instant};
+
+use rdkafka::ClientConfig;
+use rdkafka::ClientContext;
+use rdkafka::client::OAuthToken;
+use rdkafka::config::RDKafkaLogLevel;
+use rdkafka::consumer::{BaseConsumer, Consumer, ConsumerContext, RebalanceProtocol};
+use rdkafka::error::{KafkaError, KafkaResult, RDKafkaErrorCode};
+use rdkafka::topic_partition_list::TopicPartitionList;
+use rdkafka::types::RDKafkaRespErr;
+use tokio::sync::watch;
+use tracing::{debug, error, info, warn};
+
+use super::health::{self, BrokerHealth};
+use super::members::{self, Members};
+use super::{KafkaConfig, KafkaConfigError};
+use crate::Partition;
+
+/// Differs from the module path because operators' log filters match on it.
+const LOG_TARGET: &str = "usher_log::kafka::suggest";
+
+/// How often the group's thread looks whether it is to leave.
+const POLL_INTERVAL: Duration = Duration::from_millis(100);
+/// How often it asks who is in the group, beside when partitions were moved.
+const MEMBER_REFRESH_INTERVAL: Duration = Duration::from_secs(5);
+/// The same once it has left, and others are waited for.
+const MEMBER_REFRESH_AFTER_LEAVING: Duration = Duration::from_millis(200);
+
+/// Why there can be no suggestions.
+#[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
+#[error("cannot join the writers' consumer group: {0}")]
+pub struct JoinGroupError(String);
+
+/// Whether the group has accepted this instance. Until it has, the instance cannot take a partition over.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum Membership {
+    /// The brokers have not responded yet.
+    Joining,
+    /// The brokers refuse the instance, for this reason. It keeps trying.
+    Refused(String),
+    /// Final, even if contact is lost later, because the last assignment then stands.
+    Joined,
+}
+
+/// Membership in the group of owners. Dropping it leaves the group in good
+/// order, which has the others take over at once.
+#[derive(Debug)]
+pub struct OwnerGroup {
+    suggested: watch::Receiver<BTreeSet<Partition>>,
+    members: watch::Receiver<Option<Members>>,
+    membership: watch::Receiver<Membership>,
+    leaving: Arc<AtomicBool>,
+    ended: Arc<AtomicBool>,
+    thread: Option<JoinHandle<()>>,
+}
+
+/// The settings of a group member that reads nothing.
+pub(super) fn config(config: &KafkaConfig) -> ClientConfig {
+    let session_ms = config.owners_session.as_millis().max(1);
+    let mut client = config.client();
+    client
+        .set("group.id", &config.owners_group)
+        .set("client.id", members::client_id())
+        // The newer protocol leaves the session to the brokers: 45 s there.
+        .set("group.protocol", "classic")
+        // Who stays keeps what it has; every move costs a takeover.
+        .set("partition.assignment.strategy", "cooperative-sticky")
+        .set("session.timeout.ms", session_ms.to_string())
+        .set("heartbeat.interval.ms", (session_ms / 6).max(1).to_string())
+        .set("enable.auto.commit", "false")
+        .set("enable.auto.offset.store", "false")
+        .set("auto.offset.reset", "latest")
+        .set("queued.min.messages", "1");
+    client
+}
+
+impl OwnerGroup {
+    /// Joins the group. Nothing is suggested until its coordinator has spoken;
+    /// if it falls silent, its last word stands.
+    pub fn join(config: &KafkaConfig) -> Result<Self, JoinGroupError> {
+        let broken = |fault: KafkaConfigError| JoinGroupError(fault.to_string());
+        let (suggest, suggested) = watch::channel(BTreeSet::new());
+        let (members_sender, members) = watch::channel(None);
+        let (set_membership, membership) = watch::channel(Membership::Joining);
+        let leaving = Arc::new(AtomicBool::new(false));
+        let moved = Arc::new(AtomicBool::new(false));
+        let contact = BrokerHealth::new(&config.security);
+        let context = GroupListener {
+            contact: contact.clone(),
+            suggest,
+            membership: set_membership,
+            leaving: Arc::clone(&leaving),
+            moved: Arc::clone(&moved),
+        };
+        let join = |config: &KafkaConfig, context: &GroupListener| {
+            let consumer: Arc<BaseConsumer<GroupListener>> =
+                config.create_client(&self::config(config), context.clone())?;
+            consumer.subscribe(&[&config.topic]).map_err(|fault| KafkaConfigError::from_kafka(&fault))?;
+            Ok::<_, KafkaConfigError>(consumer)
+        };
+        let mut consumer = join(config, &context).map_err(broken)?;
+        let ended = Arc::new(AtomicBool::new(false));
+        let (is_leaving, has_ended) = (Arc::clone(&leaving), Arc::clone(&ended));
+        let (config, mut certificates) = (config.clone(), config.security.certificate_generation());
+        let builder = std::thread::Builder::new().name("usher-owners".to_owned());
+        let thread = builder.spawn(move || {
+            let (mut refreshed_at, mut left) = (Instant::now(), false);
+            while !has_ended.load(Ordering::Relaxed) {
+                // Records would only come here between an assignment and the
+                // pause that follows it; they are of no interest.
+                drop(consumer.poll(POLL_INTERVAL));
+                // Who comes anew has partitions moved: only where brokers do not
+                // take the old certificates any more.
+                let renewed = config.security.certificate_generation();
+                if !left && renewed != certificates && contact.has_recent_cause() {
+                    match join(&config, &context) {
+                        Ok(new) => health::drop_in_background(std::mem::replace(&mut consumer, new)),
+                        Err(fault) => {
+                            warn!(target: LOG_TARGET, %fault, "cannot rejoin the consumer group with new certificates")
+                        }
+                    }
+                    certificates = renewed;
+                }
+                if !left && is_leaving.load(Ordering::Relaxed) {
+                    consumer.unsubscribe();
+                    left = true;
+                }
+                let every = if left { MEMBER_REFRESH_AFTER_LEAVING } else { MEMBER_REFRESH_INTERVAL };
+                if moved.swap(false, Ordering::Relaxed) || refreshed_at.elapsed() >= every {
+                    publish_members(Members::fetch(&consumer, &config.owners_group), &members_sender);
+                    refreshed_at = Instant::now();
+                }
+            }
+        });
+        let thread = thread.map_err(|fault| JoinGroupError(fault.to_string()))?;
+        Ok(Self { suggested, members, membership, leaving, ended, thread: Some(thread) })
+    }
+
+    /// Whether the group has accepted this instance yet.
+    pub fn membership(&self) -> Membership {
+        self.membership.borrow().clone()
+    }
+
+    /// Who is in the group, now and in future; none until the brokers have told.
+    pub fn members(&self) -> watch::Receiver<Option<Members>> {
+        self.members.clone()
+    }
+
+    /// The partitions that this instance should own, now and in future.
+    pub fn watch(&self) -> watch::Receiver<BTreeSet<Partition>> {
+        self.suggested.clone()
+    }
+
+    /// Leaves the group, which has the others take over at once. What was
+    /// suggested stands, and `members` tells of the others.
+    pub fn leave(&self) {
+        self.leaving.store(true, Ordering::Relaxed);
+    }
+}
+
+impl Drop for OwnerGroup {
+    fn drop(&mut self) {
+        self.leave();
+        self.ended.store(true, Ordering::Relaxed);
+        if self.thread.take().is_some_and(|thread| thread.join().is_err()) {
+            error!(target: LOG_TARGET, "the consumer group thread panicked");
+        }
+    }
+}
+
+/// Tells who is in the group. What was known stands while the brokers say nothing.
+fn publish_members(response: KafkaResult<Members>, members: &watch::Sender<Option<Members>>) {
+    match response {
+        Ok(found) => {
+            members.send_if_modified(|known| {
+                let changed = known.as_ref() != Some(&found);
+                *known = Some(found);
+                changed
+            });
+        }
+        Err(fault) => {
+            debug!(target: LOG_TARGET, %fault, "the brokers do not report the members of the writers' consumer group")
+        }
+    }
+}
+
+/// Follows the group's rebalances.
+#[derive(Clone)]
+struct GroupListener {
+    contact: BrokerHealth,
+    suggest: watch::Sender<BTreeSet<Partition>>,
+    membership: watch::Sender<Membership>,
+    leaving: Arc<AtomicBool>,
+    /// Whether partitions were moved since somebody looked.
+    moved: Arc<AtomicBool>,
+}
+
+impl ClientContext for GroupListener {
+    const ENABLE_REFRESH_OAUTH_TOKEN: bool = true;
+
+    fn generate_oauth_token(&self, config: Option<&str>) -> Result<OAuthToken, Box<dyn std::error::Error>> {
+        self.contact.generate_oauth_token(config)
+    }
+
+    fn log(&self, level: RDKafkaLogLevel, facility: &str, line: &str) {
+        self.contact.log(level, facility, line);
+    }
+
+    fn error(&self, fault: KafkaError, reason: &str) {
+        if let Some(refusal) = refusal(&fault) {
+            self.membership.send_modify(|membership| {
+                if *membership != Membership::Joined {
+                    *membership = Membership::Refused(refusal.to_owned());
+                }
+            });
+        }
+        self.contact.error(fault, reason);
+    }
+}
+
+/// The cause and remedy of an error that keeps an instance out of the group until an operator acts.
+fn refusal(error: &KafkaError) -> Option<&'static str> {
+    match error.rdkafka_error_code()? {
+        RDKafkaErrorCode::InvalidSessionTimeout => Some(
+            "`kafka.session_timeout_ms` must be between the brokers' `group.min.session.timeout.ms` (6000 by \
+             default) and `group.max.session.timeout.ms`",
+        ),
+        RDKafkaErrorCode::GroupAuthorizationFailed => {
+            Some("this account needs permission to read and describe the consumer group")
+        }
+        _ => None,
+    }
+}
+
+impl ConsumerContext for GroupListener {
+    fn rebalance(&self, consumer: &BaseConsumer<Self>, kind: RDKafkaRespErr, moved: &mut TopicPartitionList) {
+        self.moved.store(true, Ordering::Relaxed);
+        let partitions: BTreeSet<Partition> =
+            moved.elements().iter().filter_map(|moved| Partition::try_from(moved.partition()).ok()).collect();
+        let settled = if kind == RDKafkaRespErr::RD_KAFKA_RESP_ERR__ASSIGN_PARTITIONS {
+            self.on_assigned(consumer, moved, &partitions)
+        } else {
+            self.on_revoked(consumer, moved, &partitions)
+        };
+        if let Err(fault) = settled {
+            warn!(target: LOG_TARGET, %fault, "cannot apply the consumer group's assignment; the group will assign again");
+        }
+    }
+}
+
+impl GroupListener {
+    fn on_assigned(
+        &self,
+        consumer: &BaseConsumer<Self>,
+        moved: &TopicPartitionList,
+        partitions: &BTreeSet<Partition>,
+    ) -> KafkaResult<()> {
+        // After contact was lost the last suggestion stands, though the group
+        // knows nothing of it: what is assigned then is all there is.
+        let before: BTreeSet<Partition> = consumer
+            .assignment()?
+            .elements()
+            .iter()
+            .filter_map(|held| Partition::try_from(held.partition()).ok())
+            .collect();
+        if matches!(consumer.rebalance_protocol(), RebalanceProtocol::Cooperative) {
+            consumer.incremental_assign(moved)?;
+        } else {
+            consumer.assign(moved)?;
+        }
+        consumer.pause(moved)?;
+        self.suggest(before.union(partitions).copied().collect());
+        self.membership.send_replace(Membership::Joined);
+        Ok(())
+    }
+
+    fn on_revoked(
+        &self,
+        consumer: &BaseConsumer<Self>,
+        moved: &TopicPartitionList,
+        partitions: &BTreeSet<Partition>,
+    ) -> KafkaResult<()> {
+        let out_of_contact = consumer.assignment_lost();
+        if matches!(consumer.rebalance_protocol(), RebalanceProtocol::Cooperative) {
+            consumer.incremental_unassign(moved)?;
+        } else {
+            consumer.unassign()?;
+        }
+        if out_of_contact {
+            warn!(target: LOG_TARGET, "lost contact with the writers' consumer group; keeping its last assignment");
+        } else if !self.leaving.load(Ordering::Relaxed) {
+            let left = self.suggest.borrow().difference(partitions).copied().collect();
+            self.suggest(left);
+        }
+        Ok(())
+    }
+
+    fn suggest(&self, suggestion: BTreeSet<Partition>) {
+        self.suggest.send_if_modified(|last| {
+            if *last == suggestion {
+                return false;
+            }
+            info!(target: LOG_TARGET, partitions = ?suggestion, "this instance's partition assignment changed");
+            *last = suggestion;
+            true
+        });
+    }
+}

@@ -1,0 +1,181 @@
+//! Shares: nobody ends with more seats than one person may have, and nobody
+//! gets other seats than they paid for.
+
+use usher_events::event::*;
+use usher_events::ids::{Actor, Hash, PaymentId};
+use usher_events::policy::{Join, Policy};
+use uuid::Uuid;
+
+use super::fixtures::*;
+use super::{Command, CommandResult, Refusal, Scenario, at, given};
+
+const KIM: Hash = Hash([0x6b; 32]);
+const ROW: [&str; 4] = ["A1", "A2", "A3", "A4"];
+
+fn payment_id(id: u8) -> PaymentId {
+    PaymentId(Uuid::from_u128(0x5000 + u128::from(id)))
+}
+
+fn start_payment(hold: u8, payment: u8) -> Command {
+    Command::StartPayment { hold: hold_id(hold), payment: payment_id(payment), pay_by: None }
+}
+
+fn end_payment(hold: u8, payment: u8) -> Command {
+    Command::EndPayment { hold: hold_id(hold), payment: payment_id(payment) }
+}
+
+/// Ann let four seats run out at `at(302)`, and holds two others until `at(603)`.
+fn ann_holds_twice() -> Scenario {
+    let events =
+        [held(at(2), 1, ANN, &ROW), expired(at(302), 1, ANN, &ROW), held(at(303), 2, ANN, &["B1", "B2"])];
+    events.into_iter().fold(given(ann_inside()), Scenario::and)
+}
+
+fn late_booking(hold: u8, names: &[&str]) -> BookingConfirmed {
+    BookingConfirmed { late: true, visit_ended: false, ..booked(at(303), hold, ANN, names) }
+}
+
+#[test]
+fn who_pays_late_keeps_the_seats_and_other_payments_go_back_whole() {
+    let mut ann = ann_holds_twice();
+    ann.when(confirm(1, 1, "p-1")).then(late_booking(1, &ROW));
+    ann.apply_event(late_booking(1, &ROW).into());
+    ann.when(confirm(2, 2, "p-1")).then(refund_for(
+        at(303),
+        2,
+        ANN,
+        RefundReason::TooManySeats,
+        &["B1", "B2"],
+    ));
+    // Whoever asks before the money moves is spared the way back.
+    let refusal = Refusal::TooManySeats { max_seats: 4, held: 0, booked: 4 };
+    ann.when_by(Actor::Visitor(ANN), start_payment(2, 1)).then_refused(refusal);
+}
+
+#[test]
+fn what_is_held_does_not_count_against_a_payment() {
+    let mut ann = ann_holds_twice();
+    ann.execute(confirm(2, 2, "p-1"));
+    ann.when(confirm(1, 1, "p-1")).then(refund_due(at(303), 1, ANN, RefundReason::TooManySeats));
+}
+
+#[test]
+fn a_cancelled_booking_makes_room_again() {
+    let mut ann = ann_holds_twice();
+    ann.execute(confirm(1, 1, "p-1"));
+    ann.execute(cancel(1));
+    let reference = Some(nth_reference(1));
+    ann.when(confirm(2, 2, "p-1"))
+        .then(BookingConfirmed { reference, ..booked(at(303), 2, ANN, &["B1", "B2"]) });
+}
+
+#[test]
+fn a_stricter_rule_takes_nothing_from_who_is_paying() {
+    let mut ann = given(ann_inside()).and(held(at(2), 1, ANN, &["A1", "A2"]));
+    ann.execute(change_policy(serde_json::json!({"max_seats": 1})));
+    ann.when(start_payment(1, 1)).event();
+    ann.when(confirm(1, 1, "p-1")).then(booked(at(2), 1, ANN, &["A1", "A2"]));
+}
+
+#[test]
+fn the_house_has_no_share() {
+    let house = given(open()).and(held(at(2), 1, usher_events::ids::Ticket::HOUSE, &ROW));
+    let mut house = house.and(held(at(2), 2, usher_events::ids::Ticket::HOUSE, &["B1"]));
+    house.execute(confirm(1, 1, "p-1"));
+    assert!(matches!(house.when(confirm(2, 2, "p-1")).event(), Event::BookingConfirmed(_)));
+}
+
+/// Kim, by a claim, lets four seats run out with Ann's ticket, leaves, and is
+/// inside again with Ben's.
+fn kim_rejoined() -> Scenario {
+    let joined = |ticket, number| {
+        VisitorJoined { at: at(0), ticket, number: Some(number), subject: Some(KIM), source: None }.into()
+    };
+    let mut events = open_with(Policy { join: Join::Claim, ..policy() });
+    events.extend([joined(ANN, 1), admitted(at(1), &[(ANN, 1)]), entered(ANN, at(1))]);
+    events.extend([held(at(2), 1, ANN, &ROW), expired(at(302), 1, ANN, &ROW)]);
+    events.extend([visit_ended(at(303), ANN, TicketState::Left), joined(BEN, 2)]);
+    events.extend([admitted(at(303), &[(BEN, 2)]), entered(BEN, at(303))]);
+    given(events)
+}
+
+#[test]
+fn all_tickets_of_one_person_have_one_share() {
+    let mut kim = kim_rejoined();
+    kim.execute(confirm(1, 1, "p-1"));
+    let refusal = Refusal::TooManySeats { max_seats: 4, held: 0, booked: 4 };
+    kim.when(hold(2, BEN, &["B1"])).then_refused(refusal);
+
+    let mut kim = kim_rejoined().and(held(at(303), 2, BEN, &["B1"]));
+    kim.execute(confirm(1, 1, "p-1"));
+    kim.when(confirm(2, 2, "p-1")).then(refund_for(at(303), 2, BEN, RefundReason::TooManySeats, &["B1"]));
+}
+
+#[test]
+fn who_left_and_then_booked_late_had_their_turn() {
+    let mut kim = kim_rejoined().and(visit_ended(at(303), BEN, TicketState::Left));
+    kim.when(Command::JoinAs { ticket: CAT, subject: KIM }).event();
+    kim.execute(confirm(1, 1, "p-1"));
+    let refusal = Refusal::AlreadyServed { state: TicketState::Done };
+    kim.when(Command::JoinAs { ticket: CAT, subject: KIM }).then_refused(refusal);
+}
+
+#[test]
+fn seats_stay_as_they_are_while_somebody_pays_for_them() {
+    let mut ann = given(ann_inside()).and(held(at(2), 1, ANN, &["A1", "A2"]));
+    let started =
+        PaymentStarted { at: at(2), hold: hold_id(1), ticket: ANN, payment: payment_id(1), pay_by: None };
+    ann.when_by(Actor::Visitor(ANN), start_payment(1, 1)).then(started.clone());
+    ann.when_by(Actor::Visitor(BEN), start_payment(1, 1)).then_refused(Refusal::UnknownHold);
+    ann.execute(start_payment(1, 1));
+    ann.execute(start_payment(1, 2));
+    assert!(matches!(ann.resource(&start_payment(1, 1)), CommandResult::Hold { paying: true, .. }));
+    let refusal = Refusal::PaymentUnderWay { hold: hold_id(1) };
+    ann.when(swap(1, ANN, &["B1"])).then_refused(refusal.clone());
+    // One of two ended: the other may still bring money.
+    ann.execute(end_payment(1, 1));
+    ann.when(end_payment(1, 1)).then_repeated();
+    ann.when(start_payment(1, 1)).then_repeated();
+    ann.when(swap(1, ANN, &["B1"])).then_refused(refusal);
+    ann.execute(end_payment(1, 2));
+    ann.when(swap(1, ANN, &["B1"])).then(swapped(at(2), 1, ANN, &["A1", "A2"], &["B1"]));
+}
+
+#[test]
+fn a_payment_ends_with_its_hold() {
+    let mut ann = given(ann_inside()).and(held(at(2), 1, ANN, &["A1"]));
+    ann.execute(start_payment(1, 1));
+    let over = ann.and(expired(at(302), 1, ANN, &["A1"]));
+    assert!(matches!(over.resource(&start_payment(1, 1)), CommandResult::Hold { paying: false, .. }));
+    over.when(end_payment(1, 1)).then_repeated();
+    let expired_at = Some(at(302));
+    over.when(start_payment(1, 2)).then_refused(Refusal::HoldOver { hold: hold_id(1), expired_at });
+}
+
+#[test]
+fn a_booking_tells_of_seats_that_were_swapped_before_anybody_began_to_pay() {
+    let was_swapped = |ann: &Scenario| {
+        let CommandResult::Booking { swapped, .. } = ann.resource(&confirm(1, 1, "p-1")) else {
+            panic!("booked")
+        };
+        swapped
+    };
+    let ann = || {
+        given(ann_inside()).and(held(at(2), 1, ANN, &["A1"])).and(swapped(at(2), 1, ANN, &["A1"], &["A2"]))
+    };
+    let mut unseen = ann();
+    unseen.execute(confirm(1, 1, "p-1"));
+    assert!(was_swapped(&unseen));
+    let mut seen = ann();
+    seen.execute(start_payment(1, 1));
+    seen.execute(confirm(1, 1, "p-1"));
+    assert!(!was_swapped(&seen));
+}
+
+#[test]
+fn where_the_rules_ask_for_it_a_payment_names_its_seats() {
+    let strict = Policy { booking_names_seats: true, ..policy() };
+    let ann = given(ann_inside_with(strict)).and(held(at(2), 1, ANN, &["A1"]));
+    ann.when(confirm(1, 1, "p-1")).then_invalid("seats");
+    ann.when(confirm_for(1, 1, "p-1", &["A1"])).then(booked(at(2), 1, ANN, &["A1"]));
+}

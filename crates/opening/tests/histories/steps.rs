@@ -1,0 +1,494 @@
+//! What happens at random: time passes, writers take over, and people and
+//! machines ask for whatever there is to ask for.
+
+use proptest::prelude::*;
+use serde_json::{Value, json};
+use usher_events::draw::commitment;
+use usher_events::event::{Beacon, BeaconValue, SourceRule};
+use usher_events::ids::{
+    Actor, AdmissionId, BookingId, ExtensionId, Hash, HoldId, PaymentReference, PlanName, SeatId, ShowingId,
+    Source, Ticket,
+};
+use usher_events::plan::{Plan, Showing};
+use usher_events::time::Timestamp;
+use usher_opening::quicknet;
+use usher_opening::{
+    BestSeatsRequest, Command, DrawResult, Joiner, Pseudonyms, Relaxation, Request, Schedule, ShowingPatch,
+};
+use uuid::Uuid;
+
+use crate::policies::{patch, policy};
+
+/// When the first history begins.
+pub(crate) const START_TIME: Timestamp = Timestamp(1_692_806_304_000);
+/// A real round of drand's quicknet, a minute after [`BEGIN`], because the audit verifies its signature.
+const ROUND: u64 = 1_000;
+const SIGNATURE: &str =
+    "b44679b9a59af2ec876b1a6b1ad52ea9b1615fc3982b19576350f93447cb1125e342b73a8dd2bacbe47e4b6b63ed5e39";
+const RANDOMNESS: &str = "fe290beca10872ef2fb164d2aa4442de4566183ec51c56ff3cd603d930e54fdd";
+/// The seed of the draw.
+pub(crate) const SEED: Hash = Hash([7; 32]);
+
+/// One thing that happens.
+#[derive(Debug, Clone)]
+pub(crate) enum Step {
+    /// Time passes, in milliseconds.
+    AdvanceTime(i64),
+    /// A writer takes the partition over.
+    Takeover,
+    /// Somebody asks; the key is for commands that bring no id of their own.
+    SendCommand { actor: Actor, key: u8, command: Command },
+    /// A visitor does what comes next; for the seats and ids see `pick`.
+    NextAction { ticket: Ticket, pick: u8 },
+    /// A command that was accepted comes again.
+    Retry(prop::sample::Index),
+    /// The id of one that was accepted comes with another command.
+    ReuseId(prop::sample::Index, Actor, Command),
+    /// Presence notices that some are away or back, rightly or not.
+    PresenceChange(Command),
+    /// A hold takes an id that a timer, or another visitor, will come with.
+    ClaimPredictableId { ticket: Ticket, other: Ticket, seat: u8 },
+}
+
+/// Steps of which at most `most` are asks, after an opening was scheduled.
+pub(crate) fn history(max_steps: usize) -> impl Strategy<Value = Vec<Step>> {
+    (schedule(), prop::collection::vec(step(), 20..max_steps)).prop_map(|(schedule, mut steps)| {
+        let command = Command::Schedule(Box::new(schedule));
+        steps.insert(0, Step::SendCommand { actor: Actor::Operator("desk".into()), key: 0, command });
+        steps
+    })
+}
+
+fn step() -> impl Strategy<Value = Step> {
+    prop_oneof![
+        12 => (1..3_000_i64).prop_map(Step::AdvanceTime),
+        4 => (3_000..40_000_i64).prop_map(Step::AdvanceTime),
+        1 => (40_000..400_000_i64).prop_map(Step::AdvanceTime),
+        1 => Just(Step::Takeover),
+        30 => visitor_step(),
+        40 => (ticket(), any::<u8>()).prop_map(|(ticket, pick)| Step::NextAction { ticket, pick }),
+        8 => operator_step(),
+        3 => moderation().prop_map(|command| send_step(Actor::Operator("desk".into()), command)),
+        4 => hostile(),
+        4 => any::<prop::sample::Index>().prop_map(Step::Retry),
+        2 => (any::<prop::sample::Index>(), actor(), command())
+            .prop_map(|(index, actor, command)| Step::ReuseId(index, actor, command)),
+        10 => presence_change().prop_map(Step::PresenceChange),
+        1 => round(0..1).prop_map(|beacon| {
+            send_step(Actor::Operator("desk".into()), Command::BringBeacon { beacon, drawn: None })
+        }),
+        3 => (ticket(), ticket(), any::<u8>())
+            .prop_map(|(ticket, other, seat)| Step::ClaimPredictableId { ticket, other, seat }),
+    ]
+}
+
+/// What visitors and the merchant do.
+fn visitor_step() -> impl Strategy<Value = Step> {
+    let visitor = |command: fn(Ticket) -> Command| {
+        (ticket(), Just(command))
+            .prop_map(|(ticket, command)| send_step(Actor::Visitor(ticket), command(ticket)))
+    };
+    prop_oneof![
+        2 => visitor(|ticket| Command::Join { ticket }),
+        4 => (ticket(), any::<u8>()).prop_map(|(ticket, pick)| send_step(Actor::Visitor(ticket), join(ticket, pick))),
+        2 => visitor(|ticket| Command::JoinWaitlist { ticket }),
+        10 => visitor(|ticket| Command::Enter { ticket }),
+        1 => visitor(|ticket| Command::Leave { ticket }),
+        1 => visitor(|ticket| Command::LeaveWindow { ticket }),
+        8 => hold().prop_map(sent_by_holder),
+        4 => hold_best().prop_map(sent_by_holder),
+        3 => extend().prop_map(sent_by_holder),
+        3 => swap().prop_map(sent_by_holder),
+        2 => release().prop_map(sent_by_holder),
+        10 => confirm().prop_map(|command| send_step(Actor::Merchant("shop".into()), command)),
+        2 => confirm().prop_map(|command| send_step(Actor::Operator("desk".into()), command)),
+        2 => cancel().prop_map(|command| send_step(Actor::Merchant("shop".into()), command)),
+    ]
+}
+
+/// A join from one of two sources or none, and half of the time as one of four people.
+pub(crate) fn join(ticket: Ticket, pick: u8) -> Command {
+    let subject = pick.is_multiple_of(2).then_some(Hash([100 + pick / 2 % 4; 32]));
+    let groups = subject.map(|_| vec![if pick < 200 { "fans" } else { "press" }.to_owned()]);
+    let source = (!pick.is_multiple_of(7)).then_some(Source([pick % 3 % 2; 8]));
+    Command::JoinWith { ticket, joiner: Joiner { groups, pseudonyms: Some(Pseudonyms { subject, source }) } }
+}
+
+/// What operators do against scripts and resellers.
+fn moderation() -> impl Strategy<Value = Command> {
+    let source = || (0..3_u8).prop_map(|source| Source([source; 8]));
+    let reason = || prop_oneof![9 => Just("a script"), 1 => Just(" ")].prop_map(str::to_owned);
+    let rule = prop_oneof![Just(SourceRule::Limited), Just(SourceRule::Exempt), Just(SourceRule::Blocked)];
+    prop_oneof![
+        2 => (holder_ticket(), reason()).prop_map(|(ticket, reason)| Command::Remove { ticket, reason }),
+        2 => (source(), any::<bool>(), reason())
+            .prop_map(|(source, signed_in, reason)| Command::RemoveSource { source, signed_in, reason }),
+        3 => (source(), rule).prop_map(|(source, rule)| Command::RuleSource { source, rule }),
+        1 => Just(Command::AskSources),
+        1 => (id(), prop::option::of(seat()), reason())
+            .prop_map(|(booking, seat, reason)| Command::CancelAndBlock { booking: BookingId(booking), seat, reason }),
+    ]
+}
+
+/// Sent by who holds the seats that it is about.
+fn sent_by_holder(command: Command) -> Step {
+    let (Command::Hold { ticket, .. }
+    | Command::HoldBest { ticket, .. }
+    | Command::Swap { ticket, .. }
+    | Command::Extend { ticket, .. }
+    | Command::Release { ticket, .. }) = &command
+    else {
+        return send_step(Actor::Operator("desk".into()), command);
+    };
+    send_step(holder(*ticket), command)
+}
+
+/// Who holds seats as `ticket`: its visitor, or an operator for the house.
+pub(crate) fn holder(ticket: Ticket) -> Actor {
+    if ticket == Ticket::HOUSE { Actor::Operator("desk".into()) } else { Actor::Visitor(ticket) }
+}
+
+/// The actor that the audit is told. The HTTP API, not the aggregate, keeps others from sending staff commands.
+pub(crate) fn audited_actor(request: &Request) -> String {
+    use Command::*;
+    let is_queueing =
+        matches!(request.command, Join { .. } | JoinAs { .. } | JoinWith { .. } | JoinWaitlist { .. });
+    let is_visiting = matches!(request.command, Enter { .. } | Leave { .. } | LeaveWindow { .. });
+    let is_holding = matches!(
+        request.command,
+        Hold { .. } | HoldBest { .. } | Swap { .. } | Extend { .. } | Release { .. }
+    );
+    let is_paying = matches!(request.command, StartPayment { .. } | Confirm { .. } | Cancel { .. });
+    let is_kept =
+        is_queueing || is_visiting || is_holding || is_paying || matches!(request.actor, Actor::Timer(_));
+    if is_kept { request.actor.to_string() } else { "operator:desk".to_owned() }
+}
+
+fn send_step(actor: Actor, command: Command) -> Step {
+    Step::SendCommand { actor, key: 0, command }
+}
+
+/// Of tickets by their index, and of some that are none.
+fn presence_change() -> impl Strategy<Value = Command> {
+    let indexes = || prop::collection::vec(0..10_u32, 1..5);
+    prop_oneof![
+        1 => indexes().prop_map(|indexes| Command::GoAway { indexes }),
+        2 => indexes().prop_map(|indexes| Command::Return { indexes }),
+    ]
+}
+
+/// What operators do.
+fn operator_step() -> impl Strategy<Value = Step> {
+    (any::<u8>(), operation()).prop_map(|(key, command)| {
+        let actor = Actor::Operator("desk".into());
+        Step::SendCommand { actor, key, command }
+    })
+}
+
+fn operation() -> impl Strategy<Value = Command> {
+    prop_oneof![
+        3 => Just(Command::Pause),
+        6 => Just(Command::Resume),
+        1 => Just(Command::Drain),
+        1 => Just(Command::Close),
+        6 => (id(), prop_oneof![0..6_u32, Just(4_096), Just(4_097), any::<u32>()])
+            .prop_map(|(id, count)| Command::AdmitByHand { admission: AdmissionId(id), count }),
+        6 => patch().prop_map(|patch| Command::ChangePolicy { patch }),
+        2 => prop::option::of("[a-c]{0,2}").prop_map(|message| Command::SetMessage { message }),
+        3 => reschedule(),
+        4 => (plan_name(), plan()).prop_map(|(name, plan)| Command::AddPlan { name, plan: Box::new(plan) }),
+        4 => showing().prop_map(|showing| Command::AddShowing { showing }),
+        1 => change_showing(),
+        4 => (showing_id(), plan_name()).prop_map(|(showing, plan)| {
+            Command::ChangeShowing { showing, patch: ShowingPatch { plan: Some(plan), ..ShowingPatch::default() } }
+        }),
+        1 => (showing_id(), prop::collection::vec(seat(), 0..4)).prop_map(|(showing, seats)| {
+            Command::BlockSeats { showing, seats, reason: "a camera".to_owned() }
+        }),
+        2 => (showing_id(), prop::collection::vec(seat(), 0..4))
+            .prop_map(|(showing, seats)| Command::UnblockSeats { showing, seats }),
+    ]
+}
+
+/// Anything by anybody, and timers that nobody set.
+fn hostile() -> impl Strategy<Value = Step> {
+    (actor(), any::<u8>(), command()).prop_map(|(actor, key, command)| Step::SendCommand {
+        actor,
+        key,
+        command,
+    })
+}
+
+fn command() -> impl Strategy<Value = Command> {
+    prop_oneof![
+        ticket().prop_map(|ticket| Command::Join { ticket }),
+        ticket().prop_map(|ticket| Command::Enter { ticket }),
+        ticket().prop_map(|ticket| Command::LeaveWindow { ticket }),
+        hold(),
+        hold_best(),
+        swap(),
+        extend(),
+        release(),
+        confirm(),
+        cancel(),
+        operation(),
+        moderation(),
+        schedule().prop_map(|schedule| Command::Schedule(Box::new(schedule))),
+        (0..9_u32).prop_map(|count| Command::CloseLobby { cohort_root: Hash([1; 32]), count: count + 1_000 }),
+        Just(Command::HoldDraw(DrawResult {
+            seed: Hash([8; 32]),
+            order_root: Hash([1; 32]),
+            numbering: Default::default(),
+        })),
+        round(0..3).prop_map(|beacon| Command::BringBeacon { beacon, drawn: None }),
+        any::<u32>().prop_map(|random| Command::WithholdSeats { random }),
+        Just(Command::StartPhase),
+        Just(Command::Open),
+        Just(Command::AdmitNext),
+        Just(Command::ExpireAdmissions),
+        Just(Command::EndVisits),
+        Just(Command::ExpireHolds),
+        Just(Command::DrainOnTime),
+        Just(Command::CloseOnTime),
+    ]
+}
+
+fn actor() -> impl Strategy<Value = Actor> {
+    prop_oneof![
+        ticket().prop_map(Actor::Visitor),
+        Just(Actor::Merchant("shop".into())),
+        Just(Actor::Operator("desk".into())),
+    ]
+}
+
+fn hold() -> impl Strategy<Value = Command> {
+    let seats = prop::collection::vec(seat(), 0..4);
+    (id(), holder_ticket(), showing_id(), seats, any::<bool>()).prop_map(
+        |(id, ticket, showing, seats, wheelchair)| Command::Hold {
+            hold: HoldId(id),
+            ticket,
+            showing,
+            seats,
+            wheelchair,
+            ticket_types: Default::default(),
+        },
+    )
+}
+
+fn hold_best() -> impl Strategy<Value = Command> {
+    let relax = prop_oneof![Just(Relaxation::Nothing), Just(Relaxation::Single), Just(Relaxation::Split)];
+    let best = (0u32..5, relax, any::<bool>());
+    let best = best.prop_map(|(count, relax, wheelchair)| BestSeatsRequest {
+        count,
+        category: None,
+        relax,
+        wheelchair,
+    });
+    (id(), holder_ticket(), showing_id(), best).prop_map(|(id, ticket, showing, best)| Command::HoldBest {
+        hold: HoldId(id),
+        ticket,
+        showing,
+        best,
+        ticket_types: Default::default(),
+    })
+}
+
+fn swap() -> impl Strategy<Value = Command> {
+    let seats = prop::collection::vec(seat(), 0..4);
+    (id(), holder_ticket(), seats, any::<bool>()).prop_map(|(hold, ticket, seats, wheelchair)| {
+        Command::Swap { hold: HoldId(hold), ticket, seats, wheelchair, ticket_types: Default::default() }
+    })
+}
+
+fn extend() -> impl Strategy<Value = Command> {
+    (id(), holder_ticket(), id()).prop_map(|(hold, ticket, extension)| Command::Extend {
+        hold: HoldId(hold),
+        ticket,
+        extension: ExtensionId(extension),
+    })
+}
+
+fn release() -> impl Strategy<Value = Command> {
+    (id(), holder_ticket()).prop_map(|(hold, ticket)| Command::Release { hold: HoldId(hold), ticket })
+}
+
+fn confirm() -> impl Strategy<Value = Command> {
+    let paid = prop::option::weighted(0.2, prop::collection::vec(seat(), 1..3));
+    (id(), id(), 0..2_u8, paid).prop_map(|(booking, hold, payment, seats)| Command::Confirm {
+        booking: BookingId(booking),
+        hold: HoldId(hold),
+        payment_reference: PaymentReference::new(&format!("p-{payment}")).unwrap(),
+        seats,
+        paid: Default::default(),
+    })
+}
+
+fn cancel() -> impl Strategy<Value = Command> {
+    (id(), prop::option::of(seat()))
+        .prop_map(|(booking, seat)| Command::Cancel { booking: BookingId(booking), seat })
+}
+
+fn reschedule() -> impl Strategy<Value = Command> {
+    let time = || prop::option::weighted(0.3, (-60..3_000_i64).prop_map(at));
+    (prop::option::of("[a-c]{0,2}"), time(), prop::option::weighted(0.3, time()), time()).prop_map(
+        |(title, opens_at, drains_at, closes_at)| Command::Reschedule {
+            titles: Default::default(),
+            title,
+            opens_at,
+            drains_at,
+            closes_at,
+            poster: None,
+        },
+    )
+}
+
+/// Few, so that they meet: also those of different kinds.
+fn id() -> impl Strategy<Value = Uuid> {
+    prop_oneof![4 => 1..12_u128, 1 => 12..60_u128].prop_map(Uuid::from_u128)
+}
+
+fn ticket() -> impl Strategy<Value = Ticket> {
+    prop_oneof![6 => 1..5_u8, 2 => 5..14_u8].prop_map(|visitor| Ticket([visitor; 32]))
+}
+
+/// A visitor, or the house.
+fn holder_ticket() -> impl Strategy<Value = Ticket> {
+    prop_oneof![9 => ticket(), 1 => Just(Ticket::HOUSE)]
+}
+
+fn seat() -> impl Strategy<Value = SeatId> {
+    let real = (1..=6_usize).prop_map(|i| format!("A{i}"));
+    prop_oneof![20 => real, 1 => Just("Z9".to_owned())].prop_map(|seat| SeatId::new(&seat).unwrap())
+}
+
+fn showing_id() -> impl Strategy<Value = ShowingId> {
+    prop_oneof![12 => Just("evening"), 4 => Just("matinee"), 2 => Just("midnight"), 1 => Just("dawn")]
+        .prop_map(|name| ShowingId::new(name).unwrap())
+}
+
+fn showing() -> impl Strategy<Value = Showing> {
+    (showing_id(), plan_name()).prop_map(|(showing, plan)| Showing {
+        cancelled: false,
+        released: Default::default(),
+        titles: Default::default(),
+        showing,
+        title: "Tonight".to_owned(),
+        starts_at: at(9_000),
+        time_zone: None,
+        plan,
+        ends_at: None,
+        prices: Default::default(),
+        region: None,
+        external_id: None,
+        venue: None,
+    })
+}
+
+/// Called off now and then, and back on.
+fn change_showing() -> impl Strategy<Value = Command> {
+    let starts_at = prop::option::weighted(0.3, (8_000..10_000_i64).prop_map(at));
+    let cancelled = prop_oneof![4 => Just(None), 2 => Just(Some(false)), 1 => Just(Some(true))];
+    (showing_id(), starts_at, cancelled).prop_map(|(showing, starts_at, cancelled)| {
+        let patch = ShowingPatch { starts_at, cancelled, ..ShowingPatch::default() };
+        Command::ChangeShowing { showing, patch }
+    })
+}
+
+fn plan_name() -> impl Strategy<Value = PlanName> {
+    prop_oneof![2 => Just("hall"), 2 => Just("mirrored"), 1 => Just("roof")]
+        .prop_map(|name| PlanName::new(name).unwrap())
+}
+
+/// Six seats, of which the last may be blocked; or none, or one twice.
+fn plan() -> impl Strategy<Value = Plan> {
+    plan_of(prop_oneof![8 => Just(6), 1 => Just(0), 1 => Just(7)])
+}
+
+fn plan_of(count: impl Strategy<Value = usize>) -> impl Strategy<Value = Plan> {
+    (count, any::<bool>(), prop::option::weighted(0.3, special_seat_details())).prop_map(
+        |(count, blocked, special)| {
+            let seats: Vec<Value> =
+                (0..count).map(|i| json!({"seat_guid": format!("A{}", i % 6 + 1)})).collect();
+            let mut details = special.filter(|_| count == 6).unwrap_or_else(|| json!({}));
+            if blocked && count == 6 {
+                details["blocked"] = json!({"A6": "a pillar"});
+            }
+            serde_json::from_value(json!({
+                "seating": {"name": "Hall", "zones": [{"rows": [{"seats": seats}]}]},
+                "details": details,
+            }))
+            .unwrap()
+        },
+    )
+}
+
+/// Kinds of some seats, and one that is sold later.
+fn special_seat_details() -> impl Strategy<Value = Value> {
+    let kind = prop_oneof![Just("wheelchair"), Just("companion"), Just("house"), Just("restricted_view")];
+    let kinds = prop::collection::btree_map((1..=6_u8).prop_map(|i| format!("A{i}")), kind, 0..4);
+    (kinds, 1..=5_u8, 0..600_i64).prop_map(|(kinds, later, opens_at)| {
+        let later = format!("A{later}");
+        json!({"kinds": kinds, "opens_at": {later: at(opens_at).to_rfc3339()}})
+    })
+}
+
+fn schedule() -> impl Strategy<Value = Schedule> {
+    let beacon = prop::option::weighted(0.1, Just(beacon()));
+    let times = (-10..20_i64, prop::option::weighted(0.1, 100..900_i64), 0..3_000_i64);
+    (times, policy(), beacon, plan_of(Just(6))).prop_map(
+        |((opens_at, drains_at, closes_at), policy, beacon, plan)| {
+            let name = PlanName::new("hall").unwrap();
+            let mut mirrored = plan.clone();
+            mirrored.seating.zones[0].rows[0].seats.reverse();
+            let showing = |showing| Showing {
+                cancelled: false,
+                released: Default::default(),
+                titles: Default::default(),
+                showing: ShowingId::new(showing).unwrap(),
+                title: "Tonight".to_owned(),
+                starts_at: at(9_000),
+                time_zone: None,
+                plan: name.clone(),
+                ends_at: None,
+                prices: Default::default(),
+                region: None,
+                external_id: None,
+                venue: None,
+            };
+            Schedule {
+                titles: Default::default(),
+                title: "Tonight".to_owned(),
+                opens_at: at(opens_at),
+                drains_at: drains_at.map(at),
+                closes_at: at(600 + closes_at),
+                policy,
+                beacon,
+                plans: [(name.clone(), plan), (PlanName::new("mirrored").unwrap(), mirrored)].into(),
+                showings: vec![showing("evening"), showing("matinee")],
+                seed_commitment: commitment(&SEED),
+                draw_key_id: "key-1".to_owned(),
+                poster: None,
+            }
+        },
+    )
+}
+
+/// The round that comes out a minute after the beginning.
+fn beacon() -> Beacon {
+    Beacon { source: quicknet::SOURCE.to_owned(), round: ROUND, round_at: at(60) }
+}
+
+/// That round, or one of its neighbours.
+fn round(off: std::ops::Range<u64>) -> impl Strategy<Value = BeaconValue> {
+    off.prop_map(|off| BeaconValue {
+        source: quicknet::SOURCE.to_owned(),
+        round: beacon().round + off,
+        randomness: serde_json::from_value(json!(RANDOMNESS)).unwrap(),
+        signature: SIGNATURE.to_owned(),
+    })
+}
+
+/// So many seconds after the beginning.
+pub(crate) fn at(seconds: i64) -> Timestamp {
+    Timestamp(START_TIME.0 + seconds * 1_000)
+}

@@ -1,0 +1,246 @@
+//! Values in a file, each found by its place.
+
+use std::fs::File;
+use std::io::{self, BufWriter, Write};
+use std::os::unix::fs::FileExt;
+use std::path::Path;
+use std::sync::Arc;
+
+use parking_lot::{Mutex, MutexGuard};
+use rustix::fs::{FallocateFlags, fallocate};
+use serde::de::DeserializeOwned;
+use serde::{Deserialize, Serialize};
+
+use super::{SpillError, decode};
+
+/// Every value begins at a multiple of this, so that its room is given back
+/// whole.
+const BLOCK_BYTES: u64 = 4_096;
+/// Values are written in parts of this size: encoding a million tickets at once would double their memory.
+const WRITE_BUFFER_BYTES: usize = 64 * 1_024;
+
+/// A file of values. Cheap to clone.
+#[derive(Debug, Clone)]
+pub struct SpillFile {
+    file: Arc<File>,
+    /// Locked while a value is written, because its length is known only afterwards.
+    end: Arc<Mutex<u64>>,
+    /// Whether it has no name, so that nobody needs a value that is dropped.
+    temporary: bool,
+}
+
+/// Where a value is in its file.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Extent {
+    at: u64,
+    len: u64,
+    pub(super) hash: [u8; 16],
+}
+
+/// A value on a shelf. Cheap to clone; its room is given back with the last one.
+#[derive(Debug, Clone)]
+pub struct SpillHandle(Arc<Stored>);
+
+#[derive(Debug)]
+struct Stored {
+    file: Arc<File>,
+    extent: Extent,
+    temporary: bool,
+}
+
+impl Drop for Stored {
+    fn drop(&mut self) {
+        if self.temporary {
+            let (at, len) = (self.extent.at, self.extent.len.next_multiple_of(BLOCK_BYTES));
+            // Where the file system cannot, the room comes back with the process's end.
+            let _ = fallocate(&self.file, FallocateFlags::PUNCH_HOLE | FallocateFlags::KEEP_SIZE, at, len);
+        }
+    }
+}
+
+pub(super) fn truncate_hash(hash: &blake3::Hash) -> [u8; 16] {
+    let mut half = [0; 16];
+    half.copy_from_slice(&hash.as_bytes()[..16]);
+    half
+}
+
+/// Writes one value to the end of a file, and hashes it.
+struct Appender<'a> {
+    file: &'a File,
+    at: u64,
+    hasher: blake3::Hasher,
+}
+
+impl Write for Appender<'_> {
+    fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
+        self.file.write_all_at(bytes, self.at + self.hasher.count())?;
+        self.hasher.update(bytes);
+        Ok(bytes.len())
+    }
+
+    fn flush(&mut self) -> io::Result<()> {
+        Ok(())
+    }
+}
+
+impl SpillFile {
+    /// An empty one in `directory`, that ends with this process: its file has no
+    /// name.
+    pub fn temporary(directory: &Path) -> io::Result<Self> {
+        Ok(Self { temporary: true, ..Self::from_file(tempfile::tempfile_in(directory)?, 0) })
+    }
+
+    /// The part of `file` from `end` on.
+    pub(super) fn from_file(file: File, end: u64) -> Self {
+        Self { file: Arc::new(file), end: Arc::new(Mutex::new(end)), temporary: false }
+    }
+
+    /// Puts `value` into the file.
+    pub fn put(&self, value: &impl Serialize) -> Result<SpillHandle, SpillError> {
+        self.append(|file| {
+            rmp_serde::encode::write_named(file, value).map_err(|error| match error {
+                rmp_serde::encode::Error::InvalidValueWrite(error) => SpillError::File(error.into()),
+                error => SpillError::Encode(error),
+            })
+        })
+    }
+
+    /// Puts what is on another shelf on this one, too.
+    pub fn copy(&self, shelved: &SpillHandle) -> Result<SpillHandle, SpillError> {
+        self.put_bytes(&shelved.read()?)
+    }
+
+    pub(super) fn put_bytes(&self, bytes: &[u8]) -> Result<SpillHandle, SpillError> {
+        self.append(|file| Ok(file.write_all(bytes)?))
+    }
+
+    fn append(
+        &self,
+        write: impl FnOnce(&mut BufWriter<Appender<'_>>) -> Result<(), SpillError>,
+    ) -> Result<SpillHandle, SpillError> {
+        let mut end = self.lock_end();
+        let mut file = BufWriter::with_capacity(
+            WRITE_BUFFER_BYTES,
+            Appender { file: &self.file, at: *end, hasher: blake3::Hasher::new() },
+        );
+        write(&mut file)?;
+        file.flush()?;
+        let Appender { at, hasher, .. } = file.get_ref();
+        *end += hasher.count().next_multiple_of(BLOCK_BYTES);
+        Ok(self.at(Extent { at: *at, len: hasher.count(), hash: truncate_hash(&hasher.finalize()) }))
+    }
+
+    fn lock_end(&self) -> MutexGuard<'_, u64> {
+        self.end.lock()
+    }
+
+    /// What was put at `place`.
+    pub fn at(&self, extent: Extent) -> SpillHandle {
+        SpillHandle(Arc::new(Stored { file: Arc::clone(&self.file), extent, temporary: self.temporary }))
+    }
+
+    pub(super) fn file(&self) -> &File {
+        &self.file
+    }
+
+    pub(super) fn end(&self) -> u64 {
+        *self.lock_end()
+    }
+}
+
+impl SpillHandle {
+    /// The value, read back.
+    pub fn get<T: DeserializeOwned>(&self) -> Result<T, SpillError> {
+        let bytes = self.read()?;
+        #[cfg(feature = "packed")]
+        let bytes = super::packed::decompress(bytes)?;
+        decode(&bytes)
+    }
+
+    /// Where it is.
+    pub fn extent(&self) -> Extent {
+        self.0.extent
+    }
+
+    pub(super) fn read(&self) -> Result<Vec<u8>, SpillError> {
+        let Stored { file, extent, .. } = &*self.0;
+        // A place that was damaged may name any length.
+        if extent
+            .at
+            .checked_add(extent.len)
+            .is_none_or(|end| file.metadata().is_ok_and(|file| file.len() < end))
+        {
+            return Err(SpillError::Damaged);
+        }
+        let mut bytes = vec![0; usize::try_from(extent.len).map_err(|_| SpillError::Damaged)?];
+        file.read_exact_at(&mut bytes, extent.at)?;
+        if truncate_hash(&blake3::hash(&bytes)) == extent.hash { Ok(bytes) } else { Err(SpillError::Damaged) }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use std::os::unix::fs::MetadataExt;
+
+    use proptest::prelude::*;
+
+    use super::*;
+
+    proptest! {
+        #![proptest_config(ProptestConfig { cases: 32, failure_persistence: None, ..ProptestConfig::default() })]
+
+        #[test]
+        fn whatever_is_put_on_a_shelf_is_read_back_in_any_order(
+            values in prop::collection::vec(prop::collection::vec(any::<u32>(), 0..3_000), 1..12),
+            asked in prop::collection::vec(any::<prop::sample::Index>(), 1..24),
+        ) {
+            let directory = tempfile::tempdir().unwrap();
+            let (shelf, other) = (SpillFile::temporary(directory.path()).unwrap(), SpillFile::temporary(directory.path()).unwrap());
+            let shelved: Vec<SpillHandle> = values.iter().map(|value| shelf.put(value).unwrap()).collect();
+            for asked in asked {
+                let asked = asked.index(values.len());
+                prop_assert_eq!(&shelved[asked].get::<Vec<u32>>().unwrap(), &values[asked]);
+                let copy = other.copy(&shelved[asked]).unwrap();
+                prop_assert_eq!(&copy.get::<Vec<u32>>().unwrap(), &values[asked]);
+            }
+        }
+    }
+
+    #[test]
+    fn what_nobody_needs_any_more_takes_no_room_on_the_disk() {
+        let directory = tempfile::tempdir().unwrap();
+        let shelf = SpillFile::temporary(directory.path()).unwrap();
+        let retained = shelf.put(&"kept").unwrap();
+        for _ in 0..100 {
+            let large = shelf.put(&vec![7_u32; 50_000]).unwrap();
+            drop(large.clone());
+            assert_eq!(large.get::<Vec<u32>>().unwrap().len(), 50_000);
+        }
+        let bytes = shelf.file().metadata().unwrap().blocks() * 512;
+        assert!(bytes < 100_000, "{bytes} bytes are taken");
+        assert_eq!(retained.get::<String>().unwrap(), "kept");
+    }
+
+    #[test]
+    fn a_full_disk_is_reported_as_such_for_small_and_large_values() {
+        let shelf = SpillFile::from_file(File::options().write(true).open("/dev/full").unwrap(), 0);
+        for len in [1, 2 * WRITE_BUFFER_BYTES] {
+            let fault = shelf.put(&vec![7_u8; len]).unwrap_err();
+            assert!(
+                matches!(&fault, SpillError::File(error) if error.kind() == io::ErrorKind::StorageFull),
+                "{fault}"
+            );
+        }
+    }
+
+    #[test]
+    fn what_is_damaged_is_not_taken_for_what_was_written() {
+        let directory = tempfile::tempdir().unwrap();
+        let shelf = SpillFile::temporary(directory.path()).unwrap();
+        let shelved = shelf.put(&"a booking").unwrap();
+        shelf.file().write_all_at(b"x", shelved.extent().at + 3).unwrap();
+        assert!(matches!(shelved.get::<String>(), Err(SpillError::Damaged)));
+        let beyond = shelf.at(Extent { len: u64::MAX / 2, ..shelved.extent() });
+        assert!(matches!(beyond.get::<String>(), Err(SpillError::Damaged)));
+    }
+}

@@ -1,0 +1,260 @@
+//! Runs commands through the real aggregate on a simulated clock, and records the log that a writer would append.
+
+use std::sync::Arc;
+
+use serde_json::json;
+use usher_events::draw::commitment;
+use usher_events::event::{Event, TicketState, WriterClaimed};
+use usher_events::ids::{
+    Actor, BookingId, CommandId, Hash, HoldId, OpeningId, PaymentReference, SeatId, ShowingId, Ticket,
+};
+use usher_events::time::Timestamp;
+use usher_log::record::{Headers, Record, StoredRecord, chain, encode};
+use usher_log::tenure::{FencingToken, tenure_id};
+use usher_opening::{
+    Command, Decision, DueTimer, EventEnvelope, Opening, Refusal, Request, Schedule, schedule_id,
+};
+use uuid::Uuid;
+
+pub const SEED: Hash = Hash([9; 32]);
+/// The opening time: 20:00 in Seoul.
+pub const OPENS_AT: Timestamp = Timestamp(1_797_332_400_000);
+
+pub fn opening() -> OpeningId {
+    OpeningId::new("lights").unwrap()
+}
+
+pub fn evening_showing() -> ShowingId {
+    ShowingId::new("evening").unwrap()
+}
+
+pub fn shop() -> Actor {
+    Actor::Merchant("shop".into())
+}
+
+pub fn staff() -> Actor {
+    Actor::Operator("kim".into())
+}
+
+pub fn seats(names: &str) -> Vec<SeatId> {
+    names.split(' ').map(|name| SeatId::new(name).unwrap()).collect()
+}
+
+pub struct ScriptedSale {
+    pub now: Timestamp,
+    pub log: Vec<StoredRecord>,
+    pub opening: Opening,
+    tenure: u64,
+    n: u64,
+    seq: u64,
+    chain: Hash,
+    ids: u128,
+}
+
+impl ScriptedSale {
+    /// Schedules the opening, an hour before [`OPENS`]. The hall has seats A1 to A6, and A6 is blocked.
+    pub fn new(policy: serde_json::Value) -> Self {
+        let mut sale = Self {
+            now: Timestamp(OPENS_AT.0 - 3_600_000),
+            log: Vec::new(),
+            opening: Opening::default(),
+            tenure: 0,
+            n: 0,
+            seq: 0,
+            chain: Hash::default(),
+            ids: 0,
+        };
+        sale.take_over();
+        let row: Vec<_> = (1..=6)
+            .map(|seat| {
+                json!({"seat_guid": format!("A{seat}"), "seat_number": seat.to_string(), "category": "Floor",
+                       "position": {"x": seat * 25, "y": 0}})
+            })
+            .collect();
+        let seating = json!({"name": "Hall 1", "categories": [{"name": "Floor"}],
+            "zones": [{"rows": [{"row_number": "A", "seats": row}]}], "size": {"width": 175, "height": 50}});
+        let details = json!({"blocked": {"A6": "camera"},
+            "category_prices": {"Floor": {"amount": 11_000, "currency": "KRW"}}});
+        let plan = serde_json::from_value(json!({"seating": seating, "details": details})).unwrap();
+        let showing = json!({"showing": "evening", "title": "Evening", "starts_at": OPENS_AT.0 + 86_400_000,
+                             "plan": "hall-1"});
+        let schedule = Schedule {
+            titles: Default::default(),
+            title: "Northern Lights".to_owned(),
+            opens_at: OPENS_AT,
+            drains_at: None,
+            closes_at: OPENS_AT.plus_s(7_200),
+            policy: serde_json::from_value(policy).unwrap(),
+            beacon: None,
+            plans: [("hall-1".parse().unwrap(), plan)].into(),
+            showings: vec![serde_json::from_value(showing).unwrap()],
+            seed_commitment: commitment(&SEED),
+            draw_key_id: "a".to_owned(),
+            poster: None,
+        };
+        sale.submit(staff(), Command::Schedule(Box::new(schedule)));
+        sale
+    }
+
+    /// Returns a new id.
+    pub fn id(&mut self) -> Uuid {
+        self.ids += 1;
+        Uuid::from_u128(self.ids)
+    }
+
+    /// A new writer takes over.
+    pub fn take_over(&mut self) {
+        self.take_over_as(env!("CARGO_PKG_VERSION"));
+    }
+
+    /// A new writer that reports `version` takes over.
+    pub fn take_over_as(&mut self, version: &str) {
+        let offset = self.log.len() as u64;
+        let nonce = 1_000 + offset;
+        let (address, version) = ("http://127.0.0.1:1".to_owned(), version.to_owned());
+        let event = WriterClaimed { at: self.now, address, version, partitions: 1 };
+        let record = Record::for_writer(FencingToken { tenure: nonce, n: 0 }, &event.into()).unwrap();
+        self.log.push(StoredRecord { offset, appended_at: self.now, record });
+        (self.tenure, self.n) = (tenure_id(nonce, offset), 0);
+        self.opening.apply_takeover(self.now);
+    }
+
+    /// Submits a command that must be accepted.
+    pub fn submit(&mut self, actor: Actor, command: Command) -> Arc<Event> {
+        self.try_submit(actor, command).unwrap_or_else(|refusal| panic!("refused: {refusal:?}"))
+    }
+
+    pub fn try_submit(&mut self, actor: Actor, command: Command) -> Result<Arc<Event>, Refusal> {
+        let digest = command.digest(&opening());
+        let id = match &command {
+            Command::Schedule(_) => schedule_id(&opening()),
+            command => command.own_id(&digest).unwrap_or_else(|| CommandId(self.id())),
+        };
+        self.decide(Request { id, digest, actor, now: self.now, command })
+    }
+
+    fn decide(&mut self, request: Request) -> Result<Arc<Event>, Refusal> {
+        match self.opening.decide(&request)? {
+            Decision::Accepted(event) => Ok(self.append(&request, event)),
+            other => panic!("{} led to {other:?}", request.command.name()),
+        }
+    }
+
+    fn append(&mut self, request: &Request, event: Event) -> Arc<Event> {
+        let (command_id, digest, event) = (request.id, request.digest, Arc::new(event));
+        let value = encode(&event).unwrap();
+        (self.n, self.seq) = (self.n + 1, self.seq + 1);
+        let (tenure, n, seq, actor) = (self.tenure, self.n, self.seq, request.actor.header());
+        let mut headers = Headers { tenure, n, seq, command_id, digest, actor, chain: Hash::default() };
+        headers.chain = chain(&self.chain, &opening(), &value, &headers);
+        self.chain = headers.chain;
+        let record = Record { key: Some(opening()), value: value.into(), headers };
+        self.log.push(StoredRecord { offset: self.log.len() as u64, appended_at: self.now, record });
+        let by_visitor = matches!(request.actor, Actor::Visitor(_));
+        self.opening
+            .fold(&EventEnvelope {
+                command_id,
+                digest,
+                event: Arc::clone(&event),
+                numbering: None,
+                by_visitor,
+            })
+            .unwrap();
+        event
+    }
+
+    /// Advances the clock to `seconds` after [`OPENS`], and fires each timer at its due time.
+    pub fn advance_to(&mut self, seconds: i64) {
+        let until = Timestamp(OPENS_AT.0 + seconds * 1_000);
+        while let Some(due) = self.opening.next_due(self.now).filter(|due| *due <= until) {
+            self.now = self.now.max(due);
+            let command = match self.opening.due(self.now) {
+                Some(DueTimer::Decide(command)) => command,
+                Some(DueTimer::Random(command)) => command(u32::MAX / 2),
+                Some(DueTimer::Hash(job)) => {
+                    let seed = job.needs_seed().map(|_| SEED);
+                    job.run(seed)
+                }
+                None => panic!("nothing is due"),
+            };
+            let due = self.opening.due_at(&command, self.now).unwrap_or(self.now);
+            self.decide(Request::for_timer(&opening(), command, due, self.now)).unwrap();
+        }
+        self.now = until;
+    }
+
+    /// The ticket with this number.
+    pub fn number(&self, number: u32) -> Ticket {
+        let mut all = self.opening.queue().all_statuses();
+        all.find(|ticket| ticket.number == number).unwrap().ticket
+    }
+
+    pub fn state(&self, ticket: &Ticket) -> Option<TicketState> {
+        self.opening.queue().ticket(ticket).map(|(state, _)| state)
+    }
+
+    /// The time of the ticket's latest admission.
+    pub fn admitted_at(&self, ticket: &Ticket) -> Timestamp {
+        let admission = self.log.iter().rev().find_map(|stored| match &*stored.record.event().unwrap() {
+            Event::VisitorsAdmitted(event) => {
+                event.admitted.iter().any(|admitted| admitted.ticket == *ticket).then_some(event.at)
+            }
+            _ => None,
+        });
+        admission.unwrap_or_default()
+    }
+
+    pub fn join(&mut self, visitor: u8) -> Ticket {
+        let ticket = Ticket::from_secret(&[visitor; 32]);
+        self.submit(Actor::Visitor(ticket), Command::Join { ticket });
+        ticket
+    }
+
+    pub fn enter(&mut self, ticket: Ticket) {
+        self.submit(Actor::Visitor(ticket), Command::Enter { ticket });
+    }
+
+    pub fn hold(&mut self, ticket: Ticket, names: &str) -> HoldId {
+        let (hold, showing, seats) = (HoldId(self.id()), evening_showing(), seats(names));
+        let actor = if ticket == Ticket::HOUSE { staff() } else { Actor::Visitor(ticket) };
+        self.submit(
+            actor,
+            Command::Hold {
+                hold,
+                ticket,
+                showing,
+                seats,
+                wheelchair: false,
+                ticket_types: Default::default(),
+            },
+        );
+        hold
+    }
+
+    pub fn pay(&mut self, hold: HoldId, payment: &str) -> BookingId {
+        let (booking, payment_reference) = (BookingId(self.id()), PaymentReference::new(payment).unwrap());
+        self.submit(
+            shop(),
+            Command::Confirm { booking, hold, payment_reference, seats: None, paid: Default::default() },
+        );
+        booking
+    }
+
+    /// Marks visitors who were away as present.
+    pub fn mark_returned(&mut self, tickets: &[Ticket]) {
+        let indexes = tickets.iter().filter_map(|ticket| self.opening.queue().index_of(ticket)).collect();
+        self.submit(Actor::Timer("return"), Command::Return { indexes });
+    }
+}
+
+/// Recomputes the sequence numbers and the hash chain, as a forger would after editing the log.
+pub fn rechain(log: &mut [StoredRecord]) {
+    let (mut before, mut seq) = (Hash::default(), 0);
+    for stored in log.iter_mut().filter(|stored| stored.record.key.is_some()) {
+        let headers = &mut stored.record.headers;
+        seq += 1;
+        headers.seq = seq;
+        headers.chain = chain(&before, &opening(), &stored.record.value, headers);
+        before = headers.chain;
+    }
+}

@@ -1,0 +1,101 @@
+//! Plans, each kept once: most openings have the halls that others have.
+
+use std::collections::HashMap;
+use std::sync::{Arc, Weak};
+
+use parking_lot::{Mutex, MutexGuard};
+use sha2::{Digest, Sha256};
+use usher_events::ids::Hash;
+use usher_events::plan::Plan;
+use usher_shelf::{Extent, SpillError, SpillFile, SpillHandle};
+
+use super::super::hall::Hall;
+
+/// A plan with its seats by id.
+#[derive(Debug)]
+pub(super) struct SharedPlan {
+    /// The same for plans that are equal, and for no others.
+    pub(super) content_hash: Hash,
+    pub(super) plan: Plan,
+    pub(super) hall: Hall,
+}
+
+impl SharedPlan {
+    fn new(key: Hash, plan: Plan) -> Arc<Self> {
+        Arc::new(Self { content_hash: key, hall: Hall::from_plan(&plan), plan })
+    }
+}
+
+fn content_hash(plan: &Plan) -> Hash {
+    // A plan was JSON, so it can be that again.
+    let text = serde_json::to_vec(plan).unwrap_or_else(|_| format!("{plan:?}").into_bytes());
+    Hash(Sha256::digest(text).into())
+}
+
+/// All plans of the views. One is in memory as long as an opening there needs it.
+#[derive(Debug, Default)]
+pub(crate) struct PlanCache(Mutex<HashMap<Hash, PlanCacheEntry>>);
+
+#[derive(Debug, Default)]
+struct PlanCacheEntry {
+    plan: Weak<SharedPlan>,
+    /// Where it is read from for openings that rested.
+    spilled: Option<SpillHandle>,
+}
+
+impl PlanCache {
+    fn entries(&self) -> MutexGuard<'_, HashMap<Hash, PlanCacheEntry>> {
+        self.0.lock()
+    }
+
+    /// The house of `plan`; the same for all plans that are equal.
+    pub(super) fn intern(&self, plan: Plan) -> Arc<SharedPlan> {
+        let key = content_hash(&plan);
+        let mut all = self.entries();
+        let entry = all.entry(key).or_default();
+        entry.plan.upgrade().unwrap_or_else(|| {
+            let shared_plan = SharedPlan::new(key, plan);
+            entry.plan = Arc::downgrade(&shared_plan);
+            shared_plan
+        })
+    }
+
+    /// The house that was put on a shelf under `key`.
+    pub(super) fn get(&self, key: &Hash) -> Result<Arc<SharedPlan>, SpillError> {
+        let handle = match self.entries().get(key) {
+            Some(entry) => match entry.plan.upgrade() {
+                Some(shared_plan) => return Ok(shared_plan),
+                None => entry.spilled.clone(),
+            },
+            None => None,
+        };
+        let plan: Plan = handle.ok_or(SpillError::Damaged)?.get()?;
+        Ok(self.intern(plan))
+    }
+
+    /// Puts a house on `shelf`, if it is on none.
+    pub(super) fn spill(&self, shared_plan: &SharedPlan, spill_file: &SpillFile) -> Result<(), SpillError> {
+        let is_spilled = |entry: &PlanCacheEntry| entry.spilled.is_some();
+        if self.entries().get(&shared_plan.content_hash).is_some_and(is_spilled) {
+            return Ok(());
+        }
+        let handle = spill_file.put(&shared_plan.plan)?;
+        self.entries().entry(shared_plan.content_hash).or_default().spilled = Some(handle);
+        Ok(())
+    }
+
+    /// Puts the house under `key` on another shelf, too.
+    pub(super) fn copy(&self, key: &Hash, spill_file: &SpillFile) -> Result<Extent, SpillError> {
+        let handle = self.entries().get(key).and_then(|entry| entry.spilled.clone());
+        let copy = match handle {
+            Some(handle) => spill_file.copy(&handle)?,
+            None => spill_file.put(&self.get(key)?.plan)?,
+        };
+        Ok(copy.extent())
+    }
+
+    /// Notes where the house under `key` is.
+    pub(super) fn set_spill_handle(&self, key: Hash, handle: SpillHandle) {
+        self.entries().entry(key).or_default().spilled.get_or_insert(handle);
+    }
+}

@@ -1,0 +1,102 @@
+//! Reads and judges the log beside the view that applies it, one step ahead:
+//! a rebuild keeps the store and this process busy at the same time.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use tokio::sync::mpsc;
+use tokio::time::{MissedTickBehavior, interval, sleep};
+use tokio_util::task::AbortOnDropHandle;
+use usher_log::record::StoredRecord;
+use usher_log::{Log, Partition, ReadError};
+
+use crate::store::{Checkpoint, Store};
+use crate::validation::{ValidatedBatch, validate_records_ignoring};
+
+/// The most records of one step.
+const MAX_BATCH_RECORDS: usize = 4_096;
+/// Steps that wait to be applied, beside the one that is applied.
+const MAX_PREFETCHED_BATCHES: usize = 1;
+
+/// A read of fewer records is followed by a pause: a step costs something however small it is.
+const SMALL_READ_RECORDS: usize = 512;
+/// The pause after few records that the view ignored. Without it, a flood of joins would cost
+/// the booking view hundreds of transactions a second that only move its checkpoint.
+const IGNORED_EVENTS_DELAY: Duration = Duration::from_millis(20);
+
+/// Some records, and the step that they make.
+pub(crate) struct PrefetchedBatch {
+    pub(crate) records: Vec<StoredRecord>,
+    pub(crate) validated: ValidatedBatch,
+}
+
+/// The steps of one partition from a checkpoint on. Dropped, it reads no more.
+pub(crate) struct Prefetcher {
+    steps: mpsc::Receiver<Result<PrefetchedBatch, ReadError>>,
+    _reading: AbortOnDropHandle<()>,
+}
+
+impl Prefetcher {
+    pub(crate) fn spawn(
+        log: &Arc<dyn Log>,
+        partition: Partition,
+        from: Checkpoint,
+        store: &dyn Store,
+    ) -> Self {
+        let (sender, steps) = mpsc::channel(MAX_PREFETCHED_BATCHES);
+        let (interval_between_batches, ignored) = (store.step_interval(), store.ignored_events());
+        let reading = read(Arc::clone(log), partition, from, interval_between_batches, ignored, sender);
+        Self { steps, _reading: AbortOnDropHandle::new(tokio::spawn(reading)) }
+    }
+
+    /// The next step, as soon as there is one. After an error, or a step with
+    /// poison, none comes any more.
+    pub(crate) async fn next(&mut self) -> Result<PrefetchedBatch, ReadError> {
+        let ended = || Err(ReadError::Retryable("the log reader has stopped".to_owned()));
+        self.steps.recv().await.unwrap_or_else(ended)
+    }
+}
+
+async fn read(
+    log: Arc<dyn Log>,
+    partition: Partition,
+    mut checkpoint: Checkpoint,
+    interval_between_batches: Duration,
+    ignored: &[&str],
+    steps: mpsc::Sender<Result<PrefetchedBatch, ReadError>>,
+) {
+    let mut reader = log.read(partition, checkpoint.position);
+    let mut pace = interval(interval_between_batches);
+    pace.set_missed_tick_behavior(MissedTickBehavior::Delay);
+    loop {
+        let mut remaining = match reader.next().await {
+            Ok(records) => records,
+            Err(error) => return drop(steps.send(Err(error)).await),
+        };
+        let is_small_read = remaining.len() < SMALL_READ_RECORDS;
+        let mut only_ignored = false;
+        while !remaining.is_empty() {
+            let after = remaining.split_off(remaining.len().min(MAX_BATCH_RECORDS));
+            let records = std::mem::replace(&mut remaining, after);
+            let judged = validate_records_ignoring(partition, checkpoint, &records, ignored);
+            only_ignored = judged.batch.events.is_empty() && has_new_events(&records, checkpoint);
+            checkpoint = judged.batch.to;
+            let can_continue = judged.can_continue();
+            if steps.send(Ok(PrefetchedBatch { records, validated: judged })).await.is_err() || !can_continue
+            {
+                return;
+            }
+        }
+        if is_small_read {
+            if only_ignored {
+                sleep(IGNORED_EVENTS_DELAY).await;
+            }
+            pace.tick().await;
+        }
+    }
+}
+
+/// Whether `records` include an opening's event that follows `checkpoint`.
+fn has_new_events(records: &[StoredRecord], checkpoint: Checkpoint) -> bool {
+    records.iter().any(|stored| stored.offset >= checkpoint.position && stored.record.key.is_some())
+}

@@ -1,0 +1,144 @@
+//! Which records of the log count, and what they say.
+
+use std::sync::Arc;
+
+use memchr::{memchr, memmem};
+use usher_events::event::Event;
+use usher_log::Partition;
+use usher_log::record::{DecodeError, Offset, Record, StoredRecord};
+use usher_log::tenure::Verdict;
+
+pub use crate::deprecated::validation::*;
+use crate::store::{Batch, Checkpoint, PositionedEvent, Takeover};
+
+/// The prefix of an actor who is staff.
+const OPERATOR_PREFIX: &str = "operator:";
+
+/// Records as a projection applies them.
+#[derive(Debug)]
+pub struct ValidatedBatch {
+    /// The step that they make, up to the first that cannot be understood.
+    pub batch: Batch,
+    /// Where void records stand; they are never applied.
+    pub voids: Vec<Offset>,
+    /// The first record that cannot be understood, with the reason.
+    pub poison: Option<(Offset, String)>,
+    /// The same where a newer build understands it.
+    pub newer: Option<(Offset, String)>,
+}
+
+impl ValidatedBatch {
+    /// Whether more can be applied after it.
+    pub fn can_continue(&self) -> bool {
+        self.poison.is_none() && self.newer.is_none()
+    }
+}
+
+/// Judges records that follow a checkpoint. Those before it were seen already.
+pub fn validate_records(
+    partition: Partition,
+    follows: Checkpoint,
+    records: &[StoredRecord],
+) -> ValidatedBatch {
+    validate_records_ignoring(partition, follows, records, &[])
+}
+
+/// Like [`judge`], but leaves out events of the `ignored` types; see [`crate::store::Store::ignored_events`].
+pub fn validate_records_ignoring(
+    partition: Partition,
+    follows: Checkpoint,
+    records: &[StoredRecord],
+    ignored: &[&str],
+) -> ValidatedBatch {
+    let batch = Batch { partition, follows, to: follows, events: Vec::with_capacity(records.len()) };
+    let mut validated = ValidatedBatch { batch, voids: Vec::new(), poison: None, newer: None };
+    for stored in records.iter().skip_while(|stored| stored.offset < follows.position) {
+        if let Err(error) = validated.add(stored, ignored) {
+            let failure = Some((stored.offset, error.to_string()));
+            *if error.is_newer() { &mut validated.newer } else { &mut validated.poison } = failure;
+            break;
+        }
+    }
+    validated
+}
+
+impl ValidatedBatch {
+    fn add(&mut self, stored: &StoredRecord, ignored: &[&str]) -> Result<(), DecodeError> {
+        let offset = stored.offset;
+        let before = Checkpoint { position: offset, ..self.batch.to };
+        let mut after = Checkpoint { position: offset + 1, ..before };
+        if after.cursor.advance(offset, stored.record.stamp()) == Verdict::Void {
+            self.voids.push(offset);
+        } else if !is_ignored(&stored.record, ignored) {
+            let event = decode_event(&stored.record)?;
+            if let Event::WriterClaimed(takeover) = &*event {
+                // One that landed late brings no earlier time back.
+                let at = before.takeover.map_or(takeover.at, |earlier| earlier.at.max(takeover.at));
+                after.takeover = Some(Takeover { offset, at });
+            } else if let Some(opening) = stored.record.key.clone() {
+                let operator = stored.record.headers.actor.strip_prefix(OPERATOR_PREFIX).map(Into::into);
+                self.batch.events.push(PositionedEvent { offset, opening, event, operator, before });
+            }
+        }
+        self.batch.to = after;
+        Ok(())
+    }
+}
+
+/// Whether `record` need not be decoded. An unknown version must be, so that it stops the view.
+fn is_ignored(record: &Record, ignored: &[&str]) -> bool {
+    !ignored.is_empty()
+        && record.key.is_some()
+        && !record.headers.actor.starts_with(OPERATOR_PREFIX)
+        && peek_type_and_version(&record.value)
+            .is_some_and(|(kind, version)| ignored.contains(&kind) && Event::is_known(kind, version))
+}
+
+/// An event's type and version, if its JSON starts exactly as usher writes it.
+fn peek_type_and_version(json: &[u8]) -> Option<(&str, u32)> {
+    let rest = json.strip_prefix(br#"{"type":""#)?;
+    let (kind, rest) = rest.split_at(memchr(b'"', rest)?);
+    let rest = rest.strip_prefix(br#"","v":"#)?;
+    let version = &rest[..memchr(b',', rest)?];
+    Some((str::from_utf8(kind).ok()?, str::from_utf8(version).ok()?.parse().ok()?))
+}
+
+/// How an event has a NUL in a text.
+const ESCAPED_NUL: &[u8] = br"\u0000";
+
+/// The event of a record. Nobody may write a NUL any more, but older logs may
+/// have one, which Postgres does not take: all views have U+FFFD there, the
+/// character for what cannot be shown.
+fn decode_event(record: &Record) -> Result<Arc<Event>, DecodeError> {
+    if memmem::find(&record.value, ESCAPED_NUL).is_none() {
+        return record.event();
+    }
+    Record { value: without_nul(&record.value).into(), ..record.clone() }.event()
+}
+
+fn without_nul(json: &[u8]) -> Vec<u8> {
+    let (mut cleaned, mut at) = (json.to_vec(), 0);
+    while at < cleaned.len() {
+        if cleaned[at..].starts_with(ESCAPED_NUL) {
+            cleaned[at + 2..at + ESCAPED_NUL.len()].copy_from_slice(b"fffd");
+        }
+        // What follows a backslash belongs to it, another backslash too.
+        at += if cleaned[at] == b'\\' { 2 } else { 1 };
+    }
+    cleaned
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_nul_is_shown_as_what_cannot_be_and_a_text_about_one_stays() {
+        let texts = ["Premi\0re", "\0\0", "write \\u0000", "\\\0", "\\\\\0\"", "시사회"];
+        for text in texts {
+            let json = serde_json::to_vec(text).unwrap();
+            let read: String = serde_json::from_slice(&without_nul(&json)).unwrap();
+            assert_eq!(read, text.replace('\0', "\u{fffd}"));
+        }
+    }
+}

@@ -1,0 +1,123 @@
+//! Answers from views in Postgres.
+//!
+//! Each is one statement, which also reads the checkpoint: a statement sees one
+//! moment. There is no transaction that a caller who went away could leave open.
+
+use sqlx::Row;
+use sqlx::postgres::PgRow;
+use usher_events::ids::{InvalidId, Ticket};
+use usher_events::time::Timestamp;
+use usher_reach::database::Database;
+
+use crate::checkpoints::{from_bigint, view_error};
+use crate::page::{Page, Paging};
+use crate::pool::with_statement_timeout;
+use crate::store::{AsOf, Takeover, ViewError};
+
+/// A query whose rows come with the checkpoint of a projection and the partition
+/// `$1`. A row of the answer has `found`; when there is none, one row has the
+/// checkpoint alone.
+macro_rules! with_checkpoint {
+    ($answer:literal) => {
+        $crate::view_queries::with_checkpoint!("booking", $answer)
+    };
+    ($projection:literal, $answer:expr) => {
+        sqlx::query(concat!(
+            "SELECT places.position AS at_position, places.claim_offset, places.claim_at, answer.*
+             FROM (VALUES (0)) AS once
+             LEFT JOIN places ON places.projection = '",
+            $projection,
+            "' AND places.partition = $1
+             LEFT JOIN (",
+            $answer,
+            ") AS answer ON true"
+        ))
+    };
+}
+pub(crate) use with_checkpoint;
+
+/// The same for a page of the rows of `$all` in the order of `$key`: `$3` is the limit,
+/// `$4` is null on the first page, and `$behind` is the key that other pages follow.
+macro_rules! paged {
+    ($projection:literal, $key:literal > $behind:literal, $all:literal) => {
+        $crate::view_queries::with_checkpoint!(
+            $projection,
+            concat!(
+                "WITH listed AS NOT MATERIALIZED (",
+                $all,
+                ")
+             SELECT true AS found, *, CASE WHEN $4 IS NULL THEN (SELECT count(*) FROM listed) END AS total
+             FROM listed WHERE $4 IS NULL OR (",
+                $key,
+                ") > (",
+                $behind,
+                ") ORDER BY ",
+                $key,
+                " LIMIT $3"
+            )
+        )
+        // Planned for the filters that are given: one plan for all would use no index.
+        .persistent(false)
+    };
+}
+pub(crate) use paged;
+
+pub(crate) type Query<'q> = sqlx::query::Query<'q, sqlx::Postgres, sqlx::postgres::PgArguments>;
+
+/// The rows that answer a query made by [`with_checkpoint`].
+pub(crate) async fn fetch_rows(pool: &Database, query: Query<'_>) -> Result<AsOf<Vec<PgRow>>, ViewError> {
+    let fetch = async { query.fetch_all(pool).await.map_err(view_error) };
+    let rows = with_statement_timeout(fetch, view_error).await?;
+    split_checkpoint(rows).map_err(view_error)
+}
+
+/// The rows of the answer, and the checkpoint that came with them.
+fn split_checkpoint(mut rows: Vec<PgRow>) -> Result<AsOf<Vec<PgRow>>, sqlx::Error> {
+    let first = rows.first().ok_or(sqlx::Error::RowNotFound)?;
+    let position: Option<i64> = first.try_get("at_position")?;
+    let claim_offset: Option<i64> = first.try_get("claim_offset")?;
+    let claim_at: Option<i64> = first.try_get("claim_at")?;
+    let takeover = claim_offset.zip(claim_at);
+    let takeover = takeover.map(|(offset, at)| Takeover { offset: from_bigint(offset), at: Timestamp(at) });
+    if first.try_get::<Option<bool>, _>("found")?.is_none() {
+        rows.clear();
+    }
+    Ok(AsOf { position: from_bigint(position.unwrap_or(0)), takeover, value: rows })
+}
+
+pub(crate) fn decode_rows<T>(
+    rows: AsOf<Vec<PgRow>>,
+    decode: impl FnOnce(Vec<PgRow>) -> Result<T, sqlx::Error>,
+) -> Result<AsOf<T>, ViewError> {
+    let AsOf { position, takeover, value } = rows;
+    Ok(AsOf { position, takeover, value: decode(value).map_err(view_error)? })
+}
+
+/// The page that answers a query made by [`paged`].
+pub(crate) fn decode_page<T, Id: Ord>(
+    rows: AsOf<Vec<PgRow>>,
+    paging: Paging<Id>,
+    decode: impl Fn(&PgRow) -> Result<T, sqlx::Error>,
+    id: impl Fn(&T) -> Id,
+) -> Result<AsOf<Page<T>>, ViewError> {
+    decode_rows(rows, |found| {
+        let total: Option<i64> = found.first().map_or(Ok(None), |row| row.try_get("total"))?;
+        let mut rows = found.iter().map(decode).collect::<Result<Vec<_>, _>>()?;
+        // Joined to the checkpoint they may stand in any order.
+        rows.sort_unstable_by_key(id);
+        Ok(Page { rows, total: paging.behind.is_none().then(|| total.map_or(0, from_bigint)) })
+    })
+}
+
+pub(crate) fn decode_id<T>(parsed_id: Result<T, InvalidId>) -> Result<T, sqlx::Error> {
+    parsed_id.map_err(|error| sqlx::Error::Decode(Box::new(error)))
+}
+
+pub(crate) fn decode_ticket(row: &PgRow) -> Result<Ticket, sqlx::Error> {
+    row.try_get("ticket").map(Ticket)
+}
+
+/// What a column says in JSON.
+pub(crate) fn decode_json<T: serde::de::DeserializeOwned>(text: &str) -> Result<T, sqlx::Error> {
+    serde_json::from_str(text).map_err(|error| sqlx::Error::Decode(Box::new(error)))
+}

@@ -1,0 +1,146 @@
+//! The labels and prices of the seats that a message tells of, and the amounts. A message is written with seat ids
+//! and fares alone, as the log has them; the rest comes from the plan when it is sent.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use serde::de::DeserializeOwned;
+use serde_json::{Value, json};
+use usher_events::ids::{OpeningId, SeatId};
+use usher_events::ledger;
+use usher_events::prices::Fares;
+use usher_events::time::Timestamp;
+
+use super::kind::WebhookKind;
+use super::message::Message;
+use crate::booking::{HoldView, NamedHall, SeatNames};
+use crate::store::{AsOf, ViewError};
+
+/// Where messages have seats.
+const SEAT_FIELDS: [&str; 4] = ["seats", "freed", "remaining", "left"];
+/// Where a stored message has its fares. Receivers get them in `places`.
+pub(super) const FARES_FIELD: &str = "fares";
+
+/// How long to leave the views alone when they do not know yet.
+pub(super) const VIEW_RETRY_DELAY: Duration = Duration::from_millis(20);
+/// How long a message without money waits for views that know its showing, and are only behind.
+const MAX_LAG_WAIT: Duration = Duration::from_secs(5);
+
+/// Completes messages from the booking view.
+#[derive(Clone)]
+pub(super) struct MessageEnricher {
+    names: Arc<SeatNames>,
+    /// After a restart the views need time to catch up, however old a message is.
+    started_at: Timestamp,
+}
+
+/// The hall that a message's seats are in, and its hold if the message does not say enough.
+type SeatContext = Option<(Arc<NamedHall>, Option<HoldView>)>;
+
+fn field<T: DeserializeOwned>(data: &Value, name: &str) -> Option<T> {
+    T::deserialize(data.get(name)?).ok()
+}
+
+impl MessageEnricher {
+    pub(super) fn new(names: &Arc<SeatNames>) -> Self {
+        Self { names: Arc::clone(names), started_at: Timestamp::now() }
+    }
+
+    /// The message's body with `places` and `amount`; none: they are not known yet, ask again. The views may be
+    /// behind, or be rebuilt: after `patience` a message goes with what they know, or without.
+    pub(super) async fn enriched_body(
+        &self,
+        opening: &OpeningId,
+        message: &Message,
+        max_wait: Duration,
+    ) -> Option<String> {
+        let is_about_seats = !matches!(
+            message.kind,
+            WebhookKind::HoldExtended
+                | WebhookKind::ShowingChanged
+                | WebhookKind::RefundPaid
+                | WebhookKind::CodeReplaced
+                | WebhookKind::VisitorAdmitted
+        );
+        let body = serde_json::from_str::<Value>(&message.body).ok().filter(|_| is_about_seats);
+        let Some(mut body) = body else { return Some(message.body.clone()) };
+        let found = self.context(opening, message.kind, &body["data"]).await.ok();
+        // A view that is behind the message may still have the showing in another hall.
+        let is_caught_up = found.as_ref().is_some_and(|found| found.position > message.order.offset);
+        let context = found.and_then(|found| found.value);
+        let is_refund = !body["data"]["refund"].is_null();
+        let until = match (is_refund, &context) {
+            (true, _) => message.since.max(self.started_at) + max_wait,
+            (false, Some(_)) => message.since + max_wait.min(MAX_LAG_WAIT),
+            (false, None) => message.since + max_wait,
+        };
+        if !is_caught_up && Timestamp::now() < until {
+            return None;
+        }
+        let data = &mut body["data"];
+        let fares = field(data, FARES_FIELD).unwrap_or_default();
+        data.as_object_mut().map(|fields| fields.remove(FARES_FIELD));
+        // An amount from a view that is behind could be wrong.
+        if let Some((hall, hold)) = context.filter(|_| is_caught_up || !is_refund) {
+            add_places_and_amount(data, message.kind, &hall, hold, fares);
+        }
+        Some(body.to_string())
+    }
+
+    async fn context(
+        &self,
+        opening: &OpeningId,
+        kind: WebhookKind,
+        data: &Value,
+    ) -> Result<AsOf<SeatContext>, ViewError> {
+        let needs_hold =
+            matches!(kind, WebhookKind::RefundDue | WebhookKind::HoldReleased | WebhookKind::HoldExpired);
+        let found = match field(data, "hold").filter(|_| needs_hold) {
+            Some(hold) => Some(self.names.hold(opening, hold).await?),
+            None => None,
+        };
+        let hold = found.as_ref().and_then(|found| found.value.clone());
+        let showing = hold.as_ref().map(|hold| hold.showing.clone()).or_else(|| field(data, "showing"));
+        let Some(showing) = showing else {
+            let position = found.map_or(0, |found| found.position);
+            return Ok(AsOf { position, takeover: None, value: None });
+        };
+        let mut hall = self.names.hall_of(opening, &showing).await?;
+        if let Some(plan) = hold.as_ref().and_then(|hold| hold.former_plan.as_ref()) {
+            hall.value = Some(self.names.hall(opening, plan).await?);
+        }
+        hall.position = found.map_or(hall.position, |found| found.position.min(hall.position));
+        Ok(hall.map(|hall| hall.map(|hall| (hall, hold))))
+    }
+}
+
+fn add_places_and_amount(
+    data: &mut Value,
+    kind: WebhookKind,
+    hall: &NamedHall,
+    hold: Option<HoldView>,
+    mut fares: Fares,
+) {
+    match hold {
+        Some(hold) if kind == WebhookKind::RefundDue => {
+            let (listed, seats): (Vec<SeatId>, _);
+            listed = field(data, "seats").unwrap_or_default();
+            (seats, fares) = ledger::refunded(field(data, "reason"), &listed, &fares, &hold.seats);
+            (data["showing"], data["seats"]) = (json!(hold.showing), json!(seats));
+        }
+        Some(hold) => fares = hold.fares,
+        None => {}
+    }
+    let listed = |name| field::<Vec<SeatId>>(data, name).unwrap_or_default();
+    let places = fares.priced(hall.labels(&SEAT_FIELDS.into_iter().flat_map(listed).collect::<Vec<_>>()));
+    let amount = match kind {
+        WebhookKind::BookingConfirmed | WebhookKind::RefundDue => Some(hall.total(&listed("seats"), &fares)),
+        WebhookKind::BookingCancelled if data["refund"].is_null() => Some(None),
+        WebhookKind::BookingCancelled => Some(hall.total(&listed("freed"), &fares)),
+        _ => None,
+    };
+    data["places"] = json!(places);
+    if let Some(amount) = amount {
+        data["amount"] = json!(amount);
+    }
+}

@@ -1,0 +1,232 @@
+//! The outbox in Postgres as a whole: read, restored and rewound.
+
+use async_trait::async_trait;
+use sqlx::postgres::PgRow;
+use sqlx::{PgConnection, QueryBuilder, Row};
+use usher_events::ids::OpeningId;
+use usher_events::time::Timestamp;
+use usher_log::Partition;
+use usher_log::partition::partition_of;
+use usher_reach::database::Database;
+
+use super::{PostgresOutbox, from_json_name, message_from_row, outbox_error, to_json_name};
+use crate::checkpoints::{self, Checkpoints, is_in_partition, to_bigint};
+use crate::pool::{CancellableConnection, with_statement_timeout};
+use crate::repair::Rewind;
+use crate::store::{Batch, Checkpoint, StoreError};
+use crate::webhooks::contents::{OutboxContents, UndeliveredMessage};
+use crate::webhooks::outbox::OutboxError;
+use crate::webhooks::{PROJECTION_NAME, orphans};
+
+/// Messages per statement.
+const MESSAGES_PER_INSERT: usize = 1_000;
+
+fn undelivered_from_row(row: &PgRow) -> Result<UndeliveredMessage, sqlx::Error> {
+    Ok(UndeliveredMessage {
+        receiver: row.try_get("receiver")?,
+        opening: from_json_name(row.try_get("opening")?)?,
+        message: message_from_row(row)?,
+        dead: row.try_get("is_dead")?,
+    })
+}
+
+fn outbox_checkpoints(pool: &Database) -> Checkpoints {
+    Checkpoints { pool: pool.clone(), projection: PROJECTION_NAME }
+}
+
+impl PostgresOutbox {
+    /// All that the outbox in the database of `pool` has of a log with so many
+    /// partitions, while couriers and the projection go on.
+    ///
+    /// # Errors
+    /// The database cannot be read.
+    pub async fn contents(pool: &Database, partitions: u32) -> Result<OutboxContents, OutboxError> {
+        let mut contents = OutboxContents::default();
+        let checkpoints = outbox_checkpoints(pool);
+        for partition in 0..partitions {
+            contents.checkpoints.insert(partition, checkpoints.get(partition).await.map_err(outbox_error)?);
+        }
+        let receivers = sqlx::query("SELECT name, since FROM usher_webhooks.receivers");
+        for row in receivers.fetch_all(pool).await.map_err(outbox_error)? {
+            let since = Timestamp(row.try_get("since").map_err(outbox_error)?);
+            contents.receivers.insert(row.try_get("name").map_err(outbox_error)?, since);
+        }
+        let messages = sqlx::query("SELECT *, died_at IS NOT NULL AS is_dead FROM usher_webhooks.messages");
+        for row in messages.fetch_all(pool).await.map_err(outbox_error)? {
+            let undelivered = undelivered_from_row(&row).map_err(outbox_error)?;
+            let read_to = contents.checkpoints.get(&partition_of(&undelivered.opening, partitions));
+            // What came meanwhile is made of the log again, behind the checkpoint.
+            if read_to.is_some_and(|read_to| undelivered.message.order.offset < read_to.position) {
+                contents.messages.push(undelivered);
+            }
+        }
+        Ok(contents)
+    }
+
+    /// Makes the outbox in the database of `pool` one that has `contents`. Messages
+    /// that are there already and newer than `contents` stay.
+    ///
+    /// `openings` are those whose records were copied, with their partitions: of
+    /// what was told of them before, nobody is told again, also if the views and
+    /// their checkpoints are made anew.
+    ///
+    /// # Errors
+    /// The database cannot be written.
+    pub async fn restore(
+        pool: &Database,
+        contents: &OutboxContents,
+        openings: &[(OpeningId, Partition)],
+    ) -> Result<(), OutboxError> {
+        let mut transaction = pool.begin().await.map_err(outbox_error)?;
+        let existing = take_all(&mut transaction).await.map_err(outbox_error)?;
+        let contents = orphans::contents_after_restore(existing, contents);
+        let names: Vec<&str> = openings.iter().map(|(opening, _)| opening.as_str()).collect();
+        let position_of =
+            |partition| contents.checkpoints.get(partition).map_or(0, |position_of| position_of.position);
+        let written: Vec<i64> =
+            openings.iter().map(|(_, partition)| to_bigint(position_of(partition)) - 1).collect();
+        for (receiver, since) in &contents.receivers {
+            let insert = sqlx::query("INSERT INTO usher_webhooks.receivers (name, since) VALUES ($1, $2)");
+            insert.bind(receiver).bind(since.0).execute(&mut *transaction).await.map_err(outbox_error)?;
+            let insert = sqlx::query(
+                "INSERT INTO usher_webhooks.lines (receiver, opening, written_to)
+                 SELECT $1, * FROM UNNEST($2::text[], $3::bigint[])",
+            );
+            let insert = insert.bind(receiver).bind(&names[..]).bind(&written[..]);
+            insert.execute(&mut *transaction).await.map_err(outbox_error)?;
+        }
+        for (&partition, &to) in &contents.checkpoints {
+            let batch = Batch { partition, follows: Checkpoint::default(), to, events: Vec::new() };
+            let moved = outbox_checkpoints(pool).begin(&mut transaction, &batch).await;
+            let moved = moved.map_err(|error| OutboxError::Unavailable(error.to_string()))?;
+            moved.commit().await.map_err(outbox_error)?;
+            outbox_checkpoints(pool).delete_halt(&mut transaction, partition).await.map_err(outbox_error)?;
+            save_checkpoint(&mut transaction, partition).await.map_err(outbox_error)?;
+        }
+        insert_messages(&mut transaction, &contents.messages).await.map_err(outbox_error)?;
+        transaction.commit().await.map_err(outbox_error)
+    }
+}
+
+#[async_trait]
+impl Rewind for PostgresOutbox {
+    async fn reinstate(&self, partition: Partition) -> Result<Checkpoint, StoreError> {
+        let insert = sqlx::query(
+            "INSERT INTO places SELECT * FROM usher_webhooks.checkpoints WHERE partition = $1 ON CONFLICT DO NOTHING",
+        );
+        let inserted = insert.bind(partition.cast_signed()).execute(&self.checkpoints.pool);
+        with_statement_timeout(inserted, std::convert::identity).await.map_err(checkpoints::store_error)?;
+        self.checkpoints.get(partition).await.map_err(checkpoints::store_error)
+    }
+
+    async fn rewind(
+        &self,
+        partition: Partition,
+        partitions: u32,
+        stale: Checkpoint,
+        to: Checkpoint,
+    ) -> Result<(), StoreError> {
+        let away = checkpoints::store_error;
+        let mut held = CancellableConnection::acquire(&self.checkpoints.pool).await.map_err(away)?;
+        let rewinding = async {
+            let batch = Batch { partition, follows: stale, to, events: Vec::new() };
+            let mut transaction = self.checkpoints.begin(&mut held.connection, &batch).await?;
+            rewind_messages(&mut transaction, &batch, partitions).await.map_err(away)?;
+            self.checkpoints.delete_halt(&mut transaction, partition).await.map_err(away)?;
+            save_checkpoint(&mut transaction, partition).await.map_err(away)?;
+            transaction.commit().await.map_err(away)
+        };
+        with_statement_timeout(rewinding, away).await?;
+        held.release();
+        Ok(())
+    }
+}
+
+/// Copies the checkpoint into the outbox's own schema, which survives when the views are dropped.
+pub(super) async fn save_checkpoint(
+    connection: &mut PgConnection,
+    partition: Partition,
+) -> Result<(), sqlx::Error> {
+    let upsert = sqlx::query(
+        "INSERT INTO usher_webhooks.checkpoints SELECT * FROM places WHERE projection = $1 AND partition = $2
+         ON CONFLICT (projection, partition) DO UPDATE
+         SET position = excluded.position, tenure = excluded.tenure, n = excluded.n, open = excluded.open,
+             claim_offset = excluded.claim_offset, claim_at = excluded.claim_at",
+    );
+    upsert.bind(PROJECTION_NAME).bind(partition.cast_signed()).execute(connection).await.map(drop)
+}
+
+/// Frees the offsets from `step.to` on for new events.
+async fn rewind_messages(
+    connection: &mut PgConnection,
+    batch: &Batch,
+    partitions: u32,
+) -> Result<(), sqlx::Error> {
+    let openings = sqlx::query_scalar("SELECT DISTINCT opening FROM usher_webhooks.lines");
+    let mut openings: Vec<String> = openings.fetch_all(&mut *connection).await?;
+    openings.retain(|opening| is_in_partition(opening, batch.partition, partitions));
+    // Leases end: a delivery under way would acknowledge its message by an offset that is reused.
+    let update = sqlx::query(
+        "UPDATE usher_webhooks.lines SET written_to = $2 - 1, lease = NULL, leased_until = NULL
+         WHERE opening = ANY($1)",
+    );
+    update.bind(&openings).bind(to_bigint(batch.to.position)).execute(&mut *connection).await?;
+    let take = sqlx::query(
+        "DELETE FROM usher_webhooks.messages WHERE opening = ANY($1) RETURNING *, died_at IS NOT NULL AS is_dead",
+    );
+    let rows = take.bind(&openings).fetch_all(&mut *connection).await?;
+    let messages = rows.iter().map(undelivered_from_row).collect::<Result<_, _>>()?;
+    insert_messages(connection, &orphans::messages_after_rewind(messages, batch.to.position)).await
+}
+
+/// Empties the outbox and returns what it had. Locks rows in the same order as a projection step.
+async fn take_all(connection: &mut PgConnection) -> Result<OutboxContents, sqlx::Error> {
+    let mut contents = OutboxContents::default();
+    for take in [
+        "DELETE FROM places WHERE projection = $1 RETURNING *",
+        "DELETE FROM usher_webhooks.checkpoints WHERE projection = $1 RETURNING *",
+    ] {
+        for row in sqlx::query(take).bind(PROJECTION_NAME).fetch_all(&mut *connection).await? {
+            let partition = row.try_get::<i32, _>("partition")?.cast_unsigned();
+            contents.checkpoints.entry(partition).or_insert(checkpoints::checkpoint_from_row(&row)?);
+        }
+    }
+    sqlx::query("DELETE FROM usher_webhooks.lines").execute(&mut *connection).await?;
+    let take = sqlx::query_as("DELETE FROM usher_webhooks.receivers RETURNING name, since");
+    let receivers = take.fetch_all(&mut *connection).await?;
+    contents.receivers = receivers.into_iter().map(|(name, since)| (name, Timestamp(since))).collect();
+    let take = sqlx::query("DELETE FROM usher_webhooks.messages RETURNING *, died_at IS NOT NULL AS is_dead");
+    contents.messages =
+        take.fetch_all(connection).await?.iter().map(undelivered_from_row).collect::<Result<_, _>>()?;
+    Ok(contents)
+}
+
+async fn insert_messages(
+    connection: &mut PgConnection,
+    messages: &[UndeliveredMessage],
+) -> Result<(), sqlx::Error> {
+    for chunk in messages.chunks(MESSAGES_PER_INSERT) {
+        let kinds = chunk.iter().map(|undelivered| to_json_name(&undelivered.message.kind));
+        let kinds: Vec<_> =
+            kinds.collect::<Result<_, _>>().map_err(|error| sqlx::Error::Encode(error.into()))?;
+        let mut insert = QueryBuilder::new(
+            "WITH inserted AS (INSERT INTO usher_webhooks.messages
+                 (receiver, opening, at_offset, part, id, kind, body, since, attempts, refusals, fault, died_at) ",
+        );
+        insert.push_values(chunk.iter().zip(kinds), |mut row, (undelivered, kind)| {
+            let UndeliveredMessage { receiver, opening, message, dead } = undelivered;
+            row.push_bind(receiver).push_bind(opening.as_str());
+            row.push_bind(to_bigint(message.order.offset)).push_bind(message.order.part.cast_signed());
+            row.push_bind(&message.id).push_bind(kind).push_bind(&message.body).push_bind(message.since.0);
+            row.push_bind(message.attempts.cast_signed()).push_bind(message.refusals.cast_signed());
+            row.push_bind(&message.fault).push(if *dead { "now()" } else { "NULL" });
+        });
+        // A message without its line would never be sent.
+        insert.push(
+            " RETURNING receiver, opening)
+             INSERT INTO usher_webhooks.lines (receiver, opening) SELECT * FROM inserted ON CONFLICT DO NOTHING",
+        );
+        insert.build().persistent(false).execute(&mut *connection).await?;
+    }
+    Ok(())
+}

@@ -1,0 +1,192 @@
+//! Projectors that are killed, doubled, or cut off give the same views.
+
+use std::sync::Arc;
+
+use proptest::prelude::*;
+use proptest::test_runner::{Config, TestRunner};
+use usher_log::Log;
+use usher_projector::booking::memory::MemoryBookings;
+use usher_projector::booking::postgres::PostgresBookings;
+use usher_projector::queue::memory::MemoryQueues;
+use usher_projector::store::Store;
+
+use crate::support::harness::{
+    CallOutcome, FaultyStore, RecordedDeadLetters, TempLog, ThrottledLog, WAIT, start_projections,
+    wait_until_caught_up,
+};
+use crate::support::history::{LogEntry, PARTITION, batches, records};
+use crate::support::queries::{QuerySet, assert_same};
+use crate::support::random_history::{Choice, generate_history};
+use crate::support::servers::{PostgresFixture, RedisFixture};
+
+/// What the views in memory answer, which nothing disturbed.
+struct ExpectedResults {
+    questions: QuerySet,
+    queue: Vec<String>,
+    booking: Vec<String>,
+}
+
+impl ExpectedResults {
+    async fn from_history(facts: &[LogEntry]) -> Self {
+        let (queues, bookings) = (MemoryQueues::new(1), MemoryBookings::new(1));
+        for batch in batches(&records(facts), &[1_000]) {
+            queues.apply(&batch).await.unwrap();
+            bookings.apply(&batch).await.unwrap();
+        }
+        let questions = QuerySet::for_history(facts);
+        let queue = questions.query_queue_view(&queues).await;
+        let booking = questions.query_booking_view(&bookings).await;
+        Self { questions, queue, booking }
+    }
+
+    async fn assert_matches(&self, redis: &RedisFixture, postgres: &PostgresFixture) {
+        assert_same("Redis", &self.questions.query_queue_view(&redis.queues()).await, &self.queue);
+        let bookings = PostgresBookings::new(postgres.pool.clone());
+        assert_same("Postgres", &self.questions.query_booking_view(&bookings).await, &self.booking);
+    }
+}
+
+async fn throttled_log(facts: &[LogEntry], records_per_read: usize) -> Arc<dyn Log> {
+    let disk = TempLog::new();
+    disk.append(&records(facts)).await;
+    Arc::new(ThrottledLog { log: Arc::new(disk), records_per_read })
+}
+
+fn stores(redis: &RedisFixture, postgres: &PostgresFixture, fates: &[CallOutcome]) -> Vec<Arc<dyn Store>> {
+    vec![
+        Arc::new(FaultyStore::new(redis.queues(), fates.to_vec())),
+        Arc::new(FaultyStore::new(PostgresBookings::new(postgres.pool.clone()), fates.to_vec())),
+    ]
+}
+
+/// A projector in a process of its own: a runtime with its own connections.
+struct ProjectorProcess(tokio::runtime::Runtime);
+
+impl ProjectorProcess {
+    fn start(log: &Arc<dyn Log>, redis: &RedisFixture, postgres: &PostgresFixture) -> Self {
+        let process = runtime();
+        let entered = process.enter();
+        let stores: Vec<Arc<dyn Store>> =
+            vec![Arc::new(redis.queues()), Arc::new(PostgresBookings::new(postgres.other_pool()))];
+        drop(start_projections(log, stores, &Arc::default()));
+        drop(entered);
+        Self(process)
+    }
+
+    /// Ends everything wherever it is, in the middle of a step too.
+    fn kill(self) {
+        self.0.shutdown_background();
+    }
+}
+
+fn choices() -> impl Strategy<Value = Vec<Choice>> {
+    prop::collection::vec(any::<Choice>(), 50..200)
+}
+
+fn call_outcomes() -> impl Strategy<Value = Vec<CallOutcome>> {
+    let fate =
+        prop::sample::select(vec![CallOutcome::Success, CallOutcome::RequestLost, CallOutcome::ResponseLost]);
+    prop::collection::vec(fate, 0..4)
+}
+
+/// How a projector sees its surroundings: records at once, its store's calls.
+type FaultProfile = (usize, Vec<CallOutcome>);
+
+fn test_runner(cases: u32) -> TestRunner {
+    TestRunner::new(Config { cases, failure_persistence: None, ..Config::default() })
+}
+
+fn runtime() -> tokio::runtime::Runtime {
+    tokio::runtime::Builder::new_multi_thread().worker_threads(2).enable_all().build().unwrap()
+}
+
+#[test]
+fn a_projector_that_is_killed_anywhere_and_started_again_leaves_the_same_views() {
+    let runtime = runtime();
+    let case = |(choices, records_per_read, kills): (Vec<Choice>, usize, Vec<u64>)| {
+        runtime.block_on(async {
+            let (redis, postgres) = (RedisFixture::new(), PostgresFixture::new().await);
+            let facts = generate_history(&choices);
+            let log = throttled_log(&facts, records_per_read).await;
+            let end = log.end(PARTITION).await.unwrap();
+            let watched = stores(&redis, &postgres, &[]);
+            for kill in kills {
+                let process = ProjectorProcess::start(&log, &redis, &postgres);
+                let watched = &watched[usize::from(kill % 2 == 0)];
+                let at = kill % (end + 1);
+                WAIT.until("progress", async || watched.position(PARTITION).await.unwrap() >= at).await;
+                process.kill();
+            }
+            let stores = stores(&redis, &postgres, &[]);
+            let projections = start_projections(&log, stores.clone(), &Arc::default());
+            wait_until_caught_up(&log, &stores).await;
+            projections.stop().await;
+            ExpectedResults::from_history(&facts).await.assert_matches(&redis, &postgres).await;
+            postgres.remove().await;
+        });
+        Ok(())
+    };
+    let kills = prop::collection::vec(any::<u64>(), 1..4);
+    test_runner(12).run(&(choices(), 1usize..20, kills), case).unwrap();
+}
+
+#[test]
+fn two_projectors_at_once_that_lose_calls_and_answers_leave_the_same_views() {
+    let runtime = runtime();
+    let case = |(choices, first, second): (Vec<Choice>, FaultProfile, FaultProfile)| {
+        runtime.block_on(async {
+            let (redis, postgres) = (RedisFixture::new(), PostgresFixture::new().await);
+            let facts = generate_history(&choices);
+            let slow = throttled_log(&facts, first.0).await;
+            let other: Arc<dyn Log> =
+                Arc::new(ThrottledLog { log: Arc::clone(&slow), records_per_read: second.0 });
+            let ours = stores(&redis, &postgres, &first.1);
+            let theirs = stores(&redis, &postgres, &second.1);
+            let our_projections = start_projections(&slow, ours.clone(), &Arc::default());
+            let their_projections = start_projections(&other, theirs.clone(), &Arc::default());
+            wait_until_caught_up(&slow, &ours).await;
+            our_projections.stop().await;
+            their_projections.stop().await;
+            ExpectedResults::from_history(&facts).await.assert_matches(&redis, &postgres).await;
+            postgres.remove().await;
+        });
+        Ok(())
+    };
+    let strategy = (choices(), (1usize..30, call_outcomes()), (1usize..30, call_outcomes()));
+    test_runner(12).run(&strategy, case).unwrap();
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn views_in_memory_are_rebuilt_from_the_log_and_say_when_they_have_it() {
+    let (facts, _) = crate::contents::every_event::every_event();
+    let log = throttled_log(&facts, 4).await;
+    let (queues, bookings) = (MemoryQueues::new(1), MemoryBookings::new(1));
+    let stores: Vec<Arc<dyn Store>> = vec![Arc::new(queues.clone()), Arc::new(bookings.clone())];
+    let projections = start_projections(&log, stores, &Arc::new(RecordedDeadLetters::default()));
+    assert!(!projections.caught_up(), "nobody has looked yet");
+    WAIT.until("catching up", async || projections.caught_up()).await;
+    let expected = ExpectedResults::from_history(&facts).await;
+    assert_same("memory", &expected.questions.query_queue_view(&queues).await, &expected.queue);
+    assert_same("memory", &expected.questions.query_booking_view(&bookings).await, &expected.booking);
+    projections.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_change_is_announced_when_the_view_has_it() {
+    let (facts, _) = crate::contents::every_event::every_event();
+    let disk = Arc::new(TempLog::new());
+    let log: Arc<dyn Log> = disk.clone();
+    let queues = MemoryQueues::new(1);
+    let announcer = usher_projector::projection::Announcer::default();
+    let mut notices = announcer.listen();
+    let dead_letters: Arc<dyn usher_projector::dead_letter::DeadLetters> =
+        Arc::new(RecordedDeadLetters::default());
+    let stores: Vec<Arc<dyn Store>> = vec![Arc::new(queues.clone())];
+    let projections =
+        usher_projector::projection::Projections::start(&log, 1, stores, &dead_letters, &announcer);
+    disk.append(&records(&facts)).await;
+    let changed = notices.recv().await.unwrap();
+    assert_eq!(changed.openings, [crate::support::fixtures::opening()]);
+    assert!(queues.position(PARTITION).await.unwrap() >= changed.position);
+    projections.stop().await;
+}

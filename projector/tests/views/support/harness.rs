@@ -1,0 +1,208 @@
+//! A log on disk, and ways to disturb those who read it.
+
+use std::sync::atomic::{AtomicUsize, Ordering};
+use std::sync::{Arc, Mutex};
+use std::time::Duration;
+
+use async_trait::async_trait;
+use tempfile::TempDir;
+use usher_log::embedded::EmbeddedLog;
+use usher_log::record::{Offset, Record, StoredRecord};
+use usher_log::{Log, LogReader, Partition, ReadError, ReportSink};
+use usher_projector::dead_letter::{DeadLetter, DeadLetters};
+use usher_projector::projection::{Announcer, Projections};
+use usher_projector::store::{Batch, Checkpoint, Halt, OperatorAction, Skip, Store, StoreError};
+use usher_testing::Wait;
+
+use crate::support::history::PARTITION;
+
+/// How long anything may take before a test gives up.
+pub(crate) const WAIT: Wait = Wait::up_to(Duration::from_secs(30)).every_ms(5);
+
+/// The embedded log in a directory of its own.
+pub(crate) struct TempLog {
+    log: EmbeddedLog,
+    _dir: TempDir,
+}
+
+impl TempLog {
+    pub(crate) fn new() -> Self {
+        let dir = tempfile::tempdir().unwrap();
+        Self { log: EmbeddedLog::open(&dir.path().join("log.usher"), 1).unwrap(), _dir: dir }
+    }
+
+    /// Appends records, which must land where they stand.
+    pub(crate) async fn append(&self, records: &[StoredRecord]) {
+        let records: Vec<Record> = records.iter().map(|stored| stored.record.clone()).collect();
+        let (count, appended) = (records.len(), Arc::new(AtomicUsize::new(0)));
+        let counter = Arc::clone(&appended);
+        let sink: ReportSink = Arc::new(move |reports| {
+            assert!(reports.iter().all(|report| report.outcome.is_ok()));
+            counter.fetch_add(reports.len(), Ordering::Relaxed);
+        });
+        self.log.append(PARTITION, records, &sink);
+        WAIT.until("the append", async || appended.load(Ordering::Relaxed) == count).await;
+    }
+}
+
+#[async_trait]
+impl Log for TempLog {
+    fn append(&self, partition: Partition, records: Vec<Record>, reports: &ReportSink) {
+        self.log.append(partition, records, reports);
+    }
+
+    fn read(&self, partition: Partition, from: Offset) -> Box<dyn LogReader> {
+        self.log.read(partition, from)
+    }
+
+    async fn end(&self, partition: Partition) -> Result<Offset, ReadError> {
+        self.log.end(partition).await
+    }
+}
+
+/// Reads a log a few records at a time, each batch twice.
+pub(crate) struct ThrottledLog {
+    pub(crate) log: Arc<dyn Log>,
+    pub(crate) records_per_read: usize,
+}
+
+struct ThrottledReader {
+    reader: Box<dyn LogReader>,
+    buffered: Vec<Vec<StoredRecord>>,
+    records_per_read: usize,
+}
+
+#[async_trait]
+impl Log for ThrottledLog {
+    fn append(&self, partition: Partition, records: Vec<Record>, reports: &ReportSink) {
+        self.log.append(partition, records, reports);
+    }
+
+    fn read(&self, partition: Partition, from: Offset) -> Box<dyn LogReader> {
+        let reader = self.log.read(partition, from);
+        Box::new(ThrottledReader { reader, buffered: Vec::new(), records_per_read: self.records_per_read })
+    }
+
+    async fn end(&self, partition: Partition) -> Result<Offset, ReadError> {
+        self.log.end(partition).await
+    }
+}
+
+#[async_trait]
+impl LogReader for ThrottledReader {
+    async fn next(&mut self) -> Result<Vec<StoredRecord>, ReadError> {
+        if self.buffered.is_empty() {
+            let records = self.reader.next().await?;
+            let parts = records.chunks(self.records_per_read).map(<[StoredRecord]>::to_vec);
+            self.buffered = parts.flat_map(|part| [part.clone(), part]).rev().collect();
+        }
+        Ok(self.buffered.pop().unwrap_or_default())
+    }
+}
+
+/// What happens to one call of `apply`.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum CallOutcome {
+    /// It works.
+    Success,
+    /// The store is not reached.
+    RequestLost,
+    /// The store does it, but the answer is lost.
+    ResponseLost,
+}
+
+/// A store that is disturbed on the way; afterwards it works.
+pub(crate) struct FaultyStore<S> {
+    store: S,
+    outcomes: Mutex<Vec<CallOutcome>>,
+}
+
+impl<S: Store> FaultyStore<S> {
+    pub(crate) fn new(store: S, mut outcomes: Vec<CallOutcome>) -> Self {
+        outcomes.reverse();
+        Self { store, outcomes: Mutex::new(outcomes) }
+    }
+}
+
+#[async_trait]
+impl<S: Store> Store for FaultyStore<S> {
+    fn projection(&self) -> &'static str {
+        self.store.projection()
+    }
+
+    async fn checkpoint(&self, partition: Partition) -> Result<Checkpoint, StoreError> {
+        self.store.checkpoint(partition).await
+    }
+
+    async fn recover(&self, partition: Partition) -> Result<Checkpoint, StoreError> {
+        self.store.recover(partition).await
+    }
+
+    async fn position(&self, partition: Partition) -> Result<Offset, StoreError> {
+        self.store.position(partition).await
+    }
+
+    async fn apply(&self, batch: &Batch) -> Result<(), StoreError> {
+        let outcome = self.outcomes.lock().unwrap().pop().unwrap_or(CallOutcome::Success);
+        let lost = Err(StoreError::Unavailable("disturbed".to_owned()));
+        match outcome {
+            CallOutcome::Success => self.store.apply(batch).await,
+            CallOutcome::RequestLost => lost,
+            CallOutcome::ResponseLost => {
+                self.store.apply(batch).await?;
+                lost
+            }
+        }
+    }
+
+    async fn stop(&self, partition: Partition, stop: &Halt) -> Result<(), StoreError> {
+        self.store.stop(partition, stop).await
+    }
+
+    async fn stopped(&self, partition: Partition) -> Result<Option<Halt>, StoreError> {
+        self.store.stopped(partition).await
+    }
+
+    async fn go_on(
+        &self,
+        partition: Partition,
+        skip: Option<&Skip>,
+        act: &OperatorAction,
+    ) -> Result<(), StoreError> {
+        self.store.go_on(partition, skip, act).await
+    }
+
+    async fn acts(&self, partition: Partition) -> Result<Vec<OperatorAction>, StoreError> {
+        self.store.acts(partition).await
+    }
+}
+
+/// Keeps dead letters for a test to look at.
+#[derive(Default)]
+pub(crate) struct RecordedDeadLetters(pub(crate) Mutex<Vec<DeadLetter>>);
+
+#[async_trait]
+impl DeadLetters for RecordedDeadLetters {
+    async fn put(&self, letter: &DeadLetter) -> Result<(), String> {
+        self.0.lock().unwrap().push(letter.clone());
+        Ok(())
+    }
+}
+
+/// Starts the loops of `stores`.
+pub(crate) fn start_projections(
+    log: &Arc<dyn Log>,
+    stores: Vec<Arc<dyn Store>>,
+    dead_letters: &Arc<RecordedDeadLetters>,
+) -> Projections {
+    let dead_letters: Arc<dyn DeadLetters> = dead_letters.clone();
+    Projections::start(log, 1, stores, &dead_letters, &Announcer::default())
+}
+
+/// Waits until all `stores` have everything of the log.
+pub(crate) async fn wait_until_caught_up(log: &Arc<dyn Log>, stores: &[Arc<dyn Store>]) {
+    let end = log.end(PARTITION).await.unwrap();
+    for store in stores {
+        WAIT.until("the log's end", async || store.position(PARTITION).await.unwrap() == end).await;
+    }
+}

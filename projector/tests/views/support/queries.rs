@@ -1,0 +1,204 @@
+//! Everything that a history's views can be asked.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use usher_events::event::Event;
+use usher_events::ids::{BookingId, HoldId, OpeningId, PaymentReference, PlanName, ShowingId, Ticket};
+use usher_events::plan::Showing;
+use usher_events::states::BookingState;
+use usher_projector::booking::{BookingFilter, BookingReader, SeatCounts};
+use usher_projector::history::HistoryReader;
+use usher_projector::page::Paging;
+use usher_projector::queue::QueueReader;
+
+use crate::support::history::{LogEntry, PARTITION};
+
+/// What there is to ask about in one opening.
+#[derive(Debug, Default)]
+struct OpeningIds {
+    tickets: BTreeSet<Ticket>,
+    plans: BTreeSet<PlanName>,
+    showings: BTreeSet<ShowingId>,
+    holds: BTreeSet<HoldId>,
+    bookings: BTreeSet<BookingId>,
+    settlements: BTreeSet<(HoldId, PaymentReference)>,
+}
+
+/// What there is to ask about in a history.
+#[derive(Debug, Default)]
+pub(crate) struct QuerySet(BTreeMap<OpeningId, OpeningIds>);
+
+impl QuerySet {
+    /// About everything that `facts` name, and about what they don't.
+    pub(crate) fn for_history(facts: &[LogEntry]) -> Self {
+        let mut queries = Self::default();
+        for fact in facts {
+            if let LogEntry::Event(opening, event) = fact {
+                queries.0.entry(opening.clone()).or_default().add(event);
+            }
+        }
+        for ids in queries.0.values_mut() {
+            ids.tickets.insert(Ticket([0xff; 32]));
+            ids.holds.insert(HoldId(uuid::Uuid::max()));
+            ids.bookings.insert(BookingId(uuid::Uuid::max()));
+            ids.showings.insert(ShowingId::new("nowhere").unwrap());
+        }
+        queries
+    }
+
+    /// The queue views' answers, each as a line.
+    pub(crate) async fn query_queue_view(&self, view: &dyn QueueReader) -> Vec<String> {
+        let mut lines = vec![format!("reached {:?}", view.reached(PARTITION).await.unwrap())];
+        for (opening, ids) in &self.0 {
+            let status = view.status(opening, PARTITION).await.unwrap();
+            lines.push(format!("{opening} {status:?}"));
+            for ticket in &ids.tickets {
+                let result = view.ticket(opening, PARTITION, ticket).await.unwrap();
+                lines.push(format!("{opening} {ticket} {result:?}"));
+            }
+            for skip in [0, 1, 5, 1_000] {
+                let number = view.nth_waiting(opening, PARTITION, skip).await.unwrap();
+                lines.push(format!("{opening} after {skip}: {number:?}"));
+            }
+            lines.push(format!("{opening} cohort {:?}", view.cohort(opening).await.unwrap()));
+            lines.push(format!("{opening} order {:?}", view.order(opening).await.unwrap()));
+        }
+        lines
+    }
+
+    /// The booking views' answers, each as a line.
+    pub(crate) async fn query_booking_view(&self, view: &dyn BookingReader) -> Vec<String> {
+        let mut lines = vec![format!("reached {:?}", view.reached(PARTITION).await.unwrap())];
+        for (opening, ids) in &self.0 {
+            let showings = view.showings(opening, PARTITION).await.unwrap();
+            lines.push(format!("{opening} {showings:?}"));
+            lines.push(format!("{opening} {:?}", view.counts(opening, PARTITION).await.unwrap()));
+            let operated = view.operated(opening, PARTITION).await.unwrap();
+            lines.push(format!("{opening} {operated:?}"));
+            Self::query_booking_lists(view, opening, &mut lines).await;
+            for plan in &ids.plans {
+                lines.push(format!("{opening} {:?}", view.plan(opening, PARTITION, plan).await.unwrap()));
+            }
+            for showing in &ids.showings {
+                self.query_seats(view, opening, showing, &mut lines).await;
+            }
+            for hold in &ids.holds {
+                lines.push(format!(
+                    "{opening} {hold} {:?}",
+                    view.hold(opening, PARTITION, *hold).await.unwrap()
+                ));
+            }
+            for booking in &ids.bookings {
+                let result = view.booking(opening, PARTITION, *booking).await.unwrap();
+                let reference = result.value.as_ref().and_then(|booking| booking.reference.clone());
+                if let Some(reference) = reference {
+                    let by_reference =
+                        view.booking_called(opening, PARTITION, &reference.parse().unwrap()).await;
+                    assert_eq!(by_reference.unwrap(), result, "{reference}");
+                }
+                lines.push(format!("{opening} {booking} {result:?}"));
+            }
+            for (hold, payment) in &ids.settlements {
+                let result = view.settlement(opening, PARTITION, *hold, payment).await.unwrap();
+                lines.push(format!("{opening} {hold} {payment} {result:?}"));
+            }
+        }
+        lines
+    }
+
+    /// What happened to each ticket, each as a line.
+    pub(crate) async fn query_history(&self, view: &dyn HistoryReader) -> Vec<String> {
+        let mut lines = Vec::new();
+        for (opening, ids) in &self.0 {
+            for ticket in &ids.tickets {
+                let entries = view.of(opening, PARTITION, ticket).await.unwrap();
+                lines.push(format!("{opening} {ticket} {entries:?}"));
+            }
+        }
+        lines
+    }
+
+    /// All bookings of an opening by pages of two, and those of one kind.
+    async fn query_booking_lists(view: &dyn BookingReader, opening: &OpeningId, lines: &mut Vec<String>) {
+        let mut paging = Paging::first(2);
+        loop {
+            let page = view.bookings(opening, PARTITION, &BookingFilter::default(), paging).await.unwrap();
+            lines.push(format!("{opening} bookings {page:?}"));
+            let Some(last) = page.value.rows.get(1) else { break };
+            paging.behind = Some(last.booking);
+        }
+        for state in [BookingState::Booked, BookingState::Cancelled] {
+            let filter = BookingFilter { state: Some(state), ..BookingFilter::default() };
+            lines.push(format!(
+                "{opening} {state:?} {:?}",
+                view.bookings(opening, PARTITION, &filter, Paging::first(1_000)).await
+            ));
+        }
+    }
+
+    async fn query_seats(
+        &self,
+        view: &dyn BookingReader,
+        opening: &OpeningId,
+        showing: &ShowingId,
+        lines: &mut Vec<String>,
+    ) {
+        let seats = view.seats(opening, PARTITION, showing).await.unwrap();
+        let version = seats.value.as_ref().map_or(0, |map| map.version);
+        lines.push(format!("{opening} {showing} {seats:?}"));
+        for since in [0, version / 2, version.saturating_sub(1), version, version + 1] {
+            let changes = view.changes(opening, PARTITION, showing, since).await.unwrap();
+            lines.push(format!("{opening} {showing} since {since} {changes:?}"));
+        }
+    }
+}
+
+impl OpeningIds {
+    fn add(&mut self, event: &Event) {
+        match event {
+            Event::OpeningScheduled(event) => {
+                self.plans.extend(event.plans.keys().cloned());
+                self.showings.extend(event.showings.iter().map(|showing| showing.showing.clone()));
+            }
+            Event::PlanAdded(event) => drop(self.plans.insert(event.name.clone())),
+            Event::ShowingAdded(event) => drop(self.showings.insert(event.showing.showing.clone())),
+            Event::VisitorJoined(event) => drop(self.tickets.insert(event.ticket)),
+            Event::TicketMoved(event) => self.tickets.extend([event.from, event.to]),
+            Event::SeatsHeld(event) => drop(self.holds.insert(event.hold)),
+            Event::BookingConfirmed(event) => {
+                self.bookings.insert(event.booking);
+                self.settlements.insert((event.hold, event.payment_reference.clone()));
+            }
+            Event::RefundDue(event) => {
+                self.settlements.insert((event.hold, event.payment_reference.clone()));
+            }
+            _ => {}
+        }
+    }
+}
+
+/// Fails if a view says other numbers of seats than who counts them.
+pub(crate) async fn assert_seat_counts_match_map(view: &dyn BookingReader, opening: &OpeningId) {
+    let mut by_showing = BTreeMap::new();
+    for Showing { showing, .. } in view.showings(opening, PARTITION).await.unwrap().value {
+        let map = view.seats(opening, PARTITION, &showing).await.unwrap().value.unwrap();
+        let mut counts = SeatCounts::new();
+        for seat in map.seats {
+            *counts.entry(seat.state).or_default() += 1;
+        }
+        by_showing.insert(showing, counts);
+    }
+    assert_eq!(view.counts(opening, PARTITION).await.unwrap().value, by_showing);
+    by_showing.pop_first();
+    let rest: Vec<_> = by_showing.keys().cloned().collect();
+    assert_eq!(view.counts_of(opening, PARTITION, &rest).await.unwrap().value, by_showing);
+}
+
+/// Fails with the first lines that differ.
+pub(crate) fn assert_same(name: &str, found: &[String], expected: &[String]) {
+    let pairs = found.iter().zip(expected);
+    for (found, expected) in pairs {
+        assert_eq!(found, expected, "{name} answers otherwise than the view in memory");
+    }
+    assert_eq!(found.len(), expected.len(), "{name} answers more or less");
+}

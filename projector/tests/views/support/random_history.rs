@@ -1,0 +1,369 @@
+//! Histories that the opening itself decided, from random choices.
+
+pub(crate) mod box_office;
+
+use std::collections::BTreeMap;
+
+use usher_events::draw::commitment;
+use usher_events::event::{Event, TicketMoved, TicketState, VisitorsWentAway};
+use usher_events::ids::{
+    Actor, AdmissionId, BookingId, CommandId, ExtensionId, Hash, HoldId, OpeningId, PaymentId,
+    PaymentReference, PlanName, SeatId, ShowingId, Ticket,
+};
+use usher_events::plan::{OpensAt, Plan, Showing};
+use usher_events::policy::Policy;
+use usher_events::time::Timestamp;
+use usher_opening::{
+    Command, Decision, DueTimer, EventEnvelope as Decided, Opening, Request, Schedule, schedule_id,
+};
+use uuid::Uuid;
+
+use crate::support::history::LogEntry;
+
+const SEED: Hash = Hash([7; 32]);
+const START: Timestamp = Timestamp(1_800_000_000_000);
+
+/// One random choice: what, who, which, and how many seconds later.
+pub(crate) type Choice = (u8, u8, u8, u8);
+
+/// What two openings decide on `choices`.
+pub(crate) fn generate_history(choices: &[Choice]) -> Vec<LogEntry> {
+    let mut generator = HistoryGenerator::new(["premiere", "encore"]);
+    for choice in choices {
+        generator.step(*choice);
+    }
+    generator.facts
+}
+
+struct HistoryGenerator {
+    openings: [(OpeningId, Opening); 2],
+    now: Timestamp,
+    ids: u128,
+    facts: Vec<LogEntry>,
+    /// By opening.
+    holds: Vec<(usize, HoldId, Ticket)>,
+    bookings: Vec<(usize, BookingId)>,
+}
+
+pub(crate) fn visitor(number: u32) -> Ticket {
+    let mut ticket = [0xee; 32];
+    ticket[..4].copy_from_slice(&number.wrapping_mul(0x9e37_79b9).to_be_bytes());
+    ticket[4..8].copy_from_slice(&number.to_be_bytes());
+    Ticket(ticket)
+}
+
+pub(crate) fn hall() -> Plan {
+    let row = |row: &str| {
+        let seats: Vec<_> = (1..=4).map(|i| serde_json::json!({"seat_guid": format!("{row}{i}")})).collect();
+        serde_json::json!({"row_number": row, "seats": seats})
+    };
+    serde_json::from_value(serde_json::json!({
+        "seating": {"name": "Hall", "zones": [{"rows": [row("A"), row("B"), row("C")]}]},
+        "details": {"blocked": {"B4": "pillar"}}
+    }))
+    .unwrap()
+}
+
+/// The same hall; one of its seats is sold later.
+fn hall_with_later_release() -> Plan {
+    let mut hall = hall();
+    hall.details.opens_at = BTreeMap::from([(SeatId::new("C4").unwrap(), OpensAt(START.plus_s(300)))]);
+    hall
+}
+
+pub(crate) fn showing(name: &str, plan: &str) -> Showing {
+    Showing {
+        cancelled: false,
+        released: Default::default(),
+        titles: Default::default(),
+        showing: ShowingId::new(name).unwrap(),
+        title: format!("The {name}"),
+        starts_at: START.plus_s(86_400),
+        time_zone: None,
+        plan: PlanName::new(plan).unwrap(),
+        ends_at: None,
+        prices: Default::default(),
+        region: None,
+        external_id: None,
+        venue: None,
+    }
+}
+
+pub(crate) fn schedule() -> Schedule {
+    Schedule {
+        titles: Default::default(),
+        title: "The premiere".to_owned(),
+        opens_at: START.plus_s(60),
+        drains_at: None,
+        closes_at: START.plus_s(36_000),
+        policy: Policy {
+            capacity: 4,
+            enter_within_s: 20,
+            stay_for_s: 60,
+            hold_for_s: 15,
+            late_payment_grace_s: 30,
+            ..Policy::default()
+        },
+        beacon: None,
+        plans: BTreeMap::from([(PlanName::new("hall").unwrap(), hall())]),
+        showings: vec![showing("evening", "hall"), showing("matinee", "hall")],
+        seed_commitment: commitment(&SEED),
+        draw_key_id: "key-1".to_owned(),
+        poster: None,
+    }
+}
+
+/// The one payment that is begun for a hold.
+fn payment_of(hold: HoldId) -> PaymentId {
+    PaymentId(Uuid::from_u128(hold.0.as_u128() + 1))
+}
+
+impl HistoryGenerator {
+    fn new(names: [&str; 2]) -> Self {
+        let openings = names.map(|name| (OpeningId::new(name).unwrap(), Opening::default()));
+        let mut generator =
+            Self { openings, now: START, ids: 0, facts: Vec::new(), holds: Vec::new(), bookings: Vec::new() };
+        generator.command(0, Actor::Operator("op".into()), Command::Schedule(Box::new(schedule())));
+        generator
+    }
+
+    fn step(&mut self, (action, visitor_pick, variant, seconds): Choice) {
+        self.now = self.now.plus_s(u32::from(seconds % 6));
+        self.run_due_timers();
+        let at = usize::from(variant >= 200);
+        let anyone = visitor(u32::from(visitor_pick % 24));
+        let someone = |generator: &Self, state| {
+            generator.find_visitor_in_state(at, visitor_pick, state).unwrap_or(anyone)
+        };
+        let (ticket, command) = match action % 32 {
+            0..=7 => (anyone, Command::Join { ticket: anyone }),
+            8 if variant % 2 == 0 => {
+                let command = Command::Remove { ticket: anyone, reason: "a script".to_owned() };
+                self.command(at, Actor::Operator("op".into()), command);
+                return self.run_due_timers();
+            }
+            8 => (anyone, Command::Leave { ticket: anyone }),
+            9 => {
+                let ticket = someone(self, TicketState::Away);
+                return self.presence_command(at, ticket, |indexes| Command::Return { indexes });
+            }
+            10..=13 => {
+                let ticket = someone(self, TicketState::Admitted);
+                (ticket, Command::Enter { ticket })
+            }
+            14 if variant % 3 == 0 => {
+                let ticket = someone(self, TicketState::Inside);
+                (ticket, Command::LeaveWindow { ticket })
+            }
+            14 | 15 => (anyone, Command::AdmitByHand { admission: AdmissionId(self.next_id()), count: 2 }),
+            16..=19 => {
+                let ticket = someone(self, TicketState::Inside);
+                let showing = if variant % 2 == 0 { "evening" } else { "matinee" };
+                let (showing, seats) = (ShowingId::new(showing).unwrap(), self.seats(variant));
+                (
+                    ticket,
+                    Command::Hold {
+                        hold: HoldId(self.next_id()),
+                        ticket,
+                        showing,
+                        seats,
+                        wheelchair: false,
+                        ticket_types: Default::default(),
+                    },
+                )
+            }
+            20..=23 => return self.act_on_recent_hold(action, visitor_pick, variant),
+            24 => return self.cancel(visitor_pick),
+            25 => return self.presence_command(at, anyone, |indexes| Command::GoAway { indexes }),
+            26 => return self.transfer_ticket(at, anyone),
+            27 => {
+                self.now = self.now.plus_s(u32::from(variant));
+                return self.run_due_timers();
+            }
+            28 => {
+                self.facts.push(LogEntry::Takeover(self.now));
+                return self.openings.iter_mut().for_each(|(_, opening)| opening.apply_takeover(self.now));
+            }
+            29 => return self.write_void_record(at, anyone),
+            _ => return self.operator_command(at, visitor_pick, variant),
+        };
+        self.command(at, Actor::Visitor(ticket), command);
+        self.run_due_timers();
+    }
+
+    /// A visitor in `state`, if one is.
+    fn find_visitor_in_state(&self, at: usize, visitor_pick: u8, state: TicketState) -> Option<Ticket> {
+        let queue = self.openings[at].1.queue();
+        let all = (0..24).map(|i| visitor((u32::from(visitor_pick) + i) % 24));
+        all.into_iter().find(|ticket| queue.ticket(ticket).is_some_and(|(found, _)| found == state))
+    }
+
+    fn act_on_recent_hold(&mut self, action: u8, visitor_pick: u8, variant: u8) {
+        let Some((at, hold, ticket)) = self.holds.iter().rev().nth(usize::from(visitor_pick % 4)).copied()
+        else {
+            return;
+        };
+        let (actor, command) = match action % 32 {
+            20 if variant.is_multiple_of(4) => (
+                Actor::Visitor(ticket),
+                Command::StartPayment { hold, payment: payment_of(hold), pay_by: None },
+            ),
+            20 if variant % 4 == 1 => {
+                (Actor::Visitor(ticket), Command::EndPayment { hold, payment: payment_of(hold) })
+            }
+            20 => {
+                let extension = ExtensionId(self.next_id());
+                (Actor::Visitor(ticket), Command::Extend { hold, ticket, extension })
+            }
+            21 if variant.is_multiple_of(2) => {
+                let seats = self.seats(variant);
+                (
+                    Actor::Visitor(ticket),
+                    Command::Swap {
+                        hold,
+                        ticket,
+                        seats,
+                        wheelchair: false,
+                        ticket_types: Default::default(),
+                    },
+                )
+            }
+            21 => (Actor::Visitor(ticket), Command::Release { hold, ticket }),
+            _ => {
+                let payment_reference = PaymentReference::new(&format!("pay-{}", variant % 2)).unwrap();
+                let booking = BookingId(self.next_id());
+                let command = Command::Confirm {
+                    booking,
+                    hold,
+                    payment_reference,
+                    seats: None,
+                    paid: Default::default(),
+                };
+                (Actor::Merchant("shop".into()), command)
+            }
+        };
+        self.command(at, actor, command);
+    }
+
+    fn cancel(&mut self, visitor_pick: u8) {
+        if let Some((at, booking)) = self.bookings.iter().rev().nth(usize::from(visitor_pick % 3)).copied() {
+            let seat = visitor_pick.is_multiple_of(2).then(|| self.seats(visitor_pick).remove(0));
+            self.command(at, Actor::Merchant("shop".into()), Command::Cancel { booking, seat });
+        }
+    }
+
+    fn seats(&self, variant: u8) -> Vec<SeatId> {
+        let seat = |i: u8| SeatId::new(&format!("{}{}", ["A", "B", "C"][usize::from(i / 4 % 3)], i % 4 + 1));
+        (0..=variant % 3).map(|i| seat(variant.wrapping_add(i)).unwrap()).collect()
+    }
+
+    fn next_id(&mut self) -> Uuid {
+        self.ids += 1;
+        Uuid::from_u128(self.ids << 64)
+    }
+
+    fn operator_command(&mut self, at: usize, visitor_pick: u8, variant: u8) {
+        let name = format!("extra-{}", variant % 3);
+        let command = match visitor_pick % 12 {
+            0 => Command::Schedule(Box::new(schedule())),
+            1 => Command::Reschedule {
+                titles: Default::default(),
+                title: Some(format!("Title {variant}")),
+                opens_at: None,
+                drains_at: None,
+                closes_at: None,
+                poster: None,
+            },
+            2 => Command::AddPlan {
+                name: PlanName::new(&name).unwrap(),
+                plan: Box::new(hall_with_later_release()),
+            },
+            3 => Command::AddShowing { showing: showing(&name, &name) },
+            4 => Command::ChangePolicy { patch: serde_json::json!({"capacity": variant % 6 + 1}) },
+            5 => Command::SetMessage { message: Some(format!("Message {variant}")) },
+            6 => Command::SetMessage { message: None },
+            7 => Command::Pause,
+            8 | 9 => Command::Resume,
+            10 if variant > 160 => Command::Drain,
+            11 if variant > 180 => Command::Close,
+            _ => Command::Schedule(Box::new(schedule())),
+        };
+        self.command(at, Actor::Operator("op".into()), command);
+    }
+
+    /// Presence notices something of a visitor, if they ever joined.
+    fn presence_command(&mut self, at: usize, ticket: Ticket, command: impl Fn(Vec<u32>) -> Command) {
+        if let Some(index) = self.openings[at].1.queue().index_of(&ticket) {
+            self.command(at, Actor::Timer("presence"), command(vec![index]));
+        }
+        self.run_due_timers();
+    }
+
+    fn transfer_ticket(&mut self, at: usize, from: Ticket) {
+        let Some((state, number)) = self.openings[at].1.queue().ticket(&from) else { return };
+        if state.is_final() || state == TicketState::Inside {
+            return;
+        }
+        self.ids += 1;
+        let to = visitor(1_000 + u32::try_from(self.ids).unwrap());
+        let moved = TicketMoved { at: self.now, from, to, number, state, subject: Hash::default() };
+        self.record_event(at, moved.into());
+    }
+
+    fn write_void_record(&mut self, at: usize, ticket: Ticket) {
+        let event = VisitorsWentAway { at: self.now, tickets: vec![ticket] };
+        self.facts.push(LogEntry::Void(self.openings[at].0.clone(), event.into()));
+        self.facts.push(LogEntry::Takeover(self.now));
+        self.openings.iter_mut().for_each(|(_, opening)| opening.apply_takeover(self.now));
+    }
+
+    fn command(&mut self, at: usize, actor: Actor, command: Command) {
+        let name = &self.openings[at].0;
+        let digest = command.digest(name);
+        let own = match &command {
+            Command::Schedule(_) => Some(schedule_id(name)),
+            command => command.own_id(&digest),
+        };
+        let id = own.unwrap_or_else(|| CommandId(self.next_id()));
+        let request = Request { id, digest, actor, now: self.now, command };
+        if let Ok(Decision::Accepted(event)) = self.openings[at].1.decide(&request) {
+            self.fold(at, id, digest, event);
+        }
+    }
+
+    fn record_event(&mut self, at: usize, event: Event) {
+        let id = CommandId(self.next_id());
+        self.fold(at, id, Hash::default(), event);
+    }
+
+    fn fold(&mut self, at: usize, command_id: CommandId, digest: Hash, event: Event) {
+        match &event {
+            Event::SeatsHeld(held) => self.holds.push((at, held.hold, held.ticket)),
+            Event::BookingConfirmed(booked) => self.bookings.push((at, booked.booking)),
+            _ => {}
+        }
+        let (name, opening) = &mut self.openings[at];
+        self.facts.push(LogEntry::Event(name.clone(), event.clone()));
+        opening
+            .fold(&Decided { command_id, digest, event: event.into(), numbering: None, by_visitor: false })
+            .unwrap();
+    }
+
+    fn run_due_timers(&mut self) {
+        for at in 0..self.openings.len() {
+            while let Some(due) = self.openings[at].1.due(self.now) {
+                let command = match due {
+                    DueTimer::Decide(command) => command,
+                    DueTimer::Random(command) => command(u32::MAX / 2),
+                    DueTimer::Hash(job) => {
+                        let seed = job.needs_seed().map(|_| SEED);
+                        job.run(seed)
+                    }
+                };
+                let facts = self.facts.len();
+                self.command(at, Actor::Timer("test"), command);
+                assert!(self.facts.len() > facts, "a timer that is due does something");
+            }
+        }
+    }
+}

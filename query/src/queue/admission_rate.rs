@@ -1,0 +1,471 @@
+//! How fast a line moves, and when a visitor's turn may come.
+//!
+//! Measured are the admissions of the last five minutes, or since the last
+//! pause or idle time, in buckets of ten seconds of event time. The first bucket with an
+//! admission only starts the measurement, since it began somewhere within; the
+//! last one is not over yet. With `k` whole buckets between, of mean `m`, somebody behind `n - 1`
+//! present visitors is expected to be admitted after `n / m` buckets.
+//!
+//! The bounds come from how much the buckets vary. Let `v` be the variance of
+//! one bucket's admissions. After `x` buckets, `m x` were admitted, give or
+//! take `z sqrt(v x + v x^2 / k)`: the first part is what those buckets will
+//! vary themselves, the second that `m` is known from `k` buckets only. The
+//! turn comes when that many are `n`, so both bounds are the roots of
+//!
+//! ```text
+//! (n - m x)^2 = z^2 v (x + x^2 / k)
+//! ```
+//!
+//! with `z` = 1.64: nine of ten turns lie between. Where the buckets vary so
+//! much that there is no later root, the closing of the opening is the bound.
+//! An even flow has `v` = 0 and no spread at all. Bursts that are longer than
+//! a bucket would seem too even, so `v` is the greatest that is seen in blocks
+//! of 1, 2, 4 and 8 buckets. Less than a minute tells little of its own
+//! variation: then `v` is at least `m`, as if each came by chance.
+//!
+//! Once the seats are sold out visits are shorter, since there is nothing to pay. Where
+//! the capacity limits a line, and people are called in all the same, it moves faster
+//! from then on: in rehearsals by half, and how much by is nobody's to know before. So
+//! the part of the wait that lies beyond is expected to be so much shorter, and the early
+//! bound allows for three times the pace.
+
+use serde::Serialize;
+use usher_events::event::TicketState;
+use usher_events::policy::Policy;
+use usher_events::states::OpeningState;
+use usher_events::time::{Timestamp, rfc3339};
+use usher_projector::queue::{BUCKET_MS, BUCKETS, OpeningStatus};
+use utoipa::ToSchema;
+
+/// Nine of ten turns are within the bounds.
+const Z_SCORE: f64 = 1.64;
+/// Fewer buckets tell little of their own variation.
+const MIN_BUCKETS_FOR_VARIANCE: usize = 6;
+/// The sizes of the blocks in which variation is looked for, in buckets.
+const VARIANCE_BLOCK_SIZES: [usize; 4] = [1, 2, 4, 8];
+/// How much faster a line moves once seats are sold out, and how much at most.
+const SOLD_OUT_SPEEDUP: f64 = 1.5;
+const MAX_SOLD_OUT_SPEEDUP: f64 = 3.0;
+/// The farthest that is told, in milliseconds: a week.
+const MAX_ETA_MS: f64 = 604_800_000.0;
+#[allow(clippy::cast_precision_loss, reason = "ten thousand")]
+const BUCKET_S: f64 = BUCKET_MS as f64 / 1_000.0;
+
+/// An estimate with bounds.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, ToSchema)]
+pub(crate) struct Eta {
+    /// Estimate at the admission rate of the last few minutes.
+    #[serde(with = "rfc3339")]
+    #[schema(value_type = String, format = DateTime, example = "2026-03-01T11:20:00Z")]
+    expected: Timestamp,
+    /// Earliest estimate, given the variation in that rate.
+    #[serde(with = "rfc3339")]
+    #[schema(value_type = String, format = DateTime, example = "2026-03-01T11:18:30Z")]
+    early: Timestamp,
+    /// Latest estimate. Capped at the opening's closing time, unless the expected time is later.
+    #[serde(with = "rfc3339")]
+    #[schema(value_type = String, format = DateTime, example = "2026-03-01T11:22:10Z")]
+    late: Timestamp,
+}
+
+/// Admissions a second.
+#[derive(Debug, Clone, Copy, PartialEq)]
+pub(crate) struct RateBounds {
+    pub(crate) expected: f64,
+    pub(crate) slowest: f64,
+    /// None: nothing limits it.
+    pub(crate) fastest: Option<f64>,
+}
+
+/// How fast a line moves.
+#[derive(Debug, Clone, Copy, PartialEq)]
+pub(crate) struct AdmissionRate {
+    closes_at: Timestamp,
+    /// The most admissions of one bucket that the rules allow.
+    max_per_bucket: f64,
+    simulate_admissions: RateSource,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq)]
+enum RateSource {
+    /// By the admissions of the last minutes.
+    MeasuredRate(MeasuredRate),
+    /// By the rules: nothing is measured yet.
+    Policy(RateBounds),
+}
+
+/// Whole buckets of admissions.
+#[derive(Debug, Clone, Copy, PartialEq)]
+struct MeasuredRate {
+    buckets: u32,
+    admitted: u32,
+    /// Of one bucket.
+    mean: f64,
+    /// Of one bucket.
+    variance: f64,
+}
+
+impl AdmissionRate {
+    /// How fast the line of an opening moves; none while nobody is admitted.
+    pub(crate) fn from_status(status: &OpeningStatus, now: Timestamp) -> Option<Self> {
+        if !matches!(status.state, OpeningState::Open | OpeningState::Draining) {
+            return None;
+        }
+        let flow = MeasuredRate::from_status(status, now)
+            .map_or_else(|| RateSource::Policy(rate_from_policy(&status.policy)), RateSource::MeasuredRate);
+        let per_minute = status.policy.admissions_per_minute.map_or(f64::INFINITY, f64::from);
+        Some(Self {
+            closes_at: status.closes_at,
+            max_per_bucket: per_minute * BUCKET_S / 60.0,
+            simulate_admissions: flow,
+        })
+    }
+
+    /// When the turn of a visitor comes who has `ahead` present visitors
+    /// before them. `enough_for`: after how many more visitors the seats are sold out,
+    /// where people are called in all the same.
+    pub(crate) fn eta(&self, ahead: u32, visitors_until_sold_out: Option<f64>, now: Timestamp) -> Eta {
+        let n = f64::from(ahead) + 1.0;
+        let (expected, early, late) = match &self.simulate_admissions {
+            RateSource::MeasuredRate(measured) => {
+                let (expected, early, late) = measured.wait_seconds(n);
+                let beyond = visitors_until_sold_out.map_or(0.0, |visitors| (1.0 - visitors / n).max(0.0));
+                let shorter =
+                    |by: f64| 1.0 - beyond + beyond / by.min(self.max_per_bucket / measured.mean).max(1.0);
+                (expected * shorter(SOLD_OUT_SPEEDUP), early * shorter(MAX_SOLD_OUT_SPEEDUP), late)
+            }
+            RateSource::Policy(speed) => {
+                (n / speed.expected, speed.fastest.map_or(0.0, |fastest| n / fastest), n / speed.slowest)
+            }
+        };
+        let after = |seconds: f64| {
+            #[allow(clippy::cast_possible_truncation, reason = "bounded to a week")]
+            let ms = (seconds * 1_000.0).min(MAX_ETA_MS) as i64;
+            Timestamp(now.0 + ms)
+        };
+        let expected = after(expected);
+        Eta { expected, early: after(early), late: after(late).min(self.closes_at.max(expected)) }
+    }
+
+    /// What estimates are made of: `measured` or `policy`.
+    pub(crate) fn basis(&self) -> &'static str {
+        match self.simulate_admissions {
+            RateSource::MeasuredRate(_) => "measured",
+            RateSource::Policy(_) => "policy",
+        }
+    }
+
+    /// How long was measured, in seconds.
+    pub(crate) fn measured_s(&self) -> u32 {
+        let bucket_s = u32::try_from(BUCKET_MS / 1_000).unwrap_or_default();
+        self.measured().map_or(0, |measured| measured.buckets * bucket_s)
+    }
+
+    /// How many were admitted in that time.
+    pub(crate) fn admitted(&self) -> u32 {
+        self.measured().map_or(0, |measured| measured.admitted)
+    }
+
+    /// Admissions a second, over a long time.
+    pub(crate) fn rate_bounds(&self) -> RateBounds {
+        match &self.simulate_admissions {
+            RateSource::Policy(speed) => *speed,
+            RateSource::MeasuredRate(MeasuredRate { buckets, mean, variance, .. }) => {
+                let spread = Z_SCORE * (variance / f64::from(*buckets)).sqrt();
+                RateBounds {
+                    expected: mean / BUCKET_S,
+                    slowest: (mean - spread).max(0.0) / BUCKET_S,
+                    fastest: Some((mean + spread) / BUCKET_S),
+                }
+            }
+        }
+    }
+
+    fn measured(&self) -> Option<&MeasuredRate> {
+        match &self.simulate_admissions {
+            RateSource::MeasuredRate(measured) => Some(measured),
+            RateSource::Policy(_) => None,
+        }
+    }
+}
+
+impl MeasuredRate {
+    fn from_status(status: &OpeningStatus, now: Timestamp) -> Option<Self> {
+        let end = now.0.div_euclid(BUCKET_MS) * BUCKET_MS;
+        let began = status.admits_since.0.div_euclid(BUCKET_MS) * BUCKET_MS;
+        let window = began.max(end - BUCKET_MS * BUCKETS as i64);
+        if window >= end {
+            return None;
+        }
+        let window = last_idle_bucket(status, window, end).unwrap_or(window);
+        let (first, _) = status.outflow.range(window..end).next()?;
+        let starts = (first + BUCKET_MS..end).step_by(usize::try_from(BUCKET_MS).ok()?);
+        let counts: Vec<u32> = starts.map(|start| status.outflow.get(&start).copied().unwrap_or(0)).collect();
+        let (buckets, admitted) = (u32::try_from(counts.len()).ok()?, counts.iter().sum::<u32>());
+        if admitted == 0 {
+            return None;
+        }
+        let mean = f64::from(admitted) / f64::from(buckets);
+        let observed =
+            VARIANCE_BLOCK_SIZES.iter().filter_map(|size| variance(&counts, *size)).fold(0.0, f64::max);
+        let variance = if counts.len() < MIN_BUCKETS_FOR_VARIANCE { observed.max(mean) } else { observed };
+        Some(Self { buckets, admitted, mean, variance })
+    }
+
+    /// In how many seconds the `n`th is admitted: expected, early, late.
+    fn wait_seconds(&self, n: f64) -> (f64, f64, f64) {
+        let Self { mean, variance, .. } = *self;
+        // The roots of a x^2 - b x + n^2 = 0.
+        let wide = Z_SCORE * Z_SCORE * variance;
+        let a = mean * mean - wide / f64::from(self.buckets);
+        let b = 2.0 * n * mean + wide;
+        let root = (b * b - 4.0 * a * n * n).max(0.0).sqrt();
+        let early = 2.0 * n * n / (b + root);
+        let late = if a > 0.0 { (b + root) / (2.0 * a) } else { f64::INFINITY };
+        (n / mean * BUCKET_S, early * BUCKET_S, late * BUCKET_S)
+    }
+}
+
+/// The start of the last bucket from `from` to `end` that had no admission because nobody was waiting, if a queue
+/// has formed since. Such time says nothing about how fast that queue moves.
+fn last_idle_bucket(status: &OpeningStatus, from: i64, end: i64) -> Option<i64> {
+    let waiting = u64::from(status.count(TicketState::Waiting));
+    let starts = (from / BUCKET_MS..end / BUCKET_MS).rev().map(|bucket| bucket * BUCKET_MS);
+    starts.filter(|start| !status.outflow.contains_key(start)).find(|start| {
+        let [joined, admitted] = [&status.inflow, &status.outflow]
+            .map(|flow| flow.range(start + BUCKET_MS..=end).map(|(_, count)| u64::from(*count)).sum::<u64>());
+        // Later joins account for everybody who was admitted since or still waits.
+        joined > 0 && joined >= admitted + waiting
+    })
+}
+
+/// The variance of a bucket, as it shows in whole blocks of `size` buckets,
+/// counted from the newest; none when there are too few.
+fn variance(counts: &[u32], size: usize) -> Option<f64> {
+    let blocks: Vec<f64> =
+        counts.rchunks_exact(size).map(|block| f64::from(block.iter().sum::<u32>())).collect();
+    if blocks.len() < 3 {
+        return None;
+    }
+    #[allow(clippy::cast_precision_loss, reason = "at most 30")]
+    let (count, size) = (blocks.len() as f64, size as f64);
+    let mean = blocks.iter().sum::<f64>() / count;
+    let squares: f64 = blocks.iter().map(|block| (block - mean) * (block - mean)).sum();
+    Some(squares / (count - 1.0) / size)
+}
+
+/// What the rules allow: admissions at the rate that is set, if one is, and
+/// as fast as full visits free the capacity at least.
+fn rate_from_policy(policy: &Policy) -> RateBounds {
+    let turnover = f64::from(policy.capacity) / f64::from(policy.stay_for_s.max(1));
+    let limit = policy.admissions_per_minute.map(|per_minute| f64::from(per_minute) / 60.0);
+    let expected = limit.unwrap_or(turnover);
+    RateBounds { expected, slowest: turnover.min(expected), fastest: limit }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    const HOUR_MS: i64 = 3_600_000;
+    /// When the simulated visitor looks: in the middle of a bucket.
+    const NOW: i64 = HOUR_MS + 3_700;
+
+    /// Random enough, and the same each time.
+    struct SeededRng(u64);
+
+    impl SeededRng {
+        /// From 0 to 1.
+        fn next_fraction(&mut self) -> f64 {
+            self.0 = self.0.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
+            (self.0 >> 33) as f64 / (1u64 << 31) as f64
+        }
+    }
+
+    /// An open opening with the admissions at these times before now.
+    fn status_with_admissions(admissions: &[i64]) -> OpeningStatus {
+        let mut status = OpeningStatus {
+            state: OpeningState::Open,
+            closes_at: Timestamp(100 * HOUR_MS),
+            ..OpeningStatus::default()
+        };
+        let window = NOW - BUCKET_MS * BUCKETS as i64;
+        for at in admissions.iter().filter(|at| (window..NOW).contains(*at)) {
+            *status.outflow.entry(at.div_euclid(BUCKET_MS) * BUCKET_MS).or_default() += 1;
+        }
+        status
+    }
+
+    /// The estimate of who has 399 ahead, and when their turn really came.
+    fn estimate_and_actual(admissions: &[i64]) -> (Eta, Timestamp) {
+        let eta = AdmissionRate::from_status(&status_with_admissions(admissions), Timestamp(NOW))
+            .unwrap()
+            .eta(399, None, Timestamp(NOW));
+        let turn = admissions.iter().filter(|at| **at >= NOW).nth(399).unwrap();
+        (eta, Timestamp(*turn))
+    }
+
+    /// Two hours of admissions, with these gaps between.
+    fn simulate_admissions(mut gap_ms: impl FnMut() -> f64) -> Vec<i64> {
+        let mut at = 0.0;
+        let next = || {
+            at += gap_ms();
+            Some(at as i64)
+        };
+        std::iter::from_fn(next).take_while(|at| *at < 2 * HOUR_MS).collect()
+    }
+
+    /// Of so many flows, how many turns were within the bounds, and how wide
+    /// the bounds were on average, in seconds.
+    fn bounds_coverage(flow_of: impl Fn(&mut SeededRng) -> Vec<i64>) -> (u32, i64) {
+        let (mut within, mut width_s) = (0, 0);
+        for seed in 0..200 {
+            let (eta, turn) = estimate_and_actual(&flow_of(&mut SeededRng(seed * 7_919 + 17)));
+            within += u32::from((eta.early..=eta.late).contains(&turn));
+            width_s += eta.late.ms_since(eta.early) / 1_000;
+            assert!(eta.early <= eta.expected && eta.expected <= eta.late);
+        }
+        (within, width_s / 200)
+    }
+
+    #[test]
+    fn a_constant_outflow_is_told_to_the_bucket() {
+        let (eta, turn) = estimate_and_actual(&simulate_admissions(|| 250.0));
+        assert!(eta.expected.ms_since(turn).abs() < 500, "{eta:?} {turn}");
+        assert_eq!((eta.early, eta.late), (eta.expected, eta.expected));
+    }
+
+    #[test]
+    fn what_comes_by_chance_is_told_within_bounds_that_hold() {
+        let (within, width_s) =
+            bounds_coverage(|rng| simulate_admissions(|| -250.0 * rng.next_fraction().max(1e-9).ln()));
+        assert!(within >= 170, "{within} of 200");
+        assert!((10..60).contains(&width_s), "{width_s} s around 100 s");
+    }
+
+    #[test]
+    fn bursts_give_wider_bounds_that_hold() {
+        // Half a minute at eight a second, then about half a minute of none.
+        let bursts = |rng: &mut SeededRng| {
+            let (mut left, mut count) = (rng.next_fraction() * 240.0, 0.0);
+            simulate_admissions(|| {
+                count += 1.0;
+                if count < left {
+                    return 125.0;
+                }
+                (left, count) = (160.0 + 160.0 * rng.next_fraction(), 0.0);
+                20_000.0 + 20_000.0 * rng.next_fraction()
+            })
+        };
+        let (within, width_s) = bounds_coverage(bursts);
+        assert!(within >= 170, "{within} of 200");
+        assert!(width_s > 60, "{width_s} s around 100 s");
+    }
+
+    #[test]
+    fn the_first_rush_and_the_bucket_that_is_not_over_do_not_count() {
+        // 200 at once as it opens, then one every two seconds.
+        let opened = NOW - 95_000;
+        let admissions: Vec<i64> =
+            (0..200).map(|_| opened).chain((0..2_000).map(|i| opened + 2_000 * i)).collect();
+        let (eta, turn) = estimate_and_actual(&admissions);
+        assert!(eta.expected.ms_since(turn).abs() < 20_000, "{eta:?} {turn}");
+    }
+
+    #[test]
+    fn a_pause_is_not_taken_for_a_slow_line() {
+        let resumed = NOW - 45_000;
+        let admissions: Vec<i64> = simulate_admissions(|| 250.0)
+            .into_iter()
+            .filter(|at| !(resumed - 150_000..resumed).contains(at))
+            .collect();
+        let mut status = status_with_admissions(&admissions);
+        let estimate = |status: &OpeningStatus| {
+            let eta =
+                AdmissionRate::from_status(status, Timestamp(NOW)).unwrap().eta(399, None, Timestamp(NOW));
+            eta.expected.ms_since(Timestamp(NOW))
+        };
+        status.admits_since = Timestamp(resumed);
+        assert!((99_000..101_000).contains(&estimate(&status)), "{}", estimate(&status));
+        // Nothing is measured yet: the rules tell.
+        status.admits_since = Timestamp(NOW);
+        assert_eq!(AdmissionRate::from_status(&status, Timestamp(NOW)).unwrap().basis(), "policy");
+    }
+
+    #[test]
+    fn time_with_an_empty_queue_is_not_taken_for_a_slow_line_but_a_stall_is() {
+        let back = HOUR_MS - 30_000;
+        let admissions: Vec<i64> = simulate_admissions(|| 250.0)
+            .into_iter()
+            .filter(|at| !(back - 240_000..back).contains(at))
+            .collect();
+        let mut status = status_with_admissions(&admissions);
+        status.counts.insert(TicketState::Waiting, 52);
+        let admitted: u32 = status.outflow.range(back..).map(|(_, count)| count).sum();
+        let mut estimate_s = |joined| {
+            status.inflow.insert(back, joined);
+            let eta =
+                AdmissionRate::from_status(&status, Timestamp(NOW)).unwrap().eta(51, None, Timestamp(NOW));
+            [eta.expected, eta.late].map(|at| at.ms_since(Timestamp(NOW)) / 1_000)
+        };
+        assert_eq!(estimate_s(admitted + 52), [13, 17]);
+        assert!(estimate_s(10)[0] > 60, "the others were waiting all that time");
+    }
+
+    #[test]
+    fn where_it_varies_too_much_the_closing_is_the_bound() {
+        let mut status = status_with_admissions(&[]);
+        status.closes_at = Timestamp(NOW + 1_000_000);
+        for (start, count) in [(250_000, 1), (200_000, 1), (30_000, 400)] {
+            status.outflow.insert(HOUR_MS - start, count);
+        }
+        let pace = AdmissionRate::from_status(&status, Timestamp(NOW)).unwrap();
+        let eta = pace.eta(399, None, Timestamp(NOW));
+        assert_eq!(eta.late, status.closes_at);
+        assert!(eta.early < eta.expected && pace.rate_bounds().slowest < pace.rate_bounds().expected);
+    }
+
+    #[test]
+    fn without_a_measurement_the_rules_tell() {
+        let mut status = status_with_admissions(&[]);
+        status.policy.admissions_per_minute = Some(60);
+        (status.policy.capacity, status.policy.stay_for_s) = (60, 120);
+        let pace = AdmissionRate::from_status(&status, Timestamp(0)).unwrap();
+        let (at_rate, at_turnover) = (Timestamp(10_000), Timestamp(20_000));
+        assert_eq!(
+            pace.eta(9, None, Timestamp(0)),
+            Eta { expected: at_rate, early: at_rate, late: at_turnover }
+        );
+        assert_eq!((pace.basis(), pace.measured_s()), ("policy", 0));
+        status.policy.admissions_per_minute = None;
+        let eta = AdmissionRate::from_status(&status, Timestamp(0)).unwrap().eta(9, None, Timestamp(0));
+        assert_eq!(eta, Eta { expected: at_turnover, early: Timestamp(0), late: at_turnover });
+    }
+
+    #[test]
+    fn what_lies_beyond_the_last_seat_goes_faster_unless_the_rules_forbid_it() {
+        let mut status = status_with_admissions(&simulate_admissions(|| 250.0));
+        let estimate = |status: &OpeningStatus, visitors_until_sold_out| {
+            let eta = AdmissionRate::from_status(status, Timestamp(NOW)).unwrap().eta(
+                399,
+                Some(visitors_until_sold_out),
+                Timestamp(NOW),
+            );
+            [eta.early, eta.expected, eta.late].map(|at| at.ms_since(Timestamp(NOW)) / 1_000)
+        };
+        assert_eq!(estimate(&status, 400.0), [100, 100, 100]);
+        assert_eq!(estimate(&status, 100.0), [50, 75, 100]);
+        status.policy.admissions_per_minute = Some(240);
+        assert_eq!(estimate(&status, 100.0), [100, 100, 100]);
+    }
+
+    #[test]
+    fn nobody_knows_while_nobody_is_admitted() {
+        for state in
+            [OpeningState::Scheduled, OpeningState::Drawing, OpeningState::Paused, OpeningState::Closed]
+        {
+            let status = OpeningStatus { state, ..status_with_admissions(&[]) };
+            assert_eq!(AdmissionRate::from_status(&status, Timestamp(0)), None);
+        }
+    }
+}

@@ -1,0 +1,86 @@
+//! What bookings, holds and refunds have in common: seats of a showing, with names and prices.
+
+use std::collections::HashMap;
+
+use serde::Serialize;
+use usher_events::ids::{OpeningId, PlanName, SeatId, ShowingId};
+use usher_events::plan::{Money, SeatLabel};
+use usher_events::prices::Fares;
+use usher_projector::page::Page;
+use usher_projector::store::AsOf;
+use utoipa::ToSchema;
+
+use super::PageResult;
+use crate::staff::spreadsheet::{self, DecimalSeparator};
+use crate::state::QueryState;
+
+/// Seats of a showing.
+#[derive(Serialize, ToSchema)]
+#[schema(as = Seated)]
+pub(crate) struct PricedSeats {
+    #[schema(value_type = String, example = "gangnam-1-1900")]
+    pub(super) showing: ShowingId,
+    #[serde(skip)]
+    pub(super) title: String,
+    #[schema(value_type = Vec<String>, example = json!(["G7", "G8"]))]
+    seats: Vec<SeatId>,
+    /// Each seat's label, ticket type and price.
+    places: Vec<SeatLabel>,
+    /// Sum of the seats' prices; null if they are unknown.
+    #[schema(required = true)]
+    pub(super) amount: Option<Money>,
+}
+
+impl PricedSeats {
+    pub(super) fn seat_labels(&self) -> String {
+        self.places.iter().map(SeatLabel::text).collect::<Vec<_>>().join(", ")
+    }
+
+    /// In the order of the seats.
+    pub(super) fn ticket_types(&self) -> String {
+        self.places.iter().filter_map(|place| place.ticket_type.as_deref()).collect::<Vec<_>>().join(", ")
+    }
+
+    pub(super) fn amount_cell(&self, decimal: DecimalSeparator) -> String {
+        self.amount.as_ref().map(|money| spreadsheet::format_amount(money, decimal)).unwrap_or_default()
+    }
+
+    pub(super) fn currency(&self) -> String {
+        self.amount.as_ref().map(|money| money.currency.clone()).unwrap_or_default()
+    }
+}
+
+/// A showing, seats of it, their fares, and their plan if that is not the showing's any more.
+type SeatExtractor<View> = fn(&View) -> (&ShowingId, &[SeatId], &Fares, Option<&PlanName>);
+
+impl QueryState {
+    /// A page of a view as rows, each with what its seats are called.
+    pub(super) async fn with_priced_seats<View, Row>(
+        &self,
+        opening: &OpeningId,
+        mut found: AsOf<Page<View>>,
+        seats_of: SeatExtractor<View>,
+        row: impl Fn(View, PricedSeats) -> Row,
+    ) -> PageResult<Row> {
+        let showings = self.bookings.showings(opening, self.partition_of(opening)).await?.value;
+        let showings: HashMap<_, _> =
+            showings.iter().map(|showing_info| (&showing_info.showing, showing_info)).collect();
+        let mut rows = Vec::with_capacity(found.value.rows.len());
+        for view in std::mem::take(&mut found.value.rows) {
+            let (showing, seats, fares, former) = seats_of(&view);
+            let showing_info = showings.get(showing);
+            let (places, amount) = match former.or(showing_info.map(|showing_info| &showing_info.plan)) {
+                Some(plan) => {
+                    let hall = self.names.hall(opening, plan).await?;
+                    (fares.priced(hall.labels(seats)), hall.total(seats, fares))
+                }
+                None => (Vec::new(), None),
+            };
+            let title = showing_info.map(|showing_info| showing_info.title.clone()).unwrap_or_default();
+            let seated =
+                PricedSeats { showing: showing.clone(), title, seats: seats.to_vec(), amount, places };
+            rows.push(row(view, seated));
+        }
+        Ok(found.map(|page| Page { rows, total: page.total }))
+    }
+}

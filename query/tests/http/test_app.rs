@@ -1,0 +1,285 @@
+//! Views, the events that feed them, and the routes over them.
+
+use std::sync::atomic::AtomicUsize;
+use std::sync::{Arc, Mutex};
+use std::time::Duration;
+
+use axum::Router;
+use axum::http::header;
+use bytes::Bytes;
+use http_body_util::BodyExt;
+use secrecy::SecretString;
+use serde_json::Value as Json;
+use tokio_util::sync::CancellationToken;
+use tower::ServiceExt;
+use usher_events::event::Event;
+use usher_events::ids::{CommandId, Hash, OpeningId};
+use usher_events::time::Timestamp;
+use usher_http::as_of::AsOf;
+use usher_http::auth::{KeyConfig, KeyKind, Keys, Scope};
+use usher_http::cors::Cors;
+use usher_http::openapi::check::{AnsweredRequest, ApiSpec};
+use usher_http::server::{ApiGate, with_middleware};
+use usher_log::partition::partition_of;
+use usher_log::record::{Headers, Record, Value};
+use usher_log::simulated::{SimulatedLog, SimulatedNode};
+use usher_log::{Log, Partition, ReportSink};
+use usher_projector::booking::memory::MemoryBookings;
+use usher_projector::history::memory::LogBackedHistory;
+use usher_projector::progress::InProcessProgress;
+use usher_projector::projection::Announcer;
+use usher_projector::queue::memory::MemoryQueues;
+use usher_projector::store::{Batch, Checkpoint, PositionedEvent, Store, Takeover, ViewChange};
+use usher_query::{QueryConfig, QueryState, Readers, router};
+use uuid::Uuid;
+
+use crate::counting::CountingQueues;
+use crate::listener::SseClient;
+use crate::requests::{
+    DOOR_KEY, MERCHANT_KEY, OPERATOR_KEY, PLAYS_OPERATOR_KEY, TestRequest, TestResponse, WRITE_ONLY_KEY,
+};
+
+pub(crate) const PARTITIONS: u32 = 4;
+/// The opening of most tests.
+pub(crate) const PREMIERE_PATH: &str = "/v1/openings/premiere";
+
+/// Both views, the routes over them, and how far the log is.
+pub(crate) struct TestApp {
+    pub(crate) router: Router,
+    pub(crate) spec: ApiSpec,
+    pub(crate) announcer: Announcer,
+    /// Told when the instance ends.
+    pub(crate) stop: CancellationToken,
+    pub(crate) cohort_reads: Arc<AtomicUsize>,
+    log: SimulatedNode,
+    /// What the queue view has, as records.
+    history_log: SimulatedNode,
+    queues: MemoryQueues,
+    bookings: MemoryBookings,
+    /// By partition: the place of the queue view, and of the booking view.
+    checkpoints: Mutex<Vec<[Checkpoint; 2]>>,
+}
+
+/// The settings of most tests.
+pub(crate) fn config() -> QueryConfig {
+    QueryConfig {
+        partitions: PARTITIONS,
+        after_timeout: Duration::from_secs(20),
+        after_waiters: 100,
+        updates_connections: 1_000,
+    }
+}
+
+impl TestApp {
+    pub(crate) fn new() -> Self {
+        Self::with_config(config())
+    }
+
+    pub(crate) fn with_config(config: QueryConfig) -> Self {
+        Self::with_log(SimulatedLog::new(PARTITIONS).node(0), config)
+    }
+
+    /// One whose views are new beside a log that has so many records of the opening.
+    pub(crate) fn without_views(opening: &str, records: usize) -> Self {
+        let log = SimulatedLog::new(PARTITIONS).node(0);
+        append_empty_records(&log, opening, records);
+        Self::with_log(log, config())
+    }
+
+    fn with_log(log: SimulatedNode, config: QueryConfig) -> Self {
+        let (queues, bookings) = (MemoryQueues::new(PARTITIONS), MemoryBookings::new(PARTITIONS));
+        let (announcer, stop) = (Announcer::default(), CancellationToken::new());
+        let stores: Vec<Arc<dyn Store>> = vec![Arc::new(queues.clone()), Arc::new(bookings.clone())];
+        let history_log = SimulatedLog::new(PARTITIONS).node(0);
+        let cohort_reads = Arc::default();
+        let readers = Readers {
+            queues: Arc::new(CountingQueues {
+                queues: queues.clone(),
+                cohort_reads: Arc::clone(&cohort_reads),
+            }),
+            bookings: Arc::new(bookings.clone()),
+            histories: Arc::new(LogBackedHistory {
+                queues: queues.clone(),
+                log: Arc::new(history_log.clone()),
+            }),
+            progress: Arc::new(InProcessProgress { log: Arc::new(log.clone()), stores }),
+        };
+        let state = QueryState::new(readers, announcer.clone(), keys(), config, stop.clone());
+        let (routes, openapi) = router(state);
+        let checkpoints = Mutex::new(vec![[Checkpoint::default(); 2]; PARTITIONS as usize]);
+        let (router, spec) = (
+            with_middleware(routes, Duration::from_secs(60), ApiGate::new(true), &Cors::default()),
+            ApiSpec::new(&openapi),
+        );
+        Self { router, spec, announcer, stop, cohort_reads, log, history_log, queues, bookings, checkpoints }
+    }
+
+    /// One in which this happened to the premiere.
+    pub(crate) async fn with_events(events: impl IntoIterator<Item = Event>) -> Self {
+        let app = Self::new();
+        app.apply_events("premiere", events).await;
+        app
+    }
+
+    /// What happened, in both views; the `as_of` of what has seen it.
+    pub(crate) async fn apply_events(
+        &self,
+        opening: &str,
+        events: impl IntoIterator<Item = Event>,
+    ) -> String {
+        let events: Vec<Event> = events.into_iter().collect();
+        self.project(&self.bookings, 1, opening, &events, None).await;
+        self.project(&self.queues, 0, opening, &events, None).await
+    }
+
+    /// The same, and the key of this name caused it.
+    pub(crate) async fn apply_operator_events(
+        &self,
+        operator: &str,
+        opening: &str,
+        events: &[Event],
+    ) -> String {
+        self.project(&self.bookings, 1, opening, events, Some(operator)).await;
+        self.project(&self.queues, 0, opening, events, Some(operator)).await
+    }
+
+    /// The same, but the view of seats is behind.
+    pub(crate) async fn apply_to_queue_view(&self, opening: &str, events: &[Event]) -> String {
+        self.project(&self.queues, 0, opening, events, None).await
+    }
+
+    /// The view of seats has this now.
+    pub(crate) async fn apply_to_booking_view(&self, opening: &str, events: &[Event]) -> String {
+        self.project(&self.bookings, 1, opening, events, None).await
+    }
+
+    /// The log of the opening's partition has so many records more, which no
+    /// view has yet.
+    pub(crate) fn grow_log(&self, opening: &str, records: usize) {
+        append_empty_records(&self.log, opening, records);
+    }
+
+    /// A writer took the opening's partition over.
+    pub(crate) fn record_takeover(&self, opening: &str, at: Timestamp) {
+        let (partition, mut checkpoints) = (partition(opening), self.checkpoints.lock().unwrap());
+        for checkpoint in &mut checkpoints[partition as usize] {
+            checkpoint.takeover = Some(Takeover { offset: checkpoint.position, at });
+        }
+    }
+
+    async fn project(
+        &self,
+        store: &dyn Store,
+        view: usize,
+        opening: &str,
+        events: &[Event],
+        operator: Option<&str>,
+    ) -> String {
+        let (partition, opening) = (partition(opening), OpeningId::new(opening).unwrap());
+        for event in events {
+            let before = self.checkpoints.lock().unwrap()[partition as usize][view];
+            let follows = store.checkpoint(partition).await.unwrap();
+            let located = PositionedEvent {
+                offset: before.position,
+                opening: opening.clone(),
+                event: event.clone().into(),
+                operator: operator.map(Box::from),
+                before,
+            };
+            let to = located.checkpoint_after();
+            if view == 0 {
+                append_records(
+                    &self.history_log,
+                    &opening,
+                    Value::from_event(event.clone().into()).unwrap(),
+                    1,
+                );
+            }
+            store.apply(&Batch { partition, follows, to, events: vec![located] }).await.unwrap();
+            self.checkpoints.lock().unwrap()[partition as usize][view] = to;
+        }
+        let position = self.checkpoints.lock().unwrap()[partition as usize][view].position;
+        self.announcer.announce(ViewChange { partition, position, openings: vec![opening] });
+        AsOf::one(partition, position).to_string()
+    }
+
+    /// Sends a request, and compares the answer with the description.
+    pub(crate) async fn send(&self, request: &TestRequest) -> TestResponse {
+        let response = self.router.clone().oneshot(request.request()).await.unwrap();
+        let (head, body) = response.into_parts();
+        let bytes = body.collect().await.unwrap().to_bytes();
+        let body = serde_json::from_slice(&bytes).unwrap_or(Json::Null);
+        let test_response = TestResponse { status: head.status.as_u16(), headers: head.headers, bytes, body };
+        self.validate_against_openapi(request, &test_response);
+        test_response
+    }
+
+    /// Listens to what changes.
+    pub(crate) async fn subscribe(&self, request: &TestRequest) -> SseClient {
+        let response = self.router.clone().oneshot(request.request()).await.unwrap();
+        let (head, body) = response.into_parts();
+        let bytes = Bytes::new();
+        let test_response =
+            TestResponse { status: head.status.as_u16(), headers: head.headers, bytes, body: Json::Null };
+        self.validate_against_openapi(request, &test_response);
+        assert_eq!(test_response.header("content-type"), "text/event-stream");
+        SseClient::new(body)
+    }
+
+    #[track_caller]
+    fn validate_against_openapi(&self, request: &TestRequest, test_response: &TestResponse) {
+        let observed = AnsweredRequest {
+            method: "GET",
+            path: request.path.split('?').next().unwrap(),
+            status: test_response.status,
+            media_type: test_response.header(header::CONTENT_TYPE.as_str()).split(';').next().unwrap(),
+            body: &test_response.body,
+        };
+        self.spec.check(&observed).unwrap_or_else(|error| panic!("{error}"));
+    }
+
+    /// The answer to a question after which the view has `after`.
+    pub(crate) async fn get_after(&self, path: &str, after: &str) -> Json {
+        let separator = if path.contains('?') { '&' } else { '?' };
+        self.send(&crate::requests::get(format!("{path}{separator}after={after}"))).await.expect(200)
+    }
+}
+
+pub(crate) fn partition(opening: &str) -> Partition {
+    partition_of(&OpeningId::new(opening).unwrap(), PARTITIONS)
+}
+
+fn keys() -> Keys {
+    let key =
+        |name, kind, text: &str| Keys::config_from_plaintext(name, kind, &SecretString::from(text)).unwrap();
+    Keys::new(vec![
+        key("box-office", KeyKind::Operator, OPERATOR_KEY),
+        key("north", KeyKind::Door, DOOR_KEY),
+        key("till", KeyKind::Merchant, MERCHANT_KEY),
+        KeyConfig {
+            prefixes: vec!["play-".to_owned()],
+            ..key("theatre", KeyKind::Operator, PLAYS_OPERATOR_KEY)
+        },
+        KeyConfig { scopes: vec![Scope::Write], ..key("robot", KeyKind::Operator, WRITE_ONLY_KEY) },
+    ])
+    .unwrap()
+}
+
+fn append_empty_records(log: &SimulatedNode, opening: &str, records: usize) {
+    append_records(log, &OpeningId::new(opening).unwrap(), Bytes::new().into(), records);
+}
+
+fn append_records(log: &SimulatedNode, opening: &OpeningId, value: Value, records: usize) {
+    let headers = Headers {
+        tenure: 1,
+        n: 1,
+        seq: 1,
+        command_id: CommandId(Uuid::nil()),
+        digest: Hash::default(),
+        actor: "timer:test".into(),
+        chain: Hash::default(),
+    };
+    let record = Record { key: Some(opening.clone()), value, headers };
+    let sink: ReportSink = Arc::new(|_| {});
+    log.append(partition(opening.as_str()), vec![record; records], &sink);
+}

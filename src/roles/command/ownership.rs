@@ -1,0 +1,206 @@
+//! Which partitions a `command` instance owns: membership of the owners' group, and the handover at shutdown.
+
+use std::sync::Arc;
+use std::sync::atomic::{AtomicU32, AtomicUsize};
+use std::time::Duration;
+
+use futures::future::try_join_all;
+use tokio::task::JoinHandle;
+use tokio::time::Instant;
+use tokio_util::sync::CancellationToken;
+use tracing::{info, warn};
+use usher_command::writer::WriterThreads;
+use usher_http::server::{ApiGate, Readiness};
+use usher_log::Log;
+use usher_log::kafka::{KafkaConfig, KafkaLog, Membership, OwnerGroup};
+use usher_runtime::RoleError;
+
+use super::SAMPLE_POLL_INTERVAL;
+use crate::roles::health::OwnerlessPartitions;
+use crate::roles::{servers, topic, versions};
+
+/// Differs from the module path because operators' log filters match on it.
+const LOG_TARGET: &str = "usher::roles::command::owning";
+
+/// How long others may take to own what this instance owned.
+const HANDOVER_TIMEOUT: Duration = Duration::from_secs(10);
+/// An instance has caught up when it reaches the log's end within this time of looking it up. A takeover has to
+/// read what is missing, and the partition's commands wait meanwhile.
+const MAX_LAG: Duration = Duration::from_millis(500);
+/// How often a starting instance checks its progress.
+const PROGRESS_CHECK_INTERVAL: Duration = Duration::from_millis(20);
+/// How long the first takeover waits to learn which event formats the other members read.
+const MEMBERS_TIMEOUT: Duration = Duration::from_secs(1);
+
+/// What it takes to own partitions.
+pub(super) struct OwnershipTask {
+    pub(super) kafka: KafkaConfig,
+    pub(super) log: Arc<KafkaLog>,
+    pub(super) writers: Arc<WriterThreads>,
+    /// The newest that is written.
+    pub(super) format: Arc<AtomicU32>,
+    pub(super) max_record_bytes: Arc<AtomicUsize>,
+    pub(super) readiness: Readiness,
+    pub(super) gate: ApiGate,
+}
+
+impl OwnershipTask {
+    /// Waits for the topic, then owns what the group suggests. Told to `stop`, it
+    /// has others own it, and says when nothing keeps this instance any more.
+    pub(super) fn spawn(
+        self,
+        stop: CancellationToken,
+        handed_over: CancellationToken,
+    ) -> JoinHandle<Result<(), RoleError>> {
+        tokio::spawn(async move {
+            let owned = self.run(&stop).await;
+            // What must not be served must not seem to be: the role ends.
+            stop.cancel();
+            handed_over.cancel();
+            owned
+        })
+    }
+
+    async fn run(&self, stop: &CancellationToken) -> Result<(), RoleError> {
+        let Self { kafka, log, writers, readiness, .. } = self;
+        let Some(facts) = servers::wait_for_topic(kafka, readiness, stop).await? else { return Ok(()) };
+        if !servers::check_partition_count(&**log, kafka.partitions, stop).await? {
+            return Ok(());
+        }
+        servers::watch_log(
+            Arc::clone(log) as Arc<dyn Log>,
+            kafka.partitions,
+            readiness.clone(),
+            stop.clone(),
+        );
+        let mut data_loss_risk = topic::spawn_monitor(
+            Arc::clone(log),
+            &facts,
+            Arc::clone(&self.max_record_bytes),
+            readiness.clone(),
+            stop.clone(),
+        );
+        readiness.set("writer", Err("reading the log".to_owned()));
+        let catching_up = async {
+            loop {
+                self.assign(&[], data_loss_risk.borrow_and_update().is_some());
+                tokio::select! {
+                    () = self.catch_up() => break,
+                    Ok(()) = data_loss_risk.changed() => {}
+                }
+            }
+        };
+        if stop.run_until_cancelled(catching_up).await.is_none() {
+            return Ok(());
+        }
+        info!(target: LOG_TARGET, "caught up with the log; joining the writers' consumer group");
+        let group = OwnerGroup::join(kafka).map_err(|error| RoleError::Other(error.to_string()))?;
+        let mut assignment = group.watch();
+        let (members, format, version_readiness) =
+            (group.members(), Arc::clone(&self.format), readiness.clone());
+        tokio::spawn(stop.clone().run_until_cancelled_owned(async move {
+            versions::limit_format_to_members(members, &format, &version_readiness).await;
+        }));
+        let (mut owned, mut all_had_owner) = (Vec::new(), false);
+        let mut unknown_members = Some(group.members());
+        while !stop.is_cancelled() {
+            let assigned: Vec<u32> = assignment.borrow_and_update().iter().copied().collect();
+            // Until the members are known, only the oldest format is written, and newer commands would be refused.
+            if let Some(mut members) = unknown_members.take_if(|_| !assigned.is_empty()) {
+                let known = members.wait_for(|members| members.as_ref().is_some_and(|it| it.count > 0));
+                drop(tokio::time::timeout(MEMBERS_TIMEOUT, known).await);
+            }
+            self.assign(&assigned, data_loss_risk.borrow_and_update().is_some());
+            loop {
+                let owns = writers.writers().owned_partitions();
+                if owns != owned {
+                    info!(target: LOG_TARGET, partitions = ?owns, "this instance now owns these partitions");
+                    owned = owns;
+                }
+                let ownerless = OwnerlessPartitions::from_writers(&writers.writers(), kafka.partitions);
+                all_had_owner |= !ownerless.has_waiting();
+                // A rollout must not replace the last member with an instance that can own nothing.
+                match group.membership() {
+                    Membership::Joined => ownerless.report(readiness, all_had_owner),
+                    Membership::Joining => {
+                        readiness.set("writer", Err("joining the writers' consumer group".to_owned()));
+                    }
+                    Membership::Refused(why) => {
+                        readiness
+                            .set("writer", Err(format!("cannot join the writers' consumer group: {why}")));
+                    }
+                }
+                tokio::select! {
+                    changed = assignment.changed() => {
+                        if changed.is_err() {
+                            return Err(RoleError::Other("the consumer group has stopped".to_owned()));
+                        }
+                        break;
+                    }
+                    Ok(()) = data_loss_risk.changed() => break,
+                    () = tokio::time::sleep(SAMPLE_POLL_INTERVAL) => {}
+                    () = stop.cancelled() => break,
+                }
+            }
+        }
+        self.hand_over(group).await;
+        Ok(())
+    }
+
+    /// Waits until this instance could take any partition over without a pause. The log grows during a long replay,
+    /// so reaching the end that it had at startup is not enough.
+    async fn catch_up(&self) {
+        loop {
+            // Readiness reports a failed lookup, under `kafka`.
+            let Ok(ends) = try_join_all((0..self.kafka.partitions).map(|id| self.log.end(id))).await else {
+                tokio::time::sleep(SAMPLE_POLL_INTERVAL).await;
+                continue;
+            };
+            let looked_up_at = Instant::now();
+            while !self.writers.is_caught_up()
+                || (0..).zip(&ends).any(|(id, end)| !self.writers.has_followed(id, *end))
+            {
+                tokio::time::sleep(PROGRESS_CHECK_INTERVAL).await;
+            }
+            if looked_up_at.elapsed() <= MAX_LAG {
+                return;
+            }
+        }
+    }
+
+    /// Leaves the group, and decides on until others own the partitions, so that
+    /// nobody is refused meanwhile.
+    async fn hand_over(&self, group: OwnerGroup) {
+        self.writers.retire();
+        group.leave();
+        let (writers, mut others) = (self.writers.writers(), group.members());
+        let taken_over = async {
+            while writers.owned_count() > 0 {
+                tokio::time::sleep(SAMPLE_POLL_INTERVAL).await;
+            }
+        };
+        tokio::select! {
+            () = taken_over => {}
+            Ok(_) = others.wait_for(|others| others.as_ref().is_some_and(|others| others.count == 0)) => {
+                info!(target: LOG_TARGET, "there is no other instance to own the partitions");
+            }
+            () = tokio::time::sleep(HANDOVER_TIMEOUT) => {
+                warn!(target: LOG_TARGET, partitions = ?writers.owned_partitions(), "these partitions have no new owner yet");
+            }
+        }
+        // It may wait for a broker.
+        tokio::task::spawn_blocking(move || drop(group));
+    }
+
+    /// Follows the group's assignment. While the log is in danger, this instance gives up all partitions at once, so
+    /// that no timer decides anything either, and refuses commands instead of letting them wait for an owner.
+    fn assign(&self, partitions: &[u32], is_at_risk: bool) {
+        if is_at_risk {
+            self.gate.close("log-endangered", "refusing commands, because new records could be lost");
+            self.writers.set_wanted_partitions(&[]);
+        } else {
+            self.writers.assign(partitions);
+            self.gate.open();
+        }
+    }
+}

@@ -1,0 +1,183 @@
+//! Parts that several roles are made of.
+
+use std::net::SocketAddr;
+use std::sync::Arc;
+use std::time::Duration;
+
+use axum::Router;
+use tokio_util::sync::CancellationToken;
+use tracing::warn;
+use usher_command::draw_keys::DrawKeys;
+use usher_command::http::{CommandState, Forwarder, JoinRateLimits, gate};
+use usher_command::writer::{Snapshots, WriterConfig};
+use usher_config::Config;
+use usher_http::peer::Proxies;
+use usher_http::server::Readiness;
+use usher_query::QueryConfig;
+use usher_runtime::{RoleError, open_files};
+
+use crate::beacons::BeaconFetcher;
+
+/// Differs from the module path because operators' log filters match on it.
+const LOG_TARGET: &str = "usher::roles::parts";
+
+/// Where other instances reach this one, as far as is known.
+pub(crate) fn advertised_url(config: &Config, listening: SocketAddr) -> String {
+    match config.http.advertise.trim() {
+        "" => format!("http://{listening}"),
+        given => given.to_owned(),
+    }
+}
+
+/// The same for a role that others do reach: it must be an address.
+pub(crate) fn validated_advertised_url(config: &Config, listening: SocketAddr) -> Result<String, RoleError> {
+    let setting_error =
+        |why: String| Err(RoleError::Setting(format!("http.advertise (USHER_HTTP__ADVERTISE): {why}")));
+    let address = advertised_url(config, listening);
+    if config.http.advertise.trim().is_empty() && listening.ip().is_unspecified() {
+        return setting_error(format!(
+            "required, because other instances cannot reach this one at {listening}"
+        ));
+    }
+    let plain = address.parse::<axum::http::Uri>().is_ok_and(|uri| {
+        uri.scheme_str() == Some("http")
+            && uri.authority().is_some()
+            && uri.path() == "/"
+            && uri.query().is_none()
+    });
+    if plain {
+        Ok(address)
+    } else {
+        setting_error(format!("`{address}` is not a URL like http://10.0.0.7:8081"))
+    }
+}
+
+/// How many joins are taken.
+pub(crate) fn join_rate_limits(config: &Config) -> Result<Arc<JoinRateLimits>, RoleError> {
+    let limits = &config.limits;
+    let proxies = Proxies::new(&limits.trusted_proxies)
+        .map_err(|error| RoleError::Setting(format!("limits.trusted_proxies: {error}")))?;
+    let (address, opening) = (limits.joins_per_address_per_minute, limits.joins_per_opening_per_second);
+    let exempt = Proxies::new(&limits.exempt_networks)
+        .map_err(|error| RoleError::Setting(format!("limits.exempt_networks: {error}")))?;
+    Ok(Arc::new(JoinRateLimits::new(address, opening, proxies).with_exempt_networks(exempt)))
+}
+
+/// Says in `readiness`, once there is one, which proxy has all who come through
+/// it share one limit.
+pub(crate) fn report_unlisted_proxy(rates: &Arc<JoinRateLimits>, readiness: Readiness) {
+    let rates = Arc::clone(rates);
+    tokio::spawn(async move {
+        let address = rates.unlisted_proxy().await;
+        readiness.set_degraded(
+            "limits",
+            format!(
+                "all joins through {address} share one rate limit: if it is your proxy, add it to \
+                 `limits.trusted_proxies`"
+            ),
+        );
+    });
+}
+
+/// The writers' snapshots in the data directory.
+pub(crate) fn snapshots(config: &Config) -> Snapshots {
+    Snapshots::in_directory(config.data.dir.join("snapshots"))
+}
+
+/// The writers' settings.
+pub(crate) fn writer_config(config: &Config, address: String, draw_keys: Arc<DrawKeys>) -> WriterConfig {
+    let snapshots = snapshots(config);
+    let spill_file = snapshots.create_spill_file().inspect_err(|fault| {
+        warn!(
+            target: LOG_TARGET,
+            %fault, dir = %config.data.dir.display(),
+            "the directory is not writable; closed openings stay in memory"
+        );
+    });
+    WriterConfig {
+        max_in_flight: config.writer.max_in_flight,
+        mailbox: config.writer.mailbox,
+        patience: Duration::from_millis(config.writer.patience_ms),
+        snapshots: Some(snapshots),
+        shelf: spill_file.ok(),
+        pass_over: config.writer.pass_over.iter().copied().collect(),
+        ..WriterConfig::new(config.log.partitions, address, draw_keys)
+    }
+}
+
+/// Looks after draws that wait for a beacon's round, until told to stop.
+pub(crate) fn spawn_beacon_fetcher(
+    config: &Config,
+    state: CommandState,
+    stop: CancellationToken,
+) -> Result<(), RoleError> {
+    let beacons = BeaconFetcher::new(state, &config.draw.beacon_url)
+        .map_err(|error| RoleError::Setting(format!("draw.beacon_url: {error}")))?;
+    tokio::spawn(beacons.run(stop));
+    Ok(())
+}
+
+/// Adds the gate's routes to the command API, and runs its background work until told to stop.
+pub(crate) fn with_gate(
+    config: &Config,
+    state: &CommandState,
+    api: Router,
+    forwarder: Option<&Forwarder>,
+    stop: CancellationToken,
+) -> Router {
+    let (routes, upkeep) = gate::router(&config.gate.room_url, &config.gate.sites, state, &api, forwarder);
+    tokio::spawn(stop.run_until_cancelled_owned(upkeep));
+    api.merge(routes)
+}
+
+/// How queries are answered.
+pub(crate) fn query_config(config: &Config) -> QueryConfig {
+    QueryConfig {
+        partitions: config.log.partitions,
+        after_timeout: Duration::from_millis(config.query.after_timeout_ms),
+        after_waiters: config.query.after_waiters,
+        updates_connections: open_files::max_subscribers(config),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// Whatever other tests of this process have in the environment meanwhile.
+    fn defaults() -> Config {
+        Config::load_without_environment(concat!(env!("CARGO_MANIFEST_DIR"), "/usher.default.toml").as_ref())
+            .unwrap()
+    }
+
+    /// What others are told when `advertise` is set so.
+    fn advertised_for(advertise: &str, listening: &str) -> Result<String, String> {
+        let mut config = defaults();
+        config.http.advertise = advertise.to_owned();
+        validated_advertised_url(&config, listening.parse().unwrap()).map_err(|error| error.to_string())
+    }
+
+    #[test]
+    fn an_instance_tells_an_address_where_others_reach_it_or_does_not_start() {
+        for (advertise, listening, address) in [
+            ("", "10.0.0.7:8081", "http://10.0.0.7:8081"),
+            (" ", "[fd00::7]:8081", "http://[fd00::7]:8081"),
+            ("http://command-1:8081", "0.0.0.0:8081", "http://command-1:8081"),
+            ("http://command-1:8081/", "10.0.0.7:8081", "http://command-1:8081/"),
+        ] {
+            assert_eq!(advertised_for(advertise, listening).as_deref(), Ok(address));
+        }
+        for (advertise, listening, why) in [
+            ("", "0.0.0.0:8081", "cannot reach this one at 0.0.0.0:8081"),
+            ("", "[::]:8081", "cannot reach this one at [::]:8081"),
+            ("command-1:8081", "10.0.0.7:8081", "is not a URL like http://10.0.0.7:8081"),
+            ("https://command-1", "10.0.0.7:8081", "is not a URL like"),
+            ("http://command-1/usher", "10.0.0.7:8081", "is not a URL like"),
+            ("http://command-1/?a=b", "10.0.0.7:8081", "is not a URL like"),
+            ("nowhere at all", "10.0.0.7:8081", "is not a URL like"),
+        ] {
+            let message = advertised_for(advertise, listening).unwrap_err();
+            assert!(message.contains("http.advertise") && message.contains(why), "{advertise}: {message}");
+        }
+    }
+}

@@ -1,0 +1,158 @@
+//! Whether people are shown what the log says.
+
+use std::collections::BTreeMap;
+use std::time::Duration;
+
+use serde::de::DeserializeOwned;
+use serde::{Deserialize, Serialize};
+use usher_audit::formatting::api_name;
+use usher_audit::history::History;
+use usher_events::event::TicketState;
+use usher_events::states::SeatState;
+use usher_http::as_of::AsOf;
+use usher_log::Partition;
+use usher_log::record::Offset;
+use usher_reach::fetch::Fetcher;
+
+use super::AuditError;
+
+const MAX_RESPONSE_BYTES: usize = 64 * 1024 * 1024;
+const REQUEST_TIMEOUT: Duration = Duration::from_secs(30);
+/// So many tickets are asked for, evenly over the line.
+const MAX_SAMPLED_TICKETS: usize = 200;
+
+/// What was compared, and what differs.
+#[derive(Debug, Default, Serialize)]
+pub(super) struct ViewComparison {
+    pub(super) seats: usize,
+    pub(super) tickets: usize,
+    pub(super) differences: Vec<String>,
+}
+
+#[derive(Deserialize)]
+struct StatusResponse {
+    #[serde(flatten)]
+    counts: BTreeMap<String, serde_json::Value>,
+    as_of: AsOf,
+}
+
+#[derive(Deserialize)]
+struct SeatMapResponse {
+    seats: Vec<Seat>,
+    as_of: AsOf,
+}
+
+#[derive(Deserialize)]
+struct Seat {
+    seat: String,
+    state: SeatState,
+}
+
+#[derive(Deserialize)]
+struct TicketResponse {
+    state: TicketState,
+    number: Option<u32>,
+    as_of: AsOf,
+}
+
+/// What an usher shows of an opening. Each answer is true of a position of its own.
+pub(super) struct ViewSnapshot {
+    fetcher: Fetcher,
+    opening: String,
+    status: StatusResponse,
+    maps: Vec<SeatMapResponse>,
+    tickets: Vec<(u32, TicketResponse)>,
+}
+
+impl ViewSnapshot {
+    /// Asks for the line and all seats of the opening at `url`.
+    pub(super) async fn fetch(url: &str, opening: &str, history: &History) -> Result<Self, AuditError> {
+        let fetcher = Fetcher::new().map_err(AuditError::bad_request)?;
+        let opening = format!("{}/v1/openings/{opening}", url.trim_end_matches('/'));
+        let status = get(&fetcher, &opening).await?;
+        let mut maps = Vec::new();
+        for shown in &history.halls.showings {
+            maps.push(get(&fetcher, &format!("{opening}/showings/{}/seats", shown.showing.showing)).await?);
+        }
+        let mut screens = Self { fetcher, opening, status, maps, tickets: Vec::new() };
+        screens.fetch_tickets(history).await?;
+        Ok(screens)
+    }
+
+    async fn fetch_tickets(&mut self, history: &History) -> Result<(), AuditError> {
+        let step = history.visitors.len().div_ceil(MAX_SAMPLED_TICKETS).max(1);
+        for (at, visitor) in (0_u32..).zip(&history.visitors).step_by(step) {
+            let url = format!("{}/tickets/{}", self.opening, visitor.ticket);
+            self.tickets.push((at, get(&self.fetcher, &url).await?));
+        }
+        Ok(())
+    }
+
+    /// The newest position that something is shown of.
+    pub(super) fn newest_position(&self, partition: Partition) -> Offset {
+        let all = self.maps.iter().map(|map| &map.as_of).chain(self.tickets.iter().map(|(_, it)| &it.as_of));
+        all.chain([&self.status.as_of]).map(|as_of| as_of.position(partition)).max().unwrap_or(0)
+    }
+
+    /// Compares each answer with what was so at its position.
+    pub(super) fn compare(&self, history: &History) -> ViewComparison {
+        let mut compared = ViewComparison::default();
+        let mut add_difference = |what: String| compared.differences.push(what);
+        let at = |as_of: &AsOf| as_of.position(history.partition);
+        let mut queue_counts: BTreeMap<String, (u64, u64)> = BTreeMap::new();
+        for (state, logged) in history.queue_counts_at(at(&self.status.as_of)) {
+            queue_counts.entry(api_name(&state)).or_default().1 = logged.into();
+        }
+        for (state, shown) in &self.status.counts {
+            if serde_json::from_value::<TicketState>(state.as_str().into()).is_ok() {
+                queue_counts.entry(state.clone()).or_default().0 = shown.as_u64().unwrap_or(0);
+            }
+        }
+        for (state, (shown, logged)) in queue_counts {
+            // Who went on with another ticket left one behind.
+            if shown != logged && state != api_name(&TicketState::Left) {
+                add_difference(format!("{shown} are shown as {state}, and {logged} are"));
+            }
+        }
+        for (showing, map) in (0_u32..).zip(&self.maps) {
+            let Some(shown) = history.halls.showing_at(showing) else { continue };
+            let logged_states = history.seats_at(showing, at(&map.as_of));
+            if map.seats.len() != logged_states.len() {
+                let (shown, logged) = (map.seats.len(), logged_states.len());
+                add_difference(format!("{shown} seats are shown, and the hall has {logged}"));
+            }
+            for Seat { seat, state } in &map.seats {
+                let id = seat.parse().ok().and_then(|id| shown.hall.find(&id));
+                let logged = id.and_then(|id| logged_states.get(id as usize).copied());
+                if logged != Some(*state) {
+                    let showing = &shown.showing.showing;
+                    add_difference(format!(
+                        "seat {seat} of {showing} is shown as {state:?}, and is {logged:?}"
+                    ));
+                }
+            }
+            compared.seats += map.seats.len();
+        }
+        for (visitor_index, ticket) in &self.tickets {
+            let logged = history.ticket_state_at(*visitor_index, at(&ticket.as_of));
+            let visitor = &history.visitors[*visitor_index as usize];
+            let number = (visitor.number > 0).then_some(visitor.number);
+            if logged != Some(ticket.state) || number != ticket.number {
+                let id = visitor.ticket;
+                add_difference(format!(
+                    "ticket {id} is shown as {:?} with number {:?}, and is {logged:?} with {number:?}",
+                    ticket.state, ticket.number
+                ));
+            }
+        }
+        compared.tickets = self.tickets.len();
+        compared
+    }
+}
+
+async fn get<T: DeserializeOwned>(fetcher: &Fetcher, url: &str) -> Result<T, AuditError> {
+    let body = fetcher.get(url, MAX_RESPONSE_BYTES, REQUEST_TIMEOUT).await;
+    let body = body.map_err(|error| AuditError::Asked(format!("{url}: {error}")))?;
+    serde_json::from_slice(&body)
+        .map_err(|error| AuditError::Asked(format!("{url}: not a valid usher response: {error}")))
+}

@@ -1,0 +1,294 @@
+//! The connections to usher: a bounded number, kept open. Requests wait for a
+//! free one, and that wait is part of what a visitor feels.
+
+use std::collections::VecDeque;
+use std::time::{Duration, Instant};
+
+use bytes::Bytes;
+use http_body_util::{BodyExt, Full};
+use hyper::body::Incoming;
+use hyper::client::conn::http1::{SendRequest, handshake};
+use hyper::{Request, Response, header};
+use hyper_util::rt::TokioIo;
+use tokio::net::TcpStream;
+use tokio::sync::mpsc;
+use usher_events::ids::Ticket;
+use usher_http::peer::Peer;
+
+use super::address::Address;
+use super::rank::lowest_rank;
+use super::request::{ApiRequest, NoResponse, RequestOutcome, ResponseData, choose_seats};
+
+/// Differs from the module path because operators' log filters match on it.
+const LOG_TARGET: &str = "usher_rehearsal::lines";
+
+/// How long an answer may take; our page waits as long.
+pub(super) const RESPONSE_TIMEOUT: Duration = Duration::from_secs(15);
+/// How long connecting may take.
+const CONNECT_TIMEOUT: Duration = Duration::from_secs(5);
+/// When a connection is cut on purpose.
+const DROP_CONNECTION_AFTER: Duration = Duration::from_millis(2);
+/// The largest answer that is read.
+pub(super) const MAX_RESPONSE_BYTES: usize = 32 * 1024 * 1024;
+
+/// A request of a visitor; `None` is the one who watches.
+#[derive(Debug)]
+pub(super) struct PendingRequest {
+    pub(super) visitor: Option<u32>,
+    pub(super) request: ApiRequest,
+    /// When the visitor wanted it.
+    pub(super) due: Instant,
+}
+
+/// What became of it.
+#[derive(Debug)]
+pub(super) struct CompletedRequest {
+    pub(super) visitor: Option<u32>,
+    pub(super) kind: super::request::RequestKind,
+    pub(super) outcome: RequestOutcome,
+    /// From wanting it to the end of the answer.
+    pub(super) latency: Duration,
+    /// The part of it that was spent waiting for a connection.
+    pub(super) queued: Duration,
+    connection_index: usize,
+}
+
+/// The lines to one address.
+#[derive(Debug)]
+struct AddressPool {
+    address: Address,
+    idle: Vec<usize>,
+    waiting: VecDeque<PendingRequest>,
+}
+
+/// All lines.
+#[derive(Debug)]
+pub(super) struct ConnectionPool {
+    pools: Vec<AddressPool>,
+    /// Where commands and where queries may go.
+    commands: Vec<usize>,
+    queries: Vec<usize>,
+    workers: Vec<(usize, mpsc::Sender<PendingRequest>)>,
+}
+
+impl ConnectionPool {
+    /// Opens lines to these addresses, `count` in all and at least one each;
+    /// what becomes of requests is told by the receiver.
+    pub(super) fn open(
+        commands: &[Address],
+        queries: &[Address],
+        count: usize,
+    ) -> (Self, mpsc::Receiver<CompletedRequest>) {
+        let mut pools: Vec<AddressPool> = Vec::new();
+        let mut pool_of = |address: &Address| {
+            let known = pools.iter().position(|pool| pool.address == *address);
+            known.unwrap_or_else(|| {
+                pools.push(AddressPool {
+                    address: address.clone(),
+                    idle: Vec::new(),
+                    waiting: VecDeque::new(),
+                });
+                pools.len() - 1
+            })
+        };
+        let commands: Vec<usize> = commands.iter().map(&mut pool_of).collect();
+        let queries: Vec<usize> = queries.iter().map(&mut pool_of).collect();
+        let count = count.max(pools.len());
+        let (done, completed) = mpsc::channel(count.max(1));
+        let mut lines = Vec::with_capacity(count);
+        for line in 0..count {
+            let at = line % pools.len().max(1);
+            let (jobs, job_receiver) = mpsc::channel(1);
+            tokio::spawn(run_connection(line, pools[at].address.clone(), job_receiver, done.clone()));
+            pools[at].idle.push(line);
+            lines.push((at, jobs));
+        }
+        (Self { pools, commands, queries, workers: lines }, completed)
+    }
+
+    /// Sends a request as soon as a line is free. `turn` says which of several
+    /// instances is asked.
+    pub(super) fn send(&mut self, job: PendingRequest, turn: usize) {
+        let pools = if job.request.kind.is_query() { &self.queries } else { &self.commands };
+        let Some(&at) = pools.get(turn % pools.len().max(1)) else { return };
+        self.pools[at].waiting.push_back(job);
+        self.dispatch_waiting(at);
+    }
+
+    /// A line is free again.
+    pub(super) fn release(&mut self, done: &CompletedRequest) {
+        let (at, _) = self.workers[done.connection_index];
+        self.pools[at].idle.push(done.connection_index);
+        self.dispatch_waiting(at);
+    }
+
+    fn dispatch_waiting(&mut self, at: usize) {
+        let pool = &mut self.pools[at];
+        while let Some(line) = pool.idle.pop() {
+            let Some(job) = pool.waiting.pop_front() else {
+                pool.idle.push(line);
+                return;
+            };
+            // A line takes one request at a time, and has none now.
+            if self.workers[line].1.try_send(job).is_err() {
+                tracing::error!(target: LOG_TARGET, line, "a connection task has exited");
+            }
+        }
+    }
+
+    /// An address that answers queries.
+    pub(super) fn query_address(&self, turn: usize) -> Option<&Address> {
+        let at = self.queries.get(turn % self.queries.len().max(1))?;
+        Some(&self.pools[*at].address)
+    }
+}
+
+type Connection = SendRequest<Full<Bytes>>;
+
+async fn run_connection(
+    line: usize,
+    address: Address,
+    mut jobs: mpsc::Receiver<PendingRequest>,
+    done: mpsc::Sender<CompletedRequest>,
+) {
+    let mut connection = None;
+    while let Some(PendingRequest { visitor, request: api_request, due }) = jobs.recv().await {
+        let (kind, queued) = (api_request.kind, due.elapsed());
+        let outcome = match exchange(&mut connection, &address, api_request).await {
+            Ok(outcome) => outcome,
+            Err(cause) => {
+                connection = None;
+                RequestOutcome::NoResponse(cause)
+            }
+        };
+        if done
+            .send(CompletedRequest {
+                visitor,
+                kind,
+                outcome,
+                latency: due.elapsed(),
+                queued,
+                connection_index: line,
+            })
+            .await
+            .is_err()
+        {
+            return;
+        }
+    }
+}
+
+/// Opens a connection.
+pub(super) async fn connect(address: &Address) -> Result<Connection, NoResponse> {
+    let connecting = async {
+        let stream = TcpStream::connect((address.host.as_str(), address.port)).await.ok()?;
+        stream.set_nodelay(true).ok()?;
+        let (sender, connection) = handshake(TokioIo::new(stream)).await.ok()?;
+        tokio::spawn(connection);
+        Some(sender)
+    };
+    match tokio::time::timeout(CONNECT_TIMEOUT, connecting).await {
+        Ok(Some(sender)) => Ok(sender),
+        _ => Err(NoResponse::NoConnection),
+    }
+}
+
+/// One request on a connection of its own.
+pub(super) async fn send_once(
+    address: &Address,
+    api_request: ApiRequest,
+) -> Result<RequestOutcome, NoResponse> {
+    exchange(&mut None, address, api_request).await
+}
+
+async fn exchange(
+    open: &mut Option<Connection>,
+    address: &Address,
+    api_request: ApiRequest,
+) -> Result<RequestOutcome, NoResponse> {
+    // A connection that the server closed while it was idle is not news.
+    if let Some(connection) = open
+        && connection.ready().await.is_err()
+    {
+        *open = None;
+    }
+    let connection = match open {
+        Some(connection) => connection,
+        None => open.insert(connect(address).await?),
+    };
+    let ApiRequest { drop_connection: cut, choice, rank_of, keep_body, .. } = api_request;
+    let mut request = build_http_request(api_request)?;
+    request.headers_mut().insert(header::HOST, address.host_header.clone());
+    let response_future = connection.send_request(request);
+    if cut {
+        drop(tokio::time::timeout(DROP_CONNECTION_AFTER, response_future).await);
+        return Err(NoResponse::Cut);
+    }
+    let full_response = async {
+        let response = response_future.await.map_err(|_| NoResponse::Broken)?;
+        read_response(response).await
+    };
+    let (head, body) =
+        tokio::time::timeout(RESPONSE_TIMEOUT, full_response).await.map_err(|_| NoResponse::TimedOut)??;
+    Ok(parse_response(&head, body, choice, rank_of, keep_body))
+}
+
+pub(super) fn build_http_request(api_request: ApiRequest) -> Result<Request<Full<Bytes>>, NoResponse> {
+    let ApiRequest { method, path, authorization, idempotency_key, forwarded_for: from, body, .. } =
+        api_request;
+    let mut request = Request::new(Full::new(Bytes::from(body.unwrap_or_default())));
+    *request.method_mut() = method;
+    *request.uri_mut() = path.parse().map_err(|_| NoResponse::Broken)?;
+    if !hyper::body::Body::is_end_stream(request.body()) {
+        request
+            .headers_mut()
+            .insert(header::CONTENT_TYPE, header::HeaderValue::from_static("application/json"));
+    }
+    if let Some(authorization) = authorization {
+        request.headers_mut().insert(header::AUTHORIZATION, authorization);
+    }
+    if let Some(id) = idempotency_key.and_then(|id| header::HeaderValue::from_str(&id.to_string()).ok()) {
+        request.headers_mut().insert("idempotency-key", id);
+    }
+    if let Some(from) = from {
+        Peer(from.into()).append_forwarded_for(request.headers_mut());
+    }
+    Ok(request)
+}
+
+async fn read_response(
+    response: Response<Incoming>,
+) -> Result<(hyper::http::response::Parts, Bytes), NoResponse> {
+    let (head, body) = response.into_parts();
+    let body = http_body_util::Limited::new(body, MAX_RESPONSE_BYTES)
+        .collect()
+        .await
+        .map_err(|_| NoResponse::Broken)?;
+    Ok((head, body.to_bytes()))
+}
+
+pub(super) fn parse_response(
+    head: &hyper::http::response::Parts,
+    body: Bytes,
+    choice: Option<super::request::SeatChoice>,
+    rank_of: Option<Ticket>,
+    keep_body: bool,
+) -> RequestOutcome {
+    let status = head.status.as_u16();
+    let mut data = match choice.filter(|_| status == 200) {
+        Some(choice) => {
+            choose_seats(&body, choice).map(|chosen| ResponseData { chosen, ..ResponseData::default() })
+        }
+        None => serde_json::from_slice::<ResponseData>(&body),
+    }
+    .unwrap_or_default();
+    if status == 429 || status >= 500 {
+        let seconds =
+            head.headers.get(header::RETRY_AFTER).and_then(|value| value.to_str().ok()?.parse::<u64>().ok());
+        let retry_after_ms = seconds.unwrap_or(1).min(60) * 1_000;
+        return RequestOutcome::RetryLater { status, problem: data.reason().into(), retry_after_ms };
+    }
+    data.lowest_rank = rank_of.and_then(|ticket| lowest_rank(&body, &ticket));
+    data.body = keep_body.then_some(body);
+    RequestOutcome::Response { status, response: data }
+}

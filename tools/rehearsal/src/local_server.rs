@@ -1,0 +1,168 @@
+//! An usher that is started for the rehearsal: `serve` as a process of its
+//! own, with an empty log in a directory that is removed afterwards.
+
+use std::fs::File;
+use std::path::{Path, PathBuf};
+use std::process::Stdio;
+use std::time::{Duration, Instant};
+
+use secrecy::{ExposeSecret, SecretString};
+use tempfile::TempDir;
+use tokio::process::{Child, Command};
+use usher_http::auth;
+
+use super::address::Address;
+use super::error::RehearsalError;
+use super::identity::{ClaimIssuer, ISSUER};
+
+/// How long it may take to be ready.
+const STARTUP_TIMEOUT: Duration = Duration::from_secs(60);
+/// How long it may take to stop.
+const SHUTDOWN_TIMEOUT: Duration = Duration::from_secs(60);
+
+/// A running `serve`.
+pub(super) struct LocalServer {
+    dir: TempDir,
+    child: Child,
+    pub(super) address: Address,
+    pub(super) operator: SecretString,
+    pub(super) merchant: SecretString,
+}
+
+impl LocalServer {
+    /// Starts it on a free port of 127.0.0.1, with keys of its own, and waits
+    /// until it is ready. All else is as configured.
+    pub(super) async fn start(
+        config: Option<&Path>,
+        issuer: Option<&ClaimIssuer>,
+    ) -> Result<Self, RehearsalError> {
+        let dir = tempfile::Builder::new()
+            .prefix("usher-rehearsal-")
+            .tempdir()
+            .map_err(with_context("a directory"))?;
+        let server_log = File::create(dir.path().join("serve.log")).map_err(with_context("a log file"))?;
+        let listening = std::net::TcpListener::bind("127.0.0.1:0").and_then(|listener| listener.local_addr());
+        let listen = listening.map_err(with_context("a port"))?.to_string();
+        let key = || SecretString::from(auth::generate_secret());
+        let (operator, merchant) = (key(), key());
+        let mut command = Command::new(std::env::current_exe().map_err(with_context("this program"))?);
+        if let Some(config) = config {
+            command.arg("--config").arg(config);
+        }
+        if let Some(issuer) = issuer {
+            let jwks = dir.path().join("jwks.json");
+            std::fs::write(&jwks, issuer.jwks().to_string()).map_err(with_context("a key file"))?;
+            // JSON's strings are valid in TOML.
+            let jwks = serde_json::to_string(&jwks).map_err(with_context("a key file"))?;
+            let issuers = format!(r#"[{{issuer = "{ISSUER}", audience = "{ISSUER}", jwks = {jwks}}}]"#);
+            command.env("USHER_CLAIMS__ISSUERS", issuers);
+        }
+        command
+            .arg("serve")
+            .env("USHER_HTTP__LISTEN", &listen)
+            .env("USHER_DATA__DIR", dir.path().join("data"))
+            .env("USHER_AUTH__OPERATOR_KEY", operator.expose_secret())
+            .env("USHER_AUTH__MERCHANT_KEY", merchant.expose_secret())
+            // The rehearsal names its visitors' addresses, as a proxy does.
+            .env("USHER_LIMITS__TRUSTED_PROXIES", r#"["127.0.0.1"]"#)
+            // No shop shall hear of bookings that are played.
+            .env("USHER_WEBHOOKS__RECEIVERS", "[]")
+            .stdin(Stdio::null())
+            .stdout(server_log.try_clone().map_err(with_context("a log file"))?)
+            .stderr(server_log)
+            .kill_on_drop(true);
+        let child = command.spawn().map_err(with_context("usher serve"))?;
+        let address = Address::parse(&format!("http://{listen}"))?;
+        let mut server = Self { dir, child, address, operator, merchant };
+        server.wait_until_ready().await?;
+        Ok(server)
+    }
+
+    async fn wait_until_ready(&mut self) -> Result<(), RehearsalError> {
+        let begun = Instant::now();
+        loop {
+            if let Ok(Some(status)) = self.child.try_wait() {
+                return Err(RehearsalError::HostExited { status, output: self.log_tail() });
+            }
+            let request = super::request_factory::basic_request(
+                super::request::RequestKind::Status,
+                hyper::Method::GET,
+                "/health/ready".to_owned(),
+            );
+            if let Ok(super::request::RequestOutcome::Response { status: 200, .. }) =
+                super::connections::send_once(&self.address, request).await
+            {
+                return Ok(());
+            }
+            if begun.elapsed() > STARTUP_TIMEOUT {
+                return Err(RehearsalError::HostNotReady { output: self.log_tail() });
+            }
+            tokio::time::sleep(Duration::from_millis(50)).await;
+        }
+    }
+
+    /// The end of what it logged.
+    fn log_tail(&self) -> String {
+        let server_log = std::fs::read_to_string(self.dir.path().join("serve.log")).unwrap_or_default();
+        let lines: Vec<&str> = server_log.lines().collect();
+        lines[lines.len().saturating_sub(5)..].join("; ")
+    }
+
+    /// Its process, whose memory and time can be looked at.
+    pub(super) fn process_id(&self) -> Option<u32> {
+        self.child.id()
+    }
+
+    /// Where its log is.
+    pub(super) fn log_path(&self) -> PathBuf {
+        self.dir.path().join("data").join("log.usher")
+    }
+
+    /// Asks it to stop, and waits until it has. What it answered is in its log
+    /// either way.
+    pub(super) async fn stop(&mut self) -> Result<(), RehearsalError> {
+        let pid =
+            self.child.id().and_then(|pid| i32::try_from(pid).ok()).and_then(rustix::process::Pid::from_raw);
+        let Some(pid) = pid else { return Err(RehearsalError::HostGone { output: self.log_tail() }) };
+        rustix::process::kill_process(pid, rustix::process::Signal::TERM)
+            .map_err(with_context("usher serve"))?;
+        match tokio::time::timeout(SHUTDOWN_TIMEOUT, self.child.wait()).await {
+            Ok(Ok(status)) if status.success() => Ok(()),
+            Ok(Ok(status)) => Err(RehearsalError::HostExited { status, output: self.log_tail() }),
+            Ok(Err(error)) => Err(with_context("usher serve")(error)),
+            Err(_) => Err(RehearsalError::HostDoesNotStop),
+        }
+    }
+}
+
+fn with_context<E: std::error::Error + Send + Sync + 'static>(
+    what: &'static str,
+) -> impl Fn(E) -> RehearsalError {
+    move |error| RehearsalError::Host(what, Box::new(error))
+}
+
+/// A process's memory now and at its most, in MiB, where the system tells.
+pub(super) fn memory_mib(process: u32) -> Option<(f64, f64)> {
+    let status = std::fs::read_to_string(format!("/proc/{process}/status")).ok()?;
+    let kib = |name: &str| -> Option<f64> {
+        status
+            .lines()
+            .find_map(|line| line.strip_prefix(name))?
+            .trim()
+            .trim_end_matches(" kB")
+            .trim()
+            .parse()
+            .ok()
+    };
+    Some((kib("VmRSS:")? / 1_024.0, kib("VmHWM:")? / 1_024.0))
+}
+
+/// The seconds of processor time that a process used, where the system tells.
+pub(super) fn cpu_s(process: u32) -> Option<f64> {
+    let stat = std::fs::read_to_string(format!("/proc/{process}/stat")).ok()?;
+    let fields: Vec<&str> = stat.rsplit_once(')')?.1.split_whitespace().collect();
+    let ticks: f64 = fields.get(11)?.parse::<f64>().ok()? + fields.get(12)?.parse::<f64>().ok()?;
+    let per_second = rustix::param::clock_ticks_per_second();
+    #[allow(clippy::cast_precision_loss, reason = "a hundred")]
+    Some(ticks / per_second as f64)
+}

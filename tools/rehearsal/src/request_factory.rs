@@ -1,0 +1,237 @@
+//! The requests of visitors: secrets, tickets, ids, paths and bodies.
+
+use std::net::Ipv6Addr;
+
+use base64::Engine;
+use base64::engine::general_purpose::URL_SAFE_NO_PAD;
+use hyper::Method;
+use hyper::header::HeaderValue;
+use secrecy::{ExposeSecret, SecretString};
+use serde_json::json;
+use sha2::{Digest, Sha256};
+use usher_events::ids::{OpeningId, Ticket};
+use uuid::Uuid;
+
+use super::identity::{ClaimIssuer, GroupAssignment, VisitorGroup};
+use super::request::{ApiRequest, RequestKind};
+use super::visitor::Visitor;
+
+/// What all requests of one opening have in common.
+pub(super) struct RequestFactory {
+    opening: OpeningId,
+    /// New for each rehearsal: with the seed alone nobody could take a
+    /// visitor's place in an opening that others see.
+    salt: [u8; 32],
+    pub(super) showings: Vec<String>,
+    /// Confirms bookings; none: visitors do.
+    merchant: Option<HeaderValue>,
+    drop_percent: f64,
+    /// How payment references begin.
+    payment_prefix: &'static str,
+    /// None: joins name no address.
+    groups: Option<GroupAssignment>,
+    issuer: Option<ClaimIssuer>,
+}
+
+impl RequestFactory {
+    pub(super) fn new(
+        opening: OpeningId,
+        showings: Vec<String>,
+        merchant: Option<&SecretString>,
+        cut: f64,
+    ) -> Self {
+        let merchant = merchant.and_then(|key| bearer(key.expose_secret()));
+        Self {
+            opening,
+            salt: rand::random(),
+            showings,
+            merchant,
+            drop_percent: cut,
+            payment_prefix: "rehearsal",
+            groups: None,
+            issuer: None,
+        }
+    }
+
+    /// The same, with payment references that begin with `payer`.
+    pub(super) fn with_payment_prefix(self, payer: &'static str) -> Self {
+        Self { payment_prefix: payer, ..self }
+    }
+
+    /// The same, with joins that name the visitor's address and carry the claims of signed-in fans.
+    pub(super) fn with_identities(
+        self,
+        groups: Option<GroupAssignment>,
+        issuer: Option<ClaimIssuer>,
+    ) -> Self {
+        Self { groups, issuer, ..self }
+    }
+
+    fn claim(&self, visitor: u32) -> Option<String> {
+        let issuer = self.issuer.as_ref()?;
+        (self.groups?.group_of(visitor) == VisitorGroup::SignedInFans).then(|| issuer.claim(visitor))
+    }
+
+    fn derive_bytes(&self, visitor: u32, purpose: &str) -> [u8; 32] {
+        let hash = Sha256::new().chain_update(self.salt).chain_update(visitor.to_be_bytes());
+        hash.chain_update(purpose).finalize().into()
+    }
+
+    /// The visitor's ticket.
+    pub(super) fn ticket(&self, visitor: u32) -> Ticket {
+        Ticket::from_secret(&self.derive_bytes(visitor, "secret"))
+    }
+
+    fn derive_id(&self, visitor: u32, purpose: &str) -> Uuid {
+        let mut bytes = [0; 16];
+        bytes.copy_from_slice(&self.derive_bytes(visitor, purpose)[..16]);
+        uuid::Builder::from_random_bytes(bytes).into_uuid()
+    }
+
+    /// The id of the visitor's hold.
+    pub(super) fn hold_id(&self, visitor: u32) -> Uuid {
+        self.derive_id(visitor, "hold")
+    }
+
+    /// The id of the visitor's booking.
+    pub(super) fn booking_id(&self, visitor: u32) -> Uuid {
+        self.derive_id(visitor, "booking")
+    }
+
+    /// The status that everybody shares, with its body.
+    pub(super) fn status_request(&self) -> ApiRequest {
+        let path = format!("/v1/openings/{}", self.opening);
+        ApiRequest { keep_body: true, ..basic_request(RequestKind::Status, Method::GET, path) }
+    }
+
+    /// Where the opening's events come from.
+    pub(super) fn updates_path(&self) -> String {
+        format!("/v1/openings/{}/updates", self.opening)
+    }
+
+    /// A visitor's request.
+    pub(super) fn visitor_request(&self, visitor: &mut Visitor, kind: RequestKind) -> ApiRequest {
+        let visitor_index = visitor.index;
+        let ticket_path = |rest: &str| format!("/tickets/{}{rest}", self.ticket(visitor_index));
+        let after = || visitor.after.as_deref().map(|after| format!("?after={after}")).unwrap_or_default();
+        let mut body = None;
+        let (method, path) = match kind {
+            RequestKind::Join => {
+                body = Some(
+                    self.claim(visitor_index).map_or_else(|| json!({}), |claim| json!({"claim": claim})),
+                );
+                (Method::PUT, ticket_path(""))
+            }
+            RequestKind::Status => (Method::GET, "?compact=true".to_owned()),
+            RequestKind::Place => (Method::GET, ticket_path(&after())),
+            RequestKind::Presence => (Method::POST, ticket_path("/presence")),
+            RequestKind::Draw if visitor.needs_rank() => (Method::GET, format!("/draw{}", after())),
+            RequestKind::Draw => (Method::GET, "/draw".to_owned()),
+            RequestKind::Proof => (Method::GET, ticket_path(&format!("/proof{}", after()))),
+            RequestKind::Receipt => {
+                body = Some(json!({}));
+                (Method::POST, ticket_path("/receipt"))
+            }
+            RequestKind::Entry => (Method::PUT, ticket_path("/entry")),
+            RequestKind::LeaveWindow => (Method::DELETE, ticket_path("/entry")),
+            RequestKind::Leave => (Method::DELETE, ticket_path("")),
+            RequestKind::SeatMap => (Method::GET, format!("/showings/{}/seats", self.showing(visitor))),
+            RequestKind::Hold => {
+                body = Some(json!({"showing": self.showing(visitor), "seats": visitor.seats}));
+                (Method::PUT, format!("/holds/{}", self.hold_id(visitor_index)))
+            }
+            RequestKind::Extension => {
+                let extension = self.derive_id(visitor_index, "extension");
+                (Method::PUT, format!("/holds/{}/extensions/{extension}", self.hold_id(visitor_index)))
+            }
+            RequestKind::Release => (Method::DELETE, format!("/holds/{}", self.hold_id(visitor_index))),
+            RequestKind::Booking => {
+                let paid = format!("{}-{visitor_index}", self.payment_prefix);
+                body = Some(json!({"hold": self.hold_id(visitor_index), "payment_reference": paid}));
+                (Method::PUT, format!("/bookings/{}", self.booking_id(visitor_index)))
+            }
+        };
+        let (path, body) =
+            (format!("/v1/openings/{}{path}", self.opening), body.map(|body| body.to_string()));
+        let authorization = match (kind, &self.merchant) {
+            (RequestKind::Booking, Some(merchant)) => Some(merchant.clone()),
+            (RequestKind::Join, _) => None,
+            (kind, _) if kind.is_query() => None,
+            _ => self.authorization(visitor_index),
+        };
+        let choice = (kind == RequestKind::SeatMap).then(|| visitor.choice());
+        let rank_of = (kind == RequestKind::Draw && visitor.needs_rank()).then(|| self.ticket(visitor_index));
+        let from =
+            self.groups.filter(|_| kind == RequestKind::Join).map(|groups| groups.address(visitor_index));
+        let cut = kind.is_command() && !visitor.is_script() && visitor.rng.chance(self.drop_percent);
+        ApiRequest {
+            authorization,
+            forwarded_for: from,
+            body,
+            choice,
+            rank_of,
+            drop_connection: cut,
+            ..basic_request(kind, method, path)
+        }
+    }
+
+    /// A visitor's request to cancel their booking.
+    pub(super) fn cancel_request(&self, visitor: u32) -> ApiRequest {
+        let path = format!("/v1/openings/{}/bookings/{}", self.opening, self.booking_id(visitor));
+        ApiRequest {
+            authorization: self.authorization(visitor),
+            ..basic_request(RequestKind::Release, Method::DELETE, path)
+        }
+    }
+
+    /// A join from `from` by a ticket that is no visitor's, and the request that gives the ticket up.
+    pub(super) fn probe_requests(&self, probe: u32, from: Ipv6Addr) -> (ApiRequest, ApiRequest) {
+        let visitor_index = u32::MAX - probe;
+        let path = format!("/v1/openings/{}/tickets/{}", self.opening, self.ticket(visitor_index));
+        (
+            ApiRequest {
+                forwarded_for: Some(from),
+                keep_body: true,
+                ..basic_request(RequestKind::Join, Method::PUT, path.clone())
+            },
+            ApiRequest {
+                authorization: self.authorization(visitor_index),
+                keep_body: true,
+                ..basic_request(RequestKind::Leave, Method::DELETE, path)
+            },
+        )
+    }
+
+    fn authorization(&self, visitor: u32) -> Option<HeaderValue> {
+        bearer(&URL_SAFE_NO_PAD.encode(self.derive_bytes(visitor, "secret")))
+    }
+
+    /// The showing that the visitor is looking at.
+    pub(super) fn showing(&self, visitor: &Visitor) -> &str {
+        let count = u32::try_from(self.showings.len()).unwrap_or(u32::MAX);
+        self.showings.get(visitor.showing(count) as usize).map_or("", String::as_str)
+    }
+}
+
+pub(super) fn basic_request(kind: RequestKind, method: Method, path: String) -> ApiRequest {
+    ApiRequest {
+        kind,
+        method,
+        path,
+        authorization: None,
+        idempotency_key: None,
+        forwarded_for: None,
+        body: None,
+        drop_connection: false,
+        choice: None,
+        rank_of: None,
+        keep_body: false,
+    }
+}
+
+/// An `Authorization` header that does not show when it is printed.
+pub(super) fn bearer(credential: &str) -> Option<HeaderValue> {
+    let mut value = HeaderValue::from_str(&format!("Bearer {credential}")).ok()?;
+    value.set_sensitive(true);
+    Some(value)
+}

@@ -1,0 +1,216 @@
+//! The opening that is rehearsed: its halls, its rules, and the operator's
+//! commands.
+
+use std::time::Duration;
+
+use hyper::Method;
+use secrecy::{ExposeSecret, SecretString};
+use serde_json::{Value, json};
+use usher_events::ids::OpeningId;
+use usher_events::time::Timestamp;
+use uuid::Uuid;
+
+use super::address::Address;
+use super::connections::send_once;
+use super::error::RehearsalError;
+use super::identity::address;
+use super::options::{MAX_HALL_SEATS, Options};
+use super::request::{ApiRequest, NoResponse, RequestKind, RequestOutcome, ResponseData};
+use super::request_factory::{RequestFactory, basic_request, bearer};
+
+/// Seats in a row.
+const SEATS_PER_ROW: u32 = 25;
+/// How long the operator tries.
+const RETRY_TIMEOUT: Duration = Duration::from_secs(60);
+
+/// The opening, and who manages it.
+pub(super) struct TargetOpening {
+    pub(super) opening: OpeningId,
+    commands: Vec<Address>,
+    queries: Vec<Address>,
+    operator: SecretString,
+}
+
+/// The showings' ids.
+pub(super) fn showing_ids(options: &Options) -> Vec<String> {
+    if let Some(draft) = &options.draft {
+        return draft.showings.clone();
+    }
+    (1..=options.seats().div_ceil(MAX_HALL_SEATS)).map(|at| format!("showing-{at}")).collect()
+}
+
+/// The rules: the deadlines fit the length of the rehearsal, so that those who
+/// miss them are seen to.
+pub(super) fn policy(options: &Options, merchant: bool) -> Value {
+    let mut policy = json!({
+        "capacity": options.capacity(),
+        "admissions_per_minute": options.rate(),
+        "enter_within_s": options.enter_within_s(),
+        "stay_for_s": options.stay_for_s(),
+        "hold_for_s": options.hold_for_s(),
+        "away_after_s": (options.expected_s() / 2).clamp(10, 120),
+        "max_seats": options.max_seats(),
+        "payment": if merchant { "merchant" } else { "none" },
+    });
+    // Omitted unless set, because earlier versions refuse these fields.
+    for (rule, value) in
+        [("max_per_source", options.max_per_source()), ("return_within_s", options.return_within_s())]
+    {
+        if let Some(value) = value {
+            policy[rule] = value.into();
+        }
+    }
+    policy
+}
+
+fn seating_plan(seats: u32) -> Value {
+    let seat = |at: u32| json!({"seat_guid": format!("{}-{}", at / SEATS_PER_ROW + 1, at % SEATS_PER_ROW + 1), "category": "All"});
+    let rows: Vec<Value> = (0..seats.div_ceil(SEATS_PER_ROW))
+        .map(|row| json!({"seats": (row * SEATS_PER_ROW..((row + 1) * SEATS_PER_ROW).min(seats)).map(seat).collect::<Vec<_>>()}))
+        .collect();
+    json!({"name": "Hall", "categories": [{"name": "All"}], "zones": [{"rows": rows}]})
+}
+
+fn schedule_body(options: &Options, merchant: bool) -> Value {
+    let now = Timestamp::now();
+    let opens_at = now + Duration::from_millis(options.opens_ms());
+    let closes_at = opens_at.plus_s(options.over + (options.at_most + 10) * 60);
+    if let Some(draft) = &options.draft {
+        return draft.rehearsal_body(opens_at, closes_at, &policy(options, merchant));
+    }
+    let last = options.seats() % MAX_HALL_SEATS;
+    let showings = showing_ids(options);
+    let count = showings.len();
+    let showing = |(at, showing): (usize, &String)| {
+        let plan = if at + 1 == count && last > 0 { "last" } else { "hall" };
+        json!({"showing": showing, "title": showing, "starts_at": closes_at.plus_s(86_400).to_rfc3339(), "plan": plan})
+    };
+    let mut plans = serde_json::Map::new();
+    if options.seats() >= MAX_HALL_SEATS {
+        plans.insert("hall".to_owned(), seating_plan(MAX_HALL_SEATS));
+    }
+    if last > 0 {
+        plans.insert("last".to_owned(), seating_plan(last));
+    }
+    json!({
+        "title": "A rehearsal",
+        "opens_at": opens_at.to_rfc3339(),
+        "closes_at": closes_at.to_rfc3339(),
+        "policy": policy(options, merchant),
+        "plans": plans,
+        "showings": showings.iter().enumerate().map(showing).collect::<Vec<_>>(),
+    })
+}
+
+impl TargetOpening {
+    pub(super) fn new(
+        opening: OpeningId,
+        commands: Vec<Address>,
+        queries: Vec<Address>,
+        operator: SecretString,
+    ) -> Self {
+        Self { opening, commands, queries, operator }
+    }
+
+    fn operator_request(&self, method: Method, path: &str, body: &Value) -> ApiRequest {
+        ApiRequest {
+            authorization: bearer(self.operator.expose_secret()),
+            body: Some(body.to_string()),
+            keep_body: true,
+            ..basic_request(RequestKind::Join, method, format!("/v1/openings/{}{path}", self.opening))
+        }
+    }
+
+    /// Schedules the opening, and waits until the queries have it.
+    pub(super) async fn schedule(&self, options: &Options, merchant: bool) -> Result<(), RehearsalError> {
+        let body = schedule_body(options, merchant);
+        let response = self
+            .send_expecting_success(&self.commands, || self.operator_request(Method::PUT, "", &body))
+            .await?;
+        let after = response.as_of.unwrap_or_default();
+        let path = format!("/v1/openings/{}?after={after}", self.opening);
+        let query = || ApiRequest {
+            keep_body: true,
+            ..basic_request(RequestKind::Status, Method::GET, path.clone())
+        };
+        self.send_expecting_success(&self.queries, query).await.map(drop)
+    }
+
+    /// Whether usher takes the addresses that joins name. Two tickets join from different ones, and leave again.
+    pub(super) async fn trusts_forwarded_addresses(
+        &self,
+        script: &RequestFactory,
+    ) -> Result<bool, RehearsalError> {
+        let mut leaves = Vec::new();
+        for probe in 0..2 {
+            let (join, leave) = script.probe_requests(probe, address(u32::MAX - probe));
+            // With a limit of one, the second is refused if they count as one source.
+            if self.send_with_retries(&self.commands, || join.clone()).await?.0 < 300 {
+                leaves.push(leave);
+            }
+        }
+        let report = self.send_expecting_success(&self.commands, || {
+            self.operator_request(Method::POST, "/source-reports", &json!({}))
+        });
+        let report: Value = serde_json::from_slice(&report.await?.body.unwrap_or_default())
+            .map_err(RehearsalError::SourceReport)?;
+        for leave in leaves {
+            self.send_expecting_success(&self.commands, || leave.clone()).await?;
+        }
+        Ok(report["sources"].as_array().is_some_and(|sources| sources.len() > 1))
+    }
+
+    pub(super) async fn disable_source_limit(&self) -> Result<(), RehearsalError> {
+        let (id, patch) =
+            (Some(Uuid::new_v4()), json!({"max_per_source": null, "max_per_source_after_draw": null}));
+        let make_request =
+            || ApiRequest { idempotency_key: id, ..self.operator_request(Method::PATCH, "/policy", &patch) };
+        self.send_expecting_success(&self.commands, make_request).await.map(drop)
+    }
+
+    /// Closes the opening: nobody else shall stumble into it.
+    pub(super) async fn close(&self) -> Result<(), RehearsalError> {
+        let id = Some(Uuid::new_v4());
+        let make_request = || ApiRequest {
+            idempotency_key: id,
+            ..self.operator_request(Method::POST, "/close", &json!({}))
+        };
+        self.send_expecting_success(&self.commands, make_request).await.map(drop)
+    }
+
+    /// A request that must succeed.
+    async fn send_expecting_success(
+        &self,
+        addresses: &[Address],
+        make_request: impl Fn() -> ApiRequest,
+    ) -> Result<ResponseData, RehearsalError> {
+        match self.send_with_retries(addresses, make_request).await? {
+            (200..=299, response) => Ok(response),
+            (status, response) => {
+                let body = response.body.as_deref().map(String::from_utf8_lossy).unwrap_or_default();
+                Err(RehearsalError::RequestFailed { status, body: body.into_owned() })
+            }
+        }
+    }
+
+    /// Asks until the answer is definite; the ids make that harmless.
+    async fn send_with_retries(
+        &self,
+        addresses: &[Address],
+        make_request: impl Fn() -> ApiRequest,
+    ) -> Result<(u16, ResponseData), RehearsalError> {
+        let begun = tokio::time::Instant::now();
+        for address in addresses.iter().cycle() {
+            let failed = match send_once(address, make_request()).await {
+                Ok(RequestOutcome::Response { status, response }) => return Ok((status, response)),
+                Ok(RequestOutcome::RetryLater { problem, .. }) => problem.into(),
+                Ok(RequestOutcome::NoResponse(cause)) | Err(cause) => NoResponse::name(cause).to_owned(),
+            };
+            if begun.elapsed() > RETRY_TIMEOUT {
+                return Err(RehearsalError::UnknownOutcome(failed));
+            }
+            tokio::time::sleep(Duration::from_millis(200)).await;
+        }
+        Err(RehearsalError::NoAddress)
+    }
+}

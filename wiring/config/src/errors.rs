@@ -1,0 +1,282 @@
+//! What is said of settings that cannot be used. What was written there is
+//! never repeated: it may be a secret in the wrong place.
+
+use figment::error::{Actual, Kind};
+use usher_command::draw_keys::DrawKeys;
+use usher_http::auth::{KeyConfig, Keys};
+use usher_http::key_ring::KeyRing;
+use usher_projector::webhooks::{Receiver, ReceiverConfig};
+
+use super::{DrawKey, SigningKey};
+
+/// From so many characters on a text may be a secret: it is none with fewer.
+const MIN_SECRET_CHARS: usize = 32;
+
+/// One line, though there may be several faults.
+pub(super) fn format_errors(errors: &figment::Error) -> String {
+    errors.clone().into_iter().map(|error| format_error(&error)).collect::<Vec<_>>().join("; ")
+}
+
+fn format_error(error: &figment::Error) -> String {
+    let path = error.path.join(".").to_lowercase();
+    let source = error.metadata.as_ref().map(|data| match &data.source {
+        Some(source) => format!(" in {source}"),
+        None => format!(" in {}", data.name),
+    });
+    let origin = source.unwrap_or_default();
+    match &error.kind {
+        Kind::UnknownField(name, known) => {
+            let section = path.rsplit_once('.').map(|(section, _)| format!("{section}."));
+            let (section, known) = (section.unwrap_or_default(), known.join(", "));
+            let name = if may_be_secret(name) { "..." } else { name.as_str() };
+            format!("there is no setting `{section}{name}`{origin}; valid settings: {known}")
+        }
+        Kind::InvalidType(found, wanted) | Kind::InvalidValue(found, wanted) => {
+            format!(
+                "{path}: {} is needed, not {}{origin}",
+                describe_expected_type(wanted),
+                describe_actual_type(found)
+            )
+        }
+        Kind::UnknownVariant(_, known) => format!("{path}: one of {} is needed{origin}", known.join(", ")),
+        Kind::ISizeOutOfRange(_) | Kind::USizeOutOfRange(_) => {
+            format!("{path}: the number is out of range{origin}")
+        }
+        Kind::Unsupported(found) | Kind::UnsupportedKey(found, _) => {
+            format!("{path}: no setting accepts {}{origin}", describe_actual_type(found))
+        }
+        Kind::Message(message) => {
+            let message = strip_source_lines(message);
+            if path.is_empty() { format!("{message}{origin}") } else { format!("{path}: {message}{origin}") }
+        }
+        kind @ (Kind::InvalidLength(..) | Kind::MissingField(_) | Kind::DuplicateField(_)) => {
+            format!("{path}: {kind}{origin}")
+        }
+    }
+}
+
+fn may_be_secret(text: &str) -> bool {
+    text.chars().count() >= MIN_SECRET_CHARS
+}
+
+/// What Rust's types are called in a file of settings.
+fn describe_expected_type(wanted: &str) -> &str {
+    match wanted {
+        "a sequence" => "a list",
+        "a string" | "path string" => "a text",
+        "a boolean" => "true or false",
+        "u8" | "u16" | "u32" | "u64" | "usize" => "a non-negative whole number",
+        "i8" | "i16" | "i32" | "i64" | "isize" => "a whole number",
+        wanted if wanted.starts_with("struct ") => "a table",
+        wanted => wanted,
+    }
+}
+
+fn describe_actual_type(found: &Actual) -> &'static str {
+    match found {
+        Actual::Bool(_) => "true or false",
+        Actual::Unsigned(_) | Actual::Signed(_) | Actual::Float(_) => "this number",
+        Actual::Char(_) | Actual::Str(_) | Actual::Bytes(_) => "this text",
+        Actual::Seq => "a list",
+        Actual::Map => "a table",
+        _ => "this",
+    }
+}
+
+/// What is wrong with a file that is no TOML comes with the line itself, behind
+/// a bar.
+fn strip_source_lines(message: &str) -> String {
+    message.lines().filter(|line| !line.contains('|')).collect::<Vec<_>>().join(": ")
+}
+
+/// What is wrong with one of `all` is told later by its name. Where that may be
+/// a secret, which changed places with it, it is told here by its number.
+fn reject_by_index<T>(all: &[T], name: impl Fn(&T) -> &str, is_valid: impl Fn(&T) -> bool) -> garde::Result {
+    match all.iter().position(|one| may_be_secret(name(one)) && !is_valid(one)) {
+        Some(at) => Err(garde::Error::new(format!(
+            "number {} cannot be used; is its name or id a secret that belongs elsewhere?",
+            at + 1
+        ))),
+        None => Ok(()),
+    }
+}
+
+pub(super) fn validate_api_keys(keys: &[KeyConfig], (): &()) -> garde::Result {
+    reject_by_index(keys, |key| &key.name, |key| Keys::new(vec![key.clone()]).is_ok())
+}
+
+pub(super) fn validate_draw_keys(keys: &[DrawKey], (): &()) -> garde::Result {
+    let is_valid = |key: &DrawKey| DrawKeys::new(vec![(key.id.clone(), key.secret.clone())]).is_ok();
+    reject_by_index(keys, |key| &key.id, is_valid)
+}
+
+pub(super) fn validate_signing_keys(keys: &[SigningKey], (): &()) -> garde::Result {
+    let is_valid = |key: &SigningKey| KeyRing::new(vec![(key.id.clone(), key.secret.clone())]).is_ok();
+    reject_by_index(keys, |key| &key.id, is_valid)
+}
+
+pub(super) fn validate_receivers(receivers: &[ReceiverConfig], (): &()) -> garde::Result {
+    let is_valid = |receiver: &ReceiverConfig| Receiver::from_configs(vec![receiver.clone()]).is_ok();
+    reject_by_index(receivers, |receiver| &receiver.name, is_valid)
+}
+
+#[cfg(test)]
+mod tests {
+    use std::path::Path;
+
+    use super::super::Config;
+
+    /// A key of every kind: long enough, without a sign that one of them does
+    /// not take.
+    const SECRET: &str = "s3cretAs3cretBs3cretCs3cretDs3cretEs3cretFw";
+    /// One that could be read as a number.
+    const NUMERIC_SECRET: &str = "31337313373";
+
+    /// What is said of a file with this content, under these variables.
+    #[allow(clippy::result_large_err, reason = "the error is figment's")]
+    fn load_error(file: &str, variables: &[(&str, &str)]) -> String {
+        let mut error_text = String::new();
+        figment::Jail::expect_with(|jail| {
+            // The tests' own servers stand in it, and come before the file.
+            jail.clear_env();
+            jail.create_file("usher.toml", file)?;
+            for (name, value) in variables {
+                jail.set_env(name, value);
+            }
+            error_text = Config::load(Some(Path::new("usher.toml"))).unwrap_err().to_string();
+            Ok(())
+        });
+        error_text
+    }
+
+    #[track_caller]
+    fn assert_mentions_without_leaking(error_text: &str, named: &str) {
+        assert!(error_text.contains(named), "{error_text}");
+        assert!(!error_text.contains("s3cret") && !error_text.contains("31337"), "{error_text}");
+        assert_eq!(error_text.lines().count(), 1, "{error_text}");
+    }
+
+    #[test]
+    fn a_secret_that_is_misplaced_is_not_told() {
+        let receiver = |secrets: &str| {
+            format!("[{{name = \"shop\", url = \"https://shop.example\", secrets = {secrets}}}]")
+        };
+        let secret = format!("\"whsec_{SECRET}\"");
+        for (section, key, value, named) in [
+            (
+                "webhooks",
+                "receivers",
+                receiver(&secret),
+                "webhooks.receivers.0.secrets: a list is needed, not this text",
+            ),
+            (
+                "webhooks",
+                "receivers",
+                receiver(NUMERIC_SECRET),
+                "webhooks.receivers.0.secrets: a list is needed, not this number",
+            ),
+            (
+                "webhooks",
+                "receivers",
+                receiver(&format!("[{{a = {secret}}}]")),
+                "webhooks.receivers.0.secrets.0: a text is needed",
+            ),
+            (
+                "webhooks",
+                "receivers",
+                format!("[{secret}]"),
+                "webhooks.receivers.0: a table is needed, not this text",
+            ),
+            ("webhooks", "receivers", secret.clone(), "webhooks.receivers: a list is needed"),
+            ("webhooks", "receivers", format!("[{{name = \"shop\", types = [{secret}]}}]"), "seats.held"),
+            (
+                "webhooks",
+                "receivers",
+                format!("[{{name = {secret}, url = \"https://a\", secrets = [\"shop\"]}}]"),
+                "webhooks.receivers: number 1",
+            ),
+            ("draw", "keys", format!("\"{SECRET}\""), "draw.keys: a list is needed"),
+            ("draw", "keys", format!("[\"{SECRET}\"]"), "draw.keys.0: a table is needed"),
+            ("draw", "keys", format!("{{first = \"{SECRET}\"}}"), "draw.keys: a list is needed, not a table"),
+            ("draw", "keys", format!("[{{{SECRET} = \"first\"}}]"), "there is no setting `draw.keys.0....`"),
+            ("draw", "keys", format!("[{{id = \"{SECRET}\", secret = \"first\"}}]"), "draw.keys: number 1"),
+            (
+                "draw",
+                "keys",
+                format!("[{{id = \"first\", secret = {NUMERIC_SECRET}}}]"),
+                "draw.keys.0.secret: a text is needed",
+            ),
+            (
+                "pass",
+                "keys",
+                format!("[{{id = \"first\", secret = [\"{SECRET}\"]}}]"),
+                "pass.keys.0.secret: a text is needed, not a list",
+            ),
+            ("pass", "keys", format!("[{{id = \"{SECRET}\", secret = \"first\"}}]"), "pass.keys: number 1"),
+            (
+                "auth",
+                "operator_key",
+                format!("[\"{SECRET}\"]"),
+                "auth.operator_key: a text is needed, not a list",
+            ),
+            (
+                "auth",
+                "operator_key",
+                NUMERIC_SECRET.to_owned(),
+                "auth.operator_key: a text is needed, not this number",
+            ),
+            (
+                "auth",
+                "keys",
+                format!("[{{name = \"a\", kind = \"{SECRET}\"}}]"),
+                "auth.keys.0.kind: one of operator, merchant",
+            ),
+            (
+                "auth",
+                "keys",
+                format!("[{{name = \"a\", kind = \"operator\", sha256 = \"{SECRET}\"}}]"),
+                "auth.keys.0.sha256: ",
+            ),
+            (
+                "auth",
+                "keys",
+                format!("[{{name = \"{SECRET}\", kind = \"operator\", sha256 = \"{}\"}}]", "0".repeat(64)),
+                "auth.keys: number 1",
+            ),
+            (
+                "log",
+                "partitions",
+                format!("\"{SECRET}\""),
+                "log.partitions: a non-negative whole number is needed",
+            ),
+            ("trace", "format", format!("\"{SECRET}\""), "trace.format: one of text, json"),
+            ("postgres", "url", format!("{{password = \"{SECRET}\"}}"), "postgres.url: a text is needed"),
+        ] {
+            assert_mentions_without_leaking(
+                &load_error(&format!("[{section}]\n{key} = {value}\n"), &[]),
+                named,
+            );
+        }
+    }
+
+    #[test]
+    fn a_file_that_is_no_toml_is_not_told_either() {
+        for line in
+            [format!("operator_key = {SECRET}"), format!("operator_key = \"{SECRET}"), SECRET.to_owned()]
+        {
+            assert_mentions_without_leaking(
+                &load_error(&format!("[auth]\n{line}\n"), &[]),
+                "line 2, column ",
+            );
+        }
+    }
+
+    #[test]
+    fn a_secret_in_the_environment_is_not_told_either() {
+        let not_closed = format!("[{{id = \"first\", secret = \"{SECRET}}}]");
+        let variables = [("USHER_PASS__KEYS", &*not_closed), ("USHER_DRAW__KEYS", SECRET)];
+        for (variable, named) in variables.iter().zip(["pass.keys: a list", "draw.keys: a list"]) {
+            assert_mentions_without_leaking(&load_error("", &[*variable]), named);
+        }
+    }
+}

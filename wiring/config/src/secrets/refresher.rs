@@ -1,0 +1,161 @@
+//! Fetches secrets again while usher runs, on a schedule and when a server
+//! refuses one, and has those who use them go on with what is new.
+
+use std::fmt;
+use std::sync::Arc;
+use std::time::Duration;
+
+use figment::Figment;
+use parking_lot::Mutex;
+use tracing::{info, warn};
+use usher_reach::rotation::{RotationListener, RotationTrigger};
+
+use super::{SecretContents, SecretFetcher, contents_equal};
+use crate::Config;
+
+/// Differs from the module path because operators' log filters match on it.
+const LOG_TARGET: &str = "usher_config::secrets::keeper";
+
+/// How often it is looked for a new secret after a server refused one, and how
+/// many times: a rotation changes the server's password first.
+const REFETCH_INTERVAL: Duration = Duration::from_secs(1);
+const MAX_REFETCHES: u32 = 5;
+/// How long nobody is asked after that was in vain.
+const REFETCH_COOLDOWN: Duration = Duration::from_secs(10);
+
+type Subscriber = Box<dyn Fn(&Config) + Send>;
+
+/// Tells whoever wants to know when secrets were renewed. Cheap to clone.
+#[derive(Clone, Default)]
+pub struct Rotation(Option<Arc<RotationState>>);
+
+#[derive(Default)]
+struct RotationState {
+    listener: RotationListener,
+    subscribers: Mutex<Subscribers>,
+}
+
+#[derive(Default)]
+struct Subscribers {
+    all: Vec<Subscriber>,
+    /// The settings since the first renewal.
+    newest: Option<Config>,
+}
+
+impl fmt::Debug for Rotation {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.debug_tuple("Rotation").field(&self.0.is_some()).finish()
+    }
+}
+
+impl Rotation {
+    /// For those who are refused with a secret.
+    pub fn trigger(&self) -> RotationTrigger {
+        self.0.as_ref().map(|shared| shared.listener.trigger()).unwrap_or_default()
+    }
+
+    /// Whenever a secret is renewed, has `take` take what `make` makes of the
+    /// settings. What cannot be made of them is not taken.
+    pub fn subscribe<T, E: fmt::Display>(
+        &self,
+        build: impl Fn(&Config) -> Result<T, E> + Send + 'static,
+        apply: impl Fn(T) + Send + 'static,
+    ) {
+        let Some(shared) = &self.0 else { return };
+        let subscriber = move |config: &Config| match build(config) {
+            Ok(new) => apply(new),
+            Err(error) => {
+                warn!(target: LOG_TARGET, %error, "cannot use a new secret; keeping the previous one")
+            }
+        };
+        let mut subscribers = shared.subscribers.lock();
+        if let Some(newest) = &subscribers.newest {
+            subscriber(newest);
+        }
+        subscribers.all.push(Box::new(subscriber));
+    }
+}
+
+/// Keeps secrets fresh, in a thread of its own for as long as the process runs.
+pub struct SecretRefresher {
+    /// All settings but what stands elsewhere.
+    pub layers: Figment,
+    /// What stood there last.
+    pub contents: SecretContents,
+    pub every: Duration,
+}
+
+impl SecretRefresher {
+    pub fn start(self) -> Result<Rotation, std::io::Error> {
+        let shared = Arc::new(RotationState::default());
+        let rotation = Rotation(Some(Arc::clone(&shared)));
+        let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
+        let refreshing = move || runtime.block_on(self.run(&shared));
+        std::thread::Builder::new().name("usher-secrets".to_owned()).spawn(refreshing)?;
+        Ok(rotation)
+    }
+
+    async fn run(mut self, shared: &RotationState) {
+        let (fetch, mut is_failing) = (SecretFetcher::default(), false);
+        loop {
+            // So that not all instances ask together.
+            let pause = self.every.mul_f64(rand::random_range(0.9..1.1));
+            let is_requested = tokio::time::timeout(pause, shared.listener.wait_for_request()).await.is_ok();
+            let mut rotated = self.refresh(&fetch, &mut is_failing, shared).await;
+            if !is_requested {
+                continue;
+            }
+            for _ in 1..MAX_REFETCHES {
+                tokio::time::sleep(REFETCH_INTERVAL).await;
+                if rotated {
+                    break;
+                }
+                rotated = self.refresh(&fetch, &mut is_failing, shared).await;
+            }
+            shared.listener.report_result(rotated);
+            if !rotated {
+                tokio::time::sleep(REFETCH_COOLDOWN).await;
+            }
+        }
+    }
+
+    /// Fetches all; whether something is new.
+    async fn refresh(
+        &mut self,
+        fetch: &SecretFetcher,
+        is_failing: &mut bool,
+        shared: &RotationState,
+    ) -> bool {
+        let (mut contents, mut fault) = (self.contents.clone(), None);
+        for (source, cached) in &mut contents {
+            match fetch.get(source).await {
+                Ok(content) => *cached = content,
+                Err(why) => fault = Some(why),
+            }
+        }
+        match (&fault, std::mem::replace(is_failing, fault.is_some())) {
+            (Some(why), false) => {
+                warn!(target: LOG_TARGET, why, "failed to refresh a secret; keeping the cached value")
+            }
+            (None, true) => info!(target: LOG_TARGET, "secret refresh has recovered"),
+            _ => {}
+        }
+        if contents_equal(&contents, &self.contents) {
+            return false;
+        }
+        self.contents = contents;
+        match Config::with_secrets(&self.layers, &self.contents) {
+            Ok(config) => {
+                info!(target: LOG_TARGET, "rotated secrets");
+                let mut subscribers = shared.subscribers.lock();
+                subscribers.all.iter().for_each(|subscriber| subscriber(&config));
+                subscribers.newest = Some(config);
+                true
+            }
+            Err(error) => {
+                warn!(target: LOG_TARGET, %error, "cannot use the new secrets; keeping the previous ones");
+                false
+            }
+        }
+    }
+}
