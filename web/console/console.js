@@ -1,6 +1,5 @@
 // @ts-check
-// The console's start: language, theme and signing in. Everything that it does afterwards
-// is a call of the public API.
+// The console's entry point: sets up the language, the theme and sign-in. The console uses only the public API.
 
 import { Desk as ApiClient, Refused as ApiError, explained as errorMessage } from "./shell/api-client.js";
 import { byId, field, form, html } from "./widgets/markup.js";

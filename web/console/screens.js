@@ -1,5 +1,5 @@
 // @ts-check
-// Which screens there are, and who sees them.
+// The registry of the console's screens, with the permission that each requires.
 
 /**
  * @typedef {{refresh?: () => unknown, leave?: () => unknown}} Mounted
@@ -7,14 +7,14 @@
  *
  * @typedef {object} Screen
  * @property {[string, string]} name
- * @property {string} right What a key needs for it
+ * @property {string} right The permission that a key needs to open the screen
  * @property {() => Promise<{mount: Mount}>} load
- * @property {string} [hides] Of `call` and `dock`
- * @property {boolean} [unlisted] Reached by a link, and not in the navigation
- * @property {boolean} [anyOpening] Needs none
+ * @property {string} [hides] The parts of the frame to hide: `call` (the status banner) and `dock` (the footer)
+ * @property {boolean} [unlisted] Whether the screen is left out of the navigation and reached only by links
+ * @property {boolean} [anyOpening] Whether the screen also works when no opening is selected
  */
 
-/** In the order of the navigation; a key begins at the first that it may see.
+/** The screens in navigation order. The default is the first one that the key may access.
  * @type {Map<string, Screen>} */
 export const SCREENS = new Map(Object.entries(/** @type {Record<string, Screen>} */ ({
   tonight: { name: ["Tonight", "현황"], right: "see", load: () => import("./dashboard/dashboard.js") },

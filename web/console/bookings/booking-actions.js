@@ -1,6 +1,6 @@
 // @ts-check
 // @served-as booking-deeds.js
-// What the box office does to a booking, on whichever screen it was found.
+// Box office actions on a booking, shared by all screens that show one.
 
 import { seatsIn as checkedInSeats } from "../door/arrivals.js";
 import { choice as selectInput } from "../widgets/draft-fields.js";
@@ -15,13 +15,14 @@ import { moment as formatDateTime, placeNames, say as localize, sums as formatTo
  * @typedef {import("../shell/shell.js").Schemas["ListedHold"]} Hold
  */
 
-/** The ticket of whatever staff hold or book. */
+/** The placeholder queue ticket on holds and bookings that staff make. */
 export const STAFF_TICKET = "0".repeat(64);
 
 /** @param {Booking} booking */
 export const referenceOf = ({ reference, booking }) => reference ?? booking;
 
-/** When and where its guests came in. @param {Booking} booking @param {string | undefined} zone */
+/** Describes when and at which door a booking's guests checked in.
+ * @param {Booking} booking @param {string | undefined} zone */
 export function checkInSummary({ check_ins: entries, seats }, zone) {
   const { length } = checkedInSeats(entries, seats);
   const partialPrefix = length > 0 && length < seats.length ? localize(`${length} of ${seats.length}: `, `${seats.length}명 중 ${length}명: `) : "";
@@ -36,7 +37,7 @@ function refundLine({ status }, { ticket }, places) {
   const amount = formatTotals(places.map(({ price }) => price));
   if (places.every(({ price }) => price?.amount === 0)) return localize("Nothing was paid, so no refund is due.", "결제 금액이 없어 환불은 없습니다.");
   if (!amount) return "";
-  // The lists do not say who confirmed a booking.
+  // The bookings list does not say whether the shop confirmed a booking, so a refund may or may not be due.
   return ticket !== STAFF_TICKET && status.rules.payment === "none"
     ? localize(`If it was paid for online, a refund of ${amount} becomes due.`, `온라인으로 결제한 예매라면 환불 대상이 됩니다: ${amount}.`)
     : localize(`A refund of ${amount} becomes due.`, `환불 대상이 됩니다: ${amount}.`);
@@ -45,7 +46,8 @@ function refundLine({ status }, { ticket }, places) {
 /** @param {Shell} shell */
 const delaysReturns = ({ watch: monitor, status }) => Boolean(monitor.policy?.return_within_s) && status.state !== "closed";
 
-/** What follows if these seats are cancelled. @param {Shell} shell @param {Booking} booking @param {Booking["places"]} places @param {boolean} willBlock */
+/** Lists the consequences of cancelling `places`.
+ * @param {Shell} shell @param {Booking} booking @param {Booking["places"]} places @param {boolean} willBlock */
 function consequences(shell, booking, places, willBlock) {
   const [seats, checkedInNames] = [placeNames(places), placeNames(places.filter(({ seat }) => checkedInSeats(booking.check_ins, [seat]).length > 0))];
   return [
@@ -58,7 +60,7 @@ function consequences(shell, booking, places, willBlock) {
   ];
 }
 
-/** The fields of a cancellation, with its consequences kept up to date.
+/** Builds the cancellation dialog's fields, with a list of consequences that updates as they change.
  * @param {Shell} shell @param {Booking} booking @param {() => Booking["places"]} places */
 function cancellationForm(shell, booking, places) {
   const [reason, consequenceList] = [reasonField(), html("ul", { "aria-live": "polite" })];
@@ -73,7 +75,7 @@ function cancellationForm(shell, booking, places) {
   return { show, send, fields: [consequenceList, loggedField(localize("To block the seats too, say why (optional)", "좌석도 판매 중지하려면 그 사유 (선택)"), blockReasonInput, "wide"), reason.label] };
 }
 
-/** @param {Shell} shell @param {Booking} booking @param {string} [seat] Chosen at first */
+/** @param {Shell} shell @param {Booking} booking @param {string} [seat] The preselected seat */
 export async function cancelSeat(shell, booking, seat = booking.seats[0]) {
   const name = referenceOf(booking);
   const seatSelect = selectInput("seat", booking.places.map((place) => [place.seat, placeNames([place])]), seat);
@@ -88,7 +90,8 @@ export async function cancelSeat(shell, booking, seat = booking.seats[0]) {
   if (isConfirmed) await send(successMessage, `/bookings/${booking.booking}/seats/${encodeURIComponent(seatSelect.value)}`);
 }
 
-/** Releases a hold that awaits a slow payment. @param {Shell} shell @param {Hold} hold */
+/** Asks for confirmation, then releases a hold that awaits a slow payment such as a bank transfer.
+ * @param {Shell} shell @param {Hold} hold */
 export async function releaseUnpaid(shell, { hold, places }) {
   const [seats, reason] = [placeNames(places), reasonField()];
   const isConfirmed = await confirmDialog({
@@ -114,7 +117,8 @@ export async function cancelBooking(shell, booking) {
   return isConfirmed ? send(successMessage, `/bookings/${booking.booking}`) : null;
 }
 
-/** @param {Shell} shell @param {string} refund @param {string} amount Empty where only the shop knows it */
+/** @param {Shell} shell @param {string} refund
+ * @param {string} amount The formatted amount; empty if only the shop knows it */
 export async function markRefunded(shell, refund, amount) {
   const isConfirmed = await confirmDialog({
     title: localize(`Has ${amount || "the payment"} been refunded?`, `${amount} 환불을 이미 마쳤나요?`),

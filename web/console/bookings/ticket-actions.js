@@ -1,6 +1,6 @@
 // @ts-check
 // @served-as ticket-deeds.js
-// A booking's admission ticket at the box office: printed, sent again, or replaced.
+// Box office actions on a booking's admission ticket: print it, resend it or replace its code.
 
 import { referenceOf } from "./booking-actions.js";
 import { typeCounts } from "../prices/fares.js";

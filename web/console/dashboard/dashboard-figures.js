@@ -1,6 +1,6 @@
 // @ts-check
 // @served-as tonight-figures.js
-// For who looks closer: every count, the flow, the views, and sales by showing and category.
+// The dashboard's detail section: all counts, queue flow, view lag, and sales by showing and category.
 
 import { OLD_MS as STALE_AFTER_MS } from "../monitoring/alarms.js";
 import { ceiling as axisMaximum, curve as drawLineChart } from "../widgets/chart.js";
@@ -33,7 +33,7 @@ function flowChart({ watch: { flow: { points, estimateErrorS: error } }, zone })
       `예상 대기 시간의 오차는 ${Math.round(error)}초입니다 (중앙값).`))];
 }
 
-/** How far each view is behind the log, or since when nobody knows. @param {Shell} shell */
+/** Lists each view's lag behind the log, or when the view last reported. @param {Shell} shell */
 function viewLagList(shell) {
   /** @type {Record<string, string>} */
   const names = {

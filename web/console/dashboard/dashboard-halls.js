@@ -1,6 +1,6 @@
 // @ts-check
 // @served-as tonight-halls.js
-// The evening's halls side by side, each with what is left in it.
+// The dashboard's hall tiles: one per showing, with its seat map and the number of free seats.
 
 import { small as drawOverview } from "../hall/hall-drawing.js";
 import { LiveSeats, categoryOf as categoryTitle } from "../hall/live-seats.js";
@@ -10,11 +10,12 @@ import { listed as listedShowings } from "../showings/showing-search.js";
 
 /** @typedef {import("../shell/shell.js").Shell} Shell */
 
-/** From so many on, halls shrink. */
+/** With at least this many halls, the tiles are drawn smaller. */
 const COMPACT_FROM_HALLS = 7;
-/** A drawing is a request at each change: a chain's further showings have their figures alone. */
+/** Each seat map costs a request per change, so showings beyond this many get only their numbers. */
 const MAX_DRAWN_HALLS = 42;
-/** Seats can change while all figures stay, as by a move. */
+/** A seat map is reloaded this often even if its counts are unchanged, because moving a booking changes only the
+ * seats. */
 const FORCED_REFRESH_MS = 10_000;
 
 /** @param {Shell} shell @param {import("../shell/shell.js").Showing} showing @param {boolean} isDrawn */

@@ -1,6 +1,6 @@
 // @ts-check
 // @served-as tonight.js
-// Is all well, and how far are we?
+// The dashboard screen: the sale's progress and the service's health.
 
 import { OLD_MS as STALE_AFTER_MS, ageOf as viewAgeMs, alarmOf as activeAlarm, isSilent as isReceiverFailing } from "../monitoring/alarms.js";
 import { ceiling as axisMaximum, curve as drawLineChart, fitted as scaleSeries } from "../widgets/chart.js";
@@ -17,7 +17,8 @@ import { draw as svgElement } from "../../seats/element.js";
 const formatRounded = (/** @type {number} */ value) => number(value < 10 ? Math.round(value * 10) / 10 : Math.round(value));
 const alarmText = (/** @type {boolean} */ isRed, /** @type {string} */ text) => html("span", { class: isRed && "alarm" }, text);
 
-/** From the line to the money, with what flows between. @param {Shell} shell @param {Total} total */
+/** The sales pipeline from the queue to revenue, with the rates between its stages.
+ * @param {Shell} shell @param {Total} total */
 function salesPipeline(shell, { free, held, booked, bookings, revenue, house_booked: byStaff }) {
   const { status, watch: monitor } = shell;
   const alarm = activeAlarm(shell)?.name;

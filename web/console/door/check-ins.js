@@ -1,7 +1,7 @@
 // @ts-check
 // @served-as door-book.js
-// Who may come in at one showing. usher decides while it can be reached. Without it the
-// door decides by its list, notes whom it let in, and tells usher when it is back.
+// Check-ins for one showing. The server decides while it is reachable. Offline, the door decides from its stored
+// booking list, records its check-ins locally, and uploads them when the connection returns.
 
 import { uuid } from "../../shared/digest.js";
 import { entriesFor as checkInsFor, seatsIn as checkedInSeats } from "./arrivals.js";
@@ -14,25 +14,26 @@ import { kindOf as problemKind } from "../localization/problems.js";
 /**
  * @typedef {import("./arrivals.js").CheckIn} CheckIn
  *
- * @typedef {object} DoorBooking A booking
+ * @typedef {object} DoorBooking A booking, as the door stores it
  * @property {string} reference
  * @property {string[]} former The references of its replaced codes
  * @property {boolean} cancelled
  * @property {import("../localization/localization.js").Place[]} places
  * @property {CheckIn[]} entries
- * @property {number} [count] Of one that is known only by its code, which has labels and no seat ids
+ * @property {number} [count]
+ *   The seat count of a booking that is known only from its code, which has seat labels but no ids
  *
  * @typedef {{code: string} | {reference: string}} Credential
  * @typedef {{id: string, at: string, door: string, seats?: string[], showing: string, shown: Credential, reference: string,
- *   undo?: true, refused?: Outcome}} OfflineCheckIn A check-in to upload, or with `undo` to take back
+ *   undo?: true, refused?: Outcome}} OfflineCheckIn A check-in that awaits upload; with `undo`, its reversal
  * @typedef {"admitted" | "already" | "elsewhere" | "cancelled" | "replaced" | "unknown" | "unlisted" | "invalid" | "undone"} Outcome
  * @typedef {{outcome: Outcome, guest?: DoorBooking, entry?: CheckIn, showing?: string}} Verdict
  */
 
-/** With a line at the door nobody waits longer. */
+/** A short timeout, because guests are queueing at the door. */
 const REQUEST_TIMEOUT_MS = 5_000;
 const LIST_RETENTION_MS = 14 * 86_400_000;
-/** The shape of a stored list. One of another shape is read anew. */
+/** The format version of stored booking lists. A list with another version is downloaded again. */
 const LIST_FORMAT_VERSION = 2;
 /** @type {Record<string, Outcome>} */
 const OUTCOMES = {
@@ -43,7 +44,8 @@ const OUTCOMES = {
 const normalizeReference = (reference) => reference.replace(/[\s-]/g, "").toUpperCase();
 /** @param {unknown} error */
 const isUnavailable = (error) => error instanceof ApiError && (error.status === 0 || error.status === 429 || error.status >= 500);
-/** Whether usher refused the ticket, and not the door's key. @param {unknown} error @returns {error is ApiError} */
+/** Whether the server rejected the admission ticket itself, as opposed to the door's key.
+ * @param {unknown} error @returns {error is ApiError} */
 const isRejection = (error) => error instanceof ApiError && [400, 404, 409, 422].includes(error.status);
 /** @param {ApiError} error */
 const outcomeOf = (error) => OUTCOMES[problemKind(error.document)] ?? "invalid";
@@ -51,13 +53,15 @@ const outcomeOf = (error) => OUTCOMES[problemKind(error.document)] ?? "invalid";
 /** @param {DoorBooking} guest */
 export const seatsOf = ({ places }) => places.map(({ seat }) => seat);
 
-/** Who booked after the list was read has usher's signature to show. @param {import("./door-code.js").CodeClaims} claims @returns {DoorBooking} */
+/** Builds a booking from a signed code, for a guest who booked after the list was downloaded.
+ * @param {import("./door-code.js").CodeClaims} claims @returns {DoorBooking} */
 const bookingFromCode = ({ reference, seats, count = seats.length }) => ({
   reference, former: [], cancelled: false, entries: [], count,
   places: seats.map((seat) => ({ seat, zone: "", row: "", number: "", category: "", price: null })),
 });
 
-/** A guest as usher will know them when it has these notes. @param {DoorBooking} guest @param {OfflineCheckIn[]} records @returns {DoorBooking} */
+/** Applies pending offline check-ins and reversals to a booking, as the server will once they are uploaded.
+ * @param {DoorBooking} guest @param {OfflineCheckIn[]} records @returns {DoorBooking} */
 function withOfflineCheckIns(guest, records) {
   const forBooking = records.filter(({ reference }) => reference === guest.reference || guest.former.includes(reference));
   if (forBooking.length === 0) return guest;
@@ -67,19 +71,20 @@ function withOfflineCheckIns(guest, records) {
 }
 
 export class CheckInRegister {
-  /** When the list was read; 0: never. */
+  /** When the booking list was last downloaded; 0 if never. */
   listedAt = 0;
-  /** Since when usher does not answer; 0: it does. */
+  /** When the server became unreachable; 0 while online. */
   aloneSince = 0;
-  /** For their translated names. @type {import("../prices/fares.js").TicketType[]} */
+  /** The showing's ticket types, for their translated names. @type {import("../prices/fares.js").TicketType[]} */
   types = [];
-  /** As usher told of them, by their plain reference. @type {Map<string, DoorBooking>} */
+  /** The bookings as the server last reported them, by normalised reference. @type {Map<string, DoorBooking>} */
   #bookings = new Map();
   /** @type {JsonWebKey[]} */
   #keys = [];
-  /** Of this door's last command: a list must be at least as new. */
+  /** The log position of this door's last command. A downloaded list must include it. */
   #asOf = "";
-  /** Who was in an answer while the list was being read, which is then older. @type {Set<string>} */
+  /** Ids of bookings that a check-in response updated during a list download. Their rows in that list are stale.
+   * @type {Set<string>} */
   #updatedDuringRead = new Set();
   #shell;
   #opening;
@@ -95,7 +100,7 @@ export class CheckInRegister {
   get #listKey() { return `door/${this.#opening}/${this.#showing}`; }
   get #offlineKeyPrefix() { return `usher-door/${this.#opening}/`; }
 
-  /** Goes on with the list that this browser had. */
+  /** Restores this showing's booking list from IndexedDB, and deletes outdated lists. */
   async recall() {
     for (const list of await listStored("door/")) {
       if (list.version !== LIST_FORMAT_VERSION || list.listedAt < this.#shell.now() - LIST_RETENTION_MS) await deleteStored(list.name);
@@ -103,22 +108,24 @@ export class CheckInRegister {
     }
   }
 
-  /** A phone that is full still gives its verdict. */
+  /** Saves the booking list. A failure is only logged, so that a phone with full storage can still check tickets. */
   #saveList() {
     const list = { name: this.#listKey, version: LIST_FORMAT_VERSION, guests: this.#bookings, keys: this.#keys, types: this.types, listedAt: this.listedAt };
     return putStored(list.name, list).catch((error) => reportError(error));
   }
 
-  /** What this browser did alone, at any showing. Each is an item of its own, so that no tab
-   * overwrites another's. @returns {OfflineCheckIn[]} */
+  /** This browser's offline check-ins, for all showings. Each has its own storage key, so that tabs do not overwrite
+   * each other's.
+   * @returns {OfflineCheckIn[]} */
   get notes() {
     const items = Object.entries(localStorage).filter(([name]) => name.startsWith(this.#offlineKeyPrefix));
     return items.map(([, record]) => JSON.parse(record)).sort((a, b) => a.at.localeCompare(b.at));
   }
 
+  /** The offline check-ins that still await upload. */
   get unsent() { return this.notes.filter(({ refused }) => !refused); }
 
-  /** With what this browser has not told usher yet. */
+  /** All bookings, including the offline check-ins that have not been uploaded yet. */
   get guests() {
     const { unsent } = this;
     return [...this.#bookings.values()].map((guest) => withOfflineCheckIns(guest, unsent));
@@ -130,10 +137,10 @@ export class CheckInRegister {
   /** @param {OfflineCheckIn} record */
   #saveOffline(record) { localStorage.setItem(this.#offlineKey(record), JSON.stringify(record)); }
 
-  /** @param {Pick<OfflineCheckIn, "id" | "undo">} record */
+  /** Deletes an offline check-in from this browser. @param {Pick<OfflineCheckIn, "id" | "undo">} record */
   forget(record) { localStorage.removeItem(this.#offlineKey(record)); }
 
-  /** @param {any} booking as usher lists it, or answers a check-in @returns {DoorBooking} */
+  /** @param {any} booking A row of the bookings list, or the response to a check-in @returns {DoorBooking} */
   #storeBooking({ booking, reference, former_references: formerReferences, state, places, check_ins: entries }) {
     const name = reference ?? booking;
     /** @type {string[]} */
@@ -144,7 +151,7 @@ export class CheckInRegister {
     return guest;
   }
 
-  /** Makes a check-in, or without a `body` undoes it. @param {string} id @param {object} [body] */
+  /** Sends a check-in to the server, or undoes it if `body` is omitted. @param {string} id @param {object} [body] */
   async #sendCheckIn(id, body) {
     const url = `/v1/openings/${this.#opening}/check-ins/${id}`;
     const response = await this.#shell.desk.request(body ? "PUT" : "DELETE", url, body, { timeoutMs: REQUEST_TIMEOUT_MS });
@@ -154,7 +161,8 @@ export class CheckInRegister {
     return response;
   }
 
-  /** usher cannot judge a booking of which it lacks notes. @param {string} key */
+  /** True while offline, and for a booking with pending offline check-ins, for which the server's state is out of date.
+   * @param {string} key */
   #mustDecideOffline(key) { return this.aloneSince > 0 || this.unsent.some(({ reference }) => normalizeReference(reference) === key); }
 
   /** @param {unknown} error */
@@ -163,7 +171,9 @@ export class CheckInRegister {
     this.aloneSince ||= this.#shell.now();
   }
 
-  /** @param {Credential} credential @param {string} door @param {string[]} [seats] Otherwise all that are not in yet @returns {Promise<Verdict>} */
+  /** Checks a ticket, and records the check-in if it is valid.
+   * @param {Credential} credential @param {string} door
+   * @param {string[]} [seats] Defaults to all seats that are not checked in yet @returns {Promise<Verdict>} */
   async check(credential, door, seats) {
     const [id, showing] = [uuid(), this.#showing];
     const claims = "code" in credential ? await readCode(credential.code, this.#keys) : null;
@@ -193,16 +203,16 @@ export class CheckInRegister {
     const [requestedSeats, checkedIn] = [seats ?? seatsOf(guest), checkedInSeats(guest.entries, seatsOf(guest))];
     const arriving = requestedSeats.filter((seat) => !checkedIn.includes(seat));
     if (arriving.length === 0) return { outcome: "already", guest, entry: checkInsFor(guest.entries, requestedSeats[0])[0] };
-    // A whole booking stays whole if it is moved meanwhile.
+    // Empty `seats` means the whole booking, so the check-in stays valid if the booking is moved before the upload.
     const entry = { at: new Date(this.#shell.now()).toISOString(), door, seats: arriving.length < guest.places.length ? arriving : [] };
-    // Under the same id: if only the answer was lost, they count once.
+    // Reuse the request's id, so that the check-in counts once if only the response was lost.
     this.#saveOffline({ ...entry, id, showing, shown: credential, reference: guest.reference });
     this.#bookings.set(key, storedBooking);
     await this.#saveList();
     return { outcome: "admitted", guest: withOfflineCheckIns(storedBooking, this.unsent), entry: { ...entry, check_in: id } };
   }
 
-  /** Takes a check-in back. @param {DoorBooking} guest @param {string} id */
+  /** Undoes a check-in. @param {DoorBooking} guest @param {string} id */
   async undo({ reference }, id) {
     if (!this.#mustDecideOffline(normalizeReference(reference))) {
       try {
@@ -212,27 +222,30 @@ export class CheckInRegister {
         this.#goOffline(error);
       }
     }
-    // Also for one that is only noted: usher may have got it, and only its answer was lost.
+    // Queue the reversal even if the check-in is still pending: the server may have recorded it and only the response
+    // was lost.
     this.#saveOffline({ id, undo: true, at: new Date(this.#shell.now()).toISOString(), door: "", showing: this.#showing, shown: { reference }, reference });
     this.forget({ id });
   }
 
-  /** Tells usher what this door did alone, and learns what the others did. */
+  /** Uploads this door's offline check-ins, and downloads those of the other doors. */
   async catchUp() {
     try {
       for (const record of this.unsent) await this.#upload(record);
-      // A long list is read less often: every 20 s with a thousand bookings.
+      // Longer lists are downloaded less often: every 20 s for a thousand bookings.
       const isDue = Math.abs(this.#shell.now() - this.listedAt) >= Math.min(this.#bookings.size * 20, 60_000);
       if (isDue || this.aloneSince) await this.#downloadList();
       this.aloneSince = 0;
     } catch (error) {
-      // A view that lags keeps nobody from asking usher about a ticket.
+      // A lagging view affects only the list. The server can still decide check-ins, so stay online.
       if (error instanceof ApiError && problemKind(error.document) === "view-behind") this.aloneSince = 0;
       else this.#goOffline(error);
     }
   }
 
-  /** usher records what a door did alone even if the ticket was void by then, which the door should know. @param {OfflineCheckIn} record */
+  /** Uploads an offline check-in. The server records it even if the ticket had become invalid; the record is then kept
+   * and marked `refused`, so that door staff find out.
+   * @param {OfflineCheckIn} record */
   async #upload(record) {
     const { id, shown: credential, showing, door, at, seats = [], undo } = record;
     /** @type {Outcome | undefined} */
@@ -244,7 +257,7 @@ export class CheckInRegister {
       await this.#saveList();
     } catch (error) {
       if (!isRejection(error)) throw error;
-      // The first attempt named no seats, and was recorded although its answer was lost.
+      // `id-reused` means that the online attempt, which listed no seats, was recorded and only its response was lost.
       if (problemKind(error.document) !== "id-reused") refused = outcomeOf(error);
     }
     if (refused && !undo) this.#saveOffline({ ...record, refused });
@@ -260,7 +273,7 @@ export class CheckInRegister {
     try {
       this.#keys = (await shell.desk.read("/.well-known/usher-receipts.json")).keys;
     } catch (error) {
-      // An usher without keys for receipts gives no codes either.
+      // A server without receipt keys issues no ticket codes either, so no keys are needed.
       if (!isRejection(error)) throw error;
     }
     this.listedAt = shell.now();

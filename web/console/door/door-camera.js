@@ -8,15 +8,14 @@ import { BarcodeDetector } from "../../qr/decode.js";
 const canReadCodes = BarcodeDetector !== undefined;
 
 const SCAN_EVERY_MS = 120;
-/** A ticket that stays before the camera is one guest. It counts again when it was away for so many looks. */
+/** A code that stays in view counts once. It counts again after this many consecutive frames without a code. */
 const RESCAN_AFTER_MISSES = 25;
 
-/** Shows the rear camera in `video`, and tells each code that comes before it. Gives what switches it off.
+/** Shows the rear camera in `video` and calls `onCode` for each scanned code. Returns a function that stops the camera.
  * @param {HTMLVideoElement} video
  * @param {(code: string) => Promise<unknown>} onCode
- * @param {() => void} onEnded also when a phone that is locked takes the camera away
- * @returns {Promise<() => void>}
- */
+ * @param {() => void} onEnded Called when the stream ends, including when the phone's screen lock stops it
+ * @returns {Promise<() => void>} */
 async function scan(video, onCode, onEnded) {
   const reader = BarcodeDetector && new BarcodeDetector({ formats: ["qr_code"] });
   const stream = await navigator.mediaDevices.getUserMedia({ video: { facingMode: "environment", width: { ideal: 1280 } } });
@@ -29,7 +28,7 @@ async function scan(video, onCode, onEnded) {
     if (video.videoWidth === 0) return "";
     [canvas.width, canvas.height] = [video.videoWidth, video.videoHeight];
     context.drawImage(video, 0, 0);
-    // A picture that cannot be read is followed by the next.
+    // Ignore a frame that fails to decode; the next one follows shortly.
     const codes = await reader?.detect(context.getImageData(0, 0, canvas.width, canvas.height)).catch(() => []);
     return codes?.[0]?.rawValue ?? "";
   }
@@ -50,7 +49,7 @@ async function scan(video, onCode, onEnded) {
   return () => stream.getTracks().forEach((track) => track.stop());
 }
 
-/** The camera's picture with its switch. @param {(code: string) => Promise<unknown>} onCode */
+/** The camera preview and the button that turns it on. @param {(code: string) => Promise<unknown>} onCode */
 export function cameraPanel(onCode) {
   const video = /** @type {HTMLVideoElement} */ (html("video", { "aria-hidden": "true", hidden: true }));
   const hint = html("p", { role: "status" });
@@ -59,7 +58,7 @@ export function cameraPanel(onCode) {
     startButton.hidden = true;
     try {
       stop = await scan(video, onCode, () => { [startButton.hidden, video.hidden, hint.textContent] = [false, true, ""]; });
-      // The screen was left while the browser asked.
+      // The user left the screen while the browser was asking for camera permission.
       if (!video.isConnected) stop();
       [video.hidden, hint.textContent] = [false, localize("Hold the ticket’s code before the camera", "티켓의 QR 코드를 비추세요")];
     } catch {

@@ -1,28 +1,29 @@
 // @ts-check
-// What a ticket's code says, and whether usher signed it, without a network.
+// Decodes an admission ticket's code and verifies its signature offline.
 
-/** @typedef {{opening: string, showing: string, reference: string, seats: string[], count?: number}} CodeClaims `seats` are labels; with `count`, only the first */
+/** @typedef {{opening: string, showing: string, reference: string, seats: string[], count?: number}} CodeClaims
+ *   `seats` holds labels. If `count` is set, it holds only the first few. */
 
 /** @param {string} part */
 const decodeBase64Url = (part) => Uint8Array.from(atob(part.replaceAll("-", "+").replaceAll("_", "/")), (letter) => letter.charCodeAt(0));
 /** @param {string} part */
 const decodeJson = (part) => JSON.parse(new TextDecoder().decode(decodeBase64Url(part)));
 
-/** A scanner gives a code, and a shop's e-mail a link that ends in one. @param {string} text */
+/** Extracts the code from scanner input, or from a ticket link such as the one in a shop's email.
+ * @param {string} text */
 export const extractCode = (text) => text.replace(/^.*#ticket=/, "");
 
-/** Null where it is no code of a booking, or a forged one. `signed` is false where this browser
- * cannot tell: then the code is worth as much as a reference that is typed.
+/** Decodes a code. Returns null if it is not a booking code or is forged. `signed` is false if this browser cannot
+ * verify the signature; the code is then no more trustworthy than a typed reference.
  * @param {string} code
  * @param {(JsonWebKey & {kid?: string})[]} keys
- * @returns {Promise<CodeClaims & {signed: boolean} | null>}
- */
+ * @returns {Promise<CodeClaims & {signed: boolean} | null>} */
 export async function readCode(code, keys) {
   try {
     const [header, body, signature] = code.split(".");
     const [{ typ, kid }, claims] = [decodeJson(header), decodeJson(body)];
     if (typ !== "usher-booking+jwt" || typeof claims.reference !== "string") return null;
-    // A new key may have the id of a retained one.
+    // Several keys can match, because a new key may have the same id as a retained old one.
     const matchingKeys = keys.filter((key) => key.kid === kid);
     for (const { x } of matchingKeys) {
       const key = x && await crypto.subtle?.importKey("raw", decodeBase64Url(x), "Ed25519", false, ["verify"]).catch(() => null);
@@ -32,7 +33,7 @@ export async function readCode(code, keys) {
     }
     return matchingKeys.length > 0 ? null : { ...claims, signed: false };
   } catch {
-    // People hold all kinds of codes into a camera.
+    // The camera also picks up unrelated QR codes, which fail to parse.
     return null;
   }
 }

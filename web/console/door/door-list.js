@@ -1,5 +1,5 @@
 // @ts-check
-// The guests of a showing, to tick off on paper.
+// A showing's printable guest list, for checking guests in on paper.
 
 import { seatsIn as checkedInSeats } from "./arrivals.js";
 import { typeCounts } from "../prices/fares.js";
@@ -9,12 +9,11 @@ import { byPosition } from "./seat-order.js";
 
 /** @typedef {import("../shell/shell.js").Shell} Shell */
 
-/** All bookings that fit, whatever pages they come in.
+/** Fetches all pages of the bookings that match `filters`.
  * @param {Shell["desk"]} api
  * @param {Shell["opening"]} opening
  * @param {Record<string, string>} filters
- * @returns {Promise<any[]>}
- */
+ * @returns {Promise<any[]>} */
 export async function allBookings(api, opening, filters) {
   const [collected, params] = [/** @type {any[]} */ ([]), new URLSearchParams(filters)];
   for (;;) {
@@ -25,15 +24,16 @@ export async function allBookings(api, opening, filters) {
   }
 }
 
-/** On the same screen, as a door's key has no other. @param {Shell} shell @param {string} showing */
+/** Links to the printable lists. They stay on the current screen, because a door's key may access no other.
+ * @param {Shell} shell @param {string} showing */
 export const doorListLinks = (shell, showing) => [["seat", localize("by seat", "좌석순")], ["reference", localize("by reference", "예매 번호순")]]
   .map(([order, text]) => html("a", { class: "button", href: shell.link(shell.screen, { list: "doors", showing, by: order }) }, text));
 
-/** By seat each seat has a line, as a booking's seats need not be side by side.
+/** Renders the guest list. When sorted by seat, each seat gets its own row, because a booking's seats need not be
+ * adjacent.
  * @param {Shell} shell
  * @param {any} showing
- * @param {boolean} bySeat
- */
+ * @param {boolean} bySeat */
 export async function doorList(shell, showing, bySeat) {
   const bookings = await allBookings(shell.desk, shell.opening, { showing: showing.showing, state: "booked" });
   const allPlaces = bookings.flatMap(({ places }) => places);

@@ -1,5 +1,5 @@
 // @ts-check
-// What the door says of a ticket, and the questions with which staff correct a scan.
+// The door screen's texts for each check-in result, and the dialogs with which staff correct a scan.
 
 import { seatsIn as checkedInSeats } from "./arrivals.js";
 import { seatsOf } from "./check-ins.js";
@@ -15,25 +15,27 @@ import { clock as formatTime, moment as formatDateTime, placeNames, say as local
  * @typedef {import("../prices/fares.js").TicketType} TicketType
  */
 
-/** More seats than these would push the rest off a phone's screen. */
+/** Listing more seats than this would push the rest of the result off a phone's screen. */
 const MAX_NAMED_SEATS = 8;
 
-/** The time first: a phone cuts off the rest. @param {Shell["showings"][number]} showing */
+/** A showing's label. The time comes first, because phones truncate the end.
+ * @param {Shell["showings"][number]} showing */
 export const showingLabel = (showing) => `${formatDateTime(showing.starts_at, showing.time_zone)}, ${showingName(showing)}`;
 
-/** The seats of one check-in. @param {Pick<Verdict, "guest" | "entry">} verdict */
+/** The seats that one check-in covers. @param {Pick<Verdict, "guest" | "entry">} verdict */
 export const checkInPlaces = ({ guest, entry }) => guest?.places.filter(({ seat }) => !entry || checkedInSeats([entry], [seat]).length > 0) ?? [];
 
 /** @param {DoorBooking["places"]} places */
 export const shortPlaceNames = (places) => placeNames(places.slice(0, MAX_NAMED_SEATS)) + (places.length > MAX_NAMED_SEATS ? " …" : "");
 
-/** "1 of 4 are in", for a party that arrives separately. @param {DoorBooking} guest */
+/** The text "1 of 4 in", for a party that arrives separately. @param {DoorBooking} guest */
 function partyProgress(guest) {
   const [arrived, total] = [checkedInSeats(guest.entries, seatsOf(guest)).length, guest.places.length];
   return arrived < total || guest.entries.length > 1 ? localize(`, ${arrived} of ${total} in`, `, ${total}명 중 ${arrived}명 입장`) : "";
 }
 
-/** What to do, what is read from afar, and why. @param {Shell} shell @param {Verdict} verdict */
+/** The texts for a check-in result: `[headline, large text, explanation]`.
+ * @param {Shell} shell @param {Verdict} verdict */
 export function verdictTexts(shell, verdict) {
   const { outcome, guest, entry, showing } = verdict;
   const [otherShowing, places] = [shell.showings.find((candidate) => candidate.showing === showing), checkInPlaces(verdict)];
@@ -54,7 +56,8 @@ export function verdictTexts(shell, verdict) {
   }
 }
 
-/** The seats whose guests are at the door; none if nothing is to change. @param {DoorBooking["places"]} places @param {TicketType[]} types */
+/** Asks which members of a party have arrived. Returns their seats, or an empty list to leave the check-in as it is.
+ * @param {DoorBooking["places"]} places @param {TicketType[]} types */
 export async function askWhoIsHere(places, types) {
   const boxes = places.map(({ seat }) => html("input", { type: "checkbox", name: "here", value: seat }));
   const validate = () => boxes[0].setCustomValidity(boxes.some(({ checked }) => checked) ? "" : localize("Choose at least one seat.", "좌석을 하나 이상 고르세요."));

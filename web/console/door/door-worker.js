@@ -1,13 +1,13 @@
 // @ts-check
-// Keeps the console's own files, so that a door without a network survives a reload.
-// The network always comes first, and no answer of the API is kept here.
+// A service worker that caches the console's files, so that the door screen can be reloaded offline. It tries the
+// network first, and never caches API responses.
 
 const CACHE_NAME = "usher-console";
-/** A network that takes longer is as good as none, and is left alone for as long again. */
+/** After this timeout the cached file is used, and the network is skipped for the same time again. */
 const FETCH_TIMEOUT_MS = 4_000;
 let offlineUntil = 0;
 
-/** The name that a file is kept under; null for what is none of the pages'. @param {string} url */
+/** The cache key for a URL, or null if it is not one of the console's files. @param {string} url */
 function cacheKeyOf(url) {
   const { origin, pathname } = new URL(url);
   if (origin !== location.origin) return null;
@@ -35,7 +35,8 @@ addEventListener("fetch", (/** @type {any} */ event) => {
   if (name && event.request.method === "GET") event.respondWith(networkFirst(name));
 });
 
-/** Keeps a file with the scripts and styles that it names. @param {string} name @param {Set<string>} seen */
+/** Caches a file and, recursively, the scripts and style sheets that it references.
+ * @param {string} name @param {Set<string>} seen */
 async function precache(name, seen) {
   if (seen.has(name)) return;
   seen.add(name);
@@ -45,7 +46,7 @@ async function precache(name, seen) {
   await Promise.all(references.map(([, path]) => precache(new URL(path, location.origin + name).pathname, seen)));
 }
 
-// The page that asks for this worker was loaded without it.
+// The page that registers this worker was loaded before it existed, so its files must be cached explicitly.
 addEventListener("install", (/** @type {any} */ event) => {
   const seen = new Set();
   event.waitUntil(Promise.all(["/console", "/web/console/door/door.js"].map((name) => precache(name, seen))));

@@ -1,5 +1,5 @@
 // @ts-check
-// Do I let them in?
+// The door screen: scans admission tickets and tells staff whether to let the guests in.
 
 import { cameTwice as hasDuplicateCheckIn, seatsIn as checkedInSeats } from "./arrivals.js";
 import { DoorBook as CheckInRegister, seatsOf } from "./check-ins.js";
@@ -19,15 +19,16 @@ import { listed as listedShowings, searchField } from "../showings/showing-searc
 
 const WORKER_URL = "/web/console/door/door-worker.js";
 const DOOR_NAME_KEY = "usher-door-name";
-/** Latecomers still come for so long after a showing began. */
+/** A showing stays the default for this long after its start, for latecomers. */
 const LATE_ARRIVAL_MS = 3_600_000;
-/** Green fades, or it would seem to be for the next guest, whose code was not read. */
+/** The green result fades after this long. Otherwise staff might apply it to the next guest, whose code failed to
+ * scan. */
 const RESULT_FADE_MS = 5_000;
 
 /** @type {Promise<boolean> | undefined} */
 let workerRegistration;
 
-/** Has the browser keep this page's files. Over plain http it does not. */
+/** Registers the service worker that caches this page. Returns false if that fails, as it does over plain HTTP. */
 async function registerWorker() {
   try {
     const policy = /** @type {any} */ (globalThis).trustedTypes?.createPolicy("worker", { createScriptURL: () => WORKER_URL });
@@ -47,7 +48,8 @@ function networkStatusText(shell, register) {
   return localize(`No network since ${since}. Go on checking. Entries to be sent later: ${unsent}.`, `${since}부터 연결이 없습니다. 계속 확인하세요. ${unsent}건은 나중에 보냅니다.`);
 }
 
-/** What came out when doors that were alone had told usher. @param {Shell} shell @param {CheckInRegister} register @param {() => void} onChange */
+/** Lists the problems found after offline check-ins were uploaded: duplicate entries and invalid tickets.
+ * @param {Shell} shell @param {CheckInRegister} register @param {() => void} onChange */
 function offlineConflicts(shell, register, onChange) {
   const duplicates = register.guests.filter((guest) => hasDuplicateCheckIn(guest.entries, seatsOf(guest))).map(({ reference, places, entries }) => html(
     "li", {}, html("b", {}, reference), ` ${shortPlaceNames(places)}: `, entries.map(({ at, door }) => `${formatTime(at, shell.zone)} ${door}`).join(", "),
@@ -61,7 +63,7 @@ function offlineConflicts(shell, register, onChange) {
   return [group("twice", localize("Came in twice", "두 번 입장"), duplicates), group("unjust", localize("Let in without a valid booking", "유효한 예매 없이 입장"), refused)];
 }
 
-/** The one that is asked for, or else the next to begin. @param {Shell} shell */
+/** The showing in the URL, or else the next one to start. @param {Shell} shell */
 function selectedShowing(shell) {
   const scheduled = shell.showings.filter(({ cancelled }) => !cancelled).toSorted((a, b) => Date.parse(a.starts_at) - Date.parse(b.starts_at));
   return shell.showings.find(({ showing }) => showing === shell.asked.get("showing"))
@@ -82,7 +84,7 @@ export async function mount(section, shell) {
   const showing = selectedShowing(shell);
   if (!showing) return void section.append(html("header", {}, html("h2", {}, localize("There is no showing to come to", "입장할 회차가 없습니다"))));
   if (shell.asked.has("by")) return mountPrintView(section, shell, showing);
-  // A reload, however much later, stays at the showing whose list is here.
+  // Put the showing in the URL, so that a later reload stays on the showing whose list is stored on this device.
   history.replaceState(history.state, "", shell.link("door", { showing: showing.showing }));
   const register = new CheckInRegister(shell, showing.showing);
   await register.recall();
@@ -105,7 +107,7 @@ export async function mount(section, shell) {
     const guests = register.guests.filter(({ cancelled }) => !cancelled);
     const checkedIn = new Set(guests.flatMap((guest) => checkedInSeats(guest.entries, seatsOf(guest))));
     const seatClasses = new Map(guests.flatMap(seatsOf).map((seat) => [seat, checkedIn.has(seat) ? "here" : "expected"]));
-    // A large booking's code names only its first seats.
+    // A large booking's code lists only its first seats, so count the others separately.
     const unlistedSeats = guests.map(({ places, entries, count: seatCount = places.length }) => ({ more: seatCount - places.length, isIn: entries.length > 0 }));
     const sum = (/** @type {typeof unlistedSeats} */ bookings) => bookings.reduce((total, { more }) => total + more, 0);
     const [arrivedCount, expectedCount] = [checkedIn.size + sum(unlistedSeats.filter(({ isIn }) => isIn)), seatClasses.size + sum(unlistedSeats)].map((n) => number(n));
@@ -121,17 +123,20 @@ export async function mount(section, shell) {
 
   let queue = Promise.resolve();
   const doorName = () => doorInput.value.trim() || shell.me.name;
-  /** One after the other, so that each verdict knows of the one before. @param {() => Promise<Verdict>} decide */
+  /** Runs checks one at a time, so that each sees the result of the previous one.
+   * @param {() => Promise<Verdict>} decide */
   const enqueue = (decide) => (queue = queue.catch(() => {}).then(() => showVerdict(decide)));
 
   /** @param {() => Promise<Verdict>} decide */
   function enqueueCorrection(decide) {
-    // A handheld scanner types wherever the focus is. On a phone, the keyboard would cover the verdict.
+    // Refocus the input, because a handheld scanner types into the focused element. Skip this on phones, where the
+    // keyboard would cover the result.
     if (matchMedia("(pointer: fine)").matches) referenceInput.focus();
     return enqueue(decide);
   }
 
-  /** A scan lets the whole party in, which keeps the line moving; these put it right. @param {Verdict} verdict */
+  /** Buttons to undo a check-in or limit it to some seats. A scan admits the whole party by default, which is faster.
+   * @param {Verdict} verdict */
   function correctionButtons({ outcome, guest, entry: newest }) {
     const entry = outcome === "already" ? guest?.entries.at(-1) : newest;
     const id = entry?.check_in;
@@ -167,7 +172,7 @@ export async function mount(section, shell) {
     show();
   }
 
-  /** @param {string} text Typed or scanned */
+  /** @param {string} text A typed reference or a scanned code */
   const check = (text) => enqueue(() => register.check(text.includes(".") ? { code: extractCode(text.trim()) } : { reference: text.trim() }, doorName()));
   const camera = cameraPanel(check);
   const options = () => listedShowings(shell, showing.showing).map((listed) => html("option", { value: listed.showing, selected: listed.showing === showing.showing }, showingLabel(listed)));
@@ -183,7 +188,7 @@ export async function mount(section, shell) {
     footer, arrivalsFigure,
   );
   show();
-  // No other key outlasts a reload.
+  // Only a door's key survives a reload, so caching the page is useless for other roles.
   if (shell.me.role === "door") void (workerRegistration ??= registerWorker()).then((isRegistered) => isRegistered && reloadWarning.remove());
   const { plan } = showing;
 

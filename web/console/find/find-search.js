@@ -1,6 +1,6 @@
 // @ts-check
-// Whom somebody means by a reference, a ticket, a payment or a seat. A text can be more
-// than one of these, so each is tried.
+// Searches by booking reference, queue ticket, payment reference or seat. A query can match more than one of these, so
+// each is tried.
 
 import { HOUSE as STAFF_TICKET, referenceOf } from "../bookings/booking-actions.js";
 import { Refused as ApiError } from "../shell/api-client.js";
@@ -14,11 +14,12 @@ import { hasMany as hasManyShowings, listed as listedShowings } from "../showing
  * @typedef {import("../shell/shell.js").Shell} Shell
  * @typedef {import("../bookings/booking-actions.js").Booking} Booking
  * @typedef {{name: string, how: string, ticket: string, booking?: string, payment?: string, reference?: string | null}} Match
+ *   A search result. `name` is its title and `how` its subtitle.
  */
 
 export const MAX_MATCHES = 20;
 
-/** What cannot be such a thing finds nothing; a service that fails is another matter. @param {unknown} error */
+/** Treats a malformed or unknown id as no match, and rethrows all other errors. @param {unknown} error */
 function nullIfNotFound(error) {
   if (error instanceof ApiError && [400, 404, 422].includes(error.status)) return null;
   throw error;
@@ -27,7 +28,7 @@ function nullIfNotFound(error) {
 /** @param {Shell} shell @param {string} list @param {import("../shell/shell.js").QueryParams} filter @returns {Promise<any[]>} */
 const fetchRows = async (shell, list, filter) => (await shell.fresh(`/${list}`, { limit: MAX_MATCHES, ...filter }).catch(nullIfNotFound))?.[list] ?? [];
 
-/** A booking, or the refund of one. @param {Booking} row @returns {Match} */
+/** Converts a booking or refund row to a search result. @param {Booking} row @returns {Match} */
 const matchOf = ({ reference, ticket, booking, places, payment_reference: payment }, description = placeNames(places)) =>
   ({ name: reference ?? payment, how: description, ticket, booking, payment, reference });
 
@@ -35,7 +36,7 @@ const matchOf = ({ reference, ticket, booking, places, payment_reference: paymen
 async function byBooking(shell, text) {
   const found = await shell.fresh(`/bookings/${encodeURIComponent(text)}`).catch(nullIfNotFound);
   if (!found?.booking) return [];
-  // Only the list says whose it is.
+  // Only the bookings list includes the booking's queue ticket.
   const rows = await fetchRows(shell, "bookings", found.reference ? { reference: found.reference }
     : { payment_reference: found.payment_reference, limit: null });
   return rows.filter((row) => referenceOf(row) === referenceOf(found)).map((row) => matchOf(row));
@@ -54,8 +55,9 @@ async function byTicket(shell, text) {
   return history ? [{ name: localize("A visitor", "방문자"), how: ticket.slice(0, 12), ticket }] : [];
 }
 
-/** Who has a seat, and who had it.
- * @param {Shell} shell @param {import("../shell/shell.js").Showing} showing @param {import("../hall/hall-drawing.js").Seat} seat */
+/** Search results for a seat's current booking and its former holders.
+ * @param {Shell} shell @param {import("../shell/shell.js").Showing} showing
+ * @param {import("../hall/hall-drawing.js").Seat} seat */
 async function matchesForSeat(shell, showing, seat) {
   /** @type {import("../hall/seat-panel.js").SeatDetails} */
   const { booking, history } = await shell.fresh(`/showings/${showing.showing}/seats/${encodeURIComponent(seat.id)}`);
@@ -65,8 +67,8 @@ async function matchesForSeat(shell, showing, seat) {
   return [...(booking ? [matchOf(booking, seatDescription)] : []), ...formerHolders];
 }
 
-/** "G7" in every showing, "Hongdae G7" in those whose title or venue has the words before the seat.
- * Each showing costs requests, so of thousands only the next ones that match are searched.
+/** Searches by seat: "G7" in every showing, and "Hongdae G7" in those whose title or venue contains "Hongdae". Each
+ * showing costs requests, so in an opening with thousands only the next matching ones are searched.
  * @param {Shell} shell @param {string} text */
 async function bySeat(shell, text) {
   const words = text.split(/[\s,]+/);
@@ -86,8 +88,9 @@ async function bySeat(shell, text) {
   return found;
 }
 
-/** The reference in a scanned code or a ticket's link; any other text as it is. The code itself stays out of the address.
- * Throws for a code that is forged or was replaced. @param {Shell} shell @param {string} text */
+/** Converts a scanned code or ticket link to its booking reference, so that the code never appears in the URL. Returns
+ * other text unchanged. Throws if the code is forged or was replaced.
+ * @param {Shell} shell @param {string} text */
 export async function resolveScannedCode(shell, text) {
   const code = extractCode(text);
   const claims = await readCode(code, []);
@@ -101,7 +104,7 @@ export async function resolveScannedCode(shell, text) {
 /** @param {Shell} shell @param {string} text @returns {Promise<Match[]>} */
 export async function search(shell, text) {
   const [bookings, visitors, payments] = await Promise.all([byBooking, byTicket, byPayment].map((finder) => finder(shell, text)));
-  // Seats need every plan, and no reference or ticket is one.
+  // A seat search loads every plan, so skip it if the text matched a booking reference or a queue ticket.
   const exactMatches = [...bookings, ...visitors];
   /** @type {Match[]} */
   const all = [...exactMatches, ...payments, ...(exactMatches.length > 0 ? [] : await bySeat(shell, text))];

@@ -1,5 +1,5 @@
 // @ts-check
-// What happened to this visitor, and what do I tell them?
+// The find screen: looks up a visitor's bookings and history, and suggests what staff should tell them.
 
 import { HOUSE as STAFF_TICKET, arrivalOf as checkInSummary, awaitedUntil as awaitingPaymentText, cancelBooking, cancelSeat, markPaidBack as markRefunded, referenceOf, releaseUnpaid } from "../bookings/booking-actions.js";
 import { without as ignoreApiError } from "../shell/api-client.js";
@@ -26,7 +26,7 @@ const LIVE_STATES = ["lobby", "waiting", "away", "admitted", "inside"];
 
 /** @param {Shell} shell @param {Match} match @returns {Promise<VisitorRecord>} */
 async function loadVisitorRecord(shell, { ticket, booking, payment, reference }) {
-  // All guests of the house have the one ticket.
+  // All staff bookings share one placeholder queue ticket, so it identifies no visitor.
   const isStaffBooking = ticket === STAFF_TICKET;
   const [{ bookings }, { refunds }, { holds }, history, queueTicket] = await Promise.all([
     shell.fresh("/bookings", { ticket, payment_reference: payment, reference }),
@@ -61,13 +61,14 @@ function refundText({ zone }, { reason, amount, paid_at: paidAt }) {
     : localize(`${sum} will be refunded.`, `${sum} 환불 예정입니다.`)}`;
 }
 
-/** Why an operator removed the queue ticket, if one did. @param {VisitorRecord["history"]} history */
+/** A sentence with the operator's reason, if the queue ticket was removed. @param {VisitorRecord["history"]} history */
 function removalText(history) {
   const removal = /** @type {{reason?: string} | undefined} */ (history?.events.find(({ event }) => event === "TicketsRemoved"));
   return removal && localize(`Removed from the queue by an operator: ${removal.reason}`, `운영자가 대기열에서 제외했습니다: ${removal.reason}`);
 }
 
-/** The answer in a sentence, and what to tell them. @param {Shell} shell @param {VisitorRecord} record @param {string | undefined} fallbackAdvice */
+/** Returns a one-sentence summary for staff (`says`), and the text to read to the visitor (`tell`).
+ * @param {Shell} shell @param {VisitorRecord} record @param {string | undefined} fallbackAdvice */
 function summarize(shell, { booking, refunds, unpaid, history }, fallbackAdvice) {
   const removal = removalText(history);
   const notes = [
@@ -98,8 +99,9 @@ function actionButtons(shell, { booking, refunds, unpaid }) {
   ];
   if (booking?.state !== "booked") return pending;
   const href = shell.link("hall", { showing: booking.showing, seat: booking.seats[0] });
-  /** What looks the same is not drawn again, so a button says for what it is.
-   * @param {string} name @param {string} text @param {(shell: Shell, of: NonNullable<VisitorRecord["booking"]>) => unknown} action */
+  /** `redraw` keeps the old listeners of unchanged markup, so `data-for` makes the markup change with the booking.
+   * @param {string} name @param {string} text
+   * @param {(shell: Shell, of: NonNullable<VisitorRecord["booking"]>) => unknown} action */
   const actionButton = (name, text, action) => maySell && button(text, () => action(shell, booking), { name, "data-for": JSON.stringify(booking) });
   return [
     html("a", { class: "button", href }, maySell ? localize("See or move the seats", "좌석 보기, 옮기기") : localize("See the seats", "좌석 보기")),

@@ -1,5 +1,5 @@
 // @ts-check
-// Halls as the console draws them, one mark a seat: small to look at, large to work in.
+// Draws seating plans as SVG: a small read-only overview, or a detailed interactive map.
 
 import { say as localize } from "../localization/localization.js";
 import { drawn as drawAreas } from "../../seats/areas.js";
@@ -20,14 +20,14 @@ import { Hall, extentOf } from "../../seats/hall.js";
  * @property {import("../localization/localization.js").Price | null} price
  * @property {{name: string, seats: Seat[]}} row
  *
- * @typedef {(seat: Seat) => string} SeatClassifier A seat's class
+ * @typedef {(seat: Seat) => string} SeatClassifier Returns a seat's CSS class
  */
 
-/** A seat's square in a drawing's units, whatever the plan's are. */
+/** The side of a seat's square in SVG units, regardless of the plan's units. */
 const SEAT_SIZE = 25;
-/** More seats than these are neither read one by one nor quick as an element each. */
+/** With more seats than this, seat numbers are illegible and one element per seat is too slow. */
 export const MAX_DETAILED_SEATS = 1_500;
-/** Seats that share paths: a change draws so many again, and not a stadium. */
+/** Seats share SVG paths in batches of this size, so that a change redraws one batch instead of a whole stadium. */
 const SEATS_PER_BATCH = 1_000;
 
 /** @param {{seating: any, details?: any, front?: string | null, stage_drawn?: boolean}} plan */
@@ -35,7 +35,7 @@ export function hallOf({ details, front, ...plan }) {
   return new Hall({ ...plan, front, details: { category_prices: {}, seat_prices: {}, kinds: {}, blocked: {}, ...details } });
 }
 
-/** A seat is a square, a wheelchair place is round, and what is not on sale is small.
+/** The SVG path of a seat: a square, a circle for a wheelchair space, or a small mark if it is not on sale.
  * @param {number} x @param {number} y @param {string} seatClass @param {string | null} [kind] */
 export function seatPath(x, y, seatClass, kind) {
   if (seatClass === "blocked") return `M${x + 8} ${y + 8}l9 9m0-9l-9 9`;
@@ -44,7 +44,7 @@ export function seatPath(x, y, seatClass, kind) {
   return `M${x + 2} ${y + 6}q0-4 4-4h13q4 0 4 4v13q0 4-4 4h-13q-4 0-4-4z`;
 }
 
-/** From a plan's units to a drawing's, and back.
+/** Conversions between plan coordinates and SVG coordinates.
  * @param {Hall} hall @param {{left: number, right: number, top: number, bottom: number}} extent */
 function coordinateFrame(hall, { left, right, top, bottom }) {
   const scale = SEAT_SIZE / (hall.pitch ?? 1);
@@ -57,7 +57,7 @@ function coordinateFrame(hall, { left, right, top, bottom }) {
   };
 }
 
-/** A hall to look at: a path for each look, so that forty halls are two hundred elements.
+/** Draws a read-only overview with one path per seat class, so that forty halls need only about two hundred elements.
  * @param {Hall} hall @param {SeatClassifier} classify */
 export function drawOverview(hall, classify) {
   const { width, height, corner, inPlan } = coordinateFrame(hall, extentOf(hall.seats));
@@ -65,7 +65,7 @@ export function drawOverview(hall, classify) {
     { seats: /** @type {Seat[]} */ (hall.seats.slice(index * SEATS_PER_BATCH, (index + 1) * SEATS_PER_BATCH)), group: svgElement("g", {}), shown: "" }));
   const svg = /** @type {SVGSVGElement} */ (svgElement("svg", { viewBox: `0 0 ${width} ${height}`, "aria-hidden": "true" }));
   svg.append(...batches.map(({ group }) => group));
-  // Nobody sees the round corners of a stadium's seats, and they take long to paint.
+  // Large halls use plain squares: rounded corners are invisible at that scale, and slow to paint.
   /** @type {typeof seatPath} */
   const pathOf = hall.seats.length > MAX_DETAILED_SEATS ? (x, y) => `M${x + 2} ${y + 2}h21v21h-21z` : seatPath;
   const show = (/** @type {SeatClassifier} */ classOf) => {
@@ -88,7 +88,8 @@ export function drawOverview(hall, classify) {
   return { svg, show, width, pointedAt };
 }
 
-/** The names of rows at both sides, where a row is a line that no other name shares.
+/** Row labels for both sides of the map. Only horizontal rows get one, and only if no differently named row has the
+ * same y.
  * @param {Seat[]} seats @param {ReturnType<typeof coordinateFrame>} frame */
 function rowNames(seats, { corner, width }) {
   /** @type {Map<number, string>} */
@@ -101,7 +102,8 @@ function rowNames(seats, { corner, width }) {
 }
 
 /**
- * A hall, or some of its seats, with an element and a number for each. Too many are drawn small.
+ * Draws a hall, or some of its seats, with a numbered element per seat. Falls back to `drawOverview` if there are too
+ * many.
  * @param {Hall} hall @param {SeatClassifier} classify @param {Seat[]} [seats]
  * @returns {{svg: SVGElement, show: (look: SeatClassifier) => void, groups: Map<Seat, SVGElement>}}
  */
@@ -113,7 +115,7 @@ export function drawDetailed(hall, classify, seats = hall.seats) {
   const groups = new Map(seats.map((seat) => {
     const [x, y] = corner(seat);
     return [seat, svgElement("g", { "data-seat": seat.id },
-      // A blocked seat is two strokes, and is pressed like any other.
+      // A transparent hit area, so that a blocked seat, drawn as a thin cross, is as easy to click as any other.
       svgElement("rect", { x, y, width: SEAT_SIZE, height: SEAT_SIZE, fill: "transparent" }),
       svgElement("path", {}), svgElement("text", { x: x + 12.5, y: y + 16.5 }, seat.number.slice(-3)))];
   }));

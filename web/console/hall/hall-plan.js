@@ -1,6 +1,6 @@
 // @ts-check
-// The plan that staff work in, by pointer and by arrow keys. Of a stadium it shows all
-// seats small, and large those around the one that was pointed at.
+// The console's interactive seat map, operated by pointer or arrow keys. A large hall is shown as an overview, plus a
+// detailed map of the area that the user clicked.
 
 import { LEGIBLE as MAX_DETAILED_SEATS, large as drawDetailed, small as drawOverview } from "./hall-drawing.js";
 import { categoryOf as categoryTitle, looks as seatStateLabels } from "./live-seats.js";
@@ -10,7 +10,7 @@ import { nearest } from "../../seats/hall.js";
 
 /** @typedef {import("./hall-drawing.js").Seat} Seat */
 
-/** How many seats to the sides and up and down a part of a large hall reaches. */
+/** How far a large hall's detailed map extends from its centre: in seats horizontally, and in rows vertically. */
 const [DETAIL_RADIUS_SEATS, DETAIL_RADIUS_ROWS] = [11, 5];
 
 export class HallPlan {
@@ -20,7 +20,7 @@ export class HallPlan {
   #detail = null;
   /** @type {ReturnType<typeof drawOverview> | null} */
   #overview = null;
-  /** Where the keyboard is. @type {Seat} */
+  /** The seat that has the keyboard focus. @type {Seat} */
   #focusedSeat;
   #hall;
   #screen;
@@ -63,7 +63,7 @@ export class HallPlan {
     else this.reveal(next)?.focus();
   }
 
-  /** Brings a seat into sight. @param {Seat} seat */
+  /** Scrolls a seat into view, redrawing the detailed map around it if necessary. @param {Seat} seat */
   reveal(seat) {
     this.#focusedSeat = seat;
     if (!this.#detail?.groups.has(seat)) this.#drawAround(seat);
@@ -82,7 +82,7 @@ export class HallPlan {
     this.show();
   }
 
-  /** Seats have changed. */
+  /** Redraws the seats after their states have changed. */
   show() {
     const [{ look: stateOf }, names, detail] = [this.#screen, seatStateLabels(), this.#detail];
     this.#overview?.show((seat) => (detail?.groups.has(seat) ? `${stateOf(seat)} within` : stateOf(seat)));
@@ -93,7 +93,7 @@ export class HallPlan {
     });
   }
 
-  /** What is chosen has changed. */
+  /** Updates the highlights and the tab stop after the selection has changed. */
   mark() {
     this.#detail?.groups.forEach((group, seat) => {
       const marks = this.#screen.marks(seat);

@@ -1,5 +1,5 @@
 // @ts-check
-// Whose seat is this, and what may I do with it?
+// The hall screen: shows who has each seat, and offers the box office's actions on it.
 
 import { overridden as withOverrides } from "../prices/fares.js";
 import { outline as seatPath } from "./hall-drawing.js";
@@ -35,12 +35,12 @@ const legendItem = (seatClass, name, count, kind) => html("li", { "data-count": 
 class HallScreen {
   /** @type {Seat[]} */
   #selectedSeats = [];
-  /** What the service tells of the seat that was chosen last. @type {import("./seat-panel.js").SeatDetails | null} */
+  /** The server's details of the most recently selected seat. @type {import("./seat-panel.js").SeatDetails | null} */
   #seatDetails = null;
   #latestRequest = 0;
   /** @type {ReturnType<typeof startMove> | null} */
   #move = null;
-  /** The category that is looked at. @type {number | null} */
+  /** The index of the category to highlight, or null for all. @type {number | null} */
   #categoryFilter = null;
   #showingList = html("ul", { "data-showings": true });
   #categories = html("ul", { class: "categories" });

@@ -1,6 +1,6 @@
 // @ts-check
 // @served-as seat-deeds.js
-// What the box office does to seats.
+// Box office actions on selected seats: hold, extend, release, block and put on sale.
 
 import { faresOf } from "../prices/fares.js";
 import { loggedField } from "../widgets/logged-field.js";
@@ -18,7 +18,8 @@ const MAX_NAMED_SEATS = 8;
 
 /** @param {Seat[]} seats */
 export const seatNames = (seats) => (seats.length > MAX_NAMED_SEATS ? formatCount(seats.length, "seat", "석") : seats.map(({ label }) => label).join(", "));
-/** At today's standard prices. @param {SeatSelection["prices"]} prices @param {Seat[]} seats */
+/** The formatted total for `seats` at the current standard prices.
+ * @param {SeatSelection["prices"]} prices @param {Seat[]} seats */
 export const totalPrice = (prices, seats) => formatTotals(seats.map(({ id }) => faresOf(prices, id)[0].price));
 /** @param {Seat[]} seats */
 export const idsOf = (seats) => seats.map(({ id }) => id);

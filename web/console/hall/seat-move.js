@@ -1,5 +1,5 @@
 // @ts-check
-// A booking on its way to other seats. Until the button is pressed, the old ones stay its own.
+// The form that moves a booking to other seats. The booking keeps its old seats until the form is submitted.
 
 import { referenceOf } from "../bookings/booking-actions.js";
 import { faresOf } from "../prices/fares.js";
@@ -13,7 +13,7 @@ import { idsOf, namesOf as seatNames, totalOf as totalPrice } from "./seat-actio
 /**
  * @param {import("../shell/shell.js").Shell} shell
  * @param {{booking: import("../bookings/booking-actions.js").Booking, from: Seat[], look: (seat: Seat) => string, list: import("../prices/fares.js").PriceList}} options
- * @param {(seats: Seat[]) => unknown} onEnd Gets the seats that the booking has then
+ * @param {(seats: Seat[]) => unknown} onEnd Called with the booking's seats after the move is completed or abandoned
  */
 export function startMove(shell, { booking, from, look: stateOf, list: priceList }, onEnd) {
   /** @param {Seat[]} seats */

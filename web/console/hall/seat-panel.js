@@ -1,5 +1,5 @@
 // @ts-check
-// Beside the plan: whose the chosen seats are, what happened, and what the key may do with them.
+// The panel beside the seat map: who has the selected seats, their history, and the actions that the key allows.
 
 import { HOUSE as STAFF_TICKET, arrivalOf as checkInSummary, awaitedUntil as awaitingPaymentText, cancelBooking, cancelSeat, referenceOf, releaseUnpaid } from "../bookings/booking-actions.js";
 import { faresOf, typeCounts } from "../prices/fares.js";
@@ -19,7 +19,9 @@ import { showTicket } from "../bookings/ticket-actions.js";
  *   told: SeatDetails | null, move: (booking: Booking) => void}} PanelContext
  */
 
-/** Only the timer of `return_within_s` blocks seats without a key. @param {SeatHistoryEntry} [step] */
+/** Whether a history entry withholds a returned seat. Only the `return_within_s` timer blocks seats without a staff
+ * key.
+ * @param {SeatHistoryEntry} [step] */
 const isWithheld = (step) => step?.event === "SeatsBlocked" && !step.by;
 const withheldLabel = () => localize("Returned, on sale again soon", "취소표, 판매 대기");
 
@@ -73,7 +75,7 @@ function actionButtons(panel) {
   const { booking, hold: held } = seatDetails ?? {};
   const allInState = (/** @type {string[]} */ ...states) => seats.every((seat) => states.includes(stateOf(seat)));
   const coversSelection = (/** @type {{seats: string[]}} */ holdOrBooking) => seats.every(({ id }) => holdOrBooking.seats.includes(id));
-  // What looks the same is not drawn again, so a button says for what it is.
+  // `redraw` keeps the old listeners of unchanged markup, so `data-for` makes the markup change with the selection.
   const renderKey = JSON.stringify([seats.map(({ id }) => [id, faresOf(prices, id)]), booking, held]);
   /** @param {string} name @param {string} text @param {() => unknown} action */
   const actionButton = (name, text, action) => button(text, action, { name, "data-for": renderKey });

@@ -1,5 +1,5 @@
 // @ts-check
-// A sale at the box office: each seat's ticket type, and what was paid for it.
+// The box office's sale dialog, in which staff enter each seat's ticket type and the amount paid.
 
 import { amountOf as amountText, priceOf as parsePrice, unclearAmount as invalidAmountMessage } from "../prices/amounts.js";
 import { choice as selectInput } from "../widgets/draft-fields.js";
@@ -14,7 +14,8 @@ import { uuid } from "../../shared/digest.js";
 /**
  * @param {import("../prices/fares.js").PriceList} prices
  * @param {import("./hall-drawing.js").Seat} seat
- * @param {import("../localization/localization.js").Place} [heldPlace] A hold keeps its fare, whatever the showing's is now
+ * @param {import("../localization/localization.js").Place} [heldPlace]
+ *   A held seat keeps the fare that it was held at, even if the showing's prices have changed
  */
 function saleLine(prices, seat, heldPlace) {
   const [current, currency] = [faresOf(prices, seat.id), currencyOf(prices)];
@@ -35,7 +36,8 @@ function saleLine(prices, seat, heldPlace) {
   return { seat, chosen: typeSelect, paid, fare, waive, price: () => parsePrice(paid.value, currency) };
 }
 
-/** @param {import("./seat-actions.js").SeatSelection} selection @param {import("../bookings/booking-actions.js").Hold} [staffHold] The house's hold of these seats */
+/** @param {import("./seat-actions.js").SeatSelection} selection
+ * @param {import("../bookings/booking-actions.js").Hold} [staffHold] The existing staff hold on these seats */
 export async function bookSeats({ shell, showing, seats, prices }, staffHold) {
   const [currency, hasTypes] = [currencyOf(prices), prices.ticket_types.length > 0];
   const lines = seats.map((seat) => saleLine(prices, seat, staffHold?.places.find((place) => place.seat === seat.id)));

@@ -1,9 +1,9 @@
 // @ts-check
-// Seats by what somebody typed.
+// Finds seats from names that staff type.
 
 /** @typedef {import("./hall-drawing.js").Seat} Seat */
 
-/** Those with this id or this name; "A1" finds the one of each floor.
+/** The seats with this id or label. "A1" matches seat A1 in every zone.
  * @param {import("../../seats/hall.js").Hall} hall @param {string} text @returns {Seat[]} */
 export function findSeatsByName(hall, text) {
   if (hall.byId.has(text)) return [hall.byId.get(text)];
@@ -11,7 +11,7 @@ export function findSeatsByName(hall, text) {
   return hall.seats.filter(({ id, label, row }) => ` ${id}`.toLowerCase() === needle || ` ${row.zone} ${label}`.toLowerCase().endsWith(needle));
 }
 
-/** The seats of a list such as "G7 G8", and the names that are not exactly one seat.
+/** Parses a list such as "G7 G8". Returns the seats, and in `unclear` the names that do not match exactly one seat.
  * @param {import("../../seats/hall.js").Hall} hall @param {string} text */
 export function parseSeatList(hall, text) {
   const names = text.split(/[,;]/).map((name) => name.trim()).filter(Boolean)

@@ -1,6 +1,6 @@
 // @ts-check
 // @served-as acts.js
-// Who did what, as the log has it.
+// The list of staff actions recorded in the log: who did what, and when.
 
 import { html, story as timelineList } from "../widgets/markup.js";
 import { counted as formatCount, moment as formatDateTime, say as localize, when as formatShortTime } from "../localization/localization.js";
@@ -44,7 +44,8 @@ const ACTION_LABELS = {
 /** @param {string} event */
 export const actionLabel = (event) => localize(...ACTION_LABELS[event] ?? [event, event]);
 
-/** The API's terse details, reworded. @param {string} event @param {string} detail @param {string | undefined} zone */
+/** Rewrites an action's terse `detail` text from the API in readable form.
+ * @param {string} event @param {string} detail @param {string | undefined} zone */
 function detailText(event, detail, zone) {
   if (event === "TicketsRemoved") {
     const tickets = (/** @type {string} */ count) => formatCount(Number(count), "queue ticket", "장");

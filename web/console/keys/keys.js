@@ -1,5 +1,5 @@
 // @ts-check
-// Who may do what, and who did?
+// The keys screen: lists, creates and withdraws staff keys, and shows the actions taken with them.
 
 import { deedOf as actionLabel, whoDidWhat as actionLog } from "./action-log.js";
 import { button, field, form, html, redraw, table } from "../widgets/markup.js";
@@ -75,7 +75,7 @@ function createKeyForm(shell) {
     shell.opening && new Option(`${shell.opening}…`, shell.opening));
   async function createKey() {
     shell.tell("");
-    // One try: a second one would find the name taken, and the key is told only once.
+    // No retries: the key is returned only once, and a second request would find the name taken.
     const created = await shell.desk.request("POST", "/v1/keys",
       { name: name.value, role: role.value, prefixes: prefix.value ? [prefix.value] : [] });
     name.value = "";

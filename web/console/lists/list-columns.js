@@ -1,5 +1,5 @@
 // @ts-check
-// What each list shows, and what it can be narrowed by.
+// The columns and filters of each list on the lists screen.
 
 import { HOUSE as STAFF_TICKET, arrivalOf as checkInSummary, awaitedUntil as awaitingPaymentText, markPaidBack as markRefunded, referenceOf, releaseUnpaid } from "../bookings/booking-actions.js";
 import { button, html } from "../widgets/markup.js";
@@ -8,7 +8,8 @@ import { listed as listedShowings } from "../showings/showing-search.js";
 
 /**
  * @typedef {{name: string, label: string, choices?: Record<string, string>}} Filter
- * @typedef {[head: string, cell: (row: any) => any, look?: string]} Column `wider` ones are left out on a phone.
+ * @typedef {[head: string, cell: (row: any) => any, look?: string]} Column
+ *   Columns with the class `wider` are hidden on phones.
  * @typedef {{title: string, filters: Filter[], columns: Column[]}} List
  */
 

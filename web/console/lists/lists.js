@@ -1,5 +1,5 @@
 // @ts-check
-// Which ones, how many, and how do I take them along?
+// The lists screen: filtered, paginated lists of bookings, refunds, holds and visitors, with downloads.
 
 import { doorList, doorListLinks } from "../door/door-list.js";
 import { typeCounts } from "../prices/fares.js";
@@ -13,10 +13,13 @@ import { listed as listedShowings, onlyListed as listedShowingsParam, searchFiel
 
 const PAGE_SIZE = 50;
 
-/** A spreadsheet reads 19,50 as a number only where the computer writes numbers so. @returns {Record<string, string>} */
+/** Requests decimal commas in CSV if the browser's locale uses them. Spreadsheets parse numbers by the computer's
+ * locale.
+ * @returns {Record<string, string>} */
 const decimalParam = () => ((1.5).toLocaleString(navigator.language).includes(",") ? { decimal: "comma" } : {});
 
-/** The sentence at the top. @param {Shell} shell @param {string} name @param {number} total @param {boolean} isUnfiltered */
+/** The headline above a list, with its count and totals.
+ * @param {Shell} shell @param {string} name @param {number} total @param {boolean} isUnfiltered */
 async function summary(shell, name, total, isUnfiltered) {
   if (isUnfiltered && name === "refunds") {
     const { total: due, refunds, next } = await shell.fresh("/refunds", { state: "due" });
@@ -55,7 +58,7 @@ function mountList(section, heading, shell, name, list) {
   const currentFilters = () => Object.fromEntries(controls.map((control) => [control.name, control.value.trim()]).filter(([, value]) => value));
   const rows = html("div", { class: "scroll", tabindex: 0, role: "region", "aria-label": list.title });
   const pagination = html("p", { class: "pages" });
-  /** `cursors` lead from the first page to this one. */
+  /** `cursors` holds the cursor of each page after the first, up to the current one. */
   let view = { filters: currentFilters(), cursors: /** @type {string[]} */ ([]) };
   let total = 0;
 
@@ -83,7 +86,7 @@ function mountList(section, heading, shell, name, list) {
   function applyFilters() {
     view = { filters: currentFilters(), cursors: [] };
     history.replaceState(history.state, "", shell.link("lists", { list: name, ...view.filters }));
-    // If the filter is refused, the old rows are not taken for its result.
+    // Clear the old rows, so that they are not mistaken for the result if the server rejects the filter.
     redraw(rows);
     redraw(pagination);
     return refresh();

@@ -1,7 +1,7 @@
 // @ts-check
 // @served-as say.js
-// The console's two languages. A sentence stands in both where it is used, so that none
-// can be missing in one.
+// Localisation and formatting for the console, in English and Korean. Both translations are written at the call site,
+// so that neither can be missing.
 
 import { money as formatMoney } from "../../shared/money.js";
 import { called as titleInLanguage } from "../../shared/words.js";
@@ -11,13 +11,14 @@ import { called as titleInLanguage } from "../../shared/words.js";
 
 export const language = () => (globalThis.document?.documentElement.lang === "ko" ? "ko" : "en");
 
-/** @template T @param {T} en @param {T} ko */
+/** Returns `en` or `ko`, according to the console's current language. @template T @param {T} en @param {T} ko */
 export const localize = (en, ko) => (language() === "ko" ? ko : en);
 
 /** @param {number} value */
 export const number = (value) => value.toLocaleString(language());
 
-/** "2 seats", "2석". @param {number} count @param {string} en One of them @param {string} ko */
+/** Formats a count with its noun: "2 seats", "2석".
+ * @param {number} count @param {string} en The singular noun @param {string} ko */
 export const formatCount = (count, en, ko) => number(count) + localize(` ${en}${count === 1 ? "" : "s"}`, ko);
 
 /** @param {number} count */
@@ -26,7 +27,7 @@ export const formatPeople = (count) => number(count) + localize(count === 1 ? " 
 /** @param {Price} price */
 export const money = (price) => formatMoney(language(), price);
 
-/** Prices added up, each currency for itself; empty where nothing has a price.
+/** Sums prices per currency and formats the totals. Returns an empty string if there are no prices.
  * @param {(Price | null | undefined)[]} prices */
 export function formatTotals(prices) {
   /** @type {Map<string, number>} */
@@ -40,7 +41,7 @@ export function formatTotals(prices) {
 /** @param {{title: string, titles?: Record<string, string>}} item @returns {string} */
 export const localizedTitle = (item) => titleInLanguage(language(), item);
 
-/** A showing's title with its venue, because every cinema has a "Hall 1".
+/** A showing's title, prefixed with its venue, because every cinema has a "Hall 1".
  * @param {Parameters<typeof localizedTitle>[0] & {venue?: string | null}} showing */
 export function showingName(showing) {
   const [title, venue] = [localizedTitle(showing), showing.venue];
@@ -52,7 +53,7 @@ export function showingName(showing) {
  * @returns {(at: number | string, zone?: string | null) => string}
  */
 function timeFormatter(options) {
-  /** Making a format takes far longer than using it. @type {Map<string, Intl.DateTimeFormat>} */
+  /** Cached, because creating a formatter is much slower than using one. @type {Map<string, Intl.DateTimeFormat>} */
   const formats = new Map();
   return (at, zone) => {
     const cacheKey = `${language()} ${zone}`;
@@ -70,17 +71,18 @@ const formatWithoutYear = timeFormatter({ weekday: "short", day: "numeric", mont
 const formatWithYear = timeFormatter({ weekday: "short", day: "numeric", month: "short", year: "numeric" });
 const HALF_YEAR_MS = 182 * 86_400_000;
 
-/** With its year where that is not plain, so that a mistyped one is seen. @type {typeof formatTime} */
+/** Formats a date and time. Adds the year if it is more than six months away, so that a mistyped year is noticed.
+ * @type {typeof formatTime} */
 export const formatDateTime = (at, zone) => (Math.abs(new Date(at).getTime() - Date.now()) < HALF_YEAR_MS ? formatWithoutYear : formatWithYear)(at, zone);
 
-/** The time alone on the same day, else with its day.
+/** Formats only the time if `at` is today, and otherwise the date and time.
  * @param {number | string} at @param {string | null} [zone] */
 export function formatShortTime(at, zone) {
   const day = (/** @type {number | string} */ time) => formatDateTime(time, zone).replace(formatTime(time, zone), "");
   return day(at) === day(Date.now()) ? formatTime(at, zone) : formatDateTime(at, zone);
 }
 
-/** Seats as people call them: "Stalls G7, G8". @param {Place[]} places */
+/** Formats seats for display: "Stalls G7, G8". @param {Place[]} places */
 export function placeNames(places) {
   return places.map(({ zone, row, number: seatNumber, seat, row_label: rowLabel, seat_label: seatLabel }, index) => {
     const defaultName = seatNumber ? `${row}${/\d$/.test(row) ? "-" : ""}${seatNumber}` : seat;

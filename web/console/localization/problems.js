@@ -1,7 +1,7 @@
 // @ts-check
-// The API's problems in Korean. Its own titles and details are English.
+// Korean translations of the API's error responses, whose titles and details are in English.
 
-/** By the problems that staff can cause. @type {Record<string, string | undefined>} */
+/** Messages by problem type, for the errors that staff can cause. @type {Record<string, string | undefined>} */
 const KOREAN_BY_KIND = {
   "already-in": "이미 입장한 예매입니다.",
   archived: "보관된 티켓 오픈은 변경할 수 없습니다.",
@@ -37,7 +37,7 @@ const KOREAN_BY_KIND = {
   "wrong-state": "지금 판매 상태에서는 할 수 없습니다.",
 };
 
-/** What an `invalid` problem means, by its field. @type {Record<string, string | undefined>} */
+/** Messages for `invalid` problems, by the name of the rejected field. @type {Record<string, string | undefined>} */
 const KOREAN_BY_INVALID_FIELD = {
   closes_at: "판매 종료 시각이 올바르지 않습니다.",
   drains_at: "대기열 마감 시각이 올바르지 않습니다.",
@@ -52,7 +52,8 @@ const KOREAN_BY_INVALID_FIELD = {
 /** @param {Record<string, any>} problem @returns {string} */
 export const problemKind = ({ type }) => type?.split(":").pop() ?? "";
 
-/** The English detail follows only where the Korean does not name the cause. @param {Record<string, any>} problem */
+/** The Korean message for a problem document. Appends the English detail only if there is no specific translation.
+ * @param {Record<string, any>} problem */
 export function koreanMessage(problem) {
   const { field, detail, title, seat, seats = seat ? [seat] : [] } = problem;
   const translation = problemKind(problem) === "invalid" ? KOREAN_BY_INVALID_FIELD[field] : KOREAN_BY_KIND[problemKind(problem)];

@@ -1,14 +1,14 @@
 // @ts-check
-// Times as the clock of a venue shows them, wherever the browser is.
+// Converts between timestamps and a venue's local time, independently of the browser's time zone.
 
-/** @typedef {{local: string, later?: boolean}} LocalTime On the venue's clock; `later` says which, where it shows that twice */
+/** @typedef {{local: string, later?: boolean}} LocalTime
+ *   A venue's wall-clock time. `later` selects the second occurrence of a time that daylight saving repeats. */
 
 const DAY_MS = 86_400_000;
 
-/** What the clock there shows, as a field of the type `datetime-local` has it.
+/** The local time in `timeZone`, in the format of a `datetime-local` input.
  * @param {number} ms
- * @param {string} timeZone
- */
+ * @param {string} timeZone */
 export function wallClock(ms, timeZone) {
   const format = new Intl.DateTimeFormat("en", {
     timeZone, hourCycle: "h23", year: "numeric", month: "2-digit", day: "2-digit", hour: "2-digit", minute: "2-digit",
@@ -17,18 +17,16 @@ export function wallClock(ms, timeZone) {
   return `${year}-${month}-${day}T${hour}:${minute}`;
 }
 
-/** How many milliseconds the clock there is ahead of UTC.
+/** The UTC offset of `zone` at the time `ms`, in milliseconds.
  * @param {number} ms
- * @param {string} zone
- */
+ * @param {string} zone */
 export const utcOffsetMs = (ms, zone) => Date.parse(`${wallClock(ms, zone)}Z`) - Math.floor(ms / 60_000) * 60_000;
 
-/** When the clock there shows `local`, the earlier first: never in the hour that it skips,
- * and twice in the one that it repeats.
+/** The timestamps at which the local time in `zone` is `local`, earliest first. There are none in the hour that
+ * daylight saving skips, and two in the hour that it repeats.
  * @param {string} local
  * @param {string} zone
- * @returns {number[]}
- */
+ * @returns {number[]} */
 export function possibleTimestamps(local, zone) {
   const asUtc = Date.parse(`${local}Z`);
   if (Number.isNaN(asUtc)) return [];
@@ -36,13 +34,16 @@ export function possibleTimestamps(local, zone) {
   return [...offsets].filter((offset) => Number.isFinite(offset) && utcOffsetMs(asUtc - offset, zone) === offset).map((offset) => asUtc - offset);
 }
 
-/** NaN where there is no such time, or it is not said which of two. @param {LocalTime} time @param {string} zone */
+/** Converts a local time to a timestamp. Returns NaN if the time does not exist, or is ambiguous and `later` is not
+ * set.
+ * @param {LocalTime} time @param {string} zone */
 export function toTimestamp({ local, later }, zone) {
   const timestamps = possibleTimestamps(local, zone);
   return timestamps[timestamps.length > 1 ? Number(later) : 0] ?? NaN;
 }
 
-/** To the minute. @param {number} ms @param {string} zone @returns {LocalTime} */
+/** Converts a timestamp to a local time, truncated to the minute.
+ * @param {number} ms @param {string} zone @returns {LocalTime} */
 export function toLocalTime(ms, zone) {
   const local = wallClock(ms, zone);
   const [, secondOccurrence] = possibleTimestamps(local, zone);

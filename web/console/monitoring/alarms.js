@@ -1,17 +1,17 @@
 // @ts-check
-// What turns the line red: only what needs somebody now. The first that is true wins.
+// The alarms that turn the status banner red. Each needs immediate attention, and only the first active one is shown.
 
 import { counted as formatCount, number, people as formatPeople, say as localize, when as formatShortTime } from "../localization/localization.js";
 import { concentration as dominantSource, liveTickets } from "../sources/source-report.js";
 
 /**
  * @typedef {Pick<import("../shell/shell.js").Shell, "status" | "watch" | "zone" | "now">} SaleContext
- * @typedef {{name: string, says: string, more: string}} Banner
+ * @typedef {{name: string, says: string, more: string}} Banner `says` is the headline and `more` the detail.
  * @typedef {(sale: SaleContext) => Banner | false | null | undefined} Alarm
  */
 
 const NO_ADMISSIONS_S = 120;
-/** Whoever joins a quiet line waits a moment, and that is no alarm. */
+/** Visitors may wait this long despite free capacity. A short wait after joining a quiet queue is normal. */
 const FREE_CAPACITY_GRACE_MS = 10_000;
 const MAX_CLOCK_SKEW_MS = 2_000;
 const RECEIVER_FAILING_MS = 5 * 60_000;
@@ -20,13 +20,14 @@ const LONG_PAUSE_MS = 10 * 60_000;
 
 const seconds = (/** @type {number} */ ms) => number(Math.round(Math.abs(ms) / 1_000));
 
-/** How old the figures are that visitors and staff see. @param {SaleContext["watch"]} monitor */
+/** How stale the queue and booking views are, which supply the numbers that visitors and staff see.
+ * @param {SaleContext["watch"]} monitor */
 export const viewAgeMs = ({ views }) => Math.max(views.queue?.ageMs ?? 0, views.booking?.ageMs ?? 0);
 
 /** @param {import("./sale-monitor.js").Receiver} receiver @param {number} now */
 export const isReceiverFailing = ({ next }, now) => next !== null && next.attempts > 0 && now - Date.parse(next.since) > RECEIVER_FAILING_MS;
 
-/** The pause that lasts. @param {SaleContext} sale */
+/** The staff action that started the current pause, or null if there is none. @param {SaleContext} sale */
 export function currentPause({ status, watch: monitor }) {
   const last = monitor.acts.find(({ what }) => what === "OpeningPaused" || what === "OpeningResumed");
   return status.state === "paused" && last?.what === "OpeningPaused" ? last : null;
@@ -55,7 +56,7 @@ function admissionsStuckAlarm(sale) {
   const { flowing: flowDocument, roomSince, policy } = monitor;
   if (!flowDocument || roomSince === null || sale.now() - roomSince < FREE_CAPACITY_GRACE_MS || viewAgeMs(monitor) > STALE_AFTER_MS) return null;
   const occupied = status.admitted + status.inside;
-  // The rules keep people back for whom no seat would be left.
+  // With `only_while_seats_last`, the policy deliberately holds back visitors for whom no seat would be left.
   if (status.sold_out || (policy?.only_while_seats_last && occupied > 0)) return null;
   const free = number(status.rate.capacity - occupied);
   return flowDocument.buckets.slice(-NO_ADMISSIONS_S / flowDocument.bucket_s - 1).every(({ admitted }) => admitted === 0) && {
@@ -140,8 +141,9 @@ function longPauseAlarm(sale) {
   };
 }
 
-/** A server without a database has only this device to be compared with, which may be the
- * one that is wrong: so this hides no other alarm. @type {Alarm} */
+/** A server without a database can compare its clock only with this device's, which may be the wrong one. This alarm
+ * therefore has the lowest priority.
+ * @type {Alarm} */
 const deviceClockAlarm = ({ watch: { instances, serverAheadMs: skewMs } }) =>
   Math.abs(skewMs) > MAX_CLOCK_SKEW_MS && instances.every(({ clock_off_ms: ms }) => ms === null) && {
     name: "clock",

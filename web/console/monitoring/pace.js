@@ -1,14 +1,16 @@
 // @ts-check
-// How fast seats sell after cancellations, and when the last one goes at that pace.
+// Computes the net sales rate after cancellations, and forecasts when the seats will sell out.
 
-/** @typedef {{minute: string, booked: number, cancelled: number}} SoldMinute One showing's seats in the report's `sell_through` */
+/** @typedef {{minute: string, booked: number, cancelled: number}} SoldMinute
+ *   One showing's sales in one minute, from the report's `sell_through` */
 
 const MINUTE_MS = 60_000;
 const PACE_WINDOW_MS = 10 * MINUTE_MS;
-/** Short enough to notice that a rush has turned into an exchange of seats. */
+/** A second, shorter window, which detects early that cancellations have started to offset bookings. */
 const RECENT_WINDOW_MS = 2 * MINUTE_MS;
 
-/** `[time, seats booked]` at the start and end of each minute with a change. @param {SoldMinute[]} minutes */
+/** The cumulative sales series: `[time, seats booked]` at the start and end of each minute with a change.
+ * @param {SoldMinute[]} minutes */
 export function soldOverTime(minutes) {
   /** @type {Map<number, number>} */
   const changes = new Map();
@@ -17,7 +19,7 @@ export function soldOverTime(minutes) {
   return [...changes].sort(([a], [b]) => a - b).flatMap(([at, change]) => [[at, sum], [at + MINUTE_MS, sum += change]]);
 }
 
-/** Whether cancellations undo at least half of the bookings since `from`. What remains of the pace is then mostly noise.
+/** Whether cancellations offset at least half of the bookings since `from`. The net sales rate is then mostly noise.
  * @param {SoldMinute[]} minutes @param {number} from */
 function isOffsetByCancellations(minutes, from) {
   const recent = minutes.filter(({ minute }) => Date.parse(minute) >= from);
@@ -25,11 +27,12 @@ function isOffsetByCancellations(minutes, from) {
   return cancelled > 0 && 2 * cancelled >= booked;
 }
 
-/** `goneAt` is null unless the seats will sell out before the close.
- * @param {SoldMinute[]} minutes @param {{booked: number, free: number, held: number}} seats Now
+/** Returns the net seats sold per minute, and the forecast sell-out time `goneAt`. That is null unless the seats will
+ * sell out before the opening closes.
+ * @param {SoldMinute[]} minutes @param {{booked: number, free: number, held: number}} seats The current counts
  * @param {{state: string, opens_at: string, closes_at: string}} status @param {number} now */
 export function paceOf(minutes, { booked, free, held }, { state, opens_at: opensAt, closes_at: closesAt }, now) {
-  // The report counts whole minutes.
+  // Start at a minute boundary, because the report has one row per minute.
   const from = Math.max(Math.floor((now - PACE_WINDOW_MS) / MINUTE_MS) * MINUTE_MS, Date.parse(opensAt));
   if (minutes.length === 0 || now - from < MINUTE_MS) return { perMinute: 0, goneAt: null };
   const bookedBefore = minutes.filter(({ minute }) => Date.parse(minute) + MINUTE_MS <= from).reduce((sum, row) => sum + row.booked - row.cancelled, 0);

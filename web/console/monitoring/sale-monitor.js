@@ -1,6 +1,6 @@
 // @ts-check
 // @served-as watch.js
-// What the console knows of the running evening beside its status, and since when things are so.
+// Polls the data that the console needs besides an opening's status, and tracks how long conditions have lasted.
 
 import { without as ignoreApiError } from "../shell/api-client.js";
 import { Flow } from "../flow.js";
@@ -22,37 +22,38 @@ import { SourceReport } from "../sources/source-report.js";
  */
 
 const SLOW_POLL_MS = 6_000;
-/** The report is heavy, and changes by the minute. */
+/** The report is expensive, and changes only once a minute. */
 const REPORT_POLL_MS = 30_000;
-/** An instance that did not answer for so long is not counted any more. */
+/** An instance that has not responded for this long is dropped from the list. */
 const INSTANCE_EXPIRY_MS = 30_000;
 const MAX_QUEUE_POINTS = 2_000;
 
 export class SaleMonitor {
   flow = new Flow();
   sources = new SourceReport();
-  /** @type {Schemas["FlowDocument"] | null} */
+  /** The latest response of `/flow`. @type {Schemas["FlowDocument"] | null} */
   flowing = null;
   /** @type {{total: SalesFigures & {bookings: number}, showings: ShowingSales[]} | null} */
   sales = null;
   /** @type {Record<string, Schemas["ViewDocument"] & {ageMs: number, end: number, since: number}>} */
   views = {};
-  /** Null while they cannot be read. @type {Receiver[] | null} */
+  /** The webhook receivers, or null if the last request for them failed. @type {Receiver[] | null} */
   receivers = null;
-  /** @type {Schemas["ActDocument"][]} */
+  /** The staff actions, newest first. @type {Schemas["ActDocument"][]} */
   acts = [];
   /** @type {Schemas["RulesDocument"] | null} */
   policy = null;
-  /** `[time, seats booked]` at the ends of minutes. @type {number[][]} */
+  /** The cumulative sales series: `[time, seats booked]` at minute boundaries. @type {number[][]} */
   sold = [];
-  /** `[time, people in line]`, since this page looks. @type {number[][]} */
+  /** The queue length series: `[time, visitors waiting]`, sampled since this page opened. @type {number[][]} */
   line = [];
   serverAheadMs = 0;
-  /** @type {number | null} */
+  /** Since when polling has been failing, or null if the last poll succeeded. @type {number | null} */
   unheardSince = null;
-  /** Since when people wait although there is room. @type {number | null} */
+  /** Since when visitors have been waiting although the seat window has free capacity. @type {number | null} */
   roomSince = null;
-  /** The message while seats were left: it cannot have said that there are none. @type {string | null} */
+  /** The operator's message from before the sell-out. If it is still shown, the sell-out has not been announced.
+   * @type {string | null} */
   earlierMessage = null;
   /** @type {Map<string, InstanceVitals>} */
   #instances = new Map();
@@ -68,10 +69,10 @@ export class SaleMonitor {
 
   get instances() { return [...this.#instances.values()]; }
 
-  /** After a command, what is seldom read is read at once. */
+  /** Makes the next refresh reload the staff actions and the policy. Called after a command. */
   hurry() { this.#nextReadAt.seldom = 0; }
 
-  /** @param {Status} status */
+  /** Fetches the latest data, and updates the series and timers. @param {Status} status */
   async look(status) {
     const shell = this.#shell;
     this.#readReport();
@@ -96,9 +97,10 @@ export class SaleMonitor {
     /** @type {Schemas["ViewsDocument"]} */
     const { views, server_time: time } = await this.#shell.read("/views");
     const now = Date.parse(time);
-    // Only what the way there and back cannot explain.
+    // Count only the clock difference that the request's round-trip time cannot explain.
     this.serverAheadMs = now - Math.min(Math.max(now, requestedAt), Date.now());
-    // A busy view is always a little behind: it is as old as the end of the log that it has not reached yet.
+    // A busy view always lags a little. Its age is measured from when we first saw a log end that it has still not
+    // reached.
     this.views = Object.fromEntries(Object.entries(views).map(([name, view]) => {
       const previous = this.views[name];
       const { end, since } = view.behind && view.position < previous?.end ? previous : { end: view.position + (view.behind ?? 0), since: now };
@@ -106,7 +108,7 @@ export class SaleMonitor {
     }));
   }
 
-  // A balancer takes GET to `query`, and POST to `command`.
+  // The load balancer routes GET to a `query` instance and POST to a `command` instance, so both methods are used.
   async #readVitals() {
     for (const [name, { heardAt }] of this.#instances) {
       if (Date.now() - heardAt > INSTANCE_EXPIRY_MS) this.#instances.delete(name);
@@ -124,7 +126,7 @@ export class SaleMonitor {
     [{ acts: this.acts }, { policy: this.policy }] = await Promise.all([this.#shell.fresh("/acts"), this.#shell.fresh("/policy")]);
   }
 
-  // Nothing waits for it: it is a chart and a guess.
+  // Callers do not await this, because the report feeds only a chart and a forecast.
   async #readReport() {
     if (Date.now() < this.#nextReadAt.report) return;
     this.#nextReadAt.report = Date.now() + REPORT_POLL_MS;

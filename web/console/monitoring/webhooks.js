@@ -1,5 +1,5 @@
 // @ts-check
-// Does everybody know what they have to know?
+// The webhooks screen: each receiver's delivery status and dead letters.
 
 import { isSilent as isReceiverFailing } from "./alarms.js";
 import { button, html, redraw, table } from "../widgets/markup.js";

@@ -1,5 +1,6 @@
 // @ts-check
-// The step "where": halls that are made here, read from files or taken from earlier openings, and their showings.
+// The new-opening wizard's "Where" step: halls and their showings. A hall is built in a form, imported from a file or
+// copied from an earlier opening.
 
 import { nameOf as hallName, slug, typedPrices as editablePrices, unused as uniqueId } from "./draft.js";
 import { base64, choice as selectInput, files as fileInput, input as boundInput, timeField, titleFields } from "../widgets/draft-fields.js";
@@ -19,9 +20,10 @@ import { say as localize, titled as localizedTitle } from "../localization/local
 /** @param {string} hall */
 const blankShowing = (hall) => ({ hall, titles: { en: "", ko: "" }, starts: { local: "" }, ends: { local: "" } });
 
-/** What comes again from the same source is the mended one, and keeps its showings.
- * @param {StepContext} context @param {string} name @param {Pick<DraftHall, "source" | "plan" | "faults" | "layout" | "upload" | "ignored">} parsed
- */
+/** Adds a hall to the draft. A hall from the same source is treated as a correction: it replaces the old one and keeps
+ * its showings.
+ * @param {StepContext} context @param {string} name
+ * @param {Pick<DraftHall, "source" | "plan" | "faults" | "layout" | "upload" | "ignored">} parsed */
 function addHall({ draft, again: rerender }, name, parsed) {
   draft.isRoomOnly = false;
   const existing = draft.halls.find(({ source }) => source && source === parsed.source);
@@ -33,7 +35,9 @@ function addHall({ draft, again: rerender }, name, parsed) {
   rerender();
 }
 
-/** A plan that usher refused, if it can be drawn at all: a fault is found sooner in a picture. @param {string} encoded */
+/** Parses a plan that the server rejected, because errors are easier to spot in a drawing. Returns null if it cannot be
+ * drawn.
+ * @param {string} encoded */
 function drawablePlan(encoded) {
   try {
     const bytes = Uint8Array.from(atob(encoded), (char) => char.charCodeAt(0));
@@ -69,7 +73,7 @@ function earlierHallPicker(context) {
   const planButtons = html("p", { class: "acts earlier" });
   const copyPlan = async (/** @type {string} */ opening, /** @type {string} */ plan) => {
     const { seating, details } = await api.read(`/v1/openings/${opening}/plans/${plan}`);
-    // When seats went on sale then says nothing of this opening.
+    // Drop `opens_at`: the earlier opening's on-sale times do not apply to this one.
     addHall(context, plan, { source: `${opening}/${plan}`, faults: [], plan: { seating, details: { ...details, opens_at: {} } } });
   };
   const listPlans = async (/** @type {string} */ opening) => {
@@ -81,7 +85,8 @@ function earlierHallPicker(context) {
   return [field(localize("Or a hall of an earlier opening", "또는 지난 예매의 상영관"), selectInput("earlier", choices, "", listPlans)), planButtons];
 }
 
-/** The editor of plans knows no wheelchair places, so they are named here. @param {StepContext} context @param {any} details @param {Seat[]} seats */
+/** A form that marks special seats, because the plan editor's format has no wheelchair spaces or other seat kinds.
+ * @param {StepContext} context @param {any} details @param {Seat[]} seats */
 function kindsForm({ shell, again: rerender }, details, seats) {
   const seatsInput = html("input", { name: "seats", required: true, size: 10, placeholder: seats.slice(0, 2).map(({ label }) => label).join(", ") });
   const kind = selectInput("kind", [...kindNames(), ["", localize("Ordinary", "일반석")]], "wheelchair");
@@ -113,7 +118,8 @@ function showingFields(context, hall) {
   return html("ul", { class: "dates", "aria-label": localize("Showings", "회차") }, lines);
 }
 
-/** The drawing, and what is so of it. @param {StepContext} context @param {DraftHall} hall */
+/** An imported hall's drawing, with its statistics and the form for special seats.
+ * @param {StepContext} context @param {DraftHall} hall */
 function importedHallPreview(context, { plan, faults, source, ignored }) {
   if (!plan) return null;
   const { figure, figures, seats } = hallPreview(plan);

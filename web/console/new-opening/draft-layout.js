@@ -1,5 +1,5 @@
 // @ts-check
-// The form of a hall that is made from rows and seats per row.
+// The form that defines a hall by its number of rows and seats per row.
 
 import { choice as selectInput } from "../widgets/draft-fields.js";
 import { MOST_ROWS, MOST_SEATS, planOf as buildPlan } from "../plans/hall-layout.js";
@@ -13,8 +13,8 @@ import { say as localize } from "../localization/localization.js";
 const MAX_CATEGORIES = 12;
 
 /**
- * Makes the hall's plan again. A layout with a problem leaves the last good plan in the preview.
- * Prices follow a category that is renamed, and go with categories and seats that are removed.
+ * Rebuilds the hall's plan from its layout. If the layout is invalid, the preview keeps the last valid plan. A renamed
+ * category keeps its prices; the prices of removed categories and seats are dropped.
  * @param {Pick<DraftHall, "plan" | "amounts" | "seatAmounts" | "types">} hall @param {Layout} layout
  */
 export function rebuildPlan(hall, layout) {

@@ -1,5 +1,5 @@
 // @ts-check
-// The step "prices": typed by category and ticket type, or read from a table.
+// The new-opening wizard's "Prices" step. Prices are typed per category and ticket type, or imported from a table.
 
 import { amountInput, priceOf as parsePrice, unclearAmount as invalidAmountMessage } from "../prices/amounts.js";
 import { detailsOf, nameOf as hallName, seatsOf, typedPrices as editablePrices } from "./draft.js";
@@ -12,11 +12,10 @@ import { typeFault as ticketTypesError, typesEditor } from "../prices/ticket-typ
 /** @typedef {import("./draft.js").StepContext} StepContext */
 /** @typedef {import("./draft.js").DraftHall} DraftHall */
 
-/** A table counts whole or not at all.
- * @param {StepContext} context @param {DraftHall} hall @param {import("./draft.js").Upload} upload
- */
+/** Imports a price table. If the table has any error, none of it is applied.
+ * @param {StepContext} context @param {DraftHall} hall @param {import("./draft.js").Upload} upload */
 async function importPriceTable({ shell, again: rerender }, hall, upload) {
-  // Half-typed ticket types would be refused as a fault of the plan.
+  // Omit incomplete ticket types, which the server would report as an error in the plan.
   const details = detailsOf(ticketTypesError(hall.types, hall.currency) ? { ...hall, types: [] } : hall);
   const encodedPlan = await base64(new Blob([JSON.stringify({ seating: hall.plan?.seating, details })]));
   const request = { plan: encodedPlan, prices: upload.bytes, currency: hall.currency || undefined, ...upload.answers };
@@ -35,7 +34,7 @@ function priceTableErrors(context, hall) {
   const file = hall.table;
   const ignored = ignoredText({ lines: hall.ignoredPrices ?? [] });
   if (!file) return ignored && html("small", {}, localize(`Ignored as a title, total or footnote: ${ignored}`, `제목, 합계, 주석으로 보고 읽지 않은 부분: ${ignored}`));
-  // Every line would say the same.
+  // A missing currency gives the same error on every line, so show it once.
   const faults = file.faults[0].cause === "no-currency" ? file.faults.slice(0, 1) : file.faults;
   return html("div", { role: "alert" },
     fileErrorList(file, faults, (answers) => importPriceTable(context, hall, { ...file, answers })),

@@ -1,5 +1,6 @@
 // @ts-check
-// The step "check": the draft is played by visitors that usher makes up, and judged.
+// The new-opening wizard's "Check" step: rehearses the draft with simulated visitors, and shows whether every rule
+// held.
 
 import { Refused as ApiError } from "../shell/api-client.js";
 import { bodyOf as requestBody } from "./draft.js";
@@ -27,7 +28,7 @@ export function verdictText(report) {
   return report.verdict.held ? localize("every rule held", "모든 규칙이 지켜짐") : localize("a rule was broken", "지켜지지 않은 규칙이 있음");
 }
 
-/** What each line of an answer says, as it comes. @param {Response} response */
+/** Yields each JSON line of a streaming response as it arrives. @param {Response} response */
 async function* readJsonLines({ body }) {
   const reader = /** @type {ReadableStream} */ (body).pipeThrough(new TextDecoderStream()).getReader();
   for (let rest = ""; ;) {

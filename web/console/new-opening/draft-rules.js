@@ -1,5 +1,5 @@
 // @ts-check
-// The step "rules": the policy and its later phases.
+// The new-opening wizard's "Rules" step: the policy and its later phases.
 
 import { appliesTo } from "./draft.js";
 import { read as readInput } from "../widgets/edits.js";

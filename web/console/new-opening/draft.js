@@ -1,6 +1,5 @@
 // @ts-check
-// An opening that is not published yet: what was typed, what it still lacks, and what
-// usher is sent of it.
+// The draft of an unpublished opening: its data, its validation, and the request that publishes it.
 
 import { amountsOf as amountTexts, priceOf as parsePrice, pricesOf as parsePrices } from "../prices/amounts.js";
 import { beaconAfter } from "../rules/beacon.js";
@@ -22,20 +21,21 @@ import { instant as toTimestamp } from "../localization/venue-time.js";
  *
  * @typedef {object} DraftHall
  * @property {string} id
- * @property {string} source The file or the opening that it came from; empty if it was made here
- * @property {import("../plans/hall-layout.js").Layout} [layout] Of a hall that was made here
- * @property {Upload} [upload] A file about which there is, or was, a question
- * @property {{lines: number[], columns: string[]}} [ignored] What was not used of its table
- * @property {number[]} [ignoredPrices] The lines that were not used of its price table
- * @property {{seating: any, details?: any} | null} plan With faults, as far as it can be drawn
+ * @property {string} source The file or opening that the hall came from; empty if it was built in the form
+ * @property {import("../plans/hall-layout.js").Layout} [layout] Set if the hall was built in the form
+ * @property {Upload} [upload] The uploaded file, kept if the import needs or needed an answer from the user
+ * @property {{lines: number[], columns: string[]}} [ignored]
+ *   The lines and columns of the seat table that the import skipped
+ * @property {number[]} [ignoredPrices] The lines of the price table that the import skipped
+ * @property {{seating: any, details?: any} | null} plan If the import had errors, the part that can still be drawn
  * @property {FileError[]} faults
  * @property {string} currency
- * @property {Map<string, string>} amounts By category, as people write them
+ * @property {Map<string, string>} amounts The price texts as typed, by category
  * @property {Map<string, string>} seatAmounts
  * @property {import("../prices/ticket-types.js").EditableTicketType[]} types
  * @property {string} [venue]
  * @property {string} [region]
- * @property {Upload & {faults: FileError[]}} [table] A table of prices that was not understood
+ * @property {Upload & {faults: FileError[]}} [table] A price table that failed to import
  *
  * @typedef {object} Draft
  * @property {string} key
@@ -50,23 +50,24 @@ import { instant as toTimestamp } from "../localization/venue-time.js";
  * @property {DraftHall[]} halls
  * @property {{hall: string, titles: Titles, starts: LocalTime, ends: LocalTime, externalId?: string}[]} showings
  * @property {boolean} isRoomOnly A waiting room for another site, without halls or showings
- * @property {Record<string, any>} policy As typed; `policyOf` is what applies
+ * @property {Record<string, any>} policy The values as typed; `policyOf` returns the effective policy
  * @property {import("../rules/phases.js").EditablePhase[]} phases
- * @property {any} [rehearsal] Its report, until something changes that was played
+ * @property {any} [rehearsal] The last rehearsal's report; cleared when the halls, prices or rules change
  *
- * @typedef {object} StepContext What a step works with
+ * @typedef {object} StepContext What the wizard passes to each step
  * @property {Draft} draft
  * @property {import("../shell/shell.js").Shell} shell
- * @property {() => void} changed Keeps the draft
- * @property {() => void} again Keeps it, and draws the step anew
- * @property {(make: () => import("../widgets/markup.js").Content) => HTMLElement} live What follows each change
- * @property {AbortSignal} left
+ * @property {() => void} changed Saves the draft and updates the `live` elements
+ * @property {() => void} again Saves the draft and renders the whole step again
+ * @property {(make: () => import("../widgets/markup.js").Content) => HTMLElement} live
+ *   Creates an element that is rendered again after each change
+ * @property {AbortSignal} left Aborts when the user leaves the step
  */
 
 const LATE_SALES_WARNING_S = 3_600;
 
-/** Unlike the API's defaults, these rules need no shop, call nobody into a sold-out hall, sell no showing that has begun,
- * and limit scripts and resellers.
+/** A new draft. Unlike the API's defaults, its policy works without a shop, admits nobody once seats are sold out,
+ * stops selling a showing when it starts, and limits bots and resellers.
  * @param {string} key @param {string} zone @param {boolean} hasShop @returns {Draft} */
 export const blankDraft = (key, zone, hasShop) => ({
   key, zone, id: "", titles: { en: "", ko: "" }, poster: "", opens: { local: "" }, drains: { local: "" }, closes: { local: "" }, halls: [], showings: [],
@@ -78,7 +79,8 @@ export const blankDraft = (key, zone, hasShop) => ({
   },
 });
 
-/** A draft that an earlier release stored lacks the newer fields. @param {Draft} stored @param {Draft} empty @returns {Draft} */
+/** Fills in the fields that a draft saved by an earlier release lacks.
+ * @param {Draft} stored @param {Draft} empty @returns {Draft} */
 export const withDefaults = (stored, empty) => ({
   ...empty, ...stored, policy: { ...empty.policy, ...stored.policy },
   halls: stored.halls.map((hall) => ({ ...hall, types: hall.types ?? [] })),
@@ -114,13 +116,15 @@ export const displayTitle = ({ en, ko }) => localize(en.trim() || ko.trim(), ko.
 /** @param {DraftHall} hall @returns {string} */
 export const hallName = ({ plan, source }) => String(plan?.seating.name || source);
 
-/** The prices of a plan's details, as if they were typed. @param {any} details @param {string} currency Where they name none */
+/** Converts a plan's prices to the editable texts of a draft.
+ * @param {any} details @param {string} currency The fallback if the plan has no prices */
 export const editablePrices = ({ category_prices: categories = {}, seat_prices: seats = {}, ticket_types: types }, currency) => ({
   amounts: amountTexts(categories), seatAmounts: amountTexts(seats), types: editableTypes(types),
   currency: /** @type {string} */ (Object.values({ ...categories, ...seats })[0]?.currency ?? currency),
 });
 
-/** Each seat of a good hall with its category, and what was typed as its price. @param {DraftHall} hall */
+/** A hall's seats, each with its category and price text. Empty if the hall has import errors.
+ * @param {DraftHall} hall */
 export function seatsOf({ plan, faults, amounts, seatAmounts }) {
   const zones = /** @type {{rows: {seats: {seat_guid: string, category?: string}[]}[]}[]} */ (faults.length > 0 ? [] : plan?.seating.zones);
   return zones.flatMap(({ rows }) => rows).flatMap(({ seats }) => seats)
@@ -130,7 +134,7 @@ export function seatsOf({ plan, faults, amounts, seatAmounts }) {
 /** @param {DraftHall} hall */
 export function detailsOf(hall) {
   const { amounts, seatAmounts, types, currency } = hall;
-  // A seat without a category can only have a price of its own.
+  // A seat without a category can be priced only through `seat_prices`.
   const uncategorised = seatsOf(hall).filter(({ category }) => !category).map(({ id, amount }) => [id, amount]);
   return {
     ...hall.plan?.details, category_prices: parsePrices(amounts, currency), seat_prices: parsePrices([...uncategorised, ...seatAmounts], currency),
@@ -145,7 +149,7 @@ function hallError({ layout, faults, source }) {
   return faults.length > 0 && localize(`${source} has a fault`, `${source} 파일에 오류가 있습니다`);
 }
 
-/** A hall has a price for every seat, or for none. @param {DraftHall} hall */
+/** Validates a hall's prices: either every seat has one, or none does. @param {DraftHall} hall */
 function priceError(hall) {
   const [name, amounts] = [hallName(hall), [...new Set(seatsOf(hall).map(({ amount }) => amount))]];
   if (hall.table) return localize(`${hall.table.name} is not understood`, `${hall.table.name} 파일을 이해하지 못했습니다`);
@@ -163,10 +167,9 @@ function ruleError({ range, unit = 1, usual: defaultValue, says: label }, value)
   return !isValid && localize(`From ${min} to ${max} ${label}`, `${min}~${max}${label}`);
 }
 
-/** What is missing before people can buy, by step.
+/** The errors that prevent publishing a draft, by wizard step.
  * @param {Draft} draft @param {number} now @param {string[]} takenIds The ids of other openings
- * @returns {Record<string, string[]>}
- */
+ * @returns {Record<string, string[]>} */
 export function validateDraft(draft, now, takenIds) {
   const [{ halls, showings, zone }, policy] = [draft, policyOf(draft)];
   const [id, [opensAt, drainsAt, closesAt]] = [draftId(draft), [draft.opens, draft.drains, draft.closes].map((time) => toTimestamp(time, zone))];
@@ -204,7 +207,8 @@ export function validateDraft(draft, now, takenIds) {
   return Object.fromEntries(Object.entries(errorsByStep).map(([step, texts]) => [step, texts.filter((text) => text !== false)]));
 }
 
-/** What can be published, but is rarely meant. @param {Draft} draft One that lacks nothing @param {boolean} hasShop */
+/** Warnings about settings that are valid but probably unintended.
+ * @param {Draft} draft A valid draft @param {boolean} hasShop */
 export function warnings({ halls, policy, phases, isRoomOnly }, hasShop) {
   const unlimited = policy.max_per_source === null && [policy, ...phases].some(({ join }) => join === "anyone") && localize(
     "There is no limit per address, so one script can take any number of places.", "주소당 한도가 없어 매크로 하나가 대기표를 얼마든지 받을 수 있습니다.");
@@ -229,7 +233,7 @@ export function warnings({ halls, policy, phases, isRoomOnly }, hasShop) {
   ].filter((text) => text !== false);
 }
 
-/** What schedules a draft that lacks nothing. @param {Draft} draft */
+/** The body of the request that schedules a valid draft. @param {Draft} draft */
 export function requestBody(draft) {
   const { titles, poster, zone, opens, drains, closes, halls, showings } = draft;
   const isoTime = (/** @type {LocalTime} */ time) => new Date(toTimestamp(time, zone)).toISOString();

@@ -1,6 +1,6 @@
 // @ts-check
-// What is missing before people can buy? An opening is made in steps. Until it is published
-// it is a draft in this browser, and uses up no id.
+// The wizard that creates an opening step by step. Until it is published, the opening is a draft in this browser and
+// reserves no id.
 
 import { priceOf as parsePrice } from "../prices/amounts.js";
 import { blank as blankDraft, bodyOf as requestBody, completed as withDefaults, idOf as draftId, lacks as validateDraft, nameOf as hallName, seatsOf, titleOf as displayTitle, warnings } from "./draft.js";
@@ -26,7 +26,7 @@ import { uuid } from "../../shared/digest.js";
 /** @typedef {import("../widgets/markup.js").Content} Content */
 
 const DRAFT_KEY_PREFIX = "draft/";
-/** The steps whose changes a rehearsal before them says nothing about. */
+/** A change in any of these steps invalidates the last rehearsal. */
 const REHEARSED_STEPS = ["hall", "prices", "rules"];
 
 /** @param {Shell} shell @param {string} opening @param {import("./publishing.js").OpeningBody} body @param {Draft} [draft] */
@@ -42,7 +42,8 @@ async function schedule(shell, opening, body, draft) {
   void showFansLink(opening);
 }
 
-/** For what the steps do not ask, such as titles in more languages. @param {Shell} shell */
+/** A form that publishes an opening from raw JSON, for fields that the wizard lacks, such as titles in more languages.
+ * @param {Shell} shell */
 function jsonForm(shell) {
   const [id, text] = [html("input", { name: "opening", required: true }), html("textarea", { name: "body", required: true, rows: 8, spellcheck: "false" })];
   const file = html("input", { name: "body-file", type: "file", accept: ".json", onchange: () => { text.required = !file.files?.length; } });
@@ -103,7 +104,7 @@ function whenStep(context) {
   ];
 }
 
-/** The seats of all showings, and what they cost together. @param {Draft} draft */
+/** Summarises the number of seats in all showings, and their total price. @param {Draft} draft */
 function inventorySummary({ halls, showings, isRoomOnly }) {
   if (isRoomOnly) return localize("a waiting room without seats", "좌석 없는 대기실");
   const prices = showings.flatMap((showing) => halls.filter(({ id }) => id === showing.hall))
@@ -152,7 +153,8 @@ function publishStep({ draft, shell }) {
   ];
 }
 
-/** `sum` is asked only of a step that lacks nothing; one that `needsAll` waits for all others.
+/** The wizard's steps. `sum` returns a step's summary, and is called only if the step is valid. A step with `needsAll`
+ * is blocked until all others are valid.
  * @param {Draft} draft
  * @returns {{step: string, title: string, show: (context: StepContext) => Content, sum: () => string, needsAll?: true}[]}
  */
@@ -186,7 +188,7 @@ function otherDrafts(shell, drafts) {
 /** @param {HTMLElement} section @param {Shell} shell */
 export async function mount(section, shell) {
   const key = shell.asked.get("draft") ?? uuid();
-  // A reload comes back to the same draft.
+  // Put the draft's key in the URL, so that a reload reopens the same draft.
   history.replaceState(history.state, "", shell.link("new-opening", { draft: key, step: shell.asked.get("step") }));
   const drafts = /** @type {Draft[]} */ (await listStored(DRAFT_KEY_PREFIX));
   const empty = blankDraft(key, shell.zone ?? Intl.DateTimeFormat().resolvedOptions().timeZone, hasShop());
@@ -230,7 +232,7 @@ export async function mount(section, shell) {
     const isBlocked = currentStep.needsAll && missing.length > 0;
     const controls = () => /** @type {HTMLElement[]} */ ([...page.querySelectorAll("input, select, button")]);
     const focused = controls().findIndex((control) => control === document.activeElement);
-    // Emptied first: what looks the same would keep listeners of halls that are gone.
+    // Clear the page first. Otherwise `redraw` would keep unchanged elements whose listeners refer to removed halls.
     page.replaceChildren();
     redraw(page,
       isBlocked ? [html("h2", {}, localize("Something is still missing", "아직 남은 것이 있습니다")), html("ul", { class: "missing" }, missing)] : currentStep.show(context),
@@ -240,7 +242,7 @@ export async function mount(section, shell) {
     controls()[focused]?.focus({ preventScroll: true });
   }
 
-  // Or the browser would leave the console for a file that is dropped.
+  // Otherwise the browser would navigate away from the console to display a dropped file.
   for (const name of ["dragover", "drop"]) addEventListener(name, (event) => event.preventDefault(), { signal: leaveController.signal });
   section.append(list, page);
   show();

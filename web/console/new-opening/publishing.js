@@ -1,5 +1,5 @@
 // @ts-check
-// Scheduling an opening: in one request if it fits, otherwise in parts.
+// Publishes an opening: in one request if it fits, otherwise in several.
 
 import { Refused as ApiError, explained as errorMessage } from "../shell/api-client.js";
 import { kindOf as problemKind } from "../localization/problems.js";
@@ -7,12 +7,12 @@ import { number, say as localize } from "../localization/localization.js";
 
 /** @typedef {{plans?: Record<string, unknown>, details?: Record<string, unknown>, showings?: {showing: string, plan: string}[]}} OpeningBody */
 
-/** The server's limit for a request. Kafka may have a lower one, which only a refusal reveals. */
+/** The server's request size limit. Kafka's may be lower, which shows only as a 413 response. */
 const MAX_REQUEST_BYTES = 15 * 2 ** 20;
 const MAX_CONCURRENT_REQUESTS = 6;
 
-/** Sends the opening with its first showing, so that it is never a waiting room without seats, and then the rest.
- * Each request is idempotent, so sending the same body again resumes.
+/** Creates the opening with its first showing, so that it never appears as a waiting room without seats, and then adds
+ * the other plans and showings. Each request is idempotent, so publishing the same body again resumes.
  * @param {import("../shell/shell.js").Shell} shell @param {string} url @param {OpeningBody} body */
 async function publishInParts(shell, url, { plans = {}, details = {}, showings: [first, ...later] = [], ...rest }) {
   const forFirstPlan = (/** @type {Record<string, unknown>} */ byPlan) => Object.fromEntries(Object.entries(byPlan).filter(([name]) => name === first?.plan));
@@ -37,7 +37,7 @@ async function publishInParts(shell, url, { plans = {}, details = {}, showings: 
   return response;
 }
 
-/** The opening is public, but lacks some of its halls or showings. */
+/** Thrown when the opening was published, but some of its halls or showings could not be added. */
 export class PartialPublishError extends Error {
   /** @param {string} path @param {ApiError} error */
   constructor(path, error) {
@@ -51,7 +51,7 @@ export async function publishOpening(shell, opening, body) {
   const url = `/v1/openings/${encodeURIComponent(opening)}`;
   if (new Blob([JSON.stringify(body)]).size > MAX_REQUEST_BYTES) return publishInParts(shell, url, body);
   return shell.desk.command("PUT", url, body).catch((error) => {
-    // `id-reused` is the answer to the whole body once its first part is there.
+    // After a partial publication, the server rejects the full body with `id-reused`, so resume in parts.
     const needsParts = error instanceof ApiError && (error.status === 413 || problemKind(error.document) === "id-reused");
     if (!needsParts) throw error;
     return publishInParts(shell, url, body);

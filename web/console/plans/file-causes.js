@@ -6,7 +6,8 @@ import { say as localize } from "../localization/localization.js";
 
 /** @typedef {import("../../../client/schema.js").components["schemas"]["FileFault"]} FileError */
 
-/** `{0}` is the fault's first value. The type requires every cause. @type {Record<FileError["cause"], string>} */
+/** Korean message templates. `{0}` is replaced by the error's first value. The type makes a missing cause a type error.
+ * @type {Record<FileError["cause"], string>} */
 const KOREAN = {
   unsupported: "{0} 형식은 지원하지 않습니다. 표(CSV, xlsx)를 쓰세요. 좌석 배치도는 pretix JSON도 됩니다.",
   "old-workbook": "xls 파일이거나 암호가 걸린 파일입니다. 암호 없는 xlsx나 CSV로 저장하세요.",
@@ -88,7 +89,8 @@ const KOREAN = {
   "invalid-value": "값이 올바르지 않습니다. ({0})",
 };
 
-/** Where the API's message names a request field, and the console has a control. @type {Partial<typeof KOREAN>} */
+/** Replacements for the API's English messages that mention a request field, for which the console has a control.
+ * @type {Partial<typeof KOREAN>} */
 const ENGLISH = {
   "no-currency": "choose the currency",
   "ambiguous-amount": "which amount is {0}?",
@@ -102,7 +104,8 @@ const COLUMN_ROLES = {
   blocked: ["blocked mark", "판매 불가"], x: ["x coordinate", "x 좌표"], y: ["y coordinate", "y 좌표"],
 };
 
-/** Without the list of candidates, which are shown as controls. @param {FileError} fileError */
+/** The message for a file error, without its list of candidates, which the console shows as buttons.
+ * @param {FileError} fileError */
 export function causeText({ cause, problem, values = [] }) {
   const template = localize(ENGLISH[cause], KOREAN[cause]);
   if (!template) return problem.replace(/\.? Candidates: .*$/s, "");

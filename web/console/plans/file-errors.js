@@ -1,6 +1,6 @@
 // @ts-check
 // @served-as file-faults.js
-// A file's faults, with controls for those that are questions.
+// Shows the errors of an imported file, with controls for those that the user can resolve by answering a question.
 
 import { causeOf as causeText } from "./file-causes.js";
 import { button, html } from "../widgets/markup.js";
@@ -10,7 +10,8 @@ import { money, number, say as localize } from "../localization/localization.js"
  * @typedef {import("./file-causes.js").FileError} FileError
  * @typedef {NonNullable<FileError["candidates"]>[number]} Candidate
  * @typedef {Record<string, string | string[] | undefined>} Answers Fields of `POST /v1/plan-checks`
- * @typedef {{name: string, bytes: string, answers?: Answers}} Upload A file in base64, and what was answered about it
+ * @typedef {{name: string, bytes: string, answers?: Answers}} Upload
+ *   A file in base64, with the user's answers to the import's questions
  */
 
 const MAX_SHOWN = 20;
@@ -22,7 +23,8 @@ function labelOf({ field, value, label }) {
   return field === "unit" ? localize(label, korean[/** @type {keyof typeof korean} */ (value)]) : label;
 }
 
-/** Several columns of prices are ticket types. @param {Candidate[]} candidates @param {(columns: string[]) => unknown} onChoose */
+/** Checkboxes for choosing the price columns. If several are chosen, each becomes a ticket type.
+ * @param {Candidate[]} candidates @param {(columns: string[]) => unknown} onChoose */
 function priceColumns(candidates, onChoose) {
   const checkedColumns = () => boxes.filter(({ checked }) => checked).map(({ value }) => value);
   const useButton = button(localize("Use these prices", "이 가격 쓰기"), () => onChoose(checkedColumns()), { name: "use-columns", disabled: true });
@@ -43,7 +45,7 @@ function controls({ candidates = [], readings = [] }, answers, retry) {
   ];
 }
 
-/** @param {string} name The file's @param {FileError} fileError */
+/** @param {string} name The file's name @param {FileError} fileError */
 export const fileErrorText = (name, fileError) =>
   `${name}${fileError.line ? localize(`, line ${fileError.line}`, ` ${fileError.line}번째 줄`) : ""}: ${causeText(fileError)}${fileError.path && fileError.path !== "." ? ` (${fileError.path})` : ""}`;
 
@@ -64,7 +66,8 @@ export function fileErrorList({ name, answers = {} }, fileErrors, retry) {
     Object.keys(answers).length > 0 && html("li", { class: "answers" }, button(localize("Choose again", "처음부터 다시 고르기"), () => retry({}), { name: "choose-again" })));
 }
 
-/** What was not used of a table. @param {{lines: number[], columns?: string[]}} [ignored] */
+/** Describes the lines and columns of a table that the import skipped.
+ * @param {{lines: number[], columns?: string[]}} [ignored] */
 export function ignoredText({ lines, columns = [] } = { lines: [] }) {
   const truncatedList = (/** @type {(string | number)[]} */ values) => values.slice(0, MAX_SHOWN).join(", ") + (values.length > MAX_SHOWN ? ", …" : "");
   return [

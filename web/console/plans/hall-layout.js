@@ -1,5 +1,5 @@
 // @ts-check
-// Makes a seating plan from rows and seats per row, as they were typed.
+// Generates a seating plan from the layout form's values, such as the number of rows and seats per row.
 
 import { say as localize } from "../localization/localization.js";
 
@@ -8,15 +8,16 @@ import { say as localize } from "../localization/localization.js";
  *
  * @typedef {object} Layout
  * @property {string} name
- * @property {string} rows How many
- * @property {string} seats How many in a row
+ * @property {string} rows The number of rows
+ * @property {string} seats The number of seats per row
  * @property {keyof typeof ALPHABETS} naming
- * @property {string} aisles The positions in a row after which there is one
- * @property {string} crossAisles The rows behind which there is one
+ * @property {string} aisles The seat positions that are followed by an aisle
+ * @property {string} crossAisles The rows that are followed by an aisle
  * @property {string} gaps The positions without a seat
  * @property {boolean} skipsGaps Whether seats are numbered without counting the gaps
- * @property {{name: string, seats: string, priced?: string}[]} categories The first has the seats that no other names.
- *   `priced` is the name under which its prices are stored
+ * @property {{name: string, seats: string, priced?: string}[]} categories
+ *   The first category gets all seats that no other one lists.
+ *   `priced` is the name under which a category's prices are stored, so that they survive a rename.
  * @property {Record<Kind, string>} kinds
  *
  * @typedef {{row: number, position: number, number: number}} GridCell
@@ -33,10 +34,11 @@ export const blankLayout = (name) => ({
   kinds: { wheelchair: "", companion: "", restricted_view: "", house: "", blocked: "" },
 });
 
-/** What was typed cannot be built. */
+/** The layout form's values do not describe a valid hall. */
 class LayoutError extends Error {}
 
-/** A to Z, then AA; or 1, 2, 3. @param {number} index @param {string} alphabet @returns {string} */
+/** The name of the row at `index`: A to Z, then AA; or 1, 2, 3 if `alphabet` is empty.
+ * @param {number} index @param {string} alphabet @returns {string} */
 function rowName(index, alphabet) {
   if (!alphabet) return String(index + 1);
   const { length } = alphabet;
@@ -49,13 +51,13 @@ function parseCount(text, max, problem) {
   return Number(text);
 }
 
-/** The items of a list with commas or spaces. `..`, `~` and dashes are all kept as `-`. @param {string} text */
+/** Splits a list at commas and spaces. Normalises the range marks `..`, `~` and dashes to `-`. @param {string} text */
 const splitList = (text) => text.normalize("NFKC").toUpperCase().replace(/\s*(\.\.|[~–-])\s*/g, "-").replace(/열\s*(?=\d+번)/g, "-").replace(/[열번]/g, "")
   .split(/[\s,;]+/).filter(Boolean);
 
 /**
- * The spots that a list names. With lettered rows: `A`, `A-C`, `A1`, `A1-4`, and the block `A1-C4`. Numbered rows
- * take a colon before the seat, since `3-7` is a range of rows: `3:7`, `3:1-4`.
+ * Resolves a seat list to grid cells. With lettered rows it accepts `A`, `A-C`, `A1`, `A1-4` and the block `A1-C4`.
+ * Numbered rows need a colon before the seat, since `3-7` is a range of rows: `3:7`, `3:1-4`.
  * @param {string} text @param {string[]} rows @param {GridCell[]} cells @param {"position" | "number"} seatKey
  */
 function parseCells(text, rows, cells, seatKey) {
@@ -76,7 +78,7 @@ function parseCells(text, rows, cells, seatKey) {
   });
 }
 
-/** The row names, and the spots that have a seat. @param {Layout} layout */
+/** Computes the row names, the grid cells that have a seat, and their coordinates. @param {Layout} layout */
 function buildGrid(layout) {
   const rowCount = parseCount(layout.rows, MOST_ROWS, localize(`A hall has 1 to ${MOST_ROWS} rows`, `열 수는 1~${MOST_ROWS}입니다`));
   const seatsPerRow = parseCount(layout.seats, MOST_SEATS, localize(`A row has 1 to ${MOST_SEATS} seats`, `한 열의 좌석 수는 1~${MOST_SEATS}입니다`));
@@ -122,7 +124,8 @@ function build(layout) {
   return { seating: { name, categories: names.map((category) => ({ name: category, color: "" })), zones }, details };
 }
 
-/** The plan, or what is wrong with the layout. @param {Layout} layout @returns {{plan?: ReturnType<typeof build>, problem?: string}} */
+/** Returns the plan for a layout, or a `problem` message if the layout is invalid.
+ * @param {Layout} layout @returns {{plan?: ReturnType<typeof build>, problem?: string}} */
 export function buildPlan(layout) {
   try {
     return { plan: build(layout) };

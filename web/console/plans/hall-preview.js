@@ -1,5 +1,5 @@
 // @ts-check
-// A draft's hall as a drawing in the colours of its categories, and its figures.
+// The preview of a draft's hall: a drawing coloured by category, and seat counts.
 
 import { LEGIBLE as MAX_DETAILED_SEATS, hallOf, large as drawDetailed } from "../hall/hall-drawing.js";
 import { html } from "../widgets/markup.js";
@@ -9,7 +9,7 @@ import { extentOf } from "../../seats/hall.js";
 
 /** @typedef {import("../hall/hall-drawing.js").Seat} Seat */
 
-/** As many as before-and-after-sale.css has colours. */
+/** The number of `tint-N` colours in before-and-after-sale.css. */
 const TINT_COUNT = 6;
 
 /** @returns {[import("./hall-layout.js").Kind, string][]} */
@@ -18,7 +18,8 @@ export const kindNames = () => [
   ["house", localize("House seats", "보유석")], ["blocked", localize("Not for sale", "판매 안 함")],
 ];
 
-/** A large hall is drawn without text, so each section gets its name. @param {SVGElement} svg @param {import("../../seats/hall.js").Hall} hall */
+/** Labels each section of a large hall, whose overview has no other text.
+ * @param {SVGElement} svg @param {import("../../seats/hall.js").Hall} hall */
 function labelSections(svg, hall) {
   const { width, height } = /** @type {SVGSVGElement} */ (svg).viewBox.baseVal;
   const [extent, pitch] = [extentOf(hall.seats), hall.pitch ?? 1];

@@ -1,5 +1,5 @@
 // @ts-check
-// Plans for an opening that is published already.
+// Imports seating plans for an opening that is already published.
 
 import { Refused as ApiError } from "../shell/api-client.js";
 import { base64 } from "../widgets/draft-fields.js";
@@ -10,7 +10,8 @@ import { say as localize } from "../localization/localization.js";
 
 /** @typedef {{seating: any, details: Record<string, any>}} Plan */
 
-/** The editor's file knows no prices and no kinds of seats: what it does not say stays as it was.
+/** Copies the prices, seat kinds and other details that the new plan omits from the old plan. A plan editor's file has
+ * no prices or seat kinds.
  * @param {Plan} plan @param {Plan} old @returns {Plan} */
 function inheritDetails({ seating, details }, old) {
   const { byId, categories } = hallOf({ seating });
@@ -28,7 +29,8 @@ function inheritDetails({ seating, details }, old) {
   return { seating, details: { ...old.details, ...details, ...Object.fromEntries(inherited), ticket_types: types } };
 }
 
-/** The fields for a plan's files. `read` throws if they have faults, and shows them. Answering a question submits the form again.
+/** The inputs for a seating plan and its price table. `read` imports them; if they have errors, it shows those and
+ * throws. Answering an import question submits the form again.
  * @param {import("../shell/shell.js").Shell} shell */
 export function planFileFields(shell) {
   /** @type {import("./file-errors.js").Answers} */

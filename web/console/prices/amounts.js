@@ -1,5 +1,5 @@
 // @ts-check
-// Amounts of money as staff type them.
+// Parses and formats the amounts of money that staff type.
 
 import { html } from "../widgets/markup.js";
 import { say as localize } from "../localization/localization.js";
@@ -7,7 +7,8 @@ import { digitsOf as minorUnitDigits } from "../../shared/money.js";
 
 /** @typedef {import("../localization/localization.js").Price} Price */
 
-/** Null for what could be misread, such as 27.000. @param {string} text @param {string} currency @returns {Price | null} */
+/** Parses a typed amount. Returns null if it is invalid or ambiguous, such as 27.000.
+ * @param {string} text @param {string} currency @returns {Price | null} */
 export function parsePrice(text, currency) {
   const digits = minorUnitDigits(currency);
   // A comma separates thousands only where it cannot be a decimal mark.
@@ -17,19 +18,22 @@ export function parsePrice(text, currency) {
   return whole && currency && fraction.length <= digits ? { amount: Number(whole + fraction.padEnd(digits, "0")), currency } : null;
 }
 
-/** The inverse of `priceOf`. @param {Price | null | undefined} price */
+/** Formats a price as editable text; the inverse of `parsePrice`. @param {Price | null | undefined} price */
 export const amountText = (price) => (price ? (price.amount / 10 ** minorUnitDigits(price.currency)).toFixed(minorUnitDigits(price.currency)) : "");
 
 /** @param {Record<string, Price>} [prices] */
 export const amountTexts = (prices = {}) => new Map(Object.entries(prices).map(([name, price]) => [name, amountText(price)]));
 
-/** Leaves out what is empty or unclear. @param {Iterable<string[]>} amounts @param {string} currency @returns {Record<string, Price>} */
+/** Parses amounts by name, omitting empty and invalid ones.
+ * @param {Iterable<string[]>} amounts @param {string} currency @returns {Record<string, Price>} */
 export const parsePrices = (amounts, currency) =>
   Object.fromEntries([...amounts].map(([name, text]) => [name, parsePrice(text, currency)]).filter(([name, price]) => name && price));
 
 export const invalidAmountMessage = () => localize("Type only the number, such as 22000 or 19.50", "22000, 19.50처럼 숫자만 쓰세요");
 
-/** The field for one entry of `amounts`. @param {Map<string, string>} amounts @param {string} key @param {import("../widgets/markup.js").Attributes} [attributes] */
+/** An input that is bound to the entry `key` of `amounts`.
+ * @param {Map<string, string>} amounts @param {string} key
+ * @param {import("../widgets/markup.js").Attributes} [attributes] */
 export const amountInput = (amounts, key, attributes) => html("input", {
   name: "amount", size: 7, inputmode: "decimal", autocomplete: "off", value: amounts.get(key), ...attributes,
   oninput: ({ target }) => amounts.set(key, target.value),

@@ -1,5 +1,5 @@
 // @ts-check
-// Price lists and ticket types in the console. The fare rules are those of the visitors' pages.
+// Price lists and ticket types in the console. Fares are computed by the same code as on the visitors' pages.
 
 import { number, titled as localizedTitle } from "../localization/localization.js";
 import { Fares } from "../../seats/fares.js";
@@ -8,7 +8,8 @@ import { Fares } from "../../seats/fares.js";
  * @typedef {import("../localization/localization.js").Price} Price
  * @typedef {import("../../seats/fares.js").TicketType} TicketType
  * @typedef {import("../../seats/fares.js").PriceList} Prices
- * @typedef {Required<Prices> & {categories: Map<string, string>}} PriceList `categories` has each seat's
+ * @typedef {Required<Prices> & {categories: Map<string, string>}} PriceList
+ *   `categories` maps each seat id to its category.
  * @typedef {{type: string | null, price: Price | null}} Fare
  */
 
@@ -18,10 +19,11 @@ export function priceListOf({ seating, details: { category_prices = {}, seat_pri
   return { category_prices, seat_prices, ticket_types, categories: new Map(seats.map(({ seat_guid: id, category = "" }) => [id, category])) };
 }
 
-/** A plan's prices with a showing's own. @param {PriceList} plan @param {Prices | null} [overrides] @returns {PriceList} */
+/** Applies a showing's price overrides to its plan's prices.
+ * @param {PriceList} plan @param {Prices | null} [overrides] @returns {PriceList} */
 export const withOverrides = (plan, overrides) => ({ categories: plan.categories, ...new Fares(plan, overrides ?? {}).merged });
 
-/** Empty where nothing has a price. @param {PriceList} list */
+/** A price list's currency, or an empty string if it has no prices. @param {PriceList} list */
 export const currencyOf = (list) => [list.category_prices, list.seat_prices, ...list.ticket_types.map((type) => type.category_prices ?? {})]
   .flatMap((prices) => Object.values(prices))[0]?.currency ?? "";
 
@@ -31,10 +33,12 @@ export function faresOf(list, seat) {
   return fares.types.length > 0 ? fares.offers(seat, category) : [{ type: null, price: fares.standard(seat, category) }];
 }
 
-/** A booking keeps a type that is no longer sold, and then has only its name. @param {TicketType[]} types @param {string} name */
+/** A ticket type's localised title. Falls back to its name if a booking has a type that is no longer sold.
+ * @param {TicketType[]} types @param {string} name */
 export const typeTitle = (types, name) => localizedTitle({ title: name, titles: types.find((type) => type.name === name)?.titles });
 
-/** "Adult × 2, Youth"; empty without ticket types. @param {TicketType[]} types @param {{ticket_type?: string | null}[]} places */
+/** Counts seats by ticket type: "Adult × 2, Youth". Empty if no seat has a type.
+ * @param {TicketType[]} types @param {{ticket_type?: string | null}[]} places */
 export function typeCounts(types, places) {
   const names = places.flatMap(({ ticket_type: name }) => name ?? []);
   return [...new Set(names)].map((name) => {

@@ -17,14 +17,16 @@ const NAME_ATTRIBUTES = { maxlength: 60, size: 12, autocomplete: "off" };
 export const editableTypes = (types = []) =>
   types.map(({ name, titles, category_prices: prices }) => ({ name, titles: { ...titles }, amounts: amountTexts(prices) }));
 
-/** As the API takes them. @param {EditableTicketType[]} types @param {string} currency @returns {TicketType[]} */
+/** Converts editable ticket types to the API's format.
+ * @param {EditableTicketType[]} types @param {string} currency @returns {TicketType[]} */
 export const ticketTypesOf = (types, currency) => types.map(({ name, titles, amounts }) => ({
   name: name.trim(),
   titles: Object.fromEntries(Object.entries(titles).map(([tag, title]) => [tag, title.trim()]).filter(([, title]) => title)),
   category_prices: parsePrices(amounts, currency),
 }));
 
-/** The first reason why these types cannot be sold. @param {EditableTicketType[]} types @param {string} currency */
+/** The first validation error of the ticket types, or false if they are valid.
+ * @param {EditableTicketType[]} types @param {string} currency */
 export function ticketTypesError(types, currency) {
   const names = types.map(({ name }) => name.trim());
   if (names.includes("")) return localize("A ticket type needs a name", "권종 이름이 필요합니다");
@@ -38,10 +40,11 @@ export function ticketTypesError(types, currency) {
 }
 
 /**
- * Edits `types` in place, and fires `input` after each change.
+ * The ticket type editor. It changes `types` in place, and fires `input` after each change.
  * @param {EditableTicketType[]} types
  * @param {string[]} categories
- * @param {boolean} [keepsDefault] A showing can replace its plan's types, but cannot have none
+ * @param {boolean} [keepsDefault]
+ *   Forbids removing the last type: a showing can replace its plan's types, but not remove them all
  */
 export function typesEditor(types, categories, keepsDefault = false) {
   const editor = html("div", { class: "ticket-types" });

@@ -1,5 +1,5 @@
 // @ts-check
-// How did it go?
+// The report screen: the visitor funnel, revenue, sell-through and refusals of an opening.
 
 import { curve as drawLineChart } from "../widgets/chart.js";
 import { allBookings } from "../door/door-list.js";
@@ -13,7 +13,8 @@ import { draw as svgElement } from "../../seats/element.js";
 
 /**
  * @typedef {import("../shell/shell.js").Shell} Shell
- * @typedef {{venue: string, rows: any[], listed: any[]}[]} Venues `venue` is empty if no showing has one. Only `listed` rows get their own lines.
+ * @typedef {{venue: string, rows: any[], listed: any[]}[]} Venues
+ *   Report rows by venue. `venue` is empty if no showing has one. Only the `listed` rows are shown individually.
  */
 
 const MINUTE_MS = 60_000;
@@ -64,7 +65,8 @@ function funnel({ funnel: { joined, admitted, entered, held, booked }, total }) 
   ]);
 }
 
-/** A line for each category, as a stadium has more of them than a page has columns. @param {any} report @param {Venues} venues @param {(id: string) => string} showingLabel */
+/** The revenue table. Categories are rows, because a stadium has too many to fit as columns.
+ * @param {any} report @param {Venues} venues @param {(id: string) => string} showingLabel */
 function revenueTable({ total }, venues, showingLabel) {
   const cells = (/** @type {number} */ seats, /** @type {any[]} */ prices) => [number(seats), formatTotals(prices)].map((text) => html("td", { class: "n" }, text));
   const rows = venues.flatMap(({ venue, rows: showings, listed: listedRows }) => {
@@ -93,7 +95,7 @@ function sellThroughCharts({ sell_through: sellThrough }, venues, showingLabel, 
     const points = minutes.filter((row) => row.showing === showing.showing).map(({ at, sold }) => ({ at, share: Math.min(100, 100 * sold / onSale(showing)) }));
     const last = points.at(-1)?.share ?? 0;
     const drawing = svgElement("svg", { "aria-hidden": "true" });
-    // Flat through the minutes in which nothing was sold.
+    // Keep the line flat during minutes without sales.
     drawLineChart(drawing, 100, x(to), [[0, 0], ...points.flatMap(({ at, share }, i) => [[x(at), points[i - 1]?.share ?? 0], [x(at) + 1, share]]), [x(to), last]]);
     const [half, all] = [50, 100].map((threshold) => points.find(({ share }) => share >= threshold)).map((row) => row && formatShortTime(row.at, zone));
     const notes = [`${Math.floor(last)} %`, half && localize(`half at ${half}`, `절반 ${half}`), all && localize(`all at ${all}`, `매진 ${all}`)];
@@ -103,7 +105,8 @@ function sellThroughCharts({ sell_through: sellThrough }, venues, showingLabel, 
   return html("ul", { class: "shares" }, lines, html("li", {}, [from, to].map((at) => html("small", {}, formatShortTime(at, zone)))));
 }
 
-/** The hall, by the quarter of its bookings in which each seat went. @param {Shell} shell @param {Shell["showings"][number]} showing */
+/** A seat map coloured by booking order, in quartiles.
+ * @param {Shell} shell @param {Shell["showings"][number]} showing */
 async function saleOrderMap(shell, showing) {
   const bookings = await allBookings(shell.desk, shell.opening, { showing: showing.showing, state: "booked" });
   bookings.sort((a, b) => (Date.parse(a.booked_at) || 0) - (Date.parse(b.booked_at) || 0));

@@ -1,5 +1,5 @@
 // @ts-check
-// Showings in the order in which fans pick them: by region and venue, then by date and time.
+// Groups showings as the visitors' showing picker does: by region and venue, then by start time.
 
 /**
  * @template {{showing: string}} Row

@@ -2,10 +2,10 @@
 // drand's quicknet, the public randomness beacon that a draw can wait for.
 
 const CHAIN_HASH = "52db9ba70e0cc0f6eaf7803dd07447a1f5477735fd3f661792ba94600c84e971";
-/** When round 1 was published. */
+/** When the beacon published its first round. */
 const GENESIS_MS = 1_692_803_367_000;
 const PERIOD_MS = 3_000;
-/** Time for pages and observers to save the list of the lobby before anybody knows the round. */
+/** The delay gives pages and observers time to save the lobby's ticket list before the round is published. */
 const DELAY_MS = 60_000;
 
 /** The first round that is published at least a minute after tickets open. @param {number} opensMs */

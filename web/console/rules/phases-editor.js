@@ -54,7 +54,7 @@ export function phasesEditor(context, phases, hasSeats) {
     html("p", { class: "acts" }, button(localize("Add a phase", "단계 추가"), add, { name: "add-phase", disabled: phases.length >= MAX_PHASES })));
 }
 
-/** The editor of a published opening. @param {import("../shell/shell.js").Shell} shell */
+/** The phases form of a published opening. @param {import("../shell/shell.js").Shell} shell */
 export function phasesForm(shell) {
   const zone = shell.zone ?? new Intl.DateTimeFormat().resolvedOptions().timeZone;
   const editor = html("div");
@@ -91,7 +91,9 @@ export function phasesForm(shell) {
 
   return {
     node: form({ id: "phases" }, save, editor, html("button", { class: "main" }, localize("Save the phases", "단계 저장"))),
-    /** Phases are sent whole, so an old list would undo a colleague's change. @param {import("./phases.js").Phase[]} current */
+    /** Reloads the form if the server's phases changed. They are saved as a whole, so a stale list would overwrite a
+     * colleague's change.
+     * @param {import("./phases.js").Phase[]} current */
     show(current) {
       if (JSON.stringify(current) === savedJson) return;
       if (isEdited) shell.tell(localize("The phases changed in the meantime, so the form was reloaded.", "그사이 단계가 바뀌어 양식을 다시 불러왔습니다."), true);

@@ -1,5 +1,5 @@
 // @ts-check
-// An opening's later phases, between their editable form and the API's.
+// Validates an opening's later phases, and converts them between the editor's format and the API's.
 
 import { groupsFault as groupsError } from "./policy.js";
 import { say as localize } from "../localization/localization.js";
@@ -10,7 +10,7 @@ import { instant as toTimestamp, timeOf as toLocalTime } from "../localization/v
  *
  * @typedef {object} EditablePhase
  * @property {import("../localization/venue-time.js").LocalTime} starts
- * @property {string} [stored] The API's time, which can have seconds
+ * @property {string} [stored] The start time from the API, which unlike `starts` can have seconds
  * @property {string} join
  * @property {string[]} groups Kept while `join` is `anyone`, but not sent
  * @property {number | null} maxSeats
@@ -29,12 +29,14 @@ function startOf({ starts, stored = "" }, zone) {
   return exact - exact % 60_000 === entered ? exact : entered;
 }
 
-/** In order of time. @param {EditablePhase[]} phases Without faults @param {string} zone @returns {Phase[]} */
+/** Converts phases to the API's format, sorted by start time.
+ * @param {EditablePhase[]} phases Valid phases @param {string} zone @returns {Phase[]} */
 export const phasesOf = (phases, zone) => phases.map((phase) => ({
   starts_at: new Date(startOf(phase, zone)).toISOString(), join: phase.join, groups: phase.join === "claim" ? phase.groups : [], max_seats: phase.maxSeats,
 })).sort((a, b) => a.starts_at.localeCompare(b.starts_at));
 
-/** The first fault of each phase. @param {EditablePhase[]} phases @param {string} zone @param {number} now @param {number} closesAt */
+/** The first validation error of each invalid phase.
+ * @param {EditablePhase[]} phases @param {string} zone @param {number} now @param {number} closesAt */
 export function phaseErrors(phases, zone, now, closesAt) {
   const starts = phases.map((phase) => startOf(phase, zone));
   return phases.flatMap(({ join, groups, maxSeats }, index) => {
@@ -51,7 +53,8 @@ export function phaseErrors(phases, zone, now, closesAt) {
   });
 }
 
-/** The policy itself is the first phase. @param {number} index */
+/** The heading of an entry in `phases`. It says "later", because the base policy is the first phase.
+ * @param {number} index */
 export const phaseName = (index) => localize(`Later phase ${index + 1}`, `다음 단계 ${index + 1}`);
 
 /** @param {Phase} phase */

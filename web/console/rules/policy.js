@@ -1,5 +1,5 @@
 // @ts-check
-// Rules that depend on each other, so that the console sends only policies that the API accepts.
+// Handles dependencies between policy rules, so that the console sends only policies that the API accepts.
 
 import { allRules } from "./rule-meanings.js";
 import { say as localize } from "../localization/localization.js";
@@ -8,19 +8,21 @@ import { say as localize } from "../localization/localization.js";
 
 const [MAX_GROUPS, MAX_GROUP_LENGTH] = [32, 64];
 
-/** The rules that cannot apply, because the rule that they need is off. @param {Policy} policy */
+/** The rules that have no effect because a rule that they depend on is off. @param {Policy} policy */
 const inactiveRules = (policy) => allRules().filter(({ needs }) => needs && !needs(policy));
 
-/** The policy with its inactive rules turned off. @param {Policy} policy @returns {Policy} */
+/** A copy of the policy with its inactive rules reset to their defaults. @param {Policy} policy @returns {Policy} */
 export const withoutInactiveRules = (policy) => ({ ...policy, ...Object.fromEntries(inactiveRules(policy).map(({ name, usual: defaultValue }) => [name, defaultValue])) });
 
-/** What to send for the edited rules, including the rules that they turn off. @param {Policy} current @param {Policy} edits */
+/** The PATCH body for the edited rules. It also resets dependent rules that the edits make inactive.
+ * @param {Policy} current @param {Policy} edits */
 export function policyPatch(current, edits) {
   const entries = Object.entries(withoutInactiveRules({ ...current, ...edits }));
   return Object.fromEntries(entries.filter(([name, value]) => JSON.stringify(value) !== JSON.stringify(current[name])));
 }
 
-/** The fields keep their values, which apply again once the needed rule is back on. @param {Element} fields @param {Policy} policy */
+/** Disables the inputs of inactive rules. They keep their values, which apply again once the required rule is on.
+ * @param {Element} fields @param {Policy} policy */
 export function disableInactive(fields, policy) {
   const inactive = inactiveRules(policy).map(({ name }) => name);
   for (const input of fields.querySelectorAll("input")) input.disabled = inactive.includes(input.name);
@@ -30,7 +32,8 @@ export function disableInactive(fields, policy) {
 export const groupsError = (groups) => (groups.length > MAX_GROUPS || groups.some((group) => group.length > MAX_GROUP_LENGTH)) && localize(
   `At most ${MAX_GROUPS} groups, of up to ${MAX_GROUP_LENGTH} characters each`, `그룹은 ${MAX_GROUPS}개까지, 이름은 ${MAX_GROUP_LENGTH}자까지입니다`);
 
-/** What the API would refuse in a consistent policy. @param {Policy} policy */
+/** The errors for which the API would reject a policy, given that its inactive rules are already reset.
+ * @param {Policy} policy */
 export const policyErrors = ({ max_per_source: inLobby, max_per_source_after_draw: afterDraw, groups }) => [
   afterDraw !== null && afterDraw < inLobby && localize(
     `The limit per address after the draw must be at least ${inLobby}, or empty`, `추첨 후 주소당 한도는 ${inLobby} 이상이거나 비워야 합니다`),

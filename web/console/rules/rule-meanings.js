@@ -1,26 +1,27 @@
 // @ts-check
-// The rules of an opening as sentences, each with what follows from it.
+// Describes each policy rule for the console's forms: its label, explanation, default and valid range.
 
 import { say as localize } from "../localization/localization.js";
 
 /**
  * @typedef {object} Rule
- * @property {string} name As the policy has it
- * @property {number | string | boolean | string[] | null} usual A number may be left empty where this is null
- * @property {string} says
- * @property {string} means
- * @property {number[]} [range] Of a number: the least and the most that is typed
- * @property {number} [unit] Seconds in what is typed
- * @property {string[]} [values] Of a switch that is no boolean: off and on
- * @property {boolean} [isList] Of names, typed with commas
- * @property {(policy: Record<string, any>) => boolean} [needs] Whether the rule that it depends on is on
- * @property {boolean} [ofQueue] Applies to an opening without seats too
+ * @property {string} name The field's name in the policy
+ * @property {number | string | boolean | string[] | null} usual
+ *   The default. If it is null, a number input may be left empty.
+ * @property {string} says The label, which continues the sentence that the input starts
+ * @property {string} means The explanation below the input
+ * @property {number[]} [range] For a number: the minimum and maximum, in the input's unit
+ * @property {number} [unit] Seconds per unit of the input
+ * @property {string[]} [values] For a checkbox that maps to strings: the values for off and on
+ * @property {boolean} [isList] Whether the value is a list of names, typed with commas
+ * @property {(policy: Record<string, any>) => boolean} [needs] Whether the rule that this one depends on is on
+ * @property {boolean} [ofQueue] Whether the rule also applies to an opening without seats
  */
 
 const [MINUTE_S, HOUR_S] = [60, 3_600];
 const whileSeatsLast = (/** @type {Record<string, any>} */ policy) => policy.only_while_seats_last;
 
-/** Those that every venue thinks about. @returns {Rule[]} */
+/** The basic rules, which every venue needs to consider. @returns {Rule[]} */
 export const mainRules = () => [
   { name: "capacity", usual: 200, range: [1, 1_000_000], ofQueue: true,
     says: localize("people are inside at the same time.", "명이 동시에 입장합니다."),
@@ -52,7 +53,7 @@ export const mainRules = () => [
     means: localize("Until then they are kept for who needs them. Empty: never kept.", "그 뒤에는 누구나 살 수 있습니다. 비우면 남겨 두지 않습니다.") },
 ];
 
-/** Against scripts and resellers. @returns {Rule[]} */
+/** The rules that protect against bots and resellers. @returns {Rule[]} */
 export const protectiveRules = () => [
   { name: "max_per_source", usual: null, range: [1, 2_000_000], ofQueue: true,
     says: localize("queue tickets at most from one address.", "장까지 한 주소에서 대기표를 받습니다."),

@@ -1,5 +1,5 @@
 // @ts-check
-// What an operator changes in an opening that is published: rules, times, halls and showings.
+// The rules screen, on which an operator changes a published opening's policy, times, halls and showings.
 
 import { relayUrl } from "./beacon.js";
 import { whoDidWhat as actionLog } from "../keys/action-log.js";
@@ -16,7 +16,7 @@ import { number, say as localize } from "../localization/localization.js";
 
 /** @typedef {import("../shell/shell.js").Shell} Shell */
 
-/** Rules that are changed while an opening runs; the others are folded away. */
+/** The rules that operators typically change during a sale. The others are in a collapsed section. */
 const OFTEN_CHANGED = ["capacity", "admissions_per_minute"];
 const ID_ATTRIBUTES = { required: true, pattern: "[a-z0-9][a-z0-9\\-]{0,63}", spellcheck: "false", autocapitalize: "none" };
 
@@ -29,7 +29,8 @@ function sendPatch(shell, path, patch) {
   return shell.send(localize("It is changed.", "변경했습니다."), "PATCH", path, patch);
 }
 
-/** The service has the bounds: a rule that was set in seconds may be a part of a minute.
+/** The input for one rule. It has no bounds and allows fractions, because the server validates the value, and one set
+ * in seconds may be a fraction of a minute.
  * @param {import("./rule-meanings.js").Rule} rule */
 function ruleLine({ name, usual: defaultValue, says: label, means: explanation, range, unit, values, isList }) {
   const kind = range ? { type: "number", step: unit ? "any" : 1, required: defaultValue !== null }
@@ -84,7 +85,8 @@ function showingForm(shell, plan) {
     html("button", {}, localize("Add", "추가")));
 }
 
-/** @param {Shell} shell @param {HTMLInputElement} showingPlanInput The plan of the next showing */
+/** @param {Shell} shell
+ * @param {HTMLInputElement} showingPlanInput The showing form's plan input, which is set to the new plan's name */
 function planForm(shell, showingPlanInput) {
   const [name, files] = [html("input", { name: "plan", ...ID_ATTRIBUTES }), planFileFields(shell)];
   const add = async (/** @type {HTMLFormElement} */ submittedForm) => {
@@ -96,7 +98,8 @@ function planForm(shell, showingPlanInput) {
     field(localize("Short name, e.g. hall-1", "짧은 이름 (예: hall-1)"), name), files.fields, html("button", {}, localize("Add", "추가")));
 }
 
-/** For a usher that cannot fetch its round itself. @param {Shell} shell @param {{source: string, round: number}} beacon */
+/** A form for pasting the beacon round, for a server that cannot fetch it from drand.
+ * @param {Shell} shell @param {{source: string, round: number}} beacon */
 function beaconForm(shell, { source, round }) {
   const pasted = html("textarea", { name: "round", rows: 4, required: true, spellcheck: "false" });
   const submitRound = () => {

@@ -1,6 +1,6 @@
 // @ts-check
 // @served-as desk.js
-// The requests of staff. The key is never in a URL, and never on the page.
+// The console's API client. The staff key is sent only in a header: it never appears in a URL or in the DOM.
 
 import { inKorean as koreanMessage } from "../localization/problems.js";
 import { say as localize } from "../localization/localization.js";
@@ -8,13 +8,13 @@ import { uuid } from "../../shared/digest.js";
 import { within as timeoutSignal } from "../../shared/session.js";
 
 const TIMEOUT_MS = 15_000;
-/** The list of a stadium is long. */
+/** Downloads get longer, because a stadium's lists are large. */
 const FILE_TIMEOUT_MS = 120_000;
-/** As long as usher works on an extract. */
+/** Matches the longest time that the server spends on producing an extract. */
 const LARGE_FILE_TIMEOUT_MS = 3_600_000;
 const MAX_ATTEMPTS = 3;
 
-/** An answer that is no success; `status` 0 when nobody answered. */
+/** A failed API request. `status` is 0 if no response arrived. */
 export class ApiError extends Error {
   /** @param {number} status @param {Record<string, any> | null} [document] */
   constructor(status, document) {
@@ -34,7 +34,8 @@ export function errorMessage({ status, document }) {
   return localize(cause || `HTTP ${status}`, koreanMessage(document));
 }
 
-/** For `catch`, where the rest goes on without an answer. @param {unknown} error */
+/** A `catch` handler for optional requests: turns an `ApiError` into null, and rethrows any other error.
+ * @param {unknown} error */
 export function ignoreApiError(error) {
   if (error instanceof ApiError) return null;
   throw error;
@@ -50,16 +51,16 @@ export class ApiClient {
     this.#key = key.trim();
   }
 
-  /** @param {string} url */
+  /** Sends a GET request and returns the parsed JSON. @param {string} url */
   read(url) { return this.request("GET", url); }
 
-  /** A file, whole. @param {string} url @returns {Promise<Blob>} */
+  /** Downloads a file into memory. @param {string} url @returns {Promise<Blob>} */
   async file(url) { return (await this.#fetch("GET", url, undefined, timeoutSignal(FILE_TIMEOUT_MS))).blob().catch(throwNetworkError); }
 
-  /** A file that usher makes on request. @param {string} url @returns {Promise<Blob>} */
+  /** Downloads a file that the server generates on demand. @param {string} url @returns {Promise<Blob>} */
   async largeFile(url) { return (await this.stream(url, undefined, timeoutSignal(LARGE_FILE_TIMEOUT_MS))).blob().catch(throwNetworkError); }
 
-  /** A command with an id of its own: sent again, it has no second effect.
+  /** Sends a command with an idempotency key, and retries it after a network error or a 503.
    * @param {string} method @param {string} url @param {unknown} [body] */
   async command(method, url, body) {
     const id = uuid();
@@ -74,14 +75,16 @@ export class ApiClient {
     }
   }
 
-  /** One try.
-   * @param {string} method @param {string} url @param {unknown} [body] @param {{id?: string, timeoutMs?: number}} [options]
+  /** Sends a request once, without retries.
+   * @param {string} method @param {string} url @param {unknown} [body]
+   * @param {{id?: string, timeoutMs?: number}} [options]
    * @returns {Promise<any>} */
   async request(method, url, body, { id, timeoutMs = TIMEOUT_MS } = {}) {
     return (await this.#fetch(method, url, body, timeoutSignal(timeoutMs), id)).json().catch(throwNetworkError);
   }
 
-  /** An answer that is read while it comes. @param {string} url @param {unknown} body @param {AbortSignal} signal */
+  /** Sends a POST request and returns the response unread, so that the caller can stream its body.
+   * @param {string} url @param {unknown} body @param {AbortSignal} signal */
   stream(url, body, signal) { return this.#fetch("POST", url, body, signal); }
 
   /** @param {string} method @param {string} url @param {unknown} body @param {AbortSignal} signal @param {string} [id] */

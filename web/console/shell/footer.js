@@ -1,6 +1,6 @@
 // @ts-check
 // @served-as dock.js
-// The bottom of the page: the evening from lobby to close, between pause, message and close.
+// The console's footer: a timeline of the sale, and the pause, message and close buttons.
 
 import { button, byId, html, redraw } from "../widgets/markup.js";
 import { close, message, pause, resume } from "./sale-actions.js";
@@ -9,10 +9,10 @@ import { draw as svgElement } from "../../seats/element.js";
 
 /** @typedef {import("./shell.js").Shell} Shell */
 
-/** The share of the axis that lies before tickets open, in percent. */
+/** The percentage of the timeline's width that represents the lobby. */
 const LOBBY_PERCENT = 15;
 
-/** Where a time is on the evening's axis, from 0 to 100.
+/** The position of `time` on the timeline, from 0 to 100.
  * @param {import("./shell.js").Status} status @param {number} time */
 function timelinePercent(status, time) {
   const [opensAt, closesAt] = [Date.parse(status.opens_at), Date.parse(status.closes_at)];

@@ -1,6 +1,6 @@
 // @ts-check
 // @served-as top.js
-// The top of the page: which opening, and the screens that the key may see.
+// The console's header: the opening selector, and links to the screens that the key may access.
 
 import { showFansLink } from "./links.js";
 import { button, byId, html, redraw } from "../widgets/markup.js";

@@ -1,5 +1,5 @@
 // @ts-check
-// Addresses that staff pass on to fans.
+// Links that staff share with visitors.
 
 import { button, field, html } from "../widgets/markup.js";
 import { choose as showDialog } from "../widgets/dialogs.js";
@@ -9,10 +9,11 @@ import { onward as organiserUrl } from "../../shared/onward.js";
 /** @param {string} opening */
 export const openingPageUrl = (opening) => `${location.origin}/openings/${opening}`;
 
-/** Whether the fans' pages lead to a shop, where they can pay. */
+/** Whether a shop URL is configured, to which the visitors' pages can redirect for payment. */
 export const hasShop = () => Boolean(organiserUrl("payment") ?? organiserUrl("continue"));
 
-/** Browsers have a clipboard only over HTTPS, so the link is also shown. @param {string} label @param {string} url */
+/** A link with a copy button. The link is also shown as text, because the clipboard API needs HTTPS.
+ * @param {string} label @param {string} url */
 export function linkField(label, url) {
   const input = html("input", { name: "link", readonly: true, value: url, onfocus: ({ target }) => target.select() });
   const outcome = html("span", { role: "status" });

@@ -1,6 +1,6 @@
 // @ts-check
-// The openings that a key may choose from: those that are on or to come, and the closed
-// ones a page at a time, when somebody asks for them.
+// The openings that a key may select. Current and upcoming ones are polled; closed ones are loaded on request, one page
+// at a time.
 
 import { current as fetchCurrentOpenings, page as fetchOpeningsPage } from "../../shared/listing.js";
 
@@ -37,11 +37,12 @@ export class OpeningsList {
     for (const status of statuses) this.#statusById.set(status.opening, /** @type {Status} */ (status));
   }
 
+  /** Reloads the current and upcoming openings, unless they were read recently. */
   look() {
     if (Date.now() < this.#nextReadAt) return this.#pendingRead;
     this.#nextReadAt = Date.now() + READ_EVERY_MS;
     this.#pendingRead = fetchCurrentOpenings(this.#fetchPage).then((statuses) => {
-      // What is not among them any more has closed.
+      // An opening that is missing from the new list has closed.
       this.#statusById.forEach((status) => { status.state = "closed"; });
       this.#store(statuses);
     });
@@ -49,14 +50,15 @@ export class OpeningsList {
     return this.#pendingRead;
   }
 
-  /** The next page of those that are closed. */
+  /** Loads the next page of closed openings. */
   async more() {
     const { openings, next } = await fetchOpeningsPage(this.#fetchPage, { closed: true, cursor: this.#cursor });
     this.#store(openings);
     [this.#cursor, this.hasMore] = [next, Boolean(next)];
   }
 
-  /** Where to begin: the real one that opens nearest to now. The morning after it is a closed one.
+  /** The id of the opening to select by default: the one that opens closest to now, with rehearsals last. If no opening
+   * is current, as on the morning after a sale, it is a closed one.
    * @returns {Promise<string>} */
   async first() {
     await this.look();

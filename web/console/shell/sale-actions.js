@@ -1,6 +1,6 @@
 // @ts-check
 // @served-as sale-deeds.js
-// What an operator does to the whole sale. A pause asks nothing, because it can be undone.
+// Operator actions that affect the whole sale. Pausing needs no confirmation, because it can be undone.
 
 import { loggedField } from "../widgets/logged-field.js";
 import { button, html } from "../widgets/markup.js";
@@ -10,11 +10,12 @@ import { uuid } from "../../shared/digest.js";
 
 /** @typedef {import("./shell.js").Shell} Shell */
 
-// Everybody reads the one message, so it is in both languages.
+// All visitors see the same message, so these presets contain both languages.
 const SOLD_OUT_MESSAGE = "모든 좌석이 판매되었습니다. 취소된 좌석이 나오면 순서대로 입장합니다.\nAll seats are sold. If seats come back, people are let in by their number.";
 const BREAK_MESSAGE = "잠시 멈췄습니다. 순서는 그대로 유지됩니다.\nWe have a short break. Everybody keeps their place in line.";
 
-/** Nobody may take the real sale for a rehearsal. @param {Shell} shell */
+/** States whether the opening is a rehearsal, so that an operator cannot mistake the real sale for one.
+ * @param {Shell} shell */
 const rehearsalOrRealNotice = ({ status }) => (status.rehearsal
   ? localize("This is a rehearsal: all visitors are played.", "리허설입니다. 관객은 모두 가상입니다.")
   : localize(`This is the real sale of “${localizedTitle(status)}”.`, `“${localizedTitle(status)}”의 실제 판매입니다.`));
@@ -31,7 +32,7 @@ export async function admit(shell, count) {
   if (response) shell.tell(localize(`${formatPeople(response.count)} let in.`, `${formatPeople(response.count)}을 입장시켰습니다.`));
 }
 
-/** @param {Shell} shell */
+/** Opens the dialog that sets or removes the message to all waiting visitors. @param {Shell} shell */
 export async function message(shell) {
   const { message: currentMessage, sold_out: isSoldOut, lobby, waiting } = shell.status;
   const textarea = html("textarea", { name: "message", rows: 4, maxlength: 2_000, required: true, autofocus: true },

@@ -1,6 +1,6 @@
 // @ts-check
 // @served-as remembered.js
-// The little that outlasts a reload. A browser may refuse to keep it: then it is asked for again.
+// Settings that survive a reload. If the browser blocks storage, the user has to enter them again.
 
 /** @param {() => Storage} storage @param {string} name */
 function storedSetting(storage, name) {
@@ -21,8 +21,8 @@ function storedSetting(storage, name) {
 
 export const theme = storedSetting(() => localStorage, "usher:theme");
 
-/** A door's key and opening, until its tab is closed: without a network nobody could sign in
- * again. No other key is kept anywhere. */
+/** A door's key and opening, stored until the tab closes, because staff cannot sign in again while offline. Keys of
+ * other roles are never stored. */
 export const doorSession = storedSetting(() => sessionStorage, "usher:door-shift");
 
 /** @deprecated Use `doorSession`. */

@@ -1,6 +1,5 @@
 // @ts-check
-// What every screen stands on: who is signed in, the chosen opening, the address, and the
-// beat in which all is looked at again.
+// The application shell that all screens share: the signed-in key, the selected opening, routing and the refresh loop.
 
 import { Refused as ApiError, explained as errorMessage } from "./api-client.js";
 import { showDock as renderFooter } from "./footer.js";
@@ -24,9 +23,10 @@ import { Watch as SaleMonitor } from "../monitoring/sale-monitor.js";
  */
 
 const REFRESH_EVERY_MS = 2_000;
-/** Views are asked to have a command for so long: one that is stuck shows old figures, not none. */
+/** For this long after a command, reads wait until the view includes it. The limit makes a stuck view show stale data
+ * instead of none. */
 const READ_YOUR_WRITES_MS = 15_000;
-/** Paths that read history or analytics. Waiting for a command is pointless while those views are deferred. */
+/** Paths served by the history and analytics views. While those are deferred, waiting for a command is pointless. */
 const DEFERRABLE_PATHS = /^\/(report|visitors|tickets\/\w+\/history)$/;
 
 /** @param {QueryParams} params */
@@ -36,16 +36,18 @@ function queryString(params) {
 }
 
 export class Shell {
+  /** The query parameters of the current URL. */
   asked = new URLSearchParams();
   screen = "";
-  /** Empty where there is none. */
+  /** The id of the selected opening, or an empty string if there is none. */
   opening = "";
   /** @type {Showing[]} */
   showings = [];
-  /** Narrows the showings of an opening that has many. */
+  /** The search text that filters the showings of an opening that has many. */
   search = "";
-  /** Why the next command is given, where it has no reason of its own. */
+  /** The reason to log with the next command that does not supply its own. */
   reason = "";
+  /** Polls the selected opening's sales figures and health. */
   watch = new SaleMonitor(this);
   list = new OpeningsList(this);
   /** @type {Status | null} */
@@ -53,7 +55,7 @@ export class Shell {
   /** @type {Map<string, Promise<{hall: import("../../seats/hall.js").Hall, prices: import("../prices/fares.js").PriceList}>>} */
   #plans = new Map();
   #lastCommand = { opening: "", asOf: "", until: 0 };
-  /** One stay on a screen; its looks follow each other, so that an old answer never wins.
+  /** The mounted screen. Its refreshes are chained on `looking`, so that an old response never overwrites a newer one.
    * @type {{mounted: import("../screens.js").Mounted | null, looking: Promise<void>}} */
   #activeScreen = { mounted: null, looking: Promise.resolve() };
 
@@ -64,13 +66,14 @@ export class Shell {
   }
 
   get isLoaded() { return this.#status !== null; }
-  /** Screens of an opening are mounted only once it is loaded. */
+  /** The selected opening's status. Never null for a screen that needs an opening: those mount only after it has
+   * loaded. */
   get status() { return /** @type {Status} */ (this.#status); }
   get openings() { return this.list.all; }
-  /** The venue's time zone, where its showings name one. */
+  /** The venue's time zone: that of the first showing that has one. */
   get zone() { return this.showings.find(({ time_zone: zone }) => zone)?.time_zone ?? undefined; }
   now() { return Date.now() + this.watch.serverAheadMs; }
-  /** @param {string} permission */
+  /** Whether the signed-in key has `permission`. @param {string} permission */
   may(permission) { return this.me.may.includes(permission); }
 
   async start() {
@@ -88,18 +91,18 @@ export class Shell {
     }
   }
 
-  // --- the address -------------------------------------------------------------
+  // --- Routing ---
 
   /** @param {string} screen @param {QueryParams} [params] */
   link(screen, params = {}) { return `/console${queryString({ screen, opening: this.opening, ...params })}`; }
 
-  /** @param {string} screen @param {QueryParams} [params] */
+  /** Navigates to a screen. @param {string} screen @param {QueryParams} [params] */
   go(screen, params) {
     history.pushState(null, "", this.link(screen, params));
     return this.mount();
   }
 
-  /** A reload would lose the key. @param {MouseEvent} event */
+  /** Handles console links without a page load, which would discard the key. @param {MouseEvent} event */
   #handleClick(event) {
     const link = event.target instanceof Element ? event.target.closest("a") : null;
     const menu = byId("opening-menu");
@@ -113,10 +116,10 @@ export class Shell {
     this.mount();
   }
 
-  /** Shows the screen that the address names. */
+  /** Mounts the screen that the URL selects. */
   mount() {
     this.#activeScreen.mounted?.leave?.();
-    // A question was about what is left now.
+    // Any open dialog belongs to the screen that is being left.
     document.querySelector("dialog")?.close();
     this.#activeScreen = { mounted: null, looking: Promise.resolve() };
     this.asked = new URLSearchParams(location.search);
@@ -137,9 +140,9 @@ export class Shell {
     history.replaceState(null, "", this.link(this.screen, { ...Object.fromEntries(this.asked), opening }));
   }
 
-  // --- looking -----------------------------------------------------------------
+  // --- Refreshing ---
 
-  /** Looks at everything again; what could not be mounted is tried again. */
+  /** Reloads all data and renders it. Also retries a screen that failed to mount. */
   refresh() {
     const activeScreen = this.#activeScreen;
     const reload = async () => {
@@ -150,7 +153,7 @@ export class Shell {
       results.push(...await Promise.allSettled([this.#showScreen()]));
       if (activeScreen === this.#activeScreen) this.#reportErrors(results.flatMap((result) => (result.status === "rejected" ? [result.reason] : [])));
     };
-    // What is known already is shown at once, also without a network.
+    // Render cached data first, so that the screen also appears offline.
     const renderCached = () => (activeScreen === this.#activeScreen && !activeScreen.mounted && this.isLoaded ? this.#showScreen() : undefined);
     activeScreen.looking = activeScreen.looking.then(renderCached).catch((error) => this.#reportErrors([error])).then(reload).catch(reportError);
     return activeScreen.looking;
@@ -220,35 +223,39 @@ export class Shell {
     errors.filter((error) => !(error instanceof ApiError)).forEach((error) => reportError(error));
     const apiError = errors.find((error) => error instanceof ApiError);
     if (apiError?.status === 401) doorSession.forget();
-    // A door goes on without a network, and says so itself.
+    // The door screen works offline and shows its own network status.
     const isExpected = this.screen === "door" && this.isLoaded && apiError?.status === 0;
     showNotice("trouble", apiError && !isExpected ? errorMessage(apiError) : "");
   }
 
-  // --- the chosen opening ------------------------------------------------------
+  // --- Requests for the selected opening ---
 
-  /** @param {string} path May have a query of its own @param {QueryParams} params */
+  /** @param {string} path May already contain a query string @param {QueryParams} params */
   #url(path, params) {
     return `/v1/openings/${encodeURIComponent(this.opening)}${path}${queryString(params).replace("?", path.includes("?") ? "&" : "?")}`;
   }
 
-  /** @param {string} path @param {QueryParams} [params] */
+  /** Sends a GET request for a path below the selected opening. @param {string} path @param {QueryParams} [params] */
   read(path, params = {}) { return this.desk.read(this.#url(path, params)); }
 
-  /** The same of a view that has the last command. @param {string} path @param {QueryParams} [params] */
+  /** Like `read`, but waits until the view includes this console's last command (read-your-writes).
+   * @param {string} path @param {QueryParams} [params] */
   fresh(path, params = {}) {
     const { opening, asOf, until } = this.#lastCommand;
     const isDeferred = DEFERRABLE_PATHS.test(path) && Object.values(this.watch.views).some((view) => view.deferred);
     return this.read(path, { after: opening === this.opening && Date.now() < until && !isDeferred ? asOf : null, ...params });
   }
 
-  /** A command was taken. @param {string} opening @param {string} asOf */
+  /** Records the log position of an accepted command, for `fresh` to wait for.
+   * @param {string} opening @param {string} asOf */
   saw(opening, asOf) {
     this.#lastCommand = { opening, asOf, until: Date.now() + READ_YOUR_WRITES_MS };
     this.watch.hurry();
   }
 
-  /** A plan never changes under its name. A stadium's takes as long as a file. @param {string} name */
+  /** Loads a seating plan and caches it, since plans are immutable. Uses the download timeout, because a stadium's plan
+   * is large.
+   * @param {string} name */
   plan(name) {
     const plans = this.#plans;
     const plan = plans.get(name) ?? this.desk.file(this.#url(`/plans/${name}`, { after: this.status.as_of }))
@@ -261,22 +268,23 @@ export class Shell {
   /** @param {string} plan */
   async hall(plan) { return (await this.plan(plan)).hall; }
 
-  /** The ticket types of a hold's or booking's showing. Its plan is loaded only if a seat has a type.
+  /** The ticket types of a hold's or booking's showing. Loads the showing's plan only if a seat has a ticket type.
    * @param {{showing: string, places: import("../localization/localization.js").Place[]}} holdOrBooking */
   async ticketTypes({ showing, places }) {
     const match = places.some((place) => place.ticket_type) && this.showings.find((candidate) => candidate.showing === showing);
     return match ? withOverrides((await this.plan(match.plan)).prices, match.prices).ticket_types : [];
   }
 
-  /** @param {string} path @param {QueryParams} params @param {string} name */
+  /** Downloads a file from the selected opening and saves it as `name`.
+   * @param {string} path @param {QueryParams} params @param {string} name */
   async save(path, params, name) {
     saveFile(await this.desk.file(this.#url(path, params)), name);
   }
 
-  /** @param {string} text */
+  /** Shows a result message to the user. An empty text clears it. @param {string} text */
   tell(text, isError = false) { showNotice("answer", text, isError); }
 
-  /** A command that is a step of a deed; throws when it is refused.
+  /** Sends a command without showing its result, for actions with several steps. Throws `ApiError` if it fails.
    * @param {string} method @param {string} path @param {unknown} [body] @param {string} [reason] */
   async command(method, path, body, reason) {
     const { opening } = this;
@@ -285,8 +293,9 @@ export class Shell {
     return response;
   }
 
-  /** Gives a command and says what became of it; null when it was refused.
-   * @param {string} successMessage @param {string} method @param {string} path @param {unknown} [body] @param {string} [reason] */
+  /** Sends a command and shows the success or error message. Returns null if the command failed.
+   * @param {string} successMessage @param {string} method @param {string} path @param {unknown} [body]
+   * @param {string} [reason] */
   async send(successMessage, method, path, body, reason) {
     this.tell("");
     try {

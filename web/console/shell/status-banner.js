@@ -1,6 +1,7 @@
 // @ts-check
 // @served-as line.js
-// The line at the top: that all is well, or what somebody has to do now, with the one button for it.
+// The status banner at the top of the console. It shows either that all is well, or the most urgent alarm with a button
+// to act on it.
 
 import { alarmOf as activeAlarm, pauseOf as currentPause } from "../monitoring/alarms.js";
 import { hasShop } from "./links.js";
@@ -13,7 +14,7 @@ import { clock as formatTime, counted as formatCount, people as formatPeople, sa
 
 const MANUAL_ADMISSION_COUNT = 10;
 
-/** How far the evening is. @param {Shell} shell */
+/** A sentence that summarises the sale's progress. @param {Shell} shell */
 function progressText({ status, watch: monitor, zone, showings }) {
   const hasSeats = showings.length > 0;
   const { free, booked } = monitor.sales?.total ?? status.seats;
@@ -35,7 +36,8 @@ function progressText({ status, watch: monitor, zone, showings }) {
   }
 }
 
-/** What is said when nobody has to do anything. @param {Shell} shell @returns {import("../monitoring/alarms.js").Banner} */
+/** The banner's content when no alarm is active.
+ * @param {Shell} shell @returns {import("../monitoring/alarms.js").Banner} */
 function normalBanner(shell) {
   const { status, watch: monitor } = shell;
   if (monitor.unheardSince !== null || !monitor.sales) return { name: "asking", says: localize("Asking how it is…", "현황을 확인하고 있습니다…"), more: "" };
@@ -51,7 +53,7 @@ function normalBanner(shell) {
   }
   const isDegraded = !monitor.receivers || monitor.instances.length === 0 || monitor.instances.some(({ unwell: failingParts }) => failingParts.length > 0);
   if (isDegraded) return { name: "unwell", says: localize("A part of the service does not answer.", "서비스 일부가 응답하지 않습니다."), more: progressText(shell) };
-  // A shop with a frontend of its own needs no address here, and shows itself by its first booking.
+  // A shop with its own frontend needs no payment URL. Its first booking proves that visitors can pay.
   if (shell.showings.length > 0 && status.rules.payment === "merchant" && !hasShop() && monitor.sales?.total.sold === 0) {
     return {
       name: "unpayable", says: localize("Fans cannot pay on usher's pages.", "usher 페이지에서는 관객이 결제할 수 없습니다."),
@@ -61,7 +63,8 @@ function normalBanner(shell) {
   return { name: "calm", says: localize("All is well.", "이상 없습니다."), more: progressText(shell) };
 }
 
-/** What only an engineer can mend, in the words that one needs. @param {string} name @param {Shell} shell */
+/** Technical instructions for the alarms that only an engineer can resolve.
+ * @param {string} name @param {Shell} shell */
 function troubleshootingLines(name, { watch: { instances } }) {
   if (name === "proxy") {
     const address = instances.find(({ proxy }) => proxy)?.proxy?.address;
@@ -113,7 +116,8 @@ export function renderBanner(shell) {
   const { name, says: headline, more: detail } = alarm ?? normalBanner(shell);
   const severity = alarm ? "act" : ["calm", "asking"].includes(name) ? "calm" : "note";
   const banner = byId("call");
-  // Screen readers hear the line when it changes, not at each figure.
+  // Update the live region only when the banner's kind changes, so that screen readers do not announce every new
+  // number.
   if (banner.dataset.call !== name || banner.dataset.mood !== severity) byId("called").textContent = `${headline} ${detail}`;
   Object.assign(banner.dataset, { call: name, mood: severity });
   banner.setAttribute("aria-label", localize("Now", "지금"));

@@ -1,7 +1,6 @@
 // @ts-check
 // @served-as kept.js
-// What the browser keeps over a reload: drafts and door lists. An arena's plan is
-// more than `localStorage` has room for.
+// Stores drafts and door lists in IndexedDB, because an arena's plan exceeds the `localStorage` quota.
 
 /** @type {Promise<IDBDatabase> | undefined} */
 let database;
@@ -20,7 +19,7 @@ async function inTransaction(mode, makeRequest) {
   });
   const transaction = (await database).transaction("kept", mode);
   const request = makeRequest(transaction.objectStore("kept"));
-  // Or a reload right now would take it back.
+  // Commit explicitly; otherwise an immediate reload would abort the transaction.
   transaction.commit();
   return new Promise((resolve, reject) => {
     transaction.oncomplete = () => resolve(request.result);
@@ -34,7 +33,7 @@ export const putStored = (name, value) => inTransaction("readwrite", (store) => 
 /** @param {string} name */
 export const deleteStored = (name) => inTransaction("readwrite", (store) => store.delete(name));
 
-/** All whose names begin so. @param {string} prefix @returns {Promise<any[]>} */
+/** All stored values whose keys start with `prefix`. @param {string} prefix @returns {Promise<any[]>} */
 export const listStored = (prefix) => inTransaction("readonly", (store) => store.getAll(IDBKeyRange.bound(prefix, `${prefix}\uffff`)));
 
 /** @deprecated Use `putStored`. */

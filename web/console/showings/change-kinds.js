@@ -1,5 +1,5 @@
 // @ts-check
-// The ways in which a showing changes: what each needs, what follows from it, and what is sent.
+// The kinds of change to a showing, each with its form fields, its consequences and its PATCH body.
 
 import { reprice as priceChange } from "./change-prices.js";
 import { changes as editedValues, patchOf, timeField, titleFields, venueFields } from "../widgets/edits.js";
@@ -16,15 +16,15 @@ import { uuid } from "../../shared/digest.js";
  * @typedef {{showing: import("../shell/shell.js").Showing, form: HTMLFormElement, bookings: number, held: number, paid: string}} ChangeImpact
  *
  * @typedef {object} ChangeKind
- * @property {string[]} name With what it means
+ * @property {string[]} name The title and a short explanation
  * @property {Node[]} fields
- * @property {string} deed On its button
- * @property {(impact: ChangeImpact) => (string | false)[]} follows
- * @property {(impact: ChangeImpact) => Promise<object | null>} patch Null when somebody thinks again
- * @property {() => [showing: string, patch: object][]} [others] The showings that change with it
+ * @property {string} deed The submit button's label
+ * @property {(impact: ChangeImpact) => (string | false)[]} follows Lists the consequences
+ * @property {(impact: ChangeImpact) => Promise<object | null>} patch Builds the PATCH body; null if the user cancels
+ * @property {() => [showing: string, patch: object][]} [others] Patches for other showings that the change also affects
  */
 
-/** A plan never changes, so the new one gets a name of its own.
+/** Uploads a plan under a new, generated name, since plans are immutable. Returns the name.
  * @param {Shell} shell @param {ChangeImpact} impact @param {import("../plans/plan-files.js").Plan} plan */
 async function addPlan(shell, { showing }, { seating, details }) {
   const name = `${showing.showing.slice(0, 50)}-${uuid().slice(0, 8)}`;
@@ -145,7 +145,9 @@ function planReplacement(shell) {
   };
 }
 
-/** @param {Shell} shell @param {ChangeImpact["showing"]} showing @param {import("../prices/fares.js").PriceList} prices Its plan's @returns {Record<string, ChangeKind>} */
+/** @param {Shell} shell @param {ChangeImpact["showing"]} showing
+ * @param {import("../prices/fares.js").PriceList} prices The prices of the showing's plan
+ * @returns {Record<string, ChangeKind>} */
 export const changeKinds = (shell, showing, prices) => ({
   correct: correction(shell, showing),
   prices: priceChange(shell, showing, prices),

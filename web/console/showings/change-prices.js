@@ -1,5 +1,5 @@
 // @ts-check
-// New prices and ticket types for a showing on sale, or for all showings of its hall.
+// The form that changes prices and ticket types for one showing, or for all showings in its hall.
 
 import { amountInput, amountsOf as amountTexts, priceOf as parsePrice, pricesOf as parsePrices, unclearAmount as invalidAmountMessage } from "../prices/amounts.js";
 import { choice as selectInput, currencies } from "../widgets/draft-fields.js";
@@ -40,7 +40,9 @@ export function priceChange(shell, showing, plan) {
     return invalid ? `${invalid[0]}: ${invalidAmountMessage()}` : ticketTypesError(types, currency());
   }
 
-  /** Only what differs from the plan, so that the rest follows a later plan. @param {Showing} target @returns {import("../prices/fares.js").Prices} */
+  /** A showing's price overrides. They include only what differs from the plan, so that the other prices follow if the
+   * plan is replaced later.
+   * @param {Showing} target @returns {import("../prices/fares.js").Prices} */
   function pricesFor(target) {
     if (resetCheckbox.checked) return {};
     const differing = Object.entries(parsePrices(amounts, currency())).filter(([category, { amount }]) => amount !== plan.category_prices[category]?.amount);

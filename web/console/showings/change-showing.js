@@ -1,6 +1,6 @@
 // @ts-check
 // @served-as change.js
-// What will happen to a showing, and to whom, before it does?
+// The screen that changes a showing. It previews the consequences and the affected bookings first.
 
 import { kindsOf as changeKinds } from "./change-kinds.js";
 import { Refused as ApiError, explained as errorMessage } from "../shell/api-client.js";
@@ -39,7 +39,7 @@ export async function mount(section, shell) {
   function refresh() {
     const stake = impactFrom(shell.watch.sales);
     const { showing } = stake;
-    // Prices are sent whole, so a form with old ones would undo a colleague's change.
+    // Prices are saved as a whole, so a stale form would overwrite a colleague's change.
     const isRepriced = JSON.stringify(showing.prices) !== JSON.stringify(initialPrices);
     if (showing.cancelled !== cancelled || showing.plan !== plan || isRepriced) {
       if (!hasSent) shell.tell(localize("Someone else changed this showing, so the form was reloaded.", "다른 사람이 이 회차를 변경하여 양식을 다시 불러왔습니다."), true);

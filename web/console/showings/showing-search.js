@@ -9,7 +9,7 @@ import { language, moment as formatDateTime, number, say as localize } from "../
  * @typedef {import("../shell/shell.js").Showing} Showing
  */
 
-/** Up to this many are all listed. */
+/** An opening with up to this many showings lists them all, without a search field. */
 const SEARCH_THRESHOLD = 100;
 const MAX_LISTED = 42;
 /** A showing counts as upcoming for this long after its start. */
@@ -17,7 +17,8 @@ const UPCOMING_GRACE_MS = 3_600_000;
 const DEBOUNCE_MS = 250;
 
 const normalize = (/** @type {string} */ text) => text.normalize("NFKC").toLowerCase();
-/** Formatting thousands of times at each keystroke would be slow. @type {WeakMap<Showing, Record<string, string>>} */
+/** Caches each showing's search text, because formatting thousands of dates on every keystroke would be slow.
+ * @type {WeakMap<Showing, Record<string, string>>} */
 const searchTextCache = new WeakMap();
 
 /** @param {Showing} showing */
@@ -31,7 +32,8 @@ function searchText(showing) {
 /** @param {Shell} shell */
 export const hasManyShowings = ({ showings }) => showings.length > SEARCH_THRESHOLD;
 
-/** The showings that have every word of `search`, upcoming ones first. A number must match whole: "hall 1" is not "hall 12".
+/** The showings that match every word of `search`, upcoming ones first. Numbers must match exactly: "hall 1" does not
+ * find "hall 12".
  * @param {Shell} shell @param {string} search */
 export function matchingShowings(shell, search) {
   const words = normalize(search).split(/[\s,]+/).filter(Boolean).map((word) => (/^\d+$/.test(word) ? ` ${word} ` : word));
@@ -40,7 +42,7 @@ export function matchingShowings(shell, search) {
   return [...found.slice(next), ...found.slice(0, next)];
 }
 
-/** The showings for a screen to list, including the one that it has open.
+/** The showings that a screen should list. The selected showing is always included.
  * @param {Shell} shell @param {string | null} [selected] @param {string} [search] */
 export function listedShowings(shell, selected = shell.asked.get("showing"), search = shell.search) {
   if (!hasManyShowings(shell)) return shell.showings;
@@ -48,10 +50,11 @@ export function listedShowings(shell, selected = shell.asked.get("showing"), sea
   return [...shell.showings.filter((candidate) => candidate.showing === selected && !found.includes(candidate)), ...found];
 }
 
-/** The query parameter that asks for the figures of just those. @param {Shell} shell */
+/** The `only` query parameter, which limits a response to the listed showings. @param {Shell} shell */
 export const listedShowingsParam = (shell) => ({ only: hasManyShowings(shell) ? listedShowings(shell).map(({ showing }) => showing).join(",") || shell.showings[0].showing : null });
 
-/** The search field, if the opening needs one. All screens share its text. @param {Shell} shell @param {() => unknown} [onChange] Lists the showings again */
+/** The search field, if the opening has enough showings to need one. All screens share its text.
+ * @param {Shell} shell @param {() => unknown} [onChange] Renders the list of showings again */
 export function searchField(shell, onChange) {
   if (!hasManyShowings(shell)) return "";
   const count = html("small", { role: "status" });

@@ -1,5 +1,5 @@
 // @ts-check
-// An operator removes queue tickets, singly or by source.
+// Dialogs with which an operator removes one queue ticket, or all tickets of a source.
 
 import { field, html } from "../widgets/markup.js";
 import { ask as confirmDialog } from "../widgets/dialogs.js";
@@ -7,7 +7,8 @@ import { counted as formatCount, number, say as localize } from "../localization
 
 /** @typedef {import("../shell/shell.js").Shell} Shell */
 
-/** The reason, or null if the operator backs out. @param {string} title @param {HTMLElement[]} options */
+/** Asks for the reason for a removal. Returns null if the operator cancels.
+ * @param {string} title @param {HTMLElement[]} options */
 async function askReason(title, options = []) {
   const reason = html("input", { name: "reason", required: true, pattern: ".*\\S.*", maxlength: 200, autocomplete: "off" });
   const isConfirmed = await confirmDialog({

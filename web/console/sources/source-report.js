@@ -1,5 +1,5 @@
 // @ts-check
-// The largest sources of queue tickets, as last reported, and what stands out in them.
+// Polls the report of the sources with the most queue tickets, and detects a source with a suspicious share.
 
 import { without as ignoreApiError } from "../shell/api-client.js";
 
@@ -8,16 +8,18 @@ import { without as ignoreApiError } from "../shell/api-client.js";
  * @typedef {{tickets: number, sources: Source[]}} Report
  */
 
-/** The opening's writer answers, and it also decides every join and hold. */
+/** Polling is slow because the report comes from the opening's writer, which also decides every join and hold. */
 const READ_EVERY_MS = 10_000;
-/** A household has a few tickets, and in an almost empty queue that is a large share. */
+/** Bounds on the ticket count that makes a source suspicious. Without a minimum, one household would be a large share
+ * of an almost empty queue. */
 const [MIN_TICKET_THRESHOLD, MAX_TICKET_THRESHOLD] = [3, 10];
 const [LARGE_SHARE, NEARLY_ALL_SHARE] = [0.1, 0.9];
 
 /** @param {Source} source */
 export const liveTickets = ({ tickets, signed_in: signedIn }) => tickets + signedIn;
 
-/** The source that needs an operator's decision, if any. Signed-in visitors alone never do.
+/** Finds a source with so many anonymous queue tickets that an operator should review it. Signed-in visitors alone
+ * never trigger this.
  * @param {Report | null | undefined} report @param {number | null | undefined} limit The policy's `max_per_source` */
 export function dominantSource(report, limit) {
   if (!report || !limit) return null;
@@ -27,14 +29,14 @@ export function dominantSource(report, limit) {
 }
 
 export class SourceReport {
-  /** Null while there is none. @type {Report | null} */
+  /** The latest report, or null if none is available. @type {Report | null} */
   report = null;
   hasFailed = false;
   #nextReadAt = 0;
-  /** Counts changes, so that a report from before one does not undo it on the screen. */
+  /** Incremented on each change, so that a response requested before the change is discarded. */
   #version = 0;
 
-  /** @param {import("../shell/shell.js").Shell} shell */
+  /** Fetches a new report if one is due. @param {import("../shell/shell.js").Shell} shell */
   async look({ desk: api, opening, status, watch: monitor }) {
     if (status.state === "closed" || !monitor.policy?.max_per_source) {
       this.#version += 1;
@@ -48,7 +50,7 @@ export class SourceReport {
     if (version === this.#version) [this.report, this.hasFailed] = [report, report === null];
   }
 
-  /** Shows a command's result before the next report is due. @param {Source} changed */
+  /** Applies a command's result to the cached report, so that it shows before the next poll. @param {Source} changed */
   update(changed) {
     this.#version += 1;
     const existing = this.report?.sources.find(({ source }) => source === changed.source);

@@ -1,5 +1,5 @@
 // @ts-check
-// The screen "sources": where the most queue tickets come from, and what an operator can do about it.
+// The sources screen: lists the sources with the most queue tickets, and lets an operator exempt, block or remove them.
 
 import { button, html, redraw, table } from "../widgets/markup.js";
 import { ask as confirmDialog, reasonField } from "../widgets/dialogs.js";
@@ -26,7 +26,8 @@ async function setRule(shell, source, rule, name) {
 function actions(shell, sourceStats) {
   const { source, rule } = sourceStats;
   const { sources } = shell.watch;
-  /** `redraw` keeps the listeners of what looks the same, so a button names its figures.
+  /** `redraw` keeps the old listeners of unchanged markup, so `data-for` makes the markup change with the source's
+   * counts.
    * @param {string} name @param {string} text @param {() => Promise<any>} run */
   const action = (name, text, run) => button(`${text}…`, async () => {
     const changed = await run();

@@ -1,18 +1,18 @@
 // @ts-check
-// Figures over time, drawn from zero and as wide as their place.
+// Time-series charts. The y axis starts at zero, and a chart fills its container's width.
 
 import { number } from "../localization/localization.js";
 import { draw as svgElement } from "../../seats/element.js";
 
-/** A round number at or above `value`, for an axis. @param {number} value */
+/** A round number at or above `value`, to use as the top of an axis. @param {number} value */
 export function axisMaximum(value) {
   const power = 10 ** Math.floor(Math.log10(Math.max(value, 10)));
   return power * ([1, 2, 5].find((step) => step * power >= value) ?? 10);
 }
 
 /**
- * A curve from 0 to `top`, and dotted a second one: where it leads, or what it is compared with.
- * @param {Element} svg An `svg`
+ * Draws a line chart with a y axis from 0 to `maxValue`. An optional dotted line shows a forecast or a comparison.
+ * @param {Element} svg The element to draw into
  * @param {number} maxValue
  * @param {number} width
  * @param {number[][]} points `[x, value]`
@@ -30,12 +30,12 @@ export function drawLineChart(svg, maxValue, width, points, dottedPoints = []) {
       svgElement("path", { class: "ahead", d: pathData(dottedPoints) })));
 }
 
-/** The share of a chart's width that a forecast may take. */
+/** The largest fraction of a chart's width that a forecast may take. */
 const FORECAST_SHARE = 0.5;
 
-/** Spreads a series over a width of 100, from its first point to its last, however long the sale lasts.
- * A forecast continues it, and is cut where it would squeeze the series.
- * @param {number[][]} points `[time, value]`, in order @param {number[] | null} [target] Where the forecast ends */
+/** Scales a series' times to the range 0 to 100, whatever the sale's duration. Extends it with a forecast towards
+ * `target`, truncated so that the forecast takes at most `FORECAST_SHARE` of the width.
+ * @param {number[][]} points `[time, value]`, in order @param {number[] | null} [target] The forecast's last point */
 export function scaleSeries(points, target = null) {
   const last = points.at(-1);
   if (!last) return { past: [], ahead: [] };

@@ -1,7 +1,7 @@
 // @ts-check
 // @served-as question.js
-// Questions before what hurts: what will happen, the harmless answer first and in focus,
-// and where many are concerned, their number to be typed.
+// Confirmation dialogs. They list the consequences and put the harmless button first, with the focus. If an action
+// affects many people, the user must type their number to confirm.
 
 import { loggedField } from "./logged-field.js";
 import { field, html } from "./markup.js";
@@ -10,16 +10,18 @@ import { say as localize } from "../localization/localization.js";
 /**
  * @typedef {object} DialogOptions
  * @property {string} title
- * @property {(Node | string | false)[]} [lines] What will happen
- * @property {string} no
- * @property {string} [yes] None where there is nothing to decide
+ * @property {(Node | string | false)[]} [lines] The consequences of confirming
+ * @property {string} no The cancel button's label
+ * @property {string} [yes] The confirm button's label; omit it for a purely informative dialog
  * @property {boolean} [danger]
- * @property {{count: number, label: string}} [type] Typed where it is more than one
+ * @property {{count: number, label: string}} [type] A number that the user must type to confirm, if it is above 1
  * @property {Node[]} [fields]
- * @property {Record<string, string | false>} [instead] Milder deeds, by what they answer
+ * @property {Record<string, string | false>} [instead]
+ *   Labels of less drastic alternatives, keyed by the value that each returns
  */
 
-/** "yes", "no", or the name of a milder deed. @param {DialogOptions} options @returns {Promise<string>} */
+/** Shows a modal dialog. Resolves to "yes", "no" or the key of the chosen alternative.
+ * @param {DialogOptions} options @returns {Promise<string>} */
 export function showDialog({ title, lines = [], no, yes, danger = false, type, fields = [], instead: alternatives = {} }) {
   const typedConfirmation = type && type.count > 1 ? type : null;
   const isForm = fields.length > 0 && !danger;
@@ -50,7 +52,7 @@ export function showDialog({ title, lines = [], no, yes, danger = false, type, f
 /** @param {DialogOptions} options */
 export const confirmDialog = async (options) => await showDialog(options) === "yes";
 
-/** Where staff say why, for the log. */
+/** An optional input for the reason for a staff action, which is recorded in the log. */
 export function reasonField() {
   const input = html("input", { name: "reason", maxlength: 300, autocomplete: "off" });
   return { input, label: loggedField(localize("Reason (optional)", "사유 (선택)"), input, "wide") };

@@ -1,30 +1,31 @@
 // @ts-check
-// The fields that a draft is typed into, and files are dropped on.
+// Form controls for editing a draft opening, including file inputs with drag and drop.
 
 import { field, html } from "./markup.js";
 import { say as localize } from "../localization/localization.js";
 import { ahead as utcOffsetMs, instant as toTimestamp, instants as possibleTimestamps } from "../localization/venue-time.js";
 
 /** @typedef {import("../new-opening/draft.js").StepContext} StepContext */
-/** @typedef {Pick<StepContext, "shell" | "changed" | "live"> & {draft: {zone: string}}} FieldContext What plain fields need of it */
+/** @typedef {Pick<StepContext, "shell" | "changed" | "live"> & {draft: {zone: string}}} FieldContext
+ *   The part of `StepContext` that simple fields need */
 
-/** In base64 it still fits into a request. */
+/** The largest file that still fits into a request after base64 encoding. */
 const MAX_FILE_MB = 11;
 
-/** A field for `owner[key]`.
+/** An input that is bound to `owner[key]`.
  * @param {FieldContext} context @param {Record<string, any>} owner @param {string} key
- * @param {import("./markup.js").Attributes} [attributes]
- */
+ * @param {import("./markup.js").Attributes} [attributes] */
 export const boundInput = (context, owner, key, attributes) => html("input", {
   name: key, value: owner[key], autocomplete: "off", ...attributes,
   oninput: ({ target }) => { owner[key] = target.value; context.changed(); },
 });
 
-/** @param {string} name @param {string[][]} choices Values and their texts @param {string} selected @param {(value: string) => unknown} [onChange] */
+/** @param {string} name @param {string[][]} choices `[value, label]` pairs @param {string} selected
+ * @param {(value: string) => unknown} [onChange] */
 export const selectInput = (name, choices, selected, onChange) => html("select", { name, onchange: ({ target }) => onChange?.(target.value) },
   choices.map(([value, text = value]) => html("option", { value, selected: value === selected }, text)));
 
-/** The choices of a currency field. @param {string} current */
+/** The options of a currency menu. @param {string} current */
 export const currencies = (current) => [...new Set(["", current, ...Intl.supportedValuesOf("currency")])].sort().map((code) => [code]);
 
 /** @param {StepContext} context @param {import("../new-opening/draft.js").Titles} titles @param {string} [placeholder] */
@@ -33,7 +34,8 @@ export const titleFields = (context, titles, placeholder) => [
   field(localize("Title in Korean", "제목, 한국어"), boundInput(context, titles, "ko", { placeholder }), "wide"),
 ];
 
-/** What has to be said of a time because the clock changes. @param {FieldContext} context @param {import("../new-opening/draft.js").LocalTime} time */
+/** A warning or a question if a daylight saving change affects the entered time.
+ * @param {FieldContext} context @param {import("../new-opening/draft.js").LocalTime} time */
 function daylightSavingNotice({ draft: { zone }, shell, changed }, time) {
   if (!time.local) return null;
   const [{ length }, timeOfDay] = [possibleTimestamps(time.local, zone), time.local.slice(-5)];
@@ -52,7 +54,8 @@ export const timeField = (context, label, name, time) => html("div", { class: "t
   field(label, boundInput(context, time, "local", { name, type: "datetime-local", max: "9999-01-01T00:00" })),
   html("div", { role: "status" }, context.live(() => daylightSavingNotice(context, time))));
 
-/** A file's bytes as they are: usher finds out their encoding. @param {Blob} file @returns {Promise<string>} */
+/** Encodes a file's raw bytes as base64. The server detects the text encoding.
+ * @param {Blob} file @returns {Promise<string>} */
 export const base64 = (file) => new Promise((resolve, reject) => {
   const reader = new FileReader();
   reader.onload = () => resolve(String(reader.result).split("base64,")[1] ?? "");
@@ -60,9 +63,8 @@ export const base64 = (file) => new Promise((resolve, reject) => {
   reader.readAsDataURL(file);
 });
 
-/** A field for files, and the attributes of what they may be dropped on.
- * @param {StepContext} context @param {string} name @param {(file: File) => Promise<void>} onFile
- */
+/** Returns a file input (`picker`), and the attributes that make another element its drop target (`dropping`).
+ * @param {StepContext} context @param {string} name @param {(file: File) => Promise<void>} onFile */
 export function fileInput({ shell }, name, onFile) {
   const handleFiles = async (/** @type {File[]} */ selectedFiles) => {
     for (const file of selectedFiles) {
@@ -70,7 +72,7 @@ export function fileInput({ shell }, name, onFile) {
       else shell.tell(localize(`${file.name} is larger than ${MAX_FILE_MB} MB.`, `${file.name} 파일이 ${MAX_FILE_MB} MB보다 큽니다.`), true);
     }
   };
-  // Emptied, so that the same file can be chosen again when it is mended.
+  // Reset the input, so that the user can select the same file again after correcting it.
   const picker = html("input", { type: "file", name, multiple: true, onchange: ({ target }) => handleFiles([...target.files]).finally(() => { target.value = ""; }) });
   return { picker, dropping: { ondrop: (/** @type {DragEvent} */ { dataTransfer }) => handleFiles([...dataTransfer?.files ?? []]) } };
 }

@@ -1,19 +1,20 @@
 // @ts-check
-// Fields that show what is so now until somebody types into them. Only what
-// was typed is sent, so that nobody undoes what a colleague changed meanwhile.
+// Form fields that track the server's current values until the user edits them. Only edited fields are sent, so that a
+// colleague's concurrent change is not overwritten.
 
 import { externalIdLabel } from "../showings/external-ids.js";
 import { field, html } from "./markup.js";
 import { say as localize } from "../localization/localization.js";
 import { instants as possibleTimestamps, wallClock } from "../localization/venue-time.js";
 
-/** What each field showed last, as JSON. @type {WeakMap<HTMLInputElement, string>} */
+/** Each input's latest server value, as JSON. An input with a different value counts as edited.
+ * @type {WeakMap<HTMLInputElement, string>} */
 const baselines = new WeakMap();
 
 /**
- * A field's value as the service takes it; an empty one is null. Its `data-unit` says how many
- * seconds a number is, `data-values` what off and on are called, `data-zone` whose clock it shows.
- * With `data-list`, it is a list of the names between its commas.
+ * Converts an input's value to the API's format; an empty input gives null. `data-unit` is the seconds per unit of a
+ * number, `data-values` the values for unchecked and checked, and `data-zone` the time zone. `data-list` marks a
+ * comma-separated list.
  * @param {HTMLInputElement} input @returns {any}
  */
 export function readInput({ type, checked, value, dataset: { unit = "1", values, zone = "UTC", list } }) {
@@ -37,7 +38,7 @@ function writeInput(input, value) {
 
 const isTouched = (/** @type {HTMLInputElement} */ input) => baselines.has(input) && JSON.stringify(readInput(input)) !== baselines.get(input);
 
-/** Shows the newest `values` in the fields of their names; what was typed stays.
+/** Writes the server's latest `values` to the inputs with matching names, except those that the user has edited.
  * @param {Element} form @param {Record<string, unknown>} values */
 export function syncForm(form, values) {
   for (const input of form.querySelectorAll("input")) {
@@ -49,11 +50,11 @@ export function syncForm(form, values) {
   }
 }
 
-/** What was typed, by name. @param {Element} form @returns {Record<string, any>} */
+/** The values of the edited inputs, by input name. @param {Element} form @returns {Record<string, any>} */
 export const editedValues = (form) =>
   Object.fromEntries([...form.querySelectorAll("input")].filter(isTouched).map((input) => [input.name, readInput(input)]));
 
-/** A time by the venue's clock, or by this device's where no showing names a zone.
+/** A date and time input in the venue's time zone, or in the device's if no showing has one.
  * @param {string} label @param {string} name @param {string | null | undefined} venueZone */
 export function timeField(label, name, venueZone, required = true) {
   const zone = venueZone ?? new Intl.DateTimeFormat().resolvedOptions().timeZone;
@@ -70,23 +71,25 @@ export function timeField(label, name, venueZone, required = true) {
   return wrapper;
 }
 
-/** Where a showing takes place, and what the venue calls it. */
+/** Inputs for a showing's venue, region and external id. */
 export const venueFields = () => [
   field(localize("Venue (optional)", "장소 (선택)"), html("input", { name: "venue", maxlength: 200 })),
   field(localize("City or region (optional)", "지역 (선택)"), html("input", { name: "region", maxlength: 200 })),
   field(externalIdLabel(), html("input", { name: "external_id", maxlength: 200, autocapitalize: "none", spellcheck: "false" })),
 ];
 
-/** A field for the title, and one for each language that has its own.
+/** Inputs for the default title and for each existing translation.
  * @param {{title: string, titles?: Record<string, string>}} item */
 export const titleFields = (item) => Object.keys(titleValues(item)).map((name) => field(
   localize("Title", "제목") + name.replace(/^titles?\.?/, "").replace(/.+/, " ($&)"), html("input", { name, required: true, maxlength: 200 }), "wide"));
 
-/** What those fields show. @param {{title: string, titles?: Record<string, string>}} item */
+/** The values for the inputs of `titleFields`, by input name.
+ * @param {{title: string, titles?: Record<string, string>}} item */
 export const titleValues = ({ title, titles = {} }) =>
   ({ title, ...Object.fromEntries(Object.entries(titles).map(([tag, text]) => [`titles.${tag}`, text])) });
 
-/** What was typed as a patch, in which `titles` go whole.
+/** Builds a PATCH body from the edited inputs. The API replaces `titles` as a whole, so unedited translations are
+ * included.
  * @param {Element} form @param {{titles?: Record<string, string>}} item */
 export function patchOf(form, { titles }) {
   /** @type {Record<string, any>} */

@@ -1,5 +1,5 @@
 // @ts-check
-// The pieces that screens are made of. Whatever is given as text stays text.
+// DOM helpers for the console's screens. Strings are always inserted as text, never parsed as HTML.
 
 /** @typedef {Node | string | number | null | undefined | false} Child */
 /** @typedef {Child | (Child | Child[])[]} Content */
@@ -13,7 +13,7 @@ export const byId = (id) => /** @type {HTMLElement} */ (document.getElementById(
 /**
  * @template {keyof HTMLElementTagNameMap} Name
  * @param {Name} name
- * @param {Attributes} [attributes] `on…` are listeners; what is false or null is left out
+ * @param {Attributes} [attributes] Functions under `on…` keys become listeners; false and null values are omitted
  * @param {Content[]} children
  */
 export function html(name, attributes = {}, ...children) {
@@ -30,7 +30,8 @@ export function html(name, attributes = {}, ...children) {
 }
 
 /**
- * A second press while the first is under way does nothing: it would be a second command.
+ * Wraps an event handler so that it ignores events while it is running. A double click would otherwise send two
+ * commands.
  * @param {(event: Event) => unknown} action
  */
 function ignoreWhileBusy(action) {
@@ -66,19 +67,19 @@ export function saveFile(file, name) {
   URL.revokeObjectURL(href);
 }
 
-/** Terms and their values; one without a value is left out. @param {Content[][]} rows */
+/** Renders `[term, value]` pairs as a `<dl>`, omitting those without a value. @param {Content[][]} rows */
 export const definitionList = (rows) => html("dl", { class: "facts" }, rows.filter(([, value]) => value || value === 0)
   .map(([term, value]) => html("div", {}, html("dt", {}, term), html("dd", {}, value))));
 
-/** What happened when. @param {Content[][]} rows */
+/** Renders `[time, text]` pairs as an ordered list. @param {Content[][]} rows */
 export const timelineList = (rows) => html("ol", { class: "story" },
   rows.map(([time, text]) => html("li", {}, html("time", {}, time), " ", html("span", {}, text))));
 
-/** What somebody may do, one below the other. @param {Child[]} controls */
+/** Renders action buttons as a vertical list. @param {Child[]} controls */
 export const actionList = (controls) => html("ul", { class: "acts" }, controls.filter(Boolean).map((control) => html("li", {}, control)));
 
 /**
- * A table that scrolls where it is too wide. What is a cell already is taken as it is.
+ * A table that scrolls horizontally if it is too wide. Values that are already table cells are not wrapped again.
  * @param {string} label @param {Content[]} headers @param {Content[][]} rows
  */
 export function table(label, headers, rows, className = "rows") {
@@ -89,8 +90,8 @@ export function table(label, headers, rows, className = "rows") {
 }
 
 /**
- * Fills `target` anew only where it would look different, so that a selection, a press and
- * the focus outlast a look at the service. What looks the same keeps its old listeners.
+ * Replaces the children of `target` only where the markup differs, so that text selection, a click in progress and the
+ * focus survive a refresh. Unchanged elements keep their old event listeners.
  * @param {Element} target @param {Content[]} children
  */
 export function redraw(target, ...children) {
