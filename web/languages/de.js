@@ -1,4 +1,4 @@
-// Deutsch.
+// The German messages of the visitors' pages.
 
 const page = {
   joinEarly: "In die Lobby",

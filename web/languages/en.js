@@ -1,4 +1,4 @@
-// English.
+// The English messages of the visitors' pages.
 
 const page = {
   joinEarly: "Get in line",

@@ -1,4 +1,4 @@
-// Español.
+// The Spanish messages of the visitors' pages.
 
 const page = {
   joinEarly: "Entrar en la sala de espera",

@@ -1,4 +1,4 @@
-// 日本語。
+// The Japanese messages of the visitors' pages.
 
 const page = {
   joinEarly: "待合室に入る",

@@ -1,4 +1,4 @@
-// 한국어.
+// The Korean messages of the visitors' pages.
 
 const page = {
   joinEarly: "대기실 입장",

@@ -1,4 +1,4 @@
-// 中文。
+// The Chinese messages of the visitors' pages.
 
 const page = {
   joinEarly: "进入候场区",

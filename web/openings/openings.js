@@ -35,7 +35,7 @@ function openingRow(opening) {
   const [words, state] = [messages.list, stateOf(opening)];
   const formatTime = (/** @type {string} */ time) => formatLocalDateTime(tag, Date.parse(time));
   const timeText = state === "scheduled" ? words.opens(formatTime(opening.opens_at)) : words.closes(formatTime(opening.closes_at));
-  // A poster that does not load leaves the neutral artwork.
+  // If the poster fails to load, remove it to reveal the default artwork.
   const poster = opening.poster ? element("img", { alt: "", loading: "lazy", src: opening.poster, onerror: (/** @type {any} */ { target }) => target.remove() }) : null;
   return element("li", {}, element(
     "a", { href: pathOf(opening.opening) },
@@ -97,6 +97,6 @@ await languageMenu((newTag, newMessages) => {
   render();
 });
 $("retry").addEventListener("click", load);
-// The back button restores this page as it was before the booking.
+// Reload the list when the back button restores this page from the browser's cache, since it may predate a booking.
 addEventListener("pageshow", ({ persisted }) => persisted && load());
 await load();

@@ -1,5 +1,5 @@
 // @ts-check
-// The tickets that the pages of all openings have saved on this device.
+// Reads the admission tickets that any opening's page has saved on this device.
 
 /** @typedef {import("../seats/saved-tickets.js").SavedTicket} SavedTicket */
 
@@ -25,7 +25,8 @@ function ticketStorageKeys() {
 }
 
 /**
- * The next showing first. A booking that is also here by its link is listed once, as last seen.
+ * The saved tickets, sorted by their showing's start. A booking that was also saved from its link is listed once, in
+ * its most recently saved version.
  * @param {number} now
  */
 export function storedTickets(now) {

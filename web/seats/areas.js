@@ -1,6 +1,6 @@
 // @ts-check
-// What a plan draws beside its seats: the stage, a bar, a text. Its colours are
-// washed out, so that seats and texts stand out in the light and in the dark.
+// Draws a plan's areas other than seats, such as the stage, a bar or a label. Their colours are muted, so that seats
+// and text stand out in both the light and the dark theme.
 
 import { draw as svgElement } from "./element.js";
 
@@ -25,7 +25,7 @@ function shapeOf({ shape, rectangle, circle, ellipse, polygon, color, border_col
 }
 
 /**
- * The corners of what an area takes up.
+ * The corner points of an area, in plan coordinates.
  * @param {Area} area
  * @returns {Point[]}
  */
@@ -41,7 +41,7 @@ export function corners({ shape, position, rotation, rectangle, circle, ellipse,
 }
 
 /**
- * The areas as they are drawn, behind the seats.
+ * Draws the areas as an SVG group, to be placed behind the seats.
  * @param {Area[]} areas
  */
 export function drawAreas(areas) {

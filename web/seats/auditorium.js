@@ -1,12 +1,12 @@
-// Which showing is looked at, its hall, and what its seats are now. All that the page
-// shows of a hall comes from here, while people wait as well as when they choose.
+// The selected showing, its hall and its current seat states. This is the page's only source of hall data, both while
+// visitors wait and while they choose seats.
 
 import { Hall } from "./hall.js";
 import { SeatFeed } from "./seat-feed.js";
 import { Showings, isOver } from "./showings.js";
 import { Problem } from "../shared/session.js";
 
-/** The most showings that a request can name. */
+/** The most showings that the `only` query parameter accepts. */
 const MAX_SHOWINGS_PER_REQUEST = 100;
 
 export class Auditorium {
@@ -17,24 +17,25 @@ export class Auditorium {
   #status = null;
   #needsHall = true;
   showing = null;
-  /** The hall that is looked at, once its seats are known. */
+  /** The selected showing's hall; null until its seat states have loaded. */
   hall = null;
-  /** Whether somebody chooses here, to whom a seat matters at once. */
+  /** Whether the visitor is choosing seats, and so needs seat changes without delay. */
   #isUrgent = false;
   #freeByCategory = null;
-  /** The plan of the showing that is looked at, and which of the house's seats are on sale there. */
+  /** The selected showing's plan name, and the ids of its house seats that have been released for sale. */
   #plan = null;
   #released = new Set();
 
-  /** `onHall` hears that another hall is looked at, and when it is there; `onShowings`
-   * that there is another list of them; `onSeats` which seats have changed; `onTrouble`
-   * each failure, and null when well. */
+  /** Calls `onHall` when another hall is selected and again when it has loaded, `onShowings` when the list of showings
+   * changes, and `onSeats` with the seats that changed. Calls `onTrouble` with each failure, and with null on
+   * recovery. */
   constructor(session, feed, { onHall, onShowings, onSeats, onTrouble }) {
     Object.assign(this, { session, feed, onHall, onSeats, onTrouble });
     this.#showings = new Showings(session, { onShowings: () => { this.#applyShowingChanges(); this.#selectShowing(); onShowings(); }, onTrouble });
   }
 
-  /** A waiting page's seats can be minutes old, so they are polled as soon as the visitor enters. */
+  /** Set to true when the visitor enters. That polls the seats at once, since a waiting page's seat states can be
+   * minutes old. */
   set hurries(isUrgent) {
     if (isUrgent && !this.#isUrgent && !this.feed.live) this.#seatFeed?.wake();
     this.#isUrgent = isUrgent;
@@ -42,8 +43,8 @@ export class Auditorium {
 
   get showings() { return this.#showings.list; }
 
-  /** Takes note of a status: asks for the showings where there is another list of
-   * them, and looks at one as long as somebody `looks`. */
+  /** Applies a new opening status. Reloads the showings if their list has changed, and keeps one selected while
+   * `needsHall` is true. */
   follow(status, needsHall) {
     this.#status = status;
     this.#needsHall = needsHall;
@@ -51,7 +52,7 @@ export class Auditorium {
     if (!needsHall || !this.showing) this.#selectShowing();
   }
 
-  /** Staff may have given the showing another hall, changed its prices, or put the house's seats on sale. */
+  /** Applies staff changes to the selected showing: another plan, new prices or released house seats. */
   #applyShowingChanges() {
     const details = this.showingOf(this.showing);
     if (!details) return;
@@ -65,18 +66,19 @@ export class Auditorium {
     if (touched.length > 0) this.#applySeatChanges(this.#seatFeed, touched);
   }
 
-  /** Showings with the same plan share a hall, which has the prices of the one that is looked at. */
+  /** Applies the selected showing's prices to the hall object, which all showings with the same plan share. */
   #reprice() { this.hall?.reprice(this.showingOf(this.showing).prices); }
 
-  /** The showing that was looked at before, even if it is no longer sold: only the visitor changes it. Else the
-   * first that is sold. */
+  /** Keeps the previously selected showing even if it is no longer on sale, since only the visitor may switch. Without
+   * one, selects the first showing that is on sale. */
   #selectShowing() {
     const { list } = this.#showings;
     const previous = [this.showing, this.session.recall("showing")].find((name) => this.showingOf(name));
     this.look(this.#needsHall ? previous ?? (list.find((details) => !this.isOver(details)) ?? list[0])?.showing ?? null : null);
   }
 
-  /** The number of seats left by showing, for at least `wanted`. One URL for all visitors caches best, unless the list is long.
+  /** The number of free seats by showing, for at least `showingIds`. Requests all showings unless there are many,
+   * because a URL shared by all visitors caches best.
    * @param {string[]} showingIds
    * @returns {Promise<Record<string, number>>} */
   async seatsLeft(showingIds) {
@@ -84,11 +86,11 @@ export class Auditorium {
     const only = this.showings.length > MAX_SHOWINGS_PER_REQUEST && showingIds.length <= MAX_SHOWINGS_PER_REQUEST ? `&only=${showingIds.join(",")}` : "";
     return (await this.session.request("GET", `${this.session.base}/showings?seats_left=true${only}`)).seats_left;
   }
-  /** How often the server allows a waiting page to ask. */
+  /** The shortest polling interval that the server allows a waiting page. */
   get pollAfterMs() { return this.#status.poll_after_ms; }
 
   isOver(details) { return isOver(details, this.#status, this.session.now()); }
-  /** Whether the showing that is looked at is cancelled or no longer sold. */
+  /** Whether the selected showing is cancelled or no longer on sale. */
   get isOff() {
     const details = this.showingOf(this.showing);
     return Boolean(details) && this.isOver(details);
@@ -97,7 +99,7 @@ export class Auditorium {
   /** @returns {import("./showings.js").Showing | undefined} */
   showingOf(name) { return this.showings.find(({ showing }) => showing === name); }
 
-  /** Looks at another showing. */
+  /** Selects a showing, loads its hall and subscribes to its seat changes. */
   async look(showing) {
     if (showing === this.showing) return;
     this.#seatFeed?.stop();
@@ -106,13 +108,13 @@ export class Auditorium {
     if (!this.#hallRequests.has(details?.plan)) this.#halls.delete(showing);
     [this.#plan, this.#released] = [details?.plan, new Set(details?.released)];
     this.onHall();
-    // The service's news come by the same connection.
+    // Keep the event stream open without a showing, because it also delivers status updates.
     if (showing === null) return void this.feed.watch(null);
     this.session.remember("showing", showing);
     const feed = new SeatFeed(this.session, this.feed, showing, {
       onSeats: (ids) => this.#applySeatChanges(feed, ids),
       onTrouble: this.onTrouble,
-      // While many wait, all look seldom.
+      // Waiting visitors poll at the server's interval, which grows with the crowd.
       every: () => (this.#isUrgent ? 0 : this.#status.poll_after_ms),
     });
     this.#seatFeed = feed;
@@ -123,7 +125,7 @@ export class Auditorium {
     } catch (problem) {
       if (!(problem instanceof Problem)) throw problem;
       this.onTrouble(problem);
-      // The next status tries again.
+      // Deselect the showing, so that the next status update retries.
       feed.stop();
       if (this.#seatFeed === feed) this.showing = null;
     }
@@ -140,7 +142,7 @@ export class Auditorium {
     this.onHall();
   }
 
-  /** The hall of a showing, asked for once. */
+  /** Loads a showing's hall. Each plan is requested only once. */
   hallOf(showing) {
     const plan = this.showingOf(showing)?.plan;
     if (!plan) return Promise.resolve(null);
@@ -156,14 +158,14 @@ export class Auditorium {
     });
   }
 
-  /** The same, if it is there. */
+  /** A showing's hall if it has already been loaded, otherwise null. */
   knownHall(showing) { return this.#halls.get(showing) ?? null; }
 
   stateOf = (seat) => this.#seatFeed?.states.get(seat.id);
-  /** What the house keeps is for nobody here. */
+  /** Whether a visitor can choose the seat. House seats count only once they are released. */
   isFree = (seat) => (!seat.isHouse || this.#released.has(seat.id)) && this.stateOf(seat) === "free";
 
-  /** How many seats of each category are free. */
+  /** The number of free seats in each category. */
   get left() {
     if (!this.#freeByCategory) {
       this.#freeByCategory = this.hall.categories.map(() => 0);
@@ -174,12 +176,12 @@ export class Auditorium {
 
   get free() { return this.left.reduce((sum, left) => sum + left, 0); }
 
-  /** What a refusal says of seats: the drawing may be behind it, and is never ahead. */
+  /** Applies the seat states from a refused hold. They are never older than the displayed ones. */
   correct(seats) {
     seats.forEach(({ seat, why }) => this.#seatFeed?.states.set(seat, why));
     this.#freeByCategory = null;
   }
 
-  /** Asks what has changed, true of `after`. */
+  /** Fetches the seat changes, up to at least the log position `after`. */
   async refresh(after) { await this.#seatFeed?.refresh(after).catch(() => {}); }
 }

@@ -1,12 +1,12 @@
 // @ts-check
-// Some plans put the blocks of a hall on top of one another, as their editor let
-// them. Nobody could point at a seat there: they are drawn beside each other.
+// Plan editors allow seating blocks to overlap, which makes their seats impossible to click. This module moves such
+// blocks apart.
 
 import { Cells as SpatialGrid } from "./cells.js";
 
 /** @typedef {import("./cells.js").Point} Point */
 
-/** Seats that are nearer than this part of the usual gap are on top of one another. */
+/** Two seats overlap if their distance is less than this fraction of the usual seat spacing. */
 const OVERLAP_RATIO = 0.5;
 
 /** @param {Point[]} seats */
@@ -17,10 +17,10 @@ function boundingBox(seats) {
 }
 
 /**
- * Moves blocks apart until no seat stands on another block's, each to the right of
- * what is there, or below where it was meant to be below.
- * @param {Point[][]} blocks The seats of each block; they are moved
- * @param {number} gap How far apart seats usually are
+ * Moves blocks until no seat overlaps one of another block. A block moves right, or down if its original offset from
+ * the other block was mostly vertical.
+ * @param {Point[][]} blocks The seats of each block; their coordinates are changed in place
+ * @param {number} gap The usual distance between seats
  */
 export function separateBlocks(blocks, gap) {
   const size = gap * OVERLAP_RATIO;
@@ -32,7 +32,7 @@ export function separateBlocks(blocks, gap) {
   const placed = [];
   const inOrder = blocks.map((seats) => ({ seats, from: boundingBox(seats) })).sort((a, b) => a.from.left - b.from.left || a.from.top - b.from.top);
   for (const { seats, from } of inOrder) {
-    // Each move leaves one block behind for good.
+    // Each move clears one placed block permanently, which bounds the number of moves.
     for (let moves = 0; moves < placed.length; moves += 1) {
       const hit = seats.map(overlappingSeat).find(Boolean);
       const other = hit && placed.find(({ seats: blockSeats }) => blockSeats.includes(hit));

@@ -1,5 +1,5 @@
 // @ts-check
-// A booking as an entry for the visitor's calendar (RFC 5545).
+// Formats a booking as an iCalendar event (RFC 5545).
 
 /** @param {string} text */
 const escapeText = (text) => text.replace(/[\\;,]/g, "\\$&").replace(/\r?\n/g, "\\n");
@@ -7,7 +7,7 @@ const escapeText = (text) => text.replace(/[\\;,]/g, "\\$&").replace(/\r?\n/g, "
 const utc = (ms) => new Date(ms).toISOString().replace(/[-:]|\.\d+/g, "");
 
 /**
- * Lines have at most 75 bytes: a longer one goes on in the next, behind a space.
+ * Folds a line to iCalendar's limit of 75 bytes. Continuation lines start with a space.
  * @param {string} line
  */
 function foldLine(line) {

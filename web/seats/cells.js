@@ -1,9 +1,9 @@
 // @ts-check
-// Which places are near another, without looking at all of them.
+// A spatial grid that finds the points near a given one without scanning them all.
 
 /** @typedef {{x: number, y: number}} Point */
 
-/** Cells in a row: more than any hall has. */
+/** The row stride of cell indexes; larger than any hall's width in cells. */
 const CELLS_PER_ROW = 1e7;
 
 /** @template {Point} T */
@@ -11,7 +11,7 @@ export class SpatialGrid {
   /** @type {Map<number, T[]>} */
   #cells = new Map();
 
-  /** @param {number} size Whatever is nearer than this is found */
+  /** @param {number} size The side of a cell. `near` finds at least all points within this distance. */
   constructor(size) {
     this.size = size;
   }
@@ -30,7 +30,7 @@ export class SpatialGrid {
   }
 
   /**
-   * Those in the cell of a place and in the eight around it.
+   * The points in the same cell as `point` and in the eight adjacent cells.
    * @param {Point} point
    */
   near(point) {

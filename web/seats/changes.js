@@ -1,6 +1,6 @@
 // @ts-check
-// What staff have changed since this device first saw a showing, a hold or a booking. The first sight is stored, so
-// a change is also reported after a reload.
+// Detects changes that staff have made since this device first saw a showing, hold or booking. The first snapshot is
+// stored, so that a change is also reported after a reload.
 
 import { beginning as formatStart } from "./showings.js";
 
@@ -16,9 +16,9 @@ export class Changes {
   }
 
   /**
-   * A sentence for each change.
+   * Returns a message for each difference from the first snapshot.
    * @param {{words: any, tag: string}} language
-   * @param {string} id What is looked at.
+   * @param {string} id Identifies the showing, hold or booking.
    * @param {import("./showings.js").Showing} showing
    * @param {{seats: string[], reference: string}} [booking]
    * @returns {string[]}

@@ -1,5 +1,4 @@
-// From seats that are held to seats that are booked: paying, more time, giving back,
-// cancelling, and what time brings by itself.
+// The checkout flow from hold to booking: payment, extension, release, cancellation and expiry.
 
 import { Holds } from "./holds.js";
 import { Purchase } from "./purchase.js";
@@ -7,13 +6,13 @@ import { Problem } from "../shared/session.js";
 import { goOn as redirectWithPass } from "../shared/onward.js";
 import { clock as formatDuration } from "../shared/words.js";
 
-/** A hold's end is told once, so long before. */
+/** The visitor is warned once, this long before a hold expires. */
 const EXPIRY_WARNING_MS = 60_000;
-/** A payment at the merchant's is asked for at most so often. */
+/** The shortest interval between checks for a payment at the merchant's site. */
 const PAYMENT_POLL_MS = 5_000;
-/** Bookings and slow payments change seldom, and many pages stay open with one. */
+/** Bookings and slow payments are polled slowly, because they rarely change and many pages stay open showing one. */
 const REVIEW_EVERY_MS = 30_000;
-/** How far the page's idea of the server's time may be off. */
+/** The largest expected error in the page's estimate of the server's time. */
 const MAX_CLOCK_SKEW_MS = 60_000;
 
 export class Checkout {
@@ -22,7 +21,7 @@ export class Checkout {
   #lastReviewAt = Date.now();
   #warnedHolds = new Set();
 
-  /** `page` is the seat window: it is told what to show, and says. */
+  /** `page` is the seat window's controller, which renders the state and announces messages. */
   constructor(session, page) {
     Object.assign(this, { session, page });
     this.holds = new Holds(session, page.onTrouble);
@@ -30,7 +29,7 @@ export class Checkout {
 
   #seatNames(holdRecord) { return new Purchase(this.page, holdRecord, this.page.auditorium).names; }
 
-  /** One thing at a time; what is refused is told where it happened. */
+  /** Runs `action` unless another one is in progress. A refusal is shown as a notice, unless `onRefused` handles it. */
   async doing(action, onRefused = () => false) {
     if (this.busy) return;
     this.busy = true;
@@ -67,12 +66,12 @@ export class Checkout {
     const text = problem.document.field?.startsWith("ticket_types") ? words.typeGone : texts[problem.kind]?.();
     this.page.notice(text ?? `${words.refused} ${tag === "en" ? problem.message : ""}`.trim());
     if (["gone", "not-inside", "wrong-state"].includes(problem.kind)) await this.page.onTicket(problem.document.as_of);
-    // On a phone, the ticket's buttons are far below the notice.
+    // Scroll to the notice, because on a phone the ticket's buttons are far below it.
     document.getElementById("seat-notice").scrollIntoView({ block: "nearest" });
     await Promise.all(this.holds.live.map((holdRecord) => this.look(holdRecord)));
   }
 
-  /** Holds what is asked for: `{showing, seats}` or `{showing, best}`. */
+  /** Creates a hold. `request` is `{showing, seats}` or `{showing, best}`. */
   async take(request) {
     const holdRecord = await this.holds.take(request);
     this.#warnedHolds.delete(holdRecord.hold);
@@ -112,7 +111,7 @@ export class Checkout {
     document.getElementById(`booking-${holdRecord.booking.booking}`)?.focus();
   }
 
-  /** Hands a ticket on to another device: by what the phone offers, or as a link. */
+  /** Shares a ticket's link: through the phone's share sheet if there is one, otherwise through the clipboard. */
   async send({ code: { code } }) {
     const { words } = this.page;
     const url = `${location.origin}${location.pathname}#ticket=${code}`;
@@ -121,12 +120,12 @@ export class Checkout {
       await navigator.clipboard.writeText(url);
       this.page.notice(words.sent);
     } catch (error) {
-      // Who thought better of it is told nothing.
+      // `AbortError` means that the visitor dismissed the share sheet, which needs no notice.
       if (error.name !== "AbortError") this.page.notice(words.notCopied);
     }
   }
 
-  /** Shows a ticket that was sent to this device. */
+  /** Loads and shows the ticket whose code came in a shared link. */
   async find(code) {
     try {
       await this.holds.find(code);
@@ -151,7 +150,7 @@ export class Checkout {
     });
   }
 
-  /** Finds out what has become of a hold, and tells it. */
+  /** Reloads a hold from the server, and notifies the visitor if it has ended or been booked. */
   async look(holdRecord) {
     const previousState = holdRecord.state;
     const hadBooking = Boolean(holdRecord.booking);
@@ -161,7 +160,7 @@ export class Checkout {
       if (!(problem instanceof Problem)) throw problem;
       if (problem.passing) return;
     }
-    // A hold that the visitor released on this page is forgotten already.
+    // A hold that the visitor released on this page has already been removed from `holds.all`.
     if (["expired", "released"].includes(holdRecord.state) && this.holds.all.includes(holdRecord)) this.#handleEnded(holdRecord, previousState);
     if (previousState === "expired" && holdRecord.booking) {
       this.page.notice(null);
@@ -175,7 +174,8 @@ export class Checkout {
 
   #handleEnded(holdRecord, previousState) {
     const sinceExpiryMs = this.session.now() - Date.parse(holdRecord.expiresAt);
-    // A payment may still arrive and book the seats.
+    // Keep an expired hold during the grace period if a payment was started, since it may still arrive and book the
+    // seats.
     if (holdRecord.state === "released" || !holdRecord.wasPaying || sinceExpiryMs > this.page.status.rules.late_payment_grace_s * 1_000) this.holds.forget(holdRecord);
     if (previousState === holdRecord.state) return;
     // Cancelling a showing expires its holds ahead of time.
@@ -184,16 +184,16 @@ export class Checkout {
     else if (previousState === "live" || holdRecord.wasPaying) this.page.notice(this.page.words.expired(this.#seatNames(holdRecord)));
   }
 
-  /** Finds out what staff or the shop have done to the holds and tickets. */
+  /** Reloads all holds and bookings, to pick up changes made by staff or the shop. */
   review() {
     this.#lastReviewAt = Date.now();
     const isOpen = ({ booking }) => booking?.state !== "cancelled";
-    // A hold that is being taken has no state yet.
+    // Skip a hold whose creation is still in flight: it has no state yet.
     const reviewable = this.holds.all.filter((holdRecord) => isOpen(holdRecord) && !(this.busy && holdRecord.state === "unknown"));
     return Promise.all([...reviewable.map((holdRecord) => this.look(holdRecord)), ...this.holds.found.filter(isOpen).map(({ code }) => this.find(code.code))]);
   }
 
-  /** What time brings: a hold's last minute, its end, a payment elsewhere. */
+  /** Runs periodically: warns in a hold's last minute, and polls for expiry and for payments at the merchant's site. */
   tick(isInside) {
     if (!document.hidden && Date.now() - this.#lastReviewAt > Math.max(REVIEW_EVERY_MS, this.page.status.poll_after_ms)) this.review();
     if (!isInside) return;
@@ -212,7 +212,7 @@ export class Checkout {
     }
   }
 
-  /** To the organiser's site: from now on the seats stay as they are. */
+  /** Starts the payment, which locks the hold's seats, and redirects to the organiser's site. */
   pay(holdRecord, paymentUrl) {
     return this.doing(async () => {
       await this.holds.startPayment(holdRecord);
@@ -221,10 +221,10 @@ export class Checkout {
     });
   }
 
-  /** Puts a hold and a fresh pass where they can be pasted; neither is shown. */
+  /** Starts the payment, and copies the hold's id and a new pass to the clipboard. The pass is never displayed. */
   async copy(holdRecord) {
     const { words } = this.page;
-    // The panel is made anew when the payment begins.
+    // Starting the payment renders the panel again, so the button must be looked up afterwards.
     const report = (text) => {
       this.page.update();
       const button = document.querySelector(`[name="copy-${holdRecord.hold}"]`);

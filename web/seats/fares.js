@@ -1,5 +1,5 @@
 // @ts-check
-// What a seat costs now. The same rule as `Prices::fare` in events/src/prices.rs. It is only for seats that are on
+// Computes a seat's current price by the same rule as `Prices::fare` in events/src/prices.rs. Use it only for seats on
 // offer: held and booked seats keep the price that the server gave them.
 
 /**
@@ -10,7 +10,7 @@
  */
 
 /**
- * Operators choose the names, so "constructor" is one like any other.
+ * Looks up own properties only, because operators choose the names and could use one such as "constructor".
  * @param {Record<string, Money> | undefined} prices
  * @param {string} name
  */
@@ -24,12 +24,11 @@ export class Fares {
   constructor(plan, showing = {}) {
     this.plan = plan;
     this.showing = showing;
-    /** The first is the default. */
+    /** The ticket types; the first is the default. */
     this.types = (showing.ticket_types?.length ? showing.ticket_types : plan.ticket_types) ?? [];
   }
 
-  /** Both price lists as one.
-   * @returns {Required<PriceList>} */
+  /** The plan's price list with the showing's overrides applied. @returns {Required<PriceList>} */
   get merged() {
     const { plan, showing } = this;
     return {

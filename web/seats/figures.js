@@ -1,22 +1,21 @@
 // @ts-check
-// Figures that are shown by a hall's own seats, as light sticks show them at a concert.
-// Each sign is nine rows high. None crosses an aisle.
+// Renders digits on a seat map by using seats as pixels, like light sticks at a concert. Each glyph is nine pixels high
+// and never crosses an aisle.
 
 /** @typedef {{x: number, y: number}} Seat */
 /** @typedef {(Seat | undefined)[][]} Grid */
 
-/** How signs are drawn: a digit of base 32 is a row, and its bits are seats. */
+/** Bitmap fonts for the digits 0 to 9. Each base-32 character is one row of a glyph, and its bits are the pixels. */
 const WIDE_FONT = { size: 5, signs: ["ehhhhhhhe", "4c444444e", "eh11248gv", "eh11611he", "26aaiiv22", "vgguh11he", "ehgguhhhe", "v11224488", "ehhhehhhe", "ehhhf11he"] };
 const NARROW_FONT = { size: 4, signs: ["699999996", "262222227", "69112488f", "691161196", "135599f11", "f88e11196", "6988e9996", "f11222444", "699969996", "699971196"] };
 const GLYPH_HEIGHT = 9;
-/** A figure of larger lights has a free row above it and below. */
+/** The glyph height plus a blank row above and below, which is required when a pixel spans several seats. */
 const PADDED_GLYPH_HEIGHT = GLYPH_HEIGHT + 2;
-/** In large halls a light is a block of so many seats across, at most. */
+/** In a large hall a pixel is a square block of seats, at most this many wide. */
 const MAX_PIXEL_SIZE = 8;
 
 /**
- * The hall as a grid of lights, each of `size` by `size` seats. One that lacks a seat
- * is no light.
+ * Divides the hall into a grid of pixels (`lights`) of `size` by `size` seats. A block with a missing seat is unusable.
  * @param {{rows: {seats: Seat[]}[], left: number, gap: number}} hall
  * @param {number} size
  * @returns {{lights: (Seat[] | undefined)[][], width: number}}
@@ -39,7 +38,7 @@ function gridOf(hall, size) {
 }
 
 /**
- * Where each sign begins so that all stand between aisles and as evenly as can be.
+ * Chooses each glyph's start column so that none crosses an aisle and the spacing is as even as possible.
  * @param {(at: number, width: number) => boolean} fits
  * @param {number[]} widths
  * @param {number} gridWidth
@@ -54,7 +53,7 @@ function layOutGlyphs(fits, widths, gridWidth) {
     from += width + gap;
     return start;
   });
-  /** The best places of the signs so far, by where the next may begin.
+  /** The cheapest placement of the glyphs so far, keyed by the first column that is free for the next glyph.
    * @type {Map<number, {cost: number, at: number[]}>} */
   let best = new Map([[0, { cost: 0, at: [] }]]);
   widths.forEach((width, glyphIndex) => {
@@ -74,8 +73,7 @@ function layOutGlyphs(fits, widths, gridWidth) {
 }
 
 /**
- * The seats that show a text of digits and colons in the middle of a hall; null where
- * it has no room for it.
+ * The seats to light in order to show `text` (digits and colons) in the middle of a hall; null if it does not fit.
  * @template {Seat} T
  * @param {{rows: {seats: T[]}[], left: number, gap: number}} hall
  * @param {string} text

@@ -1,5 +1,5 @@
 // @ts-check
-// The visitor's holds: ticket types, prices, the time that is left, and the way to pay.
+// The panel that shows the visitor's holds: ticket types, prices, the remaining time and the payment button.
 
 import { total } from "./choice.js";
 import { button, element, fill as renderIfChanged, say as setText } from "./element.js";
@@ -9,8 +9,8 @@ import { clock as formatDuration, localMoment as formatLocalDateTime } from "../
 
 /**
  * @typedef {object} Context
- * @property {any} words
- * @property {string} tag
+ * @property {any} words The translated messages
+ * @property {string} tag The language tag
  * @property {any} status
  * @property {number} now
  * @property {import("./auditorium.js").Auditorium} auditorium
@@ -67,7 +67,7 @@ function holdSection(context, holdRecord, isBeingPaid) {
 }
 
 /**
- * Ticket types can be changed until a payment begins.
+ * A hold's price rows. They include a ticket type menu until a payment begins.
  * @param {Context} context
  * @param {any} holdRecord
  * @param {Purchase} purchase
@@ -77,7 +77,7 @@ function priceRows(context, holdRecord, { seats, fares, prices: lines }) {
   if (holdRecord.paying || holdRecord.payBy || !seats.every(({ place }) => place.ticket_type)) return lines;
   return seats.map((seat, index) => {
     const { category, ticket_type: type } = seat.place;
-    // The held type keeps its price, even if it costs more by now or is no longer sold.
+    // The held ticket type keeps its price, even if that has since changed or the type is no longer sold.
     const held = { type, price: seat.price };
     const offers = fares.offers(seat.id, category).map((offer) => (offer.type === type ? held : offer));
     if (!offers.includes(held)) offers.push(held);
@@ -87,8 +87,8 @@ function priceRows(context, holdRecord, { seats, fares, prices: lines }) {
 }
 
 /**
- * Where the merchant confirms, the page waits for it. It sends people on to the merchant's site, or where it knows
- * none hands over what that needs.
+ * The payment controls for a hold that the merchant confirms: a link to the merchant's site or, if no URL is
+ * configured, a button that copies the data that the merchant needs.
  * @param {Context} context
  * @param {any} holdRecord
  * @param {boolean} isBeingPaid
@@ -96,7 +96,7 @@ function priceRows(context, holdRecord, { seats, fares, prices: lines }) {
 function paymentControls({ words, tag, checkout }, holdRecord, isBeingPaid) {
   const waiting = element("p", { class: "waiting", textContent: words.payWaiting });
   if (holdRecord.payBy) return [waiting];
-  // Evaluated again once the payment has begun, when the prices can no longer change.
+  // A function, because the URL is built again after the payment has started, when the prices can no longer change.
   const paymentUrl = () => {
     const [sum, ...others] = total(holdRecord.places);
     const price = sum && others.length === 0 ? { total: sum.amount, currency: sum.currency } : {};

@@ -1,16 +1,16 @@
 // @ts-check
-// The hall as lights: a lit seat is free or yours, a dark one is gone. All seats of a
-// section that look alike are one path, so a cheap phone can draw it anew each second.
+// Draws a hall as dots: free seats and the visitor's own are lit, and taken ones are dark. A section's seats of the
+// same style share one SVG path, so that a slow phone can redraw it every second.
 
 import { draw as svgElement } from "./element.js";
 import { figure as seatsForText } from "./figures.js";
 
-/** How far apart seats stand in the drawing, whatever the plan's units. */
+/** The distance between seats in SVG units, regardless of the plan's units. */
 const SEAT_PITCH = 25;
 const MARGIN = 13;
-/** How wide the drawing is at least. */
+/** The drawing's minimum width, in SVG units. */
 const MIN_WIDTH = 14 * SEAT_PITCH;
-/** The draw gathers its lights in so many steps. */
+/** The number of frames in the animation that reveals the visitor's number after the draw. */
 const ANIMATION_STEPS = 16;
 const STEP_MS = 120;
 
@@ -23,7 +23,7 @@ const STEP_MS = 120;
 export class LiveHall {
   /** @type {Hall | null} */
   #hall = null;
-  /** What is shown of it. */
+  /** Identifies what is currently drawn, so that an identical redraw is skipped. */
   #contentKey = "";
   /** @type {Map<number, Element>} */
   #sections = new Map();
@@ -46,7 +46,7 @@ export class LiveHall {
     if (this.#hall !== hall) {
       const scale = SEAT_PITCH / hall.gap;
       const [width, height] = [(hall.right - hall.left) * scale, (hall.bottom - hall.top) * scale];
-      // A few seats are no larger than those of a hall.
+      // Pad a very small hall, so that its seats are not drawn larger than those of a normal one.
       const sideMargin = Math.max(MIN_WIDTH - width, 0) / 2 + MARGIN;
       this.svg.setAttribute("viewBox", [-sideMargin, -MARGIN, width + 2 * sideMargin, height + 2 * MARGIN].map(Math.round).join(" "));
     }
@@ -77,7 +77,7 @@ export class LiveHall {
   }
 
   /**
-   * Shows a number or a clock; says whether the hall has room for it.
+   * Shows a number or a countdown in lit seats. Returns false if it does not fit into the hall.
    * @param {Hall} hall
    * @param {string} text
    */
@@ -90,8 +90,8 @@ export class LiveHall {
   }
 
   /**
-   * The draw: lights flicker all over the hall and gather into the number. No other
-   * number ever shows.
+   * Animates the draw: random seats flicker, then settle into the visitor's number. No other number is ever shown.
+   * Returns false if the number does not fit.
    * @param {Hall} hall
    * @param {string} text
    */
@@ -115,7 +115,7 @@ export class LiveHall {
   }
 
   /**
-   * Shows what is left: `stateOf` says what a seat is now.
+   * Shows seat availability. `stateOf` returns a seat's current state.
    * @param {Hall} hall
    * @param {(seat: Seat) => string | undefined} stateOf
    */
@@ -128,7 +128,7 @@ export class LiveHall {
   }
 
   /**
-   * Draws those sections anew whose seats have changed.
+   * Redraws the sections that contain the changed seats.
    * @param {Seat[]} seats
    */
   changed(seats) {
@@ -151,7 +151,7 @@ export class LiveHall {
   }
 
   /**
-   * Shows where one's own seats are.
+   * Highlights the visitor's own seats.
    * @param {Hall} hall
    * @param {Seat[]} ownSeats
    */

@@ -1,12 +1,12 @@
-// The filter by price: what costs something else steps back in the map, and the best
-// seats are looked for among those that stay.
+// The price filter. It dims the seats of other categories on the map, and limits the best-available search to the
+// selected category.
 
 import { element, fill as renderIfChanged } from "./element.js";
 import { categoryName } from "./seat-names.js";
 import { money } from "../shared/money.js";
 
 export class PriceFilter {
-  /** The category that is looked at; null: all. */
+  /** The index of the selected category, or null for all. */
   category = null;
 
   constructor(onChange) {
@@ -17,7 +17,7 @@ export class PriceFilter {
     });
   }
 
-  /** The category's name, as the service knows it. */
+  /** The selected category's name in the API, or null if none is selected. */
   nameIn(hall) { return this.category === null ? null : hall.categories[this.category]?.name || null; }
 
   render({ words, tag, hall }) {

@@ -1,5 +1,6 @@
 // @ts-check
-// What a hold and a ticket both show: seats with the server's ticket types and prices, and where and when.
+// Display data shared by holds and admission tickets: seats, the ticket types and prices from the server, venue and
+// time.
 
 import { total } from "./choice.js";
 import { element } from "./element.js";
@@ -12,20 +13,20 @@ import { called as titleInLanguage, number } from "../shared/words.js";
 
 /**
  * @typedef {import("./fares.js").Money} Money
- * @typedef {{words: any, tag: string}} Language
+ * @typedef {{words: any, tag: string}} Language `words` holds the translated messages and `tag` the language tag.
  * @typedef {{seat: string, zone: string, row: string, number: string, row_label: string | null, seat_label: string | null,
  *   category: string, price?: Money | null, ticket_type?: string}} Place
  */
 
 /**
- * What seats cost together; null if none has a price.
+ * The formatted total price of `seats`; null if none has a price.
  * @param {string} tag
  * @param {{price?: Money | null}[]} seats
  */
 export const cost = (tag, seats) => total(seats).map((sum) => money(tag, sum)).join(" + ") || null;
 
 /**
- * A type that is no longer sold has only its name.
+ * A ticket type's localised title. Falls back to its name if the type is no longer sold.
  * @param {string} tag
  * @param {Fares} fares
  * @param {string} name
@@ -59,7 +60,7 @@ export const warnings = (texts) => texts.map((text) => element("p", { class: "wa
 export class Purchase {
   /**
    * @param {Language} language
-   * @param {{showing: string, places: Place[]}} holdOrBooking A hold or a booking.
+   * @param {{showing: string, places: Place[]}} holdOrBooking
    * @param {import("./auditorium.js").Auditorium} auditorium
    */
   constructor({ words, tag }, { showing, places }, auditorium) {
@@ -89,7 +90,7 @@ export class Purchase {
   }
 
   /**
-   * With ticket types a line for each seat; otherwise "Prime, 2 × 27,000" for each price.
+   * The price rows: one per seat if there are ticket types, otherwise one per price, such as "Prime, 2 × 27,000".
    * @returns {[string, string][]}
    */
   get prices() {

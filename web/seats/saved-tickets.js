@@ -23,22 +23,23 @@ async function storePage() {
     await navigator.serviceWorker.register(policy?.createScriptURL("") ?? WORKER_URL, { scope: "/openings/" });
     (await navigator.serviceWorker.ready).active?.postMessage({ path: location.pathname, imports: LAZY_IMPORTS });
   } catch {
-    // There are no workers over plain HTTP or with site data blocked. "Save the ticket" still works.
+    // Service workers are unavailable over plain HTTP or with site data blocked. "Save the ticket" still works.
   }
 }
 
 export class SavedTickets {
-  /** The tickets of the last `update`. */
+  /** The tickets passed to the last `update`, as JSON. */
   #lastTicketsJson = "[]";
   #isPageStored = false;
-  /** The copies that stand in for tickets which the server has not confirmed on this visit.
+  /** The saved copies to display for tickets that the server has not confirmed since this page loaded.
    * @type {SavedTicket[]} */
   shown;
 
   /** @param {import("../shared/session.js").Session} session */
   constructor(session) {
     this.session = session;
-    // A ticket that came by link can only be checked at that link.
+    // Show a ticket that came from a shared link only when the page is opened by that link, which is needed to verify
+    // it.
     this.shown = this.#all.filter(({ link }) => !link || link === ticketCode());
   }
 
@@ -47,8 +48,8 @@ export class SavedTickets {
 
   /**
    * @param {Titled} status
-   * @param {Ticket[]} tickets As the server has them now.
-   * @param {(ticket: Ticket) => boolean} isGone Whether this device has given the ticket up.
+   * @param {Ticket[]} tickets The tickets that the server currently reports.
+   * @param {(ticket: Ticket) => boolean} isGone Whether this device has discarded the ticket.
    */
   update({ title, titles }, tickets, isGone) {
     const current = JSON.stringify(tickets);

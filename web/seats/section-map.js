@@ -1,5 +1,6 @@
 // @ts-check
-// A large hall as its sections, with their names, prices and seats left. The brighter a section, the more is left.
+// The overview of a large hall, which shows sections with their names, prices and free seats. A brighter section has
+// more free seats.
 
 import { draw as svgElement, fill as renderIfChanged } from "./element.js";
 import { extentOf } from "./hall.js";
@@ -7,23 +8,25 @@ import { categoryName } from "./seat-names.js";
 import { money } from "../shared/money.js";
 import { number } from "../shared/words.js";
 
-/** How much of a section is left, as its light. */
+/** CSS classes for a section's share of free seats, from lowest to highest. */
 const AVAILABILITY_CLASSES = ["few", "some", "many"];
 /** Sizes in screen pixels. The font's matches `.section-label` in seats.css. */
 const [FONT_PX, LINE_PX] = [11, 13];
-/** The overview scrolls rather than making a typical section narrower than this, unless that has only a few seats. */
+/** The minimum width of a typical section, in screen pixels; the overview scrolls instead of shrinking further.
+ * `SEAT_PX` per seat lowers it for sections with few seats. */
 const [SECTION_PX, SEAT_PX] = [40, 8];
 
-/** @typedef {{x: number, y: number, width: number, height: number}} Area A centre and a size. */
+/** @typedef {{x: number, y: number, width: number, height: number}} Area A rectangle, given by its centre and size. */
 
-/** An upper estimate, since measuring would force a layout for every changed seat. @param {string} text */
+/** An upper estimate of a text's width in pixels. Measuring would force a layout on every seat change.
+ * @param {string} text */
 const widthOf = (text) => [...text].reduce((sum, letter) => sum + (letter >= "\u2e80" ? 1 : /[ ,.]/.test(letter) ? 0.35 : /[MW₩]/.test(letter) ? 1 : 0.66), 0) * FONT_PX;
 
 /** @param {Area} a @param {Area} b */
 const overlap = (a, b) => Math.abs(a.x - b.x) * 2 < a.width + b.width && Math.abs(a.y - b.y) * 2 < a.height + b.height;
 
 /**
- * The lines that each section has room for. The first may stick out of its section, but no label touches another.
+ * Chooses the label lines that fit in each section. The first line may overflow its section, but labels never overlap.
  * @param {{area: Area, lines: string[]}[]} sections In pixels, with the most important line first.
  * @returns {string[][]}
  */
@@ -63,7 +66,7 @@ export class SectionMap {
       const rows = new Map(section.seats.map((/** @type {any} */ seat) => [seat.row, []]));
       section.seats.forEach((/** @type {any} */ seat) => rows.get(seat.row).push(`${seat.x} ${seat.y}`));
       const d = [...rows.values()].map((places) => `M${places.join("L")}h.01`).join("");
-      // A dark edge sets it apart from the one beside it.
+      // A dark outline separates the section from its neighbours.
       const shapes = [["edge", 1.7], ["floor", 1.15]].map(([className, widthFactor]) => svgElement("path", { class: className, d, "stroke-width": Math.max(gap, rowGap) * Number(widthFactor) }));
       const extent = extentOf(section.seats);
       const area = {
@@ -82,7 +85,7 @@ export class SectionMap {
       this.svg.append(button);
       return { section, button, area, label: svgElement("text", { "aria-hidden": "true" }), lines: [] };
     });
-    // After all floors, which would otherwise cover their neighbours' labels.
+    // Append the labels last, so that no section's shape covers a neighbour's label.
     this.svg.append(...this.sections.map((/** @type {any} */ { label }) => label));
     box.replaceChildren(this.svg);
     const widths = this.sections.map((/** @type {any} */ { area }) => area.width).sort((/** @type {number} */ a, /** @type {number} */ b) => a - b);
@@ -92,7 +95,7 @@ export class SectionMap {
       this.#scale = Math.max(Math.min(box.clientWidth / width, box.clientHeight / height), minScale);
       const { style } = /** @type {SVGElement} */ (this.svg);
       Object.assign(style, { minWidth: `${width * minScale}px`, minHeight: `${height * minScale}px` });
-      // Texts are as large in every hall.
+      // `--pixel` keeps the text at the same screen size at every scale.
       style.setProperty("--pixel", `${1 / this.#scale}px`);
       if (isFirst) box.scrollTo((box.scrollWidth - box.clientWidth) / 2, 0);
       this.#renderLabels();
@@ -106,7 +109,7 @@ export class SectionMap {
   }
 
   /**
-   * Says what is left of some sections.
+   * Updates the availability and labels of the `changed` sections, or of all if that is omitted.
    * @param {{words: any, tag: string, only: number | null, isFree: (seat: any) => boolean, changed?: Set<any>}} state
    */
   render({ words, tag, only: categoryFilter, isFree, changed }) {

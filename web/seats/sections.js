@@ -1,10 +1,10 @@
 // @ts-check
-// A hall's sections: the seats of one category that stand together, between aisles.
-// Large halls are shown as these before their seats are.
+// Groups seats into sections: adjacent seats of one category, bounded by aisles. A large hall shows its sections first,
+// and the seats once a section is opened.
 
 import { Cells as SpatialGrid } from "./cells.js";
 
-/** Seats that are farther apart than this many times the usual are in two sections. */
+/** Seats are adjacent if their distance is at most this multiple of the usual spacing. */
 const MAX_GAP_RATIO = 1.4;
 
 /**
@@ -14,14 +14,14 @@ const MAX_GAP_RATIO = 1.4;
 
 /**
  * @param {Seat[]} seats
- * @param {{gap: number, rowGap: number}} spacing How far apart seats and rows stand
+ * @param {{gap: number, rowGap: number}} spacing The usual distances between seats and between rows
  * @returns {Section[]}
  */
 export function sectionsOf(seats, { gap, rowGap }) {
   const [maxDx, maxDy] = [gap * MAX_GAP_RATIO, rowGap * MAX_GAP_RATIO];
   /** @type {SpatialGrid<{x: number, y: number, at: number}>} */
   const cells = new SpatialGrid(Math.max(maxDx, maxDy));
-  /** Each seat's leader: an earlier seat of its section, or itself. */
+  /** A union-find forest: each seat's parent is another seat of its section, or itself for the root. */
   const parents = seats.map((_, index) => index);
   const findRoot = (/** @type {number} */ index) => {
     let root = index;

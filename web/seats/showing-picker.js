@@ -1,5 +1,5 @@
 // @ts-check
-// Choosing a showing by venue, date and time.
+// The dialog in which a visitor chooses a showing by venue, date and time.
 
 import { button, element, fill as renderIfChanged, say as setText } from "./element.js";
 import { dayOf, hours as formatHours } from "./showings.js";
@@ -9,7 +9,7 @@ import { called as titleInLanguage, number } from "../shared/words.js";
 /** @typedef {import("./showings.js").Showing} Showing */
 /** @typedef {{showing: Showing, at: number, venue: string, day: string, text: string}} Entry */
 
-/** So few showings are listed without filters. */
+/** Up to this many showings are listed without filters. */
 const MAX_UNFILTERED = 8;
 const COUNT_EVERY_MS = 5_000;
 const DEBOUNCE_MS = 300;
@@ -18,7 +18,7 @@ const normalize = (/** @type {string} */ text) => text.normalize("NFKC").toLower
 const venueOf = (/** @type {Showing} */ { region, venue }) => [region, venue].filter(Boolean).join(" · ");
 
 /**
- * The showings by time, with the texts that they are filtered by.
+ * The showings sorted by start time, each with the texts that the filters match.
  * @param {Showing[]} showings
  * @param {string} tag
  * @returns {Entry[]}
@@ -31,7 +31,8 @@ function entriesOf(showings, tag) {
   }).sort((a, b) => a.at - b.at);
 }
 
-/** A number matches only where one starts, so that "9" does not find the 29th.
+/** Returns a matcher for one search word. Digits match only at the start of a number, so that "9" does not find the
+ * 29th.
  * @param {string} word @returns {(text: string) => boolean} */
 function wordMatcher(word) {
   if (!/^\d+$/.test(word)) return (text) => text.includes(word);
@@ -43,11 +44,10 @@ export class ShowingPicker {
   /** @type {{words: any, tag: string}} */
   #language = { words: null, tag: "en" };
   #filters = { venue: "", day: "" };
-  /** Seats left by showing; empty while they are not known.
-   * @type {Map<string, number>} */
+  /** Free seats by showing; empty until the counts have loaded. @type {Map<string, number>} */
   #seatsLeft = new Map();
   #pollController = new AbortController();
-  /** Made once per list and language: the picker is drawn every second, and may have thousands.
+  /** Cached per list and language, because the picker renders every second and may have thousands of showings.
    * @type {{showings?: Showing[], tag?: string, entries: Entry[]}} */
   #index = { entries: [] };
   /** @type {string[]} */
@@ -90,7 +90,7 @@ export class ShowingPicker {
     if (!this.#listed.every((showing) => this.#seatsLeft.has(showing))) this.#debounceTimer = window.setTimeout(() => this.#pollSeatCounts(), DEBOUNCE_MS);
   }
 
-  /** Only an open picker asks for the counts. */
+  /** Polls the number of free seats for as long as the dialog is open. */
   async #pollSeatCounts() {
     this.#pollController.abort();
     this.#pollController = new AbortController();
@@ -142,7 +142,7 @@ export class ShowingPicker {
       );
       return element("li", {}, choice);
     }));
-    // Changed in place, so that a new count does not replace the button under a finger.
+    // Update the counts in place, so that a button is not replaced while the visitor is tapping it.
     $("picker-times").querySelectorAll(".seats-left").forEach((count, index) => {
       const left = isOverByIndex[index] ? undefined : this.#seatsLeft.get(listed[index].showing);
       setText(count, left === undefined ? null : left > 0 ? words.left(number(tag, left)) : words.soldOut);
@@ -150,7 +150,7 @@ export class ShowingPicker {
   }
 
   /**
-   * Fills a menu with the values that `entries` have, and keeps those with the chosen one.
+   * Fills the venue or day menu with the values in `entries`, and returns the entries that match the selected value.
    * @param {"venue" | "day"} name
    * @param {Entry[]} entries
    * @param {(a: string, b: string) => number} order

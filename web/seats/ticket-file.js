@@ -1,5 +1,5 @@
 // @ts-check
-// The ticket as a page of its own, which a device keeps and opens without a network.
+// Builds an admission ticket as a standalone HTML file, which a visitor can save and open offline.
 
 import { element } from "./element.js";
 
@@ -22,6 +22,6 @@ export function ticketFile({ words, tag, title, reference, facts, picture }) {
     element("p", { class: "reference", textContent: reference }), element("p", { textContent: words.door }),
     element("dl", {}, ...facts.flatMap(([term, value]) => [element("dt", { textContent: term }), element("dd", { textContent: value })])),
   );
-  // This page's policy lets no style stand in it: the file has one of its own.
+  // This page's Content Security Policy forbids inline styles, so the style is added to the serialised text.
   return `<!doctype html>${page.documentElement.outerHTML.replace("</head>", `<style>${STYLE}</style></head>`)}`;
 }

@@ -1,5 +1,5 @@
 // @ts-check
-// The visitor's bookings as admission tickets.
+// Shows the visitor's bookings as admission tickets.
 
 import { calendar } from "./calendar.js";
 import { button, draw as svgElement, element, fill as renderIfChanged } from "./element.js";
@@ -13,7 +13,7 @@ import { called as titleInLanguage } from "../shared/words.js";
  * @typedef {object} Ticket Everything that a ticket shows, as data that can be saved.
  * @property {string} id
  * @property {string} reference
- * @property {string} [link] The code in the link by which it came to this device.
+ * @property {string} [link] The code from the shared link, if the ticket reached this device through one.
  * @property {import("./showings.js").Showing} [showing]
  * @property {string} seats
  * @property {boolean} isCancelled
@@ -24,7 +24,7 @@ import { called as titleInLanguage } from "../shared/words.js";
  */
 
 /**
- * What is shown at the door, with the quiet zone that readers need.
+ * The QR code that is scanned at the door, with the blank margin that scanners need.
  * @param {any} words
  * @param {{qr: string, size: number}} code
  */
@@ -45,7 +45,7 @@ function mayCancel({ status: { rules }, now, auditorium }, holdRecord) {
  * @param {Context} context
  * @param {any[]} booked
  * @param {(holdRecord: any) => boolean} isCancelled
- * @returns {Ticket[]} What is shown.
+ * @returns {Ticket[]} The tickets that are displayed.
  */
 export function showTickets(context, booked, isCancelled) {
   const { words, tag, status, auditorium, changesOf } = context;

@@ -1,10 +1,10 @@
 // @ts-check
-// Lets the page of an opening with a saved ticket load without a network. The network comes first for the page, and
-// its files are named by their hash, so a working connection always gets the current release. API responses are never
-// stored.
+// A service worker that lets an opening's page load offline if it has a saved ticket. The page is fetched network first
+// and its files have hashed URLs, so a working connection always gets the current release. API responses are never
+// cached.
 
 const TICKET_CACHE = "usher-tickets";
-/** At a crowded door, a connection that is slower than this is as good as none. */
+/** After this timeout the cached page is used, since a visitor at a crowded door cannot wait longer. */
 const NETWORK_TIMEOUT_MS = 4_000;
 const MAX_PAGES = 50;
 const VERSIONED_FILE = /^\/web\/v-\w+\//;
@@ -32,7 +32,7 @@ addEventListener("fetch", (/** @type {any} */ event) => {
 });
 
 /**
- * Stores the current release, and only then drops the previous one.
+ * Caches the current release's files, and only then deletes those of the previous release.
  * @param {{path: string, imports: string[]}} message `imports` are the files that the page loads on demand.
  */
 async function store({ path, imports }) {
@@ -43,18 +43,18 @@ async function store({ path, imports }) {
   const cachedPaths = (await cache.keys()).map(({ url }) => pathOf(url));
   await Promise.all([...files].filter((name) => !cachedPaths.includes(name)).map(async (name) => {
     const file = await fetch(name);
-    // During a rolling release, another release may answer.
+    // During a rolling release, another release may respond. Its file is not marked immutable and must not be cached.
     if (!file.ok || !file.headers.get("cache-control")?.includes("immutable")) throw new Error(`${name} is not available`);
     await cache.put(name, file);
   }));
-  // All openings have the same page.
+  // All openings share the same HTML, so this response also updates the other cached pages.
   const pages = [...cachedPaths.filter((name) => !VERSIONED_FILE.test(name) && name !== pathOf(path)), pathOf(path)].slice(-MAX_PAGES);
   for (const name of pages) await cache.put(name, response.clone());
   await Promise.all(cachedPaths.filter((name) => !files.has(name) && !pages.includes(name)).map((name) => cache.delete(name, { ignoreVary: true })));
 }
 
 addEventListener("message", (/** @type {any} */ event) => {
-  // After a failure the previous copy stays, and the next visit tries again.
+  // If caching fails, the previous copy stays and the next visit tries again.
   storeQueue = storeQueue.then(() => store(event.data)).catch(() => {});
   event.waitUntil(storeQueue);
 });

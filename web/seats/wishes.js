@@ -1,13 +1,13 @@
 // @ts-check
-// Where visitors would like to sit, and how many they are: chosen while they wait, so
-// that one tap holds their seats when their turn comes.
+// The visitor's seat preference and party size. They are chosen while waiting, so that one tap holds seats when the
+// visitor is admitted.
 
 import { element, fill as renderIfChanged, say as setText } from "./element.js";
 import { categoryName } from "./seat-names.js";
 import { money } from "../shared/money.js";
 import { number } from "../shared/words.js";
 
-/** No more are offered, however many seats one may have. */
+/** The largest party size offered, even if the policy allows more seats. */
 const MAX_PARTY_SIZE = 6;
 const ANY_CATEGORY = "*";
 
@@ -35,7 +35,7 @@ export class SeatPreferences {
   get #stored() { return this.session.recall("wish") ?? { seats: "", count: 2 }; }
 
   /**
-   * What is to be held when the turn comes; null where the visitor chooses then.
+   * The seat count and category to hold on admission; null if the visitor prefers to choose on the map.
    * @param {{categories: {name: string}[]} | null} hall
    * @returns {{count: number, category: string | null} | null}
    */
@@ -76,7 +76,7 @@ export class SeatPreferences {
         "label", {}, element("input", { type: "radio", name: "people", value: String(i + 1) }), element("span", { textContent: String(i + 1) }),
       )),
     ]);
-    // Not made anew for it: whoever chooses keeps what they point at.
+    // Check the radio buttons in place. Rendering them again would take the focus away from the visitor.
     const chosen = { wish: preferred, people: String(Math.min(count, maxSeats)) };
     for (const [name, value] of Object.entries(chosen)) {
       const input = [.../** @type {NodeListOf<HTMLInputElement>} */ (this.form.querySelectorAll(`[name=${name}]`))].find((candidate) => candidate.value === value);

@@ -1,8 +1,8 @@
 // @ts-check
-// Hashes and random ids, also where browsers keep their own for pages over https: a
-// first trial over plain http, or a phone in the same network.
+// SHA-256 and random UUIDs, with fallbacks for pages served over plain HTTP (a first trial, or a phone on the local
+// network). Browsers offer `crypto.subtle` and `crypto.randomUUID` only in secure contexts.
 
-/** The first 64 primes: SHA-256 is made of their roots (FIPS 180-4). */
+/** The first 64 primes. SHA-256 derives its constants from their square and cube roots (FIPS 180-4). */
 const PRIMES = [2];
 for (let n = 3; PRIMES.length < 64; n += 2) if (PRIMES.every((prime) => n % prime > 0)) PRIMES.push(n);
 /** @param {number} root */
@@ -11,7 +11,7 @@ const ROUND_CONSTANTS = PRIMES.map((prime) => fractionBits(Math.cbrt(prime)));
 const INITIAL_HASH = PRIMES.slice(0, 8).map((prime) => fractionBits(Math.sqrt(prime)));
 
 /**
- * SHA-256 by FIPS 180-4.
+ * Computes SHA-256 in plain JavaScript, as specified in FIPS 180-4.
  * @param {Uint8Array} bytes
  * @returns {Uint8Array}
  */
@@ -49,7 +49,7 @@ export function sha256(bytes) {
 }
 
 /**
- * SHA-256, by the browser where it does.
+ * Computes SHA-256 with Web Crypto if it is available, and with `sha256` otherwise.
  * @param {Uint8Array<ArrayBuffer>} bytes
  */
 export async function digest(bytes) {

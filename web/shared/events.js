@@ -1,23 +1,22 @@
 // @ts-check
-// One event stream for all tabs of a browser that listen to the same. Over
-// HTTP/1.1 a browser has six connections to a site, and a stream keeps one: the
-// seventh tab would load nothing.
+// Shares one server-sent event stream among all tabs that subscribe to the same URL. Over HTTP/1.1 a browser opens at
+// most six connections per site and each stream occupies one, so a seventh tab could load nothing.
 //
-// One tab has the stream, and tells the others. Which one is settled by a lock:
-// when it closes, the next one takes the stream over.
+// The tab that holds a Web Lock opens the stream and broadcasts its events to the other tabs. When that tab closes, the
+// next one acquires the lock and reopens the stream.
 
 const EVENT_TYPES = ["status", "seats", "beat", "reset"];
-/** The service says something at least every twenty seconds. A tab that tells
- * nothing for so long is asleep, as phones do it to what is not looked at. */
+/** The server sends an event at least every 20 seconds. If the tab that owns the stream relays nothing for this long,
+ * it is assumed to be suspended, as background tabs on phones often are. */
 const SILENCE_TIMEOUT_MS = 60_000;
 
 /**
- * What comes from `url`; like an `EventSource`.
+ * Opens an event stream for `url`: a shared one if the browser supports it, otherwise a plain `EventSource`.
  * @param {string} url
  * @returns {EventSource | SharedEventSource}
  */
 export function openEventSource(url) {
-  // Browsers have locks only where the connection is safe.
+  // The Web Locks API is available only in secure contexts.
   const mayShare = Boolean(navigator.locks) && typeof BroadcastChannel !== "undefined";
   return mayShare ? new SharedEventSource(url) : new EventSource(url);
 }
@@ -26,7 +25,7 @@ class SharedEventSource extends EventTarget {
   /** @type {EventSource | null} */
   #source = null;
   #closeController = new AbortController();
-  /** When a stream was heard of last, of one's own or of another tab's. */
+  /** When the last event arrived, from this tab's stream or from another tab. */
   #lastEventAt = 0;
   /** @type {ReturnType<typeof setInterval> | undefined} */
   #timer;
@@ -40,7 +39,7 @@ class SharedEventSource extends EventTarget {
     this.channel.addEventListener("message", ({ data: { kind, data } }) => this.#dispatch(kind, data));
     this.#requestLock({});
     this.#timer = setInterval(() => {
-      // Whoever has the stream is asleep: it is taken from them.
+      // The tab that owns the stream seems to be suspended, so steal its lock.
       if (!this.#source && Date.now() - this.#lastEventAt > SILENCE_TIMEOUT_MS) this.#requestLock({ steal: true });
     }, SILENCE_TIMEOUT_MS);
   }
@@ -59,7 +58,7 @@ class SharedEventSource extends EventTarget {
   }
 
   /**
-   * Has the stream as soon as no other tab has it.
+   * Requests the lock, and opens the stream in this tab once the lock is granted.
    * @param {{steal?: boolean}} options
    */
   #requestLock(options) {
@@ -70,12 +69,12 @@ class SharedEventSource extends EventTarget {
       this.#open();
       return closed;
     };
-    // A lock cannot be stolen and waited for at once.
+    // The Web Locks API does not allow `steal` together with an abort signal.
     const lockOptions = options.steal ? options : { signal };
     navigator.locks.request(this.name, lockOptions, holdStream).catch((/** @type {DOMException} */ error) => {
-      // A browser that blocks site data refuses every lock: this tab has a stream of its own.
+      // A browser that blocks site data rejects every lock request, so this tab opens its own stream.
       if (error.name !== "AbortError") return void holdStream();
-      // Closed before its turn came, or taken by a tab that is awake.
+      // This source was closed while waiting for the lock, or another tab stole the lock.
       this.#source?.close();
       this.#source = null;
       if (!signal.aborted) this.#requestLock({});

@@ -1,20 +1,18 @@
 // @ts-check
-// Which language a page speaks. What it says in each is a file in `languages/`, of
-// which a visitor loads one.
+// Language selection. Each language's messages are in one file in `languages/`, and a visitor loads only one.
 
-/** The languages of the visitors' pages, by their own names.
- * @type {Record<string, string>} */
+/** The languages of the visitors' pages: each tag with the language's native name. @type {Record<string, string>} */
 export const LANGUAGES = { ko: "한국어", en: "English", ja: "日本語", zh: "中文", de: "Deutsch", es: "Español" };
 const STORAGE_KEY = "usher:language";
 
-/** The language that was chosen, or the browser's, of those that there are.
+/** The first supported language among `?lang=`, the saved choice and the browser's languages; else English.
  * @param {string[]} supported */
 function preferredLanguage(supported) {
   let saved = null;
   try {
     saved = localStorage.getItem(STORAGE_KEY);
   } catch {
-    // Not kept, then.
+    // Storage is blocked, so there is no saved choice.
   }
   const fromQuery = new URLSearchParams(location.search).get("lang");
   const candidates = [fromQuery, saved, ...navigator.languages.map((tag) => tag.slice(0, 2))];
@@ -26,13 +24,13 @@ function saveLanguage(tag) {
   try {
     localStorage.setItem(STORAGE_KEY, tag);
   } catch {
-    // Asked again next time.
+    // Storage is blocked, so the choice lasts only until the next page load.
   }
 }
 
 /**
- * Fills a page's menu of languages; `changed` gets the tag and all that is said in it,
- * at once and when another one is chosen.
+ * Fills the page's language menu. Calls `onChange` with the language tag and its messages, initially and after each
+ * selection.
  * @param {(tag: string, messages: any) => void} onChange
  */
 export async function languageMenu(onChange) {
@@ -58,7 +56,8 @@ export async function languageMenu(onChange) {
 }
 
 /**
- * Wires the language buttons of a page that has few; `changed` gets the tag.
+ * Sets up the language buttons of a page with few languages. Calls `onChange` with the language tag, initially and
+ * after each click.
  * @param {(tag: string) => void} onChange
  */
 export function languageButtons(onChange) {

@@ -1,9 +1,8 @@
 // @ts-check
-// What amounts in minor units are, as people write them.
+// Formats amounts of money, which the API gives in minor units (such as cents).
 
-/** The currencies whose amounts have not two digits behind the point, by ISO
- * 4217. Browsers have a habit of their own for some, by which a price would be a
- * hundred times too high. */
+/** Currencies whose ISO 4217 minor unit is not two decimals. Browsers use other digit counts for some currencies, which
+ * would make a price a hundred times too high. */
 const ZERO_DECIMAL_CURRENCIES = "BIF CLP DJF GNF ISK JPY KMF KRW PYG RWF UGX UYI VND VUV XAF XOF XPF".split(" ");
 const THREE_DECIMAL_CURRENCIES = "BHD IQD JOD KWD LYD OMR TND".split(" ");
 const FOUR_DECIMAL_CURRENCIES = "CLF UYW".split(" ");
@@ -22,7 +21,7 @@ export function money(language, { amount, currency }) {
   const format = (/** @type {number | undefined} */ fractionDigits) => new Intl.NumberFormat(language, {
     style: "currency", currency, minimumFractionDigits: fractionDigits, maximumFractionDigits: fractionDigits,
   });
-  // People leave out what is never paid.
+  // Omit the decimals of a whole amount if the currency is customarily written without them.
   const customaryDigits = format(undefined).resolvedOptions().maximumFractionDigits ?? digits;
   const fractionDigits = amount % 10 ** digits === 0 ? Math.min(customaryDigits, digits) : digits;
   return format(fractionDigits).format(amount / 10 ** digits);

@@ -1,10 +1,8 @@
 // @ts-check
-// Where the organiser's own site goes on: the service's settings, which stand in
-// the page's head.
+// Navigation to and from the organiser's own site. The server puts the configured URLs into `<meta>` tags.
 
 /**
- * The address of `name`, filled with what it asks for;
- * null where the organiser has none.
+ * The organiser's URL for `name`, with its `{placeholders}` filled from `values`; null if none is configured.
  * @param {"payment" | "continue" | "sign-in" | "waitlist"} name
  * @param {Record<string, string | number | undefined>} values
  * @returns {string | null}
@@ -16,8 +14,7 @@ export function organiserUrl(name, values = {}) {
 }
 
 /**
- * Leaves for `address` with the visitor's pass, in the fragment, which browsers
- * send nowhere.
+ * Navigates to `url` with the visitor's pass in the fragment, which browsers never send to a server.
  * @param {string} url
  * @param {string} pass
  */
@@ -26,8 +23,8 @@ export function redirectWithPass(url, pass) {
 }
 
 /**
- * How the payment ended that somebody comes back from, by the fragment
- * `#payment=`; taken out of the address, so that a reload does not tell it again.
+ * Reads the payment result from the `#payment=` fragment when the visitor returns from the shop. Removes the fragment,
+ * so that a reload does not report the result again.
  * @returns {string | null}
  */
 export function takePaymentResult() {
@@ -37,8 +34,8 @@ export function takePaymentResult() {
 }
 
 /**
- * The code of a ticket that was sent to this device, by the fragment `#ticket=`. It
- * stays in the address: a reload, or a bookmark, shows the ticket again.
+ * The admission ticket code in the `#ticket=` fragment of a shared link. The fragment stays in the URL, so that a
+ * reload or a bookmark shows the ticket again.
  * @returns {string | null}
  */
 export const ticketCode = () => new URLSearchParams(location.hash.slice(1)).get("ticket");

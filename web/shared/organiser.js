@@ -1,13 +1,13 @@
 // @ts-check
-// Whose the page is: the service's settings, which stand in the page's head.
+// The organiser's branding. The server puts these settings into `<meta>` tags.
 
 /** @param {string} name */
 const readSetting = (name) => document.querySelector(`meta[name="usher-${name}"]`)?.getAttribute("content") ?? "";
 
-/** The organiser's name; empty where none is set. */
+/** The organiser's name, or an empty string if none is configured. */
 export const organiser = readSetting("organiser");
 
-/** Shows the organiser's logo or name, and what one presses in their colour. */
+/** Shows the organiser's logo or name, and sets the brand colour that buttons and links use. */
 export function applyBranding() {
   const brand = document.getElementById("organiser");
   const logo = readSetting("logo");

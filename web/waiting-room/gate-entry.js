@@ -5,7 +5,7 @@
 const ATTEMPTS = 5;
 
 /**
- * The URL to return to, or null if the pass was refused.
+ * Exchanges the pass for a session cookie. Returns the URL to go back to, or null if the pass was refused.
  * @param {string} pass
  * @returns {Promise<string | null>}
  */

@@ -2,7 +2,7 @@
 // The waiting room of a site behind the gate: it joins, enters and returns to the
 // site without a click.
 
-/** Scenes in which a visitor without a ticket can join. */
+/** The scenes (states of the page, see scene.js) in which a visitor without a queue ticket can join. */
 const JOINABLE_SCENES = ["before", "open", "sold-out"];
 const FINISHED_TICKET_SCENES = ["done", "left", "spent"];
 /** Scenes of an opening that may have been replaced by a successor. */
@@ -12,11 +12,11 @@ export class Gate {
   #opening;
   #origin;
   #query = new URLSearchParams(location.search);
-  /** Each automatic step is taken once, so a refusal ends in a button instead of a loop. */
+  /** The automatic steps already taken. Each runs once, so that a refusal leads to a button instead of a loop. */
   #stepsTaken = new Set();
 
   /**
-   * The gate that uses `opening` or an opening that it succeeds; null if there is none.
+   * The gate configured for `opening` or for one of its predecessors; null if there is none.
    * @param {string} opening
    */
   static of(opening) {
@@ -33,25 +33,25 @@ export class Gate {
   }
 
   /**
-   * The action that the page takes by itself in a scene, if any.
+   * The action that the page should take automatically in a scene, if any.
    * @param {string} scene
-   * @param {string | undefined} state the opening's
+   * @param {string | undefined} state The opening's state
    * @returns {"join" | "again" | "enter" | "askGate" | null}
    */
   next(scene, state) {
     const once = (/** @type {string} */ step) => !this.#stepsTaken.has(step) && Boolean(this.#stepsTaken.add(step));
     const hasEnded = ENDED_OPENING_SCENES.includes(state ?? "");
     if (ENDED_OPENING_SCENES.includes(scene) || (FINISHED_TICKET_SCENES.includes(scene) && hasEnded)) {
-      // Visitors who have just left, or missed their turn, read about that first.
+      // Do not redirect visitors who have just left or missed their turn, so that they can read the explanation.
       const staysOnPage = this.#query.has("over") || (FINISHED_TICKET_SCENES.includes(scene) && this.#stepsTaken.has("join"));
       return !staysOnPage && once("askGate") ? "askGate" : null;
     }
-    // Only visitors who asked for the site are queued without a click.
+    // Join automatically only if the visitor was redirected here from the protected site.
     const hasReturnPath = this.#query.has("return");
     if (JOINABLE_SCENES.includes(scene) && hasReturnPath && once("join")) return "join";
     if (FINISHED_TICKET_SCENES.includes(scene)) return hasReturnPath && once("join") ? "again" : null;
     if (scene !== "loading" && !JOINABLE_SCENES.includes(scene)) this.#stepsTaken.add("join");
-    // A hidden tab calls its visitor instead: their visit would end unused.
+    // A hidden tab notifies the visitor instead of entering, because the visit would expire unused.
     const mayEnter = (scene === "turn" || scene === "inside") && document.visibilityState === "visible";
     if (scene === "away") this.#stepsTaken.delete("enter");
     return mayEnter && once("enter") ? "enter" : null;
@@ -62,13 +62,13 @@ export class Gate {
     return target.startsWith("/") ? target : "/";
   }
 
-  /** Lets the gate find the opening that takes joins now. It checks the return path. */
+  /** Redirects to the gate, which finds the opening that currently accepts joins and validates the return path. */
   askAgain() {
     location.replace(`${this.#origin}/.usher/queue?${new URLSearchParams({ return: this.#returnPath })}${location.hash}`);
   }
 
   /**
-   * Leaves for the site. The pass is in the fragment, which browsers do not send.
+   * Redirects to the protected site. The pass is in the fragment, which browsers do not send to servers.
    * @param {string} pass
    */
   enter(pass) {

@@ -1,5 +1,5 @@
-// The hall in the middle of the page: a countdown or the visitor's number in lights,
-// what is left while people wait, and in the end their own seats.
+// The hall drawing in the middle of the waiting room. It shows a countdown or the visitor's number in lit seats, seat
+// availability during the wait, and finally the visitor's own seats.
 
 import { say as setText } from "../seats/element.js";
 import { LiveHall } from "../seats/live-hall.js";
@@ -9,7 +9,7 @@ import { beginning as formatStart, period as formatPeriod } from "../seats/showi
 import { called as titleInLanguage, countdown, number } from "../shared/words.js";
 
 const $ = (id) => document.getElementById(id);
-/** Scenes that have nothing to do with seats any more, or not yet. */
+/** Scenes in which the hall is hidden, because seats are not relevant yet or any more. */
 const SCENES_WITHOUT_HALL = [
   "loading", "missing", "moved", "called-off", "left", "spent", "draining", "inside-elsewhere", "claim-needed", "claim-refused",
   "not-in-group", "source-limit", "source-blocked", "deferred", "removed",
@@ -22,8 +22,8 @@ export class HallView {
     this.picker = new ShowingPicker(auditorium);
   }
 
-  /** `view` is the seat window's; `own` whose seats are shown alone, if any. Says
-   * whether the hall shows the screen's figure itself. */
+  /** Renders the hall. `view` is the seat window's current view, and `own` the hold or booking whose seats to
+   * highlight, if any. Returns true if the hall itself displays the scene's number or countdown. */
   render({ shown: scene, view, own: ownPurchase, tag, words }) {
     const { auditorium, auditorium: { hall } } = this;
     const showsOwnSeats = view === "mine" || scene.name === "done";
@@ -65,7 +65,7 @@ export class HallView {
     setText($("hall-aside"), aside);
   }
 
-  /** Which showing is looked at, and what has happened to it. */
+  /** Renders the selected showing, and a notice if it was changed or cancelled. */
   #renderShowing({ tag, words, hidden }) {
     const { auditorium, auditorium: { showings, hall } } = this;
     const details = hidden ? null : auditorium.showingOf(auditorium.showing);
@@ -84,6 +84,6 @@ export class HallView {
     setText($("showing-notice"), notices.filter(Boolean).join(" "));
   }
 
-  /** Some seats have changed. */
+  /** Redraws the seats whose state has changed. */
   changed(seats) { this.lights.changed(seats); }
 }

@@ -21,7 +21,7 @@ export class Heartbeat {
 
   async start() {
     for (;;) {
-      // Before the request, so that a visitor who returns meanwhile gets a fresh answer.
+      // Reset before the request, so that `beat()` during the request still triggers another heartbeat.
       [this.#wake, this.#dueAt] = [new AbortController(), Infinity];
       const wait = withJitter(await this.#send()) * 0.95;
       this.#dueAt = Date.now() + wait;
@@ -29,21 +29,23 @@ export class Heartbeat {
     }
   }
 
+  /** Sends the next heartbeat immediately. */
   beat() { this.#wake.abort(); }
 
-  /** Browsers may delay the timers of hidden pages, but deliver events at once. */
+  /** Sends a heartbeat if it is overdue. Call it on events: browsers throttle the timers of hidden pages, but not their
+   * events. */
   beatIfDue() {
     if (Date.now() >= this.#dueAt) this.beat();
   }
 
-  /** Returns the milliseconds until the next heartbeat. */
+  /** Sends one heartbeat, and returns the milliseconds until the next. */
   async #send() {
     const { place } = this;
     if (!place.ticket || place.isOver) return RETRY_MS;
     try {
       const { state, next_in_s: nextInS, as_of: asOf } = await this.session.heartbeat();
       await place.noteState(state, asOf);
-      // Otherwise a crowd that joins within a minute sends its heartbeats in waves.
+      // Randomise the first interval. Otherwise a crowd that joins within a minute sends its heartbeats in waves.
       const share = this.#isFirst ? Math.random() : 1;
       this.#isFirst = false;
       return nextInS * 1_000 * share;

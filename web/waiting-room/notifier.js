@@ -1,4 +1,4 @@
-// Shows the page's notifications: on Android only a worker may. It does nothing else.
+// A service worker for the page's notifications, which Android allows only from a worker. It handles only their clicks.
 
 self.addEventListener("notificationclick", (event) => {
   event.notification.close();

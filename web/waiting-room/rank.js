@@ -1,21 +1,23 @@
 // @ts-check
-// Estimates a visitor's number from the published draw, so that a large crowd can fetch its numbers front first.
+// Estimates a visitor's number from the published draw, so that a large crowd can stagger its requests, front of the
+// queue first.
 
 import { digest } from "../shared/digest.js";
 
-/** Visitors this close to the serving number make their requests at once. */
+/** Visitors within this many numbers of the serving number make their requests without delay. */
 const UNDELAYED_NUMBERS = 2_000;
-/** Behind them, 2,000 visitors a second do. */
+/** The delay per number further back, which spreads the requests at 2,000 visitors per second. */
 const MS_PER_NUMBER = 0.5;
-/** One visitor in a billion has a number that is more standard deviations below the estimate. */
+/** The safety margin in standard deviations. Only one visitor in a billion has a number further below the estimate. */
 const DEVIATIONS = 6;
 
 /** @typedef {{seed: string, cohort_root: string, beacon: {randomness: string} | null, count: number}} Draw */
 
 /**
- * The draw sorts by a uniformly distributed key, so the number of smaller keys is binomially distributed.
+ * Estimates a ticket's number. The draw sorts by a uniformly distributed key, so the count of smaller keys is
+ * binomially distributed.
  * @param {Draw} draw
- * @param {string} ticket a member of the cohort
+ * @param {string} ticket A queue ticket that took part in the draw
  * @returns {Promise<{expected: number, lowest: number}>}
  */
 export async function estimateRank({ seed, cohort_root: root, beacon, count }, ticket) {

@@ -1,9 +1,9 @@
 // @ts-check
-// The receipt of the place: asked for once, checked on this device, and kept here.
+// The signed receipt for the visitor's queue number: requested once, then verified and stored on this device.
 
 import { Problem, pause } from "../shared/session.js";
 
-/** Not while everybody joins: a receipt can wait. */
+/** The request is delayed randomly by up to this long, so that it does not add load while everyone is joining. */
 const MAX_JITTER_MS = 60_000;
 
 /**
@@ -19,7 +19,7 @@ const bytesOf = (text) => Uint8Array.from(atob(text.replaceAll("-", "+").replace
 const jsonOf = (part) => JSON.parse(new TextDecoder().decode(bytesOf(part)));
 
 /**
- * Whether one of the published keys signed the receipt, and it names this place.
+ * Verifies that one of the published keys signed the receipt, and that it is for this opening and queue ticket.
  * @param {string} receipt
  * @param {{keys: (JsonWebKey & {kid: string})[]}} published
  * @param {{opening: string, ticket: string}} place
@@ -34,7 +34,7 @@ export async function verifyReceipt(receipt, published, place) {
   try {
     key = await crypto.subtle.importKey("jwk", { kty: jwk.kty, crv: jwk.crv, x: jwk.x }, "Ed25519", false, ["verify"]);
   } catch {
-    // Browsers from before 2025 do not know this kind of key.
+    // Browsers from before 2025 do not support Ed25519.
     return "unchecked";
   }
   const signed = new TextEncoder().encode(`${header}.${claims}`);
@@ -49,14 +49,13 @@ export class ReceiptKeeper {
     this.session = session;
   }
 
-  /** The receipt of this device's place, if there is one.
-   * @returns {StoredReceipt | null} */
+  /** The stored receipt for this device's queue ticket, if there is one. @returns {StoredReceipt | null} */
   get kept() {
     const stored = this.session.recall("receipt");
     return stored?.ticket === this.session.ticket ? stored : null;
   }
 
-  /** Gets a receipt of the number, once there is one.
+  /** Fetches, verifies and stores the receipt once the queue ticket has a number.
    * @param {{ticket: string, number: number | null} | null} place */
   async follow(place) {
     if (!place?.number || this.#requestedTicket === place.ticket || this.kept) return;
@@ -68,7 +67,7 @@ export class ReceiptKeeper {
       const verdict = await verifyReceipt(receipt, published, { opening: this.session.opening, ticket: place.ticket });
       this.session.remember("receipt", { ticket: place.ticket, receipt, verdict });
     } catch (problem) {
-      // This usher gives none, or is busy: then the next visit of this page asks again.
+      // The server issues no receipts or is busy. The next page load tries again.
       if (!(problem instanceof Problem)) throw problem;
     }
   }

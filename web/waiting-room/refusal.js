@@ -1,21 +1,23 @@
 // @ts-check
-// Why the last join was refused, until a later phase may lift that, and the wait for a place behind the draw.
+// Tracks why the last join was refused, until a later phase may allow it. Also schedules a deferred join, which is sent
+// automatically after the draw.
 
-/** Everyone behind one address joins at the same moment otherwise. */
+/** A deferred join is delayed randomly by up to this long. Otherwise all visitors who share an address would join at
+ * once. */
 const MAX_JITTER_MS = 5_000;
 /** How far the clocks of two servers may differ. */
 const SKEW_MS = 2_000;
-/** Refusals that depend on the phase. */
+/** The refusals that may no longer apply once the next phase starts. */
 export const PHASE_REFUSALS = ["claim-needed", "not-in-group"];
 
 /** @typedef {{state: string, server_time: string, rules: {next_phase_at?: string}}} Status */
 
 export class Refusal {
-  /** The problem's kind. @type {string | null} */
+  /** The kind of problem with which the last join was refused, or null. @type {string | null} */
   kind = null;
-  /** Whether the server has a place behind the draw. */
+  /** Whether the server offered to accept the join after the draw. */
   mayDefer = false;
-  /** The phase that the visitor waits for. @type {string | undefined} */
+  /** When the next phase starts, according to the last status. @type {string | undefined} */
   #nextPhaseAt;
   /** @type {ReturnType<typeof setTimeout> | undefined} */
   #timer;
@@ -29,7 +31,7 @@ export class Refusal {
     this.join = join;
   }
 
-  /** Whether the page will join by itself. */
+  /** Whether the page will join automatically after the draw. */
   get isDeferred() { return this.session.recall("deferred") === true; }
 
   defer() {
@@ -37,7 +39,7 @@ export class Refusal {
     this.session.remember("deferred", true);
   }
 
-  /** @param {{kind: string, document: {retry_at?: string | null}}} problem */
+  /** Records that a join was refused. @param {{kind: string, document: {retry_at?: string | null}}} problem */
   note({ kind, document }) {
     this.settle();
     this.kind = kind;
@@ -46,7 +48,7 @@ export class Refusal {
 
   clear() { [this.kind, this.mayDefer] = [null, false]; }
 
-  /** A join has its answer, so nothing is left to wait for. */
+  /** Clears the refusal and cancels any deferred join. Called when a join gets a response. */
   settle() {
     this.clear();
     clearTimeout(this.#timer);
@@ -55,7 +57,8 @@ export class Refusal {
   }
 
   /**
-   * Follows the status instead of `retry_at`, because staff can move both the draw and a phase.
+   * Lifts the refusal or starts the deferred join when its time has come. Uses the status instead of `retry_at`,
+   * because staff can reschedule both the draw and a phase.
    * @param {Status} status
    */
   follow({ state, server_time: now, rules: { next_phase_at: next } }) {
@@ -65,7 +68,7 @@ export class Refusal {
     if (hasStarted && PHASE_REFUSALS.includes(this.kind ?? "")) this.clear();
     if (state === "scheduled") return;
     if (state === "draining" || state === "closed") return void this.session.forget("deferred");
-    // An offer that was not taken before the draw is an ordinary join now.
+    // After the draw there is nothing to defer: the visitor can simply join.
     if (this.mayDefer) this.clear();
     if (this.isDeferred) this.#timer ??= setTimeout(this.join, Math.random() * MAX_JITTER_MS);
   }

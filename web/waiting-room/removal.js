@@ -1,6 +1,6 @@
 // @ts-check
-// Whether an operator removed the queue ticket, and why. Only its history says so. That is read once, after the
-// ticket has ended, and the result is stored.
+// Finds out whether an operator removed the queue ticket, and why. Only the ticket's history has this, so it is read
+// once after the ticket has ended, and the result is stored.
 
 import { Problem, pause, spread as withJitter } from "../shared/session.js";
 
@@ -8,9 +8,9 @@ const ATTEMPTS = 5;
 const FIRST_RETRY_MS = 2_000;
 
 export class Removal {
-  /** The ticket whose history was requested. */
+  /** The queue ticket whose history has been requested. */
   #requestedTicket = "";
-  /** Whether the first request is under way. */
+  /** Whether the first request for the history is still in flight. */
   isLoading = false;
 
   /**
@@ -31,7 +31,8 @@ export class Removal {
   /** The operator's reason; null if the ticket was not removed. */
   get reason() { return this.#stored?.reason ?? null; }
 
-  /** @param {{state: string, as_of?: string}} place */
+  /** Looks up the removal reason once the queue ticket has ended, retrying with backoff.
+   * @param {{state: string, as_of?: string}} place */
   async follow({ state, as_of: asOf }) {
     const { ticket = "" } = this.session;
     if (!["spent", "done"].includes(state) || this.#requestedTicket === ticket || this.#stored) return;
@@ -49,7 +50,7 @@ export class Removal {
   /**
    * @param {string} ticket
    * @param {string | undefined} asOf
-   * @returns {Promise<boolean>} Whether the answer is final.
+   * @returns {Promise<boolean>} False if the request failed temporarily and should be retried.
    */
   async #read(ticket, asOf) {
     try {

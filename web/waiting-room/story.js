@@ -1,15 +1,14 @@
 // @ts-check
-// What happened to the visitor, in sentences: why they are where they are.
+// Turns a visitor's history into sentences that explain their current state.
 
 import { seatList } from "../seats/seat-names.js";
 import { number } from "../shared/words.js";
 
 /**
- * What an event says of this visitor.
+ * The formatted values that an event's message can use.
  * @typedef {{number: string | null, of: string, state: string, until: string, seats: string, reference: string, reason: string}} EventFacts
  *
- * What the history says in a language: the story of `languages/`. An event without a
- * sentence is not told.
+ * One language's history messages: the `story` object of a file in `languages/`. Events without a message are skipped.
  * @typedef {object} HistoryMessages
  * @property {string} why
  * @property {string} title
@@ -24,7 +23,7 @@ import { number } from "../shared/words.js";
  */
 
 /**
- * Something that happened, as `GET .../history` tells it.
+ * One event in the response of `GET .../history`.
  * @typedef {object} HistoryEvent
  * @property {string} at
  * @property {string} event
@@ -46,12 +45,13 @@ import { number } from "../shared/words.js";
  */
 
 /**
- * The sentences, each with its time; and what follows for who still waits.
+ * Describes a history. `told` has a sentence and a time for each event; `end` has a closing sentence if the visitor is
+ * still waiting.
  * @param {History} history
  * @param {string} language
  * @param {HistoryMessages} words
- * @param {string} [timeZone] Whose clocks; without it, this device's, whose zone is then named.
- * @param {(showing: string, seats: string[]) => string} [seatNames] What people call some seats; without it, their ids.
+ * @param {string} [timeZone] Defaults to this device's time zone, whose name is then shown.
+ * @param {(showing: string, seats: string[]) => string} [seatNames] Formats seats for display. Defaults to their ids.
  * @returns {{told: {at: string, says: string, record: string}[], end: string | null}}
  */
 export function describeHistory(history, language, words, timeZone, seatNames = (_, seats) => seats.join(", ")) {
@@ -70,7 +70,7 @@ export function describeHistory(history, language, words, timeZone, seatNames = 
       reference: entry.reference ?? "",
       reason: entry.reason ?? "",
     });
-    // What an older page does not know, or what says nothing to this visitor.
+    // Skip events that this page's version does not know, or that are irrelevant to this visitor.
     return text ? [{ at: time.format(Date.parse(entry.at)), says: text, record: entry.record }] : [];
   });
   const last = history.events.findLast(({ event }) => event in STATE_AFTER_EVENT)?.event ?? "";
@@ -79,8 +79,7 @@ export function describeHistory(history, language, words, timeZone, seatNames = 
   return { told: sentences, end };
 }
 
-/** Whether somebody waits after this.
- * @type {Record<string, "waits" | "over">} */
+/** Whether the visitor is still waiting after each kind of event. @type {Record<string, "waits" | "over">} */
 const STATE_AFTER_EVENT = {
   VisitorJoined: "waits",
   TicketMoved: "waits",
@@ -97,7 +96,7 @@ const STATE_AFTER_EVENT = {
   OpeningClosed: "over",
 };
 
-/** The visitor's history, in a dialog. */
+/** The dialog that shows the visitor's history. */
 export class HistoryDialog {
   #language = "en";
   /** @type {HistoryMessages | null} */
@@ -156,7 +155,7 @@ export class HistoryDialog {
   }
 
   /**
-   * Says whether the receipt is kept, and lets the visitor save it.
+   * Shows the receipt's verification status, and a link to download it.
    * @param {HistoryMessages} words
    */
   #showReceipt(words) {
