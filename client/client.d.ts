@@ -4,17 +4,17 @@ import type { paths } from "./schema.js";
 export type { components, operations, paths } from "./schema.js";
 
 export interface UsherOptions extends ClientOptions {
-  /** Where usher is, e.g. `https://tickets.example`. */
+  /** The server's URL, such as `https://tickets.example`. */
   baseUrl: string;
-  /** A visitor's secret, or the key of a merchant or an operator. Never put a key into a page. */
+  /** A visitor's secret, or the key of a merchant or an operator. Never embed a key in a web page. */
   credential?: string;
 }
 
-/** A client of usher. What usher is too busy for is sent again, under the same ids. */
+/** Creates an API client. It retries network errors, 429 and 503 with the same ids, so retries are idempotent. */
 export function createClient(options: UsherOptions): Client<paths>;
 
-/** The public ticket of a visitor's secret. */
+/** Derives the public queue ticket from a visitor's secret. */
 export function ticketOf(secret: string): Promise<string>;
 
-/** A new visitor's secret. Keep it on their device: it is their place. */
+/** Generates a visitor's secret. Store it on their device: it is their only proof of their place in the queue. */
 export function newSecret(): string;

@@ -1,15 +1,15 @@
-// usher's HTTP interface with its types, for browsers and Node.
+// A typed client for usher's HTTP API, for browsers and Node.
 
 import createFetchClient from "openapi-fetch";
 
-/** How often a request is sent again where usher says that it may do better. */
+/** Most attempts per request, when it fails with a network error, 429 or 503. */
 const MAX_ATTEMPTS = 5;
 const MAX_RETRY_DELAY_MS = 30_000;
 
 const sleep = (ms) => new Promise((resolve) => setTimeout(resolve, ms));
 
-/** Waits as long as usher asks for, and sends the same again under the same ids:
- * it has no second effect. */
+/** Retries a request after the `Retry-After` delay, or with exponential backoff. A retry has the same ids, so it is
+ * idempotent. */
 async function fetchWithRetries(request) {
   for (let attempt = 1; ; attempt += 1) {
     const retryRequest = request.clone();
@@ -25,21 +25,21 @@ async function fetchWithRetries(request) {
   }
 }
 
-/** A client of the usher at `baseUrl`. `credential` is a visitor's secret, or the
- * key of a merchant or an operator. */
+/** Creates a client for the server at `baseUrl`. `credential` is a visitor's secret, or a merchant's or operator's
+ * key. */
 export function createClient({ baseUrl, credential, ...options }) {
   const headers = credential ? { authorization: `Bearer ${credential}` } : {};
   return createFetchClient({ baseUrl, headers, fetch: fetchWithRetries, ...options });
 }
 
-/** The public ticket of a visitor's secret: 32 random bytes in base64url. */
+/** Derives the public queue ticket from a visitor's secret, which is 32 random bytes in base64url. */
 export async function ticketOf(secret) {
   const bytes = Uint8Array.from(atob(secret.replaceAll("-", "+").replaceAll("_", "/")), (letter) => letter.charCodeAt(0));
   const digest = new Uint8Array(await crypto.subtle.digest("SHA-256", bytes));
   return Array.from(digest, (byte) => byte.toString(16).padStart(2, "0")).join("");
 }
 
-/** A new visitor's secret. Keep it on their device: it is their place. */
+/** Generates a visitor's secret. Store it on their device: it is their only proof of their place in the queue. */
 export function newSecret() {
   const bytes = crypto.getRandomValues(new Uint8Array(32));
   return btoa(String.fromCharCode(...bytes)).replaceAll("+", "-").replaceAll("/", "_").replaceAll("=", "");
