@@ -1,5 +1,5 @@
 // @ts-check
-// The seat page in large halls, in Chromium: loading on a slow connection, and clicks while others buy.
+// Measures the seat page of a large hall in Chromium: load time on a slow connection, and click latency during a sale.
 //
 //     (cd web/tests && npm ci) && PAGES_BINARY=target/release/usher node benches/click.mjs [SEATS...]
 
@@ -13,9 +13,11 @@ const TARGET_MS = 50;
 
 /** @param {number[]} values */
 const median = (values) => [...values].sort((a, b) => a - b)[Math.floor(values.length / 2)];
-/** From each click on `target` until what it does is seen, as browsers measure it. They
- * tell nothing of what takes less than 16 ms.
- * @param {import("playwright-core").Page} page @param {string | string[]} target */
+/**
+ * Clicks `target` repeatedly and returns the median time from a click to the next paint. The Event Timing API does not
+ * report events shorter than 16 ms, so the result is at least 16.
+ * @param {import("playwright-core").Page} page @param {string | string[]} target
+ */
 async function medianClickLatencyMs(page, target, clickCount = 21) {
   await page.evaluate(() => { globalThis.clickDurations = []; });
   for (let i = 0; i < clickCount; i += 1) {
@@ -37,7 +39,7 @@ for (const seatCount of HALL_SIZES) {
   let bytes = 0;
   await cdp.send("Network.enable");
   cdp.on("Network.loadingFinished", ({ encodedDataLength }) => { bytes += encodedDataLength; });
-  // What browsers call slow 3G.
+  // Throttles the connection like Chrome's "Slow 3G" preset.
   await cdp.send("Network.emulateNetworkConditions", { offline: false, latency: 400, downloadThroughput: 50_000, uploadThroughput: 50_000 });
   await page.goto(`${service.base}/openings/${opening}`);
   await waitForScene(page, "before");
@@ -58,7 +60,8 @@ for (const seatCount of HALL_SIZES) {
     await page.waitForSelector("#map [data-seat][data-state=free]");
     sectionLoadMs = Date.now() - startedAt;
   }
-  // Others buy twenty seats a second, in the open section too, from the end that is not clicked.
+  // Simulates other buyers, who hold 20 seats a second, including seats in the displayed section. They start at the
+  // first seat, and the benchmark clicks the last free one.
   const seatIds = halls.plans.arena.zones.flatMap(({ rows }) => rows.flatMap(({ seats }) => seats.map(({ seat_guid: id }) => id)));
   const holdTimer = setInterval(() => service.operate("PUT", `${opening}/holds/${crypto.randomUUID()}`, { showing: "evening", seats: [seatIds.shift()] }), 50);
   await page.waitForTimeout(2_000);

@@ -1,5 +1,6 @@
 // @ts-check
-// Checks that the rehearsal's visitors, which the onsale benchmark uses, send the requests that the page sends.
+// Checks that the simulated visitors of `usher rehearse` send the same requests as the real waiting room page.
+// The onsale benchmark relies on that.
 //
 //     web/tests/run --install && PAGES_BINARY=target/dist/usher node benches/mix.mjs
 //
@@ -18,11 +19,14 @@ import {
 const OPENING = "mix";
 const PAGE_COUNT = 6;
 const SIMULATED_VISITORS = 100;
-/** As in a queue of 80,000. */
+/** The status polling interval that usher uses for a queue of 80,000 visitors. */
 const POLL_AFTER_MS = 10_000;
-/** Every receipt has been requested by then. */
+/** How long requests are counted after the draw. Every visitor has requested a receipt by then. */
 const AFTER_DRAW_MS = 80_000;
-/** The mean of the pages may differ from that of the simulated visitors by this share, plus sampling error. */
+/**
+ * The allowed relative difference between the mean request counts of real pages and of simulated visitors, in addition
+ * to sampling error.
+ */
 const TOLERANCE = 0.15;
 const STANDARD_ERRORS = 3;
 
@@ -37,14 +41,17 @@ const REQUEST_KINDS = {
   receipt: /\/receipt$/,
 };
 const PERIODIC_KINDS = ["heartbeat", "status"];
-/** What is not simulated: an event stream, and cacheable responses that are the same for all visitors. */
+/**
+ * Requests that the rehearsal does not simulate: the event stream, and cacheable resources that are the same for all
+ * visitors.
+ */
 const NOT_SIMULATED = /^GET (\/(web|openings|\.well-known)\/|.*\/(updates|showings|plans)\b)/;
 
 /** @param {string} content */
 const withLongPollInterval = (content) => content.replace(/"poll_after_ms":\d+/, `"poll_after_ms":${POLL_AFTER_MS}`);
 
 /**
- * Records each request as "METHOD URL".
+ * Starts a proxy to `origin` that records each request as "METHOD URL".
  * @param {string} origin
  * @param {(requestLine: string, body: string) => string} [rewrite] changes a request's body
  */
@@ -64,7 +71,8 @@ async function countingProxy(origin, rewrite = (_, body) => body) {
   return { ...proxy, requestLines };
 }
 
-/** Gives the rehearsal's opening a long lobby and default deadlines. @param {string} requestLine @param {string} body */
+/** Rewrites the request that creates the rehearsal's opening, to give it a long lobby and default deadlines.
+ * @param {string} requestLine @param {string} body */
 function withLongLobby(requestLine, body) {
   if (requestLine !== `PUT /v1/openings/${OPENING}`) return body;
   const policy = { capacity: 1, admissions_per_minute: 1, payment: "none" };
@@ -74,8 +82,11 @@ function withLongLobby(requestLine, body) {
 /** @param {number[]} values */
 const mean = (values) => values.reduce((sum, value) => sum + value, 0) / values.length;
 
-/** Counts one kind. Periodic requests count from `opened` on, because visitors spend different times in the lobby.
- * @param {{requestLines: string[]}} proxy @param {number} openedIndex @param {string} kind */
+/**
+ * Counts a proxy's requests of one kind. Periodic requests are counted only after the lobby ends (from `openedIndex`),
+ * because visitors spend different times in the lobby.
+ * @param {{requestLines: string[]}} proxy @param {number} openedIndex @param {string} kind
+ */
 const countRequests = ({ requestLines }, openedIndex, kind) => requestLines.slice(PERIODIC_KINDS.includes(kind) ? openedIndex : 0).filter((requestLine) => REQUEST_KINDS[kind].test(requestLine)).length;
 
 const service = await Service.start();

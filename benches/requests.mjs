@@ -1,15 +1,15 @@
 // @ts-check
-// The requests of waiting pages under the default policy, in a queue that does not move.
+// Measures how many requests waiting room pages send under the default policy, in a queue that does not move.
 //
 //     (cd web/tests && npm ci) && PAGES_BINARY=target/release/usher node benches/requests.mjs
 //
-// Requests per visitor-hour are counted between Chromium and a real usher, page load included. The browser goes through
-// the lobby and the draw, and waits untouched on a virtual clock. A proxy gives it the intervals of a position in a
-// queue of a million. Each position is measured with server-sent events and with them refused, as by a full `query`
-// instance. `USHER_BENCH_PATHS=1` lists the requests.
+// Requests per visitor-hour are counted between Chromium and a real usher, page load included. The page goes through
+// the lobby and the draw, and then waits on a virtual clock. A proxy rewrites the responses so that the page polls as
+// it would at a given position in a queue of a million. Each position is measured with server-sent events and with
+// them refused, as by a `query` instance at its connection limit. `USHER_BENCH_PATHS=1` lists the requests.
 //
-// Requests a second come from the page's scheduling code, run for a sample of a crowd that joins in the minute before
-// the draw (web/tests/waiting-room/simulated-crowd.mjs).
+// Requests per second are measured by running the page's scheduling code for a sample of a crowd that joins in the
+// minute before the draw (web/tests/waiting-room/simulated-crowd.mjs).
 
 import assert from "node:assert/strict";
 import { appendFileSync } from "node:fs";
@@ -21,19 +21,25 @@ import { SimulatedCrowd, UNCACHEABLE_KINDS, intervals } from "../web/tests/waiti
 
 const QUEUE_SIZE = 1_000_000;
 const PEAK_TARGET_PER_S = 20_000;
-/** As in infra/costs: 10,000 of every 50,000 visitors get an event stream. */
+/** The share of visitors who get an event stream: 10,000 of every 50,000, as infra/costs assumes. */
 const STREAMING_SHARE = 0.2;
-/** The last has the longest intervals, and stands for all behind it. */
+/**
+ * Queue positions to measure. Polling intervals reach their maximum at the last one, so it represents all later
+ * positions.
+ */
 const POSITIONS = [0, 300, 2_000, 15_000, 45_000, 95_000];
-/** The requests that are made once fall into this time after the number is known. */
+/** A page sends all its one-time requests within this many seconds of learning its queue number. */
 const ONE_TIME_REQUESTS_S = 65;
-/** After this many more requests, the rest of the hour is extrapolated. */
+/** After this many periodic requests, measurement stops and the rest of the hour is extrapolated. */
 const MAX_MEASURED_REQUESTS = 100;
 const SAMPLE_SIZE = 10_000;
-/** A shorter window would measure the sample's noise. */
+/** The peak request rate is averaged over this window. A shorter one would measure sampling noise. */
 const PEAK_WINDOW_S = 10;
 
-/** Runs in the page. Time passes only in `advance`, and stands still while a request is under way. */
+/**
+ * Installs a virtual clock in the browser page. Time passes only in `advance`, and is frozen while a request is in
+ * flight.
+ */
 function installClock() {
   /** @type {Map<number, {dueAt: number, run: () => void, intervalMs: number | null}>} */
   const timers = new Map();
@@ -52,7 +58,7 @@ function installClock() {
   });
   Date.now = () => now;
   Object.assign(globalThis, {
-    // The page's start waits for a short timer.
+    // The page's startup waits for a 50 ms timer, so that timer runs in real time.
     setTimeout: (/** @type {() => void} */ callback, ms = 0) => (ms === 50 ? -realTimeout(callback, ms) : addTimer(callback, ms)),
     setInterval: (/** @type {() => void} */ callback, /** @type {number} */ ms) => addTimer(callback, ms, true),
     clearTimeout: clearTimer,
@@ -66,7 +72,10 @@ function installClock() {
       pending.add(responsePromise);
       return responsePromise;
     },
-    /** Returns the seconds that passed: fewer than `seconds` if the page has sent `most` requests by then. */
+    /**
+     * Advances the virtual clock by `seconds`, stopping early after `maxRequests` requests. Returns the elapsed
+     * seconds.
+     */
     async advance(/** @type {number} */ seconds, maxRequests = Infinity) {
       const [start, initialRequestCount] = [now, requestCount];
       for (;;) {
@@ -83,7 +92,7 @@ function installClock() {
   });
 }
 
-/** What the only visitor of an opening would be told with `ahead` before them in a queue of a million.
+/** Rewrites a response to an opening's only visitor as if `ahead` visitors were before them in a queue of a million.
  * @param {string} body @param {number} ahead */
 const rewriteForLargeQueue = (body, ahead) => body
   .replaceAll(/"poll_after_ms":\d+(?=,"poll_jitter")/g, `"poll_after_ms":${intervals.statusMs(QUEUE_SIZE)}`)
@@ -93,7 +102,8 @@ const rewriteForLargeQueue = (body, ahead) => body
   .replace('"state":"admitted"', '"state":"waiting"')
   .replace('"number":1,"position":null,"ahead":null', `"number":1,"position":${ahead + 1},"ahead":${ahead}`);
 
-/** Counts what a CDN would bill. @param {string} origin @param {number} ahead @param {boolean} allowsStreams */
+/** Starts a proxy that records every request, as a CDN would for billing, and whether it is cacheable.
+ * @param {string} origin @param {number} ahead @param {boolean} allowsStreams */
 async function countingProxy(origin, ahead, allowsStreams) {
   /** @type {{url: string, isCacheable: boolean}[]} */
   const requests = [];
@@ -112,13 +122,14 @@ async function countingProxy(origin, ahead, allowsStreams) {
   return { ...proxy, requests };
 }
 
-/** Holds the lobby's draw, and waits until the view has it. @param {Service} service @param {string} opening */
+/** Ends the lobby, and waits until the query API shows the result of the draw.
+ * @param {Service} service @param {string} opening */
 async function runDraw(service, opening) {
   const { as_of: asOf } = await service.openNow(opening);
   await pollOpening(service, opening, `?after=${asOf}`, ({ admitted }) => admitted > 0);
 }
 
-/** Fails if the modelled intervals differ from those of a real queue. @param {Service} service */
+/** Fails if the simulation's polling intervals differ from those that a real usher returns. @param {Service} service */
 async function checkIntervals(service) {
   const opening = await service.schedule({ opensInS: 0, policy: { capacity: 1 } });
   const join = () => joinQueue(service, opening);
@@ -133,8 +144,9 @@ async function checkIntervals(service) {
   assert.ok([0, 1].includes(intervals.heartbeatS(ticket.ahead) - heartbeat.next_in_s));
 }
 
-/** The requests of a visitor who joins just before the draw and waits for an hour.
- * @param {Service} service @param {import("../web/tests/node_modules/playwright-core").Browser} browser @param {number} ahead @param {boolean} allowsStreams */
+/** Counts the requests of one visitor who joins just before the draw and waits for an hour.
+ * @param {Service} service @param {import("../web/tests/node_modules/playwright-core").Browser} browser
+ * @param {number} ahead @param {boolean} allowsStreams */
 async function visitorHour(service, browser, ahead, allowsStreams) {
   const opening = await service.schedule({ opensInS: HOUR_S / 2 });
   const [proxy, context] = [await countingProxy(service.base, ahead, allowsStreams), await newContext(browser, DESKTOP)];
@@ -145,7 +157,7 @@ async function visitorHour(service, browser, ahead, allowsStreams) {
   await page.click("#main-action");
   await waitForScene(page, "lobby");
   await runDraw(service, opening);
-  // The page hashes in real time, so the clock stops until it has its number.
+  // The page computes hashes in real time, so the virtual clock stays frozen until the page shows its queue number.
   const pollS = intervals.statusMs(QUEUE_SIZE) * 1.25 / 1_000;
   if (!allowsStreams) await page.evaluate(`advance(${pollS})`);
   await page.waitForFunction(() => ["drawn", "waiting"].includes(document.body.dataset.scene ?? ""));
@@ -161,7 +173,7 @@ async function visitorHour(service, browser, ahead, allowsStreams) {
   for (const path of ["/proof", "/receipt"]) assert.equal(requests.filter(({ url }) => url.includes(path)).length, 1, path);
   const weighted = requests.map(({ isCacheable }, index) => ({ isCacheable, weight: index < initialCount ? 1 : remainingS / measuredS }));
   const sum = (/** @type {typeof weighted} */ entries) => entries.reduce((total, { weight }) => total + weight, 0);
-  // Headless Chromium does not load the icon.
+  // Headless Chromium does not request the favicon, so one request is added for it.
   const iconRequests = requests.some(({ url }) => url.endsWith("/icon.svg")) ? 0 : 1;
   return { all: sum(weighted) + iconRequests, uncacheable: sum(weighted.filter(({ isCacheable }) => !isCacheable)) };
 }
@@ -194,7 +206,11 @@ async function measureVisitorHours() {
     await browser.close();
     await service.stop();
   }
-  /** Interpolating linearly overestimates, since the rate falls fastest at first. @param {"all" | "uncacheable"} kind */
+  /**
+   * Averages the request counts over all queue positions. Linear interpolation overestimates the mean, because the rate
+   * falls fastest near the front.
+   * @param {"all" | "uncacheable"} kind
+   */
   const mean = (kind) => rows.reduce((sum, row, index) => {
     const next = rows[index + 1] ?? { ...row, ahead: QUEUE_SIZE };
     return sum + ((row[kind] + next[kind]) / 2) * ((next.ahead - row.ahead) / QUEUE_SIZE);
@@ -204,8 +220,9 @@ async function measureVisitorHours() {
   report("Requests per visitor-hour in a queue of a million, in all", mean("all"), "requests");
 }
 
-/** The peak of uncacheable requests a second after a draw, and the steady rates that follow.
- * @param {number} size @param {number} sample @param {number} oneTimeRequestsS by when the requests that are made once are over */
+/** Prints the peak rate of uncacheable requests after a draw and the steady rates that follow, and returns the peak.
+ * @param {number} size @param {number} sample
+ * @param {number} oneTimeRequestsS Seconds after the draw by which all one-time requests have been sent. */
 async function crowdRates(size, sample, oneTimeRequestsS) {
   const crowd = new SimulatedCrowd({ size, sample, streamingShare: STREAMING_SHARE });
   try {

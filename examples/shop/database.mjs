@@ -1,5 +1,5 @@
 // @ts-check
-// An SQLite file whose writes are on disk when they return.
+// A small SQLite wrapper. Each write is durable on disk before the call returns.
 
 import { mkdirSync } from "node:fs";
 import { dirname } from "node:path";

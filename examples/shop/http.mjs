@@ -4,7 +4,8 @@
 import { createServer } from "node:http";
 
 /** @typedef {{text: string, headers: Record<string, string>}} Incoming */
-/** Returns JSON, or a page as a Buffer. @typedef {(request: Incoming) => unknown} Handler */
+/** A route handler. It returns a JSON value, or an HTML page as a Buffer.
+ * @typedef {(request: Incoming) => unknown} Handler */
 
 const MAX_BODY_BYTES = 1 << 20;
 
@@ -42,7 +43,7 @@ export function parseFields({ text }, rules) {
   return Object.fromEntries(entries);
 }
 
-/** @param {Record<string, Handler>} routes By method and path, such as `GET /pay`. */
+/** @param {Record<string, Handler>} routes Handlers keyed by method and path, such as `GET /pay`. */
 export const serve = (routes) => createServer(async (request, response) => {
   const send = (/** @type {number} */ status, /** @type {unknown} */ body) => {
     const isPage = Buffer.isBuffer(body);

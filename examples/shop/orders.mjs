@@ -1,5 +1,6 @@
 // @ts-check
-// The shop's database. Each step is stored before the call that performs it, and is repeated after a crash.
+// Stores orders and refunds. An order's state is saved before the external call for that state is made, so the call
+// can be repeated after a crash. The states are:
 //
 //   open ─> reserving ─> charging ─> pending ─> paid ─> booked
 //     └─────(card)──────────┘           │         └───> unbooked (a refund is due)
@@ -11,21 +12,22 @@ import { Database } from "./database.mjs";
 /** @typedef {"open" | "reserving" | "charging" | "pending" | "paid" | "booked" | "unbooked" | "ending" | "declined"} State */
 /**
  * @typedef {object} Order
- * @property {string} reference Unguessable: whoever knows it can pay the order.
+ * @property {string} reference The order's id. It must be unguessable, because it is all one needs to pay the order.
  * @property {string} opening
  * @property {string} hold
- * @property {string} payment The id that usher's page chose.
- * @property {string} booking Never sent to the visitor, who could otherwise use up the id before the shop does.
+ * @property {string} payment The payment id that usher's seat page generated.
+ * @property {string} booking The booking id. Kept from the visitor, who could otherwise use it before the shop does.
  * @property {State} state
  * @property {import("./prices.mjs").Item[]} items
  * @property {Record<string, import("./prices.mjs").Money>} paid What is charged for each seat.
  * @property {string} [card] The payment method.
- * @property {{payment: string, pay_by: string}} [slow]
+ * @property {{payment: string, pay_by: string}} [slow] The payment id and deadline of a bank transfer.
  * @property {string | null} charge The provider's id of the payment.
  * @property {string | null} problem Why the last attempt to advance the order failed.
  */
 /**
- * `sent`: the provider has paid it. `marked`: usher knows that. `manual`: staff marked it as paid first.
+ * A refund's state is `due` until the provider has paid it (`sent`) and the shop has reported that to usher (`marked`).
+ * It is `manual` if staff marked it as paid before the shop could pay it.
  * @typedef {{refund: string, state: "due" | "sent" | "marked" | "manual", amount: number | null}} Refund
  */
 
@@ -49,7 +51,7 @@ export class Orders {
   }
 
   /**
-   * One order per payment attempt, however often the visitor reloads the page.
+   * Creates the order for a payment attempt, or returns the existing one if the visitor reloaded the page.
    * @param {Pick<Order, "opening" | "hold" | "payment" | "items" | "paid">} order
    */
   create({ opening, hold, payment, ...details }) {
@@ -61,7 +63,7 @@ export class Orders {
   }
 
   /**
-   * Does nothing if the order has left the state in which it was read.
+   * Updates the order, unless its stored state has changed since it was read.
    * @param {Order} order
    * @param {Pick<Order, "state"> & Partial<Pick<Order, "paid" | "card" | "slow" | "charge">>} changes
    */
@@ -75,7 +77,7 @@ export class Orders {
   /**
    * @param {string} reference
    * @param {string | null} problem
-   * @returns {boolean} whether it differs from the previous one
+   * @returns {boolean} whether the order's stored error message changed
    */
   setProblem(reference, problem) {
     return this.#database.run("UPDATE orders SET problem = ? WHERE reference = ? AND problem IS NOT ?", problem, reference, problem);
@@ -103,13 +105,13 @@ export class Orders {
     return this.#where("TRUE");
   }
 
-  /** Orders whose next step is the shop's. */
+  /** Returns the orders that have a payment, booking or refund step for the shop to perform. */
   unfinished() {
     return this.#where(`state IN ('reserving', 'charging', 'paid', 'ending')
       OR reference IN (SELECT reference FROM refunds WHERE state IN ('due', 'sent'))`);
   }
 
-  /** Orders that wait for the provider. */
+  /** Returns the orders that are waiting for the payment provider's result. */
   pending() {
     return this.#where("state = 'pending'");
   }
@@ -120,7 +122,7 @@ export class Orders {
   }
 
   /**
-   * The primary key makes repeated reports of a refund harmless.
+   * Records a refund as due. The primary key makes a duplicate notification harmless.
    * @param {Order} order
    * @param {string} refund
    */

@@ -1,13 +1,13 @@
 // @ts-check
-// What the shop charges: usher's price for each seat and ticket type, less a discount.
+// Computes what the shop charges: usher's price for each seat and ticket type, minus a discount.
 
-/** @typedef {{amount: number, currency: string}} Money In minor units. */
+/** @typedef {{amount: number, currency: string}} Money The amount is in minor units, such as cents. */
 /** @typedef {{seat: string, name: string, price: Money}} Item */
 
-/** Percent off, by discount code. */
+/** Maps each discount code to its percentage. */
 export const DISCOUNTS = new Map([["", 0], ["FAN10", 10]]);
 
-/** ISO 4217's exceptions to two decimals. `Intl` has other defaults for some currencies. */
+/** The currencies that do not have two decimals in ISO 4217. `Intl` uses different defaults for some of them. */
 const DECIMALS = new Map([
   [0, "BIF CLP DJF GNF ISK JPY KMF KRW PYG RWF UGX UYI VND VUV XAF XOF XPF"],
   [3, "BHD IQD JOD KWD LYD OMR TND"],
@@ -15,7 +15,7 @@ const DECIMALS = new Map([
 ]);
 
 /**
- * Rounds each seat, not the total, so that seats refunded one by one add up to the payment.
+ * Applies a discount. Each seat is rounded separately, so that refunds of single seats add up to the payment.
  * @param {Item[]} items
  * @param {string} discount
  * @returns {Record<string, Money>} the `paid` field of a booking
@@ -27,7 +27,7 @@ export function discountedAmounts(items, discount) {
 }
 
 /**
- * @param {Record<string, Money>} amounts of one hold, and so in one currency
+ * @param {Record<string, Money>} amounts The seat prices of one hold, which all have the same currency.
  * @returns {Money}
  */
 export const totalOf = (amounts) => Object.values(amounts).reduce((sum, next) => ({ ...sum, amount: sum.amount + next.amount }));

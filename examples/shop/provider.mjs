@@ -1,13 +1,13 @@
 // @ts-check
-// A simulated payment provider: replace `charge`, `status` and `refund` with calls to yours. Like a real one, it has its
-// own books, honours idempotency keys, and repeats each callback until the shop accepts it.
+// A simulated payment provider: replace `charge`, `status` and `refund` with calls to yours. Like a real provider, it
+// has its own database, honours idempotency keys, and repeats each callback until the shop accepts it.
 
 import { randomUUID } from "node:crypto";
 import { Database } from "./database.mjs";
 
 /**
- * `slow` succeeds after eight seconds. `twice` sends its callback twice. `timeout` loses the first response to each
- * charge and refund. `transfer` waits for the customer.
+ * The simulated payment methods. `slow` succeeds after eight seconds. `twice` sends its callback twice. `timeout` loses
+ * the first response to each charge and refund. `transfer` stays pending until the customer pays.
  */
 export const CARDS = ["good", "declined", "slow", "twice", "timeout", "transfer"];
 const SLOW_CARD_DELAY_MS = 8_000;
@@ -34,7 +34,7 @@ export class Provider {
    * @returns {Promise<string>} the charge's id
    */
   async charge(key, { amount, currency, card, expiresAt }) {
-    // A transfer fails at its deadline, unless `settleTransfer` comes first.
+    // A bank transfer fails at its deadline, unless `settleTransfer` is called before then.
     const outcome = card === "declined" || card === "transfer" ? "failed" : "succeeded";
     const settlesAt = expiresAt ?? (card === "slow" ? Date.now() + SLOW_CARD_DELAY_MS : 0);
     const isNew = this.#database.run(
@@ -57,7 +57,7 @@ export class Provider {
 
   /**
    * @param {string} key An idempotency key.
-   * @param {string} id The charge.
+   * @param {string} id The id of the charge to refund.
    * @param {number} amount
    */
   async refund(key, id, amount) {
@@ -73,7 +73,7 @@ export class Provider {
   }
 
   /**
-   * Plays the customer's bank.
+   * Simulates the customer's bank: completes or fails a pending transfer.
    * @param {string} id
    * @param {boolean} arrives
    */

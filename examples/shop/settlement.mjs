@@ -1,20 +1,20 @@
 // @ts-check
-// Moves the money: takes an order from the charge to its booking, and pays its refunds. Requests, callbacks, webhooks and
-// timers all call `advance`. Any error leaves the order at its current step, to be retried.
+// Processes payments: takes an order from the charge to the booking, and pays its refunds. Requests, callbacks,
+// webhooks and timers all call `advance`. Any error leaves the order at its current step, to be retried.
 
 import { totalOf } from "./prices.mjs";
 import { UsherError } from "./usher.mjs";
 
 /** @typedef {import("./orders.mjs").Order} Order */
 
-/** A transfer closes this long before the hold does, which leaves time to report a last-minute payment. */
+/** A bank transfer's deadline is this much earlier than the hold's, to leave time to report a last-minute payment. */
 export const REPORTING_MARGIN_MS = 300_000;
 
 export class Settlement {
   #orders;
   #usher;
   #provider;
-  /** The last queued run of each order. @type {Map<string, Promise<void>>} */
+  /** The most recently queued `advance` call for each order reference. @type {Map<string, Promise<void>>} */
   #runs = new Map();
 
   /**
@@ -29,7 +29,7 @@ export class Settlement {
   }
 
   /**
-   * Takes every step that is possible now, one run per order at a time. Never rejects.
+   * Performs every step of the order that is possible now. Calls for the same order run one at a time. Never rejects.
    * @param {Order} order
    */
   advance({ reference }) {
@@ -42,7 +42,8 @@ export class Settlement {
   }
 
   /**
-   * Records a refund from a webhook or from the list. Refunds of other sellers, such as the box office, are theirs to pay.
+   * Records a due refund from a webhook or from usher's refund list. Ignores bookings made by other sellers, such as
+   * the box office, which pay their own refunds.
    * @param {string} opening
    * @param {{booking: string, refund: string}} due
    * @returns {Order | undefined} the order to advance
@@ -53,12 +54,12 @@ export class Settlement {
     return order;
   }
 
-  /** Resumes what an error or a restart interrupted. */
+  /** Resumes the orders that an error or a restart interrupted. */
   async retry() {
     for (const order of this.#orders.unfinished()) await this.advance(order);
   }
 
-  /** Finds what a lost callback or webhook would have reported. */
+  /** Polls the provider and usher for payment results and refunds, in case a callback or webhook was lost. */
   async reconcile() {
     for (const order of this.#orders.pending()) await this.advance(order);
     for (const opening of this.#orders.openingsWithBookings()) {
@@ -84,7 +85,7 @@ export class Settlement {
 
   /**
    * @param {Order} order
-   * @returns {Promise<Pick<Order, "state"> & Partial<Order> | null>} null if there is nothing to do
+   * @returns {Promise<Pick<Order, "state"> & Partial<Order> | null>} the order's changes, or null if no step is due
    */
   async #step(order) {
     switch (order.state) {
@@ -113,7 +114,8 @@ export class Settlement {
   }
 
   /**
-   * Keeps the seats until a slow payment's deadline. No money has been requested yet, so a refusal is harmless.
+   * Asks usher to hold the seats until the bank transfer's deadline. Nothing has been charged yet, so a refusal is
+   * harmless.
    * @param {Order} order
    */
   async #reserve(order) {
@@ -137,7 +139,7 @@ export class Settlement {
         this.#orders.addRefund(order, error.problem.refund);
         return false;
       }
-      // A free order is refused without a refund.
+      // When usher refuses to book a free order, there is no charge to refund.
       if (error.status === 409 && !order.charge) return false;
       // No other error justifies a refund: an earlier attempt may have booked the seats.
       throw error;
@@ -145,19 +147,19 @@ export class Settlement {
   }
 
   /**
-   * The only place that pays money back.
+   * Pays a refund through the provider and reports it to usher. No other code pays money back.
    * @param {Order} order
    * @param {import("./orders.mjs").Refund} refund
    */
   async #refund(order, { refund, state, amount }) {
     if (state === "due") {
-      // A webhook can be days old. The list shows whether staff have paid the refund meanwhile.
+      // The webhook may be days old, so check in usher's refund list whether staff have paid the refund since.
       const listedRefund = await this.#fetchRefund(order, refund);
-      // Known for every booking that states `paid`.
+      // usher knows the refund amount for every booking that was created with the `paid` field.
       if (!listedRefund.amount) throw new Error(`refund ${refund} has no amount`);
       amount = listedRefund.amount.amount;
       if (listedRefund.state === "due") await this.#provider.refund(refund, String(order.charge), listedRefund.amount.amount);
-      // Stored before usher is called, because usher may be down for longer than the provider remembers the key.
+      // Save the state before calling usher, which may be down for longer than the provider keeps idempotency keys.
       state = listedRefund.state === "due" ? "sent" : "manual";
       this.#orders.updateRefund({ refund, state, amount });
     }

@@ -23,7 +23,9 @@ if (!MERCHANT_KEY || !WEBHOOK_SECRET || !(retryMs > 0)) {
   console.error("Set MERCHANT_KEY and WEBHOOK_SECRET. RETRY_MS, if set, must be a positive number.");
   process.exit(2);
 }
-/** The time that a customer has for a bank transfer. With the margin, it must fit the policy's `max_payment_s`. */
+/**
+ * The time allowed for a bank transfer. Plus `REPORTING_MARGIN_MS`, it must not exceed the policy's `max_payment_s`.
+ */
 const TRANSFER_MS = 3_600_000;
 const UUID = /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/;
 const OPENING_ID = /^[a-z0-9][a-z0-9-]{0,63}$/;
@@ -69,14 +71,14 @@ async function checkout(request) {
 }
 
 /**
- * Fixes the amounts and starts the charge. A second request for the order changes nothing.
+ * Stores the final amounts and starts the charge. A repeated request for the same order changes nothing.
  * @param {Incoming} request
  */
 async function pay(request) {
   const { reference, card, discount } = parseFields(request, { reference: UUID, card: CARDS, discount: DISCOUNT_CODES });
   const order = requireOrder(reference);
   if (order.state === "open") {
-    // A slow payment needs its own id: usher's page has used `order.payment` without a deadline.
+    // A bank transfer needs a new payment id, because `order.payment` was already started without a deadline.
     const payBy = new Date(Date.now() + TRANSFER_MS + REPORTING_MARGIN_MS).toISOString();
     const slow = card === "transfer" ? { payment: randomUUID(), pay_by: payBy } : undefined;
     orders.update(order, { state: slow ? "reserving" : "charging", card, slow, paid: discountedAmounts(order.items, discount) });
@@ -84,13 +86,13 @@ async function pay(request) {
   await settlement.advance(order);
   const updated = requireOrder(reference);
   if (updated.state === "open") throw new HttpError(409, "These seats cannot be kept for a bank transfer");
-  // The visitor must not leave without the transfer's details.
+  // Make the visitor retry, so that they do not leave the page before the bank transfer's details are available.
   if (updated.slow && ["reserving", "charging"].includes(updated.state)) throw new HttpError(503, "Try again in a moment");
   return publicOrderView(updated);
 }
 
 /**
- * What the visitor may know of an order. At `back`, usher's page waits for the booking.
+ * Returns the order fields that the visitor may see. `back` is the URL of usher's page, which waits for the booking.
  * @param {import("./orders.mjs").Order} order
  */
 function publicOrderView({ reference, opening, state, slow }) {
@@ -100,7 +102,8 @@ function publicOrderView({ reference, opening, state, slow }) {
 }
 
 /**
- * The callback only names a charge. Its outcome is fetched from the provider, so a forged or repeated one has no effect.
+ * Handles the provider's callback, which contains only a charge id. The result is fetched from the provider, so a
+ * forged or repeated callback has no effect.
  * @param {Incoming} request
  */
 function handleProviderCallback(request) {
@@ -114,13 +117,14 @@ async function addContact(request) {
   const { state } = await usher.ticket(visitor).catch((error) => {
     throw error instanceof UsherError && error.status === 404 ? new HttpError(404, "There is no such queue ticket") : error;
   });
-  // If their turn has come meanwhile, usher's page says so.
+  // If the visitor is no longer waiting, no address is stored: usher's page shows their current state.
   if (state === "waiting" && !waitlist.add({ ...visitor, email })) throw new HttpError(409, "This queue ticket has too many addresses");
   return { back: `${USHER}/openings/${visitor.opening}` };
 }
 
 /**
- * Replace `console.log` with your mail service. The link grants nothing: the place belongs to the visitor's browser.
+ * Notifies an admitted visitor. Replace `console.log` with your mail service. The link contains no credentials, so it
+ * works only in the browser that joined the queue.
  * @param {{opening: string, ticket: string, enter_by: string}} admitted
  */
 const notifyAdmitted = (admitted) => waitlist.notify(admitted, async (email) => {
@@ -128,7 +132,8 @@ const notifyAdmitted = (admitted) => waitlist.notify(admitted, async (email) => 
 });
 
 /**
- * Stores the refund before responding, and pays it afterwards: a slow response would delay the opening's next webhook.
+ * Handles usher's webhooks. A refund is stored before responding and paid afterwards, because a slow response would
+ * delay the opening's next webhook.
  * @param {Incoming} request
  */
 async function handleUsherWebhook({ text, headers }) {

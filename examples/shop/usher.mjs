@@ -44,13 +44,14 @@ export class Usher {
    */
   constructor(baseUrl, merchantKey) {
     this.#baseUrl = baseUrl;
-    // Replaces the client's own retries: the shop's also work across restarts.
+    // Disables the client's built-in retries. The shop retries by itself, which also works across restarts.
     const fetchWithoutRetry = (/** @type {Request} */ request) => fetch(request, { signal: AbortSignal.timeout(TIMEOUT_MS) });
     this.#merchantClient = createClient({ baseUrl, credential: merchantKey, fetch: fetchWithoutRetry });
   }
 
   /**
-   * Sent with the visitor's pass, which proves that the hold is theirs. The merchant key would accept any hold.
+   * Starts a payment with the visitor's pass as the credential, which proves that the hold is theirs. The merchant key
+   * would be accepted for any hold.
    * @param {Pick<Order, "opening" | "hold" | "payment">} path
    * @param {string} pass
    */
@@ -96,7 +97,7 @@ export class Usher {
     do {
       const query = { ...filter, cursor };
       const page = await unwrapResponse(this.#merchantClient.GET("/v1/openings/{opening}/refunds", { params: { path: { opening }, query } }));
-      // The route can also return CSV.
+      // The response type includes string because this route can also return CSV.
       if (typeof page === "string") throw new Error("usher: the list is not JSON");
       yield* page.refunds;
       cursor = page.next ?? undefined;

@@ -6,9 +6,9 @@ import { Database } from "./database.mjs";
 const SCHEMA = `CREATE TABLE IF NOT EXISTS contacts (
   opening TEXT NOT NULL, ticket TEXT NOT NULL, email TEXT NOT NULL, added TEXT NOT NULL DEFAULT (datetime()),
   PRIMARY KEY (opening, ticket, email))`;
-/** Queue tickets are public, so a new address never replaces an earlier one. */
+/** Email addresses per queue ticket. Queue tickets are public, so a new address must never replace an earlier one. */
 const MAX_CONTACTS = 3;
-/** For visitors whose turn never comes. */
+/** Email addresses of visitors who are never admitted are deleted after this many days. */
 const RETENTION_DAYS = 180;
 
 export class Waitlist {
@@ -30,7 +30,8 @@ export class Waitlist {
   }
 
   /**
-   * Deletes each address after its message is sent, so a repeated webhook sends only what is missing.
+   * Sends a message to each address of a queue ticket and then deletes the address, so that a repeated webhook sends no
+   * duplicates.
    * @param {{opening: string, ticket: string}} visitor
    * @param {(email: string) => Promise<void>} send
    */

@@ -1,5 +1,5 @@
 // @ts-check
-// The rules against scripts over the API, and the script that `usher rehearse` simulates. No browser.
+// Tests the anti-bot rules through the API, and the bot that `usher rehearse` simulates. No browser is used.
 
 import assert from "node:assert/strict";
 import { generateKeyPairSync, randomUUID, sign } from "node:crypto";
@@ -18,7 +18,7 @@ import {
 const LONG_TIMEOUT = { timeout: 5 * TIMEOUT_MS };
 const SHOP_KEYS = generateKeyPairSync("ed25519");
 const [HOUSEHOLD_PREFIX, NEIGHBOUR_PREFIX, SCHOOL_PREFIX, BOT_ADDRESS] = ["2001:db8:aaaa:1:", "2001:db8:aaaa:2:", "198.51.100.", "203.0.113.77"];
-/** More than the 4,096 that one event can list. */
+/** Exceeds the limit of 4,096 queue tickets that one removal event can list. */
 const BOT_TICKETS = 4_100;
 
 /** Starts `usher serve` and waits until it is ready. @param {Context} t @param {Record<string, string>} env */
@@ -37,7 +37,7 @@ function signClaim(sub, groups = []) {
   return `${signingInput}.${sign(null, Buffer.from(signingInput), SHOP_KEYS.privateKey).toString("base64url")}`;
 }
 
-/** Fills a lobby from a household, a school and a script, and returns the script's source and first ticket.
+/** Joins the lobby from a household, a school and a bot. Returns the bot's source and its first visitor.
  * @param {Service} service @param {string} opening */
 async function fillLobby(service, opening) {
   const outcomes = [];
@@ -65,7 +65,7 @@ async function fillLobby(service, opening) {
   return { source, firstBot };
 }
 
-/** Sells a presale out, starts the general sale, and returns the booking and a fan on the waitlist.
+/** Sells all seats in a presale, starts the general sale, and returns the booking and a fan on the waitlist.
  * @param {Service} service @param {string} opening */
 async function sellOut(service, opening) {
   assert.equal((await joinFrom(service, opening, `${NEIGHBOUR_PREFIX}:1`)).outcome, "claim-needed");
@@ -78,7 +78,7 @@ async function sellOut(service, opening) {
   const booking = randomUUID();
   await member.send("PUT", `bookings/${booking}`, { hold, payment_reference: "none" });
 
-  // A phase must start in the future, and how far that is depends on the machine.
+  // A phase's start must still be in the future when the request arrives, so retry with more lead on a slow machine.
   const assertStartHasPassed = (/** @type {Error} */ error) => assert.match(error.message, /must be in the future/);
   for (let leadS = 0.25; ; leadS *= 2) {
     const phases = [{ starts_at: inSeconds(leadS), join: "anyone" }];
@@ -86,13 +86,13 @@ async function sellOut(service, opening) {
   }
   await pollOpening(service, opening, "", ({ rules }) => !rules.next_phase_at);
   const fan = await joinFrom(service, opening, `${NEIGHBOUR_PREFIX}:1`);
-  // On a slow machine the fan may be away by now. The request counts as a heartbeat, which brings them back.
+  // On a slow machine the fan may be marked away. The refused request counts as a heartbeat, so a retry succeeds.
   const assertNotWaiting = (/** @type {Error} */ error) => assert.match(error.message, /not-waiting/);
   await waitUntil("the fan is on the waitlist", () => fan.send("PUT", `tickets/${fan.ticket}/waitlist`).catch(assertNotWaiting));
   return { booking, fan };
 }
 
-test("limits, removals, phases and the waitlist hold across a restart, and no address is stored", LONG_TIMEOUT, async (t) => {
+test("source limits, phases and the waitlist survive a restart, and no IP is stored", LONG_TIMEOUT, async (t) => {
   const dir = tempDir();
   const [dataDir, jwks, shopEvents] = [join(dir, "data"), join(dir, "shop.json"), new EventTarget()];
   writeFileSync(jwks, JSON.stringify({ keys: [{ ...SHOP_KEYS.publicKey.export({ format: "jwk" }), alg: "EdDSA", kid: "a" }] }));
@@ -157,10 +157,10 @@ test("limits, removals, phases and the waitlist hold across a restart, and no ad
   assert.match(stdout, /Every rule held/);
 });
 
-/** Visitors who never make a rehearsal wait for a deadline. */
+/** Flags for simulated visitors who act promptly, so that the rehearsal never waits for a deadline. */
 const FAST_VISITOR_FLAGS = ["--over=4", "--visit=1", "--no-show=0", "--no-pay=0", "--pay-late=0", "--away=0", "--leave=0", "--cut=0"];
 
-/** Rehearses, and returns the exit code and the report.
+/** Runs `usher rehearse`, and returns its exit code and JSON report.
  * @param {Context} t @param {string[]} flags */
 async function rehearse(t, flags) {
   const env = { USHER_AUTH__OPERATOR_KEY: OPERATOR_KEY, USHER_LOG__PARTITIONS: "1" };
@@ -171,7 +171,7 @@ async function rehearse(t, flags) {
 }
 
 describe("usher rehearse", { concurrency: true }, () => {
-  test("holds a script to the limit, and fans lose nothing, in a draft with a presale and delayed returns", LONG_TIMEOUT, async (t) => {
+  test("caps a bot at the source limit and lets all fans join, given a presale draft", LONG_TIMEOUT, async (t) => {
     const seats = Array.from({ length: 8 }, (_, index) => ({ seat_guid: `A${index}`, category: "All" }));
     const draftFile = join(tempDir(), "draft.json");
     writeFileSync(draftFile, JSON.stringify({
@@ -184,7 +184,7 @@ describe("usher rehearse", { concurrency: true }, () => {
       plans: { hall: { name: "Hall", categories: [{ name: "All" }], zones: [{ rows: [{ seats }] }] } },
       showings: [{ showing: "evening", title: "Evening", starts_at: inSeconds(86_400), plan: "hall" }],
     }));
-    // On one connection, all of the script's joins are decided before any of its tickets can end.
+    // With one connection, all of the bot's joins are processed before any of its queue tickets can expire.
     const report = await rehearse(t, [`--draft=${draftFile}`, "--visitors=20", "--signed-in=8", "--script=30", "--connections=1"]);
     const { fans, script, "signed-in-fans": signedIn } = report.shares.groups;
     assert.deepEqual([report.code, report.unfinished, report.rehearsed.notes.length], [0, 0, 2], JSON.stringify(report.verdict));
@@ -194,7 +194,7 @@ describe("usher rehearse", { concurrency: true }, () => {
     assert.equal(fans.seats_booked + signedIn.seats_booked + script.seats_booked, report.verdict.totals.booked);
   });
 
-  test("keeps the limit where a deployment takes its addresses, and otherwise says that it is off", LONG_TIMEOUT, async (t) => {
+  test("disables the source limit, with a note, only if a proxy hides client addresses", LONG_TIMEOUT, async (t) => {
     const service = await Service.start();
     t.after(() => service.stop());
     const proxy = await listen(({ url, headers }, response) => {

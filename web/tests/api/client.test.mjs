@@ -1,4 +1,4 @@
-// The typed client, installed in a project of its own, against a real usher.
+// Tests the typed API client against a real usher, after installing it in a separate npm project.
 
 import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
@@ -17,7 +17,7 @@ let service;
 before(async () => { service = await Service.start(); });
 after(() => service?.stop());
 
-test("what usher says of itself is valid, each operation has a name of its own, and the client's types are of today", async () => {
+test("the OpenAPI document is valid, has unique operation ids, and matches the generated client types", async () => {
   const document = await (await fetch(`${service.base}/openapi.json`)).json();
   const { valid, errors } = await new Validator().validate(document);
   assert.ok(valid, JSON.stringify(errors));
@@ -27,7 +27,7 @@ test("what usher says of itself is valid, each operation has a name of its own, 
   await run(join(ROOT, "client/generate"), [service.base, "--check"]);
 });
 
-test("a frontend gets somebody a seat with the client, and its mistakes are found before it runs", async () => {
+test("a program that uses the client holds a seat, and a wrong argument type fails type checking", async () => {
   const opening = await service.schedule({ opensInS: 1 });
   const writeProjectFile = (name, text) => writeFile(join(projectDir, name), text);
   await writeProjectFile("package.json", JSON.stringify({ type: "module" }));

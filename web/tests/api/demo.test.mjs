@@ -1,5 +1,5 @@
 // @ts-check
-// The README's first command, over the API: the crowd, its limits, and what the terminal prints.
+// Tests the demo that the README's first command starts: its simulated crowd, rate limits and terminal output.
 
 import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
@@ -23,7 +23,7 @@ function startDemo(t, cwd) {
   const env = {
     USHER_HTTP__LISTEN: "127.0.0.1:0",
     USHER_AUTH__OPERATOR_KEY: OPERATOR_KEY,
-    // The test's own join gets 429 if any join of the crowd counts.
+    // The simulated crowd must be exempt from these rate limits. Otherwise the test's own join gets 429.
     USHER_LIMITS__JOINS_PER_ADDRESS_PER_MINUTE: "1",
     USHER_LIMITS__JOINS_PER_OPENING_PER_SECOND: "1",
     USHER_TRACE__FILTER: "error",
@@ -32,7 +32,7 @@ function startDemo(t, cwd) {
   t.after(() => usher.stop("SIGKILL"));
   let linesRead = 0;
 
-  /** The next line that contains `text`.
+  /** Waits for the next line on stdout that contains `text`, and returns it.
    * @param {string} text */
   const nextLineContaining = (text) => usher.waitUntil(`it prints "${text}"`, () => {
     const lines = usher.stdout.split("\n").slice(linesRead, -1);
@@ -42,7 +42,7 @@ function startDemo(t, cwd) {
   });
 
   return {
-    /** The next instructions in the terminal. */
+    /** Reads the next instructions that the demo prints: the opening's URL and the audit command. */
     async nextInstructions() {
       const url = new URL((await nextLineContaining("/openings/")).split(" ").at(-1) ?? "");
       return { service: serviceAt(url.origin), opening: url.pathname.split("/")[2], auditCommand: await nextLineContaining(" audit ") };
@@ -51,12 +51,12 @@ function startDemo(t, cwd) {
   };
 }
 
-/** The opening's status, once the crowd is in its queue.
+/** Waits until at least five simulated visitors have joined, and returns the opening's status.
  * @param {Service} service
  * @param {string} opening */
 const waitForCrowd = (service, opening) => pollOpening(service, opening, "", ({ lobby, waiting }) => lobby + waiting >= 5);
 
-/** Leaves one hall of 20 seats on sale, which the crowd fills in seconds.
+/** Replaces the demo's showings with one of 20 seats, which the simulated crowd fills in seconds.
  * @param {Service} service
  * @param {{showing: string, starts_at: string}[]} showings */
 async function sellOnlySmallHall(service, showings) {
@@ -67,7 +67,7 @@ async function sellOnlySmallHall(service, showings) {
   for (const { showing } of showings) await service.operate("PATCH", `demo/showings/${showing}`, { cancelled: true });
 }
 
-test("after a restart the demo's crowd buys and leaves seats for a person, and after a close it starts over", { timeout: 5 * TIMEOUT_MS }, async (t) => {
+test("the demo survives a restart, leaves seats free and repeats on close", { timeout: 5 * TIMEOUT_MS }, async (t) => {
   const cwd = tempDir("usher's demo ");
   const firstRun = startDemo(t, cwd);
   const { title, showings } = await waitForCrowd((await firstRun.nextInstructions()).service, "demo");
@@ -78,14 +78,14 @@ test("after a restart the demo's crowd buys and leaves seats for a person, and a
   const { service, opening, auditCommand } = await secondRun.nextInstructions();
   assert.equal(opening, "demo");
   await sellOnlySmallHall(service, showings);
-  // On a slow machine it has opened by itself.
+  // On a slow machine the lobby may already have ended on schedule.
   await service.openNow("demo").catch((error) => assert.match(error.message, /lobby-closed/));
 
   const { bookings } = await pollOpening(service, "demo", "/bookings?showing=small&state=cancelled", ({ total }) => total > 0);
   assert.match(bookings[0].payment_reference, /^simulated-\d+$/);
   const { seats } = await pollOpening(service, "demo", "/showings/small/seats");
   assert.ok(seats.filter((/** @type {{state: string}} */ { state }) => state === "free").length >= 6, JSON.stringify(seats));
-  // So that a slow machine cannot make the test miss its turn.
+  // Extends the admission deadline so that the test cannot miss it on a slow machine.
   await service.operate("PATCH", "demo/policy", { enter_within_s: 3_600 });
   const person = await joinQueue(service, "demo");
   const { ticket, send } = person;

@@ -1,5 +1,5 @@
 // @ts-check
-// `usher audit` with what outsiders kept: receipts and checkpoints. No browser is involved.
+// Tests `usher audit` with evidence that third parties hold: receipts and published checkpoints. No browser is used.
 
 import assert from "node:assert/strict";
 import { copyFileSync, existsSync, mkdirSync, renameSync, rmSync, writeFileSync } from "node:fs";
@@ -18,14 +18,16 @@ async function runAudit(...args) {
   return `${code}: ${stdout}${stderr}`;
 }
 
-/** Joins with a new device. @param {string} opening @param {object} [body] */
+/** Joins with a new secret, as another device would. The result can fetch that queue ticket's receipt.
+ * @param {string} opening @param {object} [body] */
 async function joinWithNewDevice(opening, body) {
   const { ticket, send, asOf } = await joinQueue(service, opening, body);
   return { joinedAsOf: asOf, receipt: async () => (await send("POST", `tickets/${ticket}/receipt`)).receipt };
 }
 
-/** Runs `audit watch` on a directory for as long as `during` does, and returns its exit code.
- * @param {string} logDir @param {string} publishDir @param {(waitForLog: (predicate: (output: string) => boolean) => Promise<void>) => Promise<void>} scenario */
+/** Runs `usher audit watch` on a data directory until `scenario` finishes, and returns the watcher's exit code.
+ * @param {string} logDir @param {string} publishDir
+ * @param {(waitForLog: (predicate: (output: string) => boolean) => Promise<void>) => Promise<void>} scenario */
 async function runWatcher(logDir, publishDir, scenario) {
   const env = { USHER_HTTP__LISTEN: `127.0.0.1:${await freePort()}` };
   const args = ["audit", "watch", "--log", logDir, "--publish", publishDir];
@@ -39,10 +41,10 @@ async function runWatcher(logDir, publishDir, scenario) {
   return exitCode;
 }
 
-/** A data directory with the log as it is now. @param {string} name */
+/** Copies the current log into a new data directory, and returns the directory's name. @param {string} name */
 async function copyLog(name) {
   mkdirSync(join(service.dir, name));
-  // A plain copy of a file that is being written can be torn.
+  // Uses `usher log copy`, because a plain file copy of a log that is being written can end in a partial record.
   const copy = await runUsher(["log", "copy", "--from", ".", "--to", join(name, "log.usher")], { cwd: service.dir });
   assert.equal(copy.code, 0, copy.stderr);
   copyFileSync(join(service.dir, "receipt.key"), join(service.dir, name, "receipt.key"));
@@ -52,7 +54,7 @@ async function copyLog(name) {
 const hasCheckpoint = (/** @type {string} */ publishDir) => () => existsSync(join(service.dir, publishDir, "checkpoint"));
 const hasAlarm = (/** @type {string} */ output) => output.includes("A RULE WAS BROKEN");
 
-test("receipts from before and after a change of device match an honest log, and reveal a truncated one", async () => {
+test("receipts from before and after a device change match the full log and expose a truncated one", async () => {
   const opening = await service.schedule({ opensInS: 1_800, policy: { join: "claim" } });
   const laptop = await joinWithNewDevice(opening, { claim: service.frontend.claim("fan") });
   const [earlyReceipt, olderLog] = [await laptop.receipt(), await copyLog("before-the-phone")];
@@ -65,7 +67,7 @@ test("receipts from before and after a change of device match an honest log, and
   assert.match(await runAudit("check", "--receipts", "receipts.txt", "--log", ".", "--opening", await service.schedule()), /^2: .*proves nothing/);
 });
 
-test("checkpoints that cover nothing are no evidence", async () => {
+test("`audit check` exits with 2 when no published checkpoint covers the opening", async () => {
   const opening = await service.schedule({ opensInS: 1_800 });
   assert.equal(await runWatcher(".", "public", (waitForLog) => waitForLog(hasCheckpoint("public"))), 0);
   const checkOpening = (/** @type {string} */ id) => runAudit("check", "--log", ".", "--published", "public", "--opening", id);
@@ -76,7 +78,7 @@ test("checkpoints that cover nothing are no evidence", async () => {
   assert.match(await checkOpening(opening), /^2: .*has no checkpoint/);
 });
 
-test("`watch` raises its alarm when the log ends before its checkpoint, at startup or later", async () => {
+test("`audit watch` raises an alarm if the log ends before its checkpoint, at startup or later", async () => {
   const opening = await service.schedule({ opensInS: 1_800 });
   const olderLog = await copyLog("older");
   await joinWithNewDevice(opening);

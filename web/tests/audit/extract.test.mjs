@@ -1,4 +1,5 @@
-// An extract is safe to hand over, and is audited like the log that it came from.
+// Tests extracts, which are copies of one opening's log records for auditors. An extract must contain no secrets, and
+// must give the same audit results as the full log.
 
 import assert from "node:assert/strict";
 import { createHash, randomUUID } from "node:crypto";
@@ -16,7 +17,7 @@ const [BACKUP_FILE, EXTRACT_FILE] = ["backup.usher", "extract.usher"];
 const readFile = (file) => readFileSync(join(dir, file));
 const writeFile = (file, content) => writeFileSync(join(dir, file), content);
 
-/** Runs a command as an outsider would: without settings, in a directory without keys. */
+/** Runs an usher command as an external auditor would: without settings, in a directory without keys. */
 const runCli = (...args) => runUsher(args, { cwd: dir });
 
 async function assertSucceeds(...args) {
@@ -39,7 +40,8 @@ async function fetchReceipt(opening, { ticket, send }) {
   return (await send("POST", `tickets/${ticket}/receipt`)).receipt;
 }
 
-// One partition, so that the two openings' records interleave. No relay is configured, so drand is never asked.
+// A single partition makes the two openings' records interleave. No beacon relay is configured, so usher never contacts
+// the drand randomness service.
 const { service, browser } = await startBrowserAndService({ USHER_LOG__PARTITIONS: "1" });
 let [auditedOpening, otherOpening, buyer, otherBuyer, doorKey, bookingAsOf] = [];
 before(async () => {
@@ -53,19 +55,22 @@ before(async () => {
   await service.operate("POST", `${auditedOpening}/close`);
   otherBuyer = await joinAndBook(service, otherOpening, ["G7"]);
   writeFile("receipt.txt", await fetchReceipt(auditedOpening, buyer));
-  // A backup stands still, unlike the live log.
+  // The tests compare against a backup, because the live log keeps changing.
   await assertSucceeds("log", "copy", "--from", service.dir, "--to", BACKUP_FILE);
   await assertSucceeds("audit", "extract", "--log", BACKUP_FILE, "--opening", auditedOpening, "--to", EXTRACT_FILE);
 });
 
-/** A secret as raw bytes, hex, decimal JSON, and both base64 alphabets at each alignment. */
+/**
+ * Returns the forms in which a secret could leak: raw bytes, hex, a JSON byte array, and both base64 alphabets at each
+ * alignment.
+ */
 function encodings(bytes) {
   const shifted = [0, 1, 2].map((offset) => bytes.subarray(offset, offset + 24));
   const texts = [bytes.toString("hex"), bytes.toString("hex").toUpperCase(), [...bytes].join(",")];
   return [bytes, ...[...texts, ...shifted.flatMap((part) => [part.toString("base64"), part.toString("base64url")])].map((text) => Buffer.from(text))];
 }
 
-test("neither the command's extract nor the download has a secret, a staff key or another opening", async () => {
+test("extracts from the CLI and the API contain no secret, staff key or record of another opening", async () => {
   const keys = ["draw.key", "pass.key", "receipt.key", `subjects/${auditedOpening}.key`, `subjects/${otherOpening}.key`]
     .map((name) => [name, Buffer.from(readFileSync(join(service.dir, name), "utf8").trim(), "base64url")]);
   const forbidden = [
@@ -86,7 +91,7 @@ test("neither the command's extract nor the download has a secret, a staff key o
   }
 });
 
-test("reports, explanations and exports of an extract are those of the log, byte for byte", async () => {
+test("audit reports, explanations and exports are byte-identical for an extract and the full log", async () => {
   await assertSucceeds("audit", "extract", "--log", BACKUP_FILE, "--opening", auditedOpening, "--as-of", bookingAsOf, "--to", "early.usher");
   const report = async (log, ...extraArgs) => {
     const json = await assertSucceeds("audit", "report", "--log", log, "--opening", auditedOpening, "--html", "report.html", "--json", "-", ...extraArgs);
@@ -113,10 +118,10 @@ test("reports, explanations and exports of an extract are those of the log, byte
   assert.match(await assertSucceeds("audit", "keys", "--log", EXTRACT_FILE), /only the public receipt keys\n {2}`/);
 });
 
-test("a later receipt is checked if the extract has all its records, and exposes an extract that stops earlier", async () => {
+test("a receipt issued later verifies against a complete extract and fails against a shortened one", async () => {
   await service.operate("PUT", `${otherOpening}/message`, { message: "Later than the extract" });
   writeFile("later.txt", await fetchReceipt(auditedOpening, buyer));
-  // The opening's last record may be a timer's, so the extract's end is taken from the log.
+  // A timer may have appended the opening's last record, so the end position is read from the log.
   const lastAsOf = JSON.parse(await assertSucceeds("audit", "report", "--log", service.dir, "--opening", auditedOpening, "--json", "-")).as_of;
   for (const [endAsOf, code] of [[lastAsOf, 0], [bookingAsOf, 1]]) {
     await assertSucceeds("audit", "extract", "--log", service.dir, "--opening", auditedOpening, "--as-of", endAsOf, "--to", "ended.usher");
@@ -124,7 +129,7 @@ test("a later receipt is checked if the extract has all its records, and exposes
   }
 });
 
-test("a truncated or damaged extract is an unreadable log for every command", async () => {
+test("every command exits with 3 when the extract is truncated or corrupted", async () => {
   const intactExtract = readFile(EXTRACT_FILE);
   const logArgs = ["--log", "bad.usher", "--opening", auditedOpening];
   for (const length of [0, 9, 16, intactExtract.length >> 1, intactExtract.length - 32, intactExtract.length - 1]) {
@@ -139,7 +144,7 @@ test("a truncated or damaged extract is an unreadable log for every command", as
   ]) await assertFails(3, /bad\.usher: the extract is damaged/, ...command);
 });
 
-test("an extract says which opening it has, is no backup, and overwrites no log", async () => {
+test("an extract cannot be used for another opening, be restored as a backup, or overwrite a log", async () => {
   await assertFails(2, new RegExp(`is an extract of opening \`${auditedOpening}\``), "audit", "check", "--log", EXTRACT_FILE, "--opening", otherOpening);
   await assertFails(2, /no records of opening `nothing`/, "audit", "extract", "--log", BACKUP_FILE, "--opening", "nothing", "--to", "never.usher");
   await assertFails(2, /exists and is not an extract/, "audit", "extract", "--log", BACKUP_FILE, "--opening", auditedOpening, "--to", BACKUP_FILE);
@@ -152,7 +157,7 @@ test("an extract says which opening it has, is no backup, and overwrites no log"
   await assertFails(1, /is an extract for auditors/, "serve", "--config", "serve.toml");
 });
 
-test("only an operator of the opening downloads an extract", async () => {
+test("downloading an extract requires an operator key that covers the opening", async () => {
   const restrictedKey = await createApiKey(service, "of-theirs", "operator", [otherOpening]);
   const readerKey = await createApiKey(service, "reader", "reader");
   for (const [opening, key, status] of [
@@ -165,7 +170,7 @@ test("only an operator of the opening downloads an extract", async () => {
   }
 });
 
-test("an extract of several chunks arrives whole", async () => {
+test("an extract larger than one response chunk downloads completely", async () => {
   const row = (name) => ({ row_number: name, seats: Array.from({ length: 100 }, (_, index) => ({ seat_guid: `${name}-${index}-${"x".repeat(80)}`, category: "All" })) });
   const rows = Array.from({ length: 30 }, (_, index) => row(`R${index}`));
   const opening = await service.schedule({ opensInS: 3_000, plans: { hall: { name: "Hall", categories: [{ name: "All" }], zones: [{ rows }] } } });
@@ -174,7 +179,7 @@ test("an extract of several chunks arrives whole", async () => {
   await assertSucceeds("audit", "check", "--log", "large.usher", "--opening", opening);
 });
 
-test("the beacon's round is the first one that is a minute after the opening", () => {
+test("the draw uses the first beacon round that is at least a minute after the opening time", () => {
   const roundAfter = (time) => beaconAfter(Date.parse(time));
   assert.deepEqual(roundAfter("2027-01-15T08:00:00Z"), { source: "drand-quicknet", round: 35_732_232, round_at: "2027-01-15T08:01:00.000Z" });
   assert.equal(roundAfter("2027-01-15T08:00:00.001Z").round, 35_732_233);

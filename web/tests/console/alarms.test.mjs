@@ -1,4 +1,4 @@
-// What turns the console's line red, and what does not.
+// Tests which conditions raise an alarm in the console's status banner.
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
@@ -7,7 +7,7 @@ import { alarmOf } from "../../console/monitoring/alarms.js";
 const NOW = Date.parse("2026-03-01T11:00:00Z");
 const secondsAgo = (seconds) => new Date(NOW - seconds * 1_000).toISOString();
 
-/** The alarm of an evening that goes well but for this. */
+/** Returns the name of the alarm, or null, for a healthy opening with the given overrides. */
 const alarmName = (watch, status = {}) => alarmOf({
   now: () => NOW,
   status: { state: "open", waiting: 100, admitted: 2, inside: 10, rate: { capacity: 40 }, sold_out: false, message: null, ...status },
@@ -20,7 +20,7 @@ const lastAdmissionAgo = (seconds) => ({
 });
 const webhooksFailingFor = (seconds) => ({ receivers: [{ receiver: "shop", waiting: 3, dead_count: 0, next: { since: secondsAgo(seconds), attempts: 4 } }] });
 
-test("each trouble is red beyond its limit, and not at it", () => {
+test("each alarm is raised above its threshold but not at it", () => {
   for (const [name, limit, alarmAfter] of [
     ["stuck", 120, (seconds) => alarmName(lastAdmissionAgo(Math.ceil(seconds / 10) * 10))],
     ["silent", 300, (seconds) => alarmName(webhooksFailingFor(seconds))],
@@ -32,14 +32,14 @@ test("each trouble is red beyond its limit, and not at it", () => {
   ]) assert.deepEqual([alarmAfter(limit), alarmAfter(limit + 1)], [null, name]);
 });
 
-test("a line that stands for a reason is not stuck", () => {
+test("the stuck-queue alarm is not raised when the lack of admissions has a known cause", () => {
   assert.equal(alarmName({ ...lastAdmissionAgo(200), roomSince: NOW - 2_000 }), null, "somebody has just come");
   assert.equal(alarmName({ ...lastAdmissionAgo(200), policy: { only_while_seats_last: true } }), null, "those inside may take the last seats");
   assert.equal(alarmName(lastAdmissionAgo(200), { sold_out: true }), "sold-out");
   assert.equal(alarmName({ ...lastAdmissionAgo(200), views: { queue: { ageMs: 200_000 } } }), "lagging");
 });
 
-test("a source is red from a tenth of the queue, until an operator has ruled on it", () => {
+test("a source with a tenth of the queue raises an alarm until it is exempted or blocked", () => {
   const sourceAlarm = (total, source, limit = 10) =>
     alarmName({ policy: { max_per_source: limit }, sources: { report: { tickets: total, sources: [{ rule: "limited", tickets: 10, signed_in: 0, ...source }] } } });
   assert.deepEqual([101, 100, 12, 11].map((total) => sourceAlarm(total)), [null, "concentrated", "concentrated", "one-source"]);
@@ -47,7 +47,7 @@ test("a source is red from a tenth of the queue, until an operator has ruled on 
   assert.deepEqual([sourceAlarm(50, { rule: "exempt" }), sourceAlarm(50, { rule: "blocked" }), sourceAlarm(300, { tickets: 0, signed_in: 300 })], [null, null, null]);
 });
 
-test("the worst trouble is told, and a device with a wrong clock hides none", () => {
+test("the most severe alarm is shown, and a wrong clock on the staff device hides no alarm", () => {
   assert.equal(alarmName({ ...lastAdmissionAgo(200), ...webhooksFailingFor(400), instances: [{ proxy: { address: "10.0.0.1" } }] }), "proxy");
   assert.equal(alarmName({ ...lastAdmissionAgo(200), ...webhooksFailingFor(400) }), "stuck");
   assert.equal(alarmName({ ...webhooksFailingFor(400), serverAheadMs: 9_000 }), "silent");

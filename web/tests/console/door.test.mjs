@@ -1,4 +1,4 @@
-// The door, with a camera and without a network, and the lists of the morning after.
+// Tests the console's door screen for check-in, with a camera and offline, and its booking lists.
 
 import assert from "node:assert/strict";
 import { randomUUID } from "node:crypto";
@@ -19,7 +19,7 @@ const { service, browser } = await startBrowserAndService(
   ["--use-fake-device-for-media-stream", `--use-file-for-fake-video-capture=${videoFile}`]);
 const doorKey = await createApiKey(service, "north", "door");
 
-/** Holds a ticket before Chromium's camera: grey on grey, and not straight. */
+/** Writes a ticket's QR code, rotated and with low contrast, to the video file of Chromium's fake camera. */
 function writeCameraFrame({ qr, qr_size: size }) {
   const darkModules = new Set([...qr.matchAll(/M(\d+) (\d+)\.5h(\d+)/g)].flatMap(([, x, y, length]) => Array.from({ length }, (_, i) => `${Number(x) + i} ${y}`)));
   const [width, height, modulePx, angle] = [1280, 720, 7, 0.2];
@@ -32,7 +32,9 @@ function writeCameraFrame({ qr, qr_size: size }) {
   writeFileSync(videoFile, Buffer.concat([Buffer.from(`YUV4MPEG2 W${width} H${height} F5:1 Ip A1:1 C420jpeg\nFRAME\n`), frame]));
 }
 
-/** A way to usher that can be cut: a browser's own "offline" does not reach its workers. */
+/**
+ * Starts a TCP proxy to usher that can simulate an outage. The browser's offline mode does not affect service workers.
+ */
 async function startTcpProxy(t) {
   const proxy = { isOffline: false };
   const server = createServer((clientSocket) => {
@@ -52,25 +54,25 @@ async function openSale() {
   return opening;
 }
 
-/** A booking with its ticket's code. */
+/** Books seats, and returns the booking with its admission code. */
 async function bookWithCode(opening, seats, options) {
   const booked = await joinAndBook(service, opening, seats, options);
   return { ...booked, ...await booked.send("POST", `bookings/${booked.booking}/code`) };
 }
 
-/** Corrects the last scan: only these seats have come. */
+/** Corrects the last scan so that only the given seats are checked in. */
 async function checkInOnly(page, ...seats) {
   await page.click("[name=some]");
   for (const seat of seats) await page.check(`[name=here][value=${seat}]`);
   await confirmDialog(page);
 }
 
-test("the packages ship the QR code decoder that these tests use", () => {
+test("the release packages pin the same QR code decoder as these tests", () => {
   const lockedIntegrity = (lockfile) => JSON.parse(readFileSync(new URL(lockfile, import.meta.url), "utf8")).packages["node_modules/qr"].integrity;
   assert.equal(lockedIntegrity("../../../packaging/package-lock.json"), lockedIntegrity("../package-lock.json"));
 });
 
-test("a ticket before the camera lets its guests in once, whichever door", async () => {
+test("a ticket scanned by camera is admitted once, and another door reports it as already used", async () => {
   const opening = await openSale();
   const [twoSeatBooking, lateShowingBooking] = await Promise.all([bookWithCode(opening, ["G7", "G8"], { types: { G8: "Youth" } }), bookWithCode(opening, ["A1"], { showing: "late" })]);
   writeCameraFrame(twoSeatBooking);
@@ -102,7 +104,7 @@ test("a ticket before the camera lets its guests in once, whichever door", async
   await closeContexts(...contexts);
 });
 
-test("without a network a door goes on alone, over a reload, and later shows who came in twice", async (t) => {
+test("an offline door keeps checking in across a reload, and reports duplicates after reconnecting", async (t) => {
   const [opening, proxy] = await Promise.all([openSale(), startTcpProxy(t)]);
   const [responseLost, checkedInTwice, cancelled, cancelledLater] = await Promise.all(["C1", "C2", "C3", "C4"].map((seat) => bookWithCode(opening, [seat])));
   await service.operate("DELETE", `${opening}/bookings/${cancelled.booking}`);
@@ -111,7 +113,7 @@ test("without a network a door goes on alone, over a reload, and later shows who
   await waitForText(page, ".in", "0 of 3 are in");
   await page.waitForSelector(".fragile", { state: "detached" });
 
-  // The network goes between a check-in and its answer.
+  // Cuts the network after usher receives a check-in but before the response arrives.
   await page.route("**/check-ins/*", async (route) => {
     await route.fetch();
     proxy.isOffline = true;
@@ -142,7 +144,7 @@ test("without a network a door goes on alone, over a reload, and later shows who
   await closeContexts(context);
 });
 
-test("offline, a party arrives separately, a scan is undone, and a replaced code is refused", async (t) => {
+test("an offline door admits a party in parts, undoes a scan, and refuses a replaced code", async (t) => {
   const [opening, proxy] = await Promise.all([openSale(), startTcpProxy(t)]);
   const [partyBooking, leakedBooking, scannedByMistake] = await Promise.all([
     bookWithCode(opening, ["D1", "D2", "D3"], { types: { D2: "Youth" } }), bookWithCode(opening, ["E1"]), bookWithCode(opening, ["F1"]),
@@ -158,7 +160,7 @@ test("offline, a party arrives separately, a scan is undone, and a replaced code
   proxy.isOffline = true;
   await page.click("[name=undo]");
   await waitForText(page, ".result", "Check-in undone");
-  // Booked after the list was read, and too large for its code to name every seat.
+  // This booking is missing from the door's cached list, and has too many seats for its code to list them all.
   const [hold, seats] = [randomUUID(), [..."BCGHIJK"].flatMap((row) => Array.from({ length: 18 }, (_, i) => `${row}${i + 1}`))];
   await service.operate("PUT", `${opening}/holds/${hold}`, { showing: "evening", seats });
   const groupBooking = await service.operate("PUT", `${opening}/bookings/${randomUUID()}`, { hold, payment_reference: "school" });
@@ -184,7 +186,7 @@ test("offline, a party arrives separately, a scan is undone, and a replaced code
   await closeContexts(context);
 });
 
-test("a list comes in pages, is saved as it is filtered, and is printed for the door in order", async () => {
+test("the booking list is paginated, exports with its filter applied, and prints in sorted order", async () => {
   const opening = await openSale();
   const seats = ["C", "D", "E"].flatMap((row) => Array.from({ length: 17 }, (_, i) => `${row}${i + 1}`));
   const booked = await Promise.all(seats.map((seat) => joinAndBook(service, opening, [seat])));

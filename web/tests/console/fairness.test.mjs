@@ -1,5 +1,5 @@
 // @ts-check
-// The console in a real browser: scripts, returned seats, phases, and a waiting room without seats.
+// Browser tests of the console's fairness controls: bots, returned seats, sales phases, and openings without seats.
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
@@ -20,7 +20,7 @@ async function joinManyFrom(opening, address, count = 1) {
   return results.filter(({ outcome }) => outcome === "joined").map(({ ticket }) => ticket);
 }
 
-test("an operator sees a script among the sources, exempts it, takes that back, and removes it and one visitor", async () => {
+test("an operator can exempt, limit and block a bot's source, and remove a single visitor", async () => {
   const opening = await service.schedule({ opensInS: 3_000, policy: { max_per_source: 10, away_after_s: 86_400 } });
   const botTickets = await joinManyFrom(opening, "203.0.113.9", 12);
   const [fanTicket] = await joinManyFrom(opening, "198.51.100.1", 3);
@@ -68,11 +68,11 @@ test("an operator sees a script among the sources, exempts it, takes that back, 
   await closeContexts(context);
 });
 
-test("the box office cancels and blocks in one step, sees a withheld seat, and sells it after the close", async () => {
+test("the box office can cancel and block a seat at once, and sell a withheld seat after closing", async () => {
   const policy = { only_while_seats_last: true, return_within_s: 86_400, enter_within_s: 3_600, stay_for_s: 86_400 };
   const opening = await service.schedule({ opensInS: 1, policy });
   await joinAndBook(service, opening, ["G6", "G7"]);
-  // A visit under way keeps the seat withheld, whatever the random delay is.
+  // While a visitor is in the seat window, a returned seat stays withheld from sale, whatever its random delay.
   await joinAndHold(service, opening, ["G8"]);
   const context = await newContext(browser, PHONE);
   const page = await openConsole(context, service, { screen: "hall", opening, seat: "G6" }, await createApiKey(service, "desk", "box-office"));
@@ -101,7 +101,7 @@ test("the box office cancels and blocks in one step, sees a withheld seat, and s
   await closeContexts(context);
 });
 
-test("a waiting room without seats is published with a presale, and its phases and dependent rules are changed", async () => {
+test("an operator can publish a presale without seats, then edit its phases and dependent rules", async () => {
   const context = await newContext(browser, { ...DESKTOP, timezoneId: "Asia/Seoul" });
   const page = await openConsole(context, service, { screen: "new-opening" });
   await page.fill("[name=en]", "Room");

@@ -1,4 +1,4 @@
-// The console's rules for prices, ticket types, arrivals and the order of seats, without a browser.
+// Unit tests of the console's logic for prices, ticket types, check-ins and seat ordering.
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
@@ -12,14 +12,14 @@ import { typeFault, typedTypes } from "../../console/prices/ticket-types.js";
 import { byVenue } from "../../console/report/venue-groups.js";
 import { krw } from "../support/fixtures.mjs";
 
-test("a typed price is in whole euros or won, and none where it could be misread", () => {
+test("an entered price is parsed in major units, and ambiguous input is rejected", () => {
   const parseAmounts = (currency, ...texts) => texts.map((text) => priceOf(text, currency)?.amount ?? null);
   assert.deepEqual(parseAmounts("EUR", "50", "19,9", " 19.99 ", "0", "1,000.00"), [5_000, 1_990, 1_999, 0, 100_000]);
   assert.deepEqual(parseAmounts("EUR", "1.000", "1,000", "-5", "1e3"), [null, null, null, null]);
   assert.deepEqual(parseAmounts("KRW", "27000", "27,000", "27.000", "27,00"), [27_000, 27_000, null, null]);
 });
 
-test("a seat is sold at the types that list its category, and a showing's prices override the plan's", () => {
+test("a seat offers the ticket types priced for its category, and showing prices override the plan's", () => {
   const seats = [{ seat_guid: "A1", category: "Front" }, { seat_guid: "A2", category: "Front" }, { seat_guid: "B1", category: "Box" }, { seat_guid: "C1" }];
   const plan = priceListOf({
     seating: { zones: [{ rows: [{ seats }] }] },
@@ -34,19 +34,19 @@ test("a seat is sold at the types that list its category, and a showing's prices
   assert.deepEqual(faresWith(overrides), ["Full 12", "Full 5", "Full 30,Senior 20", "Full undefined"]);
 });
 
-test("a ticket type needs a name of its own and, unless it is the default, a price", () => {
+test("a ticket type needs a unique name and, unless it is the default, a price", () => {
   const validate = (name, prices) => typeFault(typedTypes([{ name: "Adult" }, { name, category_prices: prices }]), "KRW");
   assert.deepEqual([validate("Youth", { Front: krw(0) }), validate(" ", {}), validate("Adult ", {}), validate("Youth", {})],
     [false, "A ticket type needs a name", "Two ticket types are called Adult", "A price for Youth is missing or unclear"]);
 });
 
-test("a party that arrives separately did not come in twice", () => {
+test("separate check-ins for different seats of one booking are not reported as duplicates", () => {
   const checkIns = (...lists) => lists.map((seats) => ({ seats }));
   assert.deepEqual(seatsIn(checkIns(["A2"]), ["A1", "A2"]), ["A2"]);
   assert.deepEqual([[["A1"], ["A2"]], [["A1"], ["A1"]], [["A1"], []]].map((lists) => cameTwice(checkIns(...lists), ["A1", "A2"])), [false, true, true]);
 });
 
-test("rows sort A, B, Z, AA, and seats by their number", () => {
+test("rows sort as A, B, Z, AA, and seats sort numerically", () => {
   const names = ["2 1", "10 1", "A 2", "A 10", "B 1", "Z 1", "AA 1", "AB 1"];
   const places = names.toReversed().map((seat) => ({ zone: "", row: seat.split(" ")[0], number: seat.split(" ")[1], seat }));
   assert.deepEqual(places.sort(byPosition).map(({ seat }) => seat), names);
@@ -59,7 +59,7 @@ test("the report groups showings by region and venue, then by time", () => {
   assert.deepEqual(groups, ["Busan · Haeundae: beach", "Seoul · Gangnam: early,late", ": tent"]);
 });
 
-test("a new draft asks for payment only where there is a shop, and an old one is warned of the API's defaults", () => {
+test("a new draft requires payment only if a shop is configured, and an old draft gets warnings", () => {
   for (const hasShop of [true, false]) assert.deepEqual(warnings(blank("key", "UTC", hasShop), hasShop), []);
   assert.deepEqual([true, false].map((hasShop) => blank("key", "UTC", hasShop).policy.payment), ["merchant", "none"]);
   const stored = { halls: [], showings: [{ hall: "hall" }], policy: { payment: "merchant", only_while_seats_last: false, sold_until_s: 86_400 } };
@@ -68,7 +68,7 @@ test("a new draft asks for payment only where there is a shop, and an old one is
   assert.match(warnings(migrated, false).join("\n"), /^Fans cannot pay.*\nPeople are called in.*\nShowings stay on sale.*$/);
 });
 
-test("a problem is told in Korean, with the English detail only where that names the cause", () => {
+test("API errors are translated into Korean, keeping the English detail only if it gives the cause", () => {
   const translate = (kind, fields) => inKorean({ type: `urn:usher:problem:${kind}`, title: "Title", detail: "too long", ...fields });
   assert.equal(translate("seats-taken", { seats: [{ seat: "G7", why: "held" }] }), "선택할 수 없는 좌석이 있습니다. (G7)");
   assert.equal(translate("invalid", { field: "title" }), "입력한 값이 올바르지 않습니다. (too long)");

@@ -1,4 +1,4 @@
-// A hall that is made from rows and seats per row.
+// Unit tests of the console's hall builder, which generates a seating plan from row and seat counts.
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
@@ -12,7 +12,7 @@ const buildLayout = ({ kinds, ...input }) => {
 const rowsOf = (input) => planOf(buildLayout(input)).plan.seating.zones[0].rows;
 const seatIds = (input) => rowsOf(input).map(({ seats }) => seats.map((seat) => seat.seat_guid).join(" ")).join(" / ");
 
-test("rows are named, gaps are left out, and aisles are one seat wide", () => {
+test("a generated plan names its rows, omits gaps, and has aisles one seat wide", () => {
   assert.equal(seatIds({ gaps: "a1, B2-3; c4" }), "A2 A3 A4 / B1 B4 / C1 C2 C3");
   assert.equal(seatIds({ gaps: "A1 ~ B2, C열 4번" }), "A3 A4 / B3 B4 / C1 C2 C3");
   assert.equal(seatIds({ gaps: "A1 B", skipsGaps: true }), "A1 A2 A3 / C1 C2 C3 C4");
@@ -22,7 +22,7 @@ test("rows are named, gaps are left out, and aisles are one seat wide", () => {
   assert.deepEqual([rows[0].seats.map(({ position }) => position.x), rows.map(({ position }) => position.y)], [[30, 90, 120, 180], [0, 30, 90]]);
 });
 
-test("what cannot be built is named", () => {
+test("an invalid layout returns a message that names the problem", () => {
   for (const [input, problem] of [
     [{ rows: "101" }, "A hall has 1 to 100 rows"], [{ seats: "2.5" }, "A row has 1 to 100 seats"], [{ name: " " }, "The hall needs a name"],
     [{ aisles: "4" }, "There can be no aisle after seat 4"], [{ crossAisles: "D" }, "This hall has no row D"], [{ gaps: "A-C" }, "No seat is left"],
@@ -34,7 +34,7 @@ test("what cannot be built is named", () => {
   ]) assert.equal(planOf(buildLayout(input)).problem, problem);
 });
 
-test("prices follow a renamed category, and go with removed categories and seats", () => {
+test("prices survive a category rename, and are deleted with their category or seat", () => {
   const input = buildLayout({ categories: [{ name: "Rest", seats: "" }, { name: "Front", seats: "A" }, { name: "Back", seats: "C" }] });
   const hall = { plan: null, amounts: new Map(), seatAmounts: new Map(), types: [] };
   rebuild(hall, input);

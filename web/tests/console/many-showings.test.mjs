@@ -1,5 +1,5 @@
 // @ts-check
-// An opening with more showings than a request can carry, a status can list or a screen can show.
+// Browser tests of an opening with too many showings for one request, one status response or one screen.
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
@@ -14,7 +14,7 @@ const { service, browser } = await startBrowserAndService();
 const inDays = (/** @type {number} */ days) => inHours(24 * days);
 const oneTo = (/** @type {number} */ count) => Array.from({ length: count }, (_, index) => index + 1);
 
-/** 504 showings of 24 seats. */
+/** Returns the plans and showings of a cinema chain: 504 showings with 24 seats each. */
 function cinemaChain() {
   const { plans: { small }, details } = oneSmallHall();
   const showings = oneTo(CINEMA_COUNT).flatMap((cinema) => oneTo(HALLS_PER_CINEMA).flatMap((hall) => oneTo(DAY_COUNT).map((day) => ({
@@ -24,12 +24,12 @@ function cinemaChain() {
   return { plans: perHall(small), details: perHall(details.small), showings };
 }
 
-test("an opening that is too large for one request is published in parts, and goes on where it stopped", async () => {
+test("an opening too large for one request is published in parts, and resumes after a failure", async () => {
   const context = await newContext(browser, DESKTOP);
   const page = await openConsole(context, service, { screen: "new-opening" });
   const halls = cinemaChain();
   const body = { title: "In parts", opens_at: inDays(0.5), closes_at: inDays(9), ...halls, showings: halls.showings.slice(0, 30) };
-  // As with a Kafka topic that takes only small records.
+  // Rejects large requests with 413, as usher does when its Kafka topic accepts only small records.
   await page.route("**/v1/openings/in-parts", (/** @type {import("playwright-core").Route} */ route) => (
     route.request().postDataJSON()?.showings.length > 1 ? route.fulfill({ status: 413, json: {} }) : route.fallback()));
   const publish = async (/** @type {unknown} */ json) => {
@@ -47,7 +47,7 @@ test("an opening that is too large for one request is published in parts, and go
   await closeContexts(context);
 });
 
-test("staff find a showing among hundreds, and the totals cover all of them", async () => {
+test("staff can search hundreds of showings, and the totals include all of them", async () => {
   const opening = await service.schedule({ opensInS: 1_800, halls: cinemaChain() });
   const context = await newContext(browser, DESKTOP);
   const page = await openConsole(context, service, { opening });
@@ -66,7 +66,7 @@ test("staff find a showing among hundreds, and the totals cover all of them", as
   await closeContexts(context);
 });
 
-test("a fan's picker asks only for the seats left in the showings that it lists", async () => {
+test("the visitor's showing picker requests seat availability only for the showings that it lists", async () => {
   const opening = await service.schedule({ opensInS: 1_800, halls: cinemaChain() });
   const context = await newContext(browser, { ...PHONE, locale: "en-US" });
   const page = await openPage(context, `${service.base}/openings/${opening}`);

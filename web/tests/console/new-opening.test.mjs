@@ -1,4 +1,4 @@
-// An opening is made in the console, step by step.
+// Tests the console's step-by-step form for creating an opening.
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
@@ -12,10 +12,10 @@ import { instants } from "../../console/localization/venue-time.js";
 const { service, browser } = await startBrowserAndService();
 
 const YEAR = new Date().getFullYear() + 1;
-/** When Berlin's clocks change next year: the last Sunday of March or of October. */
+/** Returns the last Sunday of a month next year. In March and October, Berlin's clocks change on that day. */
 const lastSunday = (month) => `${YEAR}-${month}-${31 - new Date(`${YEAR}-${month}-31`).getUTCDay()}`;
 
-test("a time on a venue's clock is one moment, none, or two", () => {
+test("a local time maps to one instant, to none in a DST gap, and to two in a DST overlap", () => {
   const toUtc = (local, zone) => instants(local, zone).map((ms) => new Date(ms).toISOString().slice(5, 16));
   assert.deepEqual(toUtc("2026-01-01T00:00", "Asia/Kathmandu"), ["12-31T18:15"]);
   assert.deepEqual(toUtc("2026-03-08T02:30", "America/New_York"), []);
@@ -24,7 +24,7 @@ test("a time on a venue's clock is one moment, none, or two", () => {
   assert.deepEqual(toUtc("", "UTC"), []);
 });
 
-test("a draft names what it lacks, outlasts a reload, and is published as it was typed", async () => {
+test("a draft lists its validation errors, survives a reload, and is published as entered", async () => {
   const halls = hallsWithTicketTypes();
   halls.showings[0].external_id = "OPER-2";
   const existingOpening = await service.schedule({ halls });
@@ -119,7 +119,8 @@ test("a draft names what it lacks, outlasts a reload, and is published as it was
   assert.equal(externalId, "OPER-2");
   assert.deepEqual(studio.details.kinds, { D1: "wheelchair", D6: "wheelchair" });
   assert.deepEqual([large.details.category_prices.Prime.amount, large.details.category_prices.Front.amount, large.details.blocked], [31_000, 18_000, { A18: "broken" }]);
-  // Every rule that nobody touched is usher's own default, but for the safe ones: no shop is set up here.
+  // Unedited policy fields have usher's defaults, except where the console presets a safer value. For example, payment
+  // is "none" because no shop is configured.
   const policyOf = async (opening) => (await (await fetch(`${service.base}/v1/openings/${opening}/policy`, { headers: { authorization: `Bearer ${OPERATOR_KEY}` } })).json()).policy;
   assert.deepEqual(await policyOf("zauberflote-b"), {
     ...await policyOf(existingOpening), payment: "none", only_while_seats_last: true, sold_until_s: 0, hold_for_s: 420, join: "claim",
@@ -173,7 +174,7 @@ test("an operator with no files and default settings publishes a sale, and a fan
   await closeContexts(operatorContext, fanContext);
 });
 
-test("a Korean operator answers the questions about a seat list and a price table, and reads their faults in Korean", async () => {
+test("importing ambiguous seat and price CSV files shows questions and errors in Korean", async () => {
   const context = await newContext(browser, PHONE);
   const page = await openConsole(context, service, { screen: "new-opening", step: "hall" });
   await dropFile(page, ".dropzone", "studio.csv", "행,열,등급\n1,1,R석\n1,2,R석\n2,1,S석\n2,2,S석");
@@ -195,7 +196,7 @@ test("a Korean operator answers the questions about a seat list and a price tabl
   await closeContexts(context);
 });
 
-test("a draft is thrown away when asked twice, and an engineer may still write JSON", async () => {
+test("a draft is deleted after confirmation, and an opening can be created from raw JSON", async () => {
   const context = await newContext(browser, PHONE);
   const page = await openConsole(context, service, { screen: "new-opening" });
   await page.fill("[name=ko]", "초안");

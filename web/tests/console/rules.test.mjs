@@ -1,5 +1,5 @@
 // @ts-check
-// The console's calculations, without a browser: dependent rules, phases, duplicate showings and the forecast.
+// Unit tests of the console's logic for dependent policy rules, phases, duplicate showings and the sell-out forecast.
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
@@ -14,7 +14,7 @@ const MINUTE_MS = 60_000;
 const OPENS_AT_MS = Date.parse("2026-03-01T11:00:00Z");
 const minutesAfterOpening = (/** @type {number} */ minutes) => new Date(OPENS_AT_MS + minutes * MINUTE_MS).toISOString();
 
-test("turning a rule off turns off the rules that need it, and no others", () => {
+test("disabling a policy rule also disables the rules that depend on it, and no others", () => {
   const current = { ...blank("key", "UTC", false).policy, join: "claim", groups: ["fans"] };
   assert.deepEqual(policyPatch(current, { capacity: 7, groups: ["fans"] }), { capacity: 7 });
   assert.deepEqual(policyPatch(current, { join: "anyone" }), { join: "anyone", groups: [] });
@@ -28,9 +28,9 @@ test("turning a rule off turns off the rules that need it, and no others", () =>
   assert.deepEqual(Object.entries(bodyOf(draft).policy).find(([name]) => name === "groups"), ["groups", []]);
 });
 
-test("phases keep their exact times, are sent in order, and name their faults", () => {
+test("sales phases keep their exact times, are sent in order, and report validation errors", () => {
   const zone = "Europe/Berlin";
-  // Berlin's clocks show 02:30 at both.
+  // Both instants are 02:30 in Berlin, because daylight saving time ends between them.
   const stored = ["2026-10-25T00:30:00.000Z", "2026-10-25T01:30:20.000Z"].map((startsAt) => ({ starts_at: startsAt, join: "claim", groups: ["fans"], max_seats: null }));
   const [first, second] = typedPhases(stored, zone);
   assert.deepEqual(phasesOf([second, first], zone), stored);
@@ -45,7 +45,7 @@ test("phases keep their exact times, are sent in order, and name their faults", 
   ].map((text) => `Later phase ${text}`));
 });
 
-test("an external id is a duplicate within a draft or of another showing that is not cancelled", () => {
+test("an external id is a duplicate if the draft repeats it or another active showing uses it", () => {
   const showing = (/** @type {string} */ name, /** @type {string | null} */ id, cancelled = false) =>
     ({ showing: name, title: name, starts_at: minutesAfterOpening(0), external_id: id, cancelled });
   const published = [{ opening: "gala", title: "Gala", showings: [showing("early", "x"), showing("off", "y", true), showing("plain", null)] }];
@@ -55,8 +55,9 @@ test("an external id is a duplicate within a draft or of another showing that is
   assert.deepEqual(["early", "late"].map((name) => duplicatesIn("gala", [showing(name, "x")], published).length), [0, 1]);
 });
 
-test("a sell-out is forecast from bookings less cancellations, and not while cancellations offset them", () => {
-  /** The minutes until 1,000 seats are gone. @param {number[][]} counts Booked and cancelled, by minute */
+test("the sell-out forecast uses net bookings, and is omitted while cancellations offset bookings", () => {
+  /** Returns the forecast minutes until all 1,000 seats are sold.
+   * @param {number[][]} counts The seats booked and cancelled in each minute. */
   function forecast(counts) {
     const minutes = counts.map(([booked, cancelled], index) => ({ minute: minutesAfterOpening(index), booked, cancelled }));
     const [booked, now] = [counts.reduce((sum, [added, removed]) => sum + added - removed, 0), OPENS_AT_MS + counts.length * MINUTE_MS];
@@ -71,7 +72,7 @@ test("a sell-out is forecast from bookings less cancellations, and not while can
   assert.equal(forecast([[500, 0], ...repeat(8, [100, 99]), ...repeat(2, [1, 0])]), null);
 });
 
-test("a chart spans its own points, and a distant forecast takes at most half of it", () => {
+test("a chart's time axis fits its data, and a distant forecast takes at most half of the width", () => {
   const points = [[1_000, 0], [1_100, 40]];
   assert.deepEqual(fitted(points), { past: [[0, 0], [100, 40]], ahead: [] });
   assert.deepEqual(fitted(points, [1_125, 50]), { past: [[0, 0], [80, 40]], ahead: [[80, 40], [100, 50]] });

@@ -1,4 +1,4 @@
-// The console in a real browser: halls, their seats and bookings, and showings that change.
+// Browser tests of the console's seat map, booking search and showing editor.
 
 import assert from "node:assert/strict";
 import { randomUUID } from "node:crypto";
@@ -20,7 +20,7 @@ async function assertAccessibleOnBothSizes(page, name) {
   await assertAccessibleFullPage(page, name);
 }
 
-test("staff see a sale as it happens, and hold, book, block, release and move seats in the hall", async () => {
+test("staff see sales live, and can hold, book, block, release and move seats on the seat map", async () => {
   const opening = await service.schedule({ opensInS: 1, halls: twoHalls() });
   const context = await newContext(browser, DESKTOP);
   const page = await openConsole(context, service, { opening });
@@ -77,7 +77,7 @@ test("staff see a sale as it happens, and hold, book, block, release and move se
   await closeContexts(context);
 });
 
-test("the box office sells by ticket type at what was paid, cancels one seat, replaces a code and releases an unpaid hold", async () => {
+test("the box office can release a hold, sell at custom prices, cancel a seat and replace a code", async () => {
   const opening = await service.schedule({ opensInS: 0, halls: hallsWithTicketTypes(), policy: { max_payment_s: 86_400 } });
   const slowPayer = await joinAndHold(service, opening, ["H1"]);
   await service.operate("PUT", `${opening}/holds/${slowPayer.hold}/payments/${randomUUID()}`, { pay_by: inHours(1) }, MERCHANT_KEY);
@@ -137,14 +137,14 @@ test("the box office sells by ticket type at what was paid, cancels one seat, re
   await closeContexts(context);
 });
 
-test("prices and ticket types change for all showings of a hall, and are restored for one", async () => {
+test("prices and ticket types can be changed for all showings of a hall and reset for one", async () => {
   const halls = hallsWithTicketTypes();
   halls.showings.push({ ...halls.showings[0], showing: "matinee" });
   const opening = await service.schedule({ opensInS: 0, halls });
   await pollOpening(service, opening, "/showings");
   const context = await newContext(browser, DESKTOP);
   const page = await openConsole(context, service, { screen: "change", opening, showing: "evening" });
-  /** New prices make the form anew. */
+  /** Submits the prices, and waits until the console has replaced the form with a new one. */
   const submitPrices = async () => {
     const form = await page.$("#changed");
     await page.click("[name=change]");
@@ -174,7 +174,7 @@ test("prices and ticket types change for all showings of a hall, and are restore
   await closeContexts(context);
 });
 
-test("a caller is found by reference, payment, ticket and seat; their booking is cancelled and paid back", async () => {
+test("staff find a booking by reference, payment, queue ticket or seat, then cancel and refund it", async () => {
   const opening = await service.schedule({ opensInS: 1, halls: twoHalls() });
   const { reference, ticket } = await joinAndBook(service, opening, ["B2"], { payment: "<i>pay 7</i>" });
   await joinAndBook(service, opening, ["B2"], { showing: "late" });
@@ -204,7 +204,7 @@ test("a caller is found by reference, payment, ticket and seat; their booking is
   await closeContexts(context);
 });
 
-test("a showing is corrected, given more seats, postponed by the venue's clock, called off and sold again", async () => {
+test("staff can edit a showing, add seats, postpone it in venue time, cancel it and reopen it", async () => {
   const halls = twoHalls();
   Object.assign(halls.showings[1], { time_zone: "Europe/Berlin", titles: { ko: "홍대", de: "Saal 2" } });
   const opening = await service.schedule({ opensInS: 1, halls });
@@ -213,7 +213,7 @@ test("a showing is corrected, given more seats, postponed by the venue's clock, 
   const waitForShowing = async (predicate) => findLateShowing(await pollOpening(service, opening, "/showings", (body) => predicate(findLateShowing(body))));
   const context = await newContext(browser, { ...DESKTOP, timezoneId: "Asia/Seoul" });
   const page = await openConsole(context, service, { screen: "change", opening, showing: "late" });
-  /** Another plan makes the form anew. */
+  /** Runs an action that changes the seating plan, and waits until the console has replaced the form. */
   const waitForNewForm = async (action) => {
     const form = await page.$("#changed");
     await action();
@@ -262,7 +262,7 @@ test("a showing is corrected, given more seats, postponed by the venue's clock, 
   await closeContexts(context);
 });
 
-test("an arena has fewer elements than seats, and each of its seats can be reached", async () => {
+test("a 9,000-seat map renders fewer than 3,000 elements, and any seat can be selected by name", async () => {
   const opening = await service.schedule({ opensInS: 1, halls: largeHall(9_000) });
   await pollOpening(service, opening, "/showings/evening/seats?compact=true");
   const context = await newContext(browser, DESKTOP);

@@ -1,5 +1,5 @@
-// A venue's whole evening, by hand: staff do all of it in the console and write no JSON.
-// Only the fans and their shop are played over the API.
+// An end-to-end test of one opening, in which staff do everything through the console's forms and write no JSON. Only
+// the fans and the shop are simulated through the API.
 
 import assert from "node:assert/strict";
 import { randomUUID } from "node:crypto";
@@ -36,7 +36,7 @@ let browser;
 before(async () => { browser = await launchBrowser(); });
 after(() => browser.close());
 
-/** A shop that knows no moved bookings until it is mended, and an usher that tells it. */
+/** Starts usher and a webhook receiver that rejects `booking.moved` until the test sets `isFixed`. */
 async function startServiceWithShop(t) {
   const shop = { isFixed: false, receivedTypes: [] };
   const webhooks = await listen(async (request, response) => {
@@ -80,7 +80,7 @@ async function createDraft({ page, language, venue, checkScreen }) {
   await page.click("[rel=next]");
   await page.fill("[name=capacity]", "10");
   await page.check("[name=payment]");
-  // The report's total would depend on the random time at which the cancelled seat returns.
+  // Disables the random delay before a cancelled seat is resold, which would make the report's total vary.
   await page.click("details:has([name=return_within_s]) > summary");
   await page.fill("[name=return_within_s]", "");
   await checkScreen("rules");
@@ -96,7 +96,7 @@ async function rehearseAndPublish({ page, service, venue, checkScreen }) {
   assert.deepEqual((await (await fetch(`${service.base}/v1/openings`)).json()).openings, []);
   await page.click("[rel=next]");
   await page.click("[name=publish]");
-  // No payment page is set: the test plays the shop.
+  // Confirms the warning that no payment page is configured. The test itself acts as the shop.
   await confirmDialog(page);
   await page.waitForSelector("dialog [name=link]");
   await page.keyboard.press("Escape");
@@ -104,7 +104,7 @@ async function rehearseAndPublish({ page, service, venue, checkScreen }) {
   await page.waitForSelector("body[data-state=scheduled] #tonight");
 }
 
-/** The lobby is full, so the sale is brought forward. */
+/** Four fans join the lobby, staff open the sale early, and three of the fans buy seats. */
 async function openAndSell({ page, service }) {
   const fans = await Promise.all([1, 2, 3, 4].map(() => joinQueue(service, OPENING)));
   await goToScreen(page, "rules");
@@ -169,7 +169,7 @@ async function checkIn({ page, venue, checkScreen }, { coupleBooking, refundedBo
   await goToScreen(page, "door");
   await waitForText(page, "#door .in", "3");
   assert.equal(await scanAtDoor(page, coupleBooking.code), "admitted");
-  // Their code is from before the move.
+  // The code was issued before the booking was moved, but the door must show the new seats.
   await waitForText(page, ".result", new RegExp(`${venue.texts.admitted}.*D3, D4`));
   await checkScreen("door");
   assert.equal(await scanAtDoor(page, coupleBooking.reference), "already");
@@ -202,7 +202,7 @@ async function checkListsAndReport({ page, venue, checkScreen }, { coupleBooking
 }
 
 for (const [language, venue] of Object.entries(VENUES)) {
-  test(`an evening is made, rehearsed, sold, changed, let in and reported by hand: ${language}`, async (t) => {
+  test(`staff run an opening from draft to final report using only the console (${language})`, async (t) => {
     const { service, shop } = await startServiceWithShop(t);
     const context = await newContext(browser, venue.device);
     const page = await openConsole(context, service);

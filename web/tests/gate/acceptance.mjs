@@ -1,6 +1,6 @@
 // @ts-check
-// The gate's acceptance test, which runs on `serve` and on the roles. Its parts run
-// concurrently, because two of them wait a minute for a pass to expire.
+// The acceptance test of the gate, which puts usher's queue in front of another website. It runs against `usher serve`
+// and against separate roles. Its scenarios run concurrently, because two of them wait a minute for a pass to expire.
 
 import assert from "node:assert/strict";
 import { randomBytes } from "node:crypto";
@@ -18,7 +18,7 @@ import {
 const DEEP_LINK = "/films/7?seat=G%207&next=/a+b";
 
 /**
- * Follows the gate's redirects as a client that keeps cookies, and returns the last one.
+ * Requests a deep link and follows the gate's first redirect with its cookie. Returns the second response.
  * @param {Site} site
  */
 async function followGateRedirects({ url }, headers = {}) {
@@ -29,7 +29,7 @@ async function followGateRedirects({ url }, headers = {}) {
 /** @param {Site} site @param {string} cookie */
 const isRefused = async ({ url }, cookie) => (await browserRequest(url, { cookie })).status === 302;
 
-/** The API path of a session cookie's ticket. @param {string} cookie */
+/** Returns the API path of the queue ticket that a session cookie belongs to. @param {string} cookie */
 const ticketPath = (cookie) => cookie.replace(/^.*?=(.*?)\.(.*?)\..*/, "$1/tickets/$2");
 
 /** @param {Site} site */
@@ -44,7 +44,7 @@ async function assertOnlyBrowsersAreAdmitted(site) {
 }
 
 /**
- * The site has one slot, which Ann and Ben take in turns.
+ * Checks that two visitors, Ann and Ben, take turns on a site with a capacity of one.
  * @param {Service} service @param {Browser} browser @param {Site} site
  */
 async function assertQueueAndReturn(service, browser, site) {
@@ -87,7 +87,7 @@ async function assertQueueAndReturn(service, browser, site) {
 
   await service.operate("DELETE", `${ticketPath(bensCookie)}/entry`, {}, MERCHANT_KEY);
   assert.equal((await followGateRedirects(site)).location, site.url + DEEP_LINK, "the merchant freed the slot");
-  // An instance that does not own the opening accepts the cookie until its next report.
+  // An instance that does not own the opening accepts the cookie until it next reports activity to the owner.
   await waitUntil("Ben is back in the waiting room", async () => (await bensPage.reload())?.url().includes("/openings/"));
   await waitForScene(bensPage, "waiting");
   await closeContexts(ann, ben);
@@ -105,14 +105,16 @@ async function assertVisitExpires(service, site, finalState) {
   assert.equal((await followGateRedirects(site)).location, site.url + DEEP_LINK);
 }
 
-/** There is space, but each address may have only one ticket. @param {Site} site */
+/** Checks that a second visitor from the same address is refused although the site has free capacity.
+ * @param {Site} site */
 async function assertSourceLimit(site) {
   const isAdmitted = async (/** @type {string} */ address) => (await followGateRedirects(site, { "x-forwarded-for": address })).location.startsWith(site.url);
   assert.deepEqual([await isAdmitted("192.0.2.7"), await isAdmitted("192.0.2.7"), await isAdmitted("192.0.2.8")], [true, false, true]);
 }
 
 /**
- * Two slots, and a rollover at the sixth ticket.
+ * Checks that the gate moves new visitors to a successor opening at the sixth queue ticket, and keeps the queue order.
+ * The site has a capacity of two.
  * @param {Service} service @param {Browser} browser @param {Site} site
  */
 async function assertRollover(service, browser, site) {
@@ -132,7 +134,7 @@ async function assertRollover(service, browser, site) {
   queue.push(await join(successor), await join(successor));
   assert.equal(await isRefused(site, cookie), false, "a session continues in the old opening");
 
-  // The session keeps one slot, and the other passes down the line.
+  // The first session keeps one of the two slots, so the queued visitors are admitted one at a time.
   for (; queue.length > 0; await queue.shift()?.("DELETE")) {
     await waitUntil("the next in line is admitted", async () => (await queue[0]("PUT")).state === "admitted");
     for (const laterVisitor of queue.slice(1)) assert.equal((await laterVisitor("PUT")).state, "waiting");
@@ -163,9 +165,10 @@ async function assertFailureModes(sites, failure) {
  */
 export async function runGateAcceptanceTest(t, startService) {
   const runId = randomBytes(4).toString("hex");
-  /** @param {string} proxy @param {string} name @param {object} overrides its settings @param {object} policy its opening's */
+  /** @param {string} proxy @param {string} name
+   * @param {object} overrides The site's gate settings. @param {object} policy The policy of the site's opening. */
   const defineSite = async (proxy, name, overrides = {}, policy = {}) => {
-    // Reserved until the proxy starts, because usher must be told first.
+    // Reserves a port until the proxy starts, because usher's settings need the site's URL first.
     const { port, close: releasePort } = await listen(() => {});
     t.after(releasePort);
     const defaults = { on_failure: "closed", return_paths: ["/films"], done_paths: ["/thanks"], done_grace_s: 0, idle_timeout_s: HOUR_S };

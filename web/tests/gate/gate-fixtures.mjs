@@ -1,5 +1,5 @@
 // @ts-check
-// A site that knows nothing of usher, behind the proxies that docs/gate.md configures.
+// Fixtures for the gate test: a site with no usher integration, behind nginx or Caddy as configured in docs/gate.md.
 
 import assert from "node:assert/strict";
 import { once } from "node:events";
@@ -12,7 +12,7 @@ import { Subprocess, forward, listen, tempDir } from "../support/index.mjs";
 const GATE_DOCS = readFileSync(new URL("../../../docs/gate.md", import.meta.url), "utf8");
 
 /**
- * One request, with the headers of a browser that loads a page. Node's `fetch` would announce itself as a script.
+ * Sends one request with the headers of a browser navigation. Node's `fetch` adds headers that mark it as a script.
  * @param {string} url
  * @param {{method?: string, body?: string, [header: string]: string | undefined}} [options]
  */
@@ -23,14 +23,15 @@ export async function browserRequest(url, { method = "GET", body, ...headers } =
   return { status: response.statusCode, location: response.headers.location, cookie, body: await text(response) };
 }
 
-/** Shows each request's method, URL and body. */
+/** Starts a site that echoes each request's method, URL and body. */
 export const startSite = () => listen(async (outgoing, response) => {
   const echo = `${outgoing.method} ${outgoing.url} ${await text(outgoing)}`.trim();
   response.writeHead(200, { "content-type": "text/plain", "cache-control": "no-store" }).end(echo);
 });
 
 /**
- * Alternates between usher's instances, so that every exchange crosses them. Answers 503 if they are down.
+ * Starts a round-robin load balancer, so that consecutive requests reach different usher instances. It responds with
+ * 503 if the instance is down.
  * @param {string[]} instances
  */
 export function startBalancer(instances) {
@@ -42,7 +43,7 @@ export function startBalancer(instances) {
 }
 
 /**
- * The manual's block in `language`, with each text replaced.
+ * Returns the code block in `language` from docs/gate.md, with the replacements applied and longer timeouts.
  * @param {string} language
  * @param {[string, string][]} replacements
  */

@@ -1,5 +1,5 @@
 // @ts-check
-// usher as a waiting room alone. roles.test.mjs runs the gate's test on the roles.
+// Tests usher as a waiting room without seat booking. roles.test.mjs runs the same gate test against separate roles.
 
 import assert from "node:assert/strict";
 import { test } from "node:test";

@@ -8,12 +8,12 @@ import { fileURLToPath } from "node:url";
 import { Service } from "../support/index.mjs";
 
 const PAGES = ["/", "/console", "/openings/concert"];
-/** Static and dynamic imports, and absolute paths: links in HTML, and service workers. */
+/** Matches static and dynamic imports, and the absolute paths in HTML links and service worker registrations. */
 const REFERENCE_PATTERN = /(?:from |import ?\(?)["`](\.\.?\/[^"`]+)["`]|"(\/web\/[^"]+)"/g;
 
 /** The paths that the file at `url` refers to. @param {URL} url @param {string} text */
 function referencedPaths(url, text) {
-  // Type annotations have imports that no browser follows.
+  // Strips JSDoc comments, whose type imports browsers never load.
   const code = text.replace(/\/\*\*.*?\*\//gs, "");
   const languageTags = [...(code.match(/const LANGUAGES = \{.*\}/)?.[0] ?? "").matchAll(/(\w+): /g)].map(([, tag]) => tag);
   return [...code.matchAll(REFERENCE_PATTERN)]

@@ -18,7 +18,8 @@ let service;
 before(async () => { service = await Service.start(); });
 after(() => service?.stop());
 
-/** Every release serves its own files under any hash. @param {string} path */
+/** Replaces the version hash in a path with a placeholder, because a release serves its files under any hash.
+ * @param {string} path */
 const withoutHash = (path) => path.replace(/^\/web\/v-\w+\//, "/web/v-HASH/");
 
 for (const release of RELEASES) {

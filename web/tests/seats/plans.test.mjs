@@ -1,5 +1,5 @@
-// Halls as people really draw them, on the seat page: floors that have the same
-// rows, tables, a stage at the bottom, blocks on top of one another.
+// Tests the seat page with irregular real-world plans: floors with the same row names, tables, a stage at the bottom,
+// and overlapping blocks.
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
@@ -13,7 +13,7 @@ const row = (zone, name, y, { count = 4, ...fields } = {}) => ({
 });
 const plan = (zones) => ({ name: "Theatre", categories: [], zones, size: { width: 400, height: 400 } });
 
-/** A page in the seat window of an opening with one showing, or with these. */
+/** Schedules an opening with the given zones and showings, and returns a page that has entered its seat window. */
 async function openSeatWindow(zones, showings = [{ showing: "evening", title: "Evening", starts_at: inHours(24), plan: "theatre" }]) {
   const opening = await service.schedule({ opensInS: 1, policy: { sold_until_s: 0 }, halls: { plans: { theatre: plan(zones) }, details: {}, showings } });
   const page = await openPage(await newContext(browser, DESKTOP), `${service.base}/openings/${opening}`);
@@ -27,7 +27,7 @@ const holdAndReadHeading = async (page) => {
   return page.locator("#held h2").textContent();
 };
 
-test("two floors may both have a row A, and the hold says on which its seats are", async () => {
+test("when two floors both have a row A, seat labels and the hold name the floor", async () => {
   const page = await openSeatWindow([
     { name: "Stalls", position: { x: 0, y: 0 }, rows: [row("st", "A", 0)] },
     { name: "Balcony", position: { x: 0, y: 100 }, rows: [row("ba", "A", 0)] },
@@ -37,14 +37,14 @@ test("two floors may both have a row A, and the hold says on which its seats are
   assert.equal(await holdAndReadHeading(page), "Held for you: Balcony A1");
 });
 
-test("seats at a table are called as the plan calls them", async () => {
+test("seats at a table use the plan's custom row and seat labels", async () => {
   const page = await openSeatWindow([{ name: "", position: { x: 0, y: 0 }, rows: [row("t", "3", 0, { row_label: "Table %s", seat_label: "Chair %s" })] }]);
   await page.click("[data-seat=t-3-2]");
   assert.match(await page.getAttribute("[data-seat=t-3-2]", "aria-label"), /^Table 3, Chair 2/);
   assert.equal(await holdAndReadHeading(page), "Held for you: Table 3 Chair 2");
 });
 
-test("a stage that is drawn below is what people look at, whichever row comes first in the file", async () => {
+test("when the stage is drawn at the bottom, best seats are measured from there", async () => {
   const stage = { shape: "rectangle", color: "#cccccc", position: { x: 0, y: 150 }, rectangle: { width: 75, height: 30 }, text: { text: "Stage", position: { x: 37, y: 15 } } };
   const rows = ["A", "B", "C", "D"].map((name, i) => row("m", name, 25 * i));
   const page = await openSeatWindow([{ name: "", position: { x: 0, y: 0 }, rows, areas: [stage] }]);
@@ -52,7 +52,7 @@ test("a stage that is drawn below is what people look at, whichever row comes fi
   assert.equal(await page.locator("#map .screen").count(), 0, "it has no screen besides");
   await page.click("#best-fewer");
   await page.click("#best-take");
-  // Two thirds of the way from the stage to the back: C, were it above.
+  // The best row is two thirds of the way back from the stage: row B here, but row C if the stage were at the top.
   assert.match(await page.locator("#held h2").textContent(), /: B\d$/);
   await page.click("#second-action");
   await page.locator("[data-seat=m-B-1]").focus();
@@ -60,7 +60,7 @@ test("a stage that is drawn below is what people look at, whichever row comes fi
   assert.equal(await page.evaluate(() => document.activeElement.dataset.seat), "m-C-1");
 });
 
-test("blocks that the plan puts on top of one another are drawn beside each other", async () => {
+test("blocks that overlap in the plan are drawn without overlap", async () => {
   const block = (name, x) => ({ name, position: { x, y: 0 }, rows: [row(name, "1", 0, { count: 12 }), row(name, "2", 25, { count: 12 })] });
   const page = await openSeatWindow([block("Left", 0), block("Right", 150)]);
   const overlapCount = await page.evaluate(() => {
@@ -71,7 +71,7 @@ test("blocks that the plan puts on top of one another are drawn beside each othe
   assert.equal(overlapCount, 0);
 });
 
-test("a showing begins by its venue's clocks, and one that has begun is not sold", async () => {
+test("start times are shown in the venue's time zone, and a started showing cannot be selected", async () => {
   const zones = [{ name: "", position: { x: 0, y: 0 }, rows: [row("m", "A", 0)] }];
   const page = await openSeatWindow(zones, [
     { showing: "begun", title: "Afternoon", starts_at: inHours(-1), plan: "theatre" },

@@ -1,5 +1,5 @@
 // @ts-check
-// The example shop and usher as processes that a test can kill, and relays that keep their addresses across restarts.
+// Starts the example shop as a process that a test can kill, and proxies that keep a stable address across restarts.
 
 import { request } from "node:http";
 import { buffer } from "node:stream/consumers";
@@ -12,7 +12,7 @@ import { MERCHANT_KEY, listen, startServer } from "../support/index.mjs";
 const SHOP_SCRIPT = new URL("../../../examples/shop/shop.mjs", import.meta.url).pathname;
 export const WEBHOOK_SECRET = "whsec_MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw";
 
-/** The value of `webhooks.receivers` for a shop. @param {string} base */
+/** Returns the `webhooks.receivers` setting that sends webhooks to the shop at `base`. @param {string} base */
 export const webhookReceiversSetting = (base) => `[{name = "shop", url = "${base}/usher", secrets = ["${WEBHOOK_SECRET}"]}]`;
 
 /** @param {string} directory @param {string} usherUrl */

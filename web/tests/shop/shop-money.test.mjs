@@ -1,6 +1,6 @@
 // @ts-check
-// The example shop neither loses nor invents money while it and usher are killed. SEED=n repeats a run's choices, though
-// not its timing.
+// Checks that the example shop's payments, bookings and refunds balance while the shop and usher are repeatedly killed.
+// SEED=n repeats a run's random choices, but not its timing.
 
 import assert from "node:assert/strict";
 import { createHash, createHmac, randomInt, randomUUID } from "node:crypto";
@@ -17,7 +17,8 @@ import { Relay, WEBHOOK_SECRET, webhookReceiversSetting, startShop } from "./sho
 /** @typedef {{target: "shop" | "usher" | "key", route: RegExp, when?: "before" | "after"}} Fault */
 
 const SEED = process.env.SEED ?? String(randomInt(2 ** 32));
-/** Amounts whose discounts need rounding, and a free ticket type. @type {Record<string, number>} */
+/** Prices by ticket type, chosen so that discounts need rounding and one type is free.
+ * @type {Record<string, number>} */
 const PRICES = { adult: 1_995, youth: 1_247, infant: 0 };
 
 const directory = tempDir();
@@ -51,20 +52,22 @@ after(async () => {
   await Promise.all(Object.values(running).map((server) => server.stop("SIGKILL")));
 });
 
-/** A stream of its own for each name, so that concurrent customers do not disturb each other's choices.
+/**
+ * Returns a separate seeded random generator per name, so that concurrent customers do not affect each other's choices.
  * @param {string} name
- * @returns {Random} */
+ * @returns {Random}
+ */
 function randomFor(name) {
   let counter = 0;
   return (upperBound) => createHash("sha256").update(`${SEED}/${name}/${counter++}`).digest().readUInt32BE() % upperBound;
 }
 
 /**
- * Repeats a request that an outage interrupted, as a client would.
+ * Sends a request, and retries it with the same idempotency key after a connection error or 503.
  * @param {string} method
  * @param {string} url
- * @param {unknown} [body] A string is sent as it is.
- * @param {Record<string, string>} [extraHeaders] Headers.
+ * @param {unknown} [body] A string is sent verbatim, and anything else as JSON.
+ * @param {Record<string, string>} [extraHeaders]
  * @returns {Promise<{status: number, json: any}>}
  */
 function send(method, url, body, extraHeaders = {}) {
@@ -92,7 +95,7 @@ const callShop = (path, body) => sendOk("POST", relays.shop.base + path, body);
 const ordersOf = async (opening) => (await sendOk("GET", `${relays.shop.base}/orders`)).filter((/** @type {any} */ order) => order.opening === opening);
 const sum = (/** @type {number[]} */ amounts) => amounts.reduce((total, amount) => total + amount, 0);
 
-/** Each customer has a showing of their own, in a hall of four seats.
+/** Schedules an opening with one four-seat showing per customer.
  * @param {string} opening
  * @param {string[]} showings */
 function schedule(opening, showings) {
@@ -115,7 +118,7 @@ class Customer {
   /**
    * @param {string} opening
    * @param {string} showing
-   * @param {string[]} [types] By default, an adult and up to three others.
+   * @param {string[]} [types] The ticket type of each seat. The default is an adult and up to three random types.
    */
   constructor(opening, showing, types) {
     const random = this.random = randomFor(`${opening}/${showing}`);
@@ -145,9 +148,9 @@ class Customer {
     return (await callShop("/checkout", { opening: this.opening, hold: this.hold, payment: randomUUID(), pass: this.pass })).reference;
   }
 
-  /** Clicks twice.
+  /** Submits the payment twice concurrently, like a double click, and returns the order's reference.
    * @param {string} [card]
-   * @param {string} [existingReference] An order's reference. */
+   * @param {string} [existingReference] The order to pay. By default, a new order is created. */
   async pay(card = ["good", "twice", "timeout"][this.random(3)], existingReference) {
     const body = { reference: existingReference ?? await this.checkout(), card, discount: this.discount };
     await Promise.all([callShop("/pay", body), callShop("/pay", body)]);
@@ -179,7 +182,7 @@ class Customer {
   }
 }
 
-/** Each returns what the customer is charged, and how much of that ends up booked.
+/** Customer scenarios. Each returns the amount charged, and the part of it that remains booked at the end.
  * @type {Record<string, (customer: Customer) => Promise<[number, number]>>} */
 const SCENARIOS = {
   async "cancels-seats"(customer) {
@@ -224,7 +227,8 @@ const SCENARIOS = {
 };
 
 const [BOOK_ROUTE, START_PAYMENT_ROUTE, END_PAYMENT_ROUTE, LIST_REFUNDS_ROUTE, MARK_REFUND_ROUTE] = [/^PUT .*\/bookings\//, /^PUT .*\/payments\//, /^DELETE .*\/payments\//, /refunds\?payment_ref/, /^PUT .*\/refunds\//];
-/** The stories make each of these calls at least three times. @type {Fault[]} */
+/** The faults to inject into the shop's calls to usher. The scenarios make each of these calls at least three times.
+ * @type {Fault[]} */
 const FAULTS = [
   ...[BOOK_ROUTE, MARK_REFUND_ROUTE].map((route) => /** @type {Fault} */ ({ target: "shop", when: "before", route })),
   ...[BOOK_ROUTE, START_PAYMENT_ROUTE, END_PAYMENT_ROUTE, MARK_REFUND_ROUTE].map((route) => /** @type {Fault} */ ({ target: "shop", when: "after", route })),
@@ -233,10 +237,11 @@ const FAULTS = [
 ];
 
 /**
- * Strikes each fault at one of the shop's first three such calls. The shop never sees the response to a call that kills.
+ * Injects each fault into one of the shop's first three matching calls to usher. If the fault kills a process, the shop
+ * never receives that call's response.
  * @param {Fault[]} faults
  * @param {Random} random
- * @returns the faults that have not struck yet
+ * @returns the faults that have not been injected yet
  */
 function injectFaults(faults, random) {
   const pendingFaults = new Set(faults.map((fault) => ({ ...fault, skip: random(3) })));
@@ -254,7 +259,7 @@ function injectFaults(faults, random) {
 }
 
 /** Records usher's webhooks.
- * @param {boolean} dropWebhooks Accepts them without telling the shop. */
+ * @param {boolean} dropWebhooks Whether to acknowledge webhooks without delivering them to the shop. */
 function recordWebhooks(dropWebhooks) {
   /** @type {Call[]} */
   const webhooks = [];
@@ -266,7 +271,7 @@ function recordWebhooks(dropWebhooks) {
   return webhooks;
 }
 
-/** Signs it again, as usher does for each attempt. @param {Call} webhook */
+/** Delivers a webhook again with a new timestamp and signature, as usher does for a retry. @param {Call} webhook */
 function redeliver({ headers, body }) {
   const [id, timestamp] = [String(headers["webhook-id"]), String(Math.floor(Date.now() / 1_000))];
   const signature = createHmac("sha256", Buffer.from(WEBHOOK_SECRET.slice(6), "base64")).update(`${id}.${timestamp}.${body}`).digest("base64");
@@ -276,7 +281,7 @@ function redeliver({ headers, body }) {
 
 /** @type {Database | undefined} */
 let providerDatabase;
-/** Totals from the provider's own books, not from the shop's. */
+/** Reads the charged and refunded totals from the payment provider's database, independently of the shop's records. */
 function providerTotals() {
   providerDatabase ??= new Database(join(directory, "provider.db"), "");
   const [{ taken, refunded }] = providerDatabase.all(`SELECT (SELECT total(amount) FROM charges WHERE outcome = 'succeeded') AS taken,
@@ -285,7 +290,8 @@ function providerTotals() {
 }
 
 /**
- * Waits until usher's lists account for all that was charged, nothing is due, and the shop has no work left.
+ * Waits until usher's bookings and refunds add up to the amount charged, every refund is paid, and every order is in a
+ * final state.
  * @param {string} opening
  * @param {number} charged
  * @param {number} booked
@@ -304,7 +310,7 @@ const waitUntilSettled = (opening, charged, booked) => eventually(async () => {
   return new Set(refunds.map((/** @type {any} */ { refund }) => refund));
 });
 
-test(`money taken equals money booked plus money refunded, despite kills and repeats (SEED=${SEED})`, async () => {
+test(`charges equal bookings plus refunds despite crashes and duplicate messages (SEED=${SEED})`, async () => {
   const random = randomFor("faults");
   const faults = FAULTS.map((fault) => ({ fault, rank: random(2 ** 32) })).toSorted((a, b) => a.rank - b.rank).map(({ fault }) => fault);
   const [initialTotals, lossyRound] = [providerTotals(), random(3)];
@@ -334,7 +340,7 @@ test(`money taken equals money booked plus money refunded, despite kills and rep
   }
 });
 
-test("bad input, a free order and a refund that staff have paid move no money", async () => {
+test("invalid requests, a free order and a manually paid refund cause no charge or refund", async () => {
   const opening = "no-money";
   recordWebhooks(false);
   await schedule(opening, ["free", "manual"]);

@@ -1,4 +1,4 @@
-// The shop of examples/shop beside a real usher, in a real browser.
+// Browser tests of examples/shop with a real usher.
 
 import assert from "node:assert/strict";
 import { randomUUID } from "node:crypto";
@@ -26,7 +26,7 @@ after(async () => {
   shopRelay.close();
 });
 
-/** The opening's latest order, once it is in `state`. */
+/** Waits until the opening's latest order is in `state`, and returns the order. */
 const waitForOrder = (opening, state) => eventually(async () => {
   const orders = await (await fetch(`${shop.base}/orders`)).json();
   const latest = orders.findLast((candidate) => candidate.opening === opening);
@@ -34,8 +34,10 @@ const waitForOrder = (opening, state) => eventually(async () => {
   return latest;
 });
 
-/** Keeps a short hold alive while a slow browser gets to the shop: starts a
- * payment that the page is not told of. The returned function ends it. */
+/**
+ * Keeps a short hold from expiring while a slow browser navigates to the shop, by starting a payment that is hidden
+ * from the page. Returns a function that ends the payment.
+ */
 async function startPlaceholderPayment(context, opening) {
   let payment;
   await context.route(/\/holds\/[^/?]+(\?|$)/, async (route) => {
@@ -43,7 +45,7 @@ async function startPlaceholderPayment(context, opening) {
     if (!payment) {
       payment = `${opening}/holds/${new URL(response.url()).pathname.split("/").at(-1)}/payments/${randomUUID()}`;
       await service.operate("PUT", payment, {}, MERCHANT_KEY);
-      // The hold still reaches its short deadline; only its extension is long.
+      // The hold keeps its original short deadline. The longer `hold_for_s` applies only when the hold is extended.
       await service.operate("PATCH", `${opening}/policy`, { hold_for_s: 300 });
     }
     await route.fulfill({ response, json: { ...(await response.json()), paying: false } });
@@ -54,7 +56,7 @@ async function startPlaceholderPayment(context, opening) {
   };
 }
 
-/** A visitor who holds G7 and G8, and is at the shop to pay for them. */
+/** Schedules an opening in which the shop takes payments, and holds G7 and G8 in a new visitor's browser. */
 async function holdTwoSeats(device, policy = {}) {
   const opening = await service.schedule({ opensInS: 1, policy: { payment: "merchant", ...policy }, halls: twoHalls() });
   const context = await newContext(browser, device);
@@ -68,7 +70,7 @@ async function holdTwoSeats(device, policy = {}) {
   return { opening, context, page, endPlaceholderPayment };
 }
 
-/** From usher's page to the shop's, with the seats and their price. */
+/** Follows the link from usher's page to the shop, and waits for the payment form. */
 async function goToPaymentPage(page) {
   await page.click("#held a.main");
   await page.waitForSelector("#cards:not([hidden])");
@@ -76,7 +78,7 @@ async function goToPaymentPage(page) {
 
 const waitForBooking = (page) => page.waitForFunction(() => document.getElementById("bookings")?.textContent.match(/G7|G열 7/));
 
-test("from the lobby through the shop to a discounted booking by bank transfer, and back through a refund", async () => {
+test("a visitor books at a discount by bank transfer, and cancelling refunds the discounted amount", async () => {
   const { opening, context, page } = await holdTwoSeats(DESKTOP, { max_payment_s: 86_400 });
   await page.waitForSelector("#held a.main");
   await assertAccessible(page, "shop-held");
@@ -101,7 +103,7 @@ test("from the lobby through the shop to a discounted booking by bank transfer, 
   await closeContexts(context);
 });
 
-test("who comes back from a card that is declined has the seats still, and pays another way", async () => {
+test("after a declined card, the visitor keeps the hold and can pay with another card", async () => {
   const { opening, context, page } = await holdTwoSeats(PHONE);
   await goToPaymentPage(page);
   const paymentUrl = page.url();
@@ -121,7 +123,7 @@ test("who comes back from a card that is declined has the seats still, and pays 
   await closeContexts(context);
 });
 
-test("a bank that is slower than the hold's time leads to a booking", async () => {
+test("a payment that completes after the hold's original deadline still books the seats", async () => {
   const { opening, context, page, endPlaceholderPayment } = await holdTwoSeats(DESKTOP, { hold_for_s: 5, late_payment_grace_s: 0 });
   await goToPaymentPage(page);
   await endPlaceholderPayment();
@@ -133,7 +135,7 @@ test("a bank that is slower than the hold's time leads to a booking", async () =
   await closeContexts(context);
 });
 
-test("a visitor on the waitlist closes the page, and the shop tells them when a seat comes back", async () => {
+test("the shop notifies a waitlisted visitor who closed the page when a seat becomes available", async () => {
   const policy = { payment: "merchant", only_while_seats_last: true, waitlist_enter_within_s: 3_600, enter_within_s: 3_600 };
   const opening = await service.schedule({ opensInS: 0, policy });
   const { hold } = await joinAndHold(service, opening, ["G6", "G7", "G8"]);

@@ -1,5 +1,5 @@
 // @ts-check
-// The start page, and tickets without a network.
+// Browser tests of the start page, and of saved admission tickets while offline.
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
@@ -13,8 +13,8 @@ import {
 const { service, browser } = await startBrowserAndService();
 
 /**
- * A proxy that can fail in several ways, since a browser's offline mode does not reach its workers. With `release`, it
- * serves the pages under another hash, as after an upgrade.
+ * Starts a proxy that can drop connections or stop responding, because the browser's offline mode does not affect
+ * service workers. Setting `release` serves the pages under that version hash, as after an upgrade.
  * @param {import("node:test").TestContext} t
  */
 async function startFlakyProxy(t) {
@@ -42,7 +42,11 @@ async function startFlakyProxy(t) {
   });
 }
 
-/** Waits until the worker has stored the page with exactly one release, and returns that. @param {Page} page */
+/**
+ * Waits until the service worker has cached the page with the files of exactly one release, other than
+ * `previousRelease`. Returns that release's version hash.
+ * @param {Page} page
+ */
 function waitForCachedRelease(page, previousRelease = "") {
   /** @type {string[]} */
   let urls = [];
@@ -53,7 +57,7 @@ function waitForCachedRelease(page, previousRelease = "") {
   });
 }
 
-test("a ticket is listed at / and survives an offline reload and an upgrade, but not its cancellation", async (t) => {
+test("a saved ticket is listed at /, works offline after an upgrade, and is voided on cancellation", async (t) => {
   const [proxy, opening] = await Promise.all([startFlakyProxy(t), service.schedule({ opensInS: 0, titles: { ko: "노던 라이츠" }, policy: { enter_within_s: 900, stay_for_s: 900, hold_for_s: 900 } })]);
   await waitForState(service, opening, "", "open");
   const context = await newContext(browser, { ...PHONE, viewport: { width: 390, height: 664 } });
@@ -102,7 +106,7 @@ test("a ticket is listed at / and survives an offline reload and an upgrade, but
   await closeContexts(context);
 });
 
-test("/ lists the openings that are not closed with state, time and poster, or says why it lists none", async () => {
+test("the start page lists unclosed openings with state, time and poster, or says why it is empty", async () => {
   const context = await newContext(browser, { ...DESKTOP, timezoneId: "Asia/Seoul" });
   await stubPoster(context);
   const page = await context.newPage();

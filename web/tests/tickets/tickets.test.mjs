@@ -1,4 +1,4 @@
-// The ticket after the booking: sent to another device, and found there.
+// Browser tests of admission tickets after booking: sharing by link, cancellation and seat changes.
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
@@ -12,7 +12,7 @@ const { service, browser } = await startBrowserAndService();
 const titles = { ko: "노던 라이츠" };
 const textOf = (page, id) => page.textContent(`#${id}`);
 
-/** Books G7, and has the link to the ticket copied. */
+/** Books seat G7 and copies the ticket's share link to the clipboard. */
 async function bookAndCopyLink(context, opening) {
   const page = await openPage(context, `${service.base}/openings/${opening}`);
   await waitForScene(page, "open");
@@ -25,7 +25,7 @@ async function bookAndCopyLink(context, opening) {
   return { page, link: await page.evaluate(() => navigator.clipboard.readText()) };
 }
 
-test("a ticket that was sent to another device is there, in its language, and gone when it is cancelled", async () => {
+test("a shared ticket opens on another device in that device's language, and shows a cancellation", async () => {
   const opening = await service.schedule({ opensInS: 1, policy: { cancel_until_s: 3_600 }, titles });
   const [buyerContext, friendContext] = [await newContext(browser, DESKTOP), await newContext(browser, PHONE)];
   await buyerContext.grantPermissions(["clipboard-read", "clipboard-write"]);
@@ -45,7 +45,7 @@ test("a ticket that was sent to another device is there, in its language, and go
   await closeContexts(buyerContext, friendContext);
 });
 
-test("a link that is no ticket's says so", async () => {
+test("an invalid ticket link shows an error message", async () => {
   const opening = await service.schedule({ opensInS: 600 });
   const context = await newContext(browser, DESKTOP);
   const page = await openPage(context, `${service.base}/openings/${opening}#ticket=eyJhbGciOiJub25lIn0.e30.`);
@@ -54,7 +54,7 @@ test("a link that is no ticket's says so", async () => {
   await closeContexts(context);
 });
 
-test("an open page shows the house's seats that go on sale and those that are added, and a ticket its new seat", async () => {
+test("the seat map shows released house seats and added seats live, and a ticket shows a seat move", async () => {
   const seating = (...ids) => ({ name: "Hall", zones: [{ rows: [{ row_number: "G", seats: ids.map((id) => ({ seat_guid: id })) }] }] });
   const halls = { plans: { hall: seating("G6", "G7") }, details: { hall: { kinds: { G6: "house" } } } };
   const opening = await service.schedule({ opensInS: 1, halls });

@@ -1,5 +1,5 @@
 // @ts-check
-// Refused joins and the ways in that the page offers: a place behind the draw, sign-in, and a later phase.
+// Tests what the page offers after a refused join: joining after the draw, signing in, or waiting for a later phase.
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
@@ -11,7 +11,7 @@ import {
 /** @typedef {import("playwright-core").Page} Page */
 
 const LONG_DEADLINES = { enter_within_s: HOUR_S, stay_for_s: HOUR_S, hold_for_s: HOUR_S, away_after_s: HOUR_S };
-// A file of usher's stands in for the organiser's sign-in page.
+// A static file served by usher substitutes for the organiser's sign-in page.
 const { service, browser } = await startBrowserAndService((base) => ({
   USHER_PAGES__SIGN_IN_URL: `${base}/web/shared/icon.svg?opening={opening}&language={language}`,
 }));
@@ -19,7 +19,7 @@ const { service, browser } = await startBrowserAndService((base) => ({
 const clickAction = (/** @type {Page} */ page, /** @type {string} */ action) => page.click(`[data-does=${action}]:not([aria-disabled=true]):visible`);
 const waitForAnnouncement = (/** @type {Page} */ page, /** @type {string} */ hasText) => page.locator("#live", { hasText }).waitFor({ state: "attached" });
 
-test("a visitor over the source limit waits for a place behind the draw, also across a reload", async () => {
+test("a visitor over the source limit joins automatically after the draw, even after a reload", async () => {
   const opening = await service.schedule({ opensInS: HOUR_S / 2, policy: { ...LONG_DEADLINES, max_per_source: 1, max_per_source_after_draw: 2 } });
   await joinQueue(service, opening);
   const context = await newContext(browser, { viewport: { width: 390, height: 664 }, locale: "ko-KR", reducedMotion: "reduce" });
@@ -36,7 +36,7 @@ test("a visitor over the source limit waits for a place behind the draw, also ac
   await closeContexts(context);
 });
 
-test("a presale says when the next phase starts, and a customer who books signs in again for more", async () => {
+test("a presale refusal names the next phase, and a buyer can sign in again to book more seats", async () => {
   const phases = [{ starts_at: inHours(0.5), join: "claim" }];
   const opening = await service.schedule({ opensInS: 0, policy: { ...LONG_DEADLINES, join: "claim", groups: ["fan-club"], max_seats: 3, rejoin: true, phases } });
   const context = await newContext(browser, { ...DESKTOP, reducedMotion: "reduce" });
@@ -50,7 +50,7 @@ test("a presale says when the next phase starts, and a customer who books signs 
   await clickAction(page, "join");
   await waitForAnnouncement(page, "with presale access can get in line. The next sales phase starts on");
   await assertAccessible(page, "presale-desktop");
-  // What a phase does when it starts.
+  // Makes the same policy change that the start of the next phase would make.
   await service.operate("PATCH", `${opening}/policy`, { groups: [], phases: [] });
   await clickAction(page, "join");
   await waitForScene(page, "claim-needed");

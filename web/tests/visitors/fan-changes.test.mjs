@@ -1,5 +1,6 @@
 // @ts-check
-// Ticket types, slow payments, the picker of showings and blocked site data. Staff actions are in fan-states.test.mjs.
+// Browser tests of ticket types, delayed payments, the showing picker and blocked browser storage. fan-states.test.mjs
+// covers staff actions.
 
 import assert from "node:assert/strict";
 import { randomUUID } from "node:crypto";
@@ -17,10 +18,10 @@ const { service, browser } = await startBrowserAndService({
   USHER_PAGES__PAYMENT_URL: "https://shop.example/pay?hold={hold}&total={total}",
 });
 
-/** Waits until visible text is there.
+/** Waits until a visible element that matches `selector` contains `text`.
  * @type {(page: Page, selector: string, text: string) => Promise<void>} */
 const waitForVisibleText = (page, selector, text) => page.locator(selector, { hasText: text }).locator("visible=true").first().waitFor();
-/** The visitor returns to the tab, which saves waiting for the page's next poll. */
+/** Simulates a return to the tab, which makes the page refresh at once instead of at its next poll. */
 const returnToTab = (/** @type {Page} */ page) => page.evaluate(() => document.dispatchEvent(new Event("visibilitychange")));
 
 function hallsWithVenue() {
@@ -38,7 +39,7 @@ async function openSeatWindow(context, opening) {
   return page;
 }
 
-test("ticket types are chosen per seat and keep their price, and a fan whose showing is cancelled gets in line again", async () => {
+test("per-seat ticket types keep their held price, and a fan can rejoin after a cancelled showing", async () => {
   const opening = await service.schedule({ opensInS: 1, policy: { cancel_until_s: 3_600, hold_for_s: 900, stay_for_s: 900 }, halls: hallsWithVenue(), poster: POSTER_URL });
   const context = await newContext(browser, SMALL_PHONE);
   await stubPoster(context);
@@ -92,7 +93,7 @@ test("ticket types are chosen per seat and keep their price, and a fan whose sho
   await closeContexts(context);
 });
 
-test("seats wait for a slow payment after the visitor has left, and the booking is found later", async () => {
+test("a hold with a pending payment survives leaving, and the booking appears once it is paid", async () => {
   const opening = await service.schedule({ opensInS: 1, policy: { payment: "merchant", max_payment_s: 259_200 }, halls: hallsWithVenue() });
   const context = await newContext(browser, DESKTOP);
   const page = await openSeatWindow(context, opening);
@@ -121,7 +122,7 @@ test("seats wait for a slow payment after the visitor has left, and the booking 
   await closeContexts(context);
 });
 
-test("a showing is picked by venue, date and time, with its seats left, and stays picked when it is cancelled", async () => {
+test("the picker filters showings, shows availability, and keeps a cancelled showing selected", async () => {
   const { plans, details } = twoHalls();
   Object.assign(details.small, { kinds: { A1: "house", A2: "house", A3: "house" } });
   const showings = [["Seoul", "Lumen Gangnam"], ["Busan", "Lumen Haeundae"]].flatMap(([region, venue]) => [24, 27, 48, 51, 72].map((hours) => (
@@ -146,10 +147,10 @@ test("a showing is picked by venue, date and time, with its seats left, and stay
   await closeContexts(context);
 });
 
-test("a browser that blocks site data gets live news, and is told that a reload loses the place", async () => {
+test("with site data blocked, the page gets live updates and warns that a reload loses the place", async () => {
   const opening = await service.schedule({ opensInS: 1_800 });
   const context = await newContext(browser, DESKTOP);
-  // What Chromium does when all cookies are blocked.
+  // Simulates Chromium with all cookies blocked: localStorage and Web Locks throw a SecurityError.
   await context.addInitScript(() => {
     const securityError = () => new DOMException("Access is denied", "SecurityError");
     Object.defineProperty(window, "localStorage", { get() { throw securityError(); } });
@@ -166,11 +167,11 @@ test("a browser that blocks site data gets live news, and is told that a reload 
   await closeContexts(context);
 });
 
-test("seats left follow holds, leave out house seats and cancelled showings, and do not change the list's version", async () => {
+test("`seats_left` excludes held, house and cancelled seats, and holds keep `showings_version`", async () => {
   const opening = await service.schedule({ opensInS: 1_800, halls: twoHalls() });
   const listShowingsAfter = async (/** @type {{as_of: string}} */ { as_of: asOf }) => pollOpening(service, opening, `/showings?seats_left=true&after=${asOf}`);
   const createHold = (/** @type {string} */ showing, /** @type {string[]} */ seats) => service.operate("PUT", `${opening}/holds/${randomUUID()}`, { showing, seats });
-  // Of the large hall's 216 seats one is blocked, and A3 is the house's.
+  // Of the large hall's 216 seats, one is blocked and one (A3) is a house seat, which is not on public sale.
   const afterFirstHold = await listShowingsAfter(await createHold("late", ["A1", "A2"]));
   assert.deepEqual(afterFirstHold.seats_left, { evening: 214, late: 22 });
   const afterSecondHold = await listShowingsAfter(await createHold("evening", ["G7"]));

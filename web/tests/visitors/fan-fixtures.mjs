@@ -1,5 +1,5 @@
 // @ts-check
-// One fan in every state, each in a tab, for the state table.
+// Fixtures for fan-states.test.mjs: creates one fan in each state, and checks what a fan's page shows.
 
 import { randomUUID } from "node:crypto";
 import { isDeepStrictEqual } from "node:util";
@@ -12,11 +12,11 @@ import {
  *
  * @typedef {object} Expected
  * @property {string} scene
- * @property {string} controls The controls on offer, in the order of `CONTROLS`.
- * @property {string[]} notices Both visible and in a live region.
- * @property {string} announcement In a live region.
- * @property {string[]} visibleTexts Visible.
- * @property {string[]} hiddenTexts Not visible.
+ * @property {string} controls The names of the visible controls, separated by spaces, in the order of `CONTROLS`.
+ * @property {string[]} notices Texts that must be both visible and in an ARIA live region.
+ * @property {string} announcement Text that must be in an ARIA live region.
+ * @property {string[]} visibleTexts Texts that must be visible.
+ * @property {string[]} hiddenTexts Texts that must not be visible.
  */
 
 const [BOOKING_COMPLETE, BOOKING_CANCELLED] = ["Your booking is complete.", "This booking was cancelled."];
@@ -25,8 +25,12 @@ const CONTROLS = {
   release: "#held [name^=release]", code: ".code",
 };
 
-/** Takes a fan through the API as far as `steps` go. Returns what their device would have stored.
- * @param {any} service @param {string} opening @param {{targetState?: string, enters?: boolean, holds?: string[][]}} steps */
+/**
+ * Joins through the API, and optionally enters and holds seats. Returns the data that the fan's browser would have
+ * stored.
+ * @param {any} service @param {string} opening
+ * @param {{targetState?: string, enters?: boolean, holds?: string[][]}} steps
+ */
 async function createFan(service, opening, { targetState = "admitted", holds = [], enters = holds.length > 0 }) {
   const { secret, ticket, send } = visitorClient(service, opening);
   const ticketPath = `tickets/${ticket}`;
@@ -38,7 +42,11 @@ async function createFan(service, opening, { targetState = "admitted", holds = [
   return { opening, ticketPath, secret, holdRecords, leave: () => send("DELETE", `${ticketPath}/entry`) };
 }
 
-/** Two openings, one open and one with a lobby, and their fans. No deadline can pass during a test. @param {any} service */
+/**
+ * Creates one open opening and one still in its lobby, with a fan in each state. All deadlines are longer than a test
+ * run.
+ * @param {any} service
+ */
 export async function createSale(service) {
   const { plans, details } = oneSmallHall();
   const showings = [["evening", 24], ["late", 27]].map(([showing, hours]) => ({ showing, title: "Hall 2", venue: "Lumen Hongdae", plan: "small", starts_at: inHours(Number(hours)) }));
@@ -64,7 +72,8 @@ export async function createSale(service) {
   return { opening, lobbyOpening, booking: `${opening}/bookings/${booking}`, fans };
 }
 
-/** Runs in the page. @param {Record<string, string>} controls */
+/** Runs in the browser, and returns the current scene, visible controls, visible text and live region text.
+ * @param {Record<string, string>} controls */
 function readPageState(controls) {
   const visible = (/** @type {string} */ selector) => /** @type {HTMLElement[]} */ ([...document.querySelectorAll(selector)]).filter((element) => element.checkVisibility());
   const text = (/** @type {string} */ selector) => visible(selector).map(({ innerText }) => innerText).join("\n");
@@ -76,7 +85,8 @@ function readPageState(controls) {
   };
 }
 
-/** Waits until the page is as expected. @param {Page} page @param {Expected} expected @param {string} label */
+/** Waits until the page has the expected scene, controls and texts. `label` identifies the check in a failure.
+ * @param {Page} page @param {Expected} expected @param {string} label */
 export async function waitForPageState(page, { scene, controls, notices, announcement, visibleTexts, hiddenTexts }, label) {
   const expected = { scene, controls, notVisible: [], notAnnounced: [], unexpected: [] };
   let lastState = {};

@@ -1,5 +1,5 @@
 // @ts-check
-// What the visitors' pages work out by themselves: prices on offer, seat names, and scenes.
+// Unit tests of the visitor pages' logic: price options, seat names, and the choice of screen ("scene").
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
@@ -30,7 +30,7 @@ test("a showing overrides the plan's prices key by key, and its ticket types as 
   assert.deepEqual(offerLabels(new Fares(plan, { seat_prices: { G1: krw(0) }, ticket_types: [] }), "G1", "Prime"), ["Adult 0", "Youth 0"]);
 });
 
-test("a seat without a category has no price, and one without a number is not called by its UUID", () => {
+test("a seat without a category has no price, and an unnumbered seat is not labelled with its UUID", () => {
   const seats = [{ seat_guid: "a", seat_number: "10", category: "Prime" }, { seat_guid: "b", seat_number: "11", category: "" }, { seat_guid: "0b0e7a0c-1111-4222-8333-444444444444", category: "Prime" }];
   const seating = { name: "Hall", categories: [{ name: "Prime" }], zones: [{ name: "", rows: [{ row_number: "K", seats }] }] };
   const hall = new Hall({ seating, front: null, details: { kinds: {}, blocked: {}, category_prices: { Prime: krw(27) } } });
@@ -38,7 +38,7 @@ test("a seat without a category has no price, and one without a number is not ca
   assert.deepEqual([seatList("en", hall.seats), seatList("ko", hall.seats.slice(0, 2))], ["K10, K11, and K3", "K열 10, 11번"]);
 });
 
-test("a showing's time has its weekday and end, and names the zone unless it is the venue's and the device's", () => {
+test("a showing's time includes weekday and end, and omits the zone only if venue and device share it", () => {
   process.env.TZ = "Asia/Seoul";
   const showing = { showing: "s", title: "", plan: "", starts_at: "2035-12-24T10:00:00Z", ends_at: "2035-12-24T12:10:00Z" };
   assert.equal(period("ko", { ...showing, time_zone: "Asia/Seoul" }), "2035.12.24(월) 19:00–21:10");
@@ -50,7 +50,7 @@ const atHour = (/** @type {number} */ hour) => new Date(hour * 3_600_000).toISOS
 /** @returns {any} */
 const sceneFor = (/** @type {object} */ model) => scene({ status: { state: "open", title: "Film", closes_at: atHour(2), serving_number: 0, rules: {} }, served: 0, ...model }, en.page, "en", 0);
 
-test("the scene follows the seats once the queue ticket is over, and a cancelled event replaces the queue", () => {
+test("after a queue ticket ends the screen reflects the booking, and a cancelled event overrides the queue", () => {
   for (const state of ["done", "left", "spent"]) {
     const ticket = { state };
     assert.equal(sceneFor({ ticket, awaitsPayment: true }).name, "paying", state);
@@ -63,7 +63,7 @@ test("the scene follows the seats once the queue ticket is over, and a cancelled
   }
 });
 
-test("neither the estimate nor the chance promises what cannot happen", () => {
+test("the wait estimate respects the closing time, and the seat chance ignores an unavailable showing", () => {
   const waitingScene = (/** @type {number} */ expectedHours, overrides = {}) => sceneFor({
     ticket: { state: "waiting", number: 9, position: 9, ahead: 8, chance: 1, eta: { early: atHour(expectedHours / 2), expected: atHour(expectedHours), late: atHour(expectedHours * 3) } }, ...overrides,
   });
@@ -76,7 +76,7 @@ test("neither the estimate nor the chance promises what cannot happen", () => {
 
 const offeredActions = (/** @type {object} */ model) => [sceneFor(model).action?.does, sceneFor(model).second?.does].filter(Boolean).join(" ");
 
-test("a refusal offers only the ways in that exist", () => {
+test("after a refused join, the page offers only the actions that can succeed", () => {
   assert.equal(offeredActions({ refused: "source-limit", canSignIn: true, mayDefer: true }), "signIn defer");
   assert.equal(offeredActions({ refused: "source-limit" }), "join");
   assert.equal(offeredActions({ refused: "source-blocked" }), "");
@@ -85,7 +85,7 @@ test("a refusal offers only the ways in that exist", () => {
   assert.equal(offeredActions({ refused: "already-served", canSignIn: true }), "");
 });
 
-test("a customer can get in line again under the limit, with a fresh claim if they had one, unless they were removed", () => {
+test("a buyer under the seat limit can rejoin, with a new claim if signed in, but not after removal", () => {
   const customer = { status: { state: "open", title: "Film", rules: { rejoin: true } }, ticket: { state: "done" }, booked: true, room: 1 };
   const member = { ...customer, wasSignedIn: true, canSignIn: true };
   assert.deepEqual([customer, { ...customer, room: 0 }, member, { ...member, hasClaim: true }, { ...member, canSignIn: false }].map(offeredActions), ["again", "", "signIn", "again", ""]);
@@ -95,7 +95,7 @@ test("a customer can get in line again under the limit, with a fresh claim if th
   assert.equal(offeredActions({ ...member, ticket: { state: "spent" }, booked: false, removedFor: "Resale" }), "");
 });
 
-test("a refusal ends when its phase starts, but not when that is postponed", () => {
+test("a presale refusal is cleared when the next phase starts, but not if the phase is postponed", () => {
   const refusal = new Refusal({ remember() {}, recall: () => null, forget() {} }, () => assert.fail("joined unasked"));
   const refusalAt = (/** @type {number} */ nowHour, /** @type {number} */ nextPhaseHour) => {
     refusal.follow({ state: "open", server_time: atHour(nowHour), rules: { next_phase_at: atHour(nextPhaseHour) } });
@@ -106,7 +106,7 @@ test("a refusal ends when its phase starts, but not when that is postponed", () 
   assert.deepEqual([refusalAt(0.5, 2), refusalAt(2, 2), refusalAt(2, 5)], ["not-in-group", "not-in-group", null]);
 });
 
-test("a section shows the lines that fit, and no label covers another", () => {
+test("a section's label shows only the lines that fit, and labels do not overlap", () => {
   const lines = ["A1", "₩132,000", "498 left"];
   const areas = [[0, 80, 40], [100, 80, 28], [200, 30, 40], [300, 8, 8], [308, 8, 8]].map(([x, width, height]) => ({ x, y: 0, width, height }));
   assert.deepEqual(fitted(areas.map((area) => ({ area, lines }))).map(({ length }) => length), [3, 2, 1, 1, 0]);

@@ -1,6 +1,6 @@
 // @ts-check
-// The state table: every fan state against every staff action, live and after a reload, on screen and for screen readers.
-// Every fan is checked after every action. A fan whom a row does not name must stay as before.
+// A table-driven test of every fan state against every staff action: live and after a reload, on screen and for screen
+// readers. Every fan is checked after every action. The page of a fan whom an action does not list must not change.
 
 import assert from "node:assert/strict";
 import { before, test } from "node:test";
@@ -12,16 +12,20 @@ import { createSale, waitForPageState } from "./fan-fixtures.mjs";
 /**
  * @typedef {import("./fan-fixtures.mjs").Expected} Expected
  * @typedef {Awaited<ReturnType<typeof createSale>>} Sale
- * @typedef {Partial<Expected> & {resetTexts?: boolean}} Cell Adds to the earlier texts, unless `anew`.
+ * @typedef {Partial<Expected> & {resetTexts?: boolean}} Cell
+ *   A change to a fan's expected page. Its texts are added to the earlier ones, unless `resetTexts` is set.
  *
  * @typedef {object} Row
- * @property {(controlOpening: Sale) => Promise<any>} perform
- * @property {Record<string, Cell>} cells By fans' names, separated by spaces.
- * @property {boolean} [isPolled] Pages learn of it when the fan returns to the tab, or within 30 seconds.
+ * @property {(sale: Sale) => Promise<any>} perform
+ * @property {Record<string, Cell>} cells The expected changes, keyed by space-separated fan names.
+ * @property {boolean} [isPolled] The change is not pushed: pages see it on tab focus or within 30 seconds.
  */
 
-/** `absent` has a slow payment like `paying`, but has the page open only for reloads. `friend` has a link to `booked`'s ticket.
- * @type {Record<string, Cell>} */
+/**
+ * Each fan's expected page before any staff action. `absent` has a pending payment like `paying`, but keeps the page
+ * closed except for the reload checks. `friend` opens a shared link to the ticket of `booked`.
+ * @type {Record<string, Cell>}
+ */
 const INITIAL_STATES = {
   browsing: { scene: "open", controls: "join", visibleTexts: ["Lumen Hongdae"] },
   lobby: { scene: "lobby", visibleTexts: ["Lumen Hongdae"] },
@@ -112,7 +116,7 @@ const STAFF_ACTIONS = {
     },
   },
   "remove the visitors": {
-    // From the back, so that nobody moves up.
+    // Removes visitors from the back of the queue first, so that no removal admits another visitor.
     perform: async ({ fans: { lobby, waiting, called, choosing, holding, booked } }) => {
       await assert.rejects(service.operate("DELETE", `${booked.opening}/${booked.ticketPath}?reason=Booked`), /: 410 /);
       let response;
@@ -144,7 +148,7 @@ const STAFF_ACTIONS = {
     cells: { friend: { resetTexts: true, scene: "done", controls: "code" } },
   },
   close: {
-    // A hold can still be paid for.
+    // Fans with a hold see no change, because a hold can still be paid for after the opening closes.
     perform: inBothOpenings("POST", "close"),
     cells: { "browsing lobby waiting called choosing": { resetTexts: true, scene: "closed", controls: "", notices: ["Ticket sales have ended"] } },
   },
@@ -158,7 +162,10 @@ const STAFF_ACTIONS = {
   },
 };
 
-/** Actions whose effects add up share a reload. Those that exclude each other need a sale each. */
+/**
+ * Each scenario uses a new sale, because some actions exclude each other. The actions in one inner list have cumulative
+ * effects, and share one reload check.
+ */
 const SCENARIOS = {
   "an event that changes and is then cancelled": [
     ["message", "postpone", "relocate", "reprice", "move", "pause"], ["resume", "cancel the showing"], ["cancel the event"], ["sell the showing again"],
@@ -171,7 +178,7 @@ const SCENARIOS = {
 
 before(async () => {
   context = await newContext(browser, { viewport: { width: 390, height: 664 }, locale: "en-US", reducedMotion: "reduce", serviceWorkers: "block" });
-  // Each tab is a device of its own, at a fraction of a browser context's cost.
+  // Maps localStorage to sessionStorage, so that each tab acts as a separate device without the cost of a context.
   await context.addInitScript(() => Object.defineProperty(window, "localStorage", { get: () => sessionStorage }));
   for (const name of FANS) tabs[name] = await context.newPage();
 });
@@ -187,7 +194,7 @@ function applyCells(expected, cells) {
 }
 
 for (const [scenario, rounds] of Object.entries(SCENARIOS)) {
-  test(`every fan's page stays true through ${scenario}`, async () => {
+  test(`every fan's page shows the correct state during ${scenario}`, async () => {
     const sale = await createSale(service);
     /** @type {Record<string, Expected>} */
     const expected = Object.fromEntries(FANS.map((name) => [name, { scene: "", controls: "", announcement: "", notices: [], visibleTexts: [], hiddenTexts: [] }]));

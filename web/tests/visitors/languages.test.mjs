@@ -1,4 +1,4 @@
-// Each language says all that the others say.
+// Checks that every language file has the same messages as the English one.
 
 import assert from "node:assert/strict";
 import { readdirSync } from "node:fs";
@@ -7,11 +7,11 @@ import { test } from "node:test";
 const folder = new URL("../../languages/", import.meta.url);
 const translations = Object.fromEntries(await Promise.all(readdirSync(folder).map(async (file) => [file.replace(".js", ""), (await import(new URL(file, folder))).default])));
 
-/** Everything that is said, by its place, and how many facts it takes. */
+/** Flattens nested messages into [dotted key, message] pairs. */
 const flatten = (messages, prefix = "") => Object.entries(messages).flatMap(([key, value]) => (typeof value === "object" ? flatten(value, `${prefix}${key}.`) : [[`${prefix}${key}`, value]]));
 
 for (const tag of Object.keys(translations)) {
-  test(`${tag} says everything that English says, of the same facts`, () => {
+  test(`${tag} has the same message keys and parameter counts as English`, () => {
     const english = new Map(flatten(translations.en));
     const translated = new Map(flatten(translations[tag]));
     assert.deepEqual([...translated.keys()].sort(), [...english.keys()].sort());

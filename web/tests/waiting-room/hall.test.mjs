@@ -1,4 +1,4 @@
-// The hall that people see while they wait, in a real browser.
+// Browser tests of the seat map that the waiting room shows, and of the steps from there to a ticket.
 
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
@@ -15,7 +15,7 @@ const { service, browser } = await startBrowserAndService();
 
 const openingUrl = (opening) => `${service.base}/openings/${opening}`;
 
-/** How a hall of rows of five, nine and five seats shows a text. */
+/** Draws `text` with the lit seats of a hall whose rows have blocks of five, nine and five seats. Returns ASCII art. */
 function renderInSeats(text, rows = 11) {
   const hall = {
     left: 0, gap: 25,
@@ -26,7 +26,7 @@ function renderInSeats(text, rows = 11) {
   return litSeats && hall.rows.slice(1, 10).map((_, row) => Array.from({ length: 21 }, (_, x) => cellChar(row + 1, x)).join(""));
 }
 
-test("a figure is set of the hall's own seats, and no sign crosses an aisle", () => {
+test("digits are drawn with lit seats, and no digit crosses an aisle", () => {
   assert.deepEqual(renderInSeats("412"), [
     "...#. ....#.... .###.",
     "..##. ...##.... #...#",
@@ -43,7 +43,7 @@ test("a figure is set of the hall's own seats, and no sign crosses an aisle", ()
   assert.equal(renderInSeats("7", 8), null, "nor in so few rows");
 });
 
-test("the hall counts down in lights, shows the number that was drawn, and then what is left", async () => {
+test("the waiting room's seat map shows the countdown, then the drawn number, then the seats left", async () => {
   const opening = await service.schedule({ opensInS: 58, policy: { capacity: 1 }, halls: twoHalls() });
   const [otherContext, context] = [await newContext(browser, DESKTOP), await newContext(browser, TOUCH_PHONE)];
   const pages = [await openPage(otherContext, openingUrl(opening)), await openPage(context, openingUrl(opening))];
@@ -60,7 +60,7 @@ test("the hall counts down in lights, shows the number that was drawn, and then 
   assert.equal(await waitingPage.textContent("#figure"), "2");
   await waitingPage.waitForSelector("#lights .cheer");
   await assertAccessible(waitingPage, "drawn");
-  // Whoever does not go on by themselves is taken there soon.
+  // The page leaves the draw result by itself after a short time, so click only if it is still shown.
   await waitingPage.evaluate(() => document.body.dataset.scene === "drawn" && document.getElementById("main-action").click());
   await waitForScene(waitingPage, "waiting");
   const seatsLeftText = () => waitingPage.textContent("#hall-aside");
@@ -73,7 +73,7 @@ test("the hall counts down in lights, shows the number that was drawn, and then 
   await closeContexts(otherContext, context);
 });
 
-test("who said where they would like to sit has the seats by one tap on their turn", async () => {
+test("a visitor who chose seat preferences while waiting holds matching seats with one tap", async () => {
   const opening = await service.schedule({ opensInS: 1, halls: twoHalls() });
   const context = await newContext(browser, TOUCH_PHONE);
   const page = await openPage(context, openingUrl(opening));
@@ -94,7 +94,7 @@ test("who said where they would like to sit has the seats by one tap on their tu
   await closeContexts(context);
 });
 
-test("a category without seats says so while others have some", async () => {
+test("a category is marked sold out while other categories still have seats", async () => {
   const opening = await service.schedule({ opensInS: 1, policy: { max_seats: 24 }, halls: twoHalls() });
   const context = await newContext(browser, DESKTOP);
   const page = await openPage(context, openingUrl(opening));
@@ -111,7 +111,7 @@ test("a category without seats says so while others have some", async () => {
   await closeContexts(context);
 });
 
-test("a large hall opens as sections with what they cost and what is left, and a section as its seats", async () => {
+test("a large hall shows sections with price and availability, and opening a section shows its seats", async () => {
   const opening = await service.schedule({ opensInS: 1, halls: largeHall() });
   const context = await newContext(browser, DESKTOP);
   const page = await openPage(context, openingUrl(opening));
@@ -126,7 +126,7 @@ test("a large hall opens as sections with what they cost and what is left, and a
   await page.keyboard.press("Enter");
   await page.waitForSelector("#map [data-seat='1-6-1'][data-state=free]", { state: "attached" });
   assert.equal(await page.locator("#map [data-seat]").count(), 800);
-  // The row before is in the section beside it.
+  // The previous row belongs to another section, so the arrow key must switch sections.
   await page.locator("[data-seat='1-6-20']").focus();
   await page.keyboard.press("ArrowUp");
   await page.waitForFunction(() => document.activeElement?.dataset.seat === "1-5-20");
@@ -138,7 +138,7 @@ test("a large hall opens as sections with what they cost and what is left, and a
   await closeContexts(context);
 });
 
-test("the ticket can be kept as a file that opens without a network", async () => {
+test("a downloaded ticket file opens offline", async () => {
   const opening = await service.schedule({ opensInS: 1, halls: twoHalls() });
   const context = await newContext(browser, DESKTOP);
   const page = await openPage(context, openingUrl(opening));

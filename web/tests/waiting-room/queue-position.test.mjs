@@ -1,4 +1,4 @@
-// A place in line that nobody loses by a tap too many, and a position that is true.
+// Browser tests of the queue page's robustness: reloads, double taps, plain HTTP and unsupported browsers.
 
 import assert from "node:assert/strict";
 import { randomBytes } from "node:crypto";
@@ -11,7 +11,7 @@ import {
 const { service, browser } = await startBrowserAndService();
 
 const openingUrl = (opening) => `${service.base}/openings/${opening}`;
-/** So many get in line before whoever comes next. */
+/** Adds `count` visitors to the queue. */
 const fillQueue = async (opening, count) => {
   for (let i = 0; i < count; i += 1) {
     const response = await fetch(`${service.base}/v1/openings/${opening}/tickets/${randomBytes(32).toString("hex")}`, { method: "PUT" });
@@ -19,7 +19,7 @@ const fillQueue = async (opening, count) => {
   }
 };
 
-test("a reload shows the true position at once, however far the line has come", async () => {
+test("a reload shows the correct queue position immediately, after others have been admitted", async () => {
   const opening = await service.schedule({ opensInS: 1, policy: { capacity: 10, enter_within_s: 600 } });
   await waitForState(service, opening, "", "open");
   await fillQueue(opening, 30);
@@ -34,7 +34,7 @@ test("a reload shows the true position at once, however far the line has come", 
   await closeContexts(context);
 });
 
-test("a double tap enters, and neither leaves nor picks another showing", async () => {
+test("a double tap on the enter button enters the seat window and triggers no second action", async () => {
   const opening = await service.schedule({ opensInS: 1 });
   await waitForState(service, opening, "", "open");
   const context = await newContext(browser, { ...PHONE, locale: "en-US" });
@@ -52,10 +52,10 @@ test("a double tap enters, and neither leaves nor picks another showing", async 
   await closeContexts(context);
 });
 
-test("who was to load the seats later has them as soon as their turn comes", async () => {
+test("a page that deferred loading the seats loads them as soon as the visitor is admitted", async () => {
   const opening = await service.schedule({ opensInS: 600 });
   const context = await newContext(browser, DESKTOP);
-  // Its own moment is the last one: after twenty seconds.
+  // Makes the page choose its longest random delay for loading the seats, 20 seconds.
   await context.addInitScript(() => { Math.random = () => 0.999; });
   await disableLongTimers(context, 15_000);
   const page = await openPage(context, openingUrl(opening));
@@ -68,7 +68,7 @@ test("who was to load the seats later has them as soon as their turn comes", asy
   await closeContexts(context);
 });
 
-test("over plain http, by a name of the network, people get in and hold seats as elsewhere", async () => {
+test("a visitor can enter and hold seats over plain HTTP, outside a secure context", async () => {
   const opening = await service.schedule({ opensInS: 1 });
   await waitForState(service, opening, "", "open");
   const context = await newContext(browser, DESKTOP);
@@ -81,7 +81,7 @@ test("over plain http, by a name of the network, people get in and hold seats as
   await closeContexts(context);
 });
 
-test("a browser that cannot run the page's scripts says so", async () => {
+test("a browser that cannot run the page's scripts shows a fallback notice", async () => {
   const opening = await service.schedule({ opensInS: 600 });
   const context = await newContext(browser, PHONE);
   await context.route(/\/web\/.*\.js$/, (route) => route.fulfill({ contentType: "text/javascript", body: "what no browser knows" }));
@@ -96,7 +96,7 @@ test("a browser that cannot run the page's scripts says so", async () => {
   await closeContexts(context);
 });
 
-test("a phone shows a notification by a worker, which the page may start", async () => {
+test("the page can register a service worker and show a notification through it on a phone", async () => {
   const opening = await service.schedule({ opensInS: 600 });
   const context = await newContext(browser, PHONE);
   await context.grantPermissions(["notifications"]);

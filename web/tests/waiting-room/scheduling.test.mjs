@@ -1,13 +1,13 @@
-// When the pages of a large crowd make their requests, and how soon they learn of a turn.
+// Tests when the pages of a large simulated crowd send requests, and how soon they detect admission.
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { SimulatedCrowd, UNCACHEABLE_KINDS } from "./simulated-crowd.mjs";
 
-/** Timers of the virtual clock are this late at most, twice over. */
+/** Tolerance for the virtual clock, which can delay each of two consecutive timers by up to one 50 ms tick. */
 const ROUNDING_MS = 100;
 
-/** A crowd that has joined the lobby. */
+/** Returns a simulated crowd in which every visitor has joined the lobby. */
 async function crowdInLobby(t, options) {
   const crowd = new SimulatedCrowd({ size: 100_000, sample: 200, ...options });
   t.after(() => crowd.stop());
@@ -15,7 +15,7 @@ async function crowdInLobby(t, options) {
   return crowd;
 }
 
-/** The same, once everyone has their number. */
+/** Returns a simulated crowd after the draw, once every page knows its queue number. */
 async function crowdInQueue(t, options) {
   const crowd = await crowdInLobby(t, options);
   crowd.updateOpening({ state: "open" });
@@ -32,7 +32,7 @@ async function assertAllLearnOfTheirTurn(crowd, admittedAt) {
 
 const admitAll = (crowd) => crowd.updateOpening({ state: "open", servingNumber: crowd.size });
 
-// The limits for an `enter_within_s` of 20 and 120.
+// These are the server's maximum polling intervals when `enter_within_s` is 20 and 120.
 for (const pollWithinMs of [3_333, 50_000]) {
   test(`when the whole queue is admitted at once, every page knows within ${pollWithinMs} ms`, async (t) => {
     const crowd = await crowdInQueue(t, { pollWithinMs, streamingShare: 0.2 });
@@ -40,7 +40,7 @@ for (const pollWithinMs of [3_333, 50_000]) {
   });
 }
 
-test("a page that has postponed fetching its number still learns of its turn in time", async (t) => {
+test("a page that deferred fetching its number still detects admission in time", async (t) => {
   const crowd = await crowdInLobby(t, { pollWithinMs: 3_333 });
   crowd.updateOpening({ state: "open" });
   await crowd.run(5);
@@ -52,13 +52,13 @@ test("a page that has postponed fetching its number still learns of its turn in 
   assert.equal(crowd.pages.at(-1).numberKnownAt, Infinity, "the back keeps waiting");
 });
 
-test("a page whose event stream has stalled learns of its turn in time", async (t) => {
+test("a page whose event stream has stalled detects admission in time", async (t) => {
   const crowd = await crowdInQueue(t, { pollWithinMs: 20_000, streamingShare: 1 });
   crowd.servingNumber = crowd.size;
   await assertAllLearnOfTheirTurn(crowd, Date.now());
 });
 
-test("a visitor whom the serving number has passed learns of a later turn in time", async (t) => {
+test("a visitor who was skipped by the serving number detects a later admission in time", async (t) => {
   const crowd = await crowdInQueue(t, {});
   for (const page of crowd.pages) page.isSkipped = true;
   admitAll(crowd);
@@ -67,7 +67,7 @@ test("a visitor whom the serving number has passed learns of a later turn in tim
   await assertAllLearnOfTheirTurn(crowd, Date.now());
 });
 
-test("backoff during an outage does not delay a turn after it", async (t) => {
+test("backoff during an outage does not delay detecting admission after the outage", async (t) => {
   const crowd = await crowdInQueue(t, { pollWithinMs: 3_333 });
   crowd.isDown = true;
   await crowd.run(120);
@@ -85,7 +85,7 @@ test("a page that cannot fetch the draw tries again, and then gets its number", 
   assert.ok(crowd.pages.every((page) => page.numberKnownAt < Infinity));
 });
 
-test("after a draw, the front fetches its number at once, and the back shows a close estimate meanwhile", async (t) => {
+test("after a draw, front pages fetch their number at once and back pages show a close estimate", async (t) => {
   const crowd = await crowdInLobby(t, { sample: 500, streamingShare: 1 });
   const drawnAt = crowd.updateOpening({ state: "open" });
   await crowd.run(1);
@@ -106,7 +106,7 @@ test("a visitor who signed in after the lobby closed does not rely on an estimat
   assert.equal(lastPage.numberKnownAt, drawnAt);
 });
 
-test("neither the draw of a million nor a pause causes more than 20,000 uncacheable requests a second", async (t) => {
+test("a draw of a million visitors and a pause stay within 20,000 uncacheable requests a second", async (t) => {
   const crowd = await crowdInLobby(t, { size: 1_000_000, sample: 1_000, streamingShare: 0.2 });
   const drawnAt = crowd.updateOpening({ state: "open" });
   await crowd.run(660);

@@ -1,6 +1,6 @@
 // @ts-check
-// Runs the waiting room's own scheduling code for many visitors, without a browser, on a virtual clock.
-// The server is a model, because a sample of pages has to stand for a million.
+// Runs the waiting room's real scheduling code for many visitors, without a browser, on a virtual clock. The server is
+// simulated, because a sample of pages has to represent a million visitors.
 
 import { createHash } from "node:crypto";
 import { SeatFeed } from "../../seats/seat-feed.js";
@@ -14,20 +14,21 @@ import { ReceiptKeeper } from "../../waiting-room/receipt.js";
 const TICK_MS = 50;
 export const UNCACHEABLE_KINDS = ["heartbeat", "ticket", "proof", "receipt"];
 
-/** The server's intervals under the default policy. benches/requests.mjs compares them with a real usher's. */
+/** The server's polling intervals under the default policy. benches/requests.mjs checks them against a real usher. */
 export const intervals = {
-  /** query/src/status/polling.rs @param {number} queueSize */
+  /** The status polling interval, as computed in query/src/status/polling.rs. @param {number} queueSize */
   statusMs: (queueSize, withinMs = 50_000) => Math.min(2_000 + Math.floor(queueSize / 10), withinMs * 0.8),
-  /** query/src/queue/tickets.rs @param {number} ahead */
+  /** The queue ticket polling interval, as computed in query/src/queue/tickets.rs. @param {number} ahead */
   ticketMs: (ahead) => Math.min(2_000 + 20 * ahead, 300_000),
-  /** command/src/presence/pace.rs, which takes up to an eighth off. @param {number} ahead */
+  /** The heartbeat interval, as computed in command/src/presence/pace.rs before it subtracts up to an eighth as jitter.
+   * @param {number} ahead */
   heartbeatS: (ahead) => Math.min(10 + Math.floor(ahead / 500), 200),
 };
 
 const sha256 = (/** @type {string} */ hex) => createHash("sha256").update(hex, "hex").digest("hex");
 const flushMicrotasks = () => new Promise((resolve) => setImmediate(resolve));
 
-/** Replaces the globals that the page's scheduling uses, until `restore`. */
+/** Replaces the timers and other globals that the page's scheduling code uses with fakes, until `restore` is called. */
 class VirtualClock {
   now = 0;
   /** @type {Map<number, {run: (() => void) | null}[]>} */
@@ -41,7 +42,7 @@ class VirtualClock {
       return timer;
     },
     clearTimeout: (/** @type {{run: null} | 0} */ timer) => timer && (timer.run = null),
-    // As on plain HTTP. WebCrypto would finish in real time.
+    // Hides WebCrypto, as on plain HTTP, because its promises resolve in real time rather than virtual time.
     crypto: {},
     addEventListener: () => {},
     document: { addEventListener: () => {} },
@@ -70,9 +71,9 @@ class VirtualClock {
   }
 }
 
-/** One open page, wired as in waiting-room.js. */
+/** One visitor's page, with its components connected as in waiting-room.js. */
 class SimulatedPage {
-  /** When the page first knew its number, and that it was admitted. */
+  /** The virtual times at which the page first learned its queue number and its admission. */
   numberKnownAt = Infinity;
   admissionKnownAt = Infinity;
   /** Whether the serving number passed this visitor without admitting them. */
@@ -149,7 +150,7 @@ class SimulatedPage {
         const intervalS = intervals.heartbeatS(ahead ?? crowd.size);
         return { state, next_in_s: intervalS - Math.floor(jitterFraction * (Math.floor(intervalS / 8) + 1)) };
       }),
-      // Neither is valid, which does not change the requests.
+      // The proof and the receipt are invalid placeholders. That does not affect which requests the page sends.
       proof: mockEndpoint("proof", () => ({ ticket: this.ticket, cohort: null, order: { index: -1 } })),
       receipt: mockEndpoint("receipt", () => ({ receipt: "e30.e30.e30" })),
       receiptKeys: mockEndpoint("keys", () => ({ keys: [] })),
@@ -167,9 +168,9 @@ export class SimulatedCrowd {
   #clock = new VirtualClock();
 
   /**
-   * A lobby of `size` visitors. `sample` of them are simulated, and join during the next `joinS` seconds.
+   * Creates a lobby of `size` visitors. `sample` of them are simulated, and join during the next `joinS` seconds.
    * @param {{size: number, sample: number, streamingShare?: number, pollWithinMs?: number, joinS?: number}} options
-   *   `listening` is the share that has an event stream.
+   *   `streamingShare` is the fraction of pages that have an event stream.
    */
   constructor({ size, sample, streamingShare = 0, pollWithinMs = 50_000, joinS = 60 }) {
     this.size = size;
@@ -177,12 +178,12 @@ export class SimulatedCrowd {
     this.weight = size / sample;
     const [seed, root, randomness] = ["01", "02", "03"].map(sha256);
     this.draw = { seed, seed_commitment: sha256(seed), cohort_root: root, order_root: root, beacon: { round: 1, randomness }, count: size };
-    // The real draw, of the whole lobby: the pages' estimates have their real error.
+    // Runs the real draw algorithm over the whole lobby, so that the pages' number estimates have a realistic error.
     const ticketOf = (/** @type {number} */ index) => index.toString(16).padStart(64, "0");
     const hashPrefix = createHash("sha256").update(seed + root + randomness, "hex");
     const sortKeys = Float64Array.from({ length: size }, (_, index) => hashPrefix.copy().update(ticketOf(index), "hex").digest().readUIntBE(0, 6));
     const sampleIndexByKey = new Map(Array.from(sortKeys.subarray(0, sample), (key, index) => [key, index]));
-    /** In drawn order. @type {SimulatedPage[]} */
+    /** The simulated pages, sorted by queue number. @type {SimulatedPage[]} */
     this.pages = [];
     sortKeys.sort().forEach((key, rank) => {
       const index = sampleIndexByKey.get(key);
@@ -198,7 +199,7 @@ export class SimulatedCrowd {
     };
   }
 
-  /** Changes the opening and notifies the listeners. Returns the time.
+  /** Updates the opening's status and pushes it to the pages that have an event stream. Returns the virtual time.
    * @param {{state?: string, servingNumber?: number}} change */
   updateOpening(change) {
     Object.assign(this, change);
@@ -211,8 +212,11 @@ export class SimulatedCrowd {
     for (const end = Date.now() + seconds * 1_000; Date.now() < end;) await this.#clock.tick();
   }
 
-  /** The whole crowd's requests a second, in consecutive windows from `since` until now.
-   * @param {string[]} kinds @param {number} since @param {number} windowS */
+  /**
+   * Returns requests per second, scaled to the whole crowd, for each window of `windowS` seconds from `since` until
+   * now.
+   * @param {string[]} kinds @param {number} since @param {number} windowS
+   */
   rates(kinds, since, windowS) {
     const rates = Array.from({ length: Math.floor((Date.now() - since) / 1_000 / windowS) }, () => 0);
     for (const { kind, at: requestedAt } of this.requests) {
