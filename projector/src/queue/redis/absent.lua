@@ -1,8 +1,8 @@
--- Notes drawn numbers that nobody waits with, which nobody sees before the
--- draw's step. Writing them twice is writing them once.
+-- Adds drawn numbers that have no waiting visitor to the `absent` set. Readers ignore them until step.lua applies the
+-- draw. Idempotent.
 -- KEYS: the opening's status, absent.
--- ARGV: the position that the draw follows, the numbers in 4 bytes each.
--- Answers OK, or the stored position when it is another.
+-- ARGV: the expected log position (before the draw), the numbers (4 bytes each).
+-- Returns OK, or the stored position if it is not the expected one.
 local stored_position = redis.call('HGET', KEYS[1], 'position') or '0'
 if stored_position ~= ARGV[1] then return stored_position end
 local packed, scored_members = ARGV[2], {}

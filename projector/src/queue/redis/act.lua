@@ -1,8 +1,8 @@
--- Lets a stopped projection go on.
--- KEYS: the place, the acts.
--- ARGV: the offset that it stopped at, the act; for a skip also the position
--- that it follows, the position after it, the place after it.
--- Answers OK, or REFUSED when it did not stop there or is elsewhere.
+-- Resumes a halted projection, and records the operator's action.
+-- KEYS: the partition's checkpoint, the list of operator actions.
+-- ARGV: the offset at which it halted, the action. To skip the record, also the expected log position, the new position
+--   and the new checkpoint.
+-- Returns OK, or REFUSED if the halt offset or the position does not match.
 local fields = redis.call('HMGET', KEYS[1], 'stopped_at', 'position')
 if fields[1] ~= ARGV[1] then return 'REFUSED' end
 if ARGV[3] then

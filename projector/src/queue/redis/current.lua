@@ -1,8 +1,8 @@
--- Lists a partition's openings that are on or to come anew.
--- KEYS: the partition's place, the list.
--- ARGV: the position that this is true of, the openings.
--- Answers OK, or the stored position when it is another; then whoever moved
--- the place keeps the list, or lists it anew.
+-- Replaces a partition's set of current (running or upcoming) openings.
+-- KEYS: the partition's checkpoint, the set.
+-- ARGV: the log position at which the set was computed, then the openings.
+-- Returns OK, or the stored position if it differs. In that case, the projector that advanced the checkpoint maintains
+-- or rebuilds the set.
 local stored_position = redis.call('HGET', KEYS[1], 'position') or '0'
 if stored_position ~= ARGV[1] then return stored_position end
 redis.call('DEL', KEYS[2])

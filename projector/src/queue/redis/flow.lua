@@ -1,5 +1,5 @@
--- Counts into a bucket of `key`; a new bucket lets those be forgotten that
--- are older than `window` before the newest one.
+-- Adds `count` to a time bucket in the hash `key`. Creating a bucket deletes those that are at least `window` older
+-- than the newest one.
 local function add_to_bucket(key, bucket, count, window)
   if redis.call('HINCRBY', key, bucket, count) > tonumber(count) then return end
   local buckets, newest = redis.call('HKEYS', key), -math.huge

@@ -1,9 +1,8 @@
--- What changed in an opening's halls.
--- KEYS: the opening's status, halls.
--- ARGV: after which position.
--- Answers the opening's position and place, the position after the newest
--- showing came (false: nobody noted it), and the showings whose seats changed
--- since, each with the position after its newest change.
+-- Finds the showings whose seats changed after a log position.
+-- KEYS: the opening's status, halls (showings scored by the position of their last change).
+-- ARGV: the log position.
+-- Returns the opening's position and checkpoint, the position at which its list of showings last changed (false if not
+-- recorded), and each changed showing with the position of its last change.
 local fields = redis.call('HMGET', KEYS[1], 'position', 'place')
 local showings_changed_at = redis.call('ZSCORE', KEYS[2], '')
 local seats = redis.call('ZRANGEBYSCORE', KEYS[2], '(' .. ARGV[1], '+inf', 'WITHSCORES')

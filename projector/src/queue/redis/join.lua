@@ -1,12 +1,11 @@
--- Applies a step that is joins of new tickets and nothing else: what most of
--- an opening's log is, and what a rebuild has most of.
--- KEYS: the opening's status, tickets, lobby, inflow.
--- ARGV: the position that the step follows, the position after it, the place
--- after it, the tickets in 32 bytes each (at most 3,000, as many as fit on
--- Lua's stack), their entries in 6 bytes each (empty: they come to the lobby),
--- the inflow's window, then its buckets that they fall into, each with how many.
--- Answers OK, or the stored position when it is another, or MIXED when the
--- general step has to tell what becomes of them; then nothing is written.
+-- Fast path for a batch that contains only joins of new tickets. Joins make up most of an opening's log, and so most of
+-- a rebuild.
+-- KEYS: the opening's status, tickets, lobby, inflow (joins per time bucket).
+-- ARGV: the expected log position, the new position, the new checkpoint, the ticket ids (32 bytes each; at most 3,000,
+--   to fit on Lua's stack), their entries (6 bytes each; empty if they join the lobby), the inflow window, then pairs
+--   of inflow bucket and count.
+-- Returns OK, the stored position if it is not the expected one, or MIXED if the batch needs step.lua. Writes nothing
+-- unless it returns OK.
 local status, tickets, lobby, inflow = unpack(KEYS)
 local fields = redis.call('HMGET', status, 'position', 'cohort_count')
 local stored_position = fields[1] or '0'

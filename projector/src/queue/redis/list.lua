@@ -1,8 +1,8 @@
--- Writes a part of a list down, which nobody sees before the step that names
--- it. Writing it twice is writing it once.
+-- Writes one chunk of a packed list. Readers ignore the list until step.lua applies the event that refers to it.
+-- Idempotent.
 -- KEYS: the opening's status, the list.
--- ARGV: the position that the step follows, where the part begins, the part.
--- Answers OK, or the stored position when it is another.
+-- ARGV: the expected log position, the chunk's byte offset, the chunk.
+-- Returns OK, or the stored position if it is not the expected one.
 local stored_position = redis.call('HGET', KEYS[1], 'position') or '0'
 if stored_position ~= ARGV[1] then return stored_position end
 redis.call('SETRANGE', KEYS[2], ARGV[2], ARGV[3])

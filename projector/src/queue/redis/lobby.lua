@@ -1,17 +1,16 @@
--- From its third byte on an entry has a number in 4 bytes (0: none). With the
--- highest bit set it is a place in the lobby instead: where the ticket stands
--- in the list of who came, and its drawn number in the list of numbers.
+-- Bytes 3 to 6 of a ticket's entry hold its queue number (0: none). If the highest bit is set, they hold a lobby index
+-- instead: the ticket's index in the list of lobby joins, and in the list of drawn numbers.
 local LOBBY_INDEX_FLAG = 2147483648
 
 local function pack_lobby_index(lobby_index) return struct.pack('>I4', LOBBY_INDEX_FLAG + lobby_index) end
 
--- The place, from 0, in the 4 bytes that begin at `first`; nil: a number.
+-- Decodes the zero-based lobby index in the 4 bytes at `first`. Returns nil if they hold a queue number.
 local function lobby_index_of(bytes, first)
   if string.byte(bytes, first) > 127 then return struct.unpack('>I4', bytes, first) - LOBBY_INDEX_FLAG end
 end
 
--- Once the draw is held: the drawn numbers of the entries that have a place, by
--- their index.
+-- Looks up the drawn numbers of the entries that hold a lobby index, keyed by their index in `entries`. Valid only
+-- after the draw.
 local function drawn_numbers(entries, numbers)
   local gets, entry_indexes, drawn = {}, {}, {}
   for i, entry in ipairs(entries) do

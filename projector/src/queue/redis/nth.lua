@@ -1,11 +1,11 @@
--- The smallest number in line that so many others precede who wait.
--- KEYS: the opening's status, absent.
--- ARGV: how many.
--- Answers the number, or 0 when fewer wait, or nobody is in line yet.
+-- Finds the number of the waiting visitor who has exactly N waiting visitors ahead, by binary search.
+-- KEYS: the opening's status, absent (numbers without a waiting visitor).
+-- ARGV: N.
+-- Returns the number, or 0 if too few visitors are waiting or the draw has not happened.
 local fields = redis.call('HMGET', KEYS[1], 'drawn', 'n:W', 'joined')
 local skip = tonumber(ARGV[1])
 if not fields[1] or skip >= tonumber(fields[2] or '0') then return 0 end
--- Nobody has a greater number than how many ever joined.
+-- The total number of joins is an upper bound on queue numbers.
 local low, high = 1, tonumber(fields[3])
 while low < high do
   local middle = math.floor((low + high) / 2)

@@ -1,15 +1,14 @@
--- Moves a partition's place. It may lag behind its openings'.
--- KEYS: the place, the positions of the partition's openings, those of them
--- that are on or to come.
--- ARGV: the position that the step follows, the position after it, the new
--- place, then openings, each with its position and '+' (it is on or to come
--- now), '-' (it is over) or ''.
--- Answers OK, or the stored position when it is another.
+-- Advances a partition's checkpoint, which may lag behind its openings' checkpoints.
+-- KEYS: the checkpoint, the log positions of the partition's openings, the set of current (running or upcoming)
+--   openings.
+-- ARGV: the expected log position, the new position, the new checkpoint, then for each opening its id, its position,
+--   and '+' (add to the set), '-' (remove) or '' (no change).
+-- Returns OK, or the stored position if it is not the expected one.
 local checkpoint, positions, current = unpack(KEYS)
 local stored_position = redis.call('HGET', checkpoint, 'position') or '0'
 if stored_position ~= ARGV[1] then return stored_position end
 redis.call('HSET', checkpoint, 'position', ARGV[2], 'place', ARGV[3])
--- The empty name says that the list is whole: one that begins with the log is.
+-- The empty member marks the set as complete, which it is if it was maintained from the start of the log.
 if stored_position == '0' then redis.call('SADD', current, '') end
 for i = 4, #ARGV, 3 do
   local opening, change = ARGV[i], ARGV[i + 2]

@@ -1,18 +1,16 @@
--- Applies one step of an opening, all or nothing.
--- KEYS: the opening's status, tickets, absent (the numbers that nobody waits
--- with), lobby (who came without a number), lobby-states (a byte for each of
--- them), numbers (4 bytes for each of them), moved-from, moved-to, inflow,
--- outflow, halls (showings by when their seats changed).
--- ARGV: the position that the step follows, the position after it, the place
--- after it, whether the opening begins (0 or 1), the packed changes of
--- tickets, then the changes of the status, each with its letter first:
---   S field value
---   C field count                           (so many more)
---   J bucket count window_ms                (joins)
---   A bucket count window_ms serving_number (admissions)
---   D                                       (the draw is held: show its numbers)
---   H showing position                      (its seats changed; '': the list of showings did)
--- Answers OK, or the stored position when it is another, or POISON and why.
+-- Applies a batch of changes to an opening's queue view, atomically.
+-- KEYS: the opening's status, tickets, absent (numbers without a waiting visitor), lobby (tickets that joined without a
+--   number), lobby-states (1 byte per lobby ticket), numbers (4 bytes per lobby ticket), moved-from, moved-to
+--   (transfers of places between tickets), inflow, outflow, halls (showings by the position of their last seat change).
+-- ARGV: the expected log position, the new position, the new checkpoint, whether the batch creates the opening (0 or
+--   1), the packed ticket changes, then the status changes, each starting with a letter:
+--   S field value                           (set a field)
+--   C field count                           (increment a field)
+--   J bucket count window_ms                (count joins)
+--   A bucket count window_ms serving_number (count admissions)
+--   D                                       (publish the draw's numbers)
+--   H showing position                      (its seats changed; '': the list of showings changed)
+-- Returns OK, the stored position if it is not the expected one, or POISON and a reason if the batch is invalid.
 local status, tickets, absent, lobby, lobby_states, numbers_drawn = unpack(KEYS)
 local moved_from, moved_to, inflow, outflow, halls = unpack(KEYS, 7)
 local fields = redis.call('HMGET', status, 'position', 'drawn', 'cohort_count', 'archived')
@@ -21,7 +19,8 @@ if stored_position ~= ARGV[1] then return stored_position end
 if fields[1] and ARGV[4] == '1' then return 'POISON the opening was scheduled before' end
 if not fields[1] and ARGV[4] ~= '1' then return 'POISON the opening was never scheduled' end
 if fields[4] and ARGV[5] ~= '' then
-  -- It was archived too early, by a wrong clock. As a lost opening it is read from the log again.
+  -- A wrong clock archived the opening too early. Delete its keys, so that the projector treats it as lost and replays
+  -- it from the log.
   redis.call('UNLINK', unpack(KEYS))
   return '0'
 end
@@ -35,7 +34,7 @@ local function number(bytes)
   return ((a * 256 + b) * 256 + c) * 256 + d
 end
 
--- Who has no number yet waits in the lobby, and who has one in line.
+-- A queued ticket's state is L (lobby) if it has no number yet, and W (waiting) if it has one.
 local function normalise_state(state, bytes)
   local numbered = bytes ~= NONE and not lobby_index_of(bytes, 1)
   if state == 'W' and not numbered then return 'L' end
@@ -43,7 +42,7 @@ local function normalise_state(state, bytes)
   return state
 end
 
--- The changes: kind, ticket, state, number, and what the kind adds.
+-- Unpack the ticket changes. Each has a kind, a ticket id, a state, a number and kind-specific extra bytes.
 local kinds, ticket_ids, states, numbers, extras, unique, entries = {}, {}, {}, {}, {}, {}, {}
 local packed, cursor, n = ARGV[5], 1, 0
 local extra_bytes = { n = 0, o = 0, d = 16, m = 32 }
@@ -69,7 +68,7 @@ for first = 1, #unique, 2000 do
   for i = first, last do entries[unique[i]] = found[i - first + 1] end
 end
 
--- All is computed first, as nothing may be written before nothing can fail.
+-- Validate and compute everything before the first write, because Redis does not roll back a failed script.
 local counts, is_waiting, lobby_joins, from_pairs, to_pairs, moved_to_deletions = {}, {}, {}, {}, {}, {}
 for i = 1, n do
   local kind, ticket_id, state, bytes = kinds[i], ticket_ids[i], states[i], numbers[i]
@@ -98,7 +97,8 @@ for i = 1, n do
     local from_bytes = sub(entry, 3, 6)
     local lobby_index = not lobby_is_open and lobby_index_of(from_bytes, 1)
     if lobby_index then
-      -- The cohort is listed: its number is for who has the place then, and for who is listed with it.
+      -- The lobby is closed, so the new ticket inherits the lobby index and its drawn number. The old ticket keeps the
+      -- index too, but only if the lobby list names that ticket.
       bytes = from_bytes
       if redis.call('GETRANGE', lobby, 32 * lobby_index, 32 * lobby_index + 31) ~= from then from_bytes = NONE end
     end
@@ -120,7 +120,7 @@ for i = 1, #unique do
   local ticket_id, entry = unique[i], entries[unique[i]]
   field_values[2 * i - 1], field_values[2 * i] = ticket_id, entry
   local lobby_index, n = lobby_index_of(entry, 3), #state_ops
-  -- A place that was taken over since is in the state of who has it.
+  -- After the lobby closes, a transferred place shows the state of its new ticket, so skip the old one.
   if lobby_index and (lobby_is_open or byte(entry, 2) < 50) then
     state_ops[n + 1], state_ops[n + 2], state_ops[n + 3], state_ops[n + 4] =
       'SET', 'u8', '#' .. lobby_index, byte(entry)
@@ -178,7 +178,7 @@ while i <= #ARGV do
     i = i + 1
   end
 end
--- A view that is older than these notes gets them from here on: until here anything may have changed.
+-- Starts change tracking in views that predate it. Readers must assume that anything changed before this position.
 redis.call('ZADD', halls, 'NX', ARGV[2], '')
 redis.call('HSET', status, 'position', ARGV[2], 'place', ARGV[3])
 return 'OK'

@@ -1,11 +1,10 @@
--- Tickets as they are.
+-- Reads the current state of queue tickets.
 -- KEYS: the opening's status, tickets, absent, numbers, moved-from, moved-to.
--- ARGV: the tickets.
--- Answers the opening's position and place, its archive's source (false: none),
--- and the list of what was found:
--- false, or a ticket's state, its number (0: none), how many present ones are
--- ahead (-1: not in a drawn line), its deadline, whose place it took over, and
--- who took over its place ('': nobody).
+-- ARGV: the ticket ids.
+-- Returns the opening's log position, its checkpoint, the checkpoint at which it was archived (false if it was not),
+-- and one result per ticket. A result is false for an unknown ticket, or else: its state, its number (0: none), the
+-- count of present visitors ahead (-1 if it is not in the drawn queue), its deadline, the ticket that its place came
+-- from, and the ticket that its place moved to ('': none).
 local status, tickets, absent, numbers, moved_from, moved_to = unpack(KEYS)
 local fields = redis.call('HMGET', status, 'position', 'place', 'drawn', 'archived')
 local drawn = fields[3]
