@@ -1,4 +1,4 @@
-# usher's image with who signs RDS's certificates, which is no public authority:
+# Adds the RDS certificate authorities, which are not publicly trusted, to usher's image:
 #
 #   docker build --tag usher . && docker build --tag REPOSITORY:TAG infra
 FROM usher

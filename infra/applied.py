@@ -1,4 +1,4 @@
-"""What Terraform would make, as `terraform test` has it with AWS made up."""
+"""The resources that Terraform would create, read from `terraform test` runs with a mocked AWS provider."""
 
 import json
 from collections.abc import Iterator
@@ -11,7 +11,7 @@ from workspace import shared_workspace
 
 @dataclass(frozen=True)
 class Resource:
-    """One resource, with all that is known of it."""
+    """A resource in the Terraform state, with its attribute values."""
 
     address: str
     type: str
@@ -20,13 +20,13 @@ class Resource:
 
 @dataclass(frozen=True)
 class Root:
-    """A root, applied."""
+    """The resources and outputs of a root module after a mocked apply."""
 
     resources: tuple[Resource, ...]
     outputs: dict[str, Any]
 
     def all(self, *types: str) -> list[Resource]:
-        """Those of these types; never none, or a rule would hold of nothing."""
+        """Returns the resources of these types. Raises if there are none, so that no test passes vacuously."""
         found = [it for it in self.resources if it.type in types]
         if not found:
             raise LookupError(f"there is no {' or '.join(types)}")
@@ -38,7 +38,7 @@ class Root:
         return found.values
 
     def policies(self) -> Iterator[tuple[str, dict[str, Any]]]:
-        """Each statement that allows something, with who has it."""
+        """Yields each Allow statement of the IAM role and group policies, with the policy's resource address."""
         for it in self.resources:
             if it.type not in ("aws_iam_role_policy", "aws_iam_group_policy"):
                 continue
@@ -47,14 +47,14 @@ class Root:
                     yield it.address, statement
 
     def containers(self) -> Iterator[tuple[str, dict[str, Any]]]:
-        """usher's container of each role."""
+        """Yields each role's name and the definition of its usher container."""
         for it in self.all("aws_ecs_task_definition"):
             role = it.values["family"].rsplit("-", 1)[1]
             yield role, next(one for one in json.loads(it.values["container_definitions"]) if one["name"] == "usher")
 
 
 def as_list(value: Any) -> list[Any]:
-    """Policies say one thing or a list of them."""
+    """Normalises an IAM policy field, which may be a single value or a list."""
     return value if isinstance(value, list) else [value]
 
 
@@ -65,7 +65,7 @@ def terraform_test(folder: str) -> dict[str, Root]:
     result = shared_workspace().terraform(folder, "test", "-json", "-verbose")
     messages = [json.loads(line) for line in result.stdout.splitlines() if line.startswith("{")]
     results = [it["test_run"]["status"] for it in messages if it.get("test_run", {}).get("progress") == "complete"]
-    # Not the exit code: modules/guard makes the final cleanup of prod and dr fail.
+    # Check each run's status instead of the exit code: modules/guard makes the final cleanup of prod and dr fail.
     if set(results) != {"pass"}:
         errors = [json.dumps(it.get("diagnostic", it["@message"])) for it in messages if it["@level"] == "error"]
         raise RuntimeError("\n".join(errors) or result.stderr)
@@ -80,7 +80,7 @@ def terraform_test(folder: str) -> dict[str, Root]:
 
 
 def root(name: str, run: str | None = None) -> Root:
-    """What a run of a root's tests made: the last one, if it is not named."""
+    """Returns a root module's state after the named test run, by default the last one."""
     runs = terraform_test(name)
     return runs[run or list(runs)[-1]]
 

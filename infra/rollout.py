@@ -6,11 +6,11 @@ from typing import Any
 
 from tasks import DeployError, run, wait
 
-# Those who read the log first, so that they know what new writers write.
+# Log readers are updated first, so that they understand the formats that new writers produce.
 ORDER = ("projector", "watch", "command", "query")
-# A new snapshot version replays the whole log, which can take over an hour after a year at a chain.
+# A new snapshot version replays the whole log, which can take over an hour for a year of a venue chain's sales.
 SNAPSHOT_TIMEOUT_S = 2 * 3600
-# What is said when a task is described, and may not be when one is registered.
+# Fields that DescribeTaskDefinition returns but RegisterTaskDefinition rejects.
 READ_ONLY_FIELDS = {
     "taskDefinitionArn",
     "revision",
@@ -32,7 +32,7 @@ def release(
     definition = register_definition(ecs, f"{cluster}-migrate", image)
     run(ecs, migrate, definition)
     log_progress("topics and tables are up to date")
-    # It runs no task by itself. `infra/run` begins with what it has.
+    # The `migrate` service runs no tasks, but `infra/run` uses its task definition.
     ecs.update_service(cluster=cluster, service="migrate", taskDefinition=definition)
     if snapshots:
         build_snapshots(ecs, cluster, image)
@@ -79,7 +79,7 @@ def container_of(ecs: Any, service: Any) -> Any:
 
 
 def register_definition(ecs: Any, family: str, image: str) -> str:
-    """The family's newest definition, which has the newest settings, with this image."""
+    """Registers a copy of the family's latest task definition with this image, and returns its ARN."""
     definition = ecs.describe_task_definition(taskDefinition=family)["taskDefinition"]
     for container in definition["containerDefinitions"]:
         if container["name"] == "usher":
@@ -99,5 +99,5 @@ def _rolled_out(ecs: Any, cluster: str, name: str, definition: str) -> bool:
 
 
 def log_progress(text: str) -> None:
-    """Tells whoever waits how far it is."""
+    """Prints a line and flushes it, so that it appears immediately in pipeline logs."""
     print(text, flush=True)

@@ -1,4 +1,4 @@
-"""Runs a command of usher once, as one of its roles would run."""
+"""Runs a one-off usher command as an ECS task, with a role's permissions and network."""
 
 import os
 import time
@@ -10,7 +10,7 @@ TIMEOUT_S = 2700
 
 
 class DeployError(Exception):
-    """Why it did not work. What ran before still runs."""
+    """A deployment step failed. The previous version keeps running."""
 
 
 def honour_aws_region() -> None:
@@ -20,7 +20,7 @@ def honour_aws_region() -> None:
 
 
 def run(ecs: Any, service: Any, definition: str, command: list[str] | None = None, timeout_s: int = TIMEOUT_S) -> None:
-    """Runs the task where its service runs, waits for its end, and fails if it fails."""
+    """Runs a task in the service's cluster and network, waits for it to exit, and raises if it failed."""
     cluster, role = service["clusterArn"].rsplit("/", 1)[1], service["serviceName"]
     containers = [{"name": "usher", "command": command}] if command else []
     started = ecs.run_task(
@@ -49,7 +49,7 @@ def run(ecs: Any, service: Any, definition: str, command: list[str] | None = Non
 
 
 def wait(done: Callable[[], bool], what: str, timeout_s: int = TIMEOUT_S) -> None:
-    """Polls until it is done, or the time is up."""
+    """Polls until `done` returns true. Raises DeployError after `timeout_s`."""
     deadline = time.monotonic() + timeout_s
     while not done():
         if time.monotonic() > deadline:

@@ -24,10 +24,10 @@ UNAVAILABLE = re.compile(r"could not connect to|was not found in any of the sear
 
 
 class Workspace:
-    """The copy, and a provider that sends every request to `endpoint`. Mocked runs send none."""
+    """A copy of infra/ whose AWS provider sends every request to `endpoint`. Mocked runs send none."""
 
     def __init__(self, endpoint: str = "http://127.0.0.1:9") -> None:
-        """Both last until this process ends."""
+        """Creates the copy and starts the provider. Both are cleaned up when this process exits."""
         self.path = Path(tempfile.mkdtemp(prefix="usher-infra-")) / "infra"
         atexit.register(shutil.rmtree, self.path.parent)
         shutil.copytree(INFRA, self.path, ignore=shutil.ignore_patterns(".*", "*.tfvars*", "*.tfstate*", "__pycache__"))
@@ -42,17 +42,17 @@ class Workspace:
         return subprocess.run(command, env=self.environment, capture_output=True, text=True, check=False)
 
     def run(self, folder: str, *arguments: str) -> str:
-        """The same, and it must succeed."""
+        """Runs Terraform and returns its stdout. Raises if it fails."""
         result = self.terraform(folder, *arguments)
         if result.returncode:
             raise RuntimeError(result.stderr or result.stdout)
         return result.stdout
 
     def _share_provider(self, binary: str) -> None:
-        """Terraform would start the provider, a binary of 1.3 GB, several times for each command."""
+        """Starts one shared AWS provider. Terraform would otherwise start the 1.3 GB binary repeatedly."""
         provider = subprocess.Popen(
             [binary, "-debug"],
-            # It opens files by paths that are relative to a root. All roots are at the same depth.
+            # The provider resolves paths relative to a root module. Any root works, since all are at the same depth.
             cwd=self.path / "prod",
             env=self.environment,
             stdout=subprocess.PIPE,
@@ -66,7 +66,7 @@ class Workspace:
         self.environment["TF_REATTACH_PROVIDERS"] = json.dumps(running)
 
     def _find_datadog(self) -> bool:
-        """Only the Terraform registry has this provider. Without it, the rest of prod can still be checked."""
+        """Whether Datadog's provider can be downloaded. If not, removes it so that prod can still be checked."""
         if not UNAVAILABLE.search(" ".join(self.terraform("prod", "init", "-backend=false").stderr.split())):
             return True
         self.remove_datadog()

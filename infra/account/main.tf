@@ -1,5 +1,5 @@
-# What an account has once, for all environments: the images, who may do what, how a change gets to prod, and a limit
-# that says when costs run away.
+# Resources that all environments in an AWS account share: the image registry, IAM groups, the release pipeline and a
+# budget alert.
 
 module "key" {
   source = "../modules/key"

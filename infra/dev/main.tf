@@ -1,4 +1,4 @@
-# For developers and QA: as prod, only smaller, and down at night.
+# The environment for developers and QA: a smaller prod that shuts down at night.
 
 data "aws_ecr_repository" "usher" {
   name = "usher"

@@ -3,7 +3,7 @@ terraform {
   required_providers {
     aws = { source = "hashicorp/aws", version = "~> 6.0" }
   }
-  # `terraform init` is told the bucket and its region (docs/aws.md).
+  # Pass the state bucket and its region to `terraform init` (docs/aws.md).
   backend "s3" {
     key          = "usher/dev.tfstate"
     encrypt      = true

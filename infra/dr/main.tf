@@ -36,7 +36,7 @@ module "key" {
   region = var.region
 }
 
-# Follows prod's database by some minutes, to any second of the last two weeks.
+# Replicates prod's backups, a few minutes behind. They allow a point-in-time restore within the last two weeks.
 resource "aws_db_instance_automated_backups_replication" "prod" {
   source_db_instance_arn = var.prod_database_arn
   retention_period       = 14
@@ -49,7 +49,7 @@ module "network" {
   region = var.region
   cidr   = var.cidr
   zones  = var.zones
-  # Asleep, a zone that is lost is no hurry.
+  # On standby, losing a zone is not urgent, so one NAT gateway is enough.
   exit_in_each_zone = var.awake
   key_arn           = module.key.arn
 }

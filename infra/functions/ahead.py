@@ -1,7 +1,7 @@
-"""Has instances ready before a crowd comes.
+"""Scales services up before a crowd arrives.
 
-Once a minute it reads the openings, as anybody may, and raises the fewest instances that there are: a quarter of an
-hour before an opening opens by how many are expected, and then by how many are there.
+Every minute it reads the public list of openings and sets each service's minimum instance count. From 15 minutes
+before an opening it uses the expected number of visitors, and later the actual number.
 """
 
 import json
@@ -17,9 +17,9 @@ import boto3
 import datadog
 
 LEAD_TIME = timedelta(minutes=15)
-# Those who are expected come around the opening's time. From then on those count who came.
+# How long after an opening starts the expected visitors still count. After that, only actual visitors do.
 ARRIVAL_PERIOD = timedelta(minutes=10)
-# A list is read in pages; more openings than this are not on at once.
+# Upper bound on the pages of the openings list, far more than the openings that are active at once.
 MAX_PAGES = 20
 
 log = logging.getLogger()
@@ -27,7 +27,7 @@ log.setLevel(logging.INFO)
 
 
 class Limit(TypedDict):
-    """How many instances a role has, and how many visitors one is enough for."""
+    """A role's minimum and maximum instance counts, and the visitors that one instance can serve."""
 
     least: int
     most: int
@@ -47,7 +47,7 @@ def handler(_event: object, _context: object) -> dict[str, int]:
 
 
 def visitors(opening: Mapping[str, Any], expected: Mapping[str, int], now: datetime) -> int:
-    """How many to be ready for: those who are there, and around the opening's time those who are expected."""
+    """Visitors to provision for: the current count, or around the opening time the expected count if higher."""
     present: int = sum(opening[state] for state in ("lobby", "waiting", "away", "admitted", "inside"))
     opens_at = datetime.fromisoformat(opening["opens_at"])
     if opening["state"] == "closed" or not opens_at - LEAD_TIME <= now <= opens_at + ARRIVAL_PERIOD:
@@ -56,7 +56,7 @@ def visitors(opening: Mapping[str, Any], expected: Mapping[str, int], now: datet
 
 
 def is_stalled(opening: Mapping[str, Any]) -> bool:
-    """Whether people wait who should be let in, and for five minutes nobody was."""
+    """Whether visitors are waiting and the seat window has room, but nobody was admitted for five minutes."""
     rate = opening["rate"]
     has_room = opening["admitted"] + opening["inside"] < rate["capacity"]
     none_admitted = rate["admitted_in_last_5_min"] == 0
@@ -64,7 +64,7 @@ def is_stalled(opening: Mapping[str, Any]) -> bool:
 
 
 def instances(crowd: int, limit: Limit) -> int:
-    """The fewest instances for so many visitors."""
+    """The instance count needed for `crowd` visitors, clamped to the role's limits."""
     return min(max(math.ceil(crowd / limit["visitors_each"]), limit["least"]), limit["most"])
 
 
@@ -98,7 +98,7 @@ def _set_min_capacity(cluster: str, minimums: Mapping[str, int]) -> None:
 
 
 def _publish_metrics(crowd: int, stalled: int, now: datetime) -> None:
-    """CloudWatch makes metrics of a line of this form."""
+    """Prints the metrics in CloudWatch's embedded metric format, and sends the stall count to Datadog if set up."""
     values = {"Visitors": crowd, "LinesThatStandStill": stalled}
     metrics = [{"Name": name, "Unit": "Count"} for name in values]
     directive = {"Namespace": "usher", "Dimensions": [["Environment"]], "Metrics": metrics}

@@ -1,6 +1,6 @@
-"""Logins of usher's roles in Postgres, and what each may do there.
+"""Manages the Postgres logins and privileges of usher's roles.
 
-Each role has two logins, `a` and `b`. A new password is the other one's, so that connections by the old one go on.
+Each role has two logins, `a` and `b`. Rotation alternates between them, so the previous password keeps working.
 """
 
 import json
@@ -14,10 +14,10 @@ from pg8000.native import Connection, identifier, literal
 Value = dict[str, str]
 
 DATABASE = "usher"
-# Who has the tables. Only `migrate` becomes it.
+# The Postgres role that owns the tables. Only `migrate` can assume it.
 OWNER = "usher_owner"
 READ_WRITE = "SELECT, INSERT, UPDATE, DELETE, TRUNCATE"
-# By schema: what each role does with the tables there.
+# Each role's table privileges, by schema.
 PRIVILEGES = {
     "public": {"projector": READ_WRITE, "query": "SELECT"},
     "analytics": {"projector": READ_WRITE, "query": "SELECT"},
@@ -27,27 +27,27 @@ PRIVILEGES = {
     "usher_snapshots": {"command": READ_WRITE},
 }
 ROLES = ("command", "projector", "query")
-# The first version in which who cleans a table up need not own it.
+# Postgres 17 added the MAINTAIN privilege, which lets a role vacuum tables that it does not own.
 MAINTAIN_SINCE_VERSION = 170000
 
 
 class Logins:
-    """Passwords of Postgres."""
+    """Rotates Postgres passwords."""
 
     def new(self, role: str, old: Value) -> Value:
-        """The other login, with a new password."""
+        """Returns the login that is not in use, with a new password."""
         login = f"usher_{role}_{'b' if old.get('username', '').endswith('_a') else 'a'}"
         return {"username": login, "password": secrets.token_urlsafe(32)}
 
     def install(self, role: str, value: Value, _old: Value) -> None:
-        """Makes the login, or gives it the password. What the role may do is set again each time."""
+        """Creates the login if needed, sets its password, and grants all privileges again."""
         admin = json.loads(
             boto3.client("secretsmanager").get_secret_value(SecretId=os.environ["POSTGRES_ADMIN"])["SecretString"]
         )
         connection = _connect(admin["username"], admin["password"])
         try:
             connection.run("BEGIN")
-            # Two functions at once would both find no role.
+            # Serialise concurrent invocations, which would otherwise both try to create a missing role.
             connection.run("SELECT pg_advisory_xact_lock(hashtext('usher logins'))")
             _grant_privileges(connection)
             login, owner = identifier(value["username"]), identifier(OWNER)
@@ -64,7 +64,7 @@ class Logins:
             connection.close()
 
     def check(self, value: Value) -> None:
-        """Whether one gets in by it."""
+        """Raises if the credentials cannot sign in."""
         connection = _connect(value["username"], value["password"])
         connection.run("SELECT 1")
         connection.close()
@@ -123,7 +123,7 @@ def _ensure_role(connection: Connection, role: str, options: str) -> None:
 
 
 def _connect(username: str, password: str) -> Connection:
-    """Over TLS, unless it is a test on this machine: only there the address has a port."""
+    """Connects with TLS, except in local tests, which are recognised by a port in POSTGRES_HOST."""
     host, _, port = os.environ["POSTGRES_HOST"].partition(":")
     context = None if port else ssl.create_default_context()
     return Connection(

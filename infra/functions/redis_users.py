@@ -1,4 +1,4 @@
-"""Passwords of usher's roles in Redis. ElastiCache takes two for each, so that the old one goes on."""
+"""Rotates the Redis passwords of usher's roles. ElastiCache allows two per user, so the previous one stays valid."""
 
 import os
 import secrets
@@ -13,14 +13,14 @@ TIMEOUT_S = 420
 
 
 class Passwords:
-    """Passwords of ElastiCache's users."""
+    """Rotates the passwords of ElastiCache users."""
 
     def new(self, role: str, _old: Value) -> Value:
         """A new password for the role's user."""
         return {"username": f"{os.environ['NAME']}-{role}", "password": secrets.token_urlsafe(32)}
 
     def install(self, _role: str, value: Value, old: Value) -> None:
-        """Has ElastiCache take it beside the old one."""
+        """Sets the user's passwords to the new one and the previous one."""
         user = value["username"]
         passwords = [value["password"], *([old["password"]] if old else [])]
         # An earlier attempt may still be in progress, and only an active user can be changed.
@@ -31,7 +31,7 @@ class Passwords:
         _wait_until_active(user)
 
     def check(self, value: Value) -> None:
-        """ElastiCache has said that the user is active. Redis itself is not reached from here."""
+        """Does nothing: `install` waited for the user to become active, and this function cannot reach Redis."""
 
 
 def _wait_until_active(user: str) -> None:

@@ -6,23 +6,23 @@ from datetime import UTC, datetime
 
 Value = dict[str, str]
 
-# 32 bytes as base64url, which is what usher takes.
+# Length of a secret in the format that usher requires: 32 bytes as base64url.
 LENGTH = 43
 
 
 class Ring:
-    """Keys in the order in which usher has them.
+    """Rotates a key ring.
 
-    The second key is the next to be used. So every instance knows a key for a whole month before any uses it, and
-    nothing has to happen at once.
+    The second key is the next one to sign. Every instance therefore knows a key for a month before any instance
+    signs with it, and instances need not reload at the same time.
     """
 
     def __init__(self, keep: int | None) -> None:
-        """`keep`: how many keys there are at most, with those that are used no more. None: all are kept."""
+        """`keep` is the maximum number of keys, including retired ones. None keeps all keys."""
         self.keep = keep
 
     def new(self, _role: str, old: Value) -> Value:
-        """Uses the next key, and makes one for the time after it."""
+        """Promotes the second key to signing key, and generates its successor."""
         match json.loads(old.get("keys", "[]")):
             case [used, following, *older]:
                 ring = [following, _key(), used, *older]
@@ -31,10 +31,10 @@ class Ring:
         return {"keys": json.dumps(ring[: self.keep])}
 
     def install(self, _role: str, _value: Value, _old: Value) -> None:
-        """No server has it: usher reads it."""
+        """Does nothing: usher reads the ring directly from the secret."""
 
     def check(self, value: Value) -> None:
-        """Whether usher would take it."""
+        """Raises if usher would reject the ring: duplicate ids, or a secret of the wrong length."""
         keys = json.loads(value["keys"])
         if len({key["id"] for key in keys}) != len(keys) or any(len(key["secret"]) != LENGTH for key in keys):
             raise ValueError("a ring has different ids, and secrets of 43 characters")

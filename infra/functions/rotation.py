@@ -1,8 +1,8 @@
-"""Makes the values of secrets, and has the servers take them.
+"""Generates and rotates secrets, and installs them on the servers.
 
-Secrets Manager calls it in four steps for each secret that is due; Terraform calls it once with `begin`, for the first
-value. A secret's name says what it is: NAME/ROLE/KIND, like usher-prod/query/postgres. What was valid before stays
-valid until the next time, so that nothing stops while roles fetch the new value.
+Secrets Manager calls this function in four steps per rotation. Terraform calls it once with `begin`, to create the
+first value. Secrets are named NAME/ROLE/KIND, e.g. usher-prod/query/postgres. The previous value stays valid until
+the next rotation, so that roles keep working while they fetch the new one.
 """
 
 import json
@@ -21,16 +21,16 @@ Value = dict[str, str]
 
 
 class Kind(Protocol):
-    """One kind of secret."""
+    """The rotation steps for one kind of secret."""
 
     def new(self, role: str, old: Value) -> Value:
-        """Makes the value that follows `old`, which is empty the first time."""
+        """Generates the value that replaces `old`, which is empty the first time."""
 
     def install(self, role: str, value: Value, old: Value) -> None:
-        """Has the server take it. Safe to repeat."""
+        """Makes the server accept the new value. Idempotent."""
 
     def check(self, value: Value) -> None:
-        """Fails if it does not work."""
+        """Raises if the new value does not work."""
 
 
 KINDS: Mapping[str, Kind] = {
@@ -48,7 +48,7 @@ log.setLevel(logging.INFO)
 
 
 def handler(event: Mapping[str, str], _context: object) -> dict[str, str]:
-    """Answers with the secret's name, and nothing of what is in it."""
+    """Runs one rotation step, or creates the first value. Returns only the secret's name, never its value."""
     manager = boto3.client("secretsmanager")
     arn = event.get("begin") or event["SecretId"]
     described = manager.describe_secret(SecretId=arn)

@@ -1,4 +1,4 @@
-"""Puts services and database to sleep, and wakes them: `{"act": "sleep"}`, `{"act": "wake"}`. Safe to repeat."""
+"""Stops (`{"act": "sleep"}`) or starts (`{"act": "wake"}`) the services and the database. Idempotent."""
 
 import json
 import logging
@@ -12,7 +12,7 @@ log.setLevel(logging.INFO)
 
 
 def handler(event: Mapping[str, str], _context: object) -> dict[str, str]:
-    """Does what the event says, and returns the status in which it found the database."""
+    """Runs the event's action, and returns the database's status from before it."""
     counts: dict[str, int] = json.loads(os.environ["COUNTS"])
     match event.get("act"):
         case "sleep":
@@ -28,7 +28,7 @@ def handler(event: Mapping[str, str], _context: object) -> dict[str, str]:
 
 
 def _scale_services(counts: Mapping[str, int]) -> None:
-    """Scaling would wake a service again that is asleep, so its limits go first."""
+    """Sets the task counts. Updates autoscaling first, because it would restart a stopped service."""
     cluster = os.environ["CLUSTER"]
     scaling, services = boto3.client("application-autoscaling"), boto3.client("ecs")
     ids = {f"service/{cluster}/{role}": count for role, count in counts.items()}
@@ -51,7 +51,7 @@ def _scale_services(counts: Mapping[str, int]) -> None:
 
 
 def _call_database_if(state: str, action: str) -> str:
-    """Only a database that is in `state` can do it."""
+    """Calls the RDS method `action` if the database's status is `state`. Returns the status before the call."""
     name, databases = os.environ["DATABASE"], boto3.client("rds")
     found = databases.describe_db_instances(DBInstanceIdentifier=name)["DBInstances"][0]["DBInstanceStatus"]
     if found == state:

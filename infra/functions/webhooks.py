@@ -1,4 +1,4 @@
-"""Who is told what happens to bookings. That is written by hand; only that nobody is told yet is made here."""
+"""Initialises the secret that lists the webhook receivers. Operators edit the list by hand afterwards."""
 
 Value = dict[str, str]
 
@@ -7,11 +7,11 @@ class Receivers:
     """usher's setting webhooks.receivers, which is not rotated."""
 
     def new(self, _role: str, old: Value) -> Value:
-        """Nobody, until somebody is written down."""
+        """Returns the existing list, or an empty one the first time."""
         return old or {"receivers": "[]"}
 
     def install(self, _role: str, _value: Value, _old: Value) -> None:
-        """No server has it: usher reads it."""
+        """Does nothing: usher reads the list directly from the secret."""
 
     def check(self, _value: Value) -> None:
-        """usher says at its start what is wrong with it."""
+        """Does nothing: usher validates the list at startup."""

@@ -1,4 +1,4 @@
-# What AWS would answer, in the form that the provider checks. Everything else is made up by `terraform test`.
+# Mock values for the attributes whose format the AWS provider validates. `terraform test` generates all others.
 
 mock_data "aws_caller_identity" {
   defaults = { account_id = "123456789012" }

@@ -1,4 +1,4 @@
-# Where tickets are sold. It refuses to be deleted, and survives the loss of a zone by itself.
+# The production environment. It has deletion protection, and survives the loss of a zone automatically.
 
 data "aws_ecr_repository" "usher" {
   name = "usher"
@@ -17,7 +17,7 @@ module "preflight" {
   zones          = var.zones
   sizes          = module.sizes.tasks
   most_instances = module.sizes.most_instances
-  # dev, during a release.
+  # The vCPUs of the account's quota that dev uses during a release.
   other_vcpus = 3
 }
 

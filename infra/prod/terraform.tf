@@ -4,7 +4,7 @@ terraform {
     aws     = { source = "hashicorp/aws", version = "~> 6.0" }
     datadog = { source = "datadog/datadog", version = "~> 3.0" }
   }
-  # `terraform init` is told the bucket and its region (docs/aws.md).
+  # Pass the state bucket and its region to `terraform init` (docs/aws.md).
   backend "s3" {
     key          = "usher/prod.tfstate"
     encrypt      = true

@@ -1,4 +1,4 @@
-"""AWS on this machine: moto as a server, with keys that are made up."""
+"""Shared fixtures: a local moto server that mocks AWS, with fake credentials, and a local Postgres."""
 
 import os
 import sys
@@ -21,7 +21,7 @@ os.environ.update(OFFLINE, AWS_DEFAULT_REGION="eu-central-1", AWS_ENDPOINT_URL=f
 
 @pytest.fixture(scope="session")
 def moto(tmp_path_factory: pytest.TempPathFactory) -> Iterator[str]:
-    """The server's URL."""
+    """Starts moto, and yields its URL."""
     url = os.environ["AWS_ENDPOINT_URL"]
     port = url.rpartition(":")[2]
     with ExitStack() as cleanup:
@@ -38,7 +38,7 @@ def reset(moto: str) -> str:
 
 @pytest.fixture
 def aws(moto: str) -> str:
-    """An empty account."""
+    """Resets moto to an empty account, and returns its URL."""
     return reset(moto)
 
 
@@ -49,7 +49,7 @@ def postgres() -> Iterator[Postgres]:
 
 
 def pytest_sessionfinish(session: pytest.Session) -> None:
-    """A skipped test is not a success: see infra/check."""
+    """Exits with EX_UNAVAILABLE if tests were skipped, so that infra/check does not report success."""
     reporter = session.config.pluginmanager.get_plugin("terminalreporter")
     if session.exitstatus == 0 and reporter and reporter.stats.get("skipped"):
         session.exitstatus = EX_UNAVAILABLE

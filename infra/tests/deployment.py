@@ -45,11 +45,11 @@ class Deployment:
         self._create_secrets()
 
     def setting(self, name: str) -> str:
-        """A setting of `command`, as it is on AWS."""
+        """An environment variable of the `command` role, with the value that Terraform gives it."""
         return next(str(it["value"]) for it in self.containers["command"]["environment"] if it["name"] == name)
 
     def start(self, role: str, container: dict[str, Any] | None = None, data: Path | None = None) -> Process:
-        """Starts a role's container, or another one in this region's network."""
+        """Runs a role's container definition, or `container`, as a local process against this region's servers."""
         container, data = container or self.containers[role], data or self.folder / role
         data.mkdir(exist_ok=True)
         command = [BINARY, *(part.replace("/data/", f"{data}/") for part in container["command"])]

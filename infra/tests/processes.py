@@ -37,7 +37,7 @@ def until(condition: Callable[[], object], what: str) -> None:
 
 
 class Process:
-    """A process that logs to a file, and ends with `cleanup`."""
+    """A child process that logs to a file, and is killed when `cleanup` closes."""
 
     def __init__(self, cleanup: ExitStack, log: Path, command: list[str], **options: Any) -> None:
         self.log = log

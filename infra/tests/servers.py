@@ -20,7 +20,7 @@ UNPRIVILEGED: dict[str, Any] = {"user": "nobody"} if os.geteuid() == 0 else {}
 
 
 class Postgres:
-    """The deployed major version. As on RDS, the administrator is no superuser, and there is a role `rds_iam`."""
+    """Postgres in the deployed major version. As on RDS, the admin is no superuser, and `rds_iam` exists."""
 
     def __init__(self, cleanup: ExitStack, version: str, backup_of: "Postgres | None" = None) -> None:
         self.port, self.password = free_port(), os.urandom(16).hex()
@@ -53,7 +53,7 @@ class Postgres:
         return Connection(user, password=password, host="127.0.0.1", port=self.port, database=database)
 
     def stop(self) -> None:
-        """Ends it at once, with its child processes."""
+        """Stops the server and its child processes immediately."""
         self.process.child.send_signal(signal.SIGQUIT)
         self.process.child.wait()
 
@@ -62,7 +62,7 @@ class Postgres:
         if debian.exists():
             return debian
         assert shutil.which("micromamba"), f"install Debian's postgresql-{version}, or micromamba"
-        # Not into the user's cache, which `nobody` cannot read.
+        # Install next to the data, because the `nobody` user cannot read the current user's cache.
         create = ["micromamba", "create", "-qy", "-c", "conda-forge", "-p", f"{self.home}/conda"]
         subprocess.run([*create, f"postgresql={version}"], check=True, stdout=subprocess.DEVNULL)
         return self.home / "conda/bin"

@@ -1,4 +1,4 @@
-"""Instances are there before a crowd, and for as long as it stays."""
+"""The `ahead` function scales services up before a crowd arrives, and keeps them up while it stays."""
 
 import json
 import threading
@@ -18,29 +18,29 @@ LIMITS: dict[str, ahead.Limit] = {"query": {"least": 2, "most": 40, "visitors_ea
 
 
 def opening(minutes: int, state: str = "scheduled", **counts: int) -> dict[str, Any]:
-    """One that opens in so many minutes, as usher lists it."""
+    """An entry of usher's openings list, for an opening that starts in `minutes`."""
     people = dict.fromkeys(("lobby", "waiting", "away", "admitted", "inside"), 0) | counts
     opens_at = (NOW + timedelta(minutes=minutes)).isoformat().replace("+00:00", "Z")
     rate = {"limit_per_minute": None, "capacity": 200, "admitted_in_last_5_min": 0}
     return {"opening": "concert", "state": state, "opens_at": opens_at, "rate": rate, **people}
 
 
-def test_the_expected_count_from_a_quarter_of_an_hour_before_until_they_have_come() -> None:
+def test_expected_visitors_count_from_15_minutes_before_to_10_minutes_after_opening() -> None:
     expected = {"default": 1_000, "concert": 400_000}
     counted = {minutes: ahead.visitors(opening(minutes, lobby=70), expected, NOW) for minutes in (16, 15, 0, -10, -11)}
     assert counted == {16: 70, 15: 400_000, 0: 400_000, -10: 400_000, -11: 70}
 
 
-def test_more_than_expected_count_as_they_are() -> None:
+def test_actual_visitors_count_when_they_exceed_the_expected_number() -> None:
     assert ahead.visitors(opening(5, lobby=2_000), {"default": 1_000}, NOW) == 2_000
 
 
-def test_there_are_never_fewer_or_more_instances_than_the_limits_say() -> None:
+def test_instance_count_is_clamped_to_the_limits() -> None:
     wanted = [ahead.instances(crowd, LIMITS["query"]) for crowd in (0, 100_001, 9_000_000)]
     assert wanted == [2, 3, 40]
 
 
-def test_a_line_stands_still_when_people_wait_there_is_room_and_nobody_is_let_in() -> None:
+def test_queue_is_stalled_when_visitors_wait_with_free_capacity_and_no_admissions() -> None:
     assert ahead.is_stalled(opening(-30, "open", waiting=10))
     assert not ahead.is_stalled(opening(-30, "paused", waiting=10))
     assert not ahead.is_stalled(opening(-30, "open", waiting=10, inside=200))
@@ -65,7 +65,7 @@ def usher() -> Iterator[str]:
             self.wfile.write(json.dumps(page).encode())
 
         def log_message(self, *_: object) -> None:
-            """Says nothing."""
+            """Suppresses the request log."""
 
     server = HTTPServer(("127.0.0.1", 0), Pages)
     threading.Thread(target=server.serve_forever, daemon=True).start()
@@ -102,7 +102,7 @@ def register_scalable_service(aws: str) -> None:
     )
 
 
-def test_the_fewest_instances_follow_all_openings(
+def test_minimum_capacity_covers_the_visitors_of_all_openings(
     aws: str, usher: str, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:
     register_scalable_service(aws)
@@ -113,7 +113,7 @@ def test_the_fewest_instances_follow_all_openings(
     assert (metrics["Visitors"], metrics["LinesThatStandStill"], metrics["Environment"]) == (250_000, 1, "usher-prod")
 
 
-def test_an_usher_that_does_not_answer_keeps_its_instances_and_fails_the_function(
+def test_unreachable_usher_fails_the_function_and_leaves_capacity_unchanged(
     aws: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     register_scalable_service(aws)

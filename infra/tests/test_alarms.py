@@ -1,4 +1,4 @@
-"""An outage reaches people, by CloudWatch and by Datadog."""
+"""Outages trigger alerts in CloudWatch and in Datadog."""
 
 import base64
 import gzip
@@ -71,7 +71,7 @@ def test_monitors_wait_for_delayed_metrics_and_percentiles_are_enabled(monitors:
 
 @pytest.fixture
 def received(aws: str, monkeypatch: pytest.MonkeyPatch) -> Iterator[list[tuple[str, Any]]]:
-    """The paths and bodies that a local stand-in for Datadog's API gets with the right key."""
+    """Starts a fake Datadog API, and yields the list of (path, body) pairs that it receives."""
     assert aws
     requests: list[tuple[str, Any]] = []
 

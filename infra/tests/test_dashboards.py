@@ -1,4 +1,4 @@
-"""Each query of compose/'s alarms and dashboards is answered by the real server that it is for."""
+"""Runs every query of the alerts and dashboards in compose/ against a real Prometheus or Postgres."""
 
 import json
 import os
@@ -25,7 +25,7 @@ TIMEOUT_S = 60
 
 
 def panels() -> list[Any]:
-    """Each query of each panel, with where it stands."""
+    """Every Grafana panel's queries, as test parameters named after the dashboard and panel."""
     found = []
     for path in sorted((COMPOSE / "grafana/dashboards").glob("*.json")):
         for panel in json.loads(path.read_text())["panels"]:
@@ -35,7 +35,7 @@ def panels() -> list[Any]:
 
 
 def rules() -> list[Any]:
-    """Each alarm's query. It stands on one line, so that it is found without a library."""
+    """Every alert's query. Each must be on one line, so that no YAML parser is needed."""
     text = (COMPOSE / "prometheus/rules.yml").read_text()
     found = re.findall(r"- alert: (\w+)\n\s+expr: (.+)\n", text)
     assert len(found) == text.count("- alert:")
@@ -49,7 +49,7 @@ def get(url: str) -> Any:
 
 @pytest.fixture(scope="module")
 def prometheus(tmp_path_factory: pytest.TempPathFactory) -> Iterator[str]:
-    """Prometheus with compose's alarms, over an usher, a Redis and a Postgres that run."""
+    """Starts Prometheus with compose's alert rules, scraping a running usher, Redis and Postgres."""
     folder = tmp_path_factory.mktemp("prometheus")
     usher, redis, postgres, prometheus_address = (f"127.0.0.1:{free_port()}" for _ in range(4))
     inherited = {"PATH": os.environ["PATH"]}
@@ -85,7 +85,7 @@ def prometheus(tmp_path_factory: pytest.TempPathFactory) -> Iterator[str]:
         "rule_files": [str(COMPOSE / "prometheus/rules.yml")],
         "scrape_configs": scraped,
     }
-    # JSON is YAML, too.
+    # Prometheus expects YAML, of which JSON is a subset.
     (folder / "prometheus.yml").write_text(json.dumps(settings))
     with ExitStack() as cleanup, (folder / "log").open("w") as log:
         for command, environment in commands:
@@ -109,12 +109,12 @@ def all_are_up(url: str, count: int) -> bool:
 
 
 def metric_source_lines() -> str:
-    """All of usher's source that measures something: what happens seldom is not in a new process's metrics."""
+    """The Rust source lines that name a metric. A fresh process does not export the metrics of rare events."""
     return subprocess.check_output(["git", "grep", "-h", '"usher_', "--", "*.rs"], cwd=COMPOSE.parent, text=True)
 
 
 @pytest.mark.parametrize("query", [*rules(), *(it for it in panels() if "expr" in it.values[0])])
-def test_prometheus_answers_and_knows_what_it_is_asked(prometheus: str, query: dict[str, str]) -> None:
+def test_promql_query_succeeds_and_uses_only_existing_metrics(prometheus: str, query: dict[str, str]) -> None:
     rendered = urllib.parse.urlencode({"query": query["expr"]})
     assert get(f"{prometheus}/query?{rendered}")["status"] == "success"
     names = set(re.findall(r"\b(?:usher|redis|pg)_[a-z_]+", query["expr"]))
@@ -126,7 +126,7 @@ def test_prometheus_answers_and_knows_what_it_is_asked(prometheus: str, query: d
 
 @pytest.fixture(scope="module")
 def analytics() -> Iterator[Connection]:
-    """A database of its own with usher's tables."""
+    """A connection to a temporary database with usher's migrations applied."""
     server = urlsplit(os.environ["USHER_POSTGRES__URL"])
 
     def connect(database: str) -> Connection:
@@ -145,7 +145,7 @@ def analytics() -> Iterator[Connection]:
 
 
 @pytest.mark.parametrize("query", [it for it in panels() if "rawSql" in it.values[0]])
-def test_postgres_answers(analytics: Connection, query: dict[str, str]) -> None:
-    # Grafana puts the page's times there.
+def test_dashboard_sql_runs_on_a_migrated_database(analytics: Connection, query: dict[str, str]) -> None:
+    # Expand Grafana's macros for the dashboard's time range.
     rendered = query["rawSql"].replace("$__timeFrom()", "now() - interval '3 hours'").replace("$__timeTo()", "now()")
     assert isinstance(analytics.run(rendered), list)

@@ -1,4 +1,4 @@
-"""What docs/aws.md has one type is what Terraform takes."""
+"""The commands, Terraform variables and cost tables in the AWS docs match infra/."""
 
 import re
 import runpy
@@ -19,7 +19,7 @@ def variables(root: str) -> dict[str, bool]:
 
 
 @pytest.mark.parametrize("root", ["account", "dev"])
-def test_a_file_of_variables_has_all_that_are_needed_and_no_others(root: str) -> None:
+def test_documented_tfvars_set_all_required_variables_and_no_unknown_ones(root: str) -> None:
     tfvars = re.search(rf"cat > infra/{root}/terraform.tfvars <<EOF\n(.*?)\nEOF", PAGE, re.DOTALL)
     assert tfvars
     named = set(re.findall(r"^(\w+) +=", tfvars[1], re.MULTILINE))
@@ -27,12 +27,12 @@ def test_a_file_of_variables_has_all_that_are_needed_and_no_others(root: str) ->
     assert {name for name, needed in declared.items() if needed} <= named <= set(declared)
 
 
-def test_prod_differs_from_dev_as_the_page_says() -> None:
+def test_prod_requires_the_variables_of_dev_with_alarm_mail_instead_of_time_zone() -> None:
     needed = {root: {name for name, needed in variables(root).items() if needed} for root in ("dev", "prod")}
     assert needed["prod"] == needed["dev"] - {"time_zone"} | {"alarm_mail"}
 
 
-def test_shell_lines_are_written_right() -> None:
+def test_documented_shell_commands_have_valid_syntax() -> None:
     for page in ("aws", "disaster-recovery"):
         for lines in re.findall(r"```sh\n(.*?)```", (INFRA.parent / f"docs/{page}.md").read_text(), re.DOTALL):
             result = subprocess.run(["bash", "-n"], input=lines, text=True, capture_output=True, check=False)

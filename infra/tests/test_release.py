@@ -1,4 +1,4 @@
-"""A release migrates, builds snapshots, replaces one service after the other, and says what went wrong."""
+"""A release migrates, builds snapshots, updates the services one at a time, and reports failures."""
 
 import io
 import json
@@ -24,7 +24,7 @@ release = runpy.run_path(str(INFRA / "release"))
 
 
 class Ecs:
-    """moto's ECS, whose tasks never end by themselves and whose services are never rolled out: that is said here."""
+    """Wraps moto's ECS client to simulate task exits and service rollouts, which moto never completes."""
 
     def __init__(self, exit_code: int = 0, state: str = "COMPLETED", failing: str | None = None) -> None:
         self.real: Any = boto3.client("ecs")
@@ -71,7 +71,7 @@ class Ecs:
 
 @pytest.fixture(autouse=True)
 def prod(aws: str) -> None:
-    """Services that run the old image, and a newer setting that Terraform applied."""
+    """Creates services on the old image, and newer task definitions as if Terraform had changed a setting."""
     assert aws
     ecs = boto3.client("ecs")
     ecs.create_cluster(clusterName=CLUSTER)
@@ -93,7 +93,7 @@ def prod(aws: str) -> None:
 
 
 def deployed(role: str) -> tuple[str, str, str]:
-    """The images and settings of a service."""
+    """A service's usher image, its SETTINGS value and its log router's image."""
     ecs = boto3.client("ecs")
     service = ecs.describe_services(cluster=CLUSTER, services=[role])["services"][0]
     definition = ecs.describe_task_definition(taskDefinition=service["taskDefinition"])["taskDefinition"]
@@ -101,30 +101,32 @@ def deployed(role: str) -> tuple[str, str, str]:
     return usher["image"], usher["environment"][0]["value"], logs["image"]
 
 
-def test_all_services_run_the_new_image_with_the_newest_settings() -> None:
+def test_release_updates_all_services_to_the_new_image_and_latest_settings() -> None:
     ecs = Ecs()
     rollout.release(ecs, CLUSTER, NEW)
     assert ecs.steps == ["migrate", "snapshot", "projector", "watch", "command", "query"]
     assert {deployed(role) for role in ("migrate", *rollout.ORDER)} == {(NEW, "new", "logs")}
 
 
-def test_without_an_image_what_runs_starts_again_with_newer_settings() -> None:
+def test_release_without_an_image_restarts_the_current_image_with_latest_settings() -> None:
     rollout.release(Ecs(), CLUSTER, rollout.image_of(Ecs(), CLUSTER, "command"))
     assert deployed("command") == (OLD, "new", "logs")
 
 
-def test_no_service_is_touched_when_the_tables_fail() -> None:
+def test_failed_migration_leaves_all_services_unchanged() -> None:
     ecs = Ecs(exit_code=1)
     with pytest.raises(tasks.DeployError, match=r"migrate failed.*/usher-prod/migrate"):
         rollout.release(ecs, CLUSTER, NEW)
     assert ecs.steps == ["migrate"] and deployed("command") == (OLD, "old", "logs")
 
 
-def test_snapshots_are_built_by_the_new_image_with_the_rights_of_command() -> None:
+def test_release_builds_snapshots_with_the_new_image_as_the_command_role() -> None:
     ecs = Ecs()
     rollout.release(ecs, CLUSTER, NEW)
     assert ecs.tasks == [("migrate", NEW, "new"), ("command", NEW, "new")]
-    policies = [json.loads(it.values["policy"]) for it in root("account", "with_github").all("aws_iam_role_policy")]
+    policies = [
+        json.loads(it.values["policy"]) for it in root("account", "applies_with_github").all("aws_iam_role_policy")
+    ]
     [may_run] = [it["Resource"] for policy in policies for it in policy["Statement"] if "ecs:RunTask" in it["Action"]]
     for role, *_ in ecs.tasks:
         assert any(fnmatch(f"{CLUSTER}-{role}:1", arn.rpartition("/")[2]) for arn in may_run), "the pipeline cannot"
@@ -139,20 +141,20 @@ def test_no_service_is_touched_when_snapshots_fail_unless_they_are_skipped() -> 
     assert deployed("command") == (NEW, "new", "logs")
 
 
-def test_the_next_service_waits_for_one_that_does_not_come_up() -> None:
+def test_failed_rollout_stops_the_release_before_the_next_service() -> None:
     ecs = Ecs(state="FAILED")
     with pytest.raises(tasks.DeployError, match="projector did not come up"):
         rollout.release(ecs, CLUSTER, NEW)
     assert ecs.steps == ["migrate", "snapshot", "projector"]
 
 
-def test_a_cluster_without_services_is_named() -> None:
+def test_release_to_an_empty_cluster_fails_and_lists_the_missing_services() -> None:
     boto3.client("ecs").create_cluster(clusterName="usher-dev")
     with pytest.raises(tasks.DeployError, match="usher-dev has no service migrate, projector, watch, command, query"):
         rollout.release(Ecs(), "usher-dev", NEW)
 
 
-def test_a_command_of_an_operator_runs_as_its_role_would() -> None:
+def test_one_off_command_runs_as_its_role_and_raises_on_a_nonzero_exit() -> None:
     ecs = Ecs()
     [service] = ecs.describe_services(cluster=CLUSTER, services=["migrate"])["services"]
     tasks.run(ecs, service, service["taskDefinition"], ["migrate", "--repair"])
@@ -161,7 +163,7 @@ def test_a_command_of_an_operator_runs_as_its_role_would() -> None:
         tasks.run(Ecs(exit_code=2), service, service["taskDefinition"], ["migrate", "--repair"])
 
 
-def test_the_standby_follows_with_the_replica_of_the_released_image(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_release_updates_the_standby_follower_to_the_replicated_image(monkeypatch: pytest.MonkeyPatch) -> None:
     ecs = boto3.client("ecs")
     tags = root("prod").one("aws_ecs_cluster")["tags"]
     arn = ecs.describe_clusters(clusters=[CLUSTER])["clusters"][0]["clusterArn"]
@@ -189,14 +191,14 @@ def test_a_release_at_night_wakes_dev_and_waits_for_its_database(monkeypatch: py
             responses.add_response("invoke", {"Payload": payload}, expected)
         release["wake"]("usher-dev")
         responses.assert_no_pending_responses()
-    [pipeline] = root("account", "with_github").all("aws_codepipeline")
+    [pipeline] = root("account", "applies_with_github").all("aws_codepipeline")
     [dev] = [stage for stage in pipeline.values["stage"] if stage["name"] == "dev"]
     assert "--wake" in dev["action"][0]["configuration"]["EnvironmentVariables"]
 
 
 @pytest.mark.usefixtures("aws")
 @pytest.mark.parametrize("command", [["release", "elsewhere"], ["run", "elsewhere", "command"]])
-def test_the_scripts_work_in_the_region_that_aws_region_names(command: list[str]) -> None:
+def test_scripts_use_the_region_from_the_aws_region_variable(command: list[str]) -> None:
     boto3.client("ecs", region_name="eu-west-1").create_cluster(clusterName="elsewhere")
     environment = {name: value for name, value in os.environ.items() if name != "AWS_DEFAULT_REGION"}
     result = subprocess.run(

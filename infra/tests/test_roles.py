@@ -68,7 +68,7 @@ def through_cloudfront(viewer: str, headers: dict[str, str]) -> dict[str, str]:
     return sent | {"x-forwarded-for": ",".join(filter(None, [sent.get("x-forwarded-for"), viewer]))}
 
 
-def test_each_viewer_has_a_rate_limit_of_their_own_and_cannot_claim_another(opening: str) -> None:
+def test_rate_limit_is_per_client_address_and_ignores_a_spoofed_forwarded_for(opening: str) -> None:
     def limit(headers: dict[str, str]) -> tuple[str, int]:
         response = Visitor(opening).join(headers)
         remaining = re.search(r"r=(\d+)", response.headers["RateLimit"])
@@ -91,7 +91,7 @@ def test_the_scaling_function_can_read_the_list_of_openings(prod: Deployment, op
     assert not any(ahead.is_stalled(it) for it in openings)
 
 
-def test_the_cost_model_has_the_size_of_the_waiting_room(prod: Deployment) -> None:
+def test_cost_model_matches_the_real_size_of_the_waiting_room_page(prod: Deployment) -> None:
     page = request("GET", f"{prod.url}/openings/concert").body
     paths = ["/openings/concert", *set(re.findall(r'(?:src|href)="(/web/[^"]+)"', page.decode()))]
     sent = [request("GET", prod.url + path, headers={"Accept-Encoding": "gzip"}).body for path in paths]
@@ -142,8 +142,8 @@ def test_only_the_analyst_signs_in_with_iam(prod: Deployment, monkeypatch: pytes
             analyst.run("SELECT * FROM usher_subjects.keys")
 
 
-def test_the_standby_follows_the_log_into_a_file(prod: Deployment) -> None:
-    follow = prod.start("follow", dict(root("dr", "asleep").containers())["follow"])
+def test_standby_follower_copies_the_log_to_a_file(prod: Deployment) -> None:
+    follow = prod.start("follow", dict(root("dr", "standby_has_no_cloudfront").containers())["follow"])
     follow.until(lambda: "the copy is up to date" in follow.log.read_text(), "the copy")
     follow.child.terminate()
     assert follow.child.wait() == 0

@@ -1,4 +1,4 @@
-"""Secrets get new values, and what was valid stays valid until the next time. Over a real Postgres."""
+"""Secret rotation, on a real Postgres. The previous value stays valid until the next rotation."""
 
 import json
 import os
@@ -23,7 +23,7 @@ NAME = "usher-prod"
 
 @pytest.fixture(autouse=True)
 def account(aws: str, postgres: Postgres, monkeypatch: pytest.MonkeyPatch) -> None:
-    """Where the servers are, and the administrator's password as RDS keeps it."""
+    """Sets the function's environment, and stores the admin password in Secrets Manager as RDS does."""
     assert aws
     admin = {"username": "postgres", "password": postgres.password}
     secret = boto3.client("secretsmanager").create_secret(Name="rds!db", SecretString=json.dumps(admin))
@@ -33,14 +33,14 @@ def account(aws: str, postgres: Postgres, monkeypatch: pytest.MonkeyPatch) -> No
 
 
 def initialise_secret(name: str) -> str:
-    """Makes a secret as Terraform does, and answers with its name at AWS."""
+    """Creates a secret and its first value as Terraform does, and returns its ARN."""
     arn = str(boto3.client("secretsmanager").create_secret(Name=f"{NAME}/{name}")["ARN"])
     assert rotation.handler({"begin": arn}, None) == {"secret": f"{NAME}/{name}"}
     return arn
 
 
 def rotate(arn: str) -> None:
-    """What Secrets Manager does; each step may come twice."""
+    """Runs the four rotation steps, each twice, because Secrets Manager may repeat a step."""
     token = str(uuid.uuid4())
     for step in ("createSecret", "setSecret", "testSecret", "finishSecret"):
         for _ in range(2):
@@ -48,20 +48,20 @@ def rotate(arn: str) -> None:
 
 
 def value(arn: str) -> dict[str, str]:
-    """What a role reads."""
+    """The secret's current value, which is the one that usher reads."""
     manager = boto3.client("secretsmanager")
     read: dict[str, str] = json.loads(manager.get_secret_value(SecretId=arn, VersionStage="AWSCURRENT")["SecretString"])
     return read
 
 
 def connect(secret: dict[str, str]) -> Connection:
-    """As usher does, by what is in the secret."""
+    """Connects to Postgres with the secret's credentials."""
     host, port = os.environ["POSTGRES_HOST"].split(":")
     login, password = secret["username"], secret["password"]
     return Connection(login, password=password, host=host, port=int(port), database="usher")
 
 
-def test_the_old_password_goes_on_until_the_one_after_the_new_one() -> None:
+def test_old_password_stays_valid_until_the_second_rotation() -> None:
     arn = initialise_secret("query/postgres")
     first = value(arn)
     old_connection = connect(first)
@@ -76,14 +76,14 @@ def test_the_old_password_goes_on_until_the_one_after_the_new_one() -> None:
         connect(first)
 
 
-def test_a_first_value_is_made_once() -> None:
+def test_repeated_initialisation_keeps_the_first_value() -> None:
     arn = initialise_secret("query/postgres")
     first = value(arn)
     rotation.handler({"begin": arn}, None)
     assert value(arn) == first
 
 
-def test_each_role_may_do_in_the_database_what_it_does_and_no_more() -> None:
+def test_each_role_has_only_the_database_privileges_it_needs() -> None:
     roles = {
         role: connect(value(initialise_secret(f"{role}/postgres")))
         for role in ("migrate", "projector", "query", "command")
@@ -115,11 +115,11 @@ def test_each_role_may_do_in_the_database_what_it_does_and_no_more() -> None:
 
 
 def keys(arn: str) -> list[str]:
-    """The ids of a ring, in its order."""
+    """The key ids in a key ring, in order."""
     return [key["id"] for key in json.loads(value(arn)["keys"])]
 
 
-def test_a_key_is_known_for_a_whole_period_before_it_is_used() -> None:
+def test_new_key_is_in_the_ring_for_one_rotation_before_it_signs() -> None:
     for kind in ("draw", "pass", "receipt"):
         arn = initialise_secret(f"command/{kind}")
         rings = [keys(arn)]
@@ -131,7 +131,7 @@ def test_a_key_is_known_for_a_whole_period_before_it_is_used() -> None:
             assert before[0] in after, "and the last one is still known"
 
 
-def test_draw_keys_are_kept_for_openings_that_were_scheduled_with_them() -> None:
+def test_draw_key_stays_in_the_ring_after_twelve_rotations() -> None:
     arn = initialise_secret("command/draw")
     first = keys(arn)[0]
     for _ in range(12):
@@ -147,13 +147,13 @@ def test_rotation_never_drops_a_receipt_key() -> None:
         assert before < set(keys(arn))
 
 
-def test_redis_takes_the_new_password_beside_the_old_one(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_redis_rotation_keeps_the_old_password_and_waits_for_pending_changes(monkeypatch: pytest.MonkeyPatch) -> None:
     cache = boto3.client("elasticache")
     passwords = redis_users.Passwords()
     old = passwords.new("query", {})
     new = passwords.new("query", old)
     assert new["username"] == "usher-prod-query"
-    # moto knows users of ElastiCache, and cannot change them. This checks what is asked against AWS's own description.
+    # moto cannot modify ElastiCache users, so a Stubber validates the requests against AWS's API model.
     with Stubber(cache) as stubber:
         mode: dict[str, Any] = {"Type": "password", "Passwords": [new["password"], old["password"]]}
         # Four minutes for an earlier change, and four for this one.
@@ -172,7 +172,7 @@ def test_redis_takes_the_new_password_beside_the_old_one(monkeypatch: pytest.Mon
     assert sum(slept) == 480 and function["timeout"] > 2 * redis_users.TIMEOUT_S
 
 
-def test_another_step_is_refused_and_named() -> None:
+def test_unknown_rotation_step_raises_an_error_that_names_it() -> None:
     arn = initialise_secret("command/draw")
     with pytest.raises(ValueError, match="no step dance"):
         rotation.handler({"SecretId": arn, "ClientRequestToken": str(uuid.uuid4()), "Step": "dance"}, None)

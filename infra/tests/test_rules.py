@@ -1,4 +1,4 @@
-"""Rules that hold of everything that is made, in every environment."""
+"""Security and availability rules for the resources that Terraform creates in each environment."""
 
 import json
 import re
@@ -10,10 +10,10 @@ import pytest
 from applied import as_list, root
 
 ENVIRONMENTS = ["dev", "prod", "dr"]
-# CloudFront's addresses, as infra/mocks has them.
+# The id of CloudFront's prefix list in infra/mocks.
 EDGE = "pl-0123456789abcdef0"
 
-# Actions that know no resources: AWS refuses them with a name. What each is for stands beside it in its policy.
+# Actions without resource-level permissions, which AWS accepts only with `*`. Each policy explains its own use.
 WITHOUT_RESOURCES = {
     "ecr:GetAuthorizationToken",
     "ec2:CreateNetworkInterface",
@@ -37,7 +37,7 @@ WITHOUT_RESOURCES = {
     "cloudtrail:LookupEvents",
     "secretsmanager:ListSecrets",
 }
-# CloudShell does these for whoever opens one, and nobody else may.
+# Actions that CloudShell performs on a user's behalf. They are allowed only with an `aws:CalledVia` condition.
 CLOUDSHELL_ACTIONS = {
     "ec2:CreateNetworkInterface",
     "ec2:CreateNetworkInterfacePermission",
@@ -48,10 +48,10 @@ READ_ONLY_WILDCARD = re.compile(r"^[a-z0-9-]+:(Describe|Get|List)\*$")
 
 
 @pytest.mark.parametrize("name", ENVIRONMENTS)
-def test_only_the_edge_lets_strangers_in(name: str) -> None:
+def test_only_cloudfront_is_reachable_from_the_internet(name: str) -> None:
     tf_state = root(name)
     for rule in tf_state.all("aws_vpc_security_group_ingress_rule"):
-        # What is not set is made up, and then no network.
+        # The mock provider fills unset attributes with random strings, which never look like a CIDR block.
         if "module.followed" in rule.address:
             assert [rule.values[key] for key in ("cidr_ipv4", "from_port", "to_port")] == ["10.42.0.0/16", 9098, 9098]
         else:
@@ -67,13 +67,13 @@ def test_only_the_edge_lets_strangers_in(name: str) -> None:
         assert info["connectivity_info"][0]["public_access"][0]["type"] == "DISABLED"
 
 
-def test_aws_takes_the_descriptions_of_firewalls() -> None:
+def test_security_group_rule_descriptions_use_only_characters_that_aws_allows() -> None:
     for it in root("prod").all("aws_vpc_security_group_ingress_rule", "aws_vpc_security_group_egress_rule"):
         assert re.fullmatch(r"[\w .:/()#,@\[\]+=;{}!$*-]{1,255}", it.values["description"]), it.values["description"]
 
 
 @pytest.mark.parametrize("name", ENVIRONMENTS)
-def test_all_that_is_stored_is_encrypted_by_our_key(name: str) -> None:
+def test_all_data_at_rest_is_encrypted_with_our_kms_key(name: str) -> None:
     tf_state = root(name)
     keys = {it.values["arn"] for it in tf_state.all("aws_kms_key")}
     database = tf_state.one("aws_db_instance")
@@ -86,12 +86,12 @@ def test_all_that_is_stored_is_encrypted_by_our_key(name: str) -> None:
         assert it.values["encryption_info"][0]["encryption_at_rest_kms_key_arn"] in keys
     assert all(it.values["kms_key_id"] in keys for it in tf_state.all("aws_secretsmanager_secret"))
     for it in tf_state.all("aws_cloudwatch_log_group"):
-        # The firewall's log is in another region, which our key is not in.
+        # The WAF log is exempt, because it is in another region than our KMS key.
         assert it.values["kms_key_id"] in keys or it.values["name"].startswith("aws-waf-logs-"), it.address
 
 
 @pytest.mark.parametrize("name", ENVIRONMENTS)
-def test_servers_take_no_connection_without_tls(name: str) -> None:
+def test_servers_require_tls(name: str) -> None:
     tf_state = root(name)
     for it in tf_state.all("aws_msk_cluster"):
         assert it.values["encryption_info"][0]["encryption_in_transit"] == [
@@ -111,7 +111,7 @@ def test_servers_take_no_connection_without_tls(name: str) -> None:
 
 
 @pytest.mark.parametrize("name", [*ENVIRONMENTS, "account"])
-def test_nobody_may_do_everything_or_something_with_everything(name: str) -> None:
+def test_iam_policies_have_no_wildcard_actions_or_avoidable_wildcard_resources(name: str) -> None:
     for address, statement in root(name).policies():
         actions = as_list(statement["Action"])
         assert not any(action == "*" or action.endswith(":*") for action in actions), address
@@ -147,7 +147,7 @@ def test_the_log_survives_a_lost_zone() -> None:
         assert cluster.values["number_of_broker_nodes"] == 3
 
 
-def test_prod_refuses_to_be_deleted_and_dev_does_not() -> None:
+def test_deletion_protection_is_on_in_prod_and_off_in_dev() -> None:
     for name, protected in {"prod": True, "dev": False}.items():
         assert [it.values["deletion_protection"] for it in root(name).all("aws_db_instance")] == [protected]
         assert [it.values["enable_deletion_protection"] for it in root(name).all("aws_lb")] == [protected]
@@ -155,7 +155,7 @@ def test_prod_refuses_to_be_deleted_and_dev_does_not() -> None:
         assert windows == {30 if protected else 0}
 
 
-def test_only_dev_sleeps() -> None:
+def test_only_dev_has_a_nightly_shutdown() -> None:
     asleep = {name for name in ENVIRONMENTS if any(".module.sleep" in f".{it.address}" for it in root(name).resources)}
     assert asleep == {"dev"}
 
@@ -166,7 +166,7 @@ def test_a_service_starts_new_instances_before_it_ends_old_ones() -> None:
         assert it.values["deployment_circuit_breaker"] == [{"enable": True, "rollback": True}]
 
 
-def test_a_container_writes_nowhere_but_in_its_data() -> None:
+def test_containers_run_unprivileged_and_can_write_only_to_the_data_volume() -> None:
     for role, container in root("prod").containers():
         assert container["readonlyRootFilesystem"] and container["user"] == "65532:65532", role
         assert [mount["containerPath"] for mount in container["mountPoints"]] == ["/data"]
@@ -261,7 +261,7 @@ def test_cloudfront_caches_only_what_usher_allows_and_separately_for_each_key() 
 
 
 def test_gitlab_is_routed_in_both_directions_and_the_pipeline_uses_that_network() -> None:
-    tf_state = root("account", "with_a_peered_gitlab")
+    tf_state = root("account", "applies_with_a_peered_gitlab")
     assert {it.values["destination_cidr_block"] for it in tf_state.all("aws_route")} == {
         "10.39.0.0/24",
         "172.16.0.0/16",

@@ -1,4 +1,4 @@
-"""dev goes to sleep and wakes."""
+"""The `sleep` function stops and restarts dev's services and database."""
 
 import json
 
@@ -11,7 +11,7 @@ COUNTS = {"command": 1, "query": 2}
 
 @pytest.fixture(autouse=True)
 def dev(aws: str, monkeypatch: pytest.MonkeyPatch) -> None:
-    """Services and a database that are awake."""
+    """Creates running services and a running database."""
     assert aws
     monkeypatch.setenv("CLUSTER", "usher-dev")
     monkeypatch.setenv("DATABASE", "usher-dev")
@@ -37,7 +37,7 @@ def dev(aws: str, monkeypatch: pytest.MonkeyPatch) -> None:
 
 
 def state() -> tuple[dict[str, int], int, bool, str]:
-    """How many instances there are to be, the fewest, whether scaling rests, and how the database is."""
+    """The desired task counts, the scaling minimum, whether scaling is suspended, and the database's status."""
     services = boto3.client("ecs").describe_services(cluster="usher-dev", services=list(COUNTS))["services"]
     [target] = boto3.client("application-autoscaling").describe_scalable_targets(ServiceNamespace="ecs")[
         "ScalableTargets"
@@ -48,13 +48,13 @@ def state() -> tuple[dict[str, int], int, bool, str]:
     return counts, target["MinCapacity"], is_suspended, database["DBInstanceStatus"]
 
 
-def test_asleep_nothing_runs_and_nothing_wakes_it() -> None:
+def test_sleep_stops_services_and_database_and_suspends_autoscaling() -> None:
     for _ in range(2):
         sleep.handler({"act": "sleep"}, None)
         assert state() == ({"command": 0, "query": 0}, 0, True, "stopped")
 
 
-def test_awake_all_is_as_before() -> None:
+def test_wake_restores_the_state_from_before_sleep() -> None:
     before = state()
     sleep.handler({"act": "sleep"}, None)
     for found in ("stopped", "available"):
@@ -62,6 +62,6 @@ def test_awake_all_is_as_before() -> None:
         assert state() == before
 
 
-def test_another_act_is_refused_and_named() -> None:
+def test_unknown_action_raises_an_error_that_names_it() -> None:
     with pytest.raises(ValueError, match="not nap"):
         sleep.handler({"act": "nap"}, None)

@@ -1,4 +1,4 @@
-"""What a failover relies on. tests/slow/test_failover.py runs one."""
+"""Checks the preconditions of a failover. tests/slow/test_failover.py runs a full one."""
 
 import runpy
 
@@ -10,7 +10,7 @@ def guarded(tf_state: Root) -> set[str]:
     return {it for guard in tf_state.resources if ".guard" in guard.address for it in guard.values["triggers_replace"]}
 
 
-def test_the_log_its_backups_and_the_keys_are_guarded() -> None:
+def test_the_log_its_backups_and_the_keys_are_guarded_against_deletion() -> None:
     for tf_state in (root("prod"), root("dr")):
         rings = [
             it.values for it in tf_state.all("aws_secretsmanager_secret") if it.values["name"].endswith("/receipt")
@@ -22,7 +22,7 @@ def test_the_log_its_backups_and_the_keys_are_guarded() -> None:
             *rings,
         ]
         assert {it["arn"] for it in needed} <= guarded(tf_state)
-    standby = root("dr", "asleep")
+    standby = root("dr", "standby_has_no_cloudfront")
     backups = standby.one("aws_db_instance_automated_backups_replication")["id"]
     assert guarded(standby) == {standby.one("aws_efs_file_system")["arn"], standby.one("aws_kms_key")["arn"], backups}
     assert not guarded(root("dev"))
@@ -35,16 +35,18 @@ def test_every_secret_but_the_passwords_is_replicated_and_restored() -> None:
     assert {f"usher-prod/{name}" for name in runpy.run_path(str(INFRA / "failover"))["REPLICATED"]} == needed
 
 
-def test_nothing_starts_before_the_restore() -> None:
-    tf_state = root("dr", "awake")
+def test_nothing_starts_in_the_standby_before_the_restore() -> None:
+    tf_state = root("dr", "applies_when_activated")
     assert {it.values["desired_count"] for it in tf_state.all("aws_ecs_service")} == {0}
     assert {it.values["service_namespace"] for it in tf_state.all("aws_appautoscaling_target")} == {"kafka"}
 
 
 def test_the_standby_owns_none_of_prods_dns_records() -> None:
-    assert not [it.address for it in root("dr", "serving").resources if it.type == "aws_route53_record"]
+    assert not [
+        it.address for it in root("dr", "applies_when_serving_the_domain").resources if it.type == "aws_route53_record"
+    ]
 
 
 def test_the_standby_reads_the_replica_of_datadogs_key() -> None:
-    logs = dict(root("dr", "serving").containers())["command"]["logConfiguration"]
+    logs = dict(root("dr", "applies_when_serving_the_domain").containers())["command"]["logConfiguration"]
     assert logs["secretOptions"][0]["valueFrom"] == "arn:aws:secretsmanager:eu-west-1:123456789012:secret:datadog"

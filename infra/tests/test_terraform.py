@@ -1,4 +1,4 @@
-"""The provider accepts every root, and the guard does its job."""
+"""Every root module passes `terraform validate`, and modules/guard prevents deletion."""
 
 import pytest
 
@@ -6,7 +6,7 @@ from workspace import shared_workspace
 
 
 @pytest.mark.parametrize("root", ["account", "dev", "prod", "dr"])
-def test_a_root_is_valid(root: str) -> None:
+def test_root_module_validates_without_warnings(root: str) -> None:
     shared_workspace().run(root, "init", "-backend=false")
     assert "Warning" not in shared_workspace().run(root, "validate")
 

@@ -14,7 +14,7 @@ from typing import Any
 
 from processes import until
 
-# The roots' tests configure its hash.
+# The operator API key. The root modules' Terraform tests configure its hash.
 OPERATOR = "an-operator-key-for-this-test-alone"
 
 

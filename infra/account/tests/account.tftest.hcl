@@ -16,7 +16,7 @@ variables {
   }
 }
 
-run "with_a_peered_gitlab" {
+run "applies_with_a_peered_gitlab" {
   override_resource {
     target = module.gitlab_network.aws_subnet.this
     values = { id = "subnet-0123456789abcdef0" }
@@ -38,20 +38,20 @@ run "with_a_peered_gitlab" {
   }
 }
 
-run "with_a_gitlab_of_our_own" {
+run "self_hosted_gitlab_creates_a_connection" {
   assert {
     condition     = output.connection != null
     error_message = "There is a connection to agree to."
   }
 }
 
-run "with_github" {
+run "applies_with_github" {
   variables {
     gitlab = null
   }
 }
 
-run "without_a_pipeline" {
+run "no_source_repository_creates_no_connection" {
   variables {
     source_repository = null
   }

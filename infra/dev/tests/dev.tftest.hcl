@@ -12,7 +12,7 @@ variables {
   time_zone = "Europe/Berlin"
 }
 
-run "dev" {
+run "dev_serves_at_the_public_domain" {
   assert {
     condition     = output.address == "https://tickets.example.com/"
     error_message = "Visitors go to the public name."

@@ -2,7 +2,7 @@ mock_provider "aws" {
   source = "../mocks"
 }
 
-# As in the mocks, whose addresses have no index.
+# Repeats the overrides in infra/mocks, whose addresses lack this root's `[0]` module index.
 override_resource {
   target = module.usher[0].module.load_balancer.aws_lb_target_group.role["command"]
   values = { arn = "arn:aws:elasticloadbalancing:eu-west-1:123456789012:targetgroup/command/0123456789abcdef" }
@@ -37,20 +37,20 @@ variables {
   }
 }
 
-run "asleep" {
+run "standby_has_no_cloudfront" {
   assert {
     condition     = output.edge == null
     error_message = "A standby has no CloudFront distribution."
   }
 }
 
-run "awake" {
+run "applies_when_activated" {
   variables {
     awake = true
   }
 }
 
-run "serving" {
+run "applies_when_serving_the_domain" {
   variables {
     awake              = true
     answers_for_domain = true

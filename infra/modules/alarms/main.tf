@@ -1,4 +1,4 @@
-# Alarms that need no Datadog. They reach people by mail or Slack, and take a bad release back.
+# CloudWatch alarms, which work without Datadog. They notify by email or Slack, and roll back a bad release.
 
 resource "aws_sns_topic" "this" {
   name              = "${var.name}-alarms"
@@ -12,7 +12,7 @@ resource "aws_sns_topic_subscription" "mail" {
   endpoint  = each.key
 }
 
-# Rolls a release back. Event streams are in another target group, and do not count.
+# This alarm rolls a release back. It ignores event streams, which have their own target group.
 resource "aws_cloudwatch_metric_alarm" "failed_requests" {
   alarm_name          = "${var.name}-failed-requests"
   alarm_description   = "usher answers more than 1% of requests with a 5xx status."

@@ -1,4 +1,4 @@
-# A certificate that renews itself for as long as its record stands in the zone.
+# An ACM certificate, which renews automatically as long as its DNS validation record exists.
 
 resource "aws_acm_certificate" "this" {
   region            = var.region
@@ -10,7 +10,7 @@ resource "aws_acm_certificate" "this" {
   }
 }
 
-# All of an account's certificates for one name have the same record.
+# Within an account, all certificates for one domain share the same validation record.
 resource "aws_route53_record" "proof" {
   count           = var.owns_dns ? 1 : 0
   zone_id         = var.zone_id

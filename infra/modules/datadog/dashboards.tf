@@ -1,4 +1,4 @@
-# Three dashboards: an opening's evening, tasks, and the servers behind them.
+# Three dashboards: for a running opening, for the ECS tasks, and for the managed servers.
 
 locals {
   dashboards = {

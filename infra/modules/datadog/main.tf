@@ -1,5 +1,5 @@
-# Datadog sees what AWS measures of the managed servers, and tells Slack what needs a person.
-# What usher says of itself comes from the agent beside each task (modules/services).
+# Lets Datadog read the managed servers' CloudWatch metrics and send alerts to Slack. usher's own metrics come from the
+# Datadog sidecar in each task (modules/services).
 
 terraform {
   required_providers {
@@ -52,7 +52,7 @@ resource "datadog_integration_aws_account" "this" {
   }
 }
 
-# Datadog's account, which may read metrics here if it shows the id that it was given for us.
+# The role with which Datadog's AWS account reads metrics. Assuming it requires our external id.
 resource "aws_iam_role" "datadog" {
   name = "usher-datadog"
   assume_role_policy = jsonencode({
@@ -73,7 +73,7 @@ resource "aws_iam_role_policy" "datadog" {
     Version = "2012-10-17"
     Statement = [{
       Effect = "Allow"
-      # These actions know no resources.
+      # These actions do not support resource-level permissions.
       Action   = ["cloudwatch:Describe*", "cloudwatch:GetMetricData", "cloudwatch:GetMetricStatistics", "cloudwatch:ListMetrics", "tag:GetResources"]
       Resource = "*"
     }]

@@ -1,4 +1,4 @@
-# What needs a person, and what to do first. compose/prometheus/rules.yml has the same for Prometheus.
+# Alerts, each with the first step to take. compose/prometheus/rules.yml defines the same ones for Prometheus.
 
 locals {
   # Every environment but dev, so that the monitors also cover the standby after a failover.
@@ -8,7 +8,7 @@ locals {
   redis    = "replication_group:usher-*,!replication_group:usher-dev"
   postgres = "dbinstanceidentifier:usher-*,!dbinstanceidentifier:usher-dev"
 
-  # `above` or `below` is when it alarms; `page` wakes somebody.
+  # `above` or `below` is the alert threshold. `page` pages the on-call engineer.
   monitors = {
     load-balancer-errors = {
       page  = true
@@ -148,7 +148,7 @@ resource "datadog_monitor" "this" {
   }
   # Datadog polls CloudWatch every ten minutes, so the latest minutes of an `aws.` metric are always empty.
   evaluation_delay = strcontains(each.value.query, ":aws.") ? 900 : null
-  # Most metrics exist only while something happens.
+  # Most metrics are reported only when there is activity, so missing data does not alert by default.
   notify_no_data      = try(each.value.no_data, false)
   no_data_timeframe   = try(each.value.no_data, false) ? 6 : null
   require_full_window = false

@@ -1,12 +1,12 @@
-# What is known to be an attack, and floods. How many may join from one address is usher's to say: it knows a school
-# from a machine.
+# WAF rules against known attacks and request floods. Per-address join limits are left to usher, which can allow for
+# shared addresses such as a school's.
 
 locals {
-  # AWS keeps these lists. `only_counted` are rules in them that usher's own requests would break.
+  # AWS managed rule groups. Rules in `only_counted` count instead of block, because legitimate requests match them.
   managed = {
     AWSManagedRulesAmazonIpReputationList = { priority = 10, only_counted = [] }
     AWSManagedRulesKnownBadInputsRuleSet  = { priority = 20, only_counted = [] }
-    # Operators send halls of up to 15 MiB, and shops' programs name no browser.
+    # Operators upload seating plans of up to 15 MiB, and shops' API clients may send no User-Agent.
     AWSManagedRulesCommonRuleSet = { priority = 30, only_counted = ["SizeRestrictions_BODY", "NoUserAgent_HEADER"] }
   }
 }
@@ -82,14 +82,14 @@ resource "aws_wafv2_web_acl" "this" {
   }
 }
 
-# The name must begin so.
+# WAF requires the log group's name to start with `aws-waf-logs-`.
 resource "aws_cloudwatch_log_group" "blocked" {
   region            = local.global
   name              = "aws-waf-logs-${var.name}"
   retention_in_days = 30
 }
 
-# Only who was blocked, and no credentials.
+# Logs only blocked requests, with credentials redacted.
 resource "aws_wafv2_web_acl_logging_configuration" "blocked" {
   region                  = local.global
   resource_arn            = aws_wafv2_web_acl.this.arn

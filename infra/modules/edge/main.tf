@@ -1,7 +1,7 @@
-# The only public part: CloudFront with a firewall. It reaches the load balancer inside the network.
+# The only public entry point: CloudFront with a WAF. It reaches the internal load balancer through a VPC origin.
 
 locals {
-  # Only this region has certificates and firewalls for CloudFront.
+  # CloudFront's certificates and web ACLs must be in this region.
   global = "us-east-1"
 }
 
@@ -27,8 +27,8 @@ resource "aws_cloudfront_vpc_origin" "this" {
   }
 }
 
-# usher says of each answer whether it may be kept, and how long: the status document for a second, the draw for a day,
-# what is one visitor's not at all.
+# Follows usher's Cache-Control headers: a second for the status document, a day for the draw, and no caching of
+# per-visitor responses.
 resource "aws_cloudfront_cache_policy" "as_usher_says" {
   name        = "${var.name}-as-usher-says"
   min_ttl     = 0
@@ -41,7 +41,7 @@ resource "aws_cloudfront_cache_policy" "as_usher_says" {
     cookies_config {
       cookie_behavior = "none"
     }
-    # What is said to one who shows a key is for no other.
+    # Authorization is part of the cache key, so that an authenticated response is never served to another client.
     headers_config {
       header_behavior = "whitelist"
       headers {
@@ -92,13 +92,13 @@ resource "aws_cloudfront_distribution" "this" {
     domain_name = var.load_balancer_host
     vpc_origin_config {
       vpc_origin_id = aws_cloudfront_vpc_origin.this.id
-      # Longer than usher lets any request take, and than its streams are ever silent.
+      # Exceeds usher's request timeout and the longest gap between messages on an event stream.
       origin_read_timeout      = 60
       origin_keepalive_timeout = 30
     }
   }
 
-  # Server-sent events: each reader has a stream of its own, and none waits for another's.
+  # Server-sent events bypass the cache, so that CloudFront never makes one client wait for another's stream.
   ordered_cache_behavior {
     path_pattern               = "/v1/openings/*/updates"
     target_origin_id           = "usher"
@@ -111,8 +111,8 @@ resource "aws_cloudfront_distribution" "this" {
     compress                   = false
   }
 
-  # The gate's responses depend on a visitor's cookie. There is no viewer function here, because a site's proxy names
-  # the visitor in X-Forwarded-For, which usher believes only from `limits.trusted_proxies`.
+  # The gate's responses depend on a visitor's cookie. There is no viewer function here, because a site's proxy passes
+  # the visitor's address in X-Forwarded-For, which usher trusts only from `limits.trusted_proxies`.
   ordered_cache_behavior {
     path_pattern               = "/gate/*"
     target_origin_id           = "usher"
@@ -141,7 +141,7 @@ resource "aws_cloudfront_distribution" "this" {
     }
   }
 
-  # CloudFront would show an error to everybody for ten seconds. "Not yet" is over sooner.
+  # Disables CloudFront's default ten-second caching of errors, because usher's temporary errors clear sooner.
   dynamic "custom_error_response" {
     for_each = [400, 403, 404, 405, 414, 416, 500, 501, 502, 503, 504]
     content {

@@ -1,4 +1,5 @@
-# Who may talk to whom. flows.json is the whole list: rules are made of it, and so is the picture in docs/aws.md.
+# Security groups. flows.json lists every allowed connection; both these rules and the diagram in docs/aws.md are
+# generated from it.
 
 locals {
   flows     = { for flow in jsondecode(file("${path.module}/flows.json")) : "${flow.from} to ${flow.to}" => flow }
@@ -6,7 +7,7 @@ locals {
   parts     = setsubtract(distinct(flatten([for flow in local.flows : [flow.from, flow.to]])), local.elsewhere)
 }
 
-# CloudFront's addresses. Through its VPC origin it reaches what has no public address.
+# CloudFront's origin-facing addresses, from which its VPC origin reaches the internal load balancer.
 data "aws_ec2_managed_prefix_list" "edge" {
   name = "com.amazonaws.global.cloudfront.origin-facing"
 }

@@ -1,4 +1,4 @@
-# Lets a standby region read the log: the only way into this network from another one, and only to the brokers.
+# Lets a standby region read the log. This is the only access from another VPC, and it reaches only the brokers.
 
 variable "by" {
   description = "The standby's peering connection and address range."

@@ -1,4 +1,4 @@
-# A function of infra/functions, with the rights that it is given and no others.
+# A Lambda function from infra/functions, with an IAM role limited to the permissions passed in.
 
 locals {
   archive = "${path.module}/../../functions/dist/functions.zip"
@@ -68,7 +68,7 @@ resource "aws_iam_role_policy" "this" {
         Action   = ["logs:CreateLogStream", "logs:PutLogEvents"]
         Resource = "${aws_cloudwatch_log_group.this.arn}:*"
       }],
-      # Lambda connects the function with the network by these. They know no resources.
+      # Lambda needs these actions to attach the function to the VPC. They do not support resource-level permissions.
       var.network == null ? [] : [{
         Effect   = "Allow"
         Action   = ["ec2:CreateNetworkInterface", "ec2:DescribeNetworkInterfaces", "ec2:DeleteNetworkInterface"]

@@ -1,4 +1,4 @@
-# Where usher's images are. A tag is never given twice.
+# The ECR repository for usher's images. Tags are immutable.
 
 resource "aws_ecr_repository" "usher" {
   name                 = var.name
@@ -23,7 +23,7 @@ resource "aws_ecr_lifecycle_policy" "usher" {
   })
 }
 
-# The second region has what it needs when the first is gone.
+# Replicates images to the standby region, so that they are available if the primary region is lost.
 resource "aws_ecr_replication_configuration" "this" {
   count = var.copied_to == null ? 0 : 1
   replication_configuration {

@@ -1,9 +1,9 @@
-# The log's brokers. They cannot be stopped, only deleted, and the log with them.
+# The MSK cluster that stores the log. It cannot be stopped, and deleting it deletes the log.
 
 locals {
   # T3 brokers run only with ZooKeeper. 4.1 has eligible leader replicas (docs/writer.md).
   kafka_version = startswith(var.instance_type, "kafka.t3.") ? "3.9.x" : "4.1.x.kraft"
-  # A record of 16 MiB, and room for its batch, key and headers (docs/writer.md).
+  # Fits a 16 MiB record plus its batch overhead, key and headers (docs/writer.md).
   message_max_bytes = 17 * 1024 * 1024
   properties = {
     "auto.create.topics.enable"      = false
@@ -76,9 +76,9 @@ resource "aws_msk_cluster" "this" {
 
   lifecycle {
     ignore_changes = [
-      # Storage grows by itself, and never shrinks.
+      # Autoscaling grows the volumes, and they cannot shrink.
       broker_node_group_info[0].storage_info[0].ebs_storage_info[0].volume_size,
-      # The provider replaces a cluster, and deletes its log, to get to a lower version.
+      # To downgrade Kafka, the provider would replace the cluster and so delete the log.
       kafka_version,
     ]
   }
@@ -90,7 +90,7 @@ resource "aws_cloudwatch_log_group" "brokers" {
   kms_key_id        = var.key_arn
 }
 
-# The log is kept for good, so that it only grows.
+# The log is retained forever, so broker storage must grow automatically.
 resource "aws_appautoscaling_target" "storage" {
   service_namespace  = "kafka"
   resource_id        = aws_msk_cluster.this.arn

@@ -1,4 +1,4 @@
-# One key for all that is stored. Who may use a service may use the key through it, and nobody may use it otherwise.
+# One KMS key for all data at rest. It is meant to be used only through the AWS services that store the data.
 
 data "aws_caller_identity" "this" {}
 
@@ -10,7 +10,7 @@ resource "aws_kms_key" "this" {
     Version = "2012-10-17"
     Statement = [
       {
-        # Without it a key can become one that nobody can manage any more.
+        # Delegates access to the account's IAM policies. Without this statement, the key could become unmanageable.
         Sid       = "ThePoliciesOfThisAccountDecide"
         Effect    = "Allow"
         Principal = { AWS = "arn:aws:iam::${data.aws_caller_identity.this.account_id}:root" }

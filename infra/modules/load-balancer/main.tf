@@ -1,9 +1,10 @@
-# HTTPS inside the network: GET to `query`, everything else to `command`. What is for operators stays inside.
+# The internal HTTPS load balancer. It routes GET to `query` and other methods to `command`, and hides the metrics and
+# health endpoints.
 
 locals {
   targets = {
-    # A command is answered within http.timeout_s; a query much sooner. Streams of events end with the delay, and each
-    # page was told at the stream's beginning when to come back.
+    # `drain_s` is the deregistration delay. Commands finish within http.timeout_s, and queries much sooner. Event
+    # streams are cut after the delay; each page received its reconnect time when its stream opened.
     command = { port = 8081, drain_s = 30 }
     query   = { port = 8082, drain_s = 15 }
     # The instances of `query` again. A full instance answers event streams with 503, which means "poll instead". A
@@ -19,11 +20,11 @@ resource "aws_lb" "this" {
   subnets                    = var.subnets
   security_groups            = [var.security_group]
   drop_invalid_header_fields = true
-  # The header ends with the viewer's address. By default, CloudFront's address would be appended.
+  # X-Forwarded-For must end with the viewer's address. By default, CloudFront's address would be appended.
   xff_header_processing_mode = "preserve"
   enable_deletion_protection = var.protected
-  # Streams send something every 15 seconds. usher keeps idle connections for longer than this, so that none ends
-  # under a request.
+  # Event streams send data every 15 seconds. usher's own idle timeout is longer than this one, so it never closes a
+  # connection that the load balancer is about to reuse.
   idle_timeout = 60
 }
 
@@ -37,8 +38,9 @@ resource "aws_lb_target_group" "role" {
   slow_start           = 30
   deregistration_delay = each.value.drain_s
 
-  # An instance gets requests when it has read the log. It is replaced only after five minutes: servers behind it that
-  # fail over make all instances unready at once, and new ones would have to read the log again.
+  # An instance receives traffic once it has replayed the log. It is replaced only after five minutes of failed checks,
+  # because a backing server's failover makes all instances unready at once, and replacements would have to replay the
+  # log.
   health_check {
     path                = "/health/ready"
     matcher             = "200"

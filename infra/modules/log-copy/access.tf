@@ -1,11 +1,11 @@
-# `follow` may read the other region's log, `restore` may write this one's, and neither anything else.
+# IAM roles: `follow` may only read the primary region's log, and `restore` may only write this region's.
 
 locals {
   part_of = { for task, it in local.tasks : task => {
     for kind in ["topic", "group"] : kind => replace(it.log.arn, ":cluster/", ":${kind}/")
   } }
   read = ["kafka-cluster:DescribeTopic", "kafka-cluster:DescribeTopicDynamicConfiguration", "kafka-cluster:ReadData"]
-  # The copy is read back: it must be the same.
+  # `restore` also needs read access, to verify what it wrote.
   write = concat(local.read, ["kafka-cluster:CreateTopic", "kafka-cluster:AlterTopicDynamicConfiguration", "kafka-cluster:WriteData"])
 }
 
@@ -45,7 +45,7 @@ resource "aws_iam_role_policy" "task" {
   })
 }
 
-# What starts a task: it gets the image and writes logs.
+# The ECS task execution role, which pulls the image and writes logs.
 resource "aws_iam_role" "execution" {
   name = "${var.name}-start"
   assume_role_policy = jsonencode({
@@ -60,7 +60,7 @@ resource "aws_iam_role_policy" "execution" {
   policy = jsonencode({
     Version = "2012-10-17"
     Statement = [
-      # This action knows no resources.
+      # This action does not support resource-level permissions.
       { Effect = "Allow", Action = ["ecr:GetAuthorizationToken"], Resource = "*" },
       {
         Effect   = "Allow"

@@ -1,4 +1,4 @@
-# A copy that has stopped is noticed today, and not on the day when it is needed.
+# Alarms for a stalled log copy, so that it is noticed before a failover needs it.
 
 resource "aws_sns_topic" "this" {
   name              = "${var.name}-alarms"

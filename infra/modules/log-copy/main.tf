@@ -1,8 +1,8 @@
-# A copy of another region's log, which is a second behind it: what a lost region cannot take along. `follow` keeps it
-# up to date, and `restore` hands it to the brokers that take the lost ones' place.
+# A copy of the primary region's log, about a second behind, which survives the loss of that region. `follow` keeps it
+# up to date, and `restore` writes it to the replacement brokers.
 
 locals {
-  # `follow` ends as soon as there are brokers to restore to: from then on the copy is the log.
+  # `follow` stops once the replacement brokers exist, because the copy is authoritative from then on.
   tasks = merge(
     {
       follow = {
@@ -97,7 +97,7 @@ resource "aws_ecs_service" "task" {
   launch_type     = "FARGATE"
   propagate_tags  = "SERVICE"
 
-  # A copy has one writer: the old one ends first.
+  # The copy must have a single writer, so the old task stops before the new one starts.
   deployment_minimum_healthy_percent = 0
   deployment_maximum_percent         = 100
 
@@ -107,7 +107,7 @@ resource "aws_ecs_service" "task" {
     assign_public_ip = false
   }
 
-  # It cannot start before it can reach its files.
+  # Tasks cannot start until the EFS mount targets exist.
   depends_on = [aws_efs_mount_target.this]
 
   lifecycle {

@@ -1,4 +1,5 @@
-# The way to the other region's brokers, and who may use it. That region has to agree: `followed_by` in infra/prod.
+# VPC peering and security groups for reaching the primary region's brokers. The primary must accept the peering: see
+# `followed_by` in infra/prod.
 
 resource "aws_vpc_peering_connection" "from" {
   vpc_id      = var.network.id

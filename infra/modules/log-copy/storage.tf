@@ -1,4 +1,4 @@
-# Where the copy is kept: in all zones of this region, and read by these tasks alone.
+# The EFS file system for the log copy. It spans the region's zones, and only this module's tasks can access it.
 
 resource "aws_efs_file_system" "this" {
   encrypted       = true

@@ -1,9 +1,9 @@
-# A network of its own in three zones. Each zone has three subnets: `public` for the way out, `private` for tasks,
-# and `data` for servers with data, which have no way out at all.
+# A dedicated VPC in three zones. Each zone has three subnets: `public` for NAT gateways, `private` for tasks, and
+# `data` for data stores, which have no internet access.
 
 locals {
   zones = { for index, zone in var.zones : zone => index }
-  # One way out for all zones, or one in each: then a zone that is lost takes no other with it.
+  # One shared NAT gateway, or one per zone so that losing a zone does not cut off the others.
   exits = var.exit_in_each_zone ? local.zones : { (var.zones[0]) = 0 }
 }
 
@@ -13,7 +13,7 @@ resource "aws_vpc" "this" {
   tags                 = { Name = var.name }
 }
 
-# Nothing uses the default group, so it lets nothing through.
+# The default security group is unused, so all its rules are removed.
 resource "aws_default_security_group" "none" {
   vpc_id = aws_vpc.this.id
 }
@@ -109,8 +109,8 @@ resource "aws_route_table_association" "data" {
   route_table_id = aws_route_table.data.id
 }
 
-# Images come from S3, and this way to it costs nothing. Ways to other services cost more than they save as long as
-# less than some 600 GB a month go through each: docs/costs.md has the sum.
+# Image layers come from S3, and a gateway endpoint is free. Endpoints for other services pay off only above about 600
+# GB a month each (docs/costs.md).
 resource "aws_vpc_endpoint" "s3" {
   vpc_id            = aws_vpc.this.id
   service_name      = "com.amazonaws.${var.region}.s3"
@@ -119,7 +119,7 @@ resource "aws_vpc_endpoint" "s3" {
   tags              = { Name = "${var.name}-s3" }
 }
 
-# Only what was refused: that is what one looks for, and it is little.
+# Logs only rejected traffic, which is what debugging needs and keeps the volume low.
 resource "aws_flow_log" "refused" {
   vpc_id          = aws_vpc.this.id
   traffic_type    = "REJECT"

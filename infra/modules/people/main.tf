@@ -1,12 +1,12 @@
-# What people may do. Each group does its work and no more, and nobody without a second factor. Keys of usher itself
-# (operators, merchants) are another matter: docs/operations.md.
+# Least-privilege IAM groups for people, all of which require MFA. usher's own API keys (operators, merchants) are
+# separate: see docs/operations.md.
 
 data "aws_caller_identity" "this" {}
 
 locals {
   account = data.aws_caller_identity.this.account_id
   prefix  = "${var.region}:${local.account}"
-  # By environment: its services, tasks and logs. Production includes the standby, and its successor after a failback.
+  # Resource ARNs by environment. Production includes the standby, and its successor after a failback.
   of = {
     for key, names in { dev = ["dev"], prod = ["prod*", "dr*"] } : key => {
       services              = [for name in names : "arn:aws:ecs:*:${local.account}:service/usher-${name}/*"]
@@ -17,7 +17,7 @@ locals {
     }
   }
 
-  # To see how things are. These actions know no resources, or list what there is.
+  # Read-only status actions. They list resources, or do not support resource-level permissions.
   look = { Action = ["ecs:Describe*", "ecs:List*", "cloudwatch:Describe*", "cloudwatch:Get*", "cloudwatch:List*", "logs:DescribeLogGroups", "kafka:Describe*", "kafka:List*", "elasticache:Describe*", "rds:Describe*", "elasticloadbalancing:Describe*"], Resource = "*" }
   read = { for name, it in local.of : name => { Action = ["logs:DescribeLogStreams", "logs:FilterLogEvents", "logs:GetLogEvents", "logs:StartQuery", "logs:GetQueryResults", "logs:StopQuery"], Resource = it.logs } }
   release = {
@@ -25,24 +25,23 @@ locals {
       { Action = ["ecs:UpdateService"], Resource = it.services },
       { Action = ["ecs:RunTask"], Resource = it.migrate },
       { Action = ["ecs:StopTask"], Resource = it.tasks },
-      # This action knows no resources. What a task may do is its role's, and only these roles can be given.
+      # This action does not support resource-level permissions. PassRole below limits the roles that a task can get.
       { Action = ["ecs:RegisterTaskDefinition"], Resource = "*" },
       { Action = ["iam:PassRole"], Resource = it.roles, Condition = { StringEquals = { "iam:PassedToService" = "ecs-tasks.amazonaws.com" } } },
     ]
   }
 
   groups = {
-    # Works with dev: logs, releases, waking it at night.
+    # Can read dev's logs, release to dev, and start it during its nightly shutdown.
     developer = concat([local.look, local.read.dev, { Action = ["lambda:InvokeFunction"], Resource = "arn:aws:lambda:${local.prefix}:function:usher-dev-sleep" }], local.release.dev)
     # Runs openings in prod. Cannot delete anything or read secrets.
     operator = concat([local.look, local.read.prod], local.release.prod)
-    # Sees how all is set up and what was done, and changes nothing.
+    # Read-only access to the configuration and the audit trail.
     auditor = [local.look, local.read.prod, { Action = ["cloudtrail:LookupEvents", "iam:Get*", "iam:List*", "ec2:Describe*", "wafv2:Get*", "wafv2:List*", "kms:Describe*", "kms:List*", "secretsmanager:ListSecrets", "config:Describe*"], Resource = "*" }]
-    # Asks the database as usher_analyst_iam, which reads the views of analytics and nothing else, from a shell in the browser
-    # that is connected with the network.
+    # Queries the database from CloudShell in the VPC, as usher_analyst_iam, which can read only the analytics views.
     analyst = [
       { Action = ["rds-db:connect"], Resource = "arn:aws:rds-db:*:${local.account}:dbuser:*/usher_analyst_iam" },
-      # These actions know no resources, and the last ones only CloudShell may do for them.
+      # These actions do not support resource-level permissions. The next statement applies only via CloudShell.
       { Action = ["cloudshell:CreateEnvironment", "cloudshell:CreateSession", "cloudshell:DeleteEnvironment", "cloudshell:DescribeEnvironments", "cloudshell:GetEnvironmentStatus", "cloudshell:PutCredentials", "cloudshell:StartEnvironment", "ec2:DescribeVpcs", "ec2:DescribeSubnets", "ec2:DescribeSecurityGroups"], Resource = "*" },
       {
         Action    = ["ec2:CreateNetworkInterface", "ec2:CreateNetworkInterfacePermission", "ec2:CreateTags", "ec2:DeleteNetworkInterface", "ec2:DescribeDhcpOptions", "ec2:DescribeNetworkInterfaces"]
@@ -72,7 +71,7 @@ resource "aws_iam_group_policy" "this" {
   })
 }
 
-# Without it nobody could set up the second factor that all else needs.
+# Lets users enrol their own MFA device, which every other permission requires.
 resource "aws_iam_group_policy" "own_factor" {
   for_each = local.groups
   name     = "own-second-factor"

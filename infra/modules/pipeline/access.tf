@@ -1,4 +1,4 @@
-# What the pipeline and each of its steps may do.
+# IAM roles for the pipeline and each of its steps.
 
 data "aws_caller_identity" "this" {}
 
@@ -15,7 +15,7 @@ locals {
   of_step = {
     check = []
     image = [
-      # This action knows no resources.
+      # This action does not support resource-level permissions.
       { Action = ["ecr:GetAuthorizationToken"], Resource = "*" },
       {
         Action   = ["ecr:BatchCheckLayerAvailability", "ecr:CompleteLayerUpload", "ecr:InitiateLayerUpload", "ecr:PutImage", "ecr:UploadLayerPart", "ecr:DescribeImages"]
@@ -29,7 +29,7 @@ locals {
       { Action = ["lambda:InvokeFunction"], Resource = "arn:aws:lambda:${var.region}:${local.account}:function:usher-dev-sleep" },
       { Action = ["ecs:RunTask"], Resource = [for role in ["migrate", "command"] : "arn:aws:ecs:${var.region}:${local.account}:task-definition/usher-*-${role}:*"] },
       { Action = ["ecs:DescribeTasks"], Resource = "arn:aws:ecs:${var.region}:${local.account}:task/usher-*/*" },
-      # These actions know no resources.
+      # These actions do not support resource-level permissions.
       { Action = ["ecs:DescribeTaskDefinition", "ecs:RegisterTaskDefinition"], Resource = "*" },
       {
         Action    = ["iam:PassRole"]

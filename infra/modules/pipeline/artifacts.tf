@@ -1,4 +1,4 @@
-# What steps hand each other, for a month.
+# The bucket for artifacts that pass between pipeline steps. They expire after a month.
 
 resource "aws_s3_bucket" "artifacts" {
   bucket        = "usher-pipeline-${local.account}"

@@ -1,4 +1,4 @@
-# From a commit to prod: check, image, dev, a person's word, prod.
+# The release pipeline: run the checks, build the image, release to dev, wait for manual approval, release to prod.
 
 locals {
   steps = {
@@ -7,7 +7,7 @@ locals {
     release = { image = "aws/codebuild/amazonlinux-x86_64-standard:5.0", size = "BUILD_GENERAL1_SMALL", minutes = 180, docker = false }
   }
 
-  # In this order, after the source. A step without a project is a person's.
+  # The stages after the source stage, in order. A stage without a CodeBuild project is a manual approval.
   stages = [
     { name = "check", project = "check", environment = {} },
     { name = "image", project = "image", environment = { REPOSITORY = var.repository.url } },
@@ -17,7 +17,7 @@ locals {
   ]
 }
 
-# GitLab in a private network is reached from inside of a network that a VPN or peering connects with it.
+# A private GitLab is reached from a VPC that is connected to it by VPN or peering.
 resource "aws_codeconnections_host" "gitlab" {
   count             = var.gitlab == null ? 0 : 1
   name              = "usher-gitlab"
@@ -31,7 +31,7 @@ resource "aws_codeconnections_host" "gitlab" {
   }
 }
 
-# It waits until a person agrees to it, once, in the console (docs/aws.md).
+# The connection stays pending until someone authorises it once in the AWS console (docs/aws.md).
 resource "aws_codeconnections_connection" "source" {
   name          = "usher-source"
   provider_type = var.gitlab == null ? "GitHub" : null
@@ -56,7 +56,7 @@ resource "aws_codebuild_project" "step" {
     type         = "LINUX_CONTAINER"
     image        = each.value.image
     compute_type = each.value.size
-    # Only who builds images.
+    # Only the image build step needs privileged mode, for Docker.
     privileged_mode             = each.value.docker
     image_pull_credentials_type = startswith(each.value.image, "aws/") ? "CODEBUILD" : "SERVICE_ROLE"
   }
@@ -101,7 +101,7 @@ resource "aws_codepipeline" "this" {
         ConnectionArn    = aws_codeconnections_connection.source.arn
         FullRepositoryId = var.source_repository
         BranchName       = var.branch
-        # With its history: the checks ask git which files there are.
+        # A full clone, because the checks list files with git.
         OutputArtifactFormat = "CODEBUILD_CLONE_REF"
       }
     }
@@ -124,7 +124,7 @@ resource "aws_codepipeline" "this" {
           EnvironmentVariables = jsonencode([for name, value in stage.value.environment : { name = name, value = value, type = "PLAINTEXT" }])
         }
       }
-      # A release that failed gives its place back to the last one that did not.
+      # A failed release stage rolls back to its last successful execution.
       dynamic "on_failure" {
         for_each = stage.value.project == "release" ? ["ROLLBACK"] : []
         content {

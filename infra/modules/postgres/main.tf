@@ -1,4 +1,5 @@
-# The seats' views, and the schemas that no log restores: usher_staff, usher_subjects and usher_webhooks.
+# Postgres holds the seat views, and the schemas that cannot be rebuilt from the log: usher_staff, usher_subjects and
+# usher_webhooks.
 
 locals {
   is_new = var.restore_from == null
@@ -55,7 +56,7 @@ resource "aws_db_instance" "this" {
   publicly_accessible    = false
   ca_cert_identifier     = "rds-ca-rsa2048-g1"
   parameter_group_name   = aws_db_parameter_group.this.name
-  # For analysts, who have no password: the roles of usher sign in by passwords that rotate.
+  # Analysts sign in with IAM. usher's roles use rotated passwords.
   iam_database_authentication_enabled = true
 
   backup_retention_period    = var.backup_days

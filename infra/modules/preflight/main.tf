@@ -9,7 +9,8 @@ locals {
     name if !contains(local.without_vpc_origins, id)
   ]
 
-  # 0.25 each for `watch` and `migrate`. A release runs old and new instances side by side.
+  # `watch` and `migrate` use 0.25 vCPUs each. The total is doubled because a release runs old and new instances side by
+  # side.
   release_vcpus = var.other_vcpus + 2 * (0.5 + sum([for size in var.sizes : size.cpu * size.count]) / 1024)
   peak_vcpus = var.other_vcpus + 2 * (0.5 + sum([
     for role, size in var.sizes : size.cpu * lookup(var.most_instances, role, size.count)

@@ -1,4 +1,4 @@
-# The line's views, in Valkey. All of it can be made again from the log, so nothing is backed up.
+# Valkey holds the queue views. They can be rebuilt from the log, so there are no backups.
 
 resource "aws_elasticache_subnet_group" "this" {
   name       = var.name
@@ -22,7 +22,7 @@ resource "aws_elasticache_replication_group" "this" {
   engine               = "valkey"
   engine_version       = "8.0"
   node_type            = var.node_type
-  # One shard: a step changes several keys of an opening at once.
+  # A single shard, because the projector changes several of an opening's keys atomically.
   num_cache_clusters         = var.copies
   automatic_failover_enabled = var.copies > 1
   multi_az_enabled           = var.copies > 1
@@ -50,8 +50,8 @@ resource "aws_cloudwatch_log_group" "engine" {
   kms_key_id        = var.key_arn
 }
 
-# Each role signs in as itself, and may do what it does. Users begin with IAM, which usher does not use; the function
-# that rotates secrets gives them passwords.
+# Each role has its own least-privilege user. Users are created with IAM authentication, which usher does not use; the
+# rotation function then gives them passwords.
 resource "aws_elasticache_user" "role" {
   for_each      = var.users
   user_id       = "${var.name}-${each.key}"

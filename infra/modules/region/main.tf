@@ -1,13 +1,13 @@
-# One usher in one region, from the network to the public name. dev, prod and dr are this with other sizes.
+# A complete deployment in one region, from the VPC to the public domain. dev, prod and dr use it with different sizes.
 
 locals {
   name = "usher-${var.environment}"
   # A standby is created stopped, and `infra/failover` starts it after the restore.
   is_standby = var.restore_from != null
-  # The second region has one before it has an usher.
+  # The standby passes in its existing network, which it needs for the log copy before a failover.
   network = one(concat(var.network[*], module.network[*]))
 
-  # What each role may do with the line's views. Queries read them, and nothing else writes but the projector.
+  # Redis ACLs for the queue views. `query` reads them, and only the projector writes.
   redis_users = {
     query     = "on ~usher:* &usher:* -@all +@read +@connection +eval +evalsha +script|load +subscribe +unsubscribe +info"
     projector = "on ~usher:* &usher:* -@all +@read +@write +@connection +eval +evalsha +script|load +publish +info"
@@ -181,7 +181,7 @@ module "scaling" {
   limits = {
     # An opening has one writer. More instances batch its joins and heartbeats, and sign its receipts (docs/aws.md).
     command = { least = var.sizes.command.count, most = var.most_instances.command, visitors_each = 250000 }
-    # Each instance has room for 10,000 who listen. Others ask now and then, and CloudFront answers most of them.
+    # Each instance holds 10,000 event streams. Other visitors poll, and CloudFront's cache serves most polls.
     query = { least = var.sizes.query.count, most = var.most_instances.query, visitors_each = 50000 }
   }
 }

@@ -1,4 +1,4 @@
-# How many instances there are: by processor time, and never fewer than the crowd needs that is there or expected soon.
+# Autoscaling by CPU usage, with a minimum instance count that follows the current and the expected crowd.
 
 resource "aws_appautoscaling_target" "role" {
   for_each           = var.limits
@@ -9,7 +9,7 @@ resource "aws_appautoscaling_target" "role" {
   max_capacity       = each.value.most
 
   lifecycle {
-    # The function below moves it, and in dev the one that puts all to sleep.
+    # The `ahead` function changes these at run time, and so does dev's nightly shutdown.
     ignore_changes = [min_capacity, suspended_state]
   }
 }
@@ -25,7 +25,7 @@ resource "aws_appautoscaling_policy" "processor" {
   target_tracking_scaling_policy_configuration {
     target_value       = 50
     scale_out_cooldown = 30
-    # An instance that ends closes streams and hands partitions over, so it stays for a while.
+    # Scale in slowly, because stopping an instance closes its event streams and hands over its partitions.
     scale_in_cooldown = 600
     predefined_metric_specification {
       predefined_metric_type = "ECSServiceAverageCPUUtilization"
@@ -38,7 +38,7 @@ locals {
   rights = [
     { Action = ["application-autoscaling:RegisterScalableTarget"], Resource = [for target in aws_appautoscaling_target.role : target.arn] },
     { Action = ["ecs:DescribeServices", "ecs:UpdateService"], Resource = ["${replace(var.cluster_arn, ":cluster/", ":service/")}/*"] },
-    # The check uses alarm names of its own.
+    # That permission check uses alarm names that AWS chooses, so the resource must be `*`.
     { Action = ["application-autoscaling:DescribeScalableTargets", "cloudwatch:DeleteAlarms", "cloudwatch:DescribeAlarms", "cloudwatch:PutMetricAlarm"], Resource = ["*"] },
   ]
 }
@@ -62,7 +62,7 @@ module "ahead" {
   rights = jsonencode(local.rights)
 }
 
-# The function says of each minute how many lines stand still though people wait and nothing is paused.
+# Every minute, the `ahead` function reports how many open queues have waiting visitors but admit nobody.
 resource "aws_cloudwatch_metric_alarm" "line_stands_still" {
   alarm_name          = "${var.name}-line-stands-still"
   alarm_description   = "Visitors are waiting and nobody was admitted for five minutes, or the public address does not answer."

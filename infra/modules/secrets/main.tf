@@ -1,9 +1,9 @@
-# Each secret is one role's. A function makes the first value and all that follow, so that none is ever in a file,
-# in Terraform's state or on anybody's screen.
+# Each secret belongs to one role. A Lambda function generates and rotates the values, so that they never appear in a
+# file, in Terraform's state or on a screen.
 
 locals {
-  # What there is of each role's: `postgres` and `redis` are passwords, `draw`, `pass` and `receipt` key rings.
-  # Who is told of bookings, with the secrets that sign it, is written by hand (docs/aws.md).
+  # Each role's secrets: `postgres` and `redis` are passwords; `draw`, `pass` and `receipt` are key rings. Operators
+  # edit the webhook receivers and their signing secrets by hand (docs/aws.md).
   kinds = {
     command   = ["postgres", "draw", "pass", "receipt"]
     query     = ["postgres", "redis"]
@@ -67,7 +67,7 @@ resource "aws_lambda_permission" "rotation" {
   source_account = data.aws_caller_identity.this.account_id
 }
 
-# The first value. The function answers with the secret's name and nothing of what is in it.
+# Generates each secret's first value. The function returns only the name, so the value stays out of the state.
 resource "aws_lambda_invocation" "first" {
   for_each        = local.secrets
   function_name   = module.rotation.name

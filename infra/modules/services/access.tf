@@ -1,4 +1,4 @@
-# What each role may do in AWS: read its own secrets, and use the log as it needs to.
+# IAM permissions of each role: reading its own secrets, and the Kafka access that it needs.
 
 locals {
   topics = replace(var.kafka_arn, ":cluster/", ":topic/")
@@ -9,7 +9,7 @@ locals {
   read_topic  = ["kafka-cluster:DescribeTopic", "kafka-cluster:DescribeTopicDynamicConfiguration", "kafka-cluster:ReadData"]
   write_topic = concat(local.read_topic, ["kafka-cluster:WriteData"])
 
-  # By role: what it may do with the brokers' cluster, with topics, and with groups.
+  # Each role's permissions on the Kafka cluster, topics and consumer groups.
   kafka = {
     command = [
       { Action = ["kafka-cluster:Connect", "kafka-cluster:DescribeCluster", "kafka-cluster:WriteDataIdempotently"], Resource = var.kafka_arn },
@@ -34,7 +34,7 @@ locals {
       { Action = local.read_topic, Resource = local.log },
       { Action = ["kafka-cluster:DescribeGroup"], Resource = "${local.groups}/usher-reader" },
     ]
-    # It follows the log, and judges it.
+    # `watch` reads the log and audits it continuously.
     watch = [
       { Action = ["kafka-cluster:Connect", "kafka-cluster:DescribeCluster"], Resource = var.kafka_arn },
       { Action = local.read_topic, Resource = local.log },
@@ -78,7 +78,8 @@ resource "aws_iam_role_policy" "task" {
   })
 }
 
-# What starts a task: it gets the image, writes logs, and hands the agent its key. usher itself never has this role.
+# The ECS task execution role, which pulls the image, writes logs and reads the Datadog agent's API key. usher itself
+# never runs with this role.
 resource "aws_iam_role" "execution" {
   name = "${var.name}-start"
   assume_role_policy = jsonencode({
@@ -98,7 +99,7 @@ resource "aws_iam_role_policy" "execution" {
     Version = "2012-10-17"
     Statement = concat(
       [
-        # This action knows no resources.
+        # This action does not support resource-level permissions.
         { Effect = "Allow", Action = ["ecr:GetAuthorizationToken"], Resource = "*" },
         {
           Effect   = "Allow"

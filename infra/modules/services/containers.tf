@@ -1,4 +1,4 @@
-# What runs in a task: usher, and with Datadog its agent and the router of logs.
+# A task's containers: usher and, if Datadog is configured, the Datadog agent and a log router.
 
 locals {
   roles = {
@@ -48,12 +48,12 @@ locals {
       portMappings           = [for port in it.port[*] : { containerPort = port, protocol = "tcp" }]
       mountPoints            = [{ sourceVolume = "data", containerPath = "/data", readOnly = false }]
       environment            = [for key in sort(keys(local.settings[role])) : { name = key, value = local.settings[role][key] }]
-      # Each visitor who listens is an open file.
+      # Each event stream uses a file descriptor.
       ulimits = [{ name = "nofile", softLimit = 65535, hardLimit = 65535 }]
-      # Longer than usher needs to finish what is under way and to hand its partitions over.
+      # Leaves time to finish in-flight requests and hand over partitions.
       stopTimeout      = 60
       logConfiguration = one(concat(local.logs_to_datadog, [for logs in [local.logs_to_cloudwatch[role]] : logs if var.datadog == null]))
-      # The agent reads /metrics of this container, and finds out here how.
+      # Autodiscovery labels, which tell the Datadog agent how to scrape this container's /metrics.
       dockerLabels = { for datadog in it.port == null ? [] : var.datadog[*] : "com.datadoghq.ad.checks" => jsonencode({
         openmetrics = {
           instances = [{
@@ -69,7 +69,7 @@ locals {
     }
   }
 
-  # usher says more of itself where it serves: `migrate` ends before anybody could ask it.
+  # Only roles with a port get the Datadog agent: `migrate` exits before it could be scraped.
   sidecars = {
     for role, it in local.roles : role => flatten([
       for datadog in var.datadog[*] : [
@@ -84,7 +84,7 @@ locals {
             { name = "DD_ENV", value = var.name },
             { name = "DD_SERVICE", value = "usher" },
             { name = "ECS_FARGATE", value = "true" },
-            # usher's traces, from this task alone.
+            # Accepts usher's traces on loopback, so only from this task.
             { name = "DD_OTLP_CONFIG_RECEIVER_PROTOCOLS_HTTP_ENDPOINT", value = "127.0.0.1:4318" },
           ]
           secrets          = [{ name = "DD_API_KEY", valueFrom = datadog.key_secret_arn }]

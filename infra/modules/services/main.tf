@@ -1,8 +1,8 @@
-# usher's roles as services of ECS on Fargate. `migrate` is one that never runs by itself: a release runs its task once.
+# usher's roles as ECS services on Fargate. The `migrate` service has no running tasks: each release runs its task once.
 
 resource "aws_ecs_cluster" "this" {
   name = var.name
-  # `infra/release` updates the standby's log follower first.
+  # This tag tells `infra/release` where the standby's log follower is, which it updates first.
   tags = { for standby in var.standby[*] : "standby" => standby }
   setting {
     name  = "containerInsights"
@@ -33,7 +33,8 @@ resource "aws_ecs_task_definition" "role" {
     cpu_architecture        = var.architecture
   }
 
-  # A chain's snapshots take 15 GB, and are on disk up to three times: as downloaded, as last written, and while written.
+  # A chain of venues has about 15 GB of snapshots, and up to three copies are on disk: the downloaded one, the last
+  # written one, and the one being written.
   dynamic "ephemeral_storage" {
     for_each = each.key == "command" ? [50] : []
     content {
@@ -41,7 +42,7 @@ resource "aws_ecs_task_definition" "role" {
     }
   }
 
-  # What the log came to, as files that can be made again. They are as old as the task.
+  # Holds snapshots, which can be rebuilt from the log. The volume is deleted with the task.
   volume {
     name = "data"
   }
@@ -92,7 +93,7 @@ resource "aws_ecs_service" "role" {
   }
 
   lifecycle {
-    # `infra/release` says what runs, and scaling how many.
+    # `infra/release` sets the task definition, and autoscaling sets the count.
     ignore_changes = [task_definition, desired_count]
   }
 }

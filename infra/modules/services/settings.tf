@@ -1,8 +1,8 @@
-# What usher is told in its environment. `usher settings` explains each. No value here is a secret: where one is needed,
-# usher is told where it is, and fetches it as the role that it runs as, again when it was renewed.
+# usher's environment variables; `usher settings` explains each. Secrets appear only as references, which usher resolves
+# with its task role, and again after each rotation.
 
 locals {
-  # By role: where each part of each secret is, in the form that usher's settings have for it.
+  # Each role's references to its secrets' fields, in the syntax of usher's settings.
   secret = {
     for role, it in local.roles : role => merge([
       for kind, arn in lookup(var.secrets, role, {}) : {
@@ -18,19 +18,19 @@ locals {
     )
   ])
 
-  # By role. What is null is not set: the role has no use for it.
+  # Each role's settings. Null values are omitted, because that role does not use them.
   settings = {
     for role, it in local.roles : role => merge(
       {
         for key, value in {
           USHER_TRACE__FORMAT = "json"
           USHER_DATA__DIR     = "/data"
-          # The agent beside it.
+          # Traces go to the Datadog agent in the same task.
           USHER_TRACE__OTLP_ENDPOINT = var.datadog == null || it.port == null ? null : "http://127.0.0.1:4318"
           USHER_HTTP__LISTEN         = it.port == null ? null : "0.0.0.0:${it.port}"
-          # The load balancer and the other instances.
+          # Trusts the whole VPC, which contains the load balancer and the other `command` instances.
           USHER_LIMITS__TRUSTED_PROXIES = role == "command" ? jsonencode([var.cidr]) : null
-          # The load balancer may hear of an end only when it has begun.
+          # Keep serving after SIGTERM, because the load balancer may notice the shutdown late.
           USHER_HTTP__SHUTDOWN_DELAY_S = length(it.target_groups) == 0 ? null : "10"
           USHER_AUTH__KEYS             = contains(["watch", "migrate"], role) ? null : "[${local.api_keys}]"
 
@@ -38,13 +38,13 @@ locals {
           USHER_KAFKA__SECURITY  = role == "query" ? null : "tls"
           USHER_KAFKA__MECHANISM = role == "query" ? null : "AWS_MSK_IAM"
           USHER_KAFKA__REGION    = role == "query" ? null : var.region
-          # MSK replaces a leader by Kafka's own default of 9 seconds (docs/writer.md).
+          # MSK fails a partition leader over after Kafka's default of 9 seconds, so wait longer (docs/writer.md).
           USHER_KAFKA__MESSAGE_TIMEOUT_MS = role == "query" ? null : "12000"
           USHER_WRITER__PATIENCE_MS       = role == "command" ? "14000" : null
           # Sales resume this soon after a crash. modules/kafka lowers the brokers' minimum to allow it.
           USHER_KAFKA__SESSION_TIMEOUT_MS = role == "command" ? "1500" : null
 
-          # infra/Dockerfile puts there who signs RDS's certificates.
+          # infra/Dockerfile installs the RDS certificate authorities at the `sslrootcert` path.
           USHER_POSTGRES__URL      = role == "watch" ? null : "postgres://${var.servers.postgres}/usher?sslmode=verify-full&sslrootcert=/etc/ssl/certs/rds.pem"
           USHER_POSTGRES__USERNAME = lookup(local.secret[role], "postgres.username", null)
           USHER_POSTGRES__PASSWORD = lookup(local.secret[role], "postgres.password", null)

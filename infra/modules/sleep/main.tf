@@ -1,4 +1,4 @@
-# Services and database are down at night and at weekends. Brokers and Redis cannot be stopped.
+# Stops the services and the database at night and at weekends. Kafka and Redis cannot be stopped.
 
 module "sleep" {
   source      = "../function"

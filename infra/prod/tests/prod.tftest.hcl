@@ -23,7 +23,7 @@ variables {
   }
 }
 
-run "prod" {
+run "prod_serves_at_the_public_domain" {
   assert {
     condition     = output.address == "https://tickets.example.com/"
     error_message = "Visitors go to the public name."

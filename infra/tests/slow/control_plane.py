@@ -19,7 +19,7 @@ Document = dict[str, Any]
 
 
 class ControlPlane(HTTPServer):
-    """The standby's region. The primary's responds only while `primary_roles` is set."""
+    """Fake AWS APIs for the standby region. The primary region responds only while `primary_roles` is set."""
 
     def __init__(self, primary: Deployment, create: Callable[[Root], Deployment], folder: Path) -> None:
         """`create` starts the standby's servers. `folder` is its Terraform root."""
@@ -33,13 +33,15 @@ class ControlPlane(HTTPServer):
         self.aliases: list[str] = []
         self.calls: list[str] = []
         self.after_call: Callable[[str], None] = lambda _: None
-        self._load(root("dr", "asleep"))
+        self._load(root("dr", "standby_has_no_cloudfront"))
         threading.Thread(target=self.serve_forever, daemon=True).start()
 
     def terraform(self, command: str) -> Document:
         if command == "apply":
             variables = json.loads((self.folder / "failover.auto.tfvars.json").read_text())
-            tf_state = root("dr", "serving" if variables["answers_for_domain"] else "awake")
+            tf_state = root(
+                "dr", "applies_when_serving_the_domain" if variables["answers_for_domain"] else "applies_when_activated"
+            )
             self.standby = self.standby or self.create(tf_state)
             self._load(tf_state)
         return {name: {"value": value} for name, value in self.tf_state.outputs.items()}
@@ -120,7 +122,7 @@ class ControlPlane(HTTPServer):
 
 
 class Handler(BaseHTTPRequestHandler):
-    """Speaks the protocols of ECS and CloudFront."""
+    """Serves the ECS and CloudFront APIs, and calls from the fake `terraform`."""
 
     server: ControlPlane
 

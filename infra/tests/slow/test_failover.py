@@ -31,7 +31,7 @@ INTERRUPTIONS = ["terraform apply", "RunTask usher-dr-migrate", "UpdateService c
 
 
 class Stack:
-    """A broker of its own, from compose/stack."""
+    """A separate compose/stack instance, which provides one region's broker."""
 
     def __init__(self, cleanup: ExitStack, folder: Path) -> None:
         self.environment = os.environ | {"USHER_STACK_DIR": str(folder)}
@@ -65,7 +65,7 @@ class Sale:
 
 
 class Runbook:
-    """The documented command, in a copy of infra/ whose `terraform` is the control plane's."""
+    """Runs the documented failover command in a copy of infra/, with a fake `terraform`."""
 
     def __init__(self, plane: ControlPlane, folder: Path) -> None:
         page = (INFRA.parent / "docs/disaster-recovery.md").read_text()
@@ -95,7 +95,7 @@ def hosted_zone() -> str:
     """Creates the zone, with prod's record, and gives its id to the standby's outputs."""
     dns = boto3.client("route53")
     zone = dns.create_hosted_zone(Name="example.com", CallerReference="test")["HostedZone"]["Id"]
-    for run in ("asleep", "awake", "serving"):
+    for run in ("standby_has_no_cloudfront", "applies_when_activated", "applies_when_serving_the_domain"):
         root("dr", run).outputs["failover"]["zone_id"] = zone
     return str(zone)
 
@@ -139,7 +139,7 @@ def first_sale(opening: str) -> None:
 
 
 def add_webhook_receiver(url: str) -> dict[str, str]:
-    """Returns the secret's value."""
+    """Stores a receiver in prod's webhook secret, and returns the secret's value."""
     receivers = {"receivers": json.dumps([{"name": "shop", "url": url, "secrets": [f"whsec_{'A' * 43}="]}])}
     secrets = boto3.client("secretsmanager")
     secrets.put_secret_value(SecretId="usher-prod/projector/webhooks", SecretString=json.dumps(receivers))

@@ -9,8 +9,8 @@ import pytest
 
 from workspace import INFRA
 
-# The test that must fail, with the file in modules/, what is replaced there, and with what. Mistakes that cannot affect
-# each other's tests are made together, because every run of Terraform is slow.
+# Maps part of the name of a test that must fail to (file in modules/, original text, replacement). Independent mistakes
+# are grouped into one run, because every run of Terraform is slow.
 MISTAKES = {
     "rules": {
         "redis_never_evicts": ("redis/main.tf", "noeviction", "allkeys-lru"),
@@ -38,7 +38,7 @@ MISTAKES = {
 
 
 @pytest.mark.parametrize("group", MISTAKES)
-def test_mistakes_fail_the_checks(group: str, tmp_path: Path) -> None:
+def test_seeded_configuration_mistakes_fail_the_expected_tests(group: str, tmp_path: Path) -> None:
     shutil.copytree(INFRA, tmp_path / "infra", ignore=shutil.ignore_patterns(".*", "__pycache__"))
     for name in ("compose", "docs"):
         (tmp_path / name).symlink_to(INFRA.parent / name)
@@ -49,7 +49,7 @@ def test_mistakes_fail_the_checks(group: str, tmp_path: Path) -> None:
     command = ["pytest", "-vv", "--tb=no", "-k", " or ".join(MISTAKES[group])]
     report = subprocess.run(command, cwd=tmp_path / "infra", capture_output=True, text=True, check=False).stdout
     for test in MISTAKES[group]:
-        # A failed assertion, and not an error of Terraform or of a tool.
+        # The test must fail on an assertion, not because Terraform or another tool broke.
         failure = re.search(rf"^(FAILED|ERROR) \S*{test}\S* - (AssertionError|assert).*", report, re.MULTILINE)
         assert failure, report
         print(failure[0][:250])

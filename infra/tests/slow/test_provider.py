@@ -8,7 +8,7 @@ import pytest
 
 from workspace import Workspace
 
-# Lookups that moto lacks, by module.
+# Data sources that moto does not implement, by module, with the values that replace them.
 LOOKUPS = {
     "edge": {"aws_cloudfront_cache_policy": '"policy"', "aws_cloudfront_origin_request_policy": '"policy"'},
     "preflight": {"aws_servicequotas_service_quota": "4000"},
@@ -81,9 +81,9 @@ def test_the_first_apply_of_prod_succeeds_and_destroy_is_refused(workspace: Work
     assert "Instance cannot be destroyed" in workspace.terraform("prod", "destroy", "-auto-approve").stderr
     assert len(boto3.client("ecs").list_services(cluster="usher-prod")["serviceArns"]) == 5, "nothing was deleted"
 
-    # As infra/failover leaves it.
+    # Create the parameter that infra/failover writes when it stops the primary.
     boto3.client("ssm").put_parameter(Name="/usher-prod/superseded/by", Value="usher-dr", Type="String")
     assert "was stopped by a failover" in workspace.terraform("prod", "apply", "-auto-approve").stderr
-    # Teardown in docs/aws.md, and Failback in docs/disaster-recovery.md.
+    # These commands follow "Teardown" in docs/aws.md and "Failback" in docs/disaster-recovery.md.
     workspace.run("prod", "state", "rm", "module.usher.module.guard")
     workspace.run("prod", "plan", "-destroy", "-var=deletion_protection=false")

@@ -11,14 +11,14 @@ variables {
   load_balancer_host = "internal-usher.eu-central-1.elb.amazonaws.com"
 }
 
-run "no_error_is_shown_longer_than_it_lasts" {
+run "error_responses_are_not_cached" {
   assert {
     condition     = alltrue([for error in aws_cloudfront_distribution.this.custom_error_response : error.error_caching_min_ttl == 0])
     error_message = "CloudFront would answer 503 for ten seconds more."
   }
 }
 
-run "a_school_behind_one_address_is_let_in" {
+run "rejects_a_rate_limit_too_low_for_a_shared_address" {
   command = plan
   variables {
     requests_per_address = 2000

@@ -12,7 +12,7 @@ variables {
   key_arn        = "arn:aws:kms:eu-central-1:123456789012:key/11111111-2222-3333-4444-555555555555"
 }
 
-run "keeps_a_record_when_a_broker_is_lost" {
+run "replication_settings_survive_the_loss_of_one_broker" {
   assert {
     condition     = strcontains(aws_msk_configuration.this.server_properties, "min.insync.replicas=2")
     error_message = "Two brokers must have a record before it is confirmed."

@@ -20,7 +20,7 @@ variables {
   key_arn        = "arn:aws:kms:eu-west-1:123456789012:key/11111111-2222-3333-4444-555555555555"
 }
 
-run "follows" {
+run "without_target_brokers_one_task_follows_the_log" {
   assert {
     condition     = { for task, service in aws_ecs_service.task : task => service.desired_count } == { follow = 1 }
     error_message = "One task follows the log, and there is nothing to restore to."
@@ -42,7 +42,7 @@ run "follows" {
   }
 }
 
-run "restores" {
+run "with_target_brokers_following_stops_and_restore_is_manual" {
   variables {
     to = {
       region         = "eu-west-1"

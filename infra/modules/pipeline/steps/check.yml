@@ -1,10 +1,10 @@
-# All that a change must pass, as on a developer's machine.
+# Runs every check that a change must pass, the same ones as on a developer's machine.
 version: 0.2
 phases:
   install:
     commands:
       - rustup component add clippy rustfmt
-      # For infra/check.
+      # infra/check needs Python's venv module and Terraform.
       - apt-get update && apt-get install --yes --no-install-recommends python3-venv unzip
       - curl -sSfo /tmp/terraform.zip https://releases.hashicorp.com/terraform/1.11.4/terraform_1.11.4_linux_amd64.zip
       - unzip -qd /usr/local/bin /tmp/terraform.zip terraform

@@ -1,4 +1,4 @@
-# Builds the image and pushes it under the commit's name. Stops at serious faults that are known of what is in it.
+# Builds the image and pushes it, tagged with the commit hash. Fails on known high or critical vulnerabilities.
 version: 0.2
 env:
   exported-variables: [IMAGE]
@@ -8,12 +8,12 @@ phases:
       - REGISTRY="${REPOSITORY%%/*}"
       - TAG="${CODEBUILD_RESOLVED_SOURCE_VERSION}"
       - aws ecr get-login-password | docker login --username AWS --password-stdin "$REGISTRY"
-      # All that is in the image is built from these.
+      # Scan Cargo.lock, which lists the dependencies that are compiled into the image.
       - docker run --rm --volume "$PWD/Cargo.lock:/Cargo.lock:ro" public.ecr.aws/aquasecurity/trivy:0.65.0
           fs --scanners vuln --severity HIGH,CRITICAL --ignore-unfixed --exit-code 1 /Cargo.lock
       - docker build --tag usher .
       - docker build --tag "$REPOSITORY:$TAG" infra
-      # The same commit may come again: a tag is never given twice.
+      # Tags are immutable, so skip the push if this commit was built before.
       - aws ecr describe-images --repository-name "${REPOSITORY#*/}" --image-ids "imageTag=$TAG" > /dev/null 2>&1 || docker push "$REPOSITORY:$TAG"
       - DIGEST=$(aws ecr describe-images --repository-name "${REPOSITORY#*/}" --image-ids "imageTag=$TAG"
           --query 'imageDetails[0].imageDigest' --output text)

@@ -1,4 +1,4 @@
-# Tables and topics first, then one service after the other. Fails if ECS had to take it back.
+# Migrates tables and topics, then updates the services one at a time. Fails if ECS rolls a service back.
 version: 0.2
 phases:
   install:

@@ -33,7 +33,7 @@ variables {
   }
 }
 
-run "queries_know_nothing_of_the_log_or_of_keys" {
+run "query_role_has_no_access_to_kafka_or_signing_keys" {
   assert {
     condition     = !strcontains(aws_ecs_task_definition.role["query"].container_definitions, "KAFKA") && !strcontains(aws_iam_role_policy.task["query"].policy, "kafka")
     error_message = "A query instance has no way to the log."
@@ -44,14 +44,14 @@ run "queries_know_nothing_of_the_log_or_of_keys" {
   }
 }
 
-run "who_watches_the_log_reads_it_and_nothing_else" {
+run "watch_role_has_no_write_access_and_no_secrets" {
   assert {
     condition     = !strcontains(aws_iam_role_policy.task["watch"].policy, "Write") && !strcontains(aws_iam_role_policy.task["watch"].policy, "secretsmanager")
     error_message = "It writes nothing, and needs no secret."
   }
 }
 
-run "refuses_an_image_by_its_tag_and_a_key_in_clear" {
+run "rejects_an_image_without_a_digest_and_an_unhashed_api_key" {
   command = plan
   variables {
     image    = "usher:latest"
