@@ -1,4 +1,4 @@
-# The checks of `.ci/run`, for a GitLab of your own. A runner needs two cores, 8 GB of memory, and Docker.
+# Runs `.ci/run` on a self-hosted GitLab. A runner needs two cores, 8 GB of memory, and Docker.
 workflow:
   rules:
     - if: $CI_PIPELINE_SOURCE == "merge_request_event"
@@ -10,7 +10,7 @@ check:
   timeout: 90 minutes
   variables:
     CARGO_HOME: $CI_PROJECT_DIR/.cargo-home
-    # The checks ask git which files there are.
+    # The checks list files with `git ls-files`, so they need a clone.
     GIT_STRATEGY: clone
     # Fail if a check cannot run.
     CI_STRICT: "1"
@@ -20,7 +20,7 @@ check:
     paths: [.cargo-home/registry, target]
   before_script:
     - rustup component add clippy rustfmt
-    # For infra/check.
+    # infra/check needs Python's venv module and Terraform.
     - apt-get update && apt-get install --yes --no-install-recommends python3-venv unzip
     - curl -sSfo /tmp/terraform.zip https://releases.hashicorp.com/terraform/1.11.4/terraform_1.11.4_linux_amd64.zip
     - unzip -qd /usr/local/bin /tmp/terraform.zip terraform

@@ -1,9 +1,9 @@
-# usher in an image with nothing else in it:
+# Builds a minimal image that contains only usher and its runtime files:
 #
 #   docker build --tag usher .
 #   docker run --rm --read-only --publish 8080:8080 usher serve --sample
 #
-# Where the binary is there already, `packaging/image` takes that, and needs no engine.
+# To package an existing binary without a Docker engine, use `packaging/image`.
 FROM docker.io/library/rust:1.95-bookworm AS build
 ARG PROFILE=dist
 # `packaging/root` fetches the QR code decoder with npm.
@@ -15,8 +15,8 @@ RUN mkdir volume
 
 FROM scratch
 COPY --from=build /usher/image /
-# The log of `serve` and the snapshots of `command`. A new volume gets the owner of this directory.
-# It must not exist before this line, because `--chown` leaves an existing directory alone.
+# /data holds the log of `serve` and the snapshots of `command`. A new volume inherits this directory's owner. The
+# directory must not exist before this line, because `--chown` leaves an existing directory alone.
 COPY --from=build --chown=65532:65532 /usher/volume /data
 VOLUME /data
 ENV USHER_DATA__DIR=/data USHER_HTTP__LISTEN=0.0.0.0:8080 USHER_PAGES__QR_READER=/usr/share/usher/qr

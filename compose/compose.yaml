@@ -1,21 +1,21 @@
-# An opening over real servers, in containers:
+# Runs usher's roles and a sample opening on Kafka, Redis and Postgres, in containers:
 #
 #   docker compose -f compose/compose.yaml up
 #
-# The first start builds usher, which takes some minutes. Then http://127.0.0.1:8080 has a concert that
-# opens half a minute later; the console's key is below. `down --volumes` ends it with all of its data.
-# Without Docker, compose/demo runs the same.
+# The first start builds usher, which takes some minutes. http://127.0.0.1:8080 then shows a concert that opens half a
+# minute later; the console's API key is below. `down --volumes` stops everything and deletes the data. compose/demo
+# runs the same deployment without Docker.
 #
-# The servers alone, with the settings of compose/stack (which runs the same ones natively, and three
-# brokers too):
+# To start only the servers, with the same settings as compose/stack (which runs them natively, and also supports three
+# brokers):
 #
 #   docker compose -f compose/compose.yaml up --wait kafka redis postgres
 #   export USHER_KAFKA__BROKERS=127.0.0.1:9092
 #   export USHER_REDIS__URL=redis://127.0.0.1:6379/0
 #   export USHER_POSTGRES__URL=postgres://usher:usher@127.0.0.1:5432/usher
 #
-# For development only: one broker keeps one copy, and the password and the keys are no secrets.
-# Nothing listens beyond 127.0.0.1. Other containers of this network reach Kafka at kafka:19092.
+# For development only: the log is not replicated, and the password and keys are public. Ports are published only on
+# 127.0.0.1. Other containers in this network reach Kafka at kafka:19092.
 name: usher
 
 x-usher: &usher
@@ -23,7 +23,7 @@ x-usher: &usher
   build:
     context: ..
     args:
-      # `dist`, which is for production, takes some minutes more.
+      # The production profile, `dist`, takes several minutes longer to build.
       PROFILE: release
   read_only: true
   # Rehearsals that are started in the console write temporary files.
@@ -60,7 +60,7 @@ services:
       USHER_HTTP__ADVERTISE: http://command:8080
       # Sales resume this soon after a crash. KAFKA_GROUP_MIN_SESSION_TIMEOUT_MS allows it.
       USHER_KAFKA__SESSION_TIMEOUT_MS: "1500"
-    # It has others go on where it was.
+    # Leaves time to hand partitions over to other instances.
     stop_grace_period: 30s
     depends_on: &migrated
       migrate: {condition: service_completed_successfully}
@@ -99,7 +99,7 @@ services:
       KAFKA_LOG_DIRS: /var/lib/kafka/data
       KAFKA_BROKER_SESSION_TIMEOUT_MS: "3000"
       KAFKA_BROKER_HEARTBEAT_INTERVAL_MS: "500"
-      # A record of 16 MiB, and room for its batch, key and headers.
+      # Fits a 16 MiB record plus its batch overhead, key and headers.
       KAFKA_MESSAGE_MAX_BYTES: "17825792"
       KAFKA_REPLICA_FETCH_MAX_BYTES: "17825792"
       KAFKA_AUTO_CREATE_TOPICS_ENABLE: "false"
@@ -146,7 +146,7 @@ services:
       POSTGRES_INITDB_ARGS: --auth=scram-sha-256 --encoding=UTF8 --locale=C.UTF-8
     volumes: ["postgres:/var/lib/postgresql/data"]
     healthcheck:
-      # Over TCP: while it prepares itself the image listens on its socket only.
+      # Checks over TCP, because the image's temporary server listens only on a Unix socket during initialisation.
       test: pg_isready --quiet --host 127.0.0.1 --username usher --dbname usher
       interval: 2s
       timeout: 5s

@@ -1,8 +1,8 @@
-# Prometheus and Grafana beside usher's roles, with the alarms and dashboards that are for production too:
+# Adds Prometheus and Grafana to compose.yaml, with the same alerts and dashboards as in production:
 #
 #   docker compose -f compose/compose.yaml -f compose/observe.yaml up
 #
-# Prometheus is at http://127.0.0.1:9090, Grafana at http://127.0.0.1:3000. Anybody on this machine sees them.
+# Prometheus is at http://127.0.0.1:9090, Grafana at http://127.0.0.1:3000. Any local user can open them.
 services:
   prometheus:
     image: prom/prometheus:v3.5.0

@@ -1,7 +1,7 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <!--
-  No Java is built here: this is the list of jars from which compose/stack starts Apache Kafka.
-  `kafka.version` is the one place where the version stands; compose.yaml names the same one.
+  No Java is built here: this file lists the jars from which compose/stack starts Apache Kafka.
+  `kafka.version` sets the version for compose/stack; compose.yaml must use the same version.
 -->
 <project xmlns="http://maven.apache.org/POM/4.0.0">
   <modelVersion>4.0.0</modelVersion>

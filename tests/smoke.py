@@ -167,7 +167,7 @@ class WebhookHandler(BaseHTTPRequestHandler):
 
 @dataclass(frozen=True)
 class Sale:
-    """What a visitor has after paying."""
+    """The ids and credentials from a completed purchase, for later verification."""
 
     opening: str
     booking: str

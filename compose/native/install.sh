@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# What `compose/stack` needs on this machine, and how it gets there.
+# Installs the packages and downloads that `compose/stack` needs.
 
 java_is_new_enough() {
   local version
@@ -14,12 +14,12 @@ postgres_bin() {
 }
 
 missing_packages() {
-  # rdkafka builds librdkafka, which asks for a C++ compiler too.
+  # The rdkafka crate builds librdkafka, which also needs a C++ compiler.
   { command -v cc && command -v c++ && command -v make; } >/dev/null || echo build-essential
   command -v pkg-config >/dev/null || echo pkg-config
-  # Tests speak TLS with brokers, by the OpenSSL that is installed.
+  # The Kafka TLS tests link against the system's OpenSSL.
   pkg-config --exists openssl 2>/dev/null || echo libssl-dev
-  # The log's documentation is tried by a program in Python, and moto is one.
+  # The example log reader and moto (the AWS mock) run in Python virtual environments.
   python3 -c 'import ensurepip' 2>/dev/null || echo python3-venv
   java_is_new_enough || echo default-jre-headless
   command -v mvn >/dev/null || echo maven
@@ -38,7 +38,7 @@ install_missing() {
   command -v apt-get >/dev/null || usage_error "install what Debian calls: ${packages[*]}"
   ((EUID == 0)) || usage_error "something is missing, please run: sudo ${apt[*]}"
   log "installing ${packages[*]} by apt-get"
-  # In a subshell, so that its traps undo what keeps the packages from starting servers.
+  # A subshell, so that its EXIT trap removes the temporary files that stop the packages from starting their servers.
   (install_quietly "${apt[@]}") || fail "that failed: ${apt[*]}"
   mapfile -t packages < <(missing_packages)
   ((${#packages[@]} == 0)) || fail "still missing after the installation: ${packages[*]}"
@@ -73,7 +73,7 @@ install_quietly() {
     tail -n 20 "$log" >&2
     return 1
   }
-  # What was not there before must not start by itself at the next boot either.
+  # Newly installed servers must not start at the next boot either.
   if [[ -d /run/systemd/system ]]; then
     [[ " $* " != *" redis-server "* ]] || systemctl disable --quiet redis-server.service
     [[ " $* " != *" postgresql "* ]] || systemctl disable --quiet postgresql.service

@@ -1,7 +1,8 @@
 # shellcheck shell=bash
-# The servers of `compose/stack`, and the processes that they are.
+# Starts, stops and probes the server processes of `compose/stack`.
 
-# When a process began, in ticks since boot: with its id, that names it and no other.
+# Prints a live process's start time, in clock ticks since boot. PIDs are reused, but a PID and a start time together
+# identify one process.
 process_start_time() {
   local stat
   { read -r stat <"/proc/$1/stat"; } 2>/dev/null || return 1
@@ -11,7 +12,7 @@ process_start_time() {
 
 boot_id() { cat /proc/sys/kernel/random/boot_id; }
 
-# Sets PID if the service's process is still the one that was started here.
+# Succeeds if the process in the service's pid file is still running, and sets PID to its id.
 is_running() {
   local start_time boot
   PID=
@@ -32,7 +33,7 @@ descendants() {
   done
 }
 
-# In a session of its own: Ctrl-C at the terminal is for us, and we end the servers in order.
+# Starts a server in its own session, so that Ctrl-C reaches only this script, which then stops the servers in order.
 spawn() {
   local name=$1 home=$2
   shift 2
@@ -54,7 +55,7 @@ wait_for_exit() {
 stop_service() {
   local name=$1 signal=TERM
   is_running "$name" || return 0
-  # Postgres: no new work, end what runs, write a checkpoint.
+  # SIGINT is Postgres's fast shutdown: it refuses connections, aborts transactions and writes a checkpoint.
   [[ $name != postgres ]] || signal=INT
   kill -s "$signal" "$PID" 2>/dev/null || true
   wait_for_exit "$PID" "$STOP_SECONDS" || kill_service "$name"
@@ -72,8 +73,8 @@ kill_service() {
     wait_for_exit "$pid" "$STOP_SECONDS" || fail "process $pid of $name does not end"
   done
   if [[ $name == postgres ]]; then
-    # What a killed Postgres leaves outside of its directory; and its lock, which would hold while
-    # a dead process waits to be reaped. All of its processes have ended, as was checked above.
+    # Remove the shared memory segment and the lock file that a killed Postgres leaves behind. The lock would block a
+    # restart until the dead process is reaped. Removal is safe, because all its processes have exited.
     read -r _ segment < <(sed -n 7p "$POSTGRES_HOME/data/postmaster.pid" 2>/dev/null) || true
     [[ -z ${segment:-} ]] || ipcrm -m "$segment" 2>/dev/null || true
     rm -f "$POSTGRES_HOME/data/postmaster.pid"
@@ -81,7 +82,7 @@ kill_service() {
   rm -f "$DIR/$name/pid"
 }
 
-# What the file that was given at `up` has under a name, to be added to what is there.
+# Prints a setting from the `up --kafka` file with a leading comma, for appending to the default list.
 extra_kafka_setting() { [[ ! -f $DIR/kafka.properties ]] || sed -n "s/^$1=/,/p" "$DIR/kafka.properties"; }
 
 java_kafka() { java "${KAFKA_JVM[@]}" -cp "$KAFKA_LIBS/*" "$@"; }
@@ -135,13 +136,13 @@ log.cleaner.dedupe.buffer.size=16777216
 PROPERTIES
   [[ ! -f $DIR/kafka.properties ]] ||
     grep -vE '^(listeners|listener\.security\.protocol\.map)=' "$DIR/kafka.properties" >>"$home/server.properties"
-  # KAFKA_OPTS is a list of words, as for Kafka's own scripts.
+  # KAFKA_OPTS is split into words on purpose, as in Kafka's own scripts.
   # shellcheck disable=SC2206
   local java=(java "${KAFKA_JVM[@]}" ${KAFKA_OPTS:-} -Djava.io.tmpdir="$home/tmp"
     -Dorg.slf4j.simpleLogger.showDateTime=true
     -Dorg.slf4j.simpleLogger.dateTimeFormat=HH:mm:ss.SSS -cp "$KAFKA_LIBS/*")
-  # One process: it formats its directory if that is new, then becomes the broker.
-  # shellcheck disable=SC2016 # it is for the bash below
+  # Formats the data directory if it is new, then execs the broker, so that one PID covers both steps.
+  # shellcheck disable=SC2016 # the inner bash expands the variables
   local script='[[ -f $1/data/meta.properties ]] ||
     "${@:4}" kafka.tools.StorageTool format --ignore-formatted -c "$1/server.properties" \
       --cluster-id "$2" "$3" || exit
@@ -149,7 +150,7 @@ PROPERTIES
   spawn "$name" "$home" bash -c "$script" "$name" "$home" "$KAFKA_CLUSTER" "$quorum" "${java[@]}"
 }
 
-# The broker says so when the cluster has taken it in.
+# A broker logs "Kafka Server started" once it has joined the cluster.
 kafka_is_ready() {
   port_is_open "${KAFKA_PORTS[${1#kafka-}]}" && grep -q 'Kafka Server started' "$DIR/$1/log"
 }
@@ -178,8 +179,8 @@ start_postgres() {
     chmod 755 "$DIR/postgres"
     chown postgres: "$POSTGRES_HOME"
   fi
-  # One process: it makes its cluster if there is none, then becomes the server.
-  # shellcheck disable=SC2016 # it is for the bash below
+  # Initialises the data directory if it is missing, then execs the server, so that one PID covers both steps.
+  # shellcheck disable=SC2016 # the inner bash expands the variables
   local script='cd "$1" || exit
     if [[ ! -d data ]]; then
       rm -rf data.part

@@ -1,9 +1,9 @@
 # shellcheck shell=bash
-# The directory in which a stack of `compose/stack` keeps its data, its layout and its ports.
+# Manages the state directory of `compose/stack`: its lock, its layout file and its reserved ports.
 
 PORT_CLAIMS_DIR=${TMPDIR:-/tmp}/usher-ports.$UID
 
-# The directory is its own lock: whoever changes the stack holds it.
+# Takes an flock on the state directory itself. Every command that changes the stack must hold it.
 lock() {
   while :; do
     mkdir -p "$DIR"
@@ -14,7 +14,7 @@ lock() {
 }
 unlock() { exec 9<&-; }
 
-# `layout` marks a directory as a stack's: without it nothing there is ever removed.
+# The `layout` file marks a directory as a stack. Nothing is ever deleted from a directory without it.
 stack_exists() { [[ -f $DIR/layout ]]; }
 load_layout() {
   stack_exists || fail "there is no stack in $DIR"
@@ -33,8 +33,8 @@ services() {
 
 port_is_open() { (exec 3<>"/dev/tcp/127.0.0.1/$1") 2>/dev/null; }
 
-# Where the system takes no ports for outgoing connections: one of those on a killed broker's port
-# would keep it from coming back.
+# Prints a port range outside the kernel's ephemeral ports. An outgoing connection could otherwise take a killed
+# broker's port and prevent its restart.
 port_range() {
   local first=16000 last=31999 low=32768 high=60999
   read -r low high </proc/sys/net/ipv4/ip_local_port_range || true
@@ -48,8 +48,8 @@ port_range() {
   echo "$first $last"
 }
 
-# A port is a stack's for as long as its directory is there, also while its server is down: a link
-# named after the port says whose it is.
+# Reserves a port with a symlink from the port number to the stack's directory. The reservation lasts as long as the
+# directory exists, even while the server is down.
 claim_port() {
   local link=$PORT_CLAIMS_DIR/$1
   mkdir -p "$PORT_CLAIMS_DIR"
@@ -69,7 +69,7 @@ free_ports() {
   echo "${!taken[@]}"
 }
 
-# As Kafka writes a UUID; one that begins with a dash would read as an option.
+# Prints a random UUID in Kafka's base64url format. Skips ids with a leading dash, which would be parsed as options.
 kafka_uuid() {
   local id=-
   while [[ $id == -* ]]; do
@@ -95,7 +95,7 @@ create_layout() {
   POSTGRES_PASSWORD=$(head -c 16 /dev/urandom | od -An -tx1 | tr -d ' \n')
   POSTGRES_HOME=$DIR/postgres/home
   if ((EUID == 0)) && ! "${AS_POSTGRES[@]}" test -x "$DIR"; then
-    # Postgres refuses to run as root, and the checkout is root's alone.
+    # Postgres refuses to run as root, and the `postgres` user cannot access the stack's directory.
     POSTGRES_HOME=$(mktemp -d /var/tmp/usher-postgres.XXXXXXXX)
   fi
 

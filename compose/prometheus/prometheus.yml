@@ -1,5 +1,5 @@
-# Scrapes usher's roles where compose/compose.yaml runs them. For `usher serve` on this machine, put
-# host.docker.internal:8080 in the place of the three targets.
+# Scrapes the roles that compose/compose.yaml runs. To scrape `usher serve` on the host, replace the three targets with
+# host.docker.internal:8080.
 global:
   scrape_interval: 5s
   evaluation_interval: 5s

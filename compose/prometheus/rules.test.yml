@@ -1,4 +1,4 @@
-# `promtool test rules rules.test.yml`: each alarm comes when it should, and not before.
+# Checks that each alert fires when it should, and not earlier. Run with `promtool test rules rules.test.yml`.
 rule_files: [rules.yml]
 evaluation_interval: 1m
 

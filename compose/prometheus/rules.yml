@@ -1,5 +1,5 @@
-# What needs a person, and what to do first. infra/modules/datadog/monitors.tf has the same for Datadog.
-# `severity: page` wakes somebody.
+# Alerts, each with the first step to take. infra/modules/datadog/monitors.tf defines the same ones for Datadog. Alerts
+# with `severity: page` page the on-call engineer.
 groups:
   - name: usher
     rules:

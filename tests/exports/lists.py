@@ -1,4 +1,4 @@
-"""In a list as a workbook, a spreadsheet finds references and seats as they were written, and amounts as numbers."""
+"""Checks that the API's xlsx lists keep payment references and seat ids as literal text, and amounts as numbers."""
 
 import io
 import sys

@@ -67,7 +67,7 @@ def sell(name, opens_in=timedelta()):
 
 @contextmanager
 def serving(binary, **extra_settings):
-    """Runs `serve` with `more` settings, and yields its working directory."""
+    """Runs `serve` with extra environment variables, and yields its working directory."""
     settings = os.environ | {"USHER_AUTH__OPERATOR_KEY": KEY, "USHER_HTTP__LISTEN": ADDRESS} | extra_settings
     with (
         tempfile.TemporaryDirectory() as folder,

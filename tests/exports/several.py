@@ -33,7 +33,7 @@ def combined_rows(names):
 
 
 with serving(sys.argv[1], USHER_LOG__PARTITIONS="2") as folder:
-    # Before they open, no timer adds events between two exports.
+    # The openings start in the future, so that no timer adds events between two exports.
     ends = {name: sell(name, timedelta(hours=12)) for name in NAMES}
     partition = {name: end.split(".")[0] for name, end in ends.items()}
     assert len(set(partition.values())) == 2, partition
@@ -41,7 +41,7 @@ with serving(sys.argv[1], USHER_LOG__PARTITIONS="2") as folder:
     assert exported("all", "--all") == combined_rows(NAMES)
     assert sum(name == "bookings_v1.jsonl" for name, _ in rows("all")) == 2 * len(NAMES)
 
-    # Of three openings that share a partition, the last is left out.
+    # Pick three openings that share a partition, and leave the last one out of the export.
     fullest_partition = max(partition.values(), key=list(partition.values()).count)
     first, second, last, *_ = (name for name in NAMES if partition[name] == fullest_partition)
     others = [name for name in NAMES if name != last]

@@ -5,7 +5,7 @@ datasources:
     type: prometheus
     url: http://prometheus:9090
     isDefault: true
-  # The views of analytics (docs/analytics.md). In production, sign in as usher_analyst.
+  # Reads the analytics views (docs/analytics.md). In production, sign in as usher_analyst.
   - name: Postgres
     uid: postgres
     type: grafana-postgresql-datasource

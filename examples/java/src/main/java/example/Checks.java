@@ -7,7 +7,7 @@ import org.openapitools.client.model.Problem;
 
 /** The assertions of this example. */
 final class Checks {
-  /** Only keeps a broken run from hanging. */
+  /** A generous timeout, which only keeps a broken run from hanging. */
   static final Duration PATIENCE = Duration.ofMinutes(3);
 
   static void expect(Object expected, Object actual) {
@@ -16,7 +16,7 @@ final class Checks {
     }
   }
 
-  /** The problem with which usher refuses {@code request}. */
+  /** Expects usher to reject {@code request}, and returns the problem document. */
   static Problem refused(String type, Callable<?> request) throws Exception {
     try {
       throw new AssertionError("expected " + type + ", got " + request.call());

@@ -113,7 +113,7 @@ public final class Sale {
     throw new AssertionError("the visitor was not admitted");
   }
 
-  /** An adult and a youth ticket, each with a discount of 1,000 won. */
+  /** Buys an adult and a youth ticket, each with a discount of 1,000 won. */
   private BookingAnswer buy(Visitor visitor) throws Exception {
     var seats = new HoldBody().showing(SHOWING).seats(List.of("A1", "A2")).putTicketTypesItem("A2", "Youth");
     var hold = visitor.seats().hold(opening, randomUUID(), seats, null).getHold();
