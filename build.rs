@@ -1,4 +1,5 @@
-//! Cargo tracks the embedded files of `web/`, but would not notice a new one.
+//! Rebuilds when anything under `web/` changes. Cargo tracks the files that are already embedded, but would
+//! not notice a new one.
 
 fn main() -> std::io::Result<()> {
     for entry in std::fs::read_dir("web")? {

@@ -1,8 +1,7 @@
-//! Gate checks with a valid cookie, against a bare handler.
+//! Measures gate checks with a valid cookie against a bare handler that responds with 204.
 //!
-//! `benches/run gate`. Ours is the binary's `serve` as it ships. The bare
-//! one answers the same requests with 204. Both, and the load, are processes of
-//! their own. Seconds of each measurement: `USHER_BENCH_SECONDS`.
+//! Run it with `benches/run gate`. It measures `serve` in the release binary. usher, the bare handler and the
+//! load generator are separate processes. `USHER_BENCH_SECONDS` sets the duration of each measurement.
 
 use std::net::SocketAddr;
 use std::time::{Duration, Instant};
@@ -19,12 +18,12 @@ const SITES: &str = concat!(
     r#"[{name = "shop", url = "https://shop.example", opening = "premiere-2026", "#,
     r#"on_failure = "closed", done_paths = ["/thanks"], idle_timeout_s = 86400}]"#
 );
-/// One visitor for each connection.
+/// Number of visitors. Each has its own connection.
 const VISITORS: u8 = 64;
 const COOKIES_VARIABLE: &str = "USHER_BENCH_COOKIES";
 const ROUND_DURATION: Duration = Duration::from_secs(1);
 
-/// Lets the visitors in, and returns their cookies, separated by spaces.
+/// Takes the visitors through the gate, and returns their cookies, separated by spaces.
 async fn create_sessions(address: SocketAddr) -> String {
     let client = reqwest::Client::builder().redirect(reqwest::redirect::Policy::none()).build().unwrap();
     let cookie_from = async |route: &str, cookie: &str| -> String {
@@ -41,7 +40,7 @@ async fn create_sessions(address: SocketAddr) -> String {
     cookies.join(" ")
 }
 
-/// How many checks one visitor's requests pass in a turn.
+/// Sends gate checks for one visitor until the deadline, and returns how many passed.
 async fn count_checks(mut stream: TcpStream, cookie: String, until: Instant) -> u32 {
     stream.set_nodelay(true).unwrap();
     let request = format!(
@@ -51,7 +50,7 @@ async fn count_checks(mut stream: TcpStream, cookie: String, until: Instant) -> 
     let (mut response, mut count) = ([0; 1_024], 0);
     while Instant::now() < until {
         stream.write_all(request.as_bytes()).await.unwrap();
-        // Answers are small and come whole.
+        // Responses are small enough to arrive in a single read.
         let length = stream.read(&mut response).await.unwrap();
         assert!(response.starts_with(b"HTTP/1.1 204"), "{}", String::from_utf8_lossy(&response[..length]));
         count += 1;
@@ -59,7 +58,7 @@ async fn count_checks(mut stream: TcpStream, cookie: String, until: Instant) -> 
     count
 }
 
-/// The part `load`: prints the checks per second.
+/// Entry point of the load generator process. Prints the checks per second.
 async fn run_load(address: SocketAddr) {
     let mut visitors = Vec::new();
     for cookie in std::env::var(COOKIES_VARIABLE).unwrap().split(' ') {
@@ -94,7 +93,7 @@ pub(crate) fn run() {
     servers::wait_until_open(usher.1);
     let cookies = [(COOKIES_VARIABLE, block_on(create_sessions(usher.1)))];
     let turn = |address| servers::run_child("load", address, &cookies)[0];
-    // In turns, because the machine may change its pace from one second to the next.
+    // Alternate between usher and the baseline, because the machine's speed can change from second to second.
     let turns = 0..from_environment("USHER_BENCH_SECONDS", 7);
     let turns: Vec<_> = turns.map(|_| (turn(usher.1), turn(baseline.1))).collect();
     let figure = BenchmarkResult {

@@ -13,7 +13,7 @@ mod updates;
 
 use rustix::process::{Resource, Rlimit, getrlimit, setrlimit};
 
-/// As in the binary.
+/// The same allocator as in the usher binary.
 #[global_allocator]
 static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 
@@ -33,7 +33,7 @@ fn main() {
     let Some((_, run)) = BENCHMARKS.iter().find(|(name, _)| *name == wanted) else {
         panic!("name one of {:?}, or use benches/run to run all", BENCHMARKS.map(|(name, _)| name));
     };
-    // The loads open thousands of connections.
+    // Raise the open file limit, because the load generators open thousands of connections.
     let Rlimit { maximum, .. } = getrlimit(Resource::Nofile);
     setrlimit(Resource::Nofile, Rlimit { current: maximum, maximum }).unwrap();
     run();

@@ -1,6 +1,6 @@
-//! A million visitors in `serve`, from the lobby to the last admission: how fast, and in how much memory.
+//! Measures the speed and memory of `serve` with a million visitors, from the lobby to the last admission.
 //!
-//! `benches/run million`. Size: `USHER_BENCH_VISITORS`.
+//! Run it with `benches/run million`. `USHER_BENCH_VISITORS` sets the number of visitors.
 
 use std::net::SocketAddr;
 use std::time::{Duration, Instant};
@@ -16,7 +16,7 @@ use crate::shared::servers::{
 };
 use crate::shared::{Limit, from_environment, record_result};
 
-/// Nothing here takes longer.
+/// How long to wait for any phase of the benchmark.
 const WAIT_TIMEOUT: Duration = Duration::from_secs(600);
 
 pub(crate) fn run() {

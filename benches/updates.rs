@@ -1,6 +1,6 @@
-//! How soon all subscribers to `serve` see a hold.
+//! Measures how soon all subscribers to the update stream of `serve` see a hold.
 //!
-//! `benches/run updates`. Size: `USHER_BENCH_LISTENERS`.
+//! Run it with `benches/run updates`. `USHER_BENCH_LISTENERS` sets the number of subscribers.
 
 use std::net::SocketAddr;
 use std::sync::Arc;
@@ -19,17 +19,18 @@ use crate::shared::servers::{seating_plan, start_with_opening};
 use crate::shared::{Limit, from_environment, percentile, record_result};
 
 const SEATS: usize = 1_000;
-/// How many holds there are, and how far apart.
+/// Number of holds that the benchmark makes.
 const HOLDS: usize = 40;
 const HOLD_INTERVAL: Duration = Duration::from_millis(500);
-/// How long all of them may take to be seen.
+/// How long to wait for a subscriber to report the next hold.
 const DELIVERY_TIMEOUT: Duration = Duration::from_secs(30);
 
 fn subscriber_count() -> usize {
     usize::try_from(from_environment("USHER_BENCH_LISTENERS", 5_000)).unwrap()
 }
 
-/// Listens, says when it has begun to, and then which seat it saw held when.
+/// Subscribes to updates, increments `subscribed` on the first seat event, and reports when it sees each seat
+/// held.
 async fn subscribe(
     address: SocketAddr,
     subscribed: Arc<AtomicUsize>,
@@ -52,7 +53,7 @@ async fn subscribe(
             seen.send((next, now)).unwrap();
             next += 1;
         }
-        // What may still be cut in two is in the newest bytes.
+        // Keep the last bytes, which may contain a seat id that is split across two reads.
         let keep = text.len().saturating_sub(64);
         text.drain(..keep);
     }
@@ -62,13 +63,13 @@ fn contains_bytes(text: &[u8], wanted: &[u8]) -> bool {
     text.windows(wanted.len()).any(|window| window == wanted)
 }
 
-/// The times from a hold's request until a listener saw it, in milliseconds.
+/// Returns the times from each hold request until each subscriber saw it, in milliseconds.
 async fn measure_latencies_ms(address: SocketAddr) -> Vec<f64> {
     let (count, subscribed) = (subscriber_count(), Arc::new(AtomicUsize::new(0)));
     let (send, mut seen) = mpsc::unbounded_channel();
     for i in 0..count {
         tokio::spawn(subscribe(address, Arc::clone(&subscribed), send.clone()));
-        // As many as wait to be accepted.
+        // Limit the number of connections that are waiting to be accepted.
         while i - subscribed.load(Ordering::Relaxed).min(i) > 100 {
             tokio::time::sleep(Duration::from_millis(1)).await;
         }

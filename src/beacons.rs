@@ -1,8 +1,7 @@
-//! Brings the rounds that draws wait for, from a relay of drand's, and says
-//! aloud when one does not come.
+//! Fetches the beacon rounds that draws wait for from a drand relay, and warns when one is overdue.
 //!
-//! It is a caller like any other: what it brings is verified and decided as
-//! if an operator had brought it, so the relay need not be trusted.
+//! A fetched round is verified and decided as if an operator had submitted it, so the relay need not be
+//! trusted.
 
 use std::collections::HashMap;
 use std::time::Duration;
@@ -18,26 +17,26 @@ use usher_events::time::Timestamp;
 use usher_reach::backoff::Backoff;
 use usher_reach::fetch::Fetcher;
 
-/// How often to look whether a draw waits for a round that is out.
+/// How often to check whether a draw is waiting for a round that has been published.
 const POLL_INTERVAL: Duration = Duration::from_millis(500);
-/// How long a relay may take to answer.
+/// The timeout for a request to the relay.
 const RELAY_TIMEOUT: Duration = Duration::from_secs(5);
-/// The longest answer of a relay, in bytes; a round has some 300.
+/// The maximum size of a relay's response, in bytes; a round has about 300.
 const MAX_RESPONSE_BYTES: usize = 16 * 1024;
-/// The least and the most time between two tries for one opening.
+/// The minimum and maximum delay between two attempts for one opening.
 const RETRY_DELAY_RANGE: Backoff =
     Backoff::new(Duration::from_secs(1), Duration::from_secs(60)).with_jitter(0.75, 1.25);
-/// A round that is later than this does not seem to come at all.
+/// The delay after which a missing round is reported as overdue.
 const OVERDUE_AFTER: Duration = Duration::from_secs(600);
 
-/// A round as a relay answers it, which says more than we need.
+/// The fields that usher needs from a relay's response.
 #[derive(Deserialize)]
 struct RelayRound {
     round: u64,
     signature: String,
 }
 
-/// Where rounds are read.
+/// A drand relay from which rounds are fetched.
 struct Relay {
     fetcher: Fetcher,
     base: String,
@@ -54,7 +53,7 @@ impl Relay {
     }
 }
 
-/// What is known of a draw that waits.
+/// The retry state of a draw that is waiting for its round.
 #[derive(Default)]
 struct PendingDraw {
     tries: u32,
@@ -62,7 +61,7 @@ struct PendingDraw {
     warned_overdue: bool,
 }
 
-/// Looks after the draws of this instance that wait for their rounds.
+/// Fetches rounds for this instance's draws that are waiting for them.
 pub(crate) struct BeaconFetcher {
     state: CommandState,
     relay: Option<Relay>,
@@ -70,8 +69,8 @@ pub(crate) struct BeaconFetcher {
 }
 
 impl BeaconFetcher {
-    /// With the base address of a relay, or with none: then rounds are an
-    /// operator's to bring.
+    /// Creates a fetcher for the relay at the base URL `relay`. If that is empty, operators must submit the
+    /// rounds.
     pub(crate) fn new(state: CommandState, relay: &str) -> Result<Self, rustls::Error> {
         let relay = match relay.trim().trim_end_matches('/') {
             "" => None,
@@ -80,7 +79,7 @@ impl BeaconFetcher {
         Ok(Self { state, relay, waiting: HashMap::new() })
     }
 
-    /// Looks after them until told to stop.
+    /// Polls for awaited rounds until `stop` is cancelled.
     pub(crate) async fn run(mut self, stop: CancellationToken) {
         loop {
             tokio::select! {
@@ -123,7 +122,7 @@ impl BeaconFetcher {
         }
     }
 
-    /// Tries to bring the round, unless the last try was a moment ago.
+    /// Fetches and submits the round, unless it is backing off after a failure.
     async fn fetch_and_submit(&mut self, opening: OpeningId, beacon: &Beacon, now: Timestamp) {
         let Some(relay) = &self.relay else { return };
         let waiting = self.waiting.entry(opening.clone()).or_default();
@@ -173,7 +172,7 @@ mod tests {
     const SIGNATURE: &str =
         "b44679b9a59af2ec876b1a6b1ad52ea9b1615fc3982b19576350f93447cb1125e342b73a8dd2bacbe47e4b6b63ed5e39";
 
-    /// A relay that answers with each of `answers`, and then with the last.
+    /// Starts a relay that sends `responses` in order and then repeats the last one.
     async fn start_fake_relay(responses: Vec<Value>) -> (String, Arc<AtomicUsize>) {
         let request_count = Arc::new(AtomicUsize::new(0));
         let counted = Arc::clone(&request_count);
@@ -191,7 +190,7 @@ mod tests {
         (address, request_count)
     }
 
-    /// Writers with one opening, whose draw takes round 1,000.
+    /// Starts writers with one opening whose draw is waiting for round 1,000.
     async fn opening_awaiting_beacon(dir: &tempfile::TempDir) -> (WriterThreads, CommandState) {
         let log = Arc::new(EmbeddedLog::open(&dir.path().join("log.usher"), 1).unwrap());
         let key = SecretString::from("a-draw-key-of-at-least-32-characters");
@@ -219,7 +218,7 @@ mod tests {
     const WAIT: Wait = Wait::up_to(Duration::from_secs(20)).every_ms(2);
 
     #[tokio::test]
-    async fn a_relays_round_is_brought_once_it_is_there_and_right() {
+    async fn the_relay_is_retried_until_it_returns_a_valid_round() {
         let dir = tempfile::tempdir().unwrap();
         let (threads, state) = opening_awaiting_beacon(&dir).await;
         let (address, request_count) = start_fake_relay(vec![
@@ -249,7 +248,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn without_a_relay_a_round_that_does_not_come_is_told_once() {
+    async fn without_a_relay_an_overdue_round_is_logged_and_the_draw_keeps_waiting() {
         let dir = tempfile::tempdir().unwrap();
         let (threads, state) = opening_awaiting_beacon(&dir).await;
         let mut beacons = BeaconFetcher::new(state.clone(), "").unwrap();
@@ -260,7 +259,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn an_answer_that_never_ends_is_given_up() {
+    async fn an_oversized_relay_response_is_rejected() {
         let listener = tokio::net::TcpListener::bind("127.0.0.1:0").await.unwrap();
         let address = format!("http://{}", listener.local_addr().unwrap());
         let endless = "x".repeat(MAX_RESPONSE_BYTES + 1);

@@ -1,4 +1,4 @@
-//! The command line.
+//! The command-line interface.
 
 use std::path::PathBuf;
 use std::process::ExitCode;
@@ -183,7 +183,7 @@ pub(crate) enum ProjectorAction {
 }
 
 impl Cli {
-    /// Runs the role until it ends or is told to stop.
+    /// Runs the subcommand until it finishes or is told to stop.
     pub(crate) fn run(self) -> ExitCode {
         match &self.role {
             Role::Settings => return print(usher_config::DEFAULTS),
@@ -228,7 +228,7 @@ impl Cli {
         }
         let result = runtime.block_on(run_role(self.role, config));
         usher_trace::stop();
-        // Threads of the Kafka client may outlive a broker that is away.
+        // Limit the wait, because the Kafka client's threads may hang while a broker is unavailable.
         runtime.shutdown_timeout(Duration::from_secs(5));
         match result {
             Ok(()) => ExitCode::SUCCESS,

@@ -21,14 +21,14 @@ use usher_text::terminal::print;
 
 use crate::sample;
 
-/// Labels the opening wherever its title appears, and tells it from an operator's own `demo`.
-/// It comes first, because narrow screens cut titles short.
+/// The prefix of a demo opening's title, which labels it as simulated and distinguishes it from an operator's
+/// own `demo`. It comes first because narrow screens truncate titles.
 const TITLE_PREFIX: &str = "Simulated sale";
 const OPEN_FOR_S: u32 = 30 * 24 * 3600;
 const MAX_OPENINGS: u32 = 1_000;
 const RETRY_AFTER: Duration = Duration::from_secs(10);
 
-/// Keeps one demo opening on sale, and its crowd going.
+/// Keeps one demo opening on sale and runs its simulated crowd.
 pub(crate) struct Demo {
     state: CommandState,
     client: Client,
@@ -44,14 +44,15 @@ impl Demo {
         listen_address: SocketAddr,
         data: &Path,
     ) -> Self {
-        // With command routes of its own, the crowd counts towards no rate limit of real visitors.
+        // The crowd uses its own command routes, so that it does not count against real visitors' rate
+        // limits.
         let state = CommandState { join_rates: Arc::new(JoinRateLimits::unlimited()), ..state.clone() };
         let (commands, _) = usher_command::http::router(state.clone(), None);
         let client = Client::new(commands.merge(queries));
         Self { state, client, audience: Audience::default(), listen_address, data: data.to_owned() }
     }
 
-    /// Makes the public `routes` wake the crowd.
+    /// Wraps the public `routes` so that a real user's activity wakes the simulated crowd.
     pub(crate) fn track_activity(&self, routes: Router) -> Router {
         let audience = self.audience.clone();
         routes.layer(axum::middleware::map_request(move |request: Request| {
@@ -62,7 +63,7 @@ impl Demo {
         }))
     }
 
-    /// The demo opening that is still on sale, or else a new one under the first free id.
+    /// Returns the demo opening that is still on sale, or else schedules a new one under the first free id.
     pub(crate) async fn find_or_schedule_opening(&self) -> Result<OpeningId, RoleError> {
         let body = demo_opening(Timestamp::now());
         for number in 1..=MAX_OPENINGS {
@@ -80,7 +81,7 @@ impl Demo {
         Err(other_error("all ids for demo openings are taken: set another data.dir (USHER_DATA__DIR)"))
     }
 
-    /// Plays `opening`, and a new one whenever the last is over.
+    /// Simulates the crowd for `opening`, and starts a new opening whenever the current one ends.
     pub(crate) async fn run(&self, mut opening: OpeningId) -> Infallible {
         loop {
             print(&self.instructions(&opening));
@@ -100,7 +101,8 @@ impl Demo {
         if address.ip().is_unspecified() {
             address.set_ip(Ipv4Addr::LOCALHOST.into());
         }
-        // Absolute paths, because another terminal has another directory and none of the settings.
+        // Print absolute paths, because another terminal has a different working directory and none of the
+        // settings.
         let program = shell_quote(&std::env::current_exe().unwrap_or_else(|_| "usher".into()));
         let data = std::path::absolute(&self.data).unwrap_or_else(|_| self.data.clone());
         let key_hash = data.join(OPERATOR_HASH);
@@ -124,12 +126,13 @@ impl Demo {
     }
 }
 
-/// Page loads and commands count. Polling does not, or a forgotten tab would keep the log growing.
+/// Whether a request counts as user activity. Page loads and commands do. Polling does not, or a forgotten
+/// tab would keep the log growing.
 fn is_activity(method: &Method, path: &str) -> bool {
     !method.is_safe() || matches!(path, "/" | "/console" | "/console/") || path.starts_with("/openings/")
 }
 
-/// The sample, labelled as simulated, with a queue and a long sale.
+/// Builds the demo's opening: the sample, labelled as simulated, with a queue and a long sale.
 fn demo_opening(now: Timestamp) -> Value {
     let mut body = sample::sample_with_sale_duration(now, OPEN_FOR_S);
     body["title"] = json!(format!("{TITLE_PREFIX}: Northern Lights"));
@@ -141,14 +144,14 @@ fn demo_opening(now: Timestamp) -> Value {
         "zh": "模拟售票：北极光",
     });
     body["policy"]["admissions_per_minute"] = json!(ADMISSIONS_PER_MINUTE);
-    // The crowd leaves seats free by cancelling, so nobody has to wait for a seat to come back.
+    // The simulated crowd frees seats by cancelling, so the sold-out and waitlist rules are not needed.
     body["policy"]["only_while_seats_last"] = json!(false);
     body["policy"]["return_within_s"] = Value::Null;
     body["policy"]["waitlist_enter_within_s"] = Value::Null;
     body
 }
 
-/// A path as one word of a shell command.
+/// Quotes a path as a single shell word.
 fn shell_quote(path: &Path) -> String {
     let text = path.display().to_string();
     let is_plain = text.chars().all(|letter| letter.is_alphanumeric() || "/._-".contains(letter));

@@ -1,4 +1,4 @@
-//! Log lines: text for people, JSON for machines; and traces of commands.
+//! Sets up logging, as text or JSON, and distributed tracing of commands.
 
 use std::io::IsTerminal;
 
@@ -6,13 +6,13 @@ use tracing_subscriber::EnvFilter;
 use usher_config::{Trace, TraceFormat};
 use usher_runtime::RoleError;
 
-/// Sends log lines to standard error, as the settings say.
+/// Starts logging to standard error, in the configured format and with the configured filter.
 pub(crate) fn start(trace: &Trace) -> Result<(), Box<dyn std::error::Error + Send + Sync>> {
     let filter = EnvFilter::try_new(&trace.filter)?;
     let colours = std::io::stderr().is_terminal();
     let subscriber =
         tracing_subscriber::fmt().with_env_filter(filter).with_writer(std::io::stderr).with_ansi(colours);
-    // That standard error cannot be written would be told there, by a panic in whoever logs.
+    // A failure to write to standard error would be reported there too, which panics in the thread that logs.
     let subscriber = subscriber.log_internal_errors(false);
     match trace.format {
         TraceFormat::Text => subscriber.with_target(false).try_init(),
@@ -20,8 +20,8 @@ pub(crate) fn start(trace: &Trace) -> Result<(), Box<dyn std::error::Error + Sen
     }
 }
 
-/// Follows commands, if the settings say where to tell of them. `role` is what
-/// this process is called there.
+/// Starts exporting command traces if an OTLP endpoint is configured. `role` names this process in the
+/// traces.
 pub(crate) fn start_tracing(trace: &Trace, role: &str) -> Result<(), RoleError> {
     if trace.otlp_endpoint.is_empty() {
         return Ok(());

@@ -1,5 +1,7 @@
-//! usher: takes a crowd from "tickets open at 20:00" to "you have seats G7
-//! and G8". One binary, its roles as subcommands.
+//! usher: a waiting room and seat reservation service for ticket onsales. It is one binary, with its roles as
+//! subcommands.
+//!
+//! Start with `cli` for the commands and `roles` for how each role is assembled.
 
 #![cfg_attr(test, allow(clippy::unwrap_used, clippy::expect_used, clippy::panic))]
 #![cfg_attr(not(feature = "servers"), allow(dead_code, unused_imports, reason = "the full build uses them"))]
@@ -21,23 +23,22 @@ use mimalloc::MiMalloc;
 use usher_runtime::open_files;
 use usher_text::terminal;
 
-/// Requests, commands and records are made in one thread and freed in another,
-/// which costs the system's allocator much more.
+/// Requests, commands and records are allocated on one thread and freed on another, which is much slower with
+/// the system allocator.
 #[global_allocator]
 static ALLOCATOR: MiMalloc = MiMalloc;
 
-/// How long the process waits for Kafka clients that are being ended, e.g. while a broker
-/// is away.
+/// How long the process waits for Kafka clients to shut down, e.g. while a broker is unavailable.
 const KAFKA_SHUTDOWN_TIMEOUT: Duration = Duration::from_secs(5);
 
 fn main() -> ExitCode {
-    // Before anything that may speak TLS: several libraries panic without one.
+    // Install the TLS provider before anything uses TLS, because several libraries panic without one.
     if rustls::crypto::aws_lc_rs::default_provider().install_default().is_err() {
         return terminal::fail("another TLS provider was installed before ours");
     }
     open_files::raise_limit();
     let code = cli::Cli::parse().run();
-    // Their threads use what the end of the process takes down.
+    // Wait for the Kafka clients' threads, which use resources that process exit tears down.
     #[cfg(feature = "servers")]
     usher_log::kafka::wait_for_closed_clients(KAFKA_SHUTDOWN_TIMEOUT);
     code

@@ -1,4 +1,5 @@
-//! The pages of `web/`, compiled in: no build step, nothing from elsewhere.
+//! Serves the pages in `web/`, which are compiled into the binary. They need no build step and load no
+//! external code.
 
 mod bundle;
 mod urls;
@@ -22,17 +23,17 @@ use usher_http::problem::Problem;
 
 use self::urls::UrlMap;
 
-/// Scripts and styles come from here alone, posters over HTTPS, nothing is inline, and
-/// nobody frames a page. The only scripts that a page names are its workers: for
-/// notifications, and for a door or a ticket without a network.
+/// The pages' Content Security Policy: scripts and styles only from this origin, posters over HTTPS, nothing
+/// inline, and no framing. The only script URLs that a page creates are its workers, for notifications and
+/// for offline doors and tickets.
 const CONTENT_SECURITY_POLICY: &str = "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' https:; \
      connect-src 'self'; form-action 'self'; frame-ancestors 'none'; base-uri 'none'; \
      require-trusted-types-for 'script'; trusted-types worker ticket-worker";
-/// A new version is seen at once; what is unchanged is not sent again.
+/// Browsers revalidate on every load, so a new version appears at once and unchanged files are not resent.
 const CACHE_REVALIDATE: &str = "public, max-age=0, must-revalidate";
 const CACHE_IMMUTABLE: &str = "public, max-age=31536000, immutable";
 
-/// A file with its kind and ETag.
+/// A served file with its content type and ETag.
 struct StaticFile {
     name: String,
     content_type: &'static str,
@@ -41,7 +42,7 @@ struct StaticFile {
     compressed: GzipCache,
 }
 
-/// Where the organiser's logo is.
+/// The URL path of the organiser's logo.
 const LOGO_PATH: &str = "/web/logo";
 const CONSOLE_PAGE: &str = "console/console.html";
 const DOOR_WORKER: &str = "console/door-worker.js";
@@ -119,7 +120,7 @@ static VERSION: LazyLock<String> = LazyLock::new(|| {
 impl StaticFile {
     fn new(name: &str, content_type: &'static str, text: impl Into<Cow<'static, str>>) -> Self {
         let text = text.into();
-        // Weak, as it comes compressed, too.
+        // The ETag is weak, because the file is also served compressed.
         Self {
             name: name.to_owned(),
             content_type,
@@ -134,7 +135,7 @@ impl StaticFile {
     }
 }
 
-/// The scripts that a file names, by their names here.
+/// Returns the served names of the scripts that `file` imports.
 fn imported_scripts(file: &StaticFile) -> impl Iterator<Item = String> {
     let folder = file.name.split('/').next().unwrap_or_default();
     let paths = file.text.split(" from \"").skip(1).filter_map(|rest| rest.split('"').next());
@@ -145,8 +146,8 @@ fn imported_scripts(file: &StaticFile) -> impl Iterator<Item = String> {
     })
 }
 
-/// All scripts that a page needs. Named in its head they are loaded at once, and not
-/// each when another one asks for it.
+/// Returns all scripts that a page imports, directly or indirectly. Listing them in its head loads them in
+/// parallel rather than one import level at a time.
 fn required_modules(page: &str) -> Vec<&'static str> {
     let script =
         page.split("<script type=\"module\" src=\"/web/").nth(1).and_then(|rest| rest.split('"').next());
@@ -165,8 +166,8 @@ fn required_modules(page: &str) -> Vec<&'static str> {
     found
 }
 
-/// A page that names its scripts. One for visitors also knows whose it is, and where the
-/// organiser's own site goes on.
+/// Renders an HTML page: adds module preloads or versioned URLs, and fills in the organiser's branding and
+/// site URLs from the settings.
 fn render_page(name: &'static str, settings: &Pages) -> StaticFile {
     let mut text = StaticFile::find(name).map(|file| file.text.to_string()).unwrap_or_default();
     let link = |name: &str| html! { link rel="modulepreload" href={ "/web/" (name) }; "\n" }.into_string();
@@ -193,14 +194,14 @@ fn render_page(name: &'static str, settings: &Pages) -> StaticFile {
     StaticFile::new(name, HTML, text)
 }
 
-/// The pages' routes.
+/// Builds the routes that serve the pages.
 pub(crate) fn router(settings: &Pages) -> Router {
     let list = Arc::new(render_page("openings/openings.html", settings));
     let room = Arc::new(render_page("waiting-room/waiting-room.html", settings));
     let room = get(move |headers: HeaderMap| async move { send_file(&room, &headers) });
     let console = Arc::new(render_page(CONSOLE_PAGE, settings));
     let console = get(move |headers: HeaderMap| async move { send_file(&console, &headers) });
-    // The settings were refused where there is none to read.
+    // Ignore errors, because settings validation has already checked that the logo is readable.
     let logo = settings.logo().ok().flatten().map_or_else(Router::new, |(content_type, picture)| {
         let (etag, picture) = (etag::weak(&picture), Bytes::from(picture));
         let handler = get(move || async move {
@@ -220,7 +221,7 @@ pub(crate) fn router(settings: &Pages) -> Router {
         .route("/console", console.clone())
         .route("/console/", console)
         .route("/openings/{opening}", room.clone())
-        // As people copy it.
+        // Also accept a trailing slash, which copied links often have.
         .route("/openings/{opening}/", room)
         .route(
             "/web/{*file}",
@@ -228,8 +229,9 @@ pub(crate) fn router(settings: &Pages) -> Router {
         )
 }
 
-/// During a rolling release, a page from another release asks for its own version. It gets this release's
-/// file, but not as immutable, so that no cache keeps it under the wrong hash.
+/// Serves a file under `/web/`. During a rolling release, a page from another release requests its own
+/// version. It gets this release's file, but not as immutable, so that no cache stores it under the wrong
+/// hash.
 fn send_asset(path: &str, headers: &HeaderMap) -> Response {
     let (version, name) =
         path.split_once('/').filter(|(first, _)| first.starts_with("v-")).unwrap_or(("", path));
@@ -259,7 +261,7 @@ fn send_file(file: &StaticFile, headers: &HeaderMap) -> Response {
     }
     let response = with_page_headers(response, file.content_type, &file.etag);
     match &*file.name {
-        // The door reads tickets with the camera.
+        // The console's door page scans tickets with the camera.
         CONSOLE_PAGE => {
             ([(PERMISSIONS_POLICY, "camera=(self), geolocation=(), microphone=()")], response).into_response()
         }
@@ -307,7 +309,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn every_page_brings_a_strict_policy() {
+    async fn every_page_has_strict_security_headers() {
         for path in
             ["/", "/console", "/console/", "/openings/concert", "/openings/concert/", "/web/shared/fans.css"]
         {
@@ -322,7 +324,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn the_organisers_logo_is_sent_as_the_picture_that_it_is() {
+    async fn the_organisers_logo_is_served_with_its_media_type() {
         let file = tempfile::Builder::new().suffix(".png").tempfile().unwrap();
         std::fs::write(file.path(), "a picture").unwrap();
         let settings = Pages { logo: file.path().display().to_string(), ..Pages::default() };
@@ -335,7 +337,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn what_a_browser_has_is_not_sent_again() {
+    async fn a_matching_etag_gets_304() {
         let etag = get_at("/web/shared/words.js", None).await.headers()[header::ETAG].clone();
         assert_eq!(get_at("/web/shared/words.js", Some(&etag)).await.status(), StatusCode::NOT_MODIFIED);
     }
@@ -357,7 +359,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn a_page_of_another_release_gets_its_files_but_no_cache_keeps_them() {
+    async fn files_requested_under_another_version_are_served_but_not_as_immutable() {
         for path in ["/web/v-another/shared/words.js", "/web/shared/words.js"] {
             let response = get_at(path, None).await;
             assert_eq!(response.status(), StatusCode::OK, "{path}");
@@ -384,7 +386,7 @@ mod tests {
     }
 
     #[test]
-    fn everything_that_a_page_needs_is_there_and_nothing_comes_from_elsewhere() {
+    fn every_referenced_file_is_embedded_and_none_is_external() {
         let known = |name: &str| FILES.iter().any(|file| file.name == name);
         for file in FILES.iter() {
             for part in quoted(&file.text, "\"/web/").filter(|part| !part.is_empty()) {
@@ -405,7 +407,7 @@ mod tests {
     }
 
     #[test]
-    fn the_waiting_room_knows_where_the_organisers_site_goes_on_as_text() {
+    fn configured_urls_are_html_escaped_in_the_waiting_room_page() {
         let url = "https://shop.example/pay?a=\"><script>&hold={hold}".to_owned();
         let page =
             render_page("waiting-room/waiting-room.html", &Pages { payment_url: url, ..Pages::default() })
@@ -418,14 +420,14 @@ mod tests {
     }
 
     #[test]
-    fn every_entry_can_be_bundled() {
+    fn every_entry_script_can_be_bundled() {
         for entry in ENTRY_SCRIPTS {
             bundle::bundle(entry, &|name| StaticFile::find(name).map(|file| &*file.text)).unwrap();
         }
     }
 
     #[test]
-    fn the_console_names_every_script_that_it_will_ask_for() {
+    fn the_console_preloads_every_script_that_it_imports() {
         let page = render_page(CONSOLE_PAGE, &Pages::default()).text;
         let named: Vec<_> = quoted(&page, "<link rel=\"modulepreload\" href=\"/web/").collect();
         assert!(named.contains(&"console/console.js") && named.contains(&"shared/language.js"), "{named:?}");
@@ -437,7 +439,7 @@ mod tests {
     }
 
     #[test]
-    fn no_page_has_script_or_style_of_its_own() {
+    fn no_page_has_inline_scripts_or_styles() {
         for file in FILES.iter().filter(|file| file.content_type == HTML) {
             for tag in file.text.split("<script").skip(1) {
                 assert!(tag.contains("></script>"), "{}", file.name);

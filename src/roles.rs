@@ -1,4 +1,4 @@
-//! The roles, and how each is wired.
+//! Assembles and runs each role.
 
 mod capabilities;
 mod health;

@@ -1,14 +1,12 @@
-//! The runtime's workers: in which order they work, and on which core.
+//! Configures the tokio runtime: its scheduling order and core pinning.
 //!
-//! What is begun is finished before more is taken up. As tokio has it by
-//! itself, a crowd's new requests are all begun first, and the answers that a
-//! writer's thread has for the earlier ones wait behind them: with 2,000
-//! connections the p99 of a join is twice as long.
+//! Work in progress is finished before new requests are started. With tokio's defaults, a burst of new
+//! requests runs first and the writer's replies to earlier ones wait behind it: with 2,000 connections, the
+//! p99 of a join doubles.
 //!
-//! Each worker has a core of its own. Left to itself, Linux keeps two busy
-//! workers on one core for milliseconds while the writer's waits leave the
-//! other one idle, too shortly each time for it to move anyone there. Kept
-//! apart, joins at 512 connections have half the p99.
+//! Each worker can be pinned to its own core. Otherwise Linux leaves two busy workers on one core for
+//! milliseconds, because the writer's waits leave the other core idle too briefly to trigger a migration.
+//! Pinning halves the p99 of joins at 512 connections.
 
 use std::io;
 use std::sync::atomic::{AtomicUsize, Ordering};
@@ -17,18 +15,16 @@ use std::sync::mpsc;
 use rustix::thread::{CpuSet, sched_getaffinity, sched_setaffinity};
 use tokio::runtime::{Builder, Runtime};
 
-/// How many connections with something new are taken up at once.
+/// The maximum number of I/O events handled per poll.
 const MAX_IO_EVENTS_PER_TICK: usize = 64;
-/// How many tasks a worker goes on with before it looks for more of those,
-/// unless it has nothing to do.
+/// The number of tasks that a busy worker polls between I/O polls.
 const EVENT_INTERVAL: u32 = 200;
-/// Every so many tasks it looks first for one that was woken from outside of
-/// the runtime: each time. A writer's answers come from there, and are never
-/// more than the requests that were begun. What a worker has too much of is
-/// there, too: with 9,000 listeners, new requests wait some 0.2 s for them.
+/// Workers check the global queue, which holds tasks woken from outside the runtime, before every task.
+/// Writers' replies arrive there, and never outnumber the requests in progress. Workers' overflow goes there
+/// too: with 9,000 subscribers, it delays new requests by about 0.2 s.
 const GLOBAL_QUEUE_INTERVAL: u32 = 1;
 
-/// What all runtimes begin with.
+/// Returns a runtime builder with usher's scheduling settings.
 fn builder() -> Builder {
     let mut builder = Builder::new_multi_thread();
     builder.max_io_events_per_tick(MAX_IO_EVENTS_PER_TICK).event_interval(EVENT_INTERVAL);
@@ -36,28 +32,27 @@ fn builder() -> Builder {
     builder
 }
 
-/// A runtime whose workers may be on any core.
+/// Builds a runtime whose workers may run on any core.
 pub(crate) fn unpinned_runtime() -> io::Result<Runtime> {
     builder().build()
 }
 
-/// A runtime with each worker on a core of its own, where the process has
-/// whole cores.
+/// Builds a runtime with each worker pinned to its own core, if the process has whole cores.
 ///
-/// Threads that workers start are kept there, too: this is for a process whose
-/// other threads begin elsewhere.
+/// Threads that workers spawn inherit the pinning, so use this only in a process whose other threads are
+/// started elsewhere.
 pub(crate) fn pinned_runtime() -> io::Result<Runtime> {
     let mut builder = builder();
     let Some(cores) = exclusive_cores() else { return builder.build() };
     let workers = cores.len();
     let (next, (started_tx, started)) = (AtomicUsize::new(0), mpsc::channel());
     builder.worker_threads(workers).on_thread_start(move || {
-        // The workers start first; what comes after them may go anywhere.
+        // The workers start first. Later threads may run on any core.
         let worker_index = next.fetch_add(1, Ordering::Relaxed);
         let allowed_cores = cores.get(worker_index).map_or(&cores[..], std::slice::from_ref);
         let mut set = CpuSet::new();
         allowed_cores.iter().for_each(|core| set.set(*core));
-        // Where it may not be, some speed is lost and nothing else.
+        // If pinning is not permitted, only some speed is lost.
         sched_setaffinity(None, &set).ok();
         started_tx.send(()).ok();
     });
@@ -66,8 +61,8 @@ pub(crate) fn pinned_runtime() -> io::Result<Runtime> {
     Ok(runtime)
 }
 
-/// The cores that this process may use, unless it has a share of them only:
-/// then others are there as well, and its threads must be free to move.
+/// Returns the cores that this process may use, or `None` if it has only a CPU quota on them. Other processes
+/// then share those cores, so its threads must be free to move.
 fn exclusive_cores() -> Option<Vec<usize>> {
     let allowed = sched_getaffinity(None).ok()?;
     let cores: Vec<usize> = (0..CpuSet::MAX_CPU).filter(|core| allowed.is_set(*core)).collect();
@@ -84,7 +79,7 @@ mod tests {
     }
 
     #[test]
-    fn workers_are_kept_apart_and_nobody_else_is_kept() {
+    fn only_worker_threads_are_pinned_to_a_core() {
         let all = allowed_core_count();
         let worker_cores = if exclusive_cores().is_some() { 1 } else { all };
         pinned_runtime().unwrap().block_on(async {

@@ -1,7 +1,6 @@
-//! The sample opening: a concert film, two theatres, four halls.
+//! The sample opening: a concert film in two theatres with four halls.
 //!
-//! All names are made up. The halls are drawn here, in pretix's open
-//! seating-plan format.
+//! All names are fictional. The halls are generated here, in pretix's open seating-plan format.
 
 use serde_json::{Value, json};
 use tracing::info;
@@ -9,19 +8,19 @@ use usher_command::http::CommandState;
 use usher_events::ids::OpeningId;
 use usher_events::time::Timestamp;
 
-/// How long after the start the sample opens, in seconds.
+/// How long after it is created the sample opens, in seconds.
 const OPENS_IN_S: u32 = 30;
-/// How long it stays open, in seconds.
+/// How long the sample stays open, in seconds.
 const OPEN_FOR_S: u32 = 4 * 3600;
 
-/// A hall to draw.
+/// The layout from which a sample hall is generated.
 struct HallPlan {
     name: &'static str,
     title: &'static str,
-    /// Rows from the screen backwards, each with its seats between aisles.
+    /// The number of rows. `blocks` gives the number of seats between the aisles of each row.
     rows: u32,
     blocks: &'static [u32],
-    /// The last row is one block without aisles.
+    /// The number of wheelchair spaces, which are in the last row.
     wheelchairs: u32,
 }
 
@@ -50,7 +49,7 @@ const HALLS: [HallPlan; 4] = [
     HallPlan { name: "hongdae-2", title: "Lumen Hongdae, hall 2", rows: 10, blocks: &[6, 6], wheelchairs: 2 },
 ];
 
-/// Units between seats, rows and aisles in the drawing.
+/// The distance between seats, rows and aisles, in plan units.
 const SEAT_SPACING: u32 = 25;
 
 /// The body of `PUT /v1/openings/{opening}` for the sample, as of `now`.
@@ -58,7 +57,7 @@ pub(crate) fn sample_opening(now: Timestamp) -> Value {
     sample_with_sale_duration(now, OPEN_FOR_S)
 }
 
-/// The sample with a sale of another length. Its showings start 20 hours after the sale closes.
+/// Builds the sample with a sale of `open_for_s` seconds. Its showings start 20 hours after the sale closes.
 pub(crate) fn sample_with_sale_duration(now: Timestamp, open_for_s: u32) -> Value {
     let opens_at = now.plus_s(OPENS_IN_S);
     let closes_at = opens_at.plus_s(open_for_s);
@@ -94,7 +93,7 @@ pub(crate) fn sample_with_sale_duration(now: Timestamp, open_for_s: u32) -> Valu
     })
 }
 
-/// Schedules the sample opening under the first name that is free.
+/// Schedules the sample opening under the first free id.
 pub(crate) async fn schedule_sample(state: &CommandState) -> Result<(), String> {
     let body = sample_opening(Timestamp::now());
     for i in 1..=1_000 {
@@ -115,7 +114,8 @@ fn row_letter(row: u32) -> char {
     char::from_u32('A' as u32 + row).unwrap_or('?')
 }
 
-/// The middle third of the rows is prime, the first two are front.
+/// Returns a row's price category: the first two rows are front, the middle rows are prime, and the rest are
+/// standard.
 fn category(hall: &HallPlan, row: u32) -> &'static str {
     match row {
         0 | 1 => "Front",
@@ -153,14 +153,14 @@ fn row(hall: &HallPlan, row: u32) -> Value {
             }));
             x += 1;
         }
-        // The aisle.
+        // Leave a gap for the aisle.
         x += 1;
     }
     json!({"row_number": row_letter(row).to_string(), "position": {"x": 0, "y": row * SEAT_SPACING}, "seats": seats})
 }
 
-/// Wheelchair places stand at the ends of the last row, each with a companion
-/// seat beside it.
+/// Builds a hall's prices and seat kinds. Wheelchair spaces are at the ends of the last row, each next to a
+/// companion seat.
 fn hall_details(hall: &HallPlan) -> Value {
     let back = row_letter(hall.rows - 1);
     let last: u32 = hall.blocks.iter().sum();

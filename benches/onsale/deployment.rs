@@ -1,4 +1,4 @@
-//! `command` instances, a projector and a `query` instance of one binary.
+//! Starts `command` instances, a projector and a `query` instance from one binary.
 
 use std::time::{Duration, Instant};
 
@@ -29,7 +29,7 @@ impl ControlClient {
         Self { runtime: runtime.unwrap(), client: Client::builder().timeout(TIMEOUT).build().unwrap() }
     }
 
-    /// The response's body. See [`retried`].
+    /// Sends a request with [`send_with_retries`] and returns the response body.
     pub(super) fn send(&self, request: RequestBuilder) -> Value {
         self.runtime.block_on(send_with_retries(request))
     }
@@ -50,7 +50,7 @@ pub(super) async fn send_with_retries(request: RequestBuilder) -> Value {
     }
 }
 
-/// The path of a queue ticket that nobody has yet.
+/// Returns the URL path of a new, random queue ticket.
 pub(super) fn new_ticket_path(opening: &OpeningId) -> String {
     format!("/v1/openings/{opening}/tickets/{}", Ticket(rand::random()))
 }
@@ -92,14 +92,15 @@ impl Deployment {
         });
     }
 
-    /// The index of the only instance that decides commands for `partition`.
+    /// Returns the index of the instance that owns `partition`, or `None` unless exactly one does.
     pub(super) fn owner(&self, partition: u32) -> Option<usize> {
         let mut unscheduled = (0..).map(|n| OpeningId::new(&format!("unscheduled-{n}")).unwrap());
         let path = new_ticket_path(
             &unscheduled.find(|id| partition_of(id, self.namespace.partitions) == partition).unwrap(),
         );
         let decides = |index: &usize| {
-            // The header prevents forwarding, so only the owner can tell that the opening does not exist.
+            // The `usher-hop` header prevents forwarding, so only the owner responds with 404 for the unknown
+            // opening.
             let url = self.commands[*index].url() + &path;
             let request = self.control.client.put(url).header("usher-hop", "1");
             let response = self.control.runtime.block_on(async { request.send().await });

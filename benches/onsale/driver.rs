@@ -1,4 +1,5 @@
-//! The writer of an empty log's only partition, without threads and on a simulated clock.
+//! Drives the writer of a single-partition log directly, without threads and on a simulated clock. The log
+//! must start empty.
 
 use std::sync::{Arc, mpsc};
 use std::time::Duration;
@@ -14,11 +15,12 @@ use usher_opening::{Command, Request, schedule_id};
 
 use super::namespace::DRAW_SECRET;
 
-/// The most records that Kafka has not acknowledged yet.
+/// Maximum number of appended records that Kafka has not acknowledged yet.
 const MAX_IN_FLIGHT: u64 = 16_384;
 const ACK_TIMEOUT: Duration = Duration::from_secs(60);
 
-/// Tells the writer that its records are durable before they are, and fails later if one is not.
+/// Runs a partition's writer. It reports records as durable before Kafka confirms them, and panics later if
+/// an append failed.
 pub(super) struct WriterDriver {
     pub(super) now: Timestamp,
     pub(super) draw_keys: Arc<DrawKeys>,

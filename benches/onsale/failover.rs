@@ -1,7 +1,8 @@
-//! Two `command` instances, of which the owner is killed while visitors join and buy.
+//! Measures failover: of two `command` instances, the partition's owner is killed while visitors join and
+//! buy.
 //!
-//! The draw is held after 40% of the arrivals, and the owner is killed after half. `.ci/trials` runs this with a
-//! million visitors on three brokers.
+//! The draw is held after 40% of the arrivals, and the owner is killed after half. `.ci/trials` runs this
+//! with a million visitors on three brokers.
 
 use std::thread;
 use std::time::{Duration, Instant};
@@ -15,7 +16,8 @@ use super::sale::{Sale, send_load};
 use super::{MeasuredBinary, size_from_env};
 use crate::shared::rounds;
 
-/// The most visitors who keep the page open. A million pages would need more than the two cores of a trial.
+/// Maximum number of visitors who keep the queue page open. A million pages would need more than the two
+/// cores of a trial machine.
 const MAX_OPEN_PAGES: u32 = 10_000;
 /// Time for the last admitted visitors to buy.
 const LINGER: Duration = Duration::from_secs(3);

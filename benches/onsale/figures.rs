@@ -7,12 +7,12 @@ use usher_rehearsal::load::{LoadResult, RequestKind, Timing};
 use super::MeasuredBinary;
 use crate::shared::{BenchmarkResult, Limit, median, percentile};
 
-/// What a figure's limit applies to.
+/// The limit that a measurement must meet, either absolute or relative to the baseline.
 #[derive(Debug, Clone, Copy)]
 pub(super) enum PerformanceTarget {
     None,
     AtMost(f64),
-    /// The least ratio to the baseline.
+    /// The minimum ratio to the baseline.
     TimesBaseline(f64),
 }
 
@@ -51,7 +51,7 @@ impl Measurements {
         if subject.is_baseline { &mut row.baseline } else { &mut row.usher }.push(value);
     }
 
-    /// The median so far.
+    /// Returns the median of the values recorded so far under `label` for this binary.
     pub(super) fn median(&self, subject: &MeasuredBinary, label: &str) -> f64 {
         let row = self.0.iter().find(|row| row.label == label).expect(label);
         median(if subject.is_baseline { &row.baseline } else { &row.usher }.iter().copied())
@@ -76,7 +76,7 @@ pub(super) fn timings_of_kind(observed: &LoadResult, kind: RequestKind) -> impl 
     observed.timings.iter().filter(move |timing| timing.kind == kind)
 }
 
-/// When the first join was due, and when the last was acknowledged.
+/// Returns the time at which the first join was due and the time at which the last was acknowledged.
 pub(super) fn join_span(observed: &LoadResult) -> (Instant, Instant) {
     let first = timings_of_kind(observed, RequestKind::Join).map(|join| join.due).min();
     first.zip(timings_of_kind(observed, RequestKind::Join).map(|join| join.due + join.took).max()).unwrap()

@@ -1,4 +1,5 @@
-//! Two `command` instances: what a stampede costs the owner when it arrives there, and when it arrives at the other.
+//! Measures the owner's CPU time per join with two `command` instances: for joins that it receives directly,
+//! and for joins that the other instance forwards.
 
 use serde_json::json;
 use usher_rehearsal::load::Load;

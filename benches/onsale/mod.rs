@@ -1,7 +1,8 @@
-//! An onsale over Kafka, Redis and Postgres, with the rehearsal's visitors. `docs/performance.md` has the method.
+//! Benchmarks an onsale over Kafka, Redis and Postgres, with simulated visitors from the rehearsal crate.
+//! `docs/performance.md` describes the method.
 //!
-//! `benches/run onsale` runs all scenarios, and `benches/run onsale-stampede` one. A scenario fails if an acknowledged
-//! command is missing from the log or the views, or if the audit fails.
+//! `benches/run onsale` runs all scenarios, and `benches/run onsale-stampede` one. A scenario fails if an
+//! acknowledged command is missing from the log or the views, or if the audit fails.
 
 mod deployment;
 mod driver;
@@ -19,7 +20,8 @@ use std::time::Duration;
 
 use crate::shared::{from_environment, servers};
 
-/// The scenarios that also measure the release, unless `USHER_BENCH_COMPARED` names others.
+/// The scenarios that also measure the released binary as a baseline, unless `USHER_BENCH_COMPARED` names
+/// others.
 const COMPARED_SCENARIOS: &str = "stampede,forwarding,start";
 
 /// A binary to measure.

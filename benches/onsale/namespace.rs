@@ -1,4 +1,4 @@
-//! Topics, Redis keys and a database of one deployment's own, on the servers of `compose/stack run`.
+//! Isolated topics, Redis keys and a database for one deployment, on the servers of `compose/stack run`.
 
 use std::net::SocketAddr;
 use std::process::Command;
@@ -11,12 +11,12 @@ use uuid::Uuid;
 
 use crate::shared::servers::{block_on, free_address, usher_command};
 
-/// The secret of the key `a` in the ring of draw keys.
+/// The secret of the draw key with id `a`.
 pub(super) const DRAW_SECRET: &str = "a-draw-key-of-at-least-32-characters";
-/// As in `compose/`. Every other setting has its default.
+/// The Kafka session timeout that `compose/` uses. All other settings keep their defaults.
 const SESSION_TIMEOUT_MS: &str = "1500";
 
-/// A role's process, and where it listens.
+/// A role's process and its listening address.
 pub(super) struct Instance {
     pub(super) process: ChildGuard,
     pub(super) address: SocketAddr,
@@ -36,7 +36,7 @@ pub(super) struct Namespace {
 }
 
 impl Namespace {
-    /// Creates it with `usher migrate`.
+    /// Creates the database, then the topics and tables with `usher migrate`.
     pub(super) fn new(binary: &str, partitions: u32) -> Self {
         let name = format!("bench_{}", Uuid::new_v4().simple());
         let database_url = block_on(create_database(&stack_env("USHER_POSTGRES__URL"), &name));
@@ -46,7 +46,7 @@ impl Namespace {
         namespace
     }
 
-    /// A call of usher, with an empty data directory.
+    /// Builds a command that runs `binary` in this namespace, with an empty data directory.
     pub(super) fn command(&self, binary: &str, arguments: &[&str]) -> Command {
         let ring = |secret: &str| format!(r#"[{{id = "a", secret = "{secret}"}}]"#);
         let mut command = usher_command(binary);
@@ -82,7 +82,7 @@ impl Namespace {
             .unwrap()
     }
 
-    /// The result of a query for one `bigint`.
+    /// Runs an SQL query that returns a single `bigint`.
     pub(super) fn query_number(&self, query: &'static str) -> i64 {
         block_on(async {
             let mut database = PgConnection::connect(&self.database_url).await.unwrap();

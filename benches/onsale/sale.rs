@@ -1,4 +1,4 @@
-//! One opening of a deployment: its schedule, its loads, and the checks that nothing was lost.
+//! Schedules an opening for a benchmark, builds its loads, and checks that nothing was lost.
 
 use std::time::{Duration, Instant};
 
@@ -31,7 +31,7 @@ fn showings() -> impl Iterator<Item = String> {
     (0..SHOWINGS).map(|index| format!("showing-{index}"))
 }
 
-/// How many joins a stampede has.
+/// Number of joins in a stampede, a burst in which all joins are due at once.
 pub(super) fn stampede_size() -> u32 {
     size_from_env("USHER_BENCH_JOINS", 80_000)
 }
@@ -46,8 +46,8 @@ pub(super) fn send_load(load: &Load) -> LoadResult {
     observed
 }
 
-/// Lets the broker's JIT compiler and the connection pools settle. In a broker's first stampedes, the compiler takes a
-/// fifth of both cores.
+/// Sends an unmeasured burst of joins to warm up the connection pools and the broker's JIT compiler, which
+/// takes a fifth of both cores during a broker's first bursts.
 pub(super) fn warm_up(deployment: &Deployment) {
     let sale = Sale::schedule(deployment, FAR_FUTURE, json!({}));
     send_load(&sale.join_load(deployment, stampede_size()));
@@ -55,7 +55,8 @@ pub(super) fn warm_up(deployment: &Deployment) {
 }
 
 impl Sale {
-    /// Schedules an opening whose visitors book without a merchant. `policy` has the other changes to the default.
+    /// Schedules an opening in which visitors book without payment. `policy` holds further overrides of the
+    /// default policy.
     pub(super) fn schedule(deployment: &Deployment, opens_in: Duration, mut policy: Value) -> Self {
         let id = OpeningId::new(&format!("sale-{}", Uuid::new_v4().simple())).unwrap();
         let (opens, opens_at) = (Instant::now() + opens_in, Timestamp::now() + opens_in);
@@ -83,7 +84,7 @@ impl Sale {
         deployment.owner(self.partition).expect("the opening's partition has no owner")
     }
 
-    /// Visitors who only join, all at once, through all instances.
+    /// Returns a load of visitors who only join, all at once, through all instances.
     pub(super) fn join_load(&self, deployment: &Deployment, visitors: u32) -> Load {
         Load {
             opening: self.id.clone(),
@@ -107,7 +108,7 @@ impl Sale {
         deployment.control.client.put(deployment.commands[0].url() + &new_ticket_path(&self.id))
     }
 
-    /// Waits until every view has all that is in the log now. Returns the response to a last join.
+    /// Sends one more join and waits until every view has processed it. Returns the join's response.
     pub(super) fn catch_up(&self, deployment: &Deployment) -> Value {
         let last = deployment.control.send(self.join(deployment));
         let end: u64 = last["as_of"].as_str().unwrap().split_once('.').unwrap().1.parse().unwrap();
@@ -120,14 +121,15 @@ impl Sale {
         last
     }
 
-    /// Measures how long after its response a join is in the queue view, in milliseconds, for `duration`. The probes
-    /// overlap, so that a stall counts as often as it would have been seen.
+    /// Samples, for `duration`, how many milliseconds after its response a join appears in the queue view.
+    /// The probes overlap, so that a stall is counted as often as clients would have seen it.
     pub(super) fn probe_lag(&self, deployment: &Deployment, duration: Duration) -> Vec<f64> {
         deployment.control.runtime.block_on(async {
             let (mut ticks, mut probes) = (tokio::time::interval(LAG_PROBE_INTERVAL), Vec::new());
             for _ in 0..duration.div_duration_f64(LAG_PROBE_INTERVAL) as u32 {
                 ticks.tick().await;
-                // Unlike the status, the draw waits for no other view.
+                // Query `/draw`, because it waits only for the queue view. The status endpoint also waits for
+                // other views.
                 let (join, read) = (self.join(deployment), self.query(deployment, "/draw"));
                 probes.push(tokio::spawn(async move {
                     let (joined, at) = (send_with_retries(join).await, Instant::now());
@@ -139,7 +141,7 @@ impl Sale {
         })
     }
 
-    /// Fails unless the log and the views have everything that was acknowledged to these loads.
+    /// Asserts that the log and the views contain every command that was acknowledged to these loads.
     pub(super) fn verify(&self, deployment: &Deployment, loads: &[&LoadResult]) {
         let (control, after) = (&deployment.control, after_query(&self.catch_up(deployment)));
         let in_view = ticket_count(&control.send(self.query(deployment, &after)));
@@ -155,7 +157,7 @@ impl Sale {
     }
 }
 
-/// The query string that waits for a command's effect.
+/// Returns the `?after=` query string that makes a read wait for the command that produced `response`.
 fn after_query(response: &Value) -> String {
     format!("?after={}", response["as_of"].as_str().unwrap())
 }

@@ -1,4 +1,5 @@
-//! The lobby, the draw and the minute after it, with 1, 2 and 4 `command` instances. Every visitor keeps the page open.
+//! Measures the lobby, the draw and the following minute with 1, 2 and 4 `command` instances. Every visitor
+//! keeps the page open.
 //!
 //! Instances that share cores cannot finish sooner, so the measure of scaling is the owner's CPU time.
 
@@ -15,7 +16,7 @@ use super::{MeasuredBinary, duration_from_env, size_from_env};
 use crate::shared::servers::ResourceUsage;
 
 const INSTANCE_COUNTS: [usize; 3] = [1, 2, 4];
-/// From the last arrival to the draw.
+/// Time between the last arrival and the draw.
 const LOBBY_MARGIN: Duration = Duration::from_secs(1);
 const HOLD_LATENCY_LABEL: &str = "p99 of holds in the minute after the draw";
 
@@ -44,12 +45,12 @@ fn cpu_label(role: &str, instances: usize) -> String {
     format!("CPU per visitor with {instances} `command`: {role}")
 }
 
-/// Returns the p99 of holds in milliseconds.
+/// Runs the scenario once, and returns the p99 latency of holds in milliseconds.
 fn measure(deployment: &Deployment, figures: &mut Measurements) -> f64 {
     let visitors = size_from_env("USHER_BENCH_VISITORS", 25_000);
     let arrive_over =
         Duration::from_secs(visitors.into()) / size_from_env("USHER_BENCH_ARRIVALS_PER_SECOND", 2_000);
-    // The default window of 200 would produce too few holds for a 99th percentile.
+    // The default seat window capacity of 200 would produce too few holds for a 99th percentile.
     let policy = json!({"capacity": 2_000, "admissions_per_minute": 2_000});
     let sale = Sale::schedule(deployment, arrive_over + LOBBY_MARGIN, policy);
     let linger = LOBBY_MARGIN + duration_from_env("USHER_BENCH_AFTER_DRAW_SECONDS", 60);

@@ -1,4 +1,5 @@
-//! One `command` instance: how many joins a second it takes, and its latencies below and above that capacity.
+//! Measures how many joins per second one `command` instance accepts, and its latencies below and above that
+//! capacity.
 
 use std::thread;
 use std::time::{Duration, Instant};
@@ -44,7 +45,7 @@ fn measure_capacity(deployment: &Deployment, figures: &mut Measurements) {
     sale.verify(deployment, &[&observed]);
 }
 
-/// Joins at a multiple of the binary's own capacity.
+/// Returns a load of joins at `factor` times the binary's measured capacity.
 fn paced_load(
     deployment: &Deployment,
     sale: &Sale,
@@ -53,7 +54,7 @@ fn paced_load(
     duration: Duration,
 ) -> Load {
     let visitors = figures.median(&deployment.subject, CAPACITY_LABEL) * factor * duration.as_secs_f64();
-    // Enough that an overload queues in usher, and not only in the load.
+    // Use enough connections that excess requests queue in usher, and not only in the load generator.
     let connections = size_from_env("USHER_BENCH_CONNECTIONS", 4_096) as usize;
     Load { arrive_over: duration, connections, ..sale.join_load(deployment, visitors as u32) }
 }
@@ -75,7 +76,7 @@ fn measure_below_capacity(deployment: &Deployment, figures: &mut Measurements) {
 }
 
 fn measure_above_capacity(deployment: &Deployment, figures: &mut Measurements) {
-    // At twice the rate, the joins keep usher saturated for about twice as long as they arrive.
+    // Joins arrive at twice the capacity, so usher stays saturated for about twice the arrival time.
     let (duration, buyers) =
         (duration_from_env("USHER_BENCH_SECONDS", 10), size_from_env("USHER_BENCH_BUYERS", 800));
     let sale = Sale::schedule(deployment, Duration::ZERO, json!({"capacity": buyers}));
@@ -87,7 +88,8 @@ fn measure_above_capacity(deployment: &Deployment, figures: &mut Measurements) {
         linger: 2 * duration + 3 * HEAD_START,
         ..sale.join_load(deployment, buyers)
     };
-    // The buyers have their own thread and connections, so that their holds do not queue behind joins in the load.
+    // The buyers have their own thread and connections, so that their holds do not queue behind joins in the
+    // load generator.
     let (joined, bought) = thread::scope(|scope| {
         let buying = scope.spawn(|| send_load(&buying));
         thread::sleep(HEAD_START);

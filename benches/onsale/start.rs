@@ -1,4 +1,5 @@
-//! How long a `command` instance with an empty disk takes to serve, on two logs and extrapolated to a chain's year.
+//! Measures how long a `command` instance with an empty disk takes to start serving. It uses two log sizes
+//! and extrapolates to one year of a cinema chain's sales.
 
 use std::time::Instant;
 
@@ -17,14 +18,14 @@ const SNAPSHOT_BYTES_QUERY: &str =
 
 pub(crate) fn run() {
     let (subjects, mut figures) = (MeasuredBinary::all("start"), Measurements::default());
-    // The default is one cinema's week, in a chain of 163.
+    // By default, each opening represents one week of one cinema in a chain of 163 cinemas.
     let (openings, buyers_each) =
         (size_from_env("USHER_BENCH_OPENINGS", 110), size_from_env("USHER_BENCH_BUYERS", 8_600));
     let sizes = [(openings / 10).max(1), openings];
     let buyers = sizes.map(|openings| openings * buyers_each);
     let [small, large] = sizes.map(|openings| measure(&subjects, openings, buyers_each, &mut figures));
     let in_a_year = |small: f64, large: f64| {
-        // Noise can make the slope negative, but a longer log is never faster.
+        // Clamp the slope at zero: noise can make it negative, but a longer log is never faster.
         let slope = (large - small).max(0.0) / f64::from(buyers[1] - buyers[0]);
         large + slope * (BUYERS_PER_YEAR - f64::from(buyers[1]))
     };
@@ -75,7 +76,8 @@ fn measure(
     buyers_each: u32,
     figures: &mut Measurements,
 ) -> SnapshotStats {
-    // With 16 partitions, those of a small log would be too short for snapshots, unlike a year's.
+    // Use one partition. With 16, a small log's partitions would be too short to get snapshots, unlike those
+    // of a year's log.
     let (namespace, control) = (Namespace::new(&subjects[0].binary, 1), ControlClient::new());
     let newest = year::write_log(namespace.log(), openings, buyers_each);
     let begun = Instant::now();
@@ -87,10 +89,10 @@ fn measure(
     for _ in 0..rounds() {
         for subject in subjects {
             let mut command = namespace.command(&subject.binary, &["command"]);
-            // The previous instance was killed, and its group would wait for it.
+            // Use a new consumer group, because the old one would wait for the instance that was killed.
             command.env("USHER_KAFKA__GROUP", Uuid::new_v4().to_string());
             let (begun, instance) = (Instant::now(), spawn(command));
-            // The header keeps the join from being forwarded to the previous owner, which is gone.
+            // The `usher-hop` header prevents forwarding the join to the previous owner, which was killed.
             let join =
                 control.client.put(instance.url() + &new_ticket_path(&newest)).header("usher-hop", "1");
             let joined = control.send(join);

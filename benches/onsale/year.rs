@@ -1,7 +1,8 @@
-//! Writes a log with the proportions of a cinema chain's year, on a simulated clock.
+//! Writes a log that resembles one year of a cinema chain's sales, on a simulated clock.
 //!
-//! Openings start at even intervals and last a week. The newest are therefore open, about half of the others are
-//! closed, and the rest are archived. Ids are random, so that snapshots compress no better than real ones.
+//! Openings start at even intervals and last a week. The newest are therefore open, about half of the others
+//! are closed, and the rest are archived. Ids are random, so that snapshots compress no better than real
+//! ones.
 
 use std::time::Duration;
 
@@ -23,10 +24,10 @@ const DAY_MS: i64 = 86_400_000;
 const WEEK: Duration = Duration::from_secs(7 * 86_400);
 const SEATS_PER_SHOWING: u32 = 200;
 const SEATS_PER_BUYER: u32 = 2;
-/// How many buyers are in the seat window together.
+/// Number of buyers who are in the seat window at the same time.
 const BUYERS_PER_BATCH: u32 = 500;
 
-/// Returns the newest opening.
+/// Writes `openings` openings with `buyers_each` bookings each, and returns the id of the newest.
 pub(super) fn write_log(log: KafkaLog, openings: u32, buyers_each: u32) -> OpeningId {
     let (newest_at, interval_ms) = (Timestamp::now().0 - DAY_MS / 24, 365 * DAY_MS / i64::from(openings));
     let starts_at = |index: u32| Timestamp(newest_at - i64::from(openings - 1 - index) * interval_ms);

@@ -1,4 +1,4 @@
-//! Requests as they go over a connection, and visitors who are inside.
+//! A minimal HTTP/1.1 client for the benchmarks, and a visitor who joins and enters through it.
 
 use std::io::Write;
 use std::net::SocketAddr;
@@ -9,12 +9,12 @@ use usher_testing::Visitor;
 
 const OPENING_PATH: &str = "/v1/openings/premiere-2026";
 
-/// The `i`th seat's id; all have the same length.
+/// Returns the id of the `i`th seat. All ids have the same length.
 pub(crate) fn seat_id(i: usize) -> String {
     format!("S{i:06}")
 }
 
-/// A connection that is used again and again.
+/// A keep-alive HTTP connection.
 pub(crate) struct Connection {
     stream: TcpStream,
     request: Vec<u8>,
@@ -28,7 +28,7 @@ impl Connection {
         Self { stream, request: Vec::new(), response: Vec::new() }
     }
 
-    /// Sends a request, and reads its answer whole; the answer's status.
+    /// Sends a request, reads the whole response, and returns its status code.
     pub(crate) async fn send(&mut self, method: &str, path: &str, bearer: &str, body: &str) -> u16 {
         self.request.clear();
         let authorization =
@@ -69,7 +69,7 @@ impl Connection {
         assert_eq!(self.send("PUT", &path, &visitor.secret, "{}").await, 201);
     }
 
-    /// Enters as soon as they are admitted.
+    /// Retries entering the seat window until the visitor is admitted.
     pub(crate) async fn enter(&mut self, visitor: &Visitor) {
         let path = format!("/tickets/{}/entry", visitor.ticket);
         loop {

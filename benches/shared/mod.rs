@@ -1,4 +1,4 @@
-//! What the benchmarks have in common: statistics, and recording figures for `benches/run`.
+//! Helpers shared by the benchmarks: statistics, and recording results for `benches/run`.
 
 use std::io::Write;
 
@@ -7,25 +7,24 @@ use serde::Serialize;
 pub(crate) mod http_client;
 pub(crate) mod servers;
 
-/// How often a measurement is repeated for its median.
+/// Number of times that a measurement is repeated to take its median.
 pub(crate) fn rounds() -> u64 {
     from_environment("USHER_BENCH_ROUNDS", 3)
 }
 
-/// The middle one.
 pub(crate) fn median(values: impl IntoIterator<Item = f64>) -> f64 {
     let mut values: Vec<f64> = values.into_iter().collect();
     values.sort_by(f64::total_cmp);
     values[values.len() / 2]
 }
 
-/// The value that `share` of all values do not exceed.
+/// Returns the nearest-rank percentile of `values`. `share` is a fraction, such as 0.99.
 pub(crate) fn percentile(mut values: Vec<f64>, share: f64) -> f64 {
     values.sort_by(f64::total_cmp);
     values[((values.len() as f64 * share).ceil() as usize).max(1) - 1]
 }
 
-/// What a figure must be.
+/// The bound that a benchmark result must meet.
 #[derive(Debug, Clone, Copy, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub(crate) enum Limit {
@@ -33,7 +32,7 @@ pub(crate) enum Limit {
     AtMost(f64),
 }
 
-/// One line of the results, as `benches/run` reads it.
+/// One line of the results file that `benches/run` reads.
 #[derive(Serialize)]
 pub(crate) struct BenchmarkResult<'a> {
     pub(crate) what: &'a str,
@@ -59,12 +58,12 @@ impl BenchmarkResult<'_> {
     }
 }
 
-/// Records a figure that has no baseline.
+/// Records a benchmark result that has no baseline.
 pub(crate) fn record_result(what: &str, usher: f64, unit: &str, limit: impl Into<Option<Limit>>) {
     BenchmarkResult { what, usher, baseline: None, unit, limit: limit.into(), absolute: true }.record();
 }
 
-/// A size that the environment may change.
+/// Returns the number in the environment variable `name`, or `default` if it is not set.
 pub(crate) fn from_environment(name: &str, default: u64) -> u64 {
     std::env::var(name).map_or(default, |text| text.parse().expect(name))
 }

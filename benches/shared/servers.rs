@@ -1,4 +1,4 @@
-//! Servers and loads as processes of their own.
+//! Runs servers and load generators as child processes.
 
 use std::net::SocketAddr;
 use std::path::Path;
@@ -10,17 +10,17 @@ use usher_testing::{ChildGuard, OPERATOR_KEY, Wait, free_port, isolated_command}
 
 use super::http_client::seat_id;
 
-/// Which part of the benchmark a process is, and where its server is.
+/// Environment variable that gives a child process its role in the benchmark, such as load generator.
 const ROLE_VARIABLE: &str = "USHER_BENCH_PART";
 const ADDRESS_VARIABLE: &str = "USHER_BENCH_ADDRESS";
-/// How long a server has to come, and an opening to open.
+/// How long to wait for a server to become ready or an opening to open.
 const WAIT_TIMEOUT: Duration = Duration::from_secs(60);
 
 pub(crate) trait ResourceUsage {
-    /// The most resident memory that it ever had.
+    /// Returns the process's peak resident memory.
     fn peak_mb(&self) -> f64;
 
-    /// The CPU time of all its threads so far, in user and kernel mode.
+    /// Returns the user and system CPU time that all threads of the process have used.
     fn cpu_s(&self) -> f64;
 }
 
@@ -39,7 +39,7 @@ impl ResourceUsage for ChildGuard {
     }
 }
 
-/// The part that this process is to play; none in the one that begins.
+/// Returns this process's role and server address if it is a child of the benchmark, or `None` in the parent.
 pub(crate) fn child_role() -> Option<(String, SocketAddr)> {
     let part = std::env::var(ROLE_VARIABLE).ok()?;
     Some((part, std::env::var(ADDRESS_VARIABLE).unwrap().parse().unwrap()))
@@ -58,7 +58,7 @@ pub(crate) fn free_address() -> SocketAddr {
     ([127, 0, 0, 1], free_port()).into()
 }
 
-/// Starts another part of the benchmark, which serves HTTP.
+/// Starts this benchmark program as an HTTP server in the role `name`, and waits until it is ready.
 pub(crate) fn start_child_server(name: &str) -> (ChildGuard, SocketAddr) {
     let address = free_address();
     let process = ChildGuard::spawn(&mut child_command(name, address));
@@ -66,7 +66,7 @@ pub(crate) fn start_child_server(name: &str) -> (ChildGuard, SocketAddr) {
     (process, address)
 }
 
-/// Serves routes as bare as axum has them.
+/// Serves `routes` with plain axum and no middleware, as a baseline.
 pub(crate) async fn serve_bare(address: SocketAddr, routes: axum::Router) {
     use axum::serve::ListenerExt;
     let routes = routes.route("/health/ready", axum::routing::get(|| async {}));
@@ -96,14 +96,15 @@ pub(crate) fn start_with_opening(
     (process, address)
 }
 
-/// A call of usher without this process's variables, which it would take for settings.
+/// Builds a command for `binary` without this process's `USHER_` variables, which usher would read as
+/// settings.
 pub(crate) fn usher_command(binary: &str) -> Command {
     let mut command = isolated_command(binary);
     command.env("USHER_AUTH__OPERATOR_KEY", OPERATOR_KEY);
     command
 }
 
-/// Schedules the opening of `usher`, or changes it; the status of the answer.
+/// Sends an operator request that schedules or changes the benchmark's opening, and returns the status code.
 pub(crate) fn send_operator_request(
     address: SocketAddr,
     method: reqwest::Method,
@@ -127,12 +128,12 @@ pub(crate) fn wait_until_ready(address: SocketAddr) {
     block_on(Wait::up_to(WAIT_TIMEOUT).every_ms(20).until(&ready, is_ready));
 }
 
-/// Waits until the opening of `usher` is open.
+/// Waits until the benchmark's opening is open.
 pub(crate) fn wait_until_open(address: SocketAddr) {
     wait_until_status(address, WAIT_TIMEOUT, |status| status["state"] == "open");
 }
 
-/// Waits until the status of `usher`'s opening is so.
+/// Waits until the opening's status document satisfies `condition`.
 pub(crate) fn wait_until_status(
     address: SocketAddr,
     timeout: Duration,
@@ -145,14 +146,14 @@ pub(crate) fn wait_until_status(
     }));
 }
 
-/// A seating plan with rows of 25.
+/// Returns a seating plan with `seats` seats in rows of 25.
 pub(crate) fn seating_plan(seats: usize) -> serde_json::Value {
     let seats: Vec<_> = (0..seats).map(|i| json!({"seat_guid": seat_id(i), "category": "All"})).collect();
     let rows: Vec<_> = seats.chunks(25).map(|row| json!({"seats": row})).collect();
     json!({"name": "Hall", "categories": [{"name": "All"}], "zones": [{"rows": rows}]})
 }
 
-/// How many tickets a status document counts.
+/// Returns the total number of queue tickets in an opening's status document.
 pub(crate) fn ticket_count(status: &serde_json::Value) -> u64 {
     let states = ["lobby", "waiting", "away", "admitted", "inside", "done", "left", "spent"];
     states.iter().map(|state| status[state].as_u64().unwrap()).sum()
@@ -162,8 +163,7 @@ pub(crate) fn block_on<T>(future: impl Future<Output = T>) -> T {
     tokio::runtime::Builder::new_current_thread().enable_all().build().unwrap().block_on(future)
 }
 
-/// Runs a part of the benchmark as a process of its own; the figures that it
-/// prints.
+/// Runs this benchmark program in the role `name`, and returns the numbers that it prints.
 pub(crate) fn run_child(name: &str, address: SocketAddr, environment: &[(&str, String)]) -> Vec<f64> {
     let output = child_command(name, address).envs(environment.iter().cloned()).output().unwrap();
     assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));

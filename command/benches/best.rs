@@ -1,6 +1,5 @@
-//! How long a writer takes to decide on the best seats, in a hall of 1,000
-//! seats of which half are taken one by one, which is the hardest way; and on
-//! seats that are gone, in a hall of 60,000 where only scattered pairs are left.
+//! Benchmarks seat decisions: best-seat selection in a hall of 1,000 seats with half taken at random, which
+//! is the worst case, and holds on taken seats in a hall of 60,000 with only scattered pairs left.
 //!
 //! `cargo bench -p usher-command --bench best`
 
@@ -62,7 +61,7 @@ fn seats(plan: &Plan) -> Vec<SeatId> {
     plan.seating.seats().map(|seat| seat.seat_guid.clone()).collect()
 }
 
-/// A hall with half of its seats taken.
+/// Builds an opening whose hall has a random half of its seats held.
 fn half_full_hall(seed: u64) -> Opening {
     let plan = plan(ROWS);
     let mut taken = seats(&plan);
@@ -71,7 +70,7 @@ fn half_full_hall(seed: u64) -> Opening {
     opening(plan, taken)
 }
 
-/// A hall of 60,000 seats in which each fifth pair is free.
+/// Builds an opening with 60,000 seats, in which every fifth pair is free.
 fn arena() -> Opening {
     let plan = plan(ARENA_ROWS);
     let taken = seats(&plan).into_iter().enumerate().filter(|(at, _)| at % 10 >= 2).map(|(_, seat)| seat);
@@ -79,7 +78,7 @@ fn arena() -> Opening {
     opening(plan, taken)
 }
 
-/// A hall of which Ben has some seats; Ann is inside, too.
+/// Builds an opening in which Ben holds `seats` and Ann is also inside the seat window.
 fn opening(plan: Plan, seats: Vec<SeatId>) -> Opening {
     let at = Timestamp(1);
     let name = PlanName::new("hall").unwrap();
@@ -163,7 +162,7 @@ fn best_seats_request(count: u32, relax: Relaxation) -> Request {
     })
 }
 
-/// Ann wants these seats of a row in the middle.
+/// Builds Ann's request to hold the given seats of the arena's middle row.
 fn middle_row_request(numbers: Range<usize>) -> Request {
     let seats = numbers.map(|n| SeatId::new(&format!("{}-{n}", ARENA_ROWS / 2)).unwrap()).collect();
     request_by_ann(Command::Hold {
@@ -181,7 +180,7 @@ fn request_by_ann(command: Command) -> Request {
     Request { id, digest: Hash::default(), actor, now: Timestamp(2), command }
 }
 
-/// The time that deciding on `request` takes, in microseconds, sorted.
+/// Returns the sorted times to decide `request`, in microseconds, and how many decisions held seats.
 fn measure_decisions(halls: &[Opening], request: &Request, random: &mut StdRng) -> (Vec<f64>, usize) {
     let (mut times, mut held) = (Vec::new(), 0);
     for _ in 0..halls.len() * ROUNDS {

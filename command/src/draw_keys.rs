@@ -1,4 +1,4 @@
-//! The key ring that draws' seeds derive from.
+//! The key ring from which draw seeds are derived.
 
 use hmac::{Hmac, Mac};
 use parking_lot::{RwLock, RwLockReadGuard};
@@ -7,26 +7,25 @@ use sha2::Sha256;
 use usher_events::draw::commitment;
 use usher_events::ids::{CommandId, Hash, OpeningId};
 
-/// The least length of a draw key, in bytes.
+/// The minimum length of a draw key, in bytes.
 pub const MIN_KEY_BYTES: usize = 32;
 
-/// Why there is no key ring, or no seed.
+/// An error building or rotating the draw key ring, or deriving a seed.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum DrawKeyError {
-    /// The ring is empty.
+    /// The key ring has no keys.
     #[error("no draw key is configured")]
     Empty,
-    /// A key is too short to be a secret.
+    /// A key is shorter than [`MIN_KEY_BYTES`].
     #[error("draw key `{0}` is shorter than {MIN_KEY_BYTES} characters")]
     TooShort(String),
     /// Two keys have the same id.
     #[error("duplicate draw key `{0}`")]
     Twice(String),
-    /// A key's id has another secret now: openings that were scheduled with it
-    /// could not be drawn.
+    /// The secret of an existing key id changed, so openings scheduled with that key could not be drawn.
     #[error("the secret of draw key `{0}` has changed; give a new key a new id")]
     Changed(String),
-    /// A key that an opening was scheduled with is not there.
+    /// The key that an opening was scheduled with is not in the key ring.
     #[error("unknown draw key `{0}`")]
     Unknown(String),
 }
@@ -38,7 +37,7 @@ pub struct DrawKeys {
 }
 
 impl DrawKeys {
-    /// A ring of `keys`, each with its id.
+    /// Builds a key ring from `(id, secret)` pairs.
     pub fn new(keys: Vec<(String, SecretString)>) -> Result<Self, DrawKeyError> {
         if keys.is_empty() {
             return Err(DrawKeyError::Empty);
@@ -54,8 +53,8 @@ impl DrawKeys {
         Ok(Self { keys: RwLock::new(keys) })
     }
 
-    /// From now on new openings have the first of `keys`. Those that are not
-    /// there any more stay, for openings that were scheduled with them.
+    /// Makes the first of `keys` the key for new openings. Keys missing from `keys` are retained for the
+    /// openings that were scheduled with them.
     pub fn rotate(&self, keys: &Self) -> Result<(), DrawKeyError> {
         let mut keys = keys.read_keys().clone();
         let mut known = self.keys.write();
@@ -97,7 +96,7 @@ impl DrawKeys {
         Ok(Hash(mac.finalize().into_bytes().into()))
     }
 
-    /// What a new opening commits to: the key's id and SHA-256 of the seed.
+    /// Returns the draw commitment for a new opening: the key's id and the SHA-256 of the seed.
     pub fn commit(
         &self,
         opening: &OpeningId,

@@ -1,5 +1,7 @@
-//! Decides: the opening's aggregate, the writer, and the HTTP of commands.
-//! This crate never reads a view.
+//! The command role: it accepts commands over HTTP, decides them in each partition's writer, and appends the
+//! resulting events to the log. It never reads a view.
+//!
+//! Start with [`writer`], then [`http`] for the endpoints and [`presence`] for heartbeats.
 
 #![cfg_attr(test, allow(clippy::unwrap_used, clippy::expect_used, clippy::panic))]
 

@@ -1,8 +1,7 @@
-//! The beacon that a draw may name: drand's quicknet, and no other.
+//! Verifies rounds of drand's quicknet, the only randomness beacon that a draw can use.
 //!
-//! Every three seconds the members of the League of Entropy publish a round:
-//! a BLS signature of the round's number by a key that no one of them has.
-//! Nobody knows a round before it comes out, and anyone can verify it.
+//! Every three seconds the members of the League of Entropy publish a round: a BLS signature of the round
+//! number, made with a key that no single member holds. Nobody can predict a round, and anyone can verify it.
 
 pub use crate::deprecated::quicknet::*;
 use blst::BLST_ERROR;
@@ -10,9 +9,9 @@ use blst::min_sig::{PublicKey, Signature};
 use sha2::{Digest as _, Sha256};
 use usher_events::ids::Hash;
 
-/// The chain's hash, by which relays know it.
+/// The hash that identifies the quicknet chain to drand relays.
 pub const CHAIN_HASH: &str = "52db9ba70e0cc0f6eaf7803dd07447a1f5477735fd3f661792ba94600c84e971";
-/// How long a signature is, in bytes.
+/// The length of a round's signature, in bytes.
 pub const SIGNATURE_BYTES: usize = 48;
 
 /// The chain's public key, a compressed point of G2.
@@ -22,15 +21,15 @@ const PUBLIC_KEY: [u8; 96] = *b"\x83\xcf\x0f\x28\x96\xad\xee\x7e\xb8\xb5\xf0\x1f
 \x0d\x1f\xec\x75\x8c\x92\x1c\xc2\x2b\x0e\x17\xe6\x3a\xaf\x4b\xcb\
 \x5e\xd6\x63\x04\xde\x9c\xf8\x09\xbd\x27\x4c\xa7\x3b\xab\x4a\xf5\
 \xa6\xe9\xc7\x6a\x4b\xc0\x9e\x76\xea\xe8\x99\x1e\xf5\xec\xe4\x5a";
-/// The ciphersuite's domain (scheme `bls-unchained-g1-rfc9380`).
+/// The BLS domain separation tag (scheme `bls-unchained-g1-rfc9380`).
 const DOMAIN: &[u8] = b"BLS_SIG_BLS12381G1_XMD:SHA-256_SSWU_RO_NUL_";
 
-/// A signature that is not the round's.
+/// The signature is not valid for the given beacon round.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 #[error("this is not the round's signature")]
 pub struct InvalidRoundSignature;
 
-/// The randomness of `round`, if `signature` is the round's.
+/// Verifies `signature` for `round` and returns the round's randomness.
 ///
 /// Takes about a millisecond.
 pub fn verify(round: u64, signature: &[u8; SIGNATURE_BYTES]) -> Result<Hash, InvalidRoundSignature> {
@@ -47,7 +46,7 @@ pub fn verify(round: u64, signature: &[u8; SIGNATURE_BYTES]) -> Result<Hash, Inv
 mod tests {
     use super::*;
 
-    /// Rounds as drand's relays answer them.
+    /// Real round numbers and signatures, as returned by drand's relays.
     const ROUNDS: [(u64, &str); 5] = [
         (
             1_000,
@@ -76,7 +75,7 @@ mod tests {
     }
 
     #[test]
-    fn real_rounds_are_the_rounds_and_give_their_randomness() {
+    fn real_rounds_verify_and_yield_their_randomness() {
         for (round, text) in ROUNDS {
             assert!(verify(round, &signature(text)).is_ok(), "round {round}");
         }
@@ -86,7 +85,7 @@ mod tests {
     }
 
     #[test]
-    fn a_signature_is_of_its_own_round_only() {
+    fn a_signature_is_rejected_for_any_other_round() {
         for (round, text) in ROUNDS {
             for other in [round - 1, round + 1, 0, u64::MAX] {
                 assert_eq!(verify(other, &signature(text)), Err(InvalidRoundSignature), "{round} as {other}");
@@ -95,7 +94,7 @@ mod tests {
     }
 
     #[test]
-    fn no_changed_signature_is_taken() {
+    fn tampered_signatures_are_rejected() {
         let (round, text) = ROUNDS[0];
         for bit in 0..SIGNATURE_BYTES * 8 {
             let mut changed = signature(text);

@@ -1,4 +1,4 @@
-//! A small opening for tests of what stands around it.
+//! A small opening, used as a fixture by this crate's unit tests.
 
 use std::collections::BTreeMap;
 
@@ -48,7 +48,7 @@ fn apply_event(opening: &mut Opening, event: impl Into<Event>) {
         .unwrap();
 }
 
-/// One that has a row of so many seats, D1 and on.
+/// Builds a scheduled opening with one row of `seats` seats, named D1, D2 and so on.
 pub(crate) fn opening_with_seats(seats: usize) -> Opening {
     let row: Vec<_> = (1..=seats)
         .map(|number| serde_json::json!({ "seat_guid": seat(number), "position": { "x": number, "y": 0 } }))
@@ -90,7 +90,7 @@ pub(crate) fn opening_with_seats(seats: usize) -> Opening {
     opening
 }
 
-/// What somebody is told who wants D5 of ten seats, and it is taken.
+/// Returns the refusal for a hold on seat D5, in a row of ten, when another visitor already holds it.
 pub(crate) fn seat_d5_taken_refusal() -> Refusal {
     let (mut opening, leave_by) = (opening_with_seats(10), NOW.plus_s(600));
     apply_event(&mut opening, OpeningOpened { at: NOW });

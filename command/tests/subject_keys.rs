@@ -1,4 +1,4 @@
-//! The contract of the stores of subject keys, on each of them.
+//! Contract tests that run against every subject key store.
 
 use std::sync::Arc;
 
@@ -7,10 +7,10 @@ use usher_command::claims::{KeyFiles, PostgresKeys, StoredKey, SubjectKey, Subje
 use usher_events::ids::OpeningId;
 use uuid::Uuid;
 
-/// Makes the same store again, as another instance or a later start would.
+/// Opens the same store again, as another instance or a restart would.
 type StoreFactory = Arc<dyn Fn() -> Arc<dyn SubjectKeyStore> + Send + Sync>;
 
-/// An opening that no other test has.
+/// Returns an opening id that no other test uses.
 fn unique_opening(name: &str) -> OpeningId {
     OpeningId::new(&format!("{name}-{}", Uuid::new_v4().simple())).unwrap()
 }
@@ -90,14 +90,14 @@ async fn destroying_a_missing_key_does_nothing(reopen: &StoreFactory) {
 }
 
 #[tokio::test]
-async fn files_keep_the_contract() {
+async fn the_file_store_passes_the_contract_tests() {
     let dir = tempfile::tempdir().unwrap();
     let path = dir.path().join("subjects");
     run_contract_tests(Arc::new(move || Arc::new(KeyFiles::new(path.clone())))).await;
 }
 
 #[tokio::test]
-async fn postgres_keeps_the_contract() {
+async fn the_postgres_store_passes_the_contract_tests() {
     let url = usher_testing::stack_env("USHER_POSTGRES__URL");
     let pool = PgPool::connect(&url).await.unwrap();
     let tables = include_str!("../../migrations/0003_subject_keys.sql");
@@ -106,7 +106,7 @@ async fn postgres_keeps_the_contract() {
 }
 
 #[tokio::test]
-async fn files_are_their_owners_alone_and_a_destroyed_key_leaves_no_byte() {
+async fn key_files_are_private_and_destruction_leaves_only_an_empty_marker() {
     use std::os::unix::fs::PermissionsExt;
 
     let dir = tempfile::tempdir().unwrap();
@@ -140,7 +140,7 @@ async fn a_key_whose_destruction_was_interrupted_is_not_used_and_can_be_destroye
 }
 
 #[tokio::test]
-async fn a_file_that_is_no_key_is_a_fault_and_is_not_replaced() {
+async fn an_invalid_key_file_is_an_error_and_is_not_replaced() {
     let dir = tempfile::tempdir().unwrap();
     let store = KeyFiles::new(dir.path().to_owned());
     std::fs::write(dir.path().join("concert.key"), "not a key").unwrap();

@@ -1,4 +1,4 @@
-//! Whom and what an event is about.
+//! Accessors for the tickets, seats and refunds that an event affects.
 
 pub use crate::deprecated::about::*;
 use crate::event::{Event, TicketsRemoved, VisitsEnded};
@@ -6,12 +6,12 @@ use crate::ids::{RefundId, SeatId, ShowingId, Ticket};
 use crate::states::SeatState;
 use crate::{ledger, sale_events, setup_events, writer_events};
 
-/// Seats of one showing, and what they become.
+/// A showing, some of its seats, and their new state.
 pub type SeatStateChange<'a> = (&'a ShowingId, &'a [SeatId], SeatState);
 
 impl Event {
-    /// Calls `each` with the tickets that it is about. The writer asks this of every
-    /// event, and a list for each would be an allocation.
+    /// Calls `each` for every ticket that the event affects. It takes a callback to avoid an allocation,
+    /// because the writer calls it for every event.
     pub fn tickets(&self, mut each: impl FnMut(&Ticket)) {
         match self {
             Self::VisitorJoined(event) => each(&event.ticket),
@@ -32,7 +32,7 @@ impl Event {
             sale_events!() => ledger::for_each_entry(self, |entry| {
                 entry.ticket.iter().filter(|_| !entry.is_first_half()).for_each(&mut each);
             }),
-            // The draw is about the whole lobby.
+            // The draw affects the whole lobby, so it lists no individual tickets.
             Self::LobbyClosed(_)
             | Self::DrawHeld(_)
             | Self::SourceRuled(_)
@@ -41,12 +41,12 @@ impl Event {
         }
     }
 
-    /// The refund that is due because of it.
+    /// The refund that this event makes due, if any.
     pub fn refund(&self) -> Option<RefundId> {
         ledger::entries(self, None).iter().find_map(ledger::Entry::refund_due)
     }
 
-    /// Whether it changes something for everybody who waits.
+    /// Whether the event affects every waiting visitor.
     pub fn concerns_all(&self) -> bool {
         matches!(
             self,
@@ -59,8 +59,8 @@ impl Event {
         )
     }
 
-    /// The seats that it frees or takes, in order. Those of a new showing, or hall, are as
-    /// its plan says.
+    /// The seat state changes of this event, in order. Seats of a new showing or hall are not listed: they
+    /// start in the state that the plan gives them.
     pub fn seats(&self) -> Vec<SeatStateChange<'_>> {
         let entries = ledger::entries(self, None).into_iter();
         entries.filter_map(|entry| Some((entry.showing?, entry.seats, entry.state()?))).collect()

@@ -1,28 +1,27 @@
-//! Work that takes long for a large lobby, beside threads that answer.
+//! Helpers for CPU-heavy work on a large lobby that runs alongside request threads.
 //!
-//! A scheduler may put a thread that has to answer behind one that computes,
-//! for milliseconds each time it wakes. So whoever computes gives way often.
+//! The OS scheduler can queue a request thread behind a computing thread for milliseconds at each wake-up, so
+//! the computing thread yields often.
 
 use std::thread;
 
 pub use crate::deprecated::background::*;
 use parking_lot::Mutex;
 
-/// After so many steps, of a hash or so each, others have their turn.
+/// Steps between thread yields. One step costs about one hash.
 const STEPS_PER_YIELD: usize = 512;
-/// So few are sorted without a pause.
+/// Slices up to this length are sorted without yielding.
 const MAX_UNYIELDING_SORT_LEN: usize = 4_096;
 
-/// Does `work` when no other such work of this process is under way: each
-/// leaves one core to whoever has to answer meanwhile, and two at once would
-/// take that one, too.
+/// Runs `work` under a process-wide lock. Each job leaves one core free for request threads, and two
+/// concurrent jobs would use that core too.
 pub fn run_exclusively<T>(work: impl FnOnce() -> T) -> T {
     static TURN: Mutex<()> = Mutex::new(());
     let _turn = TURN.lock();
     work()
 }
 
-/// The same items, with other threads let first every now and then.
+/// Wraps an iterator so that it periodically yields the thread.
 pub fn yield_periodically<T>(items: impl IntoIterator<Item = T>) -> impl Iterator<Item = T> {
     items.into_iter().enumerate().map(|(done, item)| {
         if done.is_multiple_of(STEPS_PER_YIELD) {
@@ -32,8 +31,8 @@ pub fn yield_periodically<T>(items: impl IntoIterator<Item = T>) -> impl Iterato
     })
 }
 
-/// Sorts in place, giving way: first by the `head` of each, by which they are
-/// to be ordered and spread evenly, then the few of each head.
+/// Sorts in place and yields the thread periodically. Items are first bucketed by `head`, which must agree
+/// with their order and should be evenly distributed. Each bucket is then sorted.
 ///
 /// The first pass is an American flag sort (McIlroy, Bostic, McIlroy 1993).
 pub fn sort_in_buckets<T: Ord>(items: &mut [T], head: impl Fn(&T) -> u8) {
@@ -49,7 +48,7 @@ pub fn sort_in_buckets<T: Ord>(items: &mut [T], head: impl Fn(&T) -> u8) {
     });
     let mut next = std::array::from_fn::<_, 256, _>(|bucket| ends[bucket] - counts[bucket]);
     let mut bucket = 0;
-    // Each step puts one item where it belongs.
+    // Each step moves one item into its bucket.
     for _ in yield_periodically(0..items.len()) {
         while next[bucket] == ends[bucket] {
             bucket += 1;
@@ -76,11 +75,11 @@ mod tests {
 
     proptest! {
         #[test]
-        fn what_is_sorted_in_parts_is_sorted(
+        fn bucket_sort_matches_the_standard_sort(
             spread in prop::collection::vec(any::<u32>(), 0..20_000),
             heads in 1u32..=256,
         ) {
-            // Uneven, too: all of them may begin alike.
+            // Covers skewed input too: all items may fall into one bucket.
             let mut items: Vec<u32> = spread.iter().map(|item| ((item % heads) << 24) | (item >> 8)).collect();
             let mut expected = items.clone();
             expected.sort_unstable();

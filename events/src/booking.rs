@@ -1,4 +1,4 @@
-//! Facts of seats: holds, bookings, settlements.
+//! Events for holds, payments, bookings, check-ins and refunds.
 
 use serde::{Deserialize, Serialize};
 
@@ -9,104 +9,104 @@ use crate::ids::{
 use crate::prices::Fares;
 use crate::time::Timestamp;
 
-/// A hold whose seats are free again.
+/// A hold that ended, with the seats that it freed.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ReleasedHold {
-    /// Which hold.
+    /// The hold's id.
     pub hold: HoldId,
-    /// Of which showing.
+    /// The showing that the seats belong to.
     pub showing: ShowingId,
     /// The seats that are free again.
     pub seats: Vec<SeatId>,
 }
 
-/// Seats are kept for one visitor.
+/// Seats were reserved for a visitor until a deadline.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct SeatsHeld {
-    /// When this was decided.
+    /// When the writer decided this event.
     pub at: Timestamp,
-    /// The hold.
+    /// The hold's id.
     pub hold: HoldId,
-    /// Whose.
+    /// The queue ticket that owns the hold.
     pub ticket: Ticket,
-    /// Of which showing.
+    /// The showing that the seats belong to.
     pub showing: ShowingId,
-    /// Which seats.
+    /// The held seats.
     pub seats: Vec<SeatId>,
-    /// Until when.
+    /// When the hold expires.
     pub expires_at: Timestamp,
-    /// When the visit ends now; never before the hold.
+    /// The visit's new deadline, which is never earlier than the hold's.
     pub leave_by: Timestamp,
     /// Ticket types, and prices that differ from the plan's.
     #[serde(default, skip_serializing_if = "Fares::is_empty")]
     pub fares: Fares,
 }
 
-/// A held set was exchanged for another.
+/// A hold's seats were replaced with another selection.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct HoldSwapped {
-    /// When this was decided.
+    /// When the writer decided this event.
     pub at: Timestamp,
-    /// The hold.
+    /// The hold's id.
     pub hold: HoldId,
-    /// Whose.
+    /// The queue ticket that owns the hold.
     pub ticket: Ticket,
-    /// Of which showing.
+    /// The showing that the seats belong to.
     pub showing: ShowingId,
     /// The seats that are free again.
     pub freed: Vec<SeatId>,
-    /// All seats of the hold now.
+    /// All seats of the hold after the swap.
     pub seats: Vec<SeatId>,
-    /// Until when; unchanged by the swap.
+    /// When the hold expires. A swap does not change the deadline.
     pub expires_at: Timestamp,
-    /// Those of `freed` and `seats`.
+    /// The fares of the seats in `freed` and `seats`.
     #[serde(default, skip_serializing_if = "Fares::is_empty")]
     pub fares: Fares,
 }
 
-/// A hold lasts longer.
+/// A hold's deadline was extended.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct HoldExtended {
-    /// When this was decided.
+    /// When the writer decided this event.
     pub at: Timestamp,
-    /// The hold.
+    /// The hold's id.
     pub hold: HoldId,
-    /// Whose.
+    /// The queue ticket that owns the hold.
     pub ticket: Ticket,
-    /// Which extension.
+    /// The extension's id.
     pub extension: ExtensionId,
-    /// Until when now.
+    /// The hold's new deadline.
     pub expires_at: Timestamp,
-    /// When the visit ends now; never before the hold.
+    /// The visit's new deadline, which is never earlier than the hold's.
     pub leave_by: Timestamp,
 }
 
-/// Somebody began to pay for a hold: it keeps the seats that it has.
+/// A payment for a hold started. The hold's seats cannot change while it is in progress.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct PaymentStarted {
-    /// When this was decided.
+    /// When the writer decided this event.
     pub at: Timestamp,
-    /// The hold.
+    /// The hold's id.
     pub hold: HoldId,
-    /// Whose.
+    /// The queue ticket that owns the hold.
     pub ticket: Ticket,
-    /// Which payment.
+    /// The payment attempt's id.
     pub payment: PaymentId,
     /// The hold's new deadline, if the payment is slow. The hold no longer ends with the visit.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub pay_by: Option<Timestamp>,
 }
 
-/// A payment ended without money.
+/// A payment failed or was abandoned.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct PaymentEnded {
-    /// When this was decided.
+    /// When the writer decided this event.
     pub at: Timestamp,
-    /// The hold.
+    /// The hold's id.
     pub hold: HoldId,
-    /// Whose.
+    /// The queue ticket that owns the hold.
     pub ticket: Ticket,
-    /// Which payment.
+    /// The payment attempt's id.
     pub payment: PaymentId,
     /// The hold's new deadline, if this was its last slow payment. The hold ends with the visit again.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -116,134 +116,135 @@ pub struct PaymentEnded {
 /// The visitor released a hold, or the shop released one with a slow payment.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct HoldReleased {
-    /// When this was decided.
+    /// When the writer decided this event.
     pub at: Timestamp,
-    /// Whose.
+    /// The queue ticket that owned the hold.
     pub ticket: Ticket,
-    /// What is free again.
+    /// The hold and the seats that it freed.
     #[serde(flatten)]
     pub released: ReleasedHold,
 }
 
-/// One hold that ran out.
+/// A hold that expired.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ExpiredHold {
-    /// Whose.
+    /// The queue ticket that owned the hold.
     pub ticket: Ticket,
-    /// What is free again.
+    /// The hold and the seats that it freed.
     #[serde(flatten)]
     pub released: ReleasedHold,
 }
 
-/// Holds ran out.
+/// One or more holds expired.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct HoldsExpired {
-    /// When this was decided.
+    /// When the writer decided this event.
     pub at: Timestamp,
-    /// Which.
+    /// The expired holds.
     pub holds: Vec<ExpiredHold>,
 }
 
 /// A hold was paid for: its seats are booked.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct BookingConfirmed {
-    /// When this was decided.
+    /// When the writer decided this event.
     pub at: Timestamp,
-    /// The booking.
+    /// The booking's id.
     pub booking: BookingId,
-    /// The hold that became it.
+    /// The hold that was confirmed.
     pub hold: HoldId,
-    /// Whose.
+    /// The queue ticket that owns the booking.
     pub ticket: Ticket,
-    /// Of which showing.
+    /// The showing that the seats belong to.
     pub showing: ShowingId,
-    /// Which seats.
+    /// The booked seats.
     pub seats: Vec<SeatId>,
-    /// The merchant's payment.
+    /// The merchant's reference for the payment.
     pub payment_reference: PaymentReference,
     /// Whether the hold had expired before the payment came.
     pub late: bool,
     /// Whether this ended the visit: the ticket is done.
     pub visit_ended: bool,
-    /// What people read out, where one is given.
+    /// The short booking reference for customers to quote, if one was assigned.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub reference: Option<String>,
-    /// The hold's, with the amounts that the shop or the box office stated.
+    /// The hold's fares, with the amounts that the shop or the box office reported.
     #[serde(default, skip_serializing_if = "Fares::is_empty")]
     pub fares: Fares,
 }
 
-/// Seats of a booking are free again.
+/// A booking was cancelled in whole or in part.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct BookingCancelled {
-    /// When this was decided.
+    /// When the writer decided this event.
     pub at: Timestamp,
-    /// The booking.
+    /// The booking's id.
     pub booking: BookingId,
-    /// Whose.
+    /// The queue ticket that owns the booking.
     pub ticket: Ticket,
-    /// The merchant's payment that was for it.
+    /// The merchant's reference for the booking's payment.
     pub payment_reference: PaymentReference,
-    /// Of which showing.
+    /// The showing that the seats belong to.
     pub showing: ShowingId,
-    /// The seats that are free again.
+    /// The cancelled seats.
     pub freed: Vec<SeatId>,
-    /// The seats that stay booked; none: the whole booking is cancelled.
+    /// The seats that stay booked. Empty if the whole booking is cancelled.
     pub remaining: Vec<SeatId>,
-    /// Those of `freed` and `remaining`.
+    /// The fares of the seats in `freed` and `remaining`.
     #[serde(default, skip_serializing_if = "Fares::is_empty")]
     pub fares: Fares,
     /// Whether nothing was paid for `freed`, so that no refund is due.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub unpaid: bool,
-    /// Why `freed` are blocked instead of going on sale.
+    /// If set, the cancelled seats are blocked with this reason instead of going on sale.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub blocked: Option<String>,
 }
 
-/// A booking has other seats of its showing: as many, at the same prices.
+/// A booking moved to other seats of the same showing. The seat count and prices are unchanged.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct BookingMoved {
-    /// When this was decided.
+    /// When the writer decided this event.
     pub at: Timestamp,
-    /// The booking.
+    /// The booking's id.
     pub booking: BookingId,
-    /// Whose.
+    /// The queue ticket that owns the booking.
     pub ticket: Ticket,
-    /// The merchant's payment that was for it.
+    /// The merchant's reference for the booking's payment.
     pub payment_reference: PaymentReference,
-    /// Of which showing.
+    /// The showing that the seats belong to.
     pub showing: ShowingId,
-    /// The seats that it has no more.
+    /// The seats that the booking vacated.
     pub left: Vec<SeatId>,
-    /// The seats that it has instead; all of them were free.
+    /// The replacement seats, all of which were free.
     pub taken: Vec<SeatId>,
-    /// All of its seats now.
+    /// All seats of the booking after the move.
     pub seats: Vec<SeatId>,
-    /// Why those that it left are not sold again; none: they are free.
+    /// If set, the vacated seats are blocked with this reason. Otherwise they become free.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub blocked: Option<String>,
-    /// Those of `left` and `seats`. Each seat of `taken` inherits from the seat at its index in `left`.
+    /// The fares of the seats in `left` and `seats`. Each seat in `taken` inherits the fare of the seat at
+    /// the same index in `left`.
     #[serde(default, skip_serializing_if = "Fares::is_empty")]
     pub fares: Fares,
 }
 
-/// Guests of a booking came in. A second one for a seat comes only from a door that had no network.
+/// Guests of a booking checked in. A seat is checked in twice only if a door scanner was offline.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct CheckedIn {
-    /// When this was decided.
+    /// When the writer decided this event.
     pub at: Timestamp,
-    /// Which check-in.
+    /// The check-in's id.
     pub check_in: CheckInId,
-    /// The booking.
+    /// The booking's id.
     pub booking: BookingId,
-    /// Whose.
+    /// The queue ticket that owns the booking.
     pub ticket: Ticket,
-    /// Of which showing.
+    /// The booking's showing.
     pub showing: ShowingId,
-    /// What the door is called.
+    /// The door's name.
     pub door: String,
-    /// When they came in: before `at` where the door told it later.
+    /// When the guests entered. Earlier than `at` if the scanner uploaded the check-in later.
     pub entered_at: Timestamp,
     /// The seats whose guests came in; empty for the whole booking.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
@@ -253,15 +254,15 @@ pub struct CheckedIn {
 /// Staff undid a check-in.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct CheckInUndone {
-    /// When this was decided.
+    /// When the writer decided this event.
     pub at: Timestamp,
-    /// Which check-in.
+    /// The id of the check-in that was undone.
     pub check_in: CheckInId,
-    /// The booking.
+    /// The booking's id.
     pub booking: BookingId,
-    /// Whose.
+    /// The queue ticket that owns the booking.
     pub ticket: Ticket,
-    /// Of which showing.
+    /// The booking's showing.
     pub showing: ShowingId,
     /// The check-in's door.
     pub door: String,
@@ -272,17 +273,17 @@ pub struct CheckInUndone {
 /// A booking has a new reference, and thus a new door code. The former ones no longer admit anyone.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct CodeReplaced {
-    /// When this was decided.
+    /// When the writer decided this event.
     pub at: Timestamp,
-    /// The booking.
+    /// The booking's id.
     pub booking: BookingId,
-    /// Whose.
+    /// The queue ticket that owns the booking.
     pub ticket: Ticket,
-    /// The merchant's payment that was for it.
+    /// The merchant's reference for the booking's payment.
     pub payment_reference: PaymentReference,
-    /// Of which showing.
+    /// The booking's showing.
     pub showing: ShowingId,
-    /// The new reference.
+    /// The new booking reference.
     pub reference: String,
 }
 
@@ -292,50 +293,51 @@ pub struct CodeReplaced {
 pub enum RefundReason {
     /// The hold had expired, and a seat was taken by then.
     SeatsTaken,
-    /// The hold had expired longer ago than the grace for late payments.
+    /// The payment arrived after the grace period for expired holds.
     TooLate,
     /// The hold was released by its visitor.
     HoldReleased,
     /// The hold is already booked with another payment.
     AlreadyBooked,
-    /// The hold has other seats than were paid for.
+    /// The hold's seats differ from the seats that were paid for.
     OtherSeats,
-    /// With what they have booked, it is more than one person may have.
+    /// The booking would take the customer over the per-person seat limit.
     TooManySeats,
 }
 
-/// A payment came that cannot become a booking: it must go back.
+/// A payment could not become a booking and must be refunded.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct RefundDue {
-    /// When this was decided.
+    /// When the writer decided this event.
     pub at: Timestamp,
-    /// The booking id that it was asked under.
+    /// The booking id in the failed request.
     pub booking: BookingId,
     /// The hold that was paid for.
     pub hold: HoldId,
-    /// Whose.
+    /// The queue ticket that owned the hold.
     pub ticket: Ticket,
-    /// The merchant's payment.
+    /// The merchant's reference for the payment.
     pub payment_reference: PaymentReference,
-    /// Why.
+    /// Why no booking was made.
     pub reason: RefundReason,
-    /// The seats that were paid for. None: the hold's, or unknown ones if the reason is `other-seats`.
+    /// The seats that were paid for. `None` means the hold's seats, or unknown seats if the reason is
+    /// `other-seats`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub seats: Option<Vec<SeatId>>,
-    /// What was paid for them.
+    /// The fares that were paid.
     #[serde(default, skip_serializing_if = "Fares::is_empty")]
     pub fares: Fares,
 }
 
-/// Money that had to go back has gone back, as staff or the shop say.
+/// Staff or the shop reported that a refund was paid.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct RefundPaid {
-    /// When this was decided.
+    /// When the writer decided this event.
     pub at: Timestamp,
-    /// Which refund.
+    /// The refund's id.
     pub refund: RefundId,
-    /// Whose.
+    /// The queue ticket that the refund belongs to.
     pub ticket: Ticket,
-    /// The merchant's payment that it is of.
+    /// The merchant's reference for the refunded payment.
     pub payment_reference: PaymentReference,
 }

@@ -1,4 +1,4 @@
-//! The verifiable shuffle of the lobby: one function for writers and views.
+//! The verifiable shuffle of the lobby. Writers and views share this implementation.
 
 use std::num::NonZero;
 use std::thread;
@@ -8,8 +8,8 @@ use sha2::{Digest as _, Sha256};
 use crate::background::{sort_in_buckets, yield_periodically};
 use crate::ids::{Hash, Ticket};
 
-/// How many tickets are worth a thread's work; also the leaves of the
-/// subtrees that are hashed at once, so a power of two.
+/// The unit of work per hashing thread. It is also the leaf count of a Merkle subtree, so it must be a power
+/// of two.
 const TICKETS_PER_SLICE: usize = 1 << 14;
 
 /// The cohort's tickets in drawn order: sorted by
@@ -20,7 +20,7 @@ pub fn drawn_order(seed: &Hash, cohort_root: &Hash, beacon: Option<&Hash>, cohor
     yield_periodically(order).map(|at| cohort[at as usize]).collect()
 }
 
-/// The same order, each ticket by its index in `cohort`.
+/// Like [`drawn_order`], but returns indices into `cohort`.
 pub fn drawn_indices(seed: &Hash, cohort_root: &Hash, beacon: Option<&Hash>, cohort: &[Ticket]) -> Vec<u32> {
     let mut prefix = Sha256::new();
     prefix.update(seed.0);
@@ -32,9 +32,8 @@ pub fn drawn_indices(seed: &Hash, cohort_root: &Hash, beacon: Option<&Hash>, coh
     sorted_by_key(cohort, key, key_prefix)
 }
 
-/// The indices of `cohort` in the order of its tickets' keys. What is sorted
-/// is the `head` of each key, which is a quarter as much to move; only keys
-/// with the same head are made again and compared as a whole.
+/// Returns the indices of `cohort`, sorted by ticket key. Only each key's 8-byte prefix (`head`) is sorted,
+/// which moves a quarter of the data. Keys with equal prefixes are recomputed and compared in full.
 fn sorted_by_key(
     cohort: &[Ticket],
     key: impl Fn(&Ticket) -> [u8; 32] + Sync,
@@ -70,10 +69,10 @@ pub fn merkle_root(tickets: &[Ticket]) -> Hash {
     level[0]
 }
 
-/// The root over a few leaves, without keeping a level of the tree.
+/// Computes the Merkle root of a slice without storing whole tree levels.
 fn subtree_root(tickets: &[Ticket]) -> Hash {
-    // Roots of complete trees that wait for one of their size to their right;
-    // the bits of the count of leaves so far say how large each is.
+    // A stack of complete subtrees that still need a right sibling. The set bits of the leaf count give their
+    // sizes.
     let mut waiting: Vec<Hash> = Vec::with_capacity(usize::BITS as usize);
     for (leaves, ticket) in yield_periodically((1usize..).zip(tickets)) {
         let mut node = leaf_hash(ticket);
@@ -86,15 +85,14 @@ fn subtree_root(tickets: &[Ticket]) -> Hash {
     waiting.into_iter().rev().reduce(|right, left| parent_hash(&left, &right)).unwrap_or_default()
 }
 
-/// How many threads hash `count` tickets: one core is left to whoever has to
-/// answer meanwhile.
+/// The number of threads that hash `count` tickets. One core stays free for request threads.
 fn thread_count(count: usize) -> usize {
     let cores = thread::available_parallelism().map_or(1, NonZero::get);
     (cores - 1).clamp(1, count.div_ceil(TICKETS_PER_SLICE).max(1))
 }
 
-/// What `work` makes of all slices, in order, each given with the index of
-/// its first ticket.
+/// Runs `work` on slices of `tickets` in parallel and concatenates the results in order. `work` also receives
+/// the index of its slice's first ticket.
 fn map_slices_in_parallel<T: Send>(
     tickets: &[Ticket],
     threads: usize,
@@ -115,7 +113,7 @@ fn map_slices_in_parallel<T: Send>(
             .collect();
         let mut all = Vec::with_capacity(tickets.len());
         for (first, slice, started) in started {
-            // Where there is no thread to have, its share is done here.
+            // If the worker thread failed, process its slice on this thread.
             let done = started.ok().and_then(|thread| thread.join().ok());
             all.extend(done.unwrap_or_else(|| work(first, slice)));
         }
@@ -161,7 +159,7 @@ fn parent_hash(left: &Hash, right: &Hash) -> Hash {
     Hash(Sha256::new().chain_update([1]).chain_update(left.0).chain_update(right.0).finalize().into())
 }
 
-/// SHA-256 of the seed: what is published before the draw.
+/// The SHA-256 of the seed, which is published before the draw.
 pub fn commitment(seed: &Hash) -> Hash {
     Hash(Sha256::digest(seed.0).into())
 }
@@ -178,7 +176,7 @@ mod tests {
         Ticket(Sha256::digest(i.to_le_bytes()).into())
     }
 
-    /// RFC 6962's definition, word for word.
+    /// A literal implementation of RFC 6962's recursive definition.
     fn reference_merkle_root(leaves: &[Ticket]) -> Hash {
         match leaves {
             [] => Hash(Sha256::digest([]).into()),
@@ -222,7 +220,7 @@ mod tests {
     }
 
     #[test]
-    fn the_root_is_rfc_6962s_and_every_proof_leads_to_it() {
+    fn merkle_root_matches_rfc_6962_and_every_proof_verifies() {
         for count in 0..40 {
             let tickets = tickets(count);
             let root = merkle_root(&tickets);
@@ -264,7 +262,7 @@ mod tests {
     }
 
     #[test]
-    fn keys_that_begin_alike_are_compared_as_a_whole() {
+    fn keys_with_equal_prefixes_are_compared_in_full() {
         let cohort: Vec<Ticket> = (0..500).map(ticket).collect();
         let key = |ticket: &Ticket| -> [u8; 32] { Sha256::digest(ticket.0).into() };
         let mut expected: Vec<u32> = (0..500).collect();

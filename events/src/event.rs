@@ -1,16 +1,14 @@
-//! The facts: every event of the log, its name and its version.
+//! Every event type in the log, with its name and version.
 //!
-//! Every version that was ever written is read, and upcast to the newest as it
-//! is. A change of what an event says, an added field too, makes a new version,
-//! so that a binary that is too old to understand it stops instead of going on
-//! without it; `formats.rs` says which version an event is written in:
+//! Every version ever written stays readable, and is upcast to the newest on read. Any change to an event,
+//! including an added field, needs a new version, so that an older binary stops instead of silently ignoring
+//! the change. `formats.rs` decides which version is written. There are two ways to read an old version:
 //!
-//! * the old shape stays, as a struct, and `From` says what it means now:
-//!   `SeatsHeld = 2 { 1 => SeatsHeldV1 }`;
-//! * if the new fields have a default that says what their absence meant, the
-//!   newest shape reads the old one itself: `SeatsHeld = 2 { 1 => SeatsHeld }`.
+//! * Keep the old layout as a struct and convert it with `From`: `SeatsHeld = 2 { 1 => SeatsHeldV1 }`.
+//! * If the new fields have defaults that match the old meaning, let the newest struct read it:
+//!   `SeatsHeld = 2 { 1 => SeatsHeld }`.
 //!
-//! `fixtures/` holds each version's text for good.
+//! `fixtures/` permanently stores a JSON sample of every version.
 
 use std::fmt;
 
@@ -26,7 +24,7 @@ pub use crate::waiting::*;
 pub use crate::deprecated::event::*;
 use crate::time::Timestamp;
 
-/// The head of an event's JSON: its type and version come first.
+/// Serializes an event with its type and version as the first fields.
 #[derive(Serialize)]
 struct TaggedEvent<'a, T> {
     r#type: &'static str,
@@ -37,10 +35,10 @@ struct TaggedEvent<'a, T> {
 
 macro_rules! events {
     ($($name:ident = $version:literal $({ $($older:literal => $shape:ty),+ $(,)? })?),+ $(,)?) => {
-        /// A fact of the log. One accepted command is exactly one of these.
+        /// An event in the log. An accepted command produces exactly one.
         ///
-        /// As JSON: `{"type": "SeatsHeld", "v": 1, ...}`, type and version
-        /// first; times are milliseconds since the epoch.
+        /// As JSON: `{"type": "SeatsHeld", "v": 1, ...}`, with type and version first. Times are milliseconds
+        /// since the epoch.
         #[derive(Debug, Clone, PartialEq)]
         pub enum Event {
             $(#[allow(missing_docs, reason = "each is documented at its own type")]
@@ -56,17 +54,17 @@ macro_rules! events {
                 match self { $(Self::$name(_) => stringify!($name)),+ }
             }
 
-            /// The newest version of its type.
+            /// The newest version of this event's type.
             pub fn newest_version(&self) -> u32 {
                 match self { $(Self::$name(_) => $version),+ }
             }
 
-            /// Whether events of this type and version are understood here.
+            /// Whether this build can read events of this type and version.
             pub fn is_known(kind: &str, version: u32) -> bool {
                 $((kind == stringify!($name) && [$version $($(, $older)+)?].contains(&version)))||+
             }
 
-            /// When it was decided.
+            /// When the writer decided the event.
             pub fn at(&self) -> Timestamp {
                 match self { $(Self::$name(event) => event.at),+ }
             }
@@ -93,8 +91,8 @@ macro_rules! events {
                         f.write_str("an event that begins with its type and version")
                     }
 
-                    // One pass without buffering: the head is read, then the rest
-                    // goes straight into the event's own type.
+                    // Single pass without buffering: read the type and version, then deserialize the
+                    // remaining fields directly into the event's struct.
                     fn visit_map<A: MapAccess<'de>>(self, mut map: A) -> Result<Event, A::Error> {
                         let (Some("type"), kind) = (map.next_key::<&str>()?, map.next_value::<&str>()?) else {
                             return Err(de::Error::custom("an event begins with its type"));
@@ -183,7 +181,7 @@ events! {
 mod tests {
     use super::*;
 
-    /// Events as they will be one day: two of them were changed.
+    /// Example event types that have gained new versions.
     #[allow(dead_code, unreachable_pub, reason = "made by the macro, as in production")]
     mod future_events {
         use super::super::*;
@@ -232,7 +230,7 @@ mod tests {
     }
 
     #[test]
-    fn an_older_version_is_read_as_what_it_means_now() {
+    fn an_older_event_version_is_upcast_on_read() {
         let opened = DoorOpened { at: Timestamp(5), door: vec!["left".to_owned()] };
         let read_back = read(r#"{"type":"DoorOpened","v":1,"at":5,"door":"left"}"#);
         assert_eq!(read_back, Ok(opened.clone().into()));
@@ -252,7 +250,7 @@ mod tests {
     }
 
     #[test]
-    fn each_version_is_read_by_its_own_shape_alone() {
+    fn an_event_body_of_another_version_is_rejected() {
         assert!(read(r#"{"type":"DoorOpened","v":1,"at":5,"door":["left"]}"#).is_err());
         assert!(read(r#"{"type":"DoorOpened","v":2,"at":5,"door":"left"}"#).is_err());
     }

@@ -1,24 +1,24 @@
-//! The formats of the log: which build can read which events.
+//! Log formats, which define the events that a build can read.
 //!
-//! Builds of two ages run beside each other during an upgrade, and after it
-//! somebody may go back. So an event is written in the oldest version that says
-//! all of it, and what only a newer build can read is written once all
-//! instances are such builds. `docs/formats.md` names the first commit of each
+//! Old and new builds run side by side during an upgrade, and an operator may roll back afterwards. An event
+//! is therefore written in the oldest version that can represent it, and events that need a newer format are
+//! written only once every instance supports that format. `docs/formats.md` lists the first commit of each
 //! format.
 
 use crate::event::{Event, RefundReason};
 use crate::plan::Showing;
 use crate::policy::{Phase, Policy};
 
-/// The newest format: this build reads it and all before it. It goes up with
-/// the first event, or version of one, that the last release cannot read.
+/// The newest log format that this build reads; it also reads all earlier ones. Increment it when adding the
+/// first event or event version that the last release cannot read.
 pub const NEWEST: u32 = 3;
 
-/// How an event relates to the formats.
+/// The log formats that an event requires.
 struct FormatRequirements {
-    /// The format that introduced its type.
+    /// The format that introduced the event's type.
     first: u32,
-    /// Whether it uses what format 2 and format 3 added. None if that format has no new version of the type.
+    /// Whether the event uses the additions of format 2 and of format 3. `None` if that format added no
+    /// version of this type.
     added: [Option<bool>; 2],
 }
 
@@ -33,7 +33,7 @@ impl FormatRequirements {
 }
 
 impl Event {
-    /// The version that is written: the oldest that says all of it.
+    /// The version to write: the oldest that can represent this event.
     pub fn version(&self) -> u32 {
         let unused = self.format_requirements().added.into_iter().rev().flatten().take_while(|used| !used);
         unused.fold(self.newest_version(), |version, _| version - 1)
@@ -144,7 +144,7 @@ fn showing_needs_format_3(showing: &Showing) -> bool {
         || !showing.prices.is_empty()
 }
 
-/// Rules that builds of format 1 do not know.
+/// Policy fields that format 1 builds cannot read.
 const RULES_OF_FORMAT_2: [&str; 5] =
     ["booking_names_seats", "sold_until_s", "only_while_seats_last", "books_again", "cancel_until_s"];
 

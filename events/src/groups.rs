@@ -1,7 +1,7 @@
 //! Patterns for groups of events. A lint forbids wildcard arms over `Event`; code that has no interest in a group
 //! names the group instead. A new event does not compile until it is in one.
 
-/// An opening's schedule, halls, policy and state.
+/// Matches events that change an opening's schedule, halls, policy or state.
 #[macro_export]
 macro_rules! setup_events {
     () => {
@@ -22,7 +22,7 @@ macro_rules! setup_events {
     };
 }
 
-/// The queue, the draw and visits.
+/// Matches events for the queue, the draw and visits.
 #[macro_export]
 macro_rules! queue_events {
     () => {
@@ -43,7 +43,7 @@ macro_rules! queue_events {
     };
 }
 
-/// Seats, holds, bookings and payments. Read these through the [ledger](crate::ledger).
+/// Matches events for seats, holds, bookings and payments. Read these through the [ledger](crate::ledger).
 #[macro_export]
 macro_rules! sale_events {
     () => {
@@ -67,7 +67,7 @@ macro_rules! sale_events {
     };
 }
 
-/// The writer's own records.
+/// Matches the writer's housekeeping events.
 #[macro_export]
 macro_rules! writer_events {
     () => {

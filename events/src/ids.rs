@@ -1,4 +1,4 @@
-//! Names of things: openings, tickets, seats, and the ids that clients make.
+//! Identifiers for openings, tickets, seats and client-created resources.
 
 use std::fmt;
 use std::str::FromStr;
@@ -10,11 +10,11 @@ use serde::{Deserialize, Serialize, Serializer};
 use sha2::{Digest as _, Sha256};
 use uuid::Uuid;
 
-/// A text that is not a valid name or id; the message says what is expected.
+/// The error for an invalid name or id. Its message describes the expected format.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 #[error("{expected}")]
 pub struct InvalidId {
-    /// What a valid one looks like.
+    /// A description of the valid format.
     pub expected: &'static str,
 }
 
@@ -39,13 +39,13 @@ macro_rules! text_id {
         }
 
         impl $name {
-            /// Checks `text` and makes it a name.
+            /// Validates `text` and wraps it as an id.
             pub fn new(text: &str) -> Result<Self, InvalidId> {
                 let valid: fn(&str) -> bool = $valid;
                 if valid(text) { Ok(Self(text.into())) } else { Err(InvalidId { expected: $expected }) }
             }
 
-            /// The name as text.
+            /// The id as a string.
             pub fn as_str(&self) -> &str {
                 &self.0
             }
@@ -76,8 +76,8 @@ macro_rules! text_id {
                         $name::new(text).map_err(E::custom)
                     }
                 }
-                // Asked for as a borrowed text: no copy, and what reads a URL
-                // knows which of its parts was wrong.
+                // Deserializing a borrowed string avoids a copy, and lets the URL path extractor report which
+                // segment was invalid.
                 deserializer.deserialize_str(TextVisitor)
             }
         }
@@ -85,11 +85,11 @@ macro_rules! text_id {
 }
 
 text_id!(
-    /// An opening's id, `[a-z0-9][a-z0-9-]{0,63}`, never reused. The record
-    /// key, and what decides the partition.
+    /// An opening's id, `[a-z0-9][a-z0-9-]{0,63}`, never reused. It is the log record's key and determines
+    /// the partition.
     OpeningId, "expected an id like `concert-2026`: [a-z0-9][a-z0-9-]{0,63}", is_slug
 );
-/// So that a map takes a handle only for a key that it does not have.
+/// Lets a map's entry API clone the id only when the key is absent.
 impl From<&OpeningId> for OpeningId {
     fn from(opening: &OpeningId) -> Self {
         opening.clone()
@@ -112,7 +112,7 @@ text_id!(
 );
 
 impl SeatId {
-    /// Whether builds of the log's format 1 can read it.
+    /// Whether builds that support only log format 1 can read this id.
     pub(crate) fn fits_format_1(&self) -> bool {
         self.0.len() <= 100 || self.0.chars().count() <= 100
     }
@@ -125,7 +125,7 @@ text_id!(
 );
 
 impl PaymentReference {
-    /// Whether builds of the log's format 1 can read it.
+    /// Whether builds that support only log format 1 can read this reference.
     pub(crate) fn fits_format_1(&self) -> bool {
         let known = |b: u8| b.is_ascii_alphanumeric() || matches!(b, b'.' | b'_' | b'-');
         self.0.len() <= 128 && self.0.bytes().all(known)
@@ -161,8 +161,8 @@ uuid_id!(
 );
 
 impl ExtensionId {
-    /// Of each extension that nobody asks for: the hold's time ended while it was
-    /// being paid for.
+    /// The id of every automatic extension, which is granted when a hold reaches its deadline during a
+    /// payment.
     pub const FOR_PAYMENT: Self = Self(Uuid::from_u128(0x7061_796d_656e_8000_8000_0000_0000_0001));
 }
 
@@ -171,11 +171,11 @@ uuid_id!(
     PaymentId
 );
 uuid_id!(
-    /// The id of one look at a ticket at a door, made by the client.
+    /// The id of one scan at a door, made by the client.
     CheckInId
 );
 uuid_id!(
-    /// The id of an admission by hand, made by the client.
+    /// The id of a manual admission, made by the client.
     AdmissionId
 );
 uuid_id!(
@@ -184,15 +184,14 @@ uuid_id!(
     CommandId
 );
 
-/// Money that must go back, written `{booking}.{seats_left}`. A booking may be cancelled
-/// seat by seat, and has fewer seats each time: so each of its refunds has a name,
-/// also in logs that are older than these names.
+/// A refund's id, written `{booking}.{seats_left}`. Each partial cancellation leaves fewer seats, so the id
+/// is unique, and can also be derived for events that predate refund ids.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(try_from = "String", into = "String")]
 pub struct RefundId {
-    /// The booking, or the id under which one was asked for in vain.
+    /// The booking's id, or the id in the failed booking request.
     pub booking: BookingId,
-    /// How many of its seats stayed booked.
+    /// The number of seats that stayed booked.
     pub seats_left: u32,
 }
 
@@ -274,8 +273,8 @@ macro_rules! hex_id {
 }
 
 hex_id!(
-    /// A visitor's place in one opening's queue: SHA-256 of their secret.
-    /// Public; knowing one is never a right.
+    /// A visitor's place in one opening's queue: the SHA-256 of their secret. A ticket is public and grants
+    /// no access.
     Ticket, 32, "expected a ticket: 64 lower-case hexadecimal digits"
 );
 hex_id!(
@@ -288,8 +287,8 @@ hex_id!(
 );
 
 impl Ticket {
-    /// The house's, under which operators hold seats: no secret is known that
-    /// makes it, and nobody joins with it.
+    /// The reserved ticket under which operators hold seats for the venue. No known secret hashes to it, so
+    /// no visitor can join with it.
     pub const HOUSE: Self = Self([0; 32]);
 
     /// The ticket of the visitor who holds `secret` (the 32 bytes themselves).
@@ -307,26 +306,26 @@ pub enum Actor {
     Operator(Arc<str>),
     /// A merchant's API key, by its configured name.
     Merchant(Arc<str>),
-    /// A deadline that came due; named by what it does.
+    /// An expired timer, named after its action.
     Timer(&'static str),
 }
 
-/// The longest reason for an act, in characters.
+/// The maximum length of the reason given for an action, in characters.
 pub const MAX_REASON_CHARS: usize = 300;
 
-/// Who did something, as the log's `actor` header tells it.
+/// The parsed `actor` header of a log record.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct ActorHeader<'a> {
     /// `visitor`, `operator`, `merchant` or `timer`.
     pub kind: &'a str,
-    /// Which of them.
+    /// The API key's name, the timer's name or the visitor's ticket prefix.
     pub name: &'a str,
-    /// Why, where staff or a shop said so.
+    /// The reason that staff or the shop gave, if any.
     pub reason: Option<&'a str>,
 }
 
 impl<'a> ActorHeader<'a> {
-    /// Reads the header: `kind:name`, and behind a space the reason.
+    /// Parses `kind:name`, optionally followed by a space and a reason.
     pub fn parse(actor: &'a str) -> Self {
         let (kind, named) = actor.split_once(':').unwrap_or((actor, ""));
         let (name, reason) = named.split_once(' ').map_or((named, None), |(name, why)| (name, Some(why)));
@@ -335,7 +334,8 @@ impl<'a> ActorHeader<'a> {
 }
 
 impl Actor {
-    /// The same, saying why. Names of keys have no space, so it can stand behind them.
+    /// Appends a reason to an operator's or merchant's name. Key names contain no spaces, so a space is a
+    /// safe separator.
     pub fn with_reason(self, reason: &str) -> Self {
         let named = |name: Arc<str>| format!("{name} {reason}").into();
         match self {
@@ -345,7 +345,7 @@ impl Actor {
         }
     }
 
-    /// The actor as the log's header holds it.
+    /// Formats the actor for the log record's header.
     pub fn header(&self) -> Box<str> {
         match self {
             Self::Visitor(ticket) => {
@@ -384,7 +384,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn an_act_is_read_with_its_reason_as_it_was_written() {
+    fn actor_header_round_trips_with_and_without_a_reason() {
         let operator = Actor::Operator("box-office".into());
         let read = |header: &str| {
             let ActorHeader { kind, name, reason } = ActorHeader::parse(header);

@@ -5,12 +5,12 @@ use serde::{Deserialize, Serialize};
 use crate::ids::{Hash, OpeningId};
 use crate::time::Timestamp;
 
-/// Key changes that the log did not have yet.
+/// Records key changes that were not yet in the log.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct KeysChanged {
-    /// When they were recorded.
+    /// When the changes were recorded.
     pub at: Timestamp,
-    /// Their order has no meaning: a revocation or removal always wins.
+    /// The changes, in no significant order: a revocation or removal always wins.
     pub changes: Vec<KeyChange>,
 }
 
@@ -24,7 +24,7 @@ impl KeysChanged {
 pub struct KeyChange {
     /// When the change was made.
     pub at: Timestamp,
-    /// The name of the API key or the subcommand that made it.
+    /// The name of the API key or subcommand that made the change.
     pub by: String,
     /// What changed. Changes with equal actions are duplicates.
     pub action: KeyAction,
@@ -51,8 +51,8 @@ pub enum KeyAction {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum KeyPurpose {
-    /// Passes.
+    /// The key signs admission passes.
     Passes,
-    /// Receipts, door codes and checkpoints.
+    /// The key signs receipts, door codes and checkpoints.
     Receipts,
 }

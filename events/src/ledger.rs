@@ -17,7 +17,7 @@ use crate::writer_events;
 /// A check-in at a door.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Scan<'a> {
-    /// Its id.
+    /// The check-in's id.
     pub check_in: CheckInId,
     /// The door's name.
     pub door: &'a str,
@@ -25,12 +25,12 @@ pub struct Scan<'a> {
     pub at: Timestamp,
 }
 
-/// Why an entry was made.
+/// The kind of change that a ledger entry records.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Cause<'a> {
-    /// Taken off sale, for this reason.
+    /// Seats were taken off sale, with the given reason.
     Blocked(&'a str),
-    /// Put on sale.
+    /// Blocked seats went back on sale.
     Unblocked,
     /// A hold began.
     Held,
@@ -40,9 +40,9 @@ pub enum Cause<'a> {
     Swapped,
     /// A hold has a later deadline.
     Extended,
-    /// A payment began. With a deadline it is a slow one.
+    /// A payment started. The entry has a deadline if the payment is slow.
     PaymentStarted,
-    /// A payment failed. With a deadline it was the last slow one.
+    /// A payment failed. The entry has a deadline if this was the hold's last slow payment.
     PaymentEnded,
     /// A hold was released, or ended with its visit.
     Released,
@@ -55,41 +55,41 @@ pub enum Cause<'a> {
     },
     /// A booking left these seats. `MovedTo` follows.
     MovedFrom {
-        /// Why they are blocked now; none if they are on sale.
+        /// The reason for blocking the vacated seats, or `None` if they go on sale.
         blocked: Option<&'a str>,
     },
-    /// A booking took these seats, each for the seat at the same index of `MovedFrom`.
+    /// A booking moved to these seats. Each replaces the seat at the same index in the `MovedFrom` entry.
     MovedTo,
     /// Booked seats were cancelled.
     Cancelled,
-    /// A payment booked nothing. Without seats, it was for the hold's.
+    /// A payment did not become a booking. If the entry lists no seats, the payment was for the hold's seats.
     Unbooked(RefundReason),
     /// A refund was paid.
     Refunded,
-    /// Guests came in. Without seats, it was the whole booking.
+    /// Guests checked in. If the entry lists no seats, the check-in covers the whole booking.
     CheckedIn(Scan<'a>),
-    /// Staff undid that.
+    /// Staff undid a check-in.
     CheckInUndone(Scan<'a>),
     /// A booking has a new reference and door code.
     CodeReplaced,
 }
 
-/// One thing that happened to seats of one showing, or to a payment for them.
+/// One change to seats of one showing, or to a payment for them.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Entry<'a> {
-    /// What happened.
+    /// The kind of change.
     pub cause: Cause<'a>,
-    /// Who did it, if the reader passed that on.
+    /// The actor, if the caller supplied one.
     pub actor: Option<ActorHeader<'a>>,
-    /// None where the event names only a hold or a refund.
+    /// The showing, or `None` if the event identifies only a hold or a refund.
     pub showing: Option<&'a ShowingId>,
-    /// The seats that it is about.
+    /// The affected seats.
     pub seats: &'a [SeatId],
-    /// All seats of the hold or booking afterwards, where the entry changes them.
+    /// All seats of the hold or booking after the change, if the entry changes its seats.
     pub remaining: &'a [SeatId],
     /// The prices at that time. Seats that are not listed cost what their plan says.
     pub fares: &'a Fares,
-    /// Whose seats.
+    /// The queue ticket that owns the hold or booking.
     pub ticket: Option<Ticket>,
     /// The hold, unless the entry is about an existing booking.
     pub hold: Option<HoldId>,
@@ -146,7 +146,8 @@ impl<'a> Entry<'a> {
         Self { remaining, fares, ..self }
     }
 
-    /// The state of its seats before and after. After a swap, seats that the hold kept were held before, too.
+    /// The seats' state before and after the entry. A swap reports all its seats as previously free, even
+    /// those that the hold already had.
     fn transition(&self) -> Option<(SeatState, SeatState)> {
         use SeatState::{Blocked, Booked, Free, Held};
         Some(match self.cause {
@@ -169,29 +170,29 @@ impl<'a> Entry<'a> {
         })
     }
 
-    /// The state of its seats before; none if it does not change them.
+    /// The seats' previous state, or `None` if the entry does not change it.
     pub fn former_state(&self) -> Option<SeatState> {
         self.transition().map(|(before, _)| before)
     }
 
-    /// The state of its seats afterwards; none if it does not change them.
+    /// The seats' new state, or `None` if the entry does not change it.
     pub fn state(&self) -> Option<SeatState> {
         self.transition().map(|(_, after)| after)
     }
 
-    /// How many more seats are blocked afterwards.
+    /// The change in the number of blocked seats.
     pub fn blocked(&self) -> i64 {
         let is_blocked = |state| i64::from(state == Some(SeatState::Blocked));
         (is_blocked(self.state()) - is_blocked(self.former_state())) * self.seats.len() as i64
     }
 
-    /// How many seats it books, and how many it cancels. A move is neither.
+    /// The numbers of seats booked and cancelled by this entry. A move counts as neither.
     pub fn turnover(&self) -> (usize, usize) {
         let seats_if = |counts| if counts { self.seats.len() } else { 0 };
         (seats_if(matches!(self.cause, Cause::Booked { .. })), seats_if(self.cause == Cause::Cancelled))
     }
 
-    /// Whether the seats are the house's. They count as booked, but not as sold.
+    /// Whether the seats belong to the venue's own ticket. Such seats count as booked, but not as sold.
     pub fn is_house(&self) -> bool {
         self.ticket == Some(Ticket::HOUSE)
     }
@@ -207,7 +208,8 @@ impl<'a> Entry<'a> {
     }
 }
 
-/// What a refund is for: the seats that its entry lists, or else the `held` ones, and their fares.
+/// Returns the seats and fares that a refund covers: the `listed` seats, or the `held` ones if none are
+/// listed.
 pub fn refunded(
     reason: Option<RefundReason>,
     listed: &[SeatId],

@@ -1,5 +1,8 @@
-//! Facts and nothing else: what happened, to whom, when, and by which rules. This
-//! crate knows nobody and does no I/O; everybody knows it.
+//! The events of usher's log, and the ids, plans and policies that they contain.
+//!
+//! This crate does no I/O and depends on no other usher crate. Start with [`event`], which lists every event
+//! type. [`formats`] decides which version of an event is written, and [`ledger`] maps events to changes of
+//! seats and money.
 
 #![warn(missing_docs)]
 #![cfg_attr(test, allow(clippy::unwrap_used, clippy::expect_used, clippy::panic))]

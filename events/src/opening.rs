@@ -1,4 +1,4 @@
-//! Facts about an opening itself: schedule, policy, plans, states, refusals.
+//! Events for an opening's schedule, policy, plans, state and refusal counts.
 
 use std::collections::BTreeMap;
 
@@ -13,31 +13,31 @@ use crate::time::Timestamp;
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Beacon {
-    /// The source's name, e.g. `drand-quicknet`.
+    /// The beacon's name, e.g. `drand-quicknet`.
     pub source: String,
-    /// The round whose value is taken, and no other.
+    /// The only beacon round that the draw accepts.
     pub round: u64,
-    /// When that round comes out; after the opening opens.
+    /// When the beacon round is published, which is after the opening opens.
     pub round_at: Timestamp,
 }
 
-/// An opening came to be.
+/// An opening was created.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 pub struct OpeningScheduled {
-    /// When this was decided.
+    /// When the writer decided this event.
     pub at: Timestamp,
-    /// What people read.
+    /// The display title.
     pub title: String,
-    /// The same in other languages, where it is known.
+    /// Translations of the title.
     #[serde(default, skip_serializing_if = "Titles::is_empty")]
     pub titles: Titles,
     /// When the lobby closes and the opening opens.
     pub opens_at: Timestamp,
-    /// When it starts to drain by itself, if it does.
+    /// When the opening starts draining automatically, if ever.
     pub drains_at: Option<Timestamp>,
-    /// When it closes.
+    /// When the opening closes.
     pub closes_at: Timestamp,
-    /// The rules.
+    /// The opening's queue and sales rules.
     pub policy: Policy,
     /// SHA-256 of the draw's seed.
     pub seed_commitment: Hash,
@@ -45,105 +45,106 @@ pub struct OpeningScheduled {
     pub draw_key_id: String,
     /// The beacon that the draw takes, if any.
     pub beacon: Option<Beacon>,
-    /// Its halls.
+    /// The seating plans, by name.
     pub plans: BTreeMap<PlanName, Plan>,
-    /// Its showings, in the order given.
+    /// The showings, in the order given.
     pub showings: Vec<Showing>,
-    /// The URL of its poster.
+    /// The URL of the opening's poster.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub poster: Option<String>,
 }
 
-/// Title or times changed; all are listed as they are now.
+/// The title or times changed. The event carries all current values.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct OpeningRescheduled {
-    /// When this was decided.
+    /// When the writer decided this event.
     pub at: Timestamp,
-    /// What people read.
+    /// The display title.
     pub title: String,
-    /// The same in other languages, where it is known.
+    /// Translations of the title.
     #[serde(default, skip_serializing_if = "Titles::is_empty")]
     pub titles: Titles,
     /// When the lobby closes and the opening opens.
     pub opens_at: Timestamp,
-    /// When it starts to drain by itself, if it does.
+    /// When the opening starts draining automatically, if ever.
     pub drains_at: Option<Timestamp>,
-    /// When it closes.
+    /// When the opening closes.
     pub closes_at: Timestamp,
-    /// The URL of its poster.
+    /// The URL of the opening's poster.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub poster: Option<String>,
 }
 
-/// One more plan.
+/// A seating plan was added to the opening.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 pub struct PlanAdded {
-    /// When this was decided.
+    /// When the writer decided this event.
     pub at: Timestamp,
-    /// Its name.
+    /// The plan's name.
     pub name: PlanName,
-    /// Its seats.
+    /// The seating plan.
     pub plan: Plan,
 }
 
-/// One more showing.
+/// A showing was added to the opening.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ShowingAdded {
-    /// When this was decided.
+    /// When the writer decided this event.
     pub at: Timestamp,
-    /// The showing.
+    /// The new showing.
     pub showing: Showing,
 }
 
-/// A showing is something else now: corrected, postponed, or called off. All of it is
-/// listed as it is now; its id and its plan are as before.
+/// A showing was corrected, postponed or cancelled. The event carries the whole updated showing, whose id and
+/// plan are unchanged.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ShowingChanged {
-    /// When this was decided.
+    /// When the writer decided this event.
     pub at: Timestamp,
-    /// The showing.
+    /// The updated showing.
     pub showing: Showing,
 }
 
-/// A showing has another plan, or begins anew.
+/// A showing switched to another plan, or its seats were reset.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct HallChanged {
-    /// When this was decided.
+    /// When the writer decided this event.
     pub at: Timestamp,
-    /// All of the showing as it is now.
+    /// The updated showing.
     pub showing: Showing,
-    /// Whether all seats begin as the plan says: none was ever booked, and none is held.
-    /// Otherwise the plan has every seat from before, by the same name and at the same
-    /// price; these stay what they are, and only the others begin as it says.
+    /// Whether all seats are reset to the plan's initial state, which requires that none is held or was ever
+    /// booked. Otherwise the new plan contains every previous seat with the same name and price. Those seats
+    /// keep their state, and only added seats start from the plan.
     pub fresh: bool,
 }
 
-/// Seats that a plan keeps for the house are for everybody in one showing.
+/// Seats that the plan reserves for the venue went on public sale for one showing.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct HouseSeatsReleased {
-    /// When this was decided.
+    /// When the writer decided this event.
     pub at: Timestamp,
-    /// All of the showing as it is now, with all that were ever released.
+    /// The updated showing, which lists every house seat released so far.
     pub showing: Showing,
-    /// Blocked seats that are free again by the same act.
+    /// Blocked seats that the same command unblocked.
     pub unblocked: Vec<SeatId>,
 }
 
 /// Seats of a showing are taken off sale, with the reason.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct SeatsBlocked {
-    /// When this was decided.
+    /// When the writer decided this event.
     pub at: Timestamp,
-    /// Of which showing.
+    /// The showing that the seats belong to.
     pub showing: ShowingId,
-    /// Which seats; all of them were free.
+    /// The newly blocked seats, all of which were free.
     pub seats: Vec<SeatId>,
-    /// Why.
+    /// The reason for the block.
     pub reason: String,
-    /// When they go on sale again, if the policy's `return_within_s` withholds them. No view exposes it.
+    /// When the seats go on sale again, if the policy's `return_within_s` withholds them. No view exposes
+    /// this time.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub until: Option<Timestamp>,
-    /// Other seats, which were blocked until some time and now stay blocked.
+    /// Other seats, whose temporary block becomes permanent.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub kept: Vec<SeatId>,
 }
@@ -151,93 +152,92 @@ pub struct SeatsBlocked {
 /// Blocked seats are free again.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct SeatsUnblocked {
-    /// When this was decided.
+    /// When the writer decided this event.
     pub at: Timestamp,
-    /// Of which showing.
+    /// The showing that the seats belong to.
     pub showing: ShowingId,
-    /// Which seats.
+    /// The unblocked seats.
     pub seats: Vec<SeatId>,
-    /// Whether somebody asked for it, before their time came.
+    /// Whether an operator unblocked the seats, rather than a timer.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub by_hand: bool,
 }
 
-/// The rules changed; all of them are listed as they are now.
+/// The policy changed. The event carries the whole new policy.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct PolicyChanged {
-    /// When this was decided.
+    /// When the writer decided this event.
     pub at: Timestamp,
-    /// The rules from now on.
+    /// The new policy.
     pub policy: Policy,
-    /// Which of them are others than before, by name; none are named in
-    /// version 1.
+    /// The names of the changed policy fields. Empty in version 1.
     #[serde(default)]
     pub changed: Vec<String>,
 }
 
-/// The operator's word to everybody changed.
+/// The operator's announcement to all visitors changed.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct MessageChanged {
-    /// When this was decided.
+    /// When the writer decided this event.
     pub at: Timestamp,
-    /// The message; none takes it away.
+    /// The new message, or `None` to remove it.
     pub message: Option<String>,
 }
 
 /// The opening is open: admissions begin.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct OpeningOpened {
-    /// When this was decided.
+    /// When the writer decided this event.
     pub at: Timestamp,
 }
 
 /// Admissions stop until the opening resumes.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct OpeningPaused {
-    /// When this was decided.
+    /// When the writer decided this event.
     pub at: Timestamp,
 }
 
-/// Admissions go on.
+/// Admissions resume after a pause.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct OpeningResumed {
-    /// When this was decided.
+    /// When the writer decided this event.
     pub at: Timestamp,
 }
 
-/// No new joins; who is in line is still served.
+/// The opening stops accepting joins, but still serves the visitors in its queue.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct OpeningDrained {
-    /// When this was decided.
+    /// When the writer decided this event.
     pub at: Timestamp,
 }
 
-/// No joins, admissions, entries and new holds any more.
+/// The opening closed: it accepts no more joins, admissions, entries or new holds.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct OpeningClosed {
-    /// When this was decided.
+    /// When the writer decided this event.
     pub at: Timestamp,
 }
 
-/// How often one seat was refused.
+/// The number of refused requests for one seat.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct SeatRefusals {
-    /// Of which showing.
+    /// The showing that the seat belongs to.
     pub showing: ShowingId,
-    /// Which seat.
+    /// The requested seat.
     pub seat: SeatId,
-    /// How often.
+    /// The number of refusals.
     pub count: u64,
 }
 
-/// Refusals of about a minute, for analysts.
+/// Refusal counts over about one minute, for analytics.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct RefusalsCounted {
-    /// When this was decided.
+    /// When the writer decided this event.
     pub at: Timestamp,
-    /// Since when they were counted.
+    /// The start of the counting period.
     pub since: Timestamp,
-    /// By the problem's type.
+    /// Refusal counts by problem type.
     pub by_reason: BTreeMap<String, u64>,
     /// The most refused seats, at most 1,000.
     pub by_seat: Vec<SeatRefusals>,

@@ -27,10 +27,10 @@ pub use check::PlanError;
 pub use front::Front;
 pub use names::{Names, SeatLabel};
 
-/// The most seats one plan may have.
+/// The maximum number of seats in one plan.
 pub const MAX_SEATS: usize = 100_000;
 
-/// A seating plan as its editor writes it.
+/// A seating layout, as exported by the pretix seating plan editor.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 pub struct Seating {
     /// The hall's name.
@@ -40,7 +40,7 @@ pub struct Seating {
     pub categories: Vec<Category>,
     /// Areas of the hall, each with its rows.
     pub zones: Vec<Zone>,
-    /// The extent of the drawing.
+    /// The width and height of the drawing.
     #[serde(default)]
     pub size: Size,
 }
@@ -48,25 +48,25 @@ pub struct Seating {
 /// A price category.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 pub struct Category {
-    /// What seats refer to.
+    /// The name by which seats refer to this category.
     pub name: String,
     /// A CSS colour.
     #[serde(default)]
     pub color: String,
 }
 
-/// An area of the hall.
+/// A section of the hall.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 pub struct Zone {
-    /// The area's name.
+    /// The zone's name.
     #[serde(default)]
     pub name: String,
-    /// Where it starts, in the drawing's units.
+    /// The zone's origin, in drawing units.
     #[serde(default)]
     pub position: Point,
-    /// Its rows.
+    /// The zone's rows.
     pub rows: Vec<Row>,
-    /// What is drawn there beside the seats: a stage, a bar, a text.
+    /// Shapes drawn in the zone other than seats, such as a stage, a bar or a text.
     #[serde(
         default,
         deserialize_with = "areas::deserialize_valid_areas",
@@ -81,25 +81,25 @@ pub struct Row {
     /// The row's label.
     #[serde(default)]
     pub row_number: String,
-    /// What people call it, where that is no row: `Table %s`, with its number in
-    /// place of `%s`.
+    /// A label template for rows that are really tables or boxes, e.g. `Table %s`, where `%s` is the row
+    /// number.
     #[serde(
         default,
         deserialize_with = "areas::deserialize_optional_text",
         skip_serializing_if = "Option::is_none"
     )]
     pub row_label: Option<String>,
-    /// What people call its seats, likewise: `Chair %s`.
+    /// A label template for the row's seats, e.g. `Chair %s`, where `%s` is the seat number.
     #[serde(
         default,
         deserialize_with = "areas::deserialize_optional_text",
         skip_serializing_if = "Option::is_none"
     )]
     pub seat_label: Option<String>,
-    /// Where it starts, relative to its zone.
+    /// The row's origin, relative to its zone.
     #[serde(default)]
     pub position: Point,
-    /// Its seats, left to right.
+    /// The row's seats, left to right.
     pub seats: Vec<Seat>,
 }
 
@@ -111,43 +111,43 @@ pub struct Seat {
     /// The seat's label in its row.
     #[serde(default)]
     pub seat_number: String,
-    /// Where it stands, relative to its row.
+    /// The seat's position, relative to its row.
     #[serde(default)]
     pub position: Point,
-    /// Its price category's name.
+    /// The name of the seat's price category.
     #[serde(default)]
     pub category: String,
 }
 
-/// A place in the drawing.
+/// A point in the drawing.
 #[derive(Debug, Clone, Copy, PartialEq, Default, Serialize, Deserialize)]
 pub struct Point {
-    /// To the right.
+    /// The horizontal coordinate, increasing to the right.
     pub x: f64,
-    /// Downwards.
+    /// The vertical coordinate, increasing downwards.
     pub y: f64,
 }
 
-/// The drawing's extent.
+/// A width and height in drawing units.
 #[derive(Debug, Clone, Copy, PartialEq, Default, Serialize, Deserialize)]
 pub struct Size {
-    /// Units across.
+    /// The width in drawing units.
     pub width: f64,
-    /// Units down.
+    /// The height in drawing units.
     pub height: f64,
 }
 
-/// What a seat is for, where it is not for everybody.
+/// The kind of a special seat.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum SeatKind {
-    /// A place for a wheelchair.
+    /// A wheelchair space.
     Wheelchair,
-    /// Beside a wheelchair place, for who comes along.
+    /// A companion's seat next to a wheelchair space.
     Companion,
-    /// The view is restricted.
+    /// A seat with a restricted view.
     RestrictedView,
-    /// Kept for the house: only an operator may hold it.
+    /// A seat reserved for the venue. Only an operator may hold it.
     House,
 }
 
@@ -164,7 +164,7 @@ pub struct Money {
     pub currency: String,
 }
 
-/// Currencies whose amounts have not two digits behind the point, by ISO 4217.
+/// ISO 4217 currencies that do not have two decimal places, with the number that they have.
 const CURRENCY_DECIMALS: [(&str, usize); 3] = [
     ("BIF CLP DJF GNF ISK JPY KMF KRW PYG RWF UGX UYI VND VUV XAF XOF XPF", 0),
     ("BHD IQD JOD KWD LYD OMR TND", 3),
@@ -172,14 +172,14 @@ const CURRENCY_DECIMALS: [(&str, usize); 3] = [
 ];
 
 impl Money {
-    /// How many digits of an amount are behind the point.
+    /// The number of decimal places of `currency`.
     pub fn digits(currency: &str) -> usize {
         let known = CURRENCY_DECIMALS.iter().find(|(codes, _)| codes.split(' ').any(|code| code == currency));
         known.map_or(2, |(_, digits)| *digits)
     }
 }
 
-/// As people read it: `19.50 EUR`.
+/// Formats the amount for display, e.g. `19.50 EUR`.
 impl fmt::Display for Money {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let Self { amount, currency } = self;
@@ -193,30 +193,30 @@ impl fmt::Display for Money {
     }
 }
 
-/// What the seating format does not say, keyed by seat or category.
+/// Seat and category data that the seating format cannot express.
 #[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct SeatDetails {
-    /// Seats that are not for everybody.
+    /// The kinds of special seats.
     pub kinds: BTreeMap<SeatId, SeatKind>,
     /// Seats that are not sold, with the reason.
     pub blocked: BTreeMap<SeatId, String>,
     /// Prices by category.
     pub category_prices: BTreeMap<String, Money>,
-    /// Prices of single seats, before their category's.
+    /// Prices of individual seats, which override the category's price.
     pub seat_prices: BTreeMap<SeatId, Money>,
     /// The ticket types on sale. The first is the default.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub ticket_types: Vec<TicketType>,
-    /// Seats that are not sold before a time.
+    /// Seats that go on sale later, with their start times.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     pub opens_at: BTreeMap<SeatId, OpensAt>,
-    /// On which side of the seats the front is, where the plan draws no stage.
+    /// The side of the seats that the audience faces, for plans that draw no stage.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub front: Option<Front>,
 }
 
-/// From when on a seat is sold: RFC 3339 in the log, too, as people wrote it.
+/// The time at which a seat goes on sale. Unlike other times, it is stored in the log as RFC 3339.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(transparent)]
 pub struct OpensAt(#[serde(with = "rfc3339")] pub Timestamp);
@@ -231,51 +231,51 @@ impl SeatDetails {
         }
     }
 
-    /// The seats that are blocked when a showing is added: those that are not
-    /// sold, and those that are not sold yet.
+    /// The seats that start out blocked in a new showing: permanently blocked ones and those that go on sale
+    /// later.
     pub fn initially_blocked(&self) -> HashSet<&SeatId> {
         self.blocked.keys().chain(self.opens_at.keys()).collect()
     }
 }
 
-/// A plan of an opening: seating and what comes beside it. Immutable.
+/// An immutable seating plan: the layout and its seat details.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 pub struct Plan {
-    /// The seats and where they stand.
+    /// The seats and their positions.
     pub seating: Seating,
-    /// Kinds, blocked seats, prices.
+    /// Seat kinds, blocked seats and prices.
     #[serde(default)]
     pub details: SeatDetails,
 }
 
-/// A title in other languages, by their tags (BCP 47).
+/// Translations of a title, by BCP 47 language tag.
 pub type Titles = BTreeMap<String, String>;
 
 /// One screening in one hall at one time.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Showing {
-    /// Its id, unique in the opening.
+    /// The showing's id, unique in the opening.
     pub showing: ShowingId,
-    /// What is shown, as people read it.
+    /// The display title.
     pub title: String,
-    /// The same in other languages, where it is known.
+    /// Translations of the title.
     #[serde(default, skip_serializing_if = "Titles::is_empty")]
     pub titles: Titles,
-    /// When it starts.
+    /// When the showing starts.
     pub starts_at: Timestamp,
     /// The venue's time zone, e.g. `Asia/Seoul`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub time_zone: Option<String>,
-    /// Its hall's plan.
+    /// The name of the hall's seating plan.
     pub plan: PlanName,
-    /// Whether it was called off.
+    /// Whether the showing was cancelled.
     #[serde(default, skip_serializing_if = "Not::not")]
     pub cancelled: bool,
-    /// Seats of the kind `house` that are on sale all the same.
+    /// Seats of kind `house` that were released for public sale.
     #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
     pub released: BTreeSet<SeatId>,
-    /// When it ends.
+    /// When the showing ends.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub ends_at: Option<Timestamp>,
     /// The cinema or theatre.
@@ -287,14 +287,15 @@ pub struct Showing {
     /// Prices that override the plan's for new holds.
     #[serde(default, skip_serializing_if = "Prices::is_empty")]
     pub prices: Prices,
-    /// Its id in the operator's own system. Showings of two openings with the same one are the same performance.
+    /// The showing's id in the operator's own system. Showings in different openings with the same id are the
+    /// same performance.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub external_id: Option<String>,
 }
 
 impl Plan {
-    /// A plan as people write it: names that read the same are the same, however
-    /// their letters are put together, and each row lists its seats by position.
+    /// Creates a plan from user input. Normalizes category and ticket type names to Unicode NFC, and orders
+    /// each row's seats by position.
     pub fn new(mut seating: Seating, mut details: SeatDetails) -> Self {
         for category in &mut seating.categories {
             text::normalize(&mut category.name);
@@ -309,7 +310,7 @@ impl Plan {
         Self { seating, details }
     }
 
-    /// Whether builds of the log's format 1 can read it, and lose nothing.
+    /// Whether builds that support only log format 1 can read this plan without losing data.
     pub(crate) fn fits_format_1(&self) -> bool {
         let mut rows = self.seating.zones.iter().flat_map(|zone| &zone.rows);
         self.details.front.is_none()
@@ -331,7 +332,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn amounts_have_as_many_digits_behind_the_point_as_their_currency() {
+    fn amounts_are_formatted_with_their_currencys_decimal_places() {
         let format_amount =
             |amount, currency: &str| Money { amount, currency: currency.to_owned() }.to_string();
         assert_eq!(format_amount(50, "EUR"), "0.50 EUR");

@@ -1,4 +1,4 @@
-//! What an operator decides for one opening.
+//! The rules that an operator configures for one opening.
 
 use garde::Validate;
 use serde::{Deserialize, Deserializer, Serialize};
@@ -9,20 +9,20 @@ use crate::time::{Timestamp, rfc3339};
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Payment {
-    /// The merchant's key confirms, after it has the money.
+    /// The merchant confirms the hold with its API key after receiving the payment.
     Merchant,
-    /// The visitor confirms; nothing is paid here.
+    /// The visitor confirms the hold, without a payment.
     None,
 }
 
-/// Who may join.
+/// Who may join the queue.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Join {
-    /// Whoever wants to.
+    /// Anyone may join.
     #[default]
     Anyone,
-    /// Whoever shows an entry claim: one person, one place.
+    /// Joining requires an entry claim, and each person gets one place.
     Claim,
 }
 
@@ -32,12 +32,12 @@ impl Join {
     }
 }
 
-/// The most tickets that one opening ever makes, also of who left again: what
-/// its memory is made for. `max_tickets` counts only who is there.
+/// The maximum number of tickets that one opening ever issues, including those of visitors who left. It
+/// bounds the opening's memory. `max_tickets` counts only live tickets.
 pub const MAX_TICKETS_EVER: u32 = 4_000_000;
 
 /// An opening's policy. Changes never move existing deadlines.
-// Every field has a default. The texts are those of the public description, too.
+// Every field has a default. The doc comments also appear in the OpenAPI document.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Validate)]
 #[serde(default, deny_unknown_fields)]
 #[cfg_attr(feature = "schema", derive(utoipa::ToSchema), schema(as = RulesDocument))]
@@ -109,7 +109,7 @@ pub struct Policy {
     #[cfg_attr(feature = "schema", schema(required = true))]
     pub companion_with_wheelchair: bool,
     /// Who may join: `anyone` or `claim`.
-    // Not written when it is anyone, as in the policies from before there was a choice.
+    // The default is omitted when serialized, to match policies stored before this field existed.
     #[serde(skip_serializing_if = "Join::is_anyone")]
     #[garde(skip)]
     #[cfg_attr(feature = "schema", schema(required = true, value_type = String, example = "anyone"))]
@@ -217,22 +217,22 @@ pub struct Phase {
 }
 
 impl Policy {
-    /// Whether it requires claims now or in a later phase.
+    /// Whether the policy requires entry claims now or in a later phase.
     pub fn uses_claims(&self) -> bool {
         self.join == Join::Claim || self.phases.iter().any(|phase| phase.join == Join::Claim)
     }
 
-    /// Until when a showing is sold.
+    /// When sales stop for a showing that starts at `starts_at`.
     pub fn sold_until(&self, starts_at: Timestamp) -> Timestamp {
         Timestamp(starts_at.0.saturating_add(i64::from(self.sold_until_s) * 1_000))
     }
 
-    /// Until when wheelchair places are kept for who needs them; none: never.
+    /// When wheelchair spaces stop being reserved for wheelchair users. `None` if they are never reserved.
     pub fn wheelchair_until(&self, starts_at: Timestamp) -> Option<Timestamp> {
         self.wheelchair_until_s.map(|before_s| seconds_before(starts_at, before_s))
     }
 
-    /// Until when visitors may cancel their bookings; none: never.
+    /// The deadline for visitors to cancel their own bookings. `None` if they cannot cancel.
     pub fn cancel_until(&self, starts_at: Timestamp) -> Option<Timestamp> {
         self.cancel_until_s.map(|before_s| seconds_before(starts_at, before_s))
     }
@@ -242,14 +242,14 @@ fn seconds_before(at: Timestamp, seconds: u32) -> Timestamp {
     Timestamp(at.0 - i64::from(seconds) * 1_000)
 }
 
-/// For so long showings were sold before there was a choice.
+/// One day, which was the fixed limit before `sold_until_s` became configurable.
 const DEFAULT_SOLD_UNTIL_S: i32 = 86_400;
 
 fn is_default_sold_until(seconds: &i32) -> bool {
     *seconds == DEFAULT_SOLD_UNTIL_S
 }
 
-/// Null is the default, which is not written.
+/// Deserializes null as the default value.
 fn or_default<'de, D: Deserializer<'de>, T: Deserialize<'de> + Default>(
     deserializer: D,
 ) -> Result<T, D::Error> {

@@ -1,4 +1,4 @@
-//! Price lists, ticket types, and the prices that holds and bookings keep.
+//! Price lists, ticket types, and the fares recorded in holds and bookings.
 
 use std::collections::BTreeMap;
 
@@ -50,12 +50,12 @@ pub struct Prices {
 }
 
 impl Prices {
-    /// Whether it has no entry.
+    /// Whether there are no prices and no ticket types.
     pub fn is_empty(&self) -> bool {
         self.category_prices.is_empty() && self.seat_prices.is_empty() && self.ticket_types.is_empty()
     }
 
-    /// With names in Unicode NFC, as a plan's categories are.
+    /// Normalizes category and ticket type names to Unicode NFC, to match a plan's categories.
     pub fn normalized(mut self) -> Self {
         let compose = |prices: &mut BTreeMap<String, Money>| {
             let composed = std::mem::take(prices).into_iter().map(|(mut name, price)| {
@@ -94,7 +94,8 @@ impl Prices {
         Some(Fare { ticket_type: types.get(nth).map(|kind| kind.name.clone()), price: price.cloned() })
     }
 
-    /// A seat with its current standard price, under a showing's prices and its `plan`'s.
+    /// Returns the seat's label with its current standard price. The showing's prices override those of
+    /// `plan`.
     pub fn with_standard_price(&self, plan: &Self, place: SeatLabel) -> SeatLabel {
         let price = self.fare(plan, &place.seat, &place.category, None).and_then(|fare| fare.price);
         SeatLabel { price, ..place }
@@ -117,12 +118,12 @@ impl Prices {
         standard.chain(typed)
     }
 
-    /// The currency of its first price.
+    /// The currency of the first price, if there is one.
     pub fn currency(&self) -> Option<&str> {
         self.prices_with_paths().next().map(|(_, price)| price.currency.as_str())
     }
 
-    /// What is wrong with these prices, which override those of `plan`. Paths are relative to the prices.
+    /// Validates these prices as overrides of `plan`'s. Error paths are relative to the prices.
     pub fn errors(
         &self,
         plan: &Self,
@@ -186,8 +187,8 @@ impl Money {
         Currency::from_code(code).is_some_and(|currency| currency.exponent().is_some())
     }
 
-    /// Why this is not accepted as input where other amounts are in the `expected` currency. Stored amounts are
-    /// never checked.
+    /// Validates the amount as input, including that its currency is the `expected` one. Stored amounts are
+    /// never validated.
     pub fn validation_error(&self, expected: Option<&str>) -> Option<PlanError> {
         let Self { amount, currency } = self;
         if !Self::is_currency(currency) {
@@ -206,10 +207,10 @@ impl Money {
 /// The ticket type and price of one held or booked seat.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Fare {
-    /// None if the showing has no ticket types.
+    /// The ticket type, or `None` if the showing has no ticket types.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub ticket_type: Option<String>,
-    /// None if it is unknown.
+    /// The price, or `None` if it is unknown.
     pub price: Option<Money>,
 }
 
@@ -225,12 +226,12 @@ impl Fares {
         self.0.is_empty()
     }
 
-    /// Those of `seats`.
+    /// Returns only the fares of `seats`.
     pub fn restricted_to(&self, seats: &[SeatId]) -> Self {
         Self(seats.iter().filter_map(|seat| Some((seat.clone(), self.0.get(seat)?.clone()))).collect())
     }
 
-    /// Gives `fare` to a seat, which `place` describes as its plan does.
+    /// Sets the fare of the seat that `place` labels. A fare equal to the plan's is not stored.
     pub fn set(&mut self, place: &SeatLabel, fare: Fare) {
         if fare.ticket_type.is_none() && fare.price == place.price {
             self.0.remove(&place.seat);
@@ -239,7 +240,7 @@ impl Fares {
         }
     }
 
-    /// The fare of a seat, which `place` describes as its plan does.
+    /// The fare of the seat that `place` labels, falling back to the label's price from the plan.
     pub fn fare_for(&self, place: &SeatLabel) -> Fare {
         self.0
             .get(&place.seat)
@@ -247,7 +248,7 @@ impl Fares {
             .unwrap_or_else(|| Fare { ticket_type: None, price: place.price.clone() })
     }
 
-    /// `places` with their ticket types and prices.
+    /// Fills in the ticket types and prices of the seat labels in `places`.
     pub fn priced(&self, mut places: Vec<SeatLabel>) -> Vec<SeatLabel> {
         for place in &mut places {
             if let Some(fare) = self.0.get(&place.seat) {

@@ -1,17 +1,15 @@
-//! A set of numbers that counts how many of them are below another.
+//! A set of integers with fast rank queries.
 
 use serde::{Deserialize, Serialize};
 
-/// How many numbers a word holds.
 const WORD_BITS: usize = 64;
 
-/// Which numbers (from 1) are present, with the count of smaller ones and the
-/// smallest in O(log n): a bit each, and a binary indexed tree (Fenwick 1994)
-/// over the words of bits.
+/// A set of positive integers that answers rank and nth-smallest queries in O(log n). It is a bitset with a
+/// binary indexed tree (Fenwick 1994) over its words.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Ranks {
     present: Vec<u64>,
-    /// `tree[i - 1]` counts the numbers of the words `i - lowbit(i)..i`.
+    /// `tree[i - 1]` counts the set bits in words `i - lowbit(i)..i`.
     tree: Vec<u32>,
     len: u32,
 }
@@ -20,24 +18,24 @@ fn low_bit(i: usize) -> usize {
     i & i.wrapping_neg()
 }
 
-/// The word that holds `number`, which is not 0, and its bit in there.
+/// Returns the word index and bit mask for `number`, which must not be 0.
 fn word_and_bit(number: u32) -> (usize, u64) {
     let at = (number - 1) as usize;
     (at / WORD_BITS, 1 << (at % WORD_BITS))
 }
 
 impl Ranks {
-    /// How many numbers are present.
+    /// The size of the set.
     pub fn len(&self) -> u32 {
         self.len
     }
 
-    /// Whether no number is present.
+    /// Whether the set is empty.
     pub fn is_empty(&self) -> bool {
         self.len == 0
     }
 
-    /// Whether `number` is present.
+    /// Whether the set contains `number`.
     pub fn contains(&self, number: u32) -> bool {
         if number == 0 {
             return false;
@@ -46,7 +44,7 @@ impl Ranks {
         self.present.get(word).is_some_and(|word| word & bit != 0)
     }
 
-    /// Adds `number`; false when it was there, or is 0.
+    /// Adds `number`. Returns false if it is 0 or was already in the set.
     pub fn insert(&mut self, number: u32) -> bool {
         if number == 0 || self.contains(number) {
             return false;
@@ -61,7 +59,7 @@ impl Ranks {
         true
     }
 
-    /// Adds the numbers through `last`, but for those in `except`.
+    /// Adds all numbers from 1 through `last`, except those in `except`.
     pub fn extend_to(&mut self, last: u32, except: impl IntoIterator<Item = u32>) {
         let (words, rest) = (last as usize / WORD_BITS, last as usize % WORD_BITS);
         let size = (last as usize).div_ceil(WORD_BITS).max(self.present.len());
@@ -77,7 +75,7 @@ impl Ranks {
         self.rebuild_tree();
     }
 
-    /// Makes the sums anew, each node adding itself to the one that covers it.
+    /// Rebuilds the Fenwick tree in linear time by adding each node to its parent.
     fn rebuild_tree(&mut self) {
         self.tree.clear();
         self.tree.extend(self.present.iter().map(|word| word.count_ones()));
@@ -90,7 +88,7 @@ impl Ranks {
         }
     }
 
-    /// Removes `number`; false when it was not there.
+    /// Removes `number`. Returns false if it was not in the set.
     pub fn remove(&mut self, number: u32) -> bool {
         if !self.contains(number) {
             return false;
@@ -102,7 +100,7 @@ impl Ranks {
         true
     }
 
-    /// How many present numbers are smaller than `number`.
+    /// Counts the members that are smaller than `number`.
     pub fn below(&self, number: u32) -> u32 {
         let (word, bit) = word_and_bit(number.max(1));
         match self.present.get(word) {
@@ -111,13 +109,13 @@ impl Ranks {
         }
     }
 
-    /// How many numbers the words before `word` hold.
+    /// Counts the set bits in the words before `word`.
     fn count_before_word(&self, word: usize) -> u32 {
         let nodes = std::iter::successors(Some(word), |i| Some(i - low_bit(*i)));
         nodes.take_while(|i| *i > 0).map(|i| self.tree[i - 1]).sum()
     }
 
-    /// The smallest present number that `skip` others precede.
+    /// The member at zero-based position `skip`, in ascending order.
     pub fn nth(&self, skip: u32) -> Option<u32> {
         if skip >= self.len {
             return None;
@@ -145,7 +143,7 @@ impl Ranks {
         }
     }
 
-    /// Adds an empty word: its node counts what it covers of those before.
+    /// Appends an empty word. Its tree node starts with the count of the earlier words that it covers.
     fn add_word(&mut self) {
         let word = self.present.len();
         let covered = self.count_before_word(word) - self.count_before_word(word + 1 - low_bit(word + 1));
@@ -164,7 +162,7 @@ mod tests {
 
     proptest! {
         #[test]
-        fn many_numbers_at_once_are_the_same_as_one_after_another(
+        fn extend_to_matches_inserting_numbers_one_by_one(
             last in 0u32..300,
             except in prop::collection::btree_set(1u32..300, 0..50),
             after in prop::collection::btree_set(300u32..500, 0..50),

@@ -1,58 +1,55 @@
-//! What people read out of a booking: at the counter, on the telephone.
+//! Short booking references that customers quote at the counter or on the phone.
 
 use std::fmt;
 use std::str::FromStr;
 
 use crate::ids::Hash;
 
-/// None of them looks or sounds much like another: no 0 with O, 1 with I and
-/// L, 2 with Z, 5 with S, 8 with B, U with V. Their number is prime, so that
-/// the check letter finds every mistake of one letter and every two that were
-/// exchanged.
+/// The reference alphabet, which avoids characters that look or sound alike (0/O, 1/I/L, 2/Z, 5/S, 8/B, U/V).
+/// Its size is prime, so the check letter detects any single wrong letter and any swap of two.
 const LETTERS: &[u8; 23] = b"346789ACEFGHJKMNPQRTWXY";
 const RADIX: u64 = LETTERS.len() as u64;
-/// Letters without the check letter.
+/// The length of a reference without its check letter.
 const PAYLOAD_LETTERS: usize = 6;
-/// How many references an opening has: 148,035,889.
+/// The number of distinct references per opening: 148,035,889.
 const REFERENCE_COUNT: u64 = RADIX.pow(PAYLOAD_LETTERS as u32);
 
-/// A booking's reference: six letters and a check letter, e.g. `K7M-4QXA`.
-/// Unique in its opening, and no secret: it shows nobody anything.
+/// A booking's reference: six letters and a check letter, e.g. `K7M-4QXA`. It is unique in its opening and is
+/// not a secret.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub struct BookingReference([u8; PAYLOAD_LETTERS + 1]);
 
-/// Not a reference as it was given.
+/// The error for text that is not a valid booking reference.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 pub enum InvalidReference {
-    /// It has another length, or letters that no reference has.
+    /// The text has the wrong length or characters outside the alphabet.
     #[error("expected a booking reference like K7M-4QXA, of the letters 346789ACEFGHJKMNPQRTWXY")]
     Letters,
-    /// A letter is wrong, or two were exchanged.
+    /// The check letter does not match: a letter is wrong or two are swapped.
     #[error("the reference has a wrong character, or two are swapped: check it for typos")]
     Check,
 }
 
-/// The weighted sum of letters and check letter is zero; the weights differ
-/// from each other and from zero.
+/// Computes the check digit that makes the weighted sum zero modulo the radix. The weights are distinct and
+/// nonzero.
 fn check_digit(digits: &[u64; PAYLOAD_LETTERS]) -> u64 {
     let sum: u64 = digits.iter().zip(2..).map(|(digit, weight)| digit * weight).sum();
     (RADIX - sum % RADIX) % RADIX
 }
 
 impl BookingReference {
-    /// The reference of an opening's booking number `n`, from 0. Openings are
-    /// told apart by their seed's commitment; `n` and the next do not look
-    /// alike, so that a reference does not tell how many there are.
+    /// The reference of an opening's `n`th booking, counting from 0. `opening` is its seed commitment.
+    /// Consecutive references look unrelated, so they do not reveal the number of bookings.
     pub fn nth(opening: &Hash, n: u64) -> Self {
         let part = |from: usize| {
             let bytes = opening.0[from..from + 8].iter();
             bytes.fold(0_u64, |value, byte| value << 8 | u64::from(*byte)) % REFERENCE_COUNT
         };
-        // Prime to the radix: what one number becomes no other becomes.
+        // The factor is coprime to the radix, so the mapping is a bijection.
         let (factor, offset) = (if part(0) % RADIX == 0 { part(0) + 1 } else { part(0) }, part(8));
         let value = (u128::from(n % REFERENCE_COUNT) * u128::from(factor) + u128::from(offset))
             % u128::from(REFERENCE_COUNT);
-        // Less than MANY.
+        // The value is below `REFERENCE_COUNT`, so it fits.
         let mut rest = u64::try_from(value).unwrap_or_default();
         let mut digits = [0; PAYLOAD_LETTERS];
         for digit in digits.iter_mut().rev() {
@@ -77,8 +74,7 @@ impl fmt::Display for BookingReference {
 impl FromStr for BookingReference {
     type Err = InvalidReference;
 
-    /// As people write it: in small letters too, with `-` and spaces or
-    /// without.
+    /// Parses a reference, ignoring case, hyphens and spaces.
     fn from_str(text: &str) -> Result<Self, InvalidReference> {
         let letters = text.bytes().filter(|byte| !matches!(byte, b'-' | b' '));
         let letters: Vec<u8> =
@@ -105,14 +101,14 @@ mod tests {
     const OPENING: Hash = Hash([7; 32]);
 
     #[test]
-    fn an_opening_s_bookings_have_different_references() {
+    fn booking_references_are_unique_within_an_opening() {
         let references: HashSet<_> = (0..100_000).map(|n| BookingReference::nth(&OPENING, n)).collect();
         assert_eq!(references.len(), 100_000);
         assert_eq!(BookingReference::nth(&OPENING, 0).to_string(), "4K9-MQA4", "an opening's are for good");
     }
 
     #[test]
-    fn a_reference_is_read_as_people_write_it() {
+    fn parsing_a_reference_ignores_case_hyphens_and_spaces() {
         let reference = BookingReference::nth(&OPENING, 0);
         for text in ["4K9-MQA4", "4k9mqa4", "4K9 MQA 4"] {
             assert_eq!(text.parse(), Ok(reference), "{text}");
@@ -128,7 +124,7 @@ mod tests {
 
     proptest! {
         #[test]
-        fn one_wrong_letter_is_noticed((opening, n) in any_opening_and_index(), at in 0..7_usize, by in 1..23_usize) {
+        fn check_letter_detects_one_wrong_letter((opening, n) in any_opening_and_index(), at in 0..7_usize, by in 1..23_usize) {
             let mut letters = BookingReference::nth(&opening, n).0;
             let place = LETTERS.iter().position(|known| *known == letters[at]).unwrap();
             letters[at] = LETTERS[(place + by) % 23];
@@ -137,7 +133,7 @@ mod tests {
         }
 
         #[test]
-        fn two_exchanged_letters_are_noticed((opening, n) in any_opening_and_index(), at in 0..7_usize, with in 0..7_usize) {
+        fn check_letter_detects_two_swapped_letters((opening, n) in any_opening_and_index(), at in 0..7_usize, with in 0..7_usize) {
             let mut letters = BookingReference::nth(&opening, n).0;
             prop_assume!(letters[at] != letters[with]);
             letters.swap(at, with);

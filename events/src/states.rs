@@ -1,13 +1,12 @@
-//! The states that more than one part speaks of, beside a ticket's.
+//! The states of openings, seats, holds and bookings.
 
 use serde::{Deserialize, Serialize};
 
-/// An opening is archived this long after it closed and its last showing began:
-/// 180 days, longer than payments are disputed. Not a setting, because every
-/// reader of a log must reach the same state.
+/// An opening is archived this long after it closed and its last showing began. 180 days outlasts payment
+/// disputes. It is not configurable, because every reader of a log must reach the same state.
 pub const ARCHIVED_AFTER_S: u32 = 180 * 24 * 3_600;
 
-/// Where an opening stands.
+/// An opening's lifecycle state.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Default, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum OpeningState {
@@ -18,16 +17,16 @@ pub enum OpeningState {
     Drawing,
     /// Visitors are admitted.
     Open,
-    /// Nobody is admitted for now.
+    /// Admissions are paused.
     Paused,
-    /// Nobody may join any more; who is in line is served.
+    /// No new joins are accepted, but queued visitors are still served.
     Draining,
-    /// Over; live holds may finish.
+    /// The sale has ended. Live holds can still be completed.
     Closed,
 }
 
 impl OpeningState {
-    /// The state as JSON shows it.
+    /// The state's name in JSON.
     pub fn as_str(self) -> &'static str {
         match self {
             Self::Scheduled => "scheduled",
@@ -40,17 +39,17 @@ impl OpeningState {
     }
 }
 
-/// What a seat is in one showing.
+/// The state of a seat in one showing.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum SeatState {
     /// Anyone inside the seat window may hold it.
     Free,
-    /// Kept for a visitor.
+    /// Held for a visitor.
     Held,
     /// Sold.
     Booked,
-    /// Not sold, or not yet.
+    /// Off sale, permanently or until a later time.
     Blocked,
 }
 
@@ -59,26 +58,26 @@ impl SeatState {
     pub const ALL: [Self; 4] = [Self::Free, Self::Held, Self::Booked, Self::Blocked];
 }
 
-/// What a hold is.
+/// The state of a hold.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum HoldState {
-    /// The seats are kept.
+    /// The hold reserves its seats.
     Live,
-    /// Given back.
+    /// The hold was released.
     Released,
-    /// Ran out.
+    /// The hold reached its deadline.
     Expired,
-    /// Became a booking.
+    /// The hold became a booking.
     Booked,
 }
 
-/// What a booking is.
+/// The state of a booking.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum BookingState {
     /// The seats are sold.
     Booked,
-    /// The seats are free again.
+    /// The booking was cancelled.
     Cancelled,
 }

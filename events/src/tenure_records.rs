@@ -1,29 +1,29 @@
-//! Facts of the writer: they carry no opening.
+//! Events about a writer's tenure. They belong to no opening.
 
 use serde::{Deserialize, Serialize};
 
 use crate::time::Timestamp;
 
-/// After a writer's takeover no deadline falls before its time and this, in seconds:
-/// nobody is punished for an outage of usher's.
+/// After a takeover, earlier deadlines are postponed to this many seconds after it, so that an outage does
+/// not cost visitors their turn or seats.
 pub const TAKEOVER_GRACE_S: u32 = 30;
 
 /// A writer's tenure over the partition begins here.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct WriterClaimed {
-    /// When it was sent, by the writer's clock.
+    /// When the record was sent, by the writer's clock.
     pub at: Timestamp,
-    /// Where the writer answers commands, e.g. `http://10.0.0.7:8081`.
+    /// The address at which the writer accepts commands, e.g. `http://10.0.0.7:8081`.
     pub address: String,
-    /// The version of its binary.
+    /// The version of the writer's binary.
     pub version: String,
-    /// How many partitions the log has; never changes.
+    /// The log's partition count, which never changes.
     pub partitions: u32,
 }
 
-/// The writer still holds the partition.
+/// A heartbeat that shows that the writer still owns the partition.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct WriterAlive {
-    /// When it was sent, by the writer's clock.
+    /// When the record was sent, by the writer's clock.
     pub at: Timestamp,
 }

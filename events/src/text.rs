@@ -1,23 +1,23 @@
-//! Texts that people write and read.
+//! Validation and Unicode normalization of user-supplied text.
 
 pub use crate::deprecated::text::*;
 use unicode_normalization::{UnicodeNormalization, is_nfc};
 
-/// What no text needs, where `text` has it: a control character that is no
-/// tab and no line break. Databases refuse NUL, and terminals obey others.
+/// Returns an error message if `text` contains a control character other than a tab or line break. Databases
+/// reject NUL, and terminals interpret others.
 pub fn validation_error(text: &str) -> Option<String> {
     let needless = |c: &char| c.is_control() && !matches!(c, '\t' | '\n' | '\r');
     text.chars().find(needless).map(|c| format!("has the control character U+{:04X}", u32::from(c)))
 }
 
-/// Puts letters together that came in parts: some systems save `석` as three.
+/// Normalizes `text` to Unicode NFC. Some systems store `석` as three code points.
 pub fn normalize(text: &mut String) {
     if !is_nfc(text) {
         *text = text.nfc().collect();
     }
 }
 
-/// Whether two names read the same.
+/// Whether two names are equal after Unicode normalization.
 pub fn eq_normalized(one: &str, other: &str) -> bool {
     one == other || one.nfc().eq(other.nfc())
 }
@@ -27,7 +27,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn lines_and_every_script_are_texts_and_control_characters_are_not() {
+    fn text_may_contain_any_script_and_line_breaks_but_no_control_characters() {
         for text in ["", "Northern Lights\r\n\t북극광", "👩‍🚀 \u{202b}אורות\u{202c}"] {
             assert_eq!(validation_error(text), None, "{text}");
         }
@@ -37,7 +37,7 @@ mod tests {
     }
 
     #[test]
-    fn a_name_is_the_same_whoever_saved_it() {
+    fn composed_and_decomposed_unicode_names_are_equal() {
         let (whole, in_parts) = ("R석", "R\u{1109}\u{1165}\u{11a8}");
         assert!(eq_normalized(whole, in_parts) && !eq_normalized(whole, "S석"));
         let mut name = in_parts.to_owned();

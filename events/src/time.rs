@@ -1,4 +1,4 @@
-//! Time as the log keeps it: whole milliseconds since the Unix epoch, UTC.
+//! Timestamps as the log stores them: whole milliseconds since the Unix epoch, UTC.
 
 use std::fmt;
 use std::ops::{Add, Sub};
@@ -13,16 +13,17 @@ use serde::{Deserialize, Serialize};
 pub struct Timestamp(pub i64);
 
 impl Timestamp {
-    /// The moment that is later than all that we deal with.
+    /// The latest representable time.
     pub const MAX: Self = Self(i64::MAX);
 
-    /// What this machine's clock says.
+    /// The current system time.
     pub fn now() -> Self {
         let since = SystemTime::now().duration_since(UNIX_EPOCH).unwrap_or_default();
         Self(i64::try_from(since.as_millis()).unwrap_or(i64::MAX))
     }
 
-    /// Why this is not accepted as input. Databases and analysts' libraries cannot represent every year.
+    /// Returns an error message if the year is outside the range accepted as input. Databases and analytics
+    /// libraries cannot represent every year.
     pub fn validation_error(self) -> Option<&'static str> {
         const YEAR_2200_MS: i64 = 7_258_118_400_000;
         (!(0..YEAR_2200_MS).contains(&self.0)).then_some("expected a time between the years 1970 and 2200")
@@ -33,12 +34,12 @@ impl Timestamp {
         Self(self.0.saturating_add(i64::from(seconds) * 1000))
     }
 
-    /// Milliseconds from `earlier` to this moment; negative when it is later.
+    /// Milliseconds from `earlier` to this time. Negative if `earlier` is later.
     pub fn ms_since(self, earlier: Self) -> i64 {
         self.0.saturating_sub(earlier.0)
     }
 
-    /// As HTTP shows it, e.g. `2026-03-01T11:00:00Z`.
+    /// Formats the time as RFC 3339, e.g. `2026-03-01T11:00:00Z`.
     pub fn to_rfc3339(self) -> String {
         self.to_string()
     }
@@ -72,25 +73,25 @@ impl Sub<Duration> for Timestamp {
     }
 }
 
-/// Serialises a [`Timestamp`] as RFC 3339, as HTTP shows it.
+/// Serialises a [`Timestamp`] as RFC 3339, for the HTTP API.
 pub mod rfc3339 {
     use serde::{Deserialize, Deserializer, Serializer, de};
 
     use super::Timestamp;
 
-    /// Writes the time.
+    /// Serialises a timestamp as an RFC 3339 string.
     pub fn serialize<S: Serializer>(time: &Timestamp, serializer: S) -> Result<S::Ok, S::Error> {
         serializer.collect_str(time)
     }
 
-    /// Reads the time.
+    /// Parses a timestamp from an RFC 3339 string.
     pub fn deserialize<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Timestamp, D::Error> {
         let text = <std::borrow::Cow<'de, str>>::deserialize(deserializer)?;
         Timestamp::parse_rfc3339(&text)
             .map_err(|_| de::Error::custom("expected an RFC 3339 time like 2026-03-01T11:00:00Z"))
     }
 
-    /// The same for a time that may be missing.
+    /// RFC 3339 serialisation for an optional timestamp.
     pub mod option {
         use serde::{Deserialize, Deserializer, Serializer};
 
@@ -99,7 +100,7 @@ pub mod rfc3339 {
         #[derive(Deserialize)]
         struct Present(#[serde(with = "super")] Timestamp);
 
-        /// Writes the time, or null.
+        /// Serialises an optional timestamp as an RFC 3339 string or null.
         pub fn serialize<S: Serializer>(time: &Option<Timestamp>, serializer: S) -> Result<S::Ok, S::Error> {
             match time {
                 Some(time) => serializer.collect_str(time),
@@ -107,7 +108,7 @@ pub mod rfc3339 {
             }
         }
 
-        /// Reads the time, or null.
+        /// Parses an optional timestamp from an RFC 3339 string or null.
         pub fn deserialize<'de, D: Deserializer<'de>>(
             deserializer: D,
         ) -> Result<Option<Timestamp>, D::Error> {

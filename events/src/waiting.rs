@@ -1,4 +1,4 @@
-//! Facts of the waiting room: joins, the draw, admissions, visits.
+//! Events for the waiting room: joins, the draw, admissions and visits.
 
 use serde::{Deserialize, Serialize};
 
@@ -6,15 +6,15 @@ use crate::booking::ReleasedHold;
 use crate::ids::{AdmissionId, Hash, Source, Ticket};
 use crate::time::Timestamp;
 
-/// Where a ticket stands.
+/// The state of a queue ticket.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum TicketState {
     /// Joined before the opening opened; no number yet.
     Lobby,
-    /// In line and present.
+    /// In the queue and sending heartbeats.
     Waiting,
-    /// In line and silent; skipped, place kept.
+    /// In the queue without a recent heartbeat. Skipped for admission, but keeps its place.
     Away,
     /// May enter the seat window, until a deadline.
     Admitted,
@@ -22,30 +22,30 @@ pub enum TicketState {
     Inside,
     /// Final: booked, and the visit is over.
     Done,
-    /// Final: left by their own will, or the place moved.
+    /// Final: the visitor left, or their place moved to another ticket.
     Left,
-    /// Final: missed too often, stayed to the end without a booking, or was removed.
+    /// Final: the visitor missed too many admissions, ran out of time without a booking, or was removed.
     Spent,
 }
 
 impl TicketState {
-    /// Whether nothing can follow.
+    /// Whether the state is final: done, left or spent.
     pub fn is_final(self) -> bool {
         matches!(self, Self::Done | Self::Left | Self::Spent)
     }
 }
 
-/// Someone wants in.
+/// A visitor joined the lobby or the queue.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct VisitorJoined {
-    /// When this was decided.
+    /// When the writer decided this event.
     pub at: Timestamp,
-    /// Their ticket.
+    /// The visitor's queue ticket.
     pub ticket: Ticket,
-    /// Their number; none in the lobby.
+    /// The ticket's number, or `None` in the lobby.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub number: Option<u32>,
-    /// Keyed hash of who they are, where the policy asks for it.
+    /// A keyed hash of the person's identity, if the join had an entry claim.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub subject: Option<Hash>,
     /// Where the join came from, if the policy limits sources.
@@ -53,42 +53,42 @@ pub struct VisitorJoined {
     pub source: Option<Source>,
 }
 
-/// The same person took their place over with another ticket.
+/// A person's place in the queue was transferred to their new ticket.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct TicketMoved {
-    /// When this was decided.
+    /// When the writer decided this event.
     pub at: Timestamp,
-    /// Has left.
+    /// The old ticket, whose state becomes left.
     pub from: Ticket,
-    /// Has the place now.
+    /// The ticket that takes over the place.
     pub to: Ticket,
-    /// The number that goes along; none in the lobby.
+    /// The transferred number, or `None` in the lobby.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub number: Option<u32>,
-    /// What `to` is now.
+    /// The new ticket's state.
     pub state: TicketState,
-    /// Whose place it is.
+    /// The keyed hash of the person's identity.
     pub subject: Hash,
 }
 
-/// A visitor gave their place up.
+/// A visitor left the queue.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct VisitorLeft {
-    /// When this was decided.
+    /// When the writer decided this event.
     pub at: Timestamp,
-    /// Their ticket.
+    /// The visitor's queue ticket.
     pub ticket: Ticket,
-    /// What the ticket is now: left, or done after a booking.
+    /// The ticket's final state: left, or done if the visitor has a booking.
     pub state: TicketState,
-    /// Their live holds, released.
+    /// The visitor's live holds, which are released.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub released: Vec<ReleasedHold>,
 }
 
-/// The lobby is closed; who is in it will be drawn.
+/// The lobby closed, which fixes the set of tickets in the draw.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct LobbyClosed {
-    /// When this was decided.
+    /// When the writer decided this event.
     pub at: Timestamp,
     /// RFC 6962 tree hash of the cohort's tickets in ascending order.
     pub cohort_root: Hash,
@@ -96,12 +96,12 @@ pub struct LobbyClosed {
     pub count: u32,
 }
 
-/// The value of the beacon's round, as it was verified.
+/// The verified value of a randomness beacon's round.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct BeaconValue {
-    /// The source's name.
+    /// The beacon's name.
     pub source: String,
-    /// The round.
+    /// The beacon's round number.
     pub round: u64,
     /// The round's randomness.
     pub randomness: Hash,
@@ -109,45 +109,45 @@ pub struct BeaconValue {
     pub signature: String,
 }
 
-/// The lobby's order is drawn; numbers 1 to the cohort's count are given.
+/// The draw shuffled the lobby and assigned the numbers from 1 to the lobby's size.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct DrawHeld {
-    /// When this was decided.
+    /// When the writer decided this event.
     pub at: Timestamp,
-    /// Opens the commitment.
+    /// The revealed seed, whose hash is the published commitment.
     pub seed: Hash,
-    /// The beacon's value, where one was named.
+    /// The beacon's value, if the opening uses a beacon.
     pub beacon: Option<BeaconValue>,
     /// RFC 6962 tree hash of the tickets in drawn order.
     pub order_root: Hash,
 }
 
-/// One who was admitted.
+/// An admitted visitor.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Admitted {
-    /// Their ticket.
+    /// The visitor's queue ticket.
     pub ticket: Ticket,
-    /// Their number.
+    /// The ticket's number.
     pub number: u32,
 }
 
-/// The next visitors may enter.
+/// Visitors were admitted and may enter the seat window.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct VisitorsAdmitted {
-    /// When this was decided.
+    /// When the writer decided this event.
     pub at: Timestamp,
-    /// The admission by hand, if it was one.
+    /// The id of the manual admission, or `None` for an automatic one.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub admission: Option<AdmissionId>,
-    /// Who, by number.
+    /// The admitted visitors, ordered by number.
     pub admitted: Vec<Admitted>,
-    /// Until when they may enter.
+    /// The deadline for entering the seat window.
     pub enter_by: Timestamp,
     /// The greatest number admitted so far.
     pub serving_number: u32,
-    /// When the rate allows the next one.
+    /// When the admission rate allows the next admission.
     pub next_admission_at: Timestamp,
-    /// Whether they are on the waitlist, so that the shop notifies them.
+    /// Whether the visitors are on the waitlist, in which case the shop notifies them.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub waitlist: bool,
 }
@@ -155,38 +155,38 @@ pub struct VisitorsAdmitted {
 /// Admitted visitors did not enter in time.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct AdmissionsExpired {
-    /// When this was decided.
+    /// When the writer decided this event.
     pub at: Timestamp,
-    /// Away now, place kept.
+    /// Tickets that are marked away and keep their place.
     pub away: Vec<Ticket>,
-    /// Missed once too often.
+    /// Tickets that are spent because they missed too many admissions.
     pub spent: Vec<Ticket>,
 }
 
-/// Waiting visitors fell silent.
+/// Waiting visitors stopped sending heartbeats.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct VisitorsWentAway {
-    /// When this was decided.
+    /// When the writer decided this event.
     pub at: Timestamp,
-    /// Who.
+    /// The tickets that are marked away.
     pub tickets: Vec<Ticket>,
 }
 
-/// Away visitors are back, in their old places.
+/// Visitors who were away returned to their places.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct VisitorsReturned {
-    /// When this was decided.
+    /// When the writer decided this event.
     pub at: Timestamp,
-    /// Who.
+    /// The tickets that are waiting again.
     pub tickets: Vec<Ticket>,
 }
 
-/// An admitted visitor is in the seat window.
+/// An admitted visitor entered the seat window.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct VisitorEntered {
-    /// When this was decided.
+    /// When the writer decided this event.
     pub at: Timestamp,
-    /// Their ticket.
+    /// The visitor's queue ticket.
     pub ticket: Ticket,
     /// When the visit ends.
     pub leave_by: Timestamp,
@@ -195,11 +195,11 @@ pub struct VisitorEntered {
 /// One visit that ended.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct EndedVisit {
-    /// Whose.
+    /// The visitor's queue ticket.
     pub ticket: Ticket,
-    /// What the ticket is now: done after a booking, else left or spent.
+    /// The ticket's final state: done if the visitor has a booking, otherwise left or spent.
     pub state: TicketState,
-    /// Their live holds, released.
+    /// The visitor's live holds, which are released.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub released: Vec<ReleasedHold>,
 }
@@ -207,36 +207,37 @@ pub struct EndedVisit {
 /// Visits ended: by leaving the seat window, or at `leave_by`.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct VisitsEnded {
-    /// When this was decided.
+    /// When the writer decided this event.
     pub at: Timestamp,
-    /// Which.
+    /// The visits that ended.
     pub visits: Vec<EndedVisit>,
 }
 
-/// A waiting visitor stays present without heartbeats, until they are admitted.
+/// A waiting visitor joined the waitlist, and counts as present without heartbeats until admitted.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct VisitorWaitlisted {
-    /// When this was decided.
+    /// When the writer decided this event.
     pub at: Timestamp,
-    /// Their ticket.
+    /// The visitor's queue ticket.
     pub ticket: Ticket,
 }
 
 /// An operator removed queue tickets. Nobody else's number changes.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct TicketsRemoved {
-    /// When this was decided.
+    /// When the writer decided this event.
     pub at: Timestamp,
-    /// Each is spent, or done after a booking. Its holds are released, including those with slow payments.
+    /// The removed tickets. Each becomes spent, or done if it has a booking. Their holds are released,
+    /// including those with slow payments.
     pub visits: Vec<EndedVisit>,
-    /// Their source, if they were removed by source.
+    /// The tickets' source, if they were removed by source.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub source: Option<Source>,
-    /// Why. The visitors see it.
+    /// The reason for the removal, which is shown to the visitors.
     pub reason: String,
 }
 
-/// How joins without a claim are treated that come from one source.
+/// How a source's joins without an entry claim are treated.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 #[cfg_attr(feature = "schema", derive(utoipa::ToSchema))]
@@ -246,17 +247,17 @@ pub enum SourceRule {
     Limited,
     /// No limit applies.
     Exempt,
-    /// All are refused.
+    /// All such joins are refused.
     Blocked,
 }
 
 /// An operator exempted or blocked a source, or undid that.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct SourceRuled {
-    /// When this was decided.
+    /// When the writer decided this event.
     pub at: Timestamp,
-    /// Which source.
+    /// The source that the rule applies to.
     pub source: Source,
-    /// Its rule from now on.
+    /// The source's new rule.
     pub rule: SourceRule,
 }

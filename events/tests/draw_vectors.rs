@@ -1,8 +1,7 @@
-//! Draws with proofs, true and changed, as files for the page's own check
-//! (`web/waiting-room/verify.js`): what it must find of each.
+//! Test vectors of valid and tampered draw proofs, with expected results, for the browser's verifier
+//! (`web/waiting-room/verify.js`).
 //!
-//! `USHER_STACK_WRITE=1 cargo test -p usher-events --test events draw_vectors` writes
-//! them anew.
+//! Regenerate them with `USHER_STACK_WRITE=1 cargo test -p usher-events --test events draw_vectors`.
 
 use std::path::PathBuf;
 
@@ -51,7 +50,7 @@ impl DrawFixture {
     }
 }
 
-/// One thing to check: `fails` names the checks that must fail.
+/// Builds one test vector. `fails` lists the checks that must fail.
 fn case(what: &str, draw: &Value, proof: &Value, number: usize, fails: &[&str]) -> Value {
     json!({"what": what, "draw": draw, "proof": proof, "number": number, "fails": fails})
 }
@@ -131,7 +130,7 @@ fn tampered_draws() -> Vec<Value> {
 }
 
 #[test]
-fn the_vectors_are_what_the_code_makes_of_them() {
+fn stored_draw_vectors_match_the_generated_ones() {
     for (name, cases) in [("true-draws.json", valid_draws()), ("changed-draws.json", tampered_draws())] {
         let text = serde_json::to_string_pretty(&cases).unwrap() + "\n";
         if std::env::var_os("USHER_STACK_WRITE").is_some() {

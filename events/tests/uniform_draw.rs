@@ -1,6 +1,5 @@
-//! The draw favours nobody: chi-squared tests over many draws of a small
-//! lobby. The seeds are fixed, so that a test finds the same every time; the
-//! critical values are those that one fair draw in a thousand exceeds.
+//! Chi-squared tests of the draw's uniformity, over many draws of a small lobby. Fixed seeds make them
+//! deterministic. A fair shuffle exceeds the critical values once in a thousand runs.
 
 use std::collections::HashMap;
 
@@ -17,7 +16,7 @@ fn seed(draw: u32) -> Hash {
     Hash(Sha256::new().chain_update(b"a seed of a test").chain_update(draw.to_be_bytes()).finalize().into())
 }
 
-/// Tickets that differ as little as tickets can.
+/// Tickets that differ only in their last byte.
 fn lobby(count: u8) -> Vec<Ticket> {
     (0..count)
         .map(|i| {
@@ -28,7 +27,7 @@ fn lobby(count: u8) -> Vec<Ticket> {
         .collect()
 }
 
-/// Draws that differ in the seed, or with one seed in the beacon.
+/// Generates draws that vary the seed or, if `with_beacon` is set, only the beacon.
 fn draws(lobby: &[Ticket], with_beacon: bool) -> impl Iterator<Item = Vec<Ticket>> {
     let root = merkle_root(lobby);
     (0..DRAWS).map(move |draw| match with_beacon {
@@ -37,9 +36,8 @@ fn draws(lobby: &[Ticket], with_beacon: bool) -> impl Iterator<Item = Vec<Ticket
     })
 }
 
-/// Of draws of eight tickets: how far the counts of (ticket, place) are from
-/// even ones. A ticket has one place and a place one ticket, so that 7 x 7
-/// counts are free, and the sum is scaled by 7/8 to be chi-squared with 49.
+/// The chi-squared statistic of (ticket, rank) counts over draws of eight tickets. Each draw is a
+/// permutation, so there are 7 x 7 degrees of freedom and the sum is scaled by 7/8.
 fn chi_squared_of_ranks(orders: impl Iterator<Item = Vec<Ticket>>) -> f64 {
     let mut counts = [[0u32; 8]; 8];
     let mut draws = 0;
@@ -54,8 +52,7 @@ fn chi_squared_of_ranks(orders: impl Iterator<Item = Vec<Ticket>>) -> f64 {
     off.sum::<f64>() * 7.0 / 8.0
 }
 
-/// Of draws of four tickets: how far the counts of the 24 orders are from
-/// even ones, with 23 degrees of freedom.
+/// The chi-squared statistic of the 24 permutations of four tickets, with 23 degrees of freedom.
 fn chi_squared_of_orders(orders: impl Iterator<Item = Vec<Ticket>>) -> f64 {
     let mut counts: HashMap<Vec<Ticket>, u32> = HashMap::new();
     let mut draws = 0;
@@ -69,7 +66,7 @@ fn chi_squared_of_orders(orders: impl Iterator<Item = Vec<Ticket>>) -> f64 {
 }
 
 #[test]
-fn every_ticket_comes_to_every_place_equally_often() {
+fn every_ticket_is_equally_likely_to_draw_each_number() {
     for with_beacon in [false, true] {
         let uneven = chi_squared_of_ranks(draws(&lobby(8), with_beacon));
         assert!(uneven < CHI_SQUARED_LIMIT_49_DF, "chi-squared {uneven:.1}, beacon: {with_beacon}");
@@ -84,9 +81,9 @@ fn every_order_is_equally_likely() {
     }
 }
 
-/// The tests themselves: they notice a slight favour.
+/// Checks that the uniformity tests are sensitive enough.
 #[test]
-fn a_draw_that_favours_one_ticket_a_little_is_noticed() {
+fn chi_squared_tests_detect_a_slightly_biased_draw() {
     // In one draw of twenty-five, ticket 3 is moved to the front.
     let favour = |(draw, mut order): (usize, Vec<Ticket>)| {
         if draw % 25 == 0 {

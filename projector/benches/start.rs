@@ -1,9 +1,8 @@
-//! How long views in memory take to be ready at a start, with snapshots and
-//! without.
+//! Measures the startup time of the in-memory views, with and without snapshots.
 //!
-//! `cargo bench -p usher-projector --bench start`. The log is an embedded one on
-//! disk, with as many events as `USHER_BENCH_EVENTS` says, and with a tenth of
-//! them: openings of many visitors, all over but for the last.
+//! Run `cargo bench -p usher-projector --bench start`. It uses an embedded log on disk with
+//! `USHER_BENCH_EVENTS` events, and one with a tenth of that. Each has openings with many visitors, all
+//! closed except the last.
 
 #![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic, clippy::print_stdout)]
 
@@ -28,15 +27,14 @@ use usher_projector::store::Store;
 use uuid::Uuid;
 
 const ROUNDS: usize = 3;
-/// Who comes to an opening.
 const VISITORS_PER_OPENING: u64 = 100_000;
-/// And to one that many want to see, which is still on.
+/// Number of visitors in the single large opening, which is still open.
 const LARGE_OPENING_VISITORS: u64 = 1_400_000;
 const RECORDS_PER_APPEND: usize = 8_192;
 
 fn record(n: u64, key: Option<OpeningId>, event: &Event) -> Record {
     let headers = Headers {
-        // What a takeover at offset 0 draws is the name of its tenure.
+        // A takeover at offset 0 names its tenure by this value.
         tenure: 1,
         n,
         seq: n,
@@ -67,7 +65,7 @@ fn scheduled_event() -> Event {
     .into()
 }
 
-/// So many events, in openings of so many visitors each.
+/// Generates `events` events, in openings with `visitors` visitors each.
 fn generate_records(events: u64, visitors: u64) -> impl Iterator<Item = Record> {
     let takeover =
         WriterClaimed { at: Timestamp(0), address: String::new(), version: String::new(), partitions: 1 };
@@ -109,8 +107,8 @@ fn write_log(file: &Path, mut records: impl Iterator<Item = Record>) {
     }
 }
 
-/// Starts the views as `serve` does, and stops them in good order; how long it
-/// took until they were ready, and to stop.
+/// Starts the views as `usher serve` does, then stops them cleanly. Returns the seconds until they were ready
+/// and the seconds taken to stop.
 async fn time_start_and_stop(file: &Path, snapshots: &Path) -> (f64, f64) {
     let started = Instant::now();
     let log: Arc<dyn Log> = Arc::new(EmbeddedLog::open(file, 1).unwrap());

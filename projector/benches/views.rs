@@ -1,7 +1,7 @@
-//! How fast views are built and asked, against the bare servers.
+//! Measures how fast views are built and queried, compared with the raw servers.
 //!
-//! `cargo bench -p usher-projector --bench views`, with Redis and Postgres in
-//! the environment (`compose/stack run`). Sizes: `USHER_BENCH_VISITORS`.
+//! Run `cargo bench -p usher-projector --bench views` with Redis and Postgres in the environment
+//! (`compose/stack run`). `USHER_BENCH_VISITORS` sets the size.
 
 #![allow(clippy::unwrap_used, clippy::expect_used, clippy::print_stdout)]
 
@@ -112,7 +112,7 @@ fn joined_event(number: u32, has_number: bool) -> Event {
     .into()
 }
 
-/// As a projection does it: one step is judged while the last one is applied.
+/// Applies records as a projection does, validating the next batch while the current one is applied.
 async fn time_projection(store: &dyn Store, records: &[StoredRecord]) -> Duration {
     let records = records.to_vec();
     let started = Instant::now();
@@ -154,7 +154,7 @@ fn rate(count: u32, took: Duration) -> f64 {
     f64::from(count) / took.as_secs_f64()
 }
 
-/// How many answers a second, from so many callers at once.
+/// Measures ticket lookups per second from 64 concurrent callers.
 async fn position_reads_per_second(view: Arc<dyn QueueReader>, visitors: u32) -> f64 {
     let (callers, each) = (64u32, 2_000u32);
     let started = Instant::now();
@@ -253,7 +253,7 @@ async fn bench_booking_view(count: u32) {
     let projected = rate(count, started.elapsed());
     println!("postgres: {projected:.0} bookings/s projected (hold, booking, settlement, seat)");
 
-    // The same rows of the same tables by COPY, in the same transactions.
+    // Baseline: load the same rows into identical tables with COPY, in transactions of the same size.
     let tables = ["holds", "bookings", "settlements"];
     let mut copies: Vec<(String, Vec<Vec<u8>>)> = Vec::new();
     for table in tables {

@@ -1,4 +1,4 @@
-//! What an operator may ask and do about projections.
+//! Operator actions on projections: inspect, resume and skip.
 
 use usher_events::time::Timestamp;
 use usher_log::record::Offset;
@@ -7,22 +7,22 @@ use usher_log::{Log, Partition, ReadError};
 pub use crate::deprecated::admin::*;
 use crate::store::{Checkpoint, Halt, OperatorAction, Skip, Store, StoreError};
 
-/// Where one projection of one partition is.
+/// The status of one projection of one partition.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct ProjectionStatus {
-    /// Which projection.
+    /// The projection's name.
     pub projection: &'static str,
-    /// Which partition.
+    /// The log partition that the projection reads.
     pub partition: Partition,
-    /// How far it is.
+    /// How far the projection has applied the log.
     pub checkpoint: Checkpoint,
-    /// Whether it has stopped, and why.
+    /// Where and why the projection has halted, if it has.
     pub stop: Option<Halt>,
-    /// What operators did about its stops, newest first.
+    /// Operators' resume and skip actions, newest first.
     pub acts: Vec<OperatorAction>,
 }
 
-/// Where a projection is, in each of `partitions` partitions.
+/// Returns a projection's status in each of `partitions` partitions.
 pub async fn inspect(store: &dyn Store, partitions: u32) -> Result<Vec<ProjectionStatus>, StoreError> {
     let mut inspected = Vec::with_capacity(partitions as usize);
     for partition in 0..partitions {
@@ -37,16 +37,16 @@ pub async fn inspect(store: &dyn Store, partitions: u32) -> Result<Vec<Projectio
     Ok(inspected)
 }
 
-/// Has a stopped projection try its record again; what it had stopped for,
-/// or none when it had not stopped.
+/// Makes a halted projection retry the failed record. Returns the cleared halt, or `None` if the projection
+/// was running.
 pub async fn resume(store: &dyn Store, partition: Partition, by: &str) -> Result<Option<Halt>, StoreError> {
     let Some(stop) = store.stopped(partition).await? else { return Ok(None) };
     store.go_on(partition, None, &operator_action("resume", stop.offset, by, "")).await?;
     Ok(Some(stop))
 }
 
-/// Has a projection that stopped at `offset` go on after that record, which
-/// is never applied. Refused when it did not stop there.
+/// Makes a projection that halted at `offset` continue after that record without applying it. Refused unless
+/// it halted at exactly that offset.
 pub async fn skip(
     log: &dyn Log,
     store: &dyn Store,

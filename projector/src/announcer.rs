@@ -1,4 +1,4 @@
-//! Notices that a view changed: in one process, and from one to others.
+//! Broadcasts view change notifications to listeners.
 
 use std::sync::Arc;
 
@@ -6,10 +6,10 @@ use tokio::sync::broadcast;
 
 use crate::store::ViewChange;
 
-/// How many notices a slow listener may be behind before it loses some.
+/// A listener that falls further behind than this many notifications loses some.
 const CHANNEL_CAPACITY: usize = 4_096;
 
-/// Where changes of views are announced. Cheap to clone.
+/// A broadcast channel for view changes. Cheap to clone.
 #[derive(Debug, Clone)]
 pub struct Announcer(broadcast::Sender<Arc<ViewChange>>);
 
@@ -20,18 +20,18 @@ impl Default for Announcer {
 }
 
 impl Announcer {
-    /// Announces a change to whoever listens.
+    /// Sends a view change to all current listeners.
     pub fn announce(&self, changed: ViewChange) {
-        // Nobody listening is fine.
+        // Sending fails only when there are no listeners, which is not an error.
         drop(self.0.send(Arc::new(changed)));
     }
 
-    /// How many listen.
+    /// Returns the number of listeners.
     pub fn listeners(&self) -> usize {
         self.0.receiver_count()
     }
 
-    /// Listens to changes from now on.
+    /// Subscribes to future view changes.
     pub fn listen(&self) -> broadcast::Receiver<Arc<ViewChange>> {
         self.0.subscribe()
     }

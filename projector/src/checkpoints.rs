@@ -1,4 +1,4 @@
-//! Places, stops and acts of projections in Postgres.
+//! Stores projections' checkpoints, halts and operator actions in Postgres.
 
 mod migrations;
 mod rebuild;
@@ -22,8 +22,7 @@ use crate::store::{
     ViewError,
 };
 
-/// Makes the tables of the views, or brings them up to date. Several at once
-/// are fine: they wait for each other.
+/// Creates or upgrades the views' tables. Concurrent calls are safe because they wait for each other.
 pub async fn migrate(pool: &PgPool) -> Result<(), sqlx::migrate::MigrateError> {
     MIGRATIONS.run(pool).await
 }
@@ -36,7 +35,7 @@ pub(crate) fn view_error(error: sqlx::Error) -> ViewError {
     ViewError { view: "booking view", reason: format!("Postgres: {error}") }
 }
 
-/// 64 bits without a sign as the database keeps them.
+/// Reinterprets a `u64` as the signed `bigint` that Postgres stores.
 pub(crate) fn to_bigint(value: u64) -> i64 {
     value.cast_signed()
 }
@@ -80,7 +79,8 @@ impl Checkpoints {
         row.as_ref().map_or(Ok(Checkpoint::default()), checkpoint_from_row)
     }
 
-    /// Begins a step: moves the checkpoint, which also locks it, or refuses.
+    /// Begins a batch's transaction by advancing, and thereby locking, the checkpoint. Refuses a batch that
+    /// does not follow the stored checkpoint.
     pub(crate) async fn begin<'c>(
         &self,
         connection: &'c mut PgConnection,
@@ -112,7 +112,7 @@ impl Checkpoints {
         if moved.rows_affected() == 1 { Ok(transaction) } else { Err(StoreError::Refused) }
     }
 
-    /// Keeps where the log ends, for all partitions at once.
+    /// Stores the log's end offsets for all partitions in one statement.
     pub(crate) async fn save_end_offsets(&self, ends: &EndOffsets) -> Result<(), StoreError> {
         let insert = sqlx::query(
             "INSERT INTO log_ends (projection, partition, log_end, seen_at)
@@ -209,7 +209,7 @@ impl Checkpoints {
         transaction.commit().await.map_err(store_error)
     }
 
-    /// The newest acts, newest first.
+    /// Returns the most recent operator actions, newest first.
     pub(crate) async fn operator_actions(
         &self,
         partition: Partition,

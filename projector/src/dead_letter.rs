@@ -6,28 +6,28 @@ use tracing::error;
 use usher_log::Partition;
 use usher_log::record::StoredRecord;
 
-/// A record with why it could not be applied.
+/// A record that a projection could not apply, and the reason.
 #[derive(Debug, Clone, PartialEq)]
 pub struct DeadLetter {
-    /// Which projection met it.
+    /// The name of the projection that failed to apply the record.
     pub projection: &'static str,
-    /// In which partition.
+    /// The partition that contains the record.
     pub partition: Partition,
-    /// The record.
+    /// The log record that could not be applied.
     pub record: StoredRecord,
-    /// Why it cannot be applied.
+    /// Why the record could not be applied.
     pub reason: String,
 }
 
-/// Where dead letters go.
+/// A destination for dead letters.
 #[async_trait]
 pub trait DeadLetters: Send + Sync + 'static {
-    /// Keeps a copy.
+    /// Stores a copy of the dead letter.
     async fn put(&self, letter: &DeadLetter) -> Result<(), String>;
 }
 
-/// For one process: the log keeps the record itself, and the stop its checkpoint,
-/// so that a line for the operator is all that is added.
+/// Writes dead letters to the error log. This is enough in single-process mode, where the event log still has
+/// the record and the halt stores its offset.
 #[derive(Debug, Clone, Copy, Default)]
 pub struct LoggingDeadLetters;
 

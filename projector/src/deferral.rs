@@ -1,4 +1,5 @@
-//! When a view that the sale does not need leaves the CPU and the database to a stampede.
+//! Decides when a view that the sale does not need is deferred, to leave CPU and database capacity to a
+//! stampede (a burst of writes).
 //!
 //! This module does no I/O and reads no clock.
 
@@ -6,9 +7,9 @@ use std::time::{Duration, Instant};
 
 use usher_log::record::Offset;
 
-/// A partition that grows at least this fast has a stampede.
+/// A partition whose log grows at least this fast is considered to be in a stampede.
 const STAMPEDE_RECORDS_PER_S: f64 = 2_000.0;
-/// A stampede is over when that rate has not been measured for this long.
+/// A stampede ends when no sample has reached `STAMPEDE_RECORDS_PER_S` for this long.
 const STAMPEDE_COOLDOWN: Duration = Duration::from_secs(3);
 /// A view is deferred for at most this long after it was last caught up.
 const MAX_DEFERRAL: Duration = Duration::from_mins(3);
@@ -74,7 +75,7 @@ mod tests {
             Self { deferral, end: 1_000_000, now }
         }
 
-        /// Lets the log grow. Returns for how many of the seconds the view was deferred.
+        /// Appends records for `seconds` seconds and returns for how many of them the view was deferred.
         fn grow(&mut self, records_per_s: u64, seconds: usize) -> usize {
             let second = |_: &usize| {
                 (self.end, self.now) = (self.end + records_per_s, self.now + Duration::from_secs(1));
@@ -117,7 +118,7 @@ mod tests {
     }
 
     #[test]
-    fn one_batch_between_two_close_measurements_is_no_stampede() {
+    fn one_batch_between_two_close_measurements_does_not_trigger_deferral() {
         let Timeline { mut deferral, end, now } = Timeline::new();
         let soon = now + Duration::from_millis(10);
         deferral.observe_end(end + 100, soon);

@@ -1,14 +1,13 @@
-//! Stops and acts of a projection in memory.
+//! The halt state and operator actions of an in-memory projection.
 
 use serde::{Deserialize, Serialize};
 
 use crate::store::{Checkpoint, Halt, MAX_LISTED_OPERATOR_ACTIONS, OperatorAction, Skip, StoreError};
 
-/// One projection's stop and what operators did about earlier ones.
+/// One projection's current halt, and operators' actions on earlier halts.
 #[derive(Debug, Clone, Default, Serialize, Deserialize)]
 pub(crate) struct HaltState {
-    /// Gone when the process ends: the next one meets the record again, and may
-    /// understand it.
+    /// Not persisted: the next process retries the record, and may be able to decode it.
     #[serde(skip)]
     pub(crate) stop: Option<Halt>,
     acts: Vec<OperatorAction>,
@@ -31,7 +30,7 @@ impl HaltState {
         Ok(())
     }
 
-    /// The newest acts, newest first.
+    /// Returns the most recent operator actions, newest first.
     pub(crate) fn acts(&self) -> Vec<OperatorAction> {
         self.acts.iter().rev().take(MAX_LISTED_OPERATOR_ACTIONS).cloned().collect()
     }

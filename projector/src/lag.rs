@@ -1,6 +1,5 @@
-//! How far projections are behind the log, seen from outside of their loops:
-//! one that hangs in a step says nothing of itself. A projection whose partition is
-//! assigned to another instance is paused, and reports nothing.
+//! Tracks projections' lag from outside their loops, because a projection that hangs in a batch cannot report
+//! on itself. A projection whose partition is assigned to another instance is paused and reports nothing.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -16,16 +15,16 @@ use usher_log::{Log, Partition};
 
 use crate::deferral::Deferral;
 
-/// How often to look where the log ends.
+/// How often the log's end offsets are read.
 const END_POLL_INTERVAL: Duration = Duration::from_secs(1);
-/// A projection that has something to do stands still when it has not moved
-/// for so long. Only the draw of a great lobby takes seconds.
+/// A lagging projection counts as stalled after this long without progress. Only the draw of a very large
+/// lobby takes seconds to apply.
 const STALL_THRESHOLD: Duration = Duration::from_secs(15);
 
-/// The standings of all projections of a process.
+/// The lag trackers of all projections in this process.
 pub(crate) type LagTrackers = Arc<Mutex<Vec<Arc<LagTracker>>>>;
 
-/// Where one projection of one partition is.
+/// Tracks the lag and health of one projection of one partition.
 pub(crate) struct LagTracker {
     projection: &'static str,
     partition: Partition,
@@ -38,20 +37,20 @@ struct TrackerState {
     assigned: bool,
     /// Ends the projection's loop when the partition is revoked.
     revoked: CancellationToken,
-    /// The next offset to apply; none before the checkpoint was read.
+    /// The next offset to apply; `None` until the checkpoint has been read.
     position: Option<Offset>,
-    /// Where the log ended when somebody looked; none when nobody has.
+    /// The log's last observed end offset; `None` before the first poll.
     end: Option<Offset>,
-    /// Whether it has once had all that was in the log.
+    /// Whether the projection has reached the end of the log at least once.
     has_caught_up: bool,
-    /// When it moved, or had nothing to do, for the last time.
+    /// When the projection last advanced or had no lag.
     moved_at: Instant,
-    /// What keeps it from moving, if it knows.
+    /// The transient error that is blocking the projection, if any.
     last_error: Option<String>,
-    /// Why it stands still until somebody acts.
+    /// Why the projection has halted until an operator intervenes.
     halt_reason: Option<String>,
     deferral: Deferral,
-    /// Whether its loop is waiting for a stampede to pass.
+    /// Whether the projection's loop is waiting for a stampede to pass.
     deferred: bool,
 }
 
@@ -72,12 +71,13 @@ impl TrackerState {
         }
     }
 
-    /// How many records it is behind, if that is known.
+    /// Returns the lag in records, if known.
     fn lag(&self) -> Option<u64> {
         Some(self.end?.saturating_sub(self.position?))
     }
 
-    /// Its position, or the log's end, is another.
+    /// Records that the projection has caught up, if it has. Call after the position or the end offset
+    /// changes.
     fn update_caught_up(&mut self) {
         if self.lag() == Some(0) {
             self.has_caught_up = true;
@@ -85,13 +85,13 @@ impl TrackerState {
         }
     }
 
-    /// A deferral that is no longer renewed is a stall.
+    /// A deferral that is not renewed in time counts as a stall instead.
     fn is_deferred(&self) -> bool {
         self.deferred && self.moved_at.elapsed() < STALL_THRESHOLD
     }
 }
 
-/// Adds a projection to `standings`, assigned like the others of its partition.
+/// Adds a tracker to `trackers`. It is assigned or paused like the other trackers of its partition.
 pub(crate) fn register(
     trackers: &mut Vec<Arc<LagTracker>>,
     projection: &'static str,
@@ -123,7 +123,7 @@ impl LagTracker {
         }
     }
 
-    /// Waits until the partition is assigned; none after `shutdown`. The token is
+    /// Waits until the partition is assigned to this instance; returns `None` after `shutdown`. The token is
     /// cancelled when the partition is revoked, and at shutdown.
     pub(crate) async fn next_assignment(&self, shutdown: &CancellationToken) -> Option<CancellationToken> {
         while !shutdown.is_cancelled() {
@@ -153,7 +153,7 @@ impl LagTracker {
         Some(self.progress.lock()).filter(|progress| progress.assigned)
     }
 
-    /// Its checkpoint is there.
+    /// Records the position of the projection's checkpoint.
     pub(crate) fn set_position(&self, position: Offset) {
         let mut progress = self.progress.lock();
         if progress.position > Some(position) {
@@ -166,20 +166,20 @@ impl LagTracker {
         }
     }
 
-    /// Nothing is wrong with it.
+    /// Clears the projection's transient error and halt reason.
     pub(crate) fn clear_errors(&self) {
         let mut progress = self.progress.lock();
         (progress.last_error, progress.halt_reason) = (None, None);
     }
 
-    /// Something is away, and it tries again.
+    /// Records a transient error that the projection will retry.
     pub(crate) fn record_error(&self, reason: &str) {
         let mut progress = self.progress.lock();
         progress.last_error = Some(reason.to_owned());
         progress.deferral.require_catch_up();
     }
 
-    /// It stands still until somebody acts.
+    /// Records that the projection has halted until an operator intervenes.
     pub(crate) fn record_halt(&self, reason: String) {
         let mut progress = self.progress.lock();
         progress.halt_reason = Some(reason);
@@ -194,7 +194,7 @@ impl LagTracker {
             && progress.deferral.should_defer(Instant::now())
     }
 
-    /// The projection is deferred and its store has just responded, which counts as progress.
+    /// Marks the projection as deferred after its store has responded, which counts as progress.
     pub(crate) fn renew_deferral(&self) {
         let mut progress = self.progress.lock();
         (progress.deferred, progress.moved_at) = (true, Instant::now());
@@ -213,24 +213,24 @@ impl LagTracker {
         ))
     }
 
-    /// Why it stands still until somebody acts, if it does.
+    /// Returns why the projection has halted, if it has.
     pub(crate) fn halt_reason(&self) -> Option<String> {
         self.if_assigned()?.halt_reason.clone()
     }
 
-    /// How many records it is behind the log, if that is known.
+    /// Returns the projection's lag in records, if known.
     pub(crate) fn lag(&self) -> Option<u64> {
         self.if_assigned()?.lag()
     }
 
-    /// Whether it has once had all that was in the log. Each remembers it for itself: while
-    /// people buy, there is no moment at which all of them have everything, least of all where
-    /// another projector moves the same views, and this one sees them only now and then.
+    /// Whether the projection has reached the end of the log at least once. Each tracker remembers this
+    /// separately, because during a sale all projections are never caught up at the same moment, especially
+    /// when another projector advances the same views.
     pub(crate) fn has_caught_up(&self) -> bool {
         self.if_assigned().is_none_or(|progress| progress.has_caught_up)
     }
 
-    /// Why it stands still, though there is something to do.
+    /// Describes the stall, if the projection lags and has stopped making progress.
     pub(crate) fn stall_message(&self) -> Option<String> {
         let progress = self.if_assigned()?;
         let stalled = progress.moved_at.elapsed();
@@ -246,7 +246,7 @@ impl LagTracker {
         ))
     }
 
-    /// The log ended at `end`.
+    /// Records the log's end offset and updates the lag metrics.
     fn observe_log_end(&self, end: Offset) {
         let Some(mut progress) = self.if_assigned() else { return };
         progress.end = Some(end);
@@ -265,7 +265,7 @@ impl LagTracker {
     }
 }
 
-/// Looks where the log ends, and tells each of `standings`, for ever.
+/// Polls the log's end offsets forever and passes them to the `trackers`.
 pub(crate) async fn poll_log_ends(log: Arc<dyn Log>, trackers: LagTrackers) {
     let mut ticks = tokio::time::interval(END_POLL_INTERVAL);
     ticks.set_missed_tick_behavior(MissedTickBehavior::Delay);
@@ -277,7 +277,7 @@ pub(crate) async fn poll_log_ends(log: Arc<dyn Log>, trackers: LagTrackers) {
         let ends = join_all(partitions.iter().map(|partition| log.end(*partition))).await;
         let ends: BTreeMap<_, _> = partitions.into_iter().zip(ends).collect();
         for tracker in assigned {
-            // Where the log is away, nobody knows whether there is something to do.
+            // While the log is unavailable, the lag is unknown and is not updated.
             if let Some(Ok(end)) = ends.get(&tracker.partition) {
                 tracker.observe_log_end(*end);
             }
@@ -289,7 +289,7 @@ pub(crate) async fn poll_log_ends(log: Arc<dyn Log>, trackers: LagTrackers) {
 mod tests {
     use super::*;
 
-    /// A projection that moved so long ago.
+    /// Returns a tracker whose projection last advanced `ago`.
     fn tracker(ago: Duration) -> LagTracker {
         let tracker = LagTracker::new("booking", 3);
         tracker.set_position(10);
@@ -298,7 +298,7 @@ mod tests {
     }
 
     #[test]
-    fn who_has_something_to_do_and_does_not_move_stands_still_and_says_why() {
+    fn lagging_projection_without_progress_reports_a_stall_and_its_cause() {
         let stalled = tracker(STALL_THRESHOLD);
         stalled.observe_log_end(12);
         let message = stalled.stall_message().unwrap();
@@ -357,7 +357,7 @@ mod tests {
     }
 
     #[test]
-    fn who_has_nothing_to_do_does_not_stand_still() {
+    fn idle_projection_is_not_reported_as_stalled() {
         let idle = tracker(STALL_THRESHOLD);
         idle.observe_log_end(10);
         assert_eq!((idle.stall_message(), idle.lag()), (None, Some(0)));
@@ -366,7 +366,7 @@ mod tests {
     }
 
     #[test]
-    fn who_has_had_the_whole_log_is_caught_up_whatever_has_come_since() {
+    fn projection_that_caught_up_once_stays_caught_up_when_the_log_grows() {
         let other_is_faster = tracker(Duration::ZERO);
         other_is_faster.observe_log_end(12);
         assert!(!other_is_faster.has_caught_up(), "two are missing");

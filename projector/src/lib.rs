@@ -1,5 +1,8 @@
-//! Remembers: queue views and booking views, pure functions of the log. This
-//! crate decides nothing.
+//! The projector role: builds the queue, booking and other read views from the log, and delivers webhooks.
+//! Every view is a pure function of the log; this crate makes no business decisions.
+//!
+//! Start with [`projection`], the loop that follows a partition, and [`store`], the trait that each view's
+//! storage implements. [`queue`] and [`booking`] define the two main views.
 
 #![cfg_attr(test, allow(clippy::unwrap_used, clippy::expect_used, clippy::panic))]
 #![cfg_attr(not(feature = "servers"), allow(dead_code, unused_imports, reason = "the full build uses them"))]

@@ -25,7 +25,7 @@ pub(crate) async fn checkpoint_matches_log(
     if log.end(partition).await? < position {
         return Ok(false);
     }
-    // The last valid record is here, or later if some offsets have no record.
+    // The last valid record is at this offset, or later if the log has gaps in its offsets.
     let mut next = takeover.map_or(0, |takeover| takeover.offset.saturating_add(cursor.n));
     let mut replayed = takeover.is_none().then(Cursor::default);
     let mut reader = log.read(partition, next);
@@ -67,10 +67,11 @@ pub(crate) async fn is_truncated_at(
     Ok(matches!(event.as_deref(), Some(Event::WriterClaimed(_))))
 }
 
-/// The checkpoint in `log` after the events that a reader of another log had seen at `stale`.
+/// Returns the checkpoint in `log` just after the events that it shares with another log, which had been read
+/// up to `stale`.
 ///
-/// Waits while `log` is only a prefix of the other one: a restore may still be
-/// running, and what it appends is not new. `progress` gets the position read.
+/// Waits while `log` is only a prefix of the other one, because a restore may still be running and the
+/// records that it appends are not new. `progress` receives the position read so far.
 pub(crate) async fn find_divergence(
     log: &dyn Log,
     partition: Partition,
@@ -102,7 +103,7 @@ pub(crate) async fn find_divergence(
                 return Ok(at);
             }
             if at.cursor.tenure == stale.cursor.tenure {
-                // Everything up to here is shared, whatever the clocks said.
+                // Both logs share everything up to this record, regardless of timestamps.
                 first_new = None;
             } else if time > stale.takeover.map(|takeover| takeover.at) {
                 // The other log's earlier tenures had ended by the time of its last takeover.

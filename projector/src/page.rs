@@ -1,32 +1,32 @@
-//! Lists by pages, in the order of ids: what comes meanwhile moves nothing between them.
+//! Keyset pagination by id, so that concurrent inserts do not move rows between pages.
 
-/// Which page of a list is asked for.
+/// A request for one page of a list.
 #[derive(Debug, Clone, Copy)]
 pub struct Paging<Id> {
-    /// Behind this one; none: the first page.
+    /// The page starts after this id; `None` requests the first page.
     pub behind: Option<Id>,
-    /// So many at most.
+    /// The maximum number of rows in the page.
     pub limit: usize,
 }
 
 /// A page of a list.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Page<T> {
-    /// By id.
+    /// The page's rows, ordered by id.
     pub rows: Vec<T>,
-    /// How many the whole list has. Counted for the first page alone.
+    /// The number of rows in the whole list. Only counted for the first page.
     pub total: Option<u64>,
 }
 
 impl<Id> Paging<Id> {
-    /// The first `limit`.
+    /// Requests the first page, with at most `limit` rows.
     pub fn first(limit: usize) -> Self {
         Self { behind: None, limit }
     }
 }
 
 impl<Id: Ord + Copy> Paging<Id> {
-    /// This page of `all`, which come in any order. Never more than two pages are kept.
+    /// Selects this page from the unordered rows `all`, holding at most two pages in memory.
     pub(crate) fn select_page<T>(self, all: impl Iterator<Item = T>, id: impl Fn(&T) -> Id) -> Page<T> {
         let (mut rows, mut total, mut beyond) = (Vec::new(), 0, None);
         for row in all.filter(|row| self.behind.is_none_or(|last| id(row) > last)) {

@@ -1,6 +1,5 @@
-//! Connections to Postgres, and waiting for it by our own clock. A server that
-//! is gone without a word, as after a failover, ends no statement: its limits
-//! went with it, and the connection stays open for as long as the kernel likes.
+//! Postgres connection pools with client-side timeouts. A server that disappears silently, as in a failover,
+//! cannot enforce its own timeouts, and the connection stays open until the kernel gives up.
 
 use std::collections::HashSet;
 use std::io;
@@ -13,27 +12,26 @@ use tokio::time::timeout;
 use usher_reach::database::{Database, connect_options};
 use usher_reach::rotation::Rotating;
 
-/// How long one statement may take, a little more than the server allows.
+/// Client-side timeout for one statement, slightly longer than the server's.
 const STATEMENT_TIMEOUT: Duration = Duration::from_secs(35);
-/// How long a connection may take to show that it works before it is used: so
-/// short that several that are dead cost one caller nothing but time.
+/// Timeout for the ping before a connection is used. It is short so that a caller can discard several dead
+/// connections and still succeed.
 const ACQUIRE_PING_TIMEOUT: Duration = Duration::from_secs(2);
-/// The same after it was used: the server may still undo a transaction.
+/// Timeout for the ping after a connection was used, when the server may still be rolling back.
 const RELEASE_PING_TIMEOUT: Duration = Duration::from_secs(5);
 
-/// How often two connections are asked for their session, to see whether it is
-/// theirs: another client may come between them once.
+/// How many times two connections are asked for their backend process id to detect a pooler. Another client
+/// can distort a single probe.
 const SESSION_PROBES: usize = 3;
 const SESSION_PROBE_TIMEOUT: Duration = Duration::from_secs(10);
 
-/// No statement takes longer than half a minute. A transaction whose client is
-/// gone without a word holds up its successor no longer than a quarter of one.
+/// Limits statements to 30 seconds. A transaction whose client has disappeared blocks other clients for at
+/// most 15 seconds.
 const SET_TIMEOUTS_SQL: &str =
     "SET statement_timeout = '30s'; SET idle_in_transaction_session_timeout = '15s'";
 
-/// At most `connections` to the database that is reached as `server` says;
-/// connects when it is needed. A connection that does not answer is closed, and
-/// another takes its place.
+/// Creates a lazily connecting pool of at most `connections` connections to `server`. An unresponsive
+/// connection is closed and replaced.
 pub fn database(server: Rotating<PgConnectOptions>, connections: u32) -> Database {
     let pool = PgPoolOptions::new()
         .max_connections(connections)
@@ -41,22 +39,21 @@ pub fn database(server: Rotating<PgConnectOptions>, connections: u32) -> Databas
         .after_connect(|connection, _| {
             Box::pin(async move { sqlx::raw_sql(SET_TIMEOUTS_SQL).execute(connection).await.map(drop) })
         })
-        // The pool's own test waits for ever.
+        // The pool's built-in connection test has no timeout.
         .test_before_acquire(false)
         .before_acquire(|connection, _| Box::pin(responds_to_ping(connection, ACQUIRE_PING_TIMEOUT)))
         .after_release(|connection, _| Box::pin(responds_to_ping(connection, RELEASE_PING_TIMEOUT)));
     Database::new(server, pool)
 }
 
-/// The same for an address with everything in it.
+/// Like [`database`], but takes all connection options from `url`.
 pub fn pool(url: &str, connections: u32) -> Result<Database, Error> {
     Ok(database(Rotating::from(connect_options(url, "", "")?), connections))
 }
 
-/// Whether a pooler on the way gives several connections one session of the
-/// server, a transaction each: what one of them sets or prepares is then gone for
-/// it, and there for another. Takes two connections of the pool, since a pooler
-/// may have no session for more.
+/// Detects a transaction-mode pooler, which shares one server session between connections, so that settings
+/// and prepared statements get lost or leak to others. Uses only two connections, because the pooler may have
+/// no more sessions.
 pub async fn shares_sessions(database: &Database) -> Result<bool, Error> {
     if database.options().get_max_connections() < 2 {
         return Err(Error::Configuration("detecting a pooler requires two connections".into()));
@@ -75,7 +72,7 @@ pub async fn shares_sessions(database: &Database) -> Result<bool, Error> {
         .unwrap_or_else(|_| Err(timeout_error(SESSION_PROBE_TIMEOUT)))
 }
 
-/// Which session of the server answers. Nothing is prepared: that may fail.
+/// Returns the session's backend process id. Avoids a prepared statement, which may fail behind a pooler.
 async fn backend_pid(connection: &mut PgConnection) -> Result<String, Error> {
     sqlx::raw_sql("SELECT pg_backend_pid()::text").fetch_one(connection).await?.try_get(0)
 }
@@ -84,13 +81,13 @@ async fn responds_to_ping(connection: &mut PgConnection, within: Duration) -> Re
     Ok(matches!(timeout(within, connection.ping()).await, Ok(Ok(()))))
 }
 
-/// What is said of a server that did not answer within so long.
+/// Builds the error for a server that did not respond within `waited`.
 pub(crate) fn timeout_error(waited: Duration) -> Error {
     let message = format!("no response within {} s", waited.as_secs());
     Error::Io(io::Error::new(io::ErrorKind::TimedOut, message))
 }
 
-/// Waits for what one statement does, and gives it up when that takes too long.
+/// Awaits one statement, and fails after `STATEMENT_TIMEOUT`.
 pub(crate) async fn with_statement_timeout<T, E>(
     operation: impl Future<Output = Result<T, E>>,
     map_error: impl FnOnce(Error) -> E,

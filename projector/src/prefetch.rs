@@ -1,5 +1,5 @@
-//! Reads and judges the log beside the view that applies it, one step ahead:
-//! a rebuild keeps the store and this process busy at the same time.
+//! Reads and validates the next batch of the log while the view applies the current one, so that a rebuild
+//! keeps both the store and this process busy.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -13,24 +13,23 @@ use usher_log::{Log, Partition, ReadError};
 use crate::store::{Checkpoint, Store};
 use crate::validation::{ValidatedBatch, validate_records_ignoring};
 
-/// The most records of one step.
 const MAX_BATCH_RECORDS: usize = 4_096;
-/// Steps that wait to be applied, beside the one that is applied.
+/// Number of batches that may wait while another is being applied.
 const MAX_PREFETCHED_BATCHES: usize = 1;
 
-/// A read of fewer records is followed by a pause: a step costs something however small it is.
+/// A read of fewer records is followed by a pause, because every batch has a fixed cost in the store.
 const SMALL_READ_RECORDS: usize = 512;
-/// The pause after few records that the view ignored. Without it, a flood of joins would cost
-/// the booking view hundreds of transactions a second that only move its checkpoint.
+/// Pause after a small read of events that the view ignores. Without it, a flood of joins would cost the
+/// booking view hundreds of transactions a second that only move its checkpoint.
 const IGNORED_EVENTS_DELAY: Duration = Duration::from_millis(20);
 
-/// Some records, and the step that they make.
+/// Raw log records and the result of validating them.
 pub(crate) struct PrefetchedBatch {
     pub(crate) records: Vec<StoredRecord>,
     pub(crate) validated: ValidatedBatch,
 }
 
-/// The steps of one partition from a checkpoint on. Dropped, it reads no more.
+/// Reads one partition in batches from a checkpoint, in a background task that stops on drop.
 pub(crate) struct Prefetcher {
     steps: mpsc::Receiver<Result<PrefetchedBatch, ReadError>>,
     _reading: AbortOnDropHandle<()>,
@@ -49,8 +48,7 @@ impl Prefetcher {
         Self { steps, _reading: AbortOnDropHandle::new(tokio::spawn(reading)) }
     }
 
-    /// The next step, as soon as there is one. After an error, or a step with
-    /// poison, none comes any more.
+    /// Waits for the next batch. No batch follows an error or a batch with an undecodable record.
     pub(crate) async fn next(&mut self) -> Result<PrefetchedBatch, ReadError> {
         let ended = || Err(ReadError::Retryable("the log reader has stopped".to_owned()));
         self.steps.recv().await.unwrap_or_else(ended)

@@ -1,8 +1,8 @@
-//! How far projections are behind the log, as operators see it.
+//! Projection lag, as reported to operators.
 //!
-//! Who answers queries does not know the log. So a projector keeps, beside
-//! the checkpoints of each projection, where the log ended when it last looked.
-//! A projector that is gone is told by how long ago that was.
+//! The query role has no access to the log, so the projector stores the log's last observed end offsets next
+//! to each projection's checkpoints. The age of that observation shows whether the projector is still
+//! running.
 
 #[cfg(feature = "servers")]
 mod stored;
@@ -27,47 +27,47 @@ pub use crate::deprecated::Kept;
 pub use crate::deprecated::progress::*;
 use crate::store::{Store, ViewError};
 
-/// How often a projector looks where the log ends.
+/// How often a projector reads the log's end offsets.
 const END_POLL_INTERVAL: Duration = Duration::from_secs(1);
 /// A store that hangs delays the next write to the others by no more than this.
 const WRITE_TIMEOUT: Duration = Duration::from_secs(3);
 
-/// Where each partition of the log ended.
+/// The end offsets of all log partitions at one time.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct EndOffsets {
-    /// By partition: the offset that comes next.
+    /// The next offset to be written, indexed by partition.
     pub offsets: Vec<Offset>,
-    /// When a projector looked.
+    /// When a projector read the offsets.
     pub at: Timestamp,
 }
 
-/// Where one partition of the log ended.
+/// The end offset of one log partition at one time.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct EndOffset {
-    /// The offset that comes next.
+    /// The next offset to be written.
     pub offset: Offset,
-    /// When a projector looked.
+    /// When a projector read the offset.
     pub at: Timestamp,
 }
 
-/// How far one projection of a partition is.
+/// The progress of one projection of a partition.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Progress {
-    /// Which projection, e.g. `queue`.
+    /// The projection's name, e.g. `queue`.
     pub projection: String,
-    /// The next offset that it applies.
+    /// The next offset that the projection will apply.
     pub position: Offset,
-    /// What its projector knows of the log; none when none ever ran.
+    /// The log's end as last observed by the projector; `None` if no projector has ever run.
     pub end: Option<EndOffset>,
 }
 
-/// Who tells how far projections are.
+/// Reads the progress of projections.
 #[async_trait]
 pub trait ProgressReader: Send + Sync + 'static {
-    /// How far each projection of `partition` is.
+    /// Returns the progress of each projection of `partition`.
     async fn progress(&self, partition: Partition) -> Result<Vec<Progress>, ViewError>;
 
-    /// The same for at least the queue view, without depending on the other views' store.
+    /// Returns the progress of at least the queue view, without depending on the other views' store.
     async fn queue_progress(&self, partition: Partition) -> Result<Vec<Progress>, ViewError> {
         self.progress(partition).await
     }
@@ -78,8 +78,8 @@ pub trait ProgressReader: Send + Sync + 'static {
     }
 }
 
-/// Looks where the log ends, and keeps it with each of `stores`, until told
-/// to stop. Not a projection's own work: one that stands still is behind too.
+/// Polls the log's end offsets and saves them in each of `stores` until `stop` is cancelled. Runs apart from
+/// the projections, so that a stalled projection's lag keeps growing.
 pub async fn record_end_offsets(
     log: Arc<dyn Log>,
     partitions: u32,
@@ -105,11 +105,11 @@ pub async fn record_end_offsets(
     }
 }
 
-/// Of projections that run in this process, beside the log itself.
+/// Reads the progress of projections that run in the same process as the log.
 pub struct InProcessProgress {
-    /// What they follow.
+    /// The log that the projections read.
     pub log: Arc<dyn Log>,
-    /// Their stores.
+    /// The projections' stores.
     pub stores: Vec<Arc<dyn Store>>,
 }
 
@@ -117,7 +117,7 @@ pub struct InProcessProgress {
 impl ProgressReader for InProcessProgress {
     async fn progress(&self, partition: Partition) -> Result<Vec<Progress>, ViewError> {
         let unreadable = |reason: String| ViewError { view: "projections' progress", reason };
-        // The positions first: none of them is beyond an end that is read later.
+        // Read the positions before the end offset, so that no position exceeds it.
         let mut progress = Vec::with_capacity(self.stores.len());
         for store in &self.stores {
             let position = store.position(partition).await.map_err(|error| unreadable(error.to_string()))?;

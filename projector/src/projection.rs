@@ -28,14 +28,14 @@ pub use crate::admin::{ProjectionStatus, inspect, resume, skip};
 pub use crate::announcer::Announcer;
 pub use crate::deprecated::projection::*;
 
-/// How long to wait after something could not be reached: at first, at most.
+/// Initial and maximum delay between retries while the log or store is unavailable.
 const RETRY_DELAY_RANGE: Backoff =
     Backoff::new(Duration::from_millis(100), Duration::from_secs(5)).with_jitter(0.5, 1.5);
-/// How often a stopped projection looks whether it may go on, and an idle one
-/// whether the store still is where it was.
+/// How often a halted projection checks whether it was resumed, and an idle one whether its stored checkpoint
+/// has changed.
 const STORE_POLL_INTERVAL: Duration = Duration::from_secs(1);
 
-/// What a9d1706 gives as the reason where it meets an event of a newer build.
+/// The halt reason that build a9d1706 stores when it reads an event written by a newer build.
 const LEGACY_UNKNOWN_EVENT_REASON: &str = "unknown event";
 
 /// All projections of this process.
@@ -73,7 +73,7 @@ impl Projections {
         projections
     }
 
-    /// Starts the loops of one more store.
+    /// Starts the projection loops for an additional store.
     pub fn add(&self, store: &Arc<dyn Store>) {
         let failing_partitions = Arc::new(AtomicUsize::new(0));
         for partition in 0..self.partitions {
@@ -93,41 +93,40 @@ impl Projections {
         }
     }
 
-    /// Projects only `partitions` from now on, and reports only on them. Until this
-    /// is called, all are projected. A step under way is finished first.
+    /// Restricts projecting and reporting to `partitions`. Until this is called, all partitions are
+    /// projected. A batch in progress is finished first.
     pub fn assign(&self, partitions: &BTreeSet<Partition>) {
         self.trackers.lock().iter().for_each(|tracker| tracker.assign(partitions));
     }
 
-    /// Whether every view that goes on has once had all that was in the log.
+    /// Whether every projection that has not halted has reached the end of the log at least once.
     pub fn caught_up(&self) -> bool {
         self.trackers.lock().iter().all(|tracker| tracker.has_caught_up() || tracker.halt_reason().is_some())
     }
 
-    /// How many records the view that has the most to do is behind the log, as
-    /// far as is known.
+    /// Returns the largest known lag of any projection, in records.
     pub fn max_lag(&self) -> u64 {
         self.trackers.lock().iter().filter_map(|tracker| tracker.lag()).max().unwrap_or(0)
     }
 
-    /// Which projections stand still until somebody acts, and why.
+    /// Describes each projection that has halted until an operator intervenes.
     pub fn stopped(&self) -> Vec<String> {
         self.trackers.lock().iter().filter_map(|tracker| tracker.halt_reason()).collect()
     }
 
-    /// Which projections have not moved for a while, though there is something
-    /// to do, and why. They go on by themselves as soon as they can.
+    /// Describes each projection that lags and has made no recent progress. These recover without
+    /// intervention.
     pub fn stalled(&self) -> Vec<String> {
         self.trackers.lock().iter().filter_map(|tracker| tracker.stall_message()).collect()
     }
 
-    /// Which projections are deliberately waiting for a stampede to pass.
+    /// Describes each projection that is deliberately waiting for a stampede to pass.
     pub fn deferred(&self) -> Vec<String> {
         self.trackers.lock().iter().filter_map(|tracker| tracker.deferral_message()).collect()
     }
 
-    /// Ends all loops; a step under way is finished first. A step is never
-    /// dropped half way: a database connection would keep its transaction.
+    /// Stops all loops after their current batch. A batch is never cancelled halfway, because that would
+    /// leave a database transaction open.
     pub async fn stop(self) {
         self.stop.cancel();
         self.tasks.close();
@@ -142,24 +141,24 @@ struct Projection {
     announcer: Announcer,
     stop: CancellationToken,
     partition: Partition,
-    /// How many the log has.
+    /// The log's partition count.
     partitions: u32,
     tracker: Arc<LagTracker>,
-    /// How many partitions of this projection cannot be updated.
+    /// Number of this projection's partitions that currently cannot be updated.
     failing_partitions: Arc<AtomicUsize>,
 }
 
-/// Why a round ended.
+/// Why a projection's loop was interrupted.
 enum Interruption {
-    /// The stored checkpoint is another than thought: read it again.
+    /// The stored checkpoint differs from the expected one and must be read again.
     CheckpointMismatch,
-    /// Something is away.
+    /// The log or the store is temporarily unavailable.
     Unavailable(String),
-    /// The log cannot be read from here, now or later.
+    /// The log permanently cannot be read from this position.
     Unreadable(String),
     /// A record cannot be applied.
     Poison(Box<StoredRecord>, String),
-    /// Told to stop.
+    /// The process is shutting down, or the partition was revoked.
     Cancelled,
 }
 
@@ -190,8 +189,7 @@ enum HaltError {
     Store(#[from] StoreError),
 }
 
-/// An outage is told once, at its start and at its end, however often it is
-/// tried in between.
+/// Retry state of an outage, so that only its start and end are logged rather than every attempt.
 #[derive(Default)]
 struct Outage {
     logged: bool,
@@ -206,7 +204,7 @@ impl Outage {
         std::mem::take(&mut self.logged)
     }
 
-    /// How long to wait before the next attempt.
+    /// Returns the next retry delay, with exponential backoff and jitter.
     fn wait(&mut self) -> Duration {
         let wait = RETRY_DELAY_RANGE.jittered(self.failures, rand::random());
         self.failures = self.failures.saturating_add(1);
@@ -241,7 +239,8 @@ impl Projection {
                     self.report_halt(&reason);
                     self.back_off(&mut outage, &reason).await;
                 }
-                // Where the store was emptied, no record fits until it is filled again.
+                // Retry once before halting: if the store was emptied, every record fails until the view is
+                // rebuilt.
                 Interruption::Poison(record, _)
                     if suspected.replace(record.offset) != Some(record.offset) => {}
                 Interruption::Poison(record, reason) => {
@@ -256,8 +255,8 @@ impl Projection {
         }
     }
 
-    /// Another projector was faster, or the store went back: both are fine
-    /// once, and twice without a step in between is worth a pause.
+    /// Handles a checkpoint changed by another projector or by a store rollback. Backs off if that happens
+    /// twice without a successful batch in between.
     async fn handle_checkpoint_mismatch(&self, outage: &mut Outage) {
         metrics::counter!("usher_projection_refused_total", &self.labels()).increment(1);
         let (projection, partition) = (self.store.projection(), self.partition);
@@ -271,7 +270,7 @@ impl Projection {
         self.tracker.record_error(reason);
         if !outage.logged {
             let (projection, partition) = (self.store.projection(), self.partition);
-            // What is away is away for all partitions: the first one says so.
+            // An outage affects all partitions, so only the first one logs a warning.
             if self.failing_partitions.fetch_add(1, Ordering::Relaxed) == 0 {
                 warn!(projection, partition, reason, "the view cannot be updated; retrying");
             } else {
@@ -282,12 +281,12 @@ impl Projection {
         self.pause(outage.wait()).await;
     }
 
-    /// Waits, unless told to stop.
+    /// Sleeps for `wait`, or until the projection is cancelled.
     async fn pause(&self, wait: Duration) {
         self.stop.run_until_cancelled(tokio::time::sleep(wait)).await;
     }
 
-    /// Reads the checkpoint, then applies what follows until something is wrong.
+    /// Reads the checkpoint, then applies batches until an error or cancellation.
     async fn run_until_interrupted(&self, outage: &mut Outage) -> Interruption {
         match self.follow_log(outage).await {
             Ok(never) => match never {},
@@ -330,7 +329,7 @@ impl Projection {
         }
     }
 
-    /// The stored checkpoint, once the projection is not stopped.
+    /// Waits while the projection is halted, then returns the stored checkpoint.
     async fn load_checkpoint(&self) -> Result<Checkpoint, Interruption> {
         let mut logged = false;
         while let Some(stop) = self.store.stopped(self.partition).await? {
@@ -360,9 +359,8 @@ impl Projection {
         Ok(self.store.recover(self.partition).await?)
     }
 
-    /// Whether the projection had stopped for what is no hindrance here: an event
-    /// that the build of then did not know, or a record that somebody else has
-    /// applied meanwhile.
+    /// Whether a stored halt no longer applies: an older build halted on an event that it did not know, or
+    /// another projector has applied the record since.
     async fn is_obsolete(&self, stop: &Halt) -> Result<bool, StoreError> {
         let is_unknown_event = stop.reason.contains(LEGACY_UNKNOWN_EVENT_REASON);
         Ok(is_unknown_event || self.store.position(self.partition).await? > stop.offset)
@@ -380,7 +378,7 @@ impl Projection {
         }
     }
 
-    /// A store that lost its last second is noticed also when nothing comes.
+    /// Detects, while no records arrive, that the store has lost its latest writes.
     async fn check_stored_position(&self, checkpoint: &Checkpoint) -> Result<(), Interruption> {
         let stored = self.store.position(self.partition).await?;
         if stored == checkpoint.position { Ok(()) } else { Err(Interruption::CheckpointMismatch) }
@@ -405,7 +403,8 @@ impl Projection {
             }
         }
         let Some((offset, reason)) = poison else {
-            // Nothing is noted in the store: a newer projector beside this one goes on there.
+            // Do not store a halt for an unknown event, because a newer projector sharing the store can
+            // continue.
             let unreadable =
                 |(offset, reason)| Err(Interruption::Unreadable(format!("offset {offset}: {reason}")));
             return newer.map_or(Ok(()), unreadable);
@@ -416,8 +415,8 @@ impl Projection {
         }))
     }
 
-    /// Applies what precedes a poison event in its batch, so that the
-    /// projection stands exactly before it.
+    /// Applies the events that precede a poison event in its batch, so that the checkpoint is exactly at that
+    /// event.
     async fn apply_before(&self, batch: &Batch, offset: Offset) -> Result<(), Interruption> {
         let stored = self.store.checkpoint(self.partition).await?;
         if let Some(part) = batch.between(stored, offset) {
@@ -445,7 +444,7 @@ impl Projection {
         }
     }
 
-    /// Stops loudly: copies the record to the dead letters, and keeps why.
+    /// Halts the projection: logs an error, dead-letters the record and stores the reason.
     async fn halt(&self, record: StoredRecord, reason: String, outage: &Outage) -> Result<(), HaltError> {
         let (projection, partition) = (self.store.projection(), self.partition);
         let stop = Halt { offset: record.offset, reason: reason.clone(), at: Timestamp::now() };

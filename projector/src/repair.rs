@@ -15,10 +15,10 @@ use crate::store::{Checkpoint, StoreError};
 /// How often readers poll [`Rebuild::generations`].
 pub const POLL_INTERVAL: Duration = Duration::from_millis(250);
 
-/// What a store does about a checkpoint of another log.
+/// How a store is repaired when its checkpoint belongs to another log.
 #[derive(Clone, Copy)]
 pub enum Repair<'a> {
-    /// Nothing: the store is in memory and checks its snapshots when it loads them.
+    /// No repair is needed: the store is in memory and verifies its snapshots when it loads them.
     NotNeeded,
     /// A view is cleared and built again.
     Rebuild(&'a dyn Rebuild),
@@ -26,19 +26,20 @@ pub enum Repair<'a> {
     Rewind(&'a dyn Rewind),
 }
 
-/// Which build of a view's partition a store holds.
+/// Identifies one build of a view's partition; each rebuild starts a new generation.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub struct Generation {
-    /// Changes with every [`Rebuild::clear`]; cached answers are invalid then.
+    /// Changes with every [`Rebuild::clear`], which invalidates cached responses.
     pub id: Option<Uuid>,
-    /// The view must not be served.
+    /// Whether the view is being rebuilt and must not be served.
     pub rebuilding: bool,
 }
 
-/// A persistent view. `partitions` is the log's partition count.
+/// A persistent view that can be cleared and rebuilt from the log. In its methods, `partitions` is the log's
+/// partition count.
 #[async_trait]
 pub trait Rebuild: Send + Sync {
-    /// The checkpoint after the newest record that left a trace in the view.
+    /// Returns the checkpoint after the newest record that affected the view's data.
     async fn furthest(&self, partition: Partition, partitions: u32) -> Result<Checkpoint, StoreError>;
 
     /// The generation of each partition, in order.
@@ -47,8 +48,8 @@ pub trait Rebuild: Send + Sync {
     /// Sets [`Generation::rebuilding`], if the stored checkpoint is `at`.
     async fn mark(&self, partition: Partition, at: Checkpoint, rebuilding: bool) -> Result<(), StoreError>;
 
-    /// Deletes the partition's data and checkpoint, if [`Self::furthest`] is `stale`.
-    /// A stop is deleted too, unless the view had applied nothing.
+    /// Deletes the partition's data and checkpoint, if [`Self::furthest`] equals `stale`. A stored halt is
+    /// deleted too, unless the view had applied nothing.
     async fn clear(&self, partition: Partition, partitions: u32, stale: Checkpoint)
     -> Result<(), StoreError>;
 }
@@ -56,10 +57,10 @@ pub trait Rebuild: Send + Sync {
 /// A store with state that the log cannot rebuild.
 #[async_trait]
 pub trait Rewind: Send + Sync {
-    /// The stored checkpoint. One that was dropped with the views is put back first.
+    /// Returns the stored checkpoint, first restoring it if it was deleted together with the views.
     async fn reinstate(&self, partition: Partition) -> Result<Checkpoint, StoreError>;
 
-    /// Moves the checkpoint from `stale` to `to`, and deletes the partition's stop.
+    /// Moves the checkpoint from `stale` to `to`, and deletes the partition's stored halt.
     async fn rewind(
         &self,
         partition: Partition,

@@ -1,4 +1,4 @@
-//! What the projections need of a store.
+//! The [`Store`] trait, through which projections write views, and its batch, checkpoint and error types.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -17,31 +17,32 @@ pub use crate::deprecated::store::*;
 use crate::progress::EndOffsets;
 use crate::repair::Repair;
 
-/// How many acts [`Store::acts`] lists at most.
+/// The maximum number of operator actions that [`Store::acts`] returns.
 pub const MAX_LISTED_OPERATOR_ACTIONS: usize = 100;
 /// The default of [`Store::step_interval`].
 pub(crate) const STEP_INTERVAL: Duration = Duration::from_millis(2);
 
-/// The newest takeover of a partition: what raises deadlines given before it.
+/// The latest time a new writer took over a partition. A takeover extends deadlines that were set before it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize)]
 pub struct Takeover {
-    /// Where it stands.
+    /// The offset of the takeover record.
     pub offset: Offset,
     /// The writer's time, or that of an earlier takeover if that was later.
     pub at: Timestamp,
 }
 
-/// A deadline with the offset of the event that gave it.
+/// A deadline, with the offset of the event that set it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize)]
 pub struct Deadline {
-    /// As the event lists it.
+    /// The deadline as stated in the event, before any takeover extends it.
     pub at: Timestamp,
-    /// Where that event stands.
+    /// The offset of the event that set the deadline.
     pub given: Offset,
 }
 
 impl Deadline {
-    /// When it falls, given the partition's newest takeover.
+    /// Returns the deadline, extended by the grace period if the partition's latest takeover came after it
+    /// was set.
     pub fn effective_at(self, takeover: Option<Takeover>) -> Timestamp {
         match takeover {
             Some(takeover) if self.given < takeover.offset => {
@@ -52,42 +53,41 @@ impl Deadline {
     }
 }
 
-/// How far a projection of one partition is: stored with the view, in the
-/// same atomic step.
+/// How far a projection has applied one partition. Stored atomically with the view's data.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize)]
 pub struct Checkpoint {
     /// The next offset to apply.
     pub position: Offset,
-    /// Which records count next.
+    /// Fencing state that determines which of the following records are valid.
     pub cursor: Cursor,
-    /// The newest takeover. Stores have it under the name that it had first.
+    /// The latest takeover. Serialised as `claim`, for compatibility with stored checkpoints.
     #[serde(rename = "claim")]
     pub takeover: Option<Takeover>,
 }
 
-/// A valid event with where it stands.
+/// A valid event and its position in the log.
 #[derive(Debug, Clone, PartialEq)]
 pub struct PositionedEvent {
-    /// Its offset.
+    /// The event's offset in its partition.
     pub offset: Offset,
-    /// Whose it is.
+    /// The opening that the event belongs to.
     pub opening: OpeningId,
-    /// What happened.
+    /// The decoded event.
     pub event: Arc<Event>,
-    /// The name of the operator's key that caused it, if one did, and behind a space
-    /// why.
+    /// If an operator caused the event, the name of their key, optionally followed by a space and their
+    /// reason.
     pub operator: Option<Box<str>>,
-    /// The checkpoint right before it.
+    /// The checkpoint immediately before the event.
     pub before: Checkpoint,
 }
 
 impl PositionedEvent {
-    /// The name of the staff's key that caused it, and the reason given, which may be empty.
+    /// Returns the key name of the operator who caused the event, and their reason, which may be empty.
     pub(crate) fn operator_and_reason(&self) -> Option<(&str, &str)> {
         self.operator.as_deref().map(|actor| actor.split_once(' ').unwrap_or((actor, "")))
     }
 
-    /// The event's ledger entries. Of their actors, projections know only staff.
+    /// Returns the event's ledger entries. The actor is only filled in for operators.
     pub(crate) fn ledger(&self) -> Vec<Entry<'_>> {
         let staff = self.operator_and_reason().map(|(name, reason)| ActorHeader {
             kind: "operator",
@@ -97,28 +97,28 @@ impl PositionedEvent {
         ledger::entries(&self.event, staff)
     }
 
-    /// The checkpoint right after it.
+    /// Returns the checkpoint immediately after the event.
     pub fn checkpoint_after(&self) -> Checkpoint {
         let cursor = Cursor { n: self.before.cursor.n + 1, ..self.before.cursor };
         Checkpoint { position: self.offset + 1, cursor, takeover: self.before.takeover }
     }
 }
 
-/// One atomic step of a projection.
+/// Events that a store applies atomically, together with the new checkpoint.
 #[derive(Debug, Clone)]
 pub struct Batch {
-    /// The partition.
+    /// The partition that the events come from.
     pub partition: Partition,
-    /// The checkpoint that it follows; the store refuses another.
+    /// The checkpoint before the batch. The store refuses the batch if its checkpoint differs.
     pub follows: Checkpoint,
-    /// The checkpoint after it.
+    /// The checkpoint after the batch.
     pub to: Checkpoint,
-    /// The events between, in order. Those that the view ignores may be missing.
+    /// The events between the two checkpoints, in order. Events that the view ignores may be missing.
     pub events: Vec<PositionedEvent>,
 }
 
 impl Batch {
-    /// The same as a batch for each event, to find the one that is poison.
+    /// Splits the batch into one batch per event, to isolate a poison event.
     pub fn split_per_event(&self) -> Vec<Self> {
         let nexts = self.events.iter().skip(1).map(|next| next.before).chain([self.to]);
         let mut follows = self.follows;
@@ -130,8 +130,8 @@ impl Batch {
         self.events.iter().zip(nexts).map(single).collect()
     }
 
-    /// What is left of the batch from `follows` up to, not including, the
-    /// event at `offset`; none when that is nothing.
+    /// Returns the part of the batch from `follows` up to, but excluding, the event at `offset`; `None` if
+    /// that part is empty.
     pub fn between(&self, follows: Checkpoint, offset: Offset) -> Option<Self> {
         let end = self.events.iter().find(|located| located.offset == offset)?.before;
         let within = follows.position >= self.follows.position && follows.position < end.position;
@@ -146,68 +146,68 @@ impl Batch {
     }
 }
 
-/// Why a projection stands still.
+/// Where and why a projection has halted.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
 #[error("stopped at offset {offset}: {reason}")]
 pub struct Halt {
-    /// The record that cannot be applied.
+    /// The offset of the record that cannot be applied.
     pub offset: Offset,
-    /// Why.
+    /// Why the record cannot be applied.
     pub reason: String,
-    /// Since when.
+    /// When the projection halted.
     pub at: Timestamp,
 }
 
-/// A step over a record that is not applied.
+/// A checkpoint change that skips one record without applying it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Skip {
     /// The checkpoint before the record.
     pub follows: Checkpoint,
-    /// The checkpoint after it.
+    /// The checkpoint after the record.
     pub to: Checkpoint,
 }
 
-/// What an operator did about a stop.
+/// An operator's action on a halted projection.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct OperatorAction {
-    /// `resume` or `skip`.
+    /// The action: `resume` or `skip`.
     pub what: String,
-    /// About which record.
+    /// The offset of the record at which the projection had halted.
     pub offset: Offset,
-    /// Who.
+    /// The operator's name.
     pub by: String,
-    /// Why.
+    /// The reason that the operator gave.
     pub reason: String,
-    /// When.
+    /// When the operator acted.
     pub at: Timestamp,
 }
 
-/// Why a store did not do it.
+/// Why a store operation failed.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum StoreError {
-    /// The stored checkpoint is another than the step follows: read it again.
+    /// The stored checkpoint differs from the expected one; the caller should read it again.
     #[error("the stored checkpoint differs from the expected one")]
     Refused,
-    /// The store cannot be reached now.
+    /// The store is temporarily unreachable; the caller should retry.
     #[error("the store cannot be reached: {0}")]
     Unavailable(String),
-    /// The event cannot be applied: poison.
+    /// The batch contains a poison event, which the view cannot apply.
     #[error("the event at offset {offset} cannot be applied: {reason}")]
     Poison {
-        /// Where it stands.
+        /// The event's offset.
         offset: Offset,
-        /// Why.
+        /// Why the event cannot be applied.
         reason: String,
     },
 }
 
-/// A view's store, as a projection writes it.
+/// The write side of a view's storage, used by its projection.
 #[async_trait]
 pub trait Store: Send + Sync + 'static {
     /// The projection's name, e.g. `queue`.
     fn projection(&self) -> &'static str;
 
-    /// The shortest time between steps while few records arrive. Not zero.
+    /// The minimum time between batches while few records arrive. Must not be zero.
     fn step_interval(&self) -> Duration {
         STEP_INTERVAL
     }
@@ -223,16 +223,17 @@ pub trait Store: Send + Sync + 'static {
         false
     }
 
-    /// Tells the view's readers that `partition` is deferred. The note lapses unless it is repeated every second.
+    /// Notifies the view's readers that `partition` is deferred. The mark expires unless it is renewed every
+    /// second.
     async fn note_deferred(&self, _: Partition) -> Result<(), StoreError> {
         Ok(())
     }
 
-    /// How far `partition` is.
+    /// Returns the stored checkpoint of `partition`.
     async fn checkpoint(&self, partition: Partition) -> Result<Checkpoint, StoreError>;
 
-    /// The checkpoint to go on from. A store that lost a part of itself goes back
-    /// to before that part first.
+    /// Returns the checkpoint to resume from. A store that lost part of its data first rewinds to before that
+    /// data.
     async fn recover(&self, partition: Partition) -> Result<Checkpoint, StoreError> {
         self.checkpoint(partition).await
     }
@@ -242,33 +243,33 @@ pub trait Store: Send + Sync + 'static {
         Repair::NotNeeded
     }
 
-    /// How far `partition` is, to notice that the store went back. Cheap.
+    /// Cheaply returns the stored position of `partition`, to detect that the store was rolled back.
     async fn position(&self, partition: Partition) -> Result<Offset, StoreError> {
         Ok(self.checkpoint(partition).await?.position)
     }
 
-    /// Applies a step with its checkpoint. A step in which an event is poison is
-    /// applied up to that event, or not at all.
+    /// Applies a batch and stores its checkpoint atomically. A batch with a poison event is applied up to
+    /// that event, or not at all.
     async fn apply(&self, batch: &Batch) -> Result<(), StoreError>;
 
-    /// Background work that runs beside a partition's projection, and is dropped with it.
+    /// Runs background maintenance alongside a partition's projection. The future is dropped when the
+    /// projection stops.
     async fn maintain(&self, _: &dyn Log, _: Partition) {}
 
-    /// Keeps, beside the checkpoints, where the log ends, for those who cannot ask
-    /// the log. In a process that has both, nobody needs it.
+    /// Stores the log's end offsets next to the checkpoints, for processes without access to the log.
+    /// In-memory stores do not need this.
     async fn keep_ends(&self, _: &EndOffsets) -> Result<(), StoreError> {
         Ok(())
     }
 
-    /// Keeps that the projection stopped, over restarts.
+    /// Records that the projection has halted. Persistent stores retain this across restarts.
     async fn stop(&self, partition: Partition, stop: &Halt) -> Result<(), StoreError>;
 
-    /// Whether the projection has stopped, and why.
+    /// Returns where and why the projection has halted, if it has.
     async fn stopped(&self, partition: Partition) -> Result<Option<Halt>, StoreError>;
 
-    /// Lets a projection that stopped at the act's offset go on: where it
-    /// was, or with the step of a skip. Refused when it did not stop there,
-    /// or is not where the skip follows. The act is kept.
+    /// Resumes a projection that halted at the action's offset, optionally skipping the record, and stores
+    /// the action. Refused if it did not halt there, or if its checkpoint is not the one that `skip` follows.
     async fn go_on(
         &self,
         partition: Partition,
@@ -276,16 +277,16 @@ pub trait Store: Send + Sync + 'static {
         act: &OperatorAction,
     ) -> Result<(), StoreError>;
 
-    /// What operators did about stops, newest first.
+    /// Returns operators' resume and skip actions, newest first.
     async fn acts(&self, partition: Partition) -> Result<Vec<OperatorAction>, StoreError>;
 }
 
-/// Something in a view changed: what was cached of it is old.
+/// A notification that a view changed, which invalidates cached reads of it.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ViewChange {
-    /// The partition.
+    /// The partition whose view changed.
     pub partition: Partition,
-    /// Its position now.
+    /// The view's new position.
     pub position: Offset,
     /// The openings that changed.
     pub openings: Vec<OpeningId>,
@@ -295,25 +296,25 @@ pub struct ViewChange {
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 #[error("{view} cannot be read: {reason}")]
 pub struct ViewError {
-    /// Which view.
+    /// The name of the view.
     pub view: &'static str,
-    /// Why.
+    /// A description of the underlying failure.
     pub reason: String,
 }
 
-/// An answer with the position of the opening's partition that it is true of.
+/// A value read from a view, with the log position at which it was read.
 #[derive(Debug, Clone, PartialEq)]
 pub struct AsOf<T> {
-    /// The next offset: everything before is in the answer.
+    /// The next offset to apply. The value reflects all earlier records.
     pub position: Offset,
     /// The partition's newest takeover.
     pub takeover: Option<Takeover>,
-    /// The answer.
+    /// The value that was read.
     pub value: T,
 }
 
 impl<T> AsOf<T> {
-    /// The same position with another value.
+    /// Transforms the value and retains the position.
     pub fn map<U>(self, map: impl FnOnce(T) -> U) -> AsOf<U> {
         AsOf { position: self.position, takeover: self.takeover, value: map(self.value) }
     }
@@ -323,9 +324,9 @@ impl<T> AsOf<T> {
 mod tests {
     use super::*;
 
-    /// The outbox of `serve` and Redis have such ones.
+    /// Redis and the outbox of `usher serve` contain checkpoints in this format.
     #[test]
-    fn a_checkpoint_reads_as_the_first_release_kept_it() {
+    fn checkpoint_json_from_the_first_release_round_trips() {
         let stored_json =
             r#"{"position":9,"cursor":{"tenure":7,"n":2,"open":true},"claim":{"offset":6,"at":1000}}"#;
         let read: Checkpoint = serde_json::from_str(stored_json).unwrap();

@@ -1,5 +1,4 @@
-//! Views in Postgres as projections write them: each step in one transaction
-//! with its checkpoint.
+//! Implements `Store` for views in Postgres. Each batch is written in one transaction with its checkpoint.
 
 use std::time::Duration;
 
@@ -17,7 +16,7 @@ use crate::store::{Batch, Checkpoint, Halt, OperatorAction, STEP_INTERVAL, Skip,
 #[derive(Debug)]
 pub(crate) enum TableWriteError {
     Database(sqlx::Error),
-    /// A row that an event changes is not there.
+    /// A row that an event must update does not exist.
     Missing(String),
 }
 
@@ -45,18 +44,19 @@ pub(crate) trait Tables: Send + Sync + 'static {
     /// See [`Store::is_deferrable`].
     const IS_DEFERRABLE: bool = false;
 
-    /// Where the view's checkpoints are.
+    /// Returns the view's checkpoint storage.
     fn checkpoints(&self) -> &Checkpoints;
 
-    /// Writes what `batch` says; the transaction is the caller's.
+    /// Writes the batch's rows within the caller's transaction.
     async fn write_in_transaction(
         &self,
         connection: &mut PgConnection,
         batch: &Batch,
     ) -> Result<(), TableWriteError>;
 
-    /// Like [`Self::write`], but may assume that rows which are normally new do not exist: `ON CONFLICT` doubles
-    /// the cost of an insert. After a unique violation, the step is rolled back and repeated with [`Self::write`].
+    /// Like [`Self::write_in_transaction`], but may assume that rows which are normally new do not exist, because
+    /// `ON CONFLICT` doubles the cost of an insert. After a unique violation, the batch is rolled back and
+    /// repeated with [`Self::write_in_transaction`].
     async fn write_optimistically(
         &self,
         connection: &mut PgConnection,
@@ -70,13 +70,14 @@ pub(crate) trait Tables: Send + Sync + 'static {
         Repair::Rebuild(self.checkpoints())
     }
 
-    /// Notes how far the log is, for views that say so.
+    /// Stores the log's end offsets, for views that expose their own lag.
     async fn save_end_offsets(&self, _: &EndOffsets) -> Result<(), StoreError> {
         Ok(())
     }
 }
 
-/// The step interval of views that the sale does not wait for. Fewer, larger transactions leave it more CPU.
+/// Minimum time between batches for views that the sale does not depend on. Fewer, larger transactions leave
+/// more CPU for the sale.
 pub(crate) const REPORTING_INTERVAL: Duration = Duration::from_millis(100);
 
 /// The queue's frequent events that have no ledger entries, and concern neither seats nor the waitlist.
@@ -90,18 +91,18 @@ pub(crate) const FREQUENT_QUEUE_EVENTS: &[&str] = &[
     "VisitorWaitlisted",
 ];
 
-/// How long a step may take. It has at most some thousand records, which take a
-/// second: this is for a server that is gone without a word.
+/// Timeout for writing one batch. A batch has at most a few thousand records and takes about a second, so
+/// this only catches a server that has silently disappeared.
 const BATCH_TIMEOUT: Duration = Duration::from_secs(20);
 
-/// Applies a step, or gives it up. It is undone then, or was done: the stored
-/// checkpoint says which.
+/// Applies a batch within `BATCH_TIMEOUT`. After a timeout, the stored checkpoint shows whether the batch was
+/// committed.
 async fn apply_with_timeout(tables: &impl Tables, batch: &Batch) -> Result<(), StoreError> {
     let mut connection = tables.checkpoints().pool.acquire().await.map_err(store_error)?;
     match tokio::time::timeout(BATCH_TIMEOUT, write_in_transaction(tables, &mut connection, batch)).await {
         Ok(applied) => applied,
         Err(_) => {
-            // It may be stuck in the middle of what it sends.
+            // Close the connection, because it may be stuck in the middle of a message.
             connection.close_on_drop();
             Err(store_error(timeout_error(BATCH_TIMEOUT)))
         }
@@ -132,7 +133,7 @@ fn is_duplicate(write_error: &TableWriteError) -> bool {
     matches!(write_error, TableWriteError::Database(sqlx::Error::Database(error)) if error.is_unique_violation())
 }
 
-/// Whether the database says that the data are wrong, and not that it is away.
+/// Whether Postgres rejected the data (SQLSTATE class 22 or 23), as opposed to being unavailable.
 fn is_data_error(error: &sqlx::Error) -> bool {
     let code = error.as_database_error().and_then(|error| error.code());
     code.is_some_and(|code| code.starts_with("22") || code.starts_with("23"))
@@ -175,7 +176,7 @@ impl<T: Tables> Store for T {
 
     async fn apply(&self, batch: &Batch) -> Result<(), StoreError> {
         match apply_with_timeout(self, batch).await {
-            // One of many is poison: apply them one by one, up to it.
+            // Some event in the batch is poison, so apply the events one at a time until it is reached.
             Err(StoreError::Poison { .. }) if batch.events.len() > 1 => {
                 for single in batch.split_per_event() {
                     apply_with_timeout(self, &single).await?;

@@ -1,4 +1,4 @@
-//! When a view has what came of commands that are followed.
+//! Records tracing spans for the time at which a view applied a traced command's events.
 
 use std::time::{Duration, UNIX_EPOCH};
 
@@ -7,11 +7,11 @@ use usher_events::time::Timestamp;
 use usher_log::record::StoredRecord;
 use usher_trace::{Stage, Step};
 
-/// What is older is read again, by a view that is rebuilt: that is no news.
+/// Older records are being replayed for a rebuild, and are not traced.
 const MAX_TRACED_AGE: Duration = Duration::from_secs(60);
 
-/// Tells how long it took from the log to this view. Nobody asked for what
-/// timers do.
+/// Records a span from append to application in `view` for each traced command. Timer commands are skipped,
+/// since no request caused them.
 pub(crate) fn record_view_spans(records: &[StoredRecord], view: &'static str) {
     if !usher_trace::is_enabled() {
         return;
@@ -20,7 +20,7 @@ pub(crate) fn record_view_spans(records: &[StoredRecord], view: &'static str) {
     let mut last = None;
     for StoredRecord { record, appended_at, .. } in records {
         let command = record.headers.command_id;
-        // What a command led to stands together: it is told once.
+        // A command's records are adjacent, so record only one span for them.
         if last == Some(command) || !usher_trace::is_traced(command) || *appended_at < since {
             continue;
         }

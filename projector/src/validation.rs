@@ -1,4 +1,4 @@
-//! Which records of the log count, and what they say.
+//! Drops fenced-off log records and decodes the valid ones into a batch of events.
 
 use std::sync::Arc;
 
@@ -11,30 +11,30 @@ use usher_log::tenure::Verdict;
 pub use crate::deprecated::validation::*;
 use crate::store::{Batch, Checkpoint, PositionedEvent, Takeover};
 
-/// The prefix of an actor who is staff.
+/// Prefix of the actor header when an operator sent the command.
 const OPERATOR_PREFIX: &str = "operator:";
 
-/// Records as a projection applies them.
+/// The result of validating and decoding log records for a projection.
 #[derive(Debug)]
 pub struct ValidatedBatch {
-    /// The step that they make, up to the first that cannot be understood.
+    /// The events up to the first record that cannot be decoded.
     pub batch: Batch,
-    /// Where void records stand; they are never applied.
+    /// Offsets of void (fenced-off) records, which are never applied.
     pub voids: Vec<Offset>,
-    /// The first record that cannot be understood, with the reason.
+    /// The offset of the first corrupt record, and the decoding error.
     pub poison: Option<(Offset, String)>,
-    /// The same where a newer build understands it.
+    /// The offset of the first record that only a newer release can decode, and the decoding error.
     pub newer: Option<(Offset, String)>,
 }
 
 impl ValidatedBatch {
-    /// Whether more can be applied after it.
+    /// Whether every record was decoded, so that later batches can be applied.
     pub fn can_continue(&self) -> bool {
         self.poison.is_none() && self.newer.is_none()
     }
 }
 
-/// Judges records that follow a checkpoint. Those before it were seen already.
+/// Validates and decodes the records from checkpoint `follows` onwards. Earlier records are skipped.
 pub fn validate_records(
     partition: Partition,
     follows: Checkpoint,
@@ -43,7 +43,8 @@ pub fn validate_records(
     validate_records_ignoring(partition, follows, records, &[])
 }
 
-/// Like [`judge`], but leaves out events of the `ignored` types; see [`crate::store::Store::ignored_events`].
+/// Like [`validate_records`], but leaves out events of the `ignored` types; see
+/// [`crate::store::Store::ignored_events`].
 pub fn validate_records_ignoring(
     partition: Partition,
     follows: Checkpoint,
@@ -72,7 +73,7 @@ impl ValidatedBatch {
         } else if !is_ignored(&stored.record, ignored) {
             let event = decode_event(&stored.record)?;
             if let Event::WriterClaimed(takeover) = &*event {
-                // One that landed late brings no earlier time back.
+                // A takeover that was appended late must not move the takeover time backwards.
                 let at = before.takeover.map_or(takeover.at, |earlier| earlier.at.max(takeover.at));
                 after.takeover = Some(Takeover { offset, at });
             } else if let Some(opening) = stored.record.key.clone() {
@@ -85,7 +86,8 @@ impl ValidatedBatch {
     }
 }
 
-/// Whether `record` need not be decoded. An unknown version must be, so that it stops the view.
+/// Whether `record` can be skipped without decoding. An unknown event version is never skipped, so that it
+/// halts the view.
 fn is_ignored(record: &Record, ignored: &[&str]) -> bool {
     !ignored.is_empty()
         && record.key.is_some()
@@ -103,12 +105,11 @@ fn peek_type_and_version(json: &[u8]) -> Option<(&str, u32)> {
     Some((str::from_utf8(kind).ok()?, str::from_utf8(version).ok()?.parse().ok()?))
 }
 
-/// How an event has a NUL in a text.
+/// The JSON escape sequence for a NUL character.
 const ESCAPED_NUL: &[u8] = br"\u0000";
 
-/// The event of a record. Nobody may write a NUL any more, but older logs may
-/// have one, which Postgres does not take: all views have U+FFFD there, the
-/// character for what cannot be shown.
+/// Decodes a record's event, replacing each NUL with U+FFFD. Commands reject NULs, but older logs may contain
+/// them and Postgres cannot store them, so all views use the replacement.
 fn decode_event(record: &Record) -> Result<Arc<Event>, DecodeError> {
     if memmem::find(&record.value, ESCAPED_NUL).is_none() {
         return record.event();
@@ -122,7 +123,7 @@ fn without_nul(json: &[u8]) -> Vec<u8> {
         if cleaned[at..].starts_with(ESCAPED_NUL) {
             cleaned[at + 2..at + ESCAPED_NUL.len()].copy_from_slice(b"fffd");
         }
-        // What follows a backslash belongs to it, another backslash too.
+        // Skip the escaped character, so that an escaped backslash does not start another escape.
         at += if cleaned[at] == b'\\' { 2 } else { 1 };
     }
     cleaned
@@ -133,7 +134,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_nul_is_shown_as_what_cannot_be_and_a_text_about_one_stays() {
+    fn nul_becomes_the_replacement_character_and_escaped_backslashes_are_preserved() {
         let texts = ["Premi\0re", "\0\0", "write \\u0000", "\\\0", "\\\\\0\"", "시사회"];
         for text in texts {
             let json = serde_json::to_vec(text).unwrap();

@@ -1,7 +1,7 @@
-//! Answers from views in Postgres.
+//! Helpers for querying views in Postgres.
 //!
-//! Each is one statement, which also reads the checkpoint: a statement sees one
-//! moment. There is no transaction that a caller who went away could leave open.
+//! Each query is a single statement that also reads the checkpoint, so the rows and the checkpoint come from
+//! one snapshot. There is no transaction that a cancelled caller could leave open.
 
 use sqlx::Row;
 use sqlx::postgres::PgRow;
@@ -14,9 +14,8 @@ use crate::page::{Page, Paging};
 use crate::pool::with_statement_timeout;
 use crate::store::{AsOf, Takeover, ViewError};
 
-/// A query whose rows come with the checkpoint of a projection and the partition
-/// `$1`. A row of the answer has `found`; when there is none, one row has the
-/// checkpoint alone.
+/// Builds a query whose rows include a projection's checkpoint for partition `$1`. Result rows must have a
+/// `found` column. An empty result yields one row that contains only the checkpoint.
 macro_rules! with_checkpoint {
     ($answer:literal) => {
         $crate::view_queries::with_checkpoint!("booking", $answer)
@@ -36,8 +35,8 @@ macro_rules! with_checkpoint {
 }
 pub(crate) use with_checkpoint;
 
-/// The same for a page of the rows of `$all` in the order of `$key`: `$3` is the limit,
-/// `$4` is null on the first page, and `$behind` is the key that other pages follow.
+/// Builds a checkpointed query for one page of the rows of `$all`, ordered by `$key`. `$3` is the limit, `$4`
+/// is null on the first page, and `$behind` is the key after which later pages start.
 macro_rules! paged {
     ($projection:literal, $key:literal > $behind:literal, $all:literal) => {
         $crate::view_queries::with_checkpoint!(
@@ -56,7 +55,7 @@ macro_rules! paged {
                 " LIMIT $3"
             )
         )
-        // Planned for the filters that are given: one plan for all would use no index.
+        // Plan the statement for the given filters each time, because a generic plan would use no index.
         .persistent(false)
     };
 }
@@ -64,14 +63,14 @@ pub(crate) use paged;
 
 pub(crate) type Query<'q> = sqlx::query::Query<'q, sqlx::Postgres, sqlx::postgres::PgArguments>;
 
-/// The rows that answer a query made by [`with_checkpoint`].
+/// Runs a query built by [`with_checkpoint`] and returns its rows with the checkpoint.
 pub(crate) async fn fetch_rows(pool: &Database, query: Query<'_>) -> Result<AsOf<Vec<PgRow>>, ViewError> {
     let fetch = async { query.fetch_all(pool).await.map_err(view_error) };
     let rows = with_statement_timeout(fetch, view_error).await?;
     split_checkpoint(rows).map_err(view_error)
 }
 
-/// The rows of the answer, and the checkpoint that came with them.
+/// Separates the result rows from the checkpoint columns.
 fn split_checkpoint(mut rows: Vec<PgRow>) -> Result<AsOf<Vec<PgRow>>, sqlx::Error> {
     let first = rows.first().ok_or(sqlx::Error::RowNotFound)?;
     let position: Option<i64> = first.try_get("at_position")?;
@@ -93,7 +92,7 @@ pub(crate) fn decode_rows<T>(
     Ok(AsOf { position, takeover, value: decode(value).map_err(view_error)? })
 }
 
-/// The page that answers a query made by [`paged`].
+/// Decodes the result of a query built by [`paged`] into a page.
 pub(crate) fn decode_page<T, Id: Ord>(
     rows: AsOf<Vec<PgRow>>,
     paging: Paging<Id>,
@@ -103,7 +102,7 @@ pub(crate) fn decode_page<T, Id: Ord>(
     decode_rows(rows, |found| {
         let total: Option<i64> = found.first().map_or(Ok(None), |row| row.try_get("total"))?;
         let mut rows = found.iter().map(decode).collect::<Result<Vec<_>, _>>()?;
-        // Joined to the checkpoint they may stand in any order.
+        // The join with the checkpoint does not preserve row order.
         rows.sort_unstable_by_key(id);
         Ok(Page { rows, total: paging.behind.is_none().then(|| total.map_or(0, from_bigint)) })
     })
@@ -117,7 +116,7 @@ pub(crate) fn decode_ticket(row: &PgRow) -> Result<Ticket, sqlx::Error> {
     row.try_get("ticket").map(Ticket)
 }
 
-/// What a column says in JSON.
+/// Deserialises the text of a JSON column.
 pub(crate) fn decode_json<T: serde::de::DeserializeOwned>(text: &str) -> Result<T, sqlx::Error> {
     serde_json::from_str(text).map_err(|error| sqlx::Error::Decode(Box::new(error)))
 }

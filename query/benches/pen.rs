@@ -1,4 +1,4 @@
-//! Writes events into a view.
+//! Writes benchmark events directly into a view.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -13,7 +13,6 @@ use usher_projector::store::{Batch, Checkpoint, PositionedEvent, Store};
 pub(crate) const PARTITIONS: u32 = 1;
 pub(crate) const OPENING: &str = "premiere";
 pub(crate) const SEED: Hash = Hash([7; 32]);
-/// Events of one step.
 const EVENTS_PER_BATCH: usize = 4_096;
 
 pub(crate) fn opening_scheduled(opens_at: Timestamp, now: Timestamp) -> OpeningScheduled {
@@ -34,7 +33,7 @@ pub(crate) fn opening_scheduled(opens_at: Timestamp, now: Timestamp) -> OpeningS
     }
 }
 
-/// Writes events into a view, a step at a time.
+/// Applies events to a view in batches.
 pub(crate) struct ViewWriter<'a> {
     store: &'a dyn Store,
     checkpoint: Checkpoint,

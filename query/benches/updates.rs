@@ -1,9 +1,8 @@
-//! How long a change takes to reach many thousands who listen to server-sent
-//! events over loopback, and what a connection costs in memory. Those who
-//! listen are another process.
+//! Measures how long a change takes to reach thousands of server-sent event subscribers over loopback, and
+//! the memory per connection. The subscribers run in a second process.
 //!
-//! `cargo bench -p usher-query --bench updates -- 5000`; each connection needs
-//! a file descriptor in both processes (`ulimit -n`).
+//! Run `cargo bench -p usher-query --bench updates -- 5000`. Each connection needs a file descriptor in both
+//! processes (`ulimit -n`).
 
 #![allow(clippy::unwrap_used, clippy::expect_used, clippy::print_stdout, clippy::cast_precision_loss)]
 
@@ -35,9 +34,9 @@ use usher_query::{QueryConfig, QueryState, Readers, router};
 
 use pen::{OPENING, PARTITIONS, ViewWriter, opening_scheduled};
 
-/// Tells the process of those who listen where to.
+/// The environment variable that gives the subscriber process the server's address.
 const SERVER_ADDRESS_VAR: &str = "USHER_BENCH_LISTEN_TO";
-/// How many changes are told.
+/// The number of changes that are published and timed.
 const CHANGE_COUNT: usize = 10;
 
 fn main() {
@@ -57,7 +56,7 @@ fn now_us() -> u64 {
     SystemTime::now().duration_since(UNIX_EPOCH).unwrap().as_micros().try_into().unwrap()
 }
 
-/// Serves, and changes something once in a while.
+/// Serves the query routes, and periodically publishes and times a change.
 async fn run_server(connections: usize) {
     let (queues, bookings) = (MemoryQueues::new(PARTITIONS), MemoryBookings::new(PARTITIONS));
     let announcer = Announcer::default();
@@ -142,14 +141,14 @@ async fn start_server(
     address
 }
 
-/// Memory of this process.
+/// Returns this process's resident memory in kB.
 fn resident_kb() -> u64 {
     let status = std::fs::read_to_string("/proc/self/status").unwrap();
     let queue_writer = status.lines().find_map(|queue_writer| queue_writer.strip_prefix("VmRSS:")).unwrap();
     queue_writer.trim().trim_end_matches(" kB").parse().unwrap()
 }
 
-/// Listens, and says when the last connection has each event.
+/// Opens the connections, and prints the time at which the last one receives each event.
 async fn run_subscribers(address: SocketAddr, connections: usize) {
     let received_counts: Arc<Vec<AtomicUsize>> =
         Arc::new((0..=CHANGE_COUNT).map(|_| AtomicUsize::new(0)).collect());

@@ -1,4 +1,8 @@
-//! Answers: the HTTP of queries. This crate never writes.
+//! The query role: the HTTP API for reads, served from the projector's views through short-lived caches. This
+//! crate never writes.
+//!
+//! Start with [`router`] for the routes and [`QueryState`] for what they share. `status.rs` builds the
+//! document that waiting visitors poll, and `views/` handles caching and read-your-writes.
 
 #![cfg_attr(test, allow(clippy::unwrap_used, clippy::expect_used, clippy::panic))]
 
@@ -18,7 +22,7 @@ use utoipa_axum::router::OpenApiRouter;
 
 pub use state::{QueryConfig, QueryState, Readers};
 
-/// The routes of queries.
+/// Returns the query routes and their OpenAPI document.
 pub fn router(state: QueryState) -> (Router, utoipa::openapi::OpenApi) {
     let (router, mut openapi) = OpenApiRouter::new()
         .merge(openings::routes())

@@ -1,4 +1,4 @@
-//! What the OpenAPI document of queries says beside the routes themselves.
+//! Parts of the query API's OpenAPI document that are shared by all routes.
 
 use usher_http::openapi::{self, CommonProblems};
 use utoipa::openapi::OpenApi;
@@ -21,7 +21,7 @@ const COMMON_RESPONSES: CommonProblems = CommonProblems {
 #[schema(value_type = String, format = Binary)]
 pub(crate) struct Binary(#[allow(dead_code, reason = "only describes a response")] Vec<u8>);
 
-/// Completes what the routes say of themselves.
+/// Adds the common error responses to every route.
 pub(crate) fn complete(openapi: &mut OpenApi) {
     openapi::complete(openapi, &COMMON_RESPONSES);
 }

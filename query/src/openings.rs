@@ -1,4 +1,4 @@
-//! The openings and their status.
+//! Routes that list openings and return their status and showings.
 
 pub(crate) mod listing;
 pub(crate) mod policy;
@@ -32,7 +32,7 @@ pub(crate) fn routes() -> OpenApiRouter<QueryState> {
     OpenApiRouter::new().routes(routes!(openings)).routes(routes!(status)).routes(routes!(showings))
 }
 
-/// What is asked of one opening.
+/// Query parameters of the status route.
 #[derive(Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 struct StatusQuery {
@@ -186,7 +186,8 @@ async fn showings(
     let cached = state.status(&opening, partition, Freshness::at_least(at_least)).await?;
     let not_found = || state.not_found_as_of("opening", partition, cached.position);
     let showings = cached.value.as_ref().ok_or_else(not_found)?.showings();
-    // This document has no mark for stale data, so it must include what the caller asks for.
+    // This document has no flag for stale data, so it must have reached the position that the caller
+    // requested.
     let showings = showings
         .filter(|showings| showings.position >= at_least)
         .ok_or_else(breaker::booking_view_unavailable)?;
@@ -195,7 +196,7 @@ async fn showings(
     if !only.is_all() {
         return ready()?.to_response(&headers).ok_or_else(not_found);
     }
-    // Every visitor loads the list, which can have a megabyte: it is compressed once for all of them.
+    // Every visitor loads this list, which can reach a megabyte, so cache it and compress it only once.
     let (version, freshness) =
         (showings.value.version.clone(), Freshness { at_least, max_staleness: CACHE_TTL });
     let write = |_| async { Ok::<_, Problem>((ready()?, position)) };

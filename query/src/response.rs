@@ -1,4 +1,4 @@
-//! How answers are sent: as JSON, for caches or for one caller only.
+//! Builds JSON responses, either publicly cacheable or private to one caller.
 
 use std::sync::OnceLock;
 
@@ -11,28 +11,28 @@ use usher_http::compressed::GzipCache;
 use usher_http::etag;
 use usher_http::problem::Problem;
 
-/// What everyone may keep for a second. A content network that shows it some
-/// seconds longer while it asks again lets nobody wait.
+/// Lets any cache store a response for a second. A CDN may serve it a few seconds longer while it
+/// revalidates, so that no client waits.
 pub(crate) const SHORT_CACHE_CONTROL: HeaderValue =
     HeaderValue::from_static("public, max-age=1, stale-while-revalidate=4");
 
-/// A document ready to send: the same bytes for everyone.
+/// A serialised document that is sent to all callers unchanged.
 #[derive(Debug)]
 pub(crate) struct PreparedResponse {
-    /// None: there is no such thing.
+    /// `None` if the resource does not exist.
     pub(crate) body: Option<Bytes>,
     pub(crate) etag: HeaderValue,
     compressed: GzipCache,
 }
 
 impl PreparedResponse {
-    /// There is no such thing.
+    /// Represents a resource that does not exist.
     pub(crate) fn missing() -> Self {
         Self { body: None, etag: HeaderValue::from_static("\"\""), compressed: GzipCache::default() }
     }
 
-    /// A document with the weak tag of `content`: what is new in the rest of
-    /// it is worth no second answer.
+    /// Serialises `document` with a weak ETag computed from `content`, so that changes to its other fields
+    /// still give 304.
     pub(crate) fn with_weak_etag(
         document: &impl Serialize,
         content: &impl Serialize,
@@ -41,7 +41,8 @@ impl PreparedResponse {
         Ok(Self { body, etag, compressed: GzipCache::default() })
     }
 
-    /// The answer, if there is such a thing; 304 when the caller has it.
+    /// Builds the response, or 304 if the caller's ETag matches. Returns `None` if the resource does not
+    /// exist.
     pub(crate) fn to_response(&self, headers: &HeaderMap) -> Option<Response> {
         let body = self.body.as_ref()?;
         let is_not_modified = etag::matches(headers, &self.etag);
@@ -62,8 +63,8 @@ impl PreparedResponse {
     }
 }
 
-/// What `once` holds; if nothing yet, what `make` makes. Two who come at once
-/// may both make it.
+/// Returns the cell's value, initialising it with `make` if it is empty. Concurrent callers may both run
+/// `make`.
 pub(crate) fn get_or_try_init<T>(
     cell: &OnceLock<T>,
     make: impl FnOnce() -> Result<T, Problem>,
@@ -81,7 +82,7 @@ fn to_json_bytes(document: &impl Serialize) -> Result<Bytes, Problem> {
     Ok(body.into())
 }
 
-/// A JSON answer for its caller only.
+/// Builds a JSON response that must not be cached.
 pub(crate) fn private_json(document: &impl Serialize) -> Result<Response, Problem> {
     let mut response = Response::new(Body::from(to_json_bytes(document)?));
     let headers = response.headers_mut();

@@ -1,4 +1,4 @@
-//! The seat map of a showing, and the halls.
+//! Routes for a showing's seat map and for seating plans.
 
 pub(crate) mod holds;
 pub(crate) mod only;
@@ -78,19 +78,19 @@ pub(crate) struct SeatsDocument<'a> {
     states: Option<&'a str>,
 }
 
-/// What a map's answers are made of, written when they are first asked for.
+/// The serialised forms of a seat map, each built on first use.
 #[derive(Debug, Default)]
 struct SerialisedSeats {
     seats: OnceLock<Box<RawValue>>,
     states: OnceLock<String>,
 }
 
-/// The seats of a showing as they were read.
+/// A showing's seat map as last read, with its prepared responses.
 #[derive(Debug)]
 pub(crate) struct CachedSeatMap {
     pub(crate) map: Arc<SeatMap>,
     as_of: AsOf,
-    /// The same for as long as the version is.
+    /// Reused for as long as the map's version is unchanged.
     serialise_seats: Arc<SerialisedSeats>,
     whole: OnceLock<PreparedResponse>,
     compact: OnceLock<PreparedResponse>,
@@ -143,7 +143,7 @@ fn serialise_seats<'a>(seats: impl IntoIterator<Item = &'a SeatView>) -> Result<
     serde_json::value::to_raw_value(&seats).map_err(Problem::internal)
 }
 
-/// What changed in a showing after version `since`.
+/// Builds the response with the seats that changed after version `since`.
 pub(crate) fn changes_since(
     showing: &ShowingId,
     map: &SeatMap,
@@ -157,7 +157,7 @@ pub(crate) fn changes_since(
     PreparedResponse::with_weak_etag(&document, &(showing, version, since))
 }
 
-/// That nothing changed after `version`.
+/// Builds the response for when no seat changed after `version`.
 pub(crate) fn no_changes(
     showing: &ShowingId,
     version: u64,
@@ -169,7 +169,7 @@ pub(crate) fn no_changes(
     PreparedResponse::with_weak_etag(&document, &(showing, version, version))
 }
 
-/// The map after these changes.
+/// Returns the map with `changes` applied.
 fn apply_changes(map: &Arc<SeatMap>, changes: SeatChanges) -> Arc<SeatMap> {
     if changes.version == map.version {
         return Arc::clone(map);
@@ -185,8 +185,8 @@ fn apply_changes(map: &Arc<SeatMap>, changes: SeatChanges) -> Arc<SeatMap> {
 }
 
 impl QueryState {
-    /// The seats of a showing, true of `wanted`; none when there is no such
-    /// showing. Only what changed is read again.
+    /// Returns a showing's seat map with the requested freshness; `None` if there is no such showing. A
+    /// refresh reads only the changed seats.
     pub(crate) async fn seats(
         &self,
         opening: &OpeningId,
@@ -215,7 +215,7 @@ impl QueryState {
                 .changes(opening, partition, showing, map.version)
                 .await
                 .map_err(view_unavailable)?;
-            // In another hall seats may be gone, which no change tells.
+            // After a change of hall, reload the whole map, because changes do not list removed seats.
             if let Some(changes) = found.value.filter(|changes| changes.plan == map.plan) {
                 let as_of = AsOf::one(partition, found.position);
                 return Ok((

@@ -1,4 +1,4 @@
-//! What the routes of queries need.
+//! The shared state of the query routes.
 
 use std::ops::Deref;
 use std::sync::{Arc, Weak};
@@ -37,44 +37,44 @@ use crate::views::positions::PositionCache;
 use crate::views::rebuild_guard::{self, RebuildGuard};
 use crate::views::rebuilds::RebuildTracker;
 
-/// The settings of queries.
+/// Settings of the query role.
 #[derive(Debug, Clone, Copy)]
 pub struct QueryConfig {
     /// How many partitions the log has.
     pub partitions: u32,
-    /// How long `?after=` waits at most.
+    /// The maximum time that a request waits for `?after=`.
     pub after_timeout: Duration,
-    /// How many callers may wait at once.
+    /// The maximum number of requests that may wait for `?after=` at once.
     pub after_waiters: usize,
-    /// How many may listen to server-sent events at once.
+    /// The maximum number of concurrent server-sent event connections.
     pub updates_connections: usize,
 }
 
-/// What is kept of an opening, ready to send.
+/// Identifies one of an opening's cached documents.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub(crate) enum DocumentKey {
     Draw,
     Plan(PlanName),
 }
 
-/// The views that queries are answered from.
+/// The views that queries read.
 #[derive(Clone)]
 pub struct Readers {
-    /// Who is where in line.
+    /// The queue view: opening statuses and tickets' positions.
     pub queues: Arc<dyn QueueReader>,
-    /// Whose the seats are.
+    /// The booking view: seats, holds, bookings and refunds.
     pub bookings: Arc<dyn BookingReader>,
-    /// What happened to visitors.
+    /// Visitors' histories and opening funnels.
     pub histories: Arc<dyn HistoryReader>,
-    /// How far the views are.
+    /// The projections' positions and lag.
     pub progress: Arc<dyn ProgressReader>,
 }
 
-/// What the routes of queries need. Cheap to clone.
+/// A handle to the state that all query routes share. Cheap to clone.
 #[derive(Clone)]
 pub struct QueryState(pub(crate) Arc<QueryServices>);
 
-/// What there is once, however many requests are under way.
+/// The readers, caches and limits that all query requests share.
 pub struct QueryServices {
     pub(crate) queues: Arc<dyn QueueReader>,
     pub(crate) bookings: Arc<dyn BookingReader>,
@@ -93,7 +93,7 @@ pub struct QueryServices {
     pub(crate) hall_changes: Cache<(), HallChangeLog>,
     pub(crate) statuses: Cache<(), Option<CachedStatus>>,
     pub(crate) documents: Cache<DocumentKey, PreparedResponse>,
-    /// By the version of the list.
+    /// Prepared lists of showings, keyed by the list's version.
     pub(crate) showings: Cache<String, PreparedResponse>,
     pub(crate) seats: Cache<ShowingId, Option<CachedSeatMap>>,
     pub(crate) reserved: Cache<PlanName, ReservedSeats>,
@@ -114,9 +114,8 @@ impl Deref for QueryState {
 }
 
 impl QueryState {
-    /// Queries of these views; what is cached is refreshed when `announcer`
-    /// says that a view changed. Server-sent events end with `stop`. Needs a
-    /// tokio runtime.
+    /// Creates the state for querying `readers`. Caches are invalidated when `announcer` reports a view
+    /// change, and server-sent events end when `stop` is cancelled. Requires a tokio runtime.
     pub fn new(
         readers: Readers,
         announcer: Announcer,
@@ -164,25 +163,25 @@ impl QueryState {
         partition_of(opening, self.config.partitions)
     }
 
-    /// 404: not by `as_of`; or 503, when the view has lost what was there.
+    /// Returns 404 with `as_of`, or 503 if the view has lost data that it had before.
     pub(crate) fn not_found_as_of(&self, resource: &str, partition: Partition, position: Offset) -> Problem {
         let rebuilding = self.rebuild_guard.check_not_found(partition, position).err();
         rebuilding.unwrap_or_else(|| not_found_as_of(resource, partition, position))
     }
 }
 
-/// Notes what changed, as long as there are queries to answer.
+/// Invalidates cached data on each view change, until the query state is dropped.
 async fn invalidate_on_changes(services: Weak<QueryServices>, mut changes: Receiver<Arc<ViewChange>>) {
     loop {
         let changed = match changes.recv().await {
             Ok(changed) => changed,
-            // Missed notices are made up for by each answer's short life.
+            // Missed notifications are harmless, because cache entries expire quickly.
             Err(RecvError::Lagged(_)) => continue,
             Err(RecvError::Closed) => return,
         };
         let Some(services) = services.upgrade() else { return };
         for opening in &changed.openings {
-            // What others are made of comes first.
+            // Invalidate source data before the caches that are derived from it.
             services.queue_statuses.invalidate(opening);
             services.hall_changes.invalidate(opening);
             services.seats.invalidate(opening);
@@ -193,16 +192,15 @@ async fn invalidate_on_changes(services: Weak<QueryServices>, mut changes: Recei
     }
 }
 
-/// A view that cannot be read, as its caller hears of it.
+/// Converts a view error to a 503 problem.
 ///
-/// That a store is away is told in the log by what watches it, and not again
-/// by each query.
+/// Logs only at debug level, because the store's monitor already reports the outage.
 pub(crate) fn view_unavailable(error: ViewError) -> Problem {
     tracing::debug!(%error, "a query failed");
     Problem::unavailable("view-unavailable", format!("the {} cannot be read now", error.view))
 }
 
-/// 404: not by `as_of`.
+/// Returns a 404 problem with the `as_of` position at which the resource did not exist.
 pub(crate) fn not_found_as_of(resource: &str, partition: Partition, position: Offset) -> Problem {
     Problem::not_found(format!("there is no such {resource}, as of this response"))
         .with("as_of", AsOf::one(partition, position))

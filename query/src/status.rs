@@ -1,4 +1,4 @@
-//! An opening's status: the one document that a million pollers share.
+//! An opening's status: the one document that all polling visitors share.
 
 pub(crate) mod availability;
 pub(crate) mod counts;
@@ -37,28 +37,27 @@ use crate::views::cache::{Cached, Freshness};
 /// A status with more showings is always compact.
 const MAX_LISTED_SHOWINGS: usize = 500;
 
-/// An opening's line, as the queue view has it.
+/// An opening's status from the queue view, with its admission rate.
 #[derive(Debug)]
 pub(crate) struct QueueStatus {
-    /// None: there is no such opening.
+    /// `None` if there is no such opening.
     pub(crate) status: Option<Arc<OpeningStatus>>,
-    /// How fast it moves, if it does.
+    /// The estimated admission rate, if visitors are being admitted.
     pub(crate) pace: Option<AdmissionRate>,
 }
 
-/// What the status document is made of. It is written when somebody asks for it,
-/// once in each form.
+/// The data of the status document. Its full and compact forms are each serialised on first use.
 #[derive(Debug)]
 pub(crate) struct CachedStatus {
     opening: OpeningId,
     queue_status: Arc<OpeningStatus>,
     pace: Option<AdmissionRate>,
     inventory: Inventory,
-    /// Added up once, not for each ticket that asks.
+    /// Totals over all showings, computed once rather than for each ticket request.
     seats: SeatCountsDocument,
     as_of: AsOf,
     created_at: Timestamp,
-    /// A hash of what it says: another moment is nothing new.
+    /// A hash of the document without its time and position, so that it changes only with the content.
     pub(crate) content_hash: u64,
     whole: OnceLock<PreparedResponse>,
     compact: OnceLock<PreparedResponse>,
@@ -158,7 +157,8 @@ struct Rules {
     next_phase_at: Option<Timestamp>,
 }
 
-/// The showings in a status. A compact one leaves them to `.../showings`.
+/// The `showings` field of a status: the full list, or empty in a compact status, whose clients fetch
+/// `.../showings`.
 #[derive(Serialize)]
 #[serde(untagged)]
 enum ShowingsField<'a> {
@@ -274,18 +274,18 @@ pub(crate) struct StatusDocument<'a> {
     as_of: AsOf,
 }
 
-/// Whether an opening is a rehearsal, as analysts' views tell it: `usher rehearse` gives it this
-/// title, and such an id unless it is told another.
+/// Whether an opening is a rehearsal, by the same test as the analytics views. `usher rehearse` always sets
+/// this title, and by default such an id.
 pub(crate) fn is_rehearsal(opening: &OpeningId, title: &str) -> bool {
     opening.as_str().starts_with("rehearsal-") || title == "A rehearsal"
 }
 
-/// Whether people are called in although nothing is left.
+/// Whether visitors are still admitted, given whether the opening is sold out.
 fn is_admitting(status: &OpeningStatus, sold_out: bool) -> bool {
     !sold_out || !status.policy.only_while_seats_last
 }
 
-/// A status that says nothing yet of when it was made.
+/// Builds the status document, with default `server_time` and `as_of`.
 fn status_document<'a>(
     opening: &'a OpeningId,
     status: &'a OpeningStatus,
@@ -390,7 +390,7 @@ impl CachedStatus {
         StatusDocument { server_time: self.created_at, as_of: self.as_of.clone(), ..document }
     }
 
-    /// As it is sent: with the list of showings, or compact.
+    /// Returns the serialised status, either compact or with the list of showings.
     pub(crate) fn prepared(&self, compact: bool) -> Result<&PreparedResponse, Problem> {
         if compact || self.showings().is_some_and(|showings| showings.value.all.len() > MAX_LISTED_SHOWINGS) {
             return get_or_try_init(&self.compact, || {
@@ -406,13 +406,13 @@ impl CachedStatus {
         })
     }
 
-    /// Whether people are called in, as far as seats are left.
+    /// Whether visitors are still admitted, given the seats that are left.
     pub(crate) fn is_admitting(&self) -> bool {
         is_admitting(&self.queue_status, self.inventory.sold_out)
     }
 
-    /// After how many more visitors the seats are sold out, if people are called in all
-    /// the same; none while nobody knows.
+    /// Estimates how many more visitors will sell out the seats. `None` if that is unknown, or if admissions
+    /// stop once sold out.
     pub(crate) fn visitors_until_sold_out(&self) -> Option<f64> {
         let SeatCountsDocument { free, held, booked } = self.seats;
         let admits_when_sold_out = !self.queue_status.policy.only_while_seats_last;
@@ -420,11 +420,11 @@ impl CachedStatus {
             .filter(|_| admits_when_sold_out && !self.inventory.is_stale())
     }
 
-    /// How likely a seat is left for who has `ahead` before them.
+    /// Estimates the probability that a seat is left for a visitor with `ahead` others ahead.
     pub(crate) fn seat_probability(&self, ahead: u32) -> Option<f64> {
         let SeatCountsDocument { free, held, booked } = self.seats;
         let (entered, max_seats) = (self.queue_status.totals.entered, self.queue_status.policy.max_seats);
-        // The first are still choosing: what they take is known when their visits are over.
+        // Demand per visitor is only known once enough visits have finished.
         let finished = entered.saturating_sub(self.queue_status.count(TicketState::Inside));
         if finished < chance::MIN_SAMPLE_VISITORS || self.inventory.is_stale() {
             return None;
@@ -440,12 +440,12 @@ impl CachedStatus {
         is_rehearsal(&self.opening, &self.queue_status.title)
     }
 
-    /// The seat counts and showings, unless they are stale.
+    /// Returns the seat counts and showings, unless they are stale.
     pub(crate) fn current_halls(&self) -> Option<&HallSummary> {
         self.inventory.halls.as_ref().filter(|_| !self.inventory.is_stale())
     }
 
-    /// The showings that it is about, if they are known.
+    /// Returns the opening's showings, if they are known.
     pub(crate) fn showings(&self) -> Option<&Versioned<Arc<ShowingList>>> {
         self.inventory.halls.as_ref().map(|halls| &halls.showings)
     }
@@ -465,7 +465,7 @@ fn estimate(pace: &AdmissionRate) -> Estimate {
 }
 
 impl QueryState {
-    /// An opening's line, true of `wanted`.
+    /// Returns an opening's queue status with the requested freshness.
     pub(crate) async fn queue_status(
         &self,
         opening: &OpeningId,
@@ -499,7 +499,7 @@ impl QueryState {
         Ok((Some(CachedStatus::new(opening, line, pace, inventory, as_of)?), position))
     }
 
-    /// An opening's status, true of `wanted`; none when there is no such opening.
+    /// Returns an opening's status with the requested freshness; `None` if there is no such opening.
     pub(crate) async fn status(
         &self,
         opening: &OpeningId,

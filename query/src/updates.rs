@@ -1,8 +1,7 @@
-//! Server-sent events: what changes, told to many thousands at once.
+//! Server-sent events, which push changes to many thousands of clients at once.
 //!
-//! An event is made once and the same bytes are shared by all connections. A
-//! reader that is too far behind is dropped, and comes back with the id of
-//! what it has seen.
+//! Each event is serialised once, and all connections share its bytes. A client that lags too far is
+//! disconnected, and resumes with the id of the last event that it received.
 
 mod broadcaster;
 mod event;
@@ -104,12 +103,12 @@ async fn updates(
     let headers = response.headers_mut();
     headers.insert(header::CONTENT_TYPE, HeaderValue::from_static("text/event-stream"));
     headers.insert(header::CACHE_CONTROL, HeaderValue::from_static("no-store"));
-    // Proxies that gather answers before they pass them on do not gather this.
+    // Stop proxies such as nginx from buffering the stream.
     headers.insert("x-accel-buffering", HeaderValue::from_static("no"));
     Ok(response)
 }
 
-/// What the client saw before, by its `Last-Event-ID`.
+/// Parses the client's `Last-Event-ID` header.
 fn last_event_id(headers: &HeaderMap) -> LastEvent {
     match headers.get("last-event-id") {
         None => LastEvent::Absent,
@@ -119,7 +118,7 @@ fn last_event_id(headers: &HeaderMap) -> LastEvent {
 }
 
 impl QueryState {
-    /// Listens to the stream of `topic`, which begins with who comes first.
+    /// Subscribes to the stream of `topic`, creating the stream for its first subscriber.
     async fn subscribe(
         &self,
         opening: &OpeningId,
@@ -144,20 +143,19 @@ impl QueryState {
     }
 }
 
-/// Says first when to come back after a lost connection.
+/// Prepends a `retry` frame, which sets the client's reconnection delay.
 fn with_retry_hint(mut subscription: Subscription) -> Subscription {
     subscription.initial_labels.insert(0, retry_frame());
     subscription
 }
 
-/// When to come back: each client at another time, as many lose their
-/// connections together.
+/// Builds a `retry` frame with a random delay, because many clients lose their connections at the same time.
 fn retry_frame() -> Bytes {
     let wait_ms = rand::rng().random_range(1_000..5_000);
     format!("retry: {wait_ms}\n\n").into()
 }
 
-/// One who listens.
+/// One client's event stream.
 struct SseConnection {
     initial_frames: VecDeque<Bytes>,
     events: broadcast::Receiver<Bytes>,
@@ -166,14 +164,14 @@ struct SseConnection {
 }
 
 impl SseConnection {
-    /// What to send next; none ends the connection.
+    /// Returns the next frame to send; `None` ends the connection.
     async fn next(&mut self) -> Option<Bytes> {
         if let Some(frame) = self.initial_frames.pop_front() {
             return Some(frame);
         }
         match self.events.recv().await {
             Ok(frame) => Some(frame),
-            // This instance ends, for all who listen here.
+            // The instance is shutting down, so send a final `retry` frame to spread out reconnections.
             Err(broadcast::error::RecvError::Closed) => {
                 (!std::mem::replace(&mut self.ended, true)).then(retry_frame)
             }

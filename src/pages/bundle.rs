@@ -34,7 +34,8 @@ impl fmt::Display for BundleError {
 
 impl std::error::Error for BundleError {}
 
-/// A module with the same exports as `entry` and no static imports. Modules are named `folder/file.js`.
+/// Bundles `entry` into a module with the same exports and no static imports. Modules are named
+/// `folder/file.js`.
 pub(super) fn bundle<'a>(
     entry: &str,
     source: &dyn Fn(&str) -> Option<&'a str>,
@@ -71,7 +72,7 @@ impl<'a> Bundle<'_, 'a> {
         for line in source.lines() {
             let unsupported =
                 || BundleError::Unsupported { module: module.to_owned(), line: line.to_owned() };
-            // Both would mean something else in a block of a shared file.
+            // `var` and `import.meta` would change their meaning inside a block of a shared file.
             if line.starts_with("var ") || line.contains("import.meta") {
                 return Err(unsupported());
             }
@@ -91,13 +92,13 @@ impl<'a> Bundle<'_, 'a> {
         }
         self.added.extend(self.importers.pop());
         block.push(format!("$modules[\"{module}\"] = {{ {} }};\n}}\n", exports.join(", ")));
-        // Dynamic imports are now relative to the entry's folder.
+        // Rewrite dynamic imports, because in the bundle they are relative to the entry's folder.
         self.text += &block.join("\n").replace("import(\"./", &format!("import(\"../{folder}/"));
         Ok(exports)
     }
 }
 
-/// The binding pattern of an import, and the module that it names.
+/// Parses an import statement into its binding pattern and the imported module's name.
 fn parse_import(statement: &str, folder: &str) -> Option<(String, String)> {
     let (bindings, path) = statement.strip_suffix("\";")?.split_once(" from \"")?;
     let pattern = match bindings.strip_prefix("* as ") {
@@ -111,7 +112,7 @@ fn parse_import(statement: &str, folder: &str) -> Option<(String, String)> {
     }
 }
 
-/// The names of an export, and the declaration that remains of it.
+/// Parses an export statement into its exported names and the declaration without `export`.
 fn parse_export(statement: &str) -> Option<(Vec<&str>, &str)> {
     let is_in_name = |letter: char| letter.is_alphanumeric() || matches!(letter, '_' | '$');
     let (names, declaration) = if let Some(list) = statement.strip_prefix('{') {
@@ -138,7 +139,7 @@ mod tests {
     }
 
     #[test]
-    fn each_module_comes_once_and_after_its_imports_and_the_entry_keeps_its_exports() {
+    fn modules_appear_once_after_their_imports_and_the_entry_keeps_its_exports() {
         let entry =
             "import { x as y } from \"./one.js\";\nimport { later } from \"../b/two.js\";\nexport class Z {}";
         let expected = r#"const $modules = {};
@@ -165,7 +166,7 @@ export { $Z as Z, };
     }
 
     #[test]
-    fn what_would_change_its_meaning_is_refused() {
+    fn unsupported_syntax_cycles_and_missing_modules_are_rejected() {
         for line in [
             "import one from \"./one.js\";",
             "import {",

@@ -8,7 +8,7 @@
 //! // @served-as desk.js
 //! ```
 //!
-//! Source files refer to each other by source path. [`Urls::rewrite`] replaces those paths with URLs.
+//! Source files refer to each other by source path. [`UrlMap::rewrite`] replaces those paths with URLs.
 
 use std::collections::HashMap;
 
@@ -16,7 +16,7 @@ use std::collections::HashMap;
 pub(super) struct UrlMap<'a>(HashMap<&'a str, String>);
 
 impl<'a> UrlMap<'a> {
-    /// Takes the path and the text of every source file.
+    /// Builds the map from the path and text of every source file.
     pub(super) fn new(sources: impl IntoIterator<Item = (&'a str, &'a str)>) -> Self {
         Self(sources.into_iter().map(|(path, text)| (path, served_name(path, text))).collect())
     }

@@ -1,4 +1,4 @@
-//! Deciding commands, over Kafka.
+//! The command role, which decides commands and appends their events to Kafka.
 
 mod ownership;
 
@@ -29,12 +29,12 @@ use super::staff::{ExtractLog, StaffRoutes};
 use super::{own_address, shared, snapshots, subjects};
 use crate::{logging, sample};
 
-/// How often to look whether all parts are well.
+/// How often to check whether the sample opening can be scheduled.
 const SAMPLE_POLL_INTERVAL: Duration = Duration::from_millis(200);
-/// How long in-flight records may take after the handover.
+/// How long to wait for in-flight records after the handover.
 const WRITER_STOP_TIMEOUT: Duration = Duration::from_secs(20);
 
-/// Runs until told to stop.
+/// Runs the command role until shutdown.
 pub(crate) async fn run(config: Config, sample: bool, shutdown: Shutdown) -> Result<(), RoleError> {
     let stop = shutdown.stop.clone();
     let kafka = connect::kafka(&config)?;
@@ -57,7 +57,7 @@ pub(crate) async fn run(config: Config, sample: bool, shutdown: Shutdown) -> Res
         snapshots::start_sharing(&config, &mut writer_config, Arc::clone(&log) as _, stop.clone())?;
     let format = Arc::clone(&writer_config.format);
     let max_record_bytes = Arc::clone(&writer_config.max_record_bytes);
-    // Until it is known who else is there.
+    // Write only the oldest format until the other instances' versions are known.
     format.store(1, Ordering::Relaxed);
     let writers = Arc::new(WriterThreads::start(writer_config, Arc::clone(&log) as Arc<dyn Log>)?);
     let claims = claim_verifier(&config, writers.writers(), stop.clone()).await?;
@@ -103,7 +103,7 @@ pub(crate) async fn run(config: Config, sample: bool, shutdown: Shutdown) -> Res
     let (staff_routes, staff_openapi) = staff.router(&config, &layers, &stop).await?;
     usher_http::openapi::merge(&mut openapi, staff_openapi);
     let routes = routes.merge(staff_routes);
-    // Who asks is answered until others own the partitions.
+    // Keep serving requests until other instances have taken over the partitions.
     let handed_over = CancellationToken::new();
     let ownership =
         tokio::spawn(own_after_download(download, ownership_task, stop.clone(), handed_over.clone()));
@@ -126,7 +126,7 @@ pub(crate) async fn run(config: Config, sample: bool, shutdown: Shutdown) -> Res
     Ok(())
 }
 
-/// Owns partitions once the shared snapshots have been downloaded or given up on.
+/// Starts owning partitions once the shared snapshot download has finished or failed.
 async fn own_after_download(
     download: Option<JoinHandle<()>>,
     ownership_task: OwnershipTask,
@@ -144,8 +144,8 @@ async fn own_after_download(
     ownership_task.spawn(stop, handed_over).await.map_err(other_error)?
 }
 
-/// Adds the sample opening once this instance owns everything, and knows that no
-/// older one would have to read it.
+/// Schedules the sample opening once this instance owns all partitions and no older instance would have to
+/// read it.
 async fn add_sample(state: CommandState, partitions: u32, format: Arc<AtomicU32>) {
     while state.writers.owned_count() < partitions as usize
         || format.load(Ordering::Relaxed) < formats::NEWEST
@@ -157,8 +157,8 @@ async fn add_sample(state: CommandState, partitions: u32, format: Arc<AtomicU32>
     }
 }
 
-/// What claims are checked with. Their subjects' keys are in the database; it
-/// is needed only where claims are taken.
+/// Builds the entry claim verifier. Its subject keys are in the database, which is required only if claim
+/// issuers are configured.
 async fn claim_verifier(
     config: &Config,
     writers: Writers,

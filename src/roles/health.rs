@@ -1,4 +1,4 @@
-//! What is said of partitions and projections that do not go on.
+//! Readiness reports for partitions without an owner and for stalled projections.
 
 use std::time::Duration;
 
@@ -6,25 +6,25 @@ use usher_command::writer::Writers;
 use usher_http::server::Readiness;
 use usher_projector::projection::Projections;
 
-/// How often to look at them.
+/// The interval between health checks.
 pub(super) const CHECK_INTERVAL: Duration = Duration::from_secs(1);
 
-/// How many projections that stand still are named: what is away is away for many.
+/// The maximum number of stalled projections to list, because one outage stalls many.
 const MAX_STALLED_LISTED: usize = 8;
 
 /// The partitions without an owner.
 #[derive(Debug, Default)]
 pub(super) struct OwnerlessPartitions {
-    /// Nothing is wrong with these: somebody will own them soon.
+    /// The partitions without an error, which will have an owner soon.
     waiting: Vec<u32>,
-    /// Nobody waits for these; each with what is wrong.
+    /// One message for each partition that an error keeps from being owned.
     errors: Vec<String>,
-    /// Whether there are no others.
+    /// Whether no partition has an owner.
     is_every_partition: bool,
 }
 
 impl OwnerlessPartitions {
-    /// Those of `partitions` that `writers` know no owner of.
+    /// Collects the partitions for which `writers` know no owner, out of `partitions` in total.
     pub(super) fn from_writers(writers: &Writers, partitions: u32) -> Self {
         let mut found = Self::default();
         for (partition, fault) in writers.ownerless_partitions() {
@@ -37,14 +37,14 @@ impl OwnerlessPartitions {
         found
     }
 
-    /// Whether some will have an owner soon.
+    /// Whether some partitions are waiting for an owner.
     pub(super) fn has_waiting(&self) -> bool {
         !self.waiting.is_empty()
     }
 
-    /// Says which they are. A fault of some does not close the others, nor do
-    /// those that only move, once `all_had_one`: a load balancer would find no
-    /// instance ready while one hands its partitions to the next.
+    /// Reports the ownerless partitions to `readiness`. Errors in some partitions leave the instance ready.
+    /// So do handovers once `all_had_owner`, or a load balancer would find no ready instance while partitions
+    /// move.
     pub(super) fn report(&self, readiness: &Readiness, all_had_owner: bool) {
         let names: Vec<String> = self.waiting.iter().map(ToString::to_string).collect();
         let waiting = self.has_waiting().then(|| format!("no owner yet: partition {}", names.join(", ")));
@@ -59,14 +59,13 @@ impl OwnerlessPartitions {
     }
 }
 
-/// Which projections stand still until somebody acts, and why.
+/// Describes the projections that have stopped until an operator intervenes.
 pub(super) fn stopped_projections(projections: &Projections) -> Option<String> {
     let stopped = projections.stopped();
     (!stopped.is_empty()).then(|| stopped.join("; "))
 }
 
-/// Which projections have not moved for a while though there is something to
-/// do, and why.
+/// Describes the projections that have made no progress for a while despite pending records.
 pub(super) fn stalled_projections(projections: &Projections) -> Option<String> {
     let stalled = projections.stalled();
     let more = stalled.len().saturating_sub(MAX_STALLED_LISTED);
@@ -75,14 +74,14 @@ pub(super) fn stalled_projections(projections: &Projections) -> Option<String> {
     (!messages.is_empty()).then(|| messages.join("; "))
 }
 
-/// The readiness part that lists deferred views. That is information, not a fault.
+/// The readiness component that lists deferred views. It is informational, not an error.
 pub(super) const DEFERRED_PART: &str = "deferred";
 
 #[cfg(test)]
 mod tests {
     use super::*;
 
-    /// Whether an instance is ready that knows this of its partitions.
+    /// Whether an instance with this partition state reports ready.
     fn is_ready(waiting: &[u32], all: bool, all_had_owner: bool) -> bool {
         let readiness = Readiness::default();
         OwnerlessPartitions { waiting: waiting.to_vec(), errors: Vec::new(), is_every_partition: all }
@@ -91,7 +90,7 @@ mod tests {
     }
 
     #[test]
-    fn an_instance_is_ready_when_all_partitions_had_an_owner_and_stays_so_while_some_move() {
+    fn readiness_needs_every_partition_owned_once_and_survives_partial_handovers() {
         assert!(!is_ready(&[1], false, false), "it has just started");
         assert!(is_ready(&[], false, true));
         assert!(is_ready(&[1], false, true), "others go on");

@@ -1,4 +1,4 @@
-//! Making keys.
+//! `usher key`: generates keys.
 
 use std::process::ExitCode;
 
@@ -9,7 +9,7 @@ use usher_text::terminal;
 
 use crate::cli::KeyKind;
 
-/// Prints a new key, and what to configure: of an API key only the hash is kept.
+/// Prints a new key and the settings for it. An API key's settings contain only its hash.
 pub(crate) fn generate(kind: KeyKind) -> ExitCode {
     let kind = match kind {
         KeyKind::Operator => auth::KeyKind::Operator,

@@ -1,4 +1,4 @@
-//! Making the topics, and bringing the database's tables up to date.
+//! `usher migrate`: creates the Kafka topics and applies database migrations.
 
 use secrecy::ExposeSecret;
 use tracing::{info, warn};
@@ -13,9 +13,8 @@ use usher_runtime::{RoleError, connect, other_error};
 
 use super::servers;
 
-/// Does what is configured: topics where there are brokers, tables where
-/// there is a database, and the role of analysts that was asked for. With
-/// `repair` a topic whose settings are wrong is mended. Safe to repeat.
+/// Creates the topics if brokers are configured, migrates the tables if a database is, and sets up the
+/// `analyst` role if requested. With `repair`, also corrects the log topic's settings. Safe to repeat.
 pub(crate) async fn run(config: Config, repair: bool, analyst: Option<String>) -> Result<(), RoleError> {
     let kafka = connect::kafka(&config);
     let has_database = !config.postgres.url.expose_secret().is_empty();
@@ -72,8 +71,8 @@ async fn repair_topic_settings(kafka: &KafkaConfig) -> Result<(), RoleError> {
     Ok(())
 }
 
-/// Gives a new database the register from the log. Without one, roles that do not read key
-/// events refuse all API keys.
+/// Seeds a new database with the key register from the log. Without one, roles that do not read key events
+/// refuse all API keys.
 async fn seed_database(config: &Config, database: &Database) -> Result<(), RoleError> {
     let store = KeyStore::Database(database.clone());
     if store.read().await.map_err(other_error)?.is_none() {

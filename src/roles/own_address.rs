@@ -1,10 +1,10 @@
-//! The address that this machine has where others reach it.
+//! Detects the address at which other instances can reach this one.
 
 use std::net::{IpAddr, Ipv4Addr, Ipv6Addr, SocketAddr, ToSocketAddrs, UdpSocket};
 
-/// Where others reach whoever listens at `listening`. If that is all addresses,
-/// it is the one by which this machine reaches `brokers`, as all instances do.
-/// Nothing is sent for it.
+/// Returns the address at which others can reach a server bound to `listening`. For a wildcard address, it
+/// uses the local address of the route to `brokers`, which all instances share. No packet is sent to the
+/// brokers.
 pub(super) fn detect(listening: SocketAddr, brokers: &str) -> SocketAddr {
     if !listening.ip().is_unspecified() {
         return listening;
@@ -14,7 +14,7 @@ pub(super) fn detect(listening: SocketAddr, brokers: &str) -> SocketAddr {
     own.map_or(listening, |own| SocketAddr::new(own, listening.port()))
 }
 
-/// A broker's addresses. Its port may be left out.
+/// Resolves a broker's addresses. The port is optional.
 fn resolve_broker(broker: &str) -> Option<std::vec::IntoIter<SocketAddr>> {
     if broker.contains(':') { broker.to_socket_addrs().ok() } else { (broker, 9_092).to_socket_addrs().ok() }
 }
@@ -32,7 +32,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn who_listens_everywhere_is_reached_where_the_brokers_are() {
+    fn a_wildcard_listen_address_resolves_to_the_interface_facing_the_brokers() {
         for (listening, brokers, reached) in [
             ("0.0.0.0:8081", "127.0.0.1:9092", "127.0.0.1:8081"),
             ("0.0.0.0:8081", " , 127.0.0.1", "127.0.0.1:8081"),

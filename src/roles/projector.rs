@@ -1,4 +1,4 @@
-//! Keeping the views in Redis and Postgres up to date with the log.
+//! The projector role, which updates the views in Redis and Postgres from the log.
 
 mod sharing;
 
@@ -36,10 +36,10 @@ use super::{health, servers, topic};
 use crate::cli::ProjectorAction;
 use crate::logging;
 
-/// How long the steps under way may take when told to stop.
+/// How long view updates in progress may take at shutdown.
 const STOP_TIMEOUT: Duration = Duration::from_secs(10);
 
-/// Dead letters go to a topic of their own.
+/// Writes dead letters to their own Kafka topic.
 struct DeadLetterTopic(kafka::DeadLetters);
 
 #[async_trait]
@@ -56,13 +56,13 @@ impl DeadLetters for DeadLetterTopic {
     }
 }
 
-/// The views, by the server that has them.
+/// The view stores in Redis and Postgres.
 struct Stores {
     queues: Arc<dyn Store>,
     bookings: Arc<dyn Store>,
-    /// Beside the bookings.
+    /// The other views in Postgres.
     others: [Arc<dyn Store>; 4],
-    /// What the bookings and the others are in.
+    /// The database that holds the bookings and the other views.
     database: Database,
 }
 
@@ -87,7 +87,7 @@ impl Stores {
     }
 }
 
-/// Runs until told to stop.
+/// Runs the projector role until shutdown.
 pub(crate) async fn run(config: Config, shutdown: Shutdown) -> Result<(), RoleError> {
     let (config, stop) = (Arc::new(config), shutdown.stop.clone());
     let kafka = connect::kafka(&config)?;
@@ -156,7 +156,8 @@ async fn project(
         return Ok(());
     }
     servers::watch_log(Arc::clone(&log), kafka.partitions, readiness.clone(), stop.clone());
-    // Views are made of whatever there is: only those who write heed a danger.
+    // Ignore the warning that the log is at risk: only writers must stop for it, and views are built from
+    // whatever it contains.
     drop(topic::spawn_monitor(kafka_log, &facts, Arc::default(), readiness.clone(), stop.clone()));
     let dead_letters: Arc<dyn DeadLetters> =
         Arc::new(DeadLetterTopic(kafka::DeadLetters::new(kafka.clone()).map_err(other)?));
@@ -167,14 +168,15 @@ async fn project(
     let projections = Projections::start(&log, kafka.partitions, stores.clone(), &dead_letters, &announcer);
     let sharing = async {
         let mut sharing = PartitionSharing::new(kafka, &projections, log, stores);
-        // Leaves the group early and keeps projecting, so that others take over without a gap.
+        // Leave the consumer group early and keep projecting, so that other instances take over without a
+        // gap.
         stop.run_until_cancelled(leaving.run_until_cancelled(sharing.run(group))).await;
         stop.cancelled().await;
         Ok(())
     };
     let webhook_delivery = async {
         match &webhooks {
-            // An outbox that is away holds up none of the views.
+            // Start webhooks separately, so that an unavailable outbox does not block the views.
             Some((webhooks, names)) if webhooks.register_receivers(stop).await => {
                 projections.add(&webhooks.store());
                 webhooks.start_delivery(names, stop).map(Some)
@@ -192,17 +194,16 @@ async fn project(
     Ok(())
 }
 
-/// Has the views say of how many partitions they are, as soon as Redis is there.
+/// Stores the log's partition count with the views, retrying until Redis is available.
 async fn store_partition_count(queues: redis::RedisQueues, partitions: u32) {
     while queues.set_partition_count(partitions).await.is_err() {
         tokio::time::sleep(health::CHECK_INTERVAL).await;
     }
 }
 
-/// Says in `readiness` how the projections are, until told to stop: not ready
-/// before the views have once had all of the log, since queries would answer
-/// from empty ones, nor while one has stopped; and ready in part while one
-/// stands still.
+/// Reports the projections' health to `readiness` until `stop` is cancelled. The instance is unready until
+/// the views first catch up, because queries would read empty ones, and while a projection has stopped. It is
+/// degraded while one is stalled.
 async fn report_projection_health(
     projections: &Projections,
     readiness: &Readiness,
@@ -240,7 +241,7 @@ async fn report_projection_health(
     Ok(())
 }
 
-/// Inspects, resumes or skips.
+/// Runs `usher projector inspect`, `resume` or `skip`.
 pub(crate) async fn run_action(config: Config, act: ProjectorAction) -> Result<(), RoleError> {
     let mut stores = Stores::new(&config)?.all();
     stores.extend(Webhooks::in_database(&config)?.as_ref().map(Webhooks::store));

@@ -1,4 +1,4 @@
-//! Answering queries from Redis and Postgres.
+//! The query role, which serves queries from Redis and Postgres.
 
 use std::sync::Arc;
 
@@ -19,7 +19,7 @@ use super::capabilities::{self, Service};
 use super::staff::StaffRoutes;
 use super::{health, servers, shared};
 
-/// Runs until told to stop.
+/// Runs the query role until shutdown.
 pub(crate) async fn run(config: Config, shutdown: Shutdown) -> Result<(), RoleError> {
     let stop = shutdown.stop.clone();
     let queues = connect::redis_queues(&config)?;
@@ -31,7 +31,7 @@ pub(crate) async fn run(config: Config, shutdown: Shutdown) -> Result<(), RoleEr
     let metrics = metrics::start()?;
     let readiness = Readiness::default();
     servers::watch_store("redis", Arc::new(queues.clone()), readiness.clone(), stop.clone());
-    // The waiting room works from Redis alone.
+    // Postgres is optional for readiness, because the waiting room needs only Redis.
     servers::watch_optional_store("postgres", Arc::new(bookings.clone()), readiness.clone(), stop.clone());
     servers::watch_pooler(pool.clone(), readiness.clone(), stop.clone());
     let announcer = Announcer::default();
@@ -51,8 +51,8 @@ pub(crate) async fn run(config: Config, shutdown: Shutdown) -> Result<(), RoleEr
     state.watch_rebuilds(bookings, readiness.clone());
     state.watch_rebuilds(histories, readiness.clone());
     let (routes, mut openapi) = usher_query::router(state);
-    // Behind a proxy that tells commands from queries by their method, the page
-    // about the interface comes from here.
+    // Include the command routes, because a proxy that routes by method sends requests for the API
+    // documentation here.
     openapi.merge(usher_command::http::openapi_document());
     let layers = ServerLayers { readiness, gate: ApiGate::new(true), metrics };
     let (staff_routes, staff_openapi) = staff.router(&config, &layers, &stop).await?;
@@ -74,8 +74,8 @@ pub(crate) async fn run(config: Config, shutdown: Shutdown) -> Result<(), RoleEr
     Ok(())
 }
 
-/// Checks that the views are of a log with so many partitions, as soon as they
-/// say: `?after=` would else wait for another partition than the opening's.
+/// Checks that the views were built from a log with the `configured` number of partitions, once they record
+/// it. Otherwise `?after=` would wait on the wrong partition.
 async fn check_partitions(queues: RedisQueues, configured: u32) -> Result<(), RoleError> {
     loop {
         match queues.partitions().await {
@@ -86,7 +86,7 @@ async fn check_partitions(queues: RedisQueues, configured: u32) -> Result<(), Ro
                      {configured} are configured"
                 )));
             }
-            // Nothing was projected yet, or Redis is away, which readiness says.
+            // Nothing has been projected yet, or Redis is unavailable, which the readiness check reports.
             Ok(None) | Err(_) => tokio::time::sleep(health::CHECK_INTERVAL).await,
         }
     }

@@ -1,4 +1,4 @@
-//! Everything in one process: embedded log, views in memory.
+//! `usher serve`: all roles in one process, with an embedded log and in-memory views.
 
 mod permissions;
 
@@ -47,7 +47,7 @@ use super::{shared, subjects};
 use crate::demo::Demo;
 use crate::{logging, sample};
 
-/// How often to look whether all is read.
+/// How often to check whether startup has finished replaying the log.
 const STARTUP_POLL_INTERVAL: Duration = Duration::from_millis(50);
 
 #[derive(Debug, clap::Args)]
@@ -60,12 +60,12 @@ pub(crate) struct ServeOptions {
     demo: bool,
 }
 
-/// Runs until told to stop.
+/// Runs all roles until shutdown.
 pub(crate) async fn run(config: Config, options: ServeOptions, shutdown: Shutdown) -> Result<(), RoleError> {
     let stop = shutdown.stop.clone();
     let partitions = config.log.partitions;
     let dir = config.data.dir.clone();
-    // What is wrong in the settings is said before anything is touched.
+    // Validate the API keys first, so that a settings error is reported before any file is touched.
     key_rings::api_keys(&config, Vec::new())?;
     let listener = listener::listen(&config, 8080).await?;
     let metrics = metrics::start()?;
@@ -73,7 +73,8 @@ pub(crate) async fn run(config: Config, options: ServeOptions, shutdown: Shutdow
     let file = open_log(&dir, partitions)?;
     let log: Arc<dyn Log> = file.clone();
     writer::check_partition_count(&*log, partitions).await?;
-    // Openings that were scheduled with the made key need it for their draw.
+    // Keep using a generated draw key if there is one, because openings scheduled with it need it for their
+    // draw.
     let generated = (config.draw.keys.is_empty() || dir.join(DRAW_KEY).exists())
         .then(|| load_or_generate_secret(&dir, DRAW_KEY));
     let draw_keys = key_rings::draw_keys(&config, generated.transpose()?)?;
@@ -181,7 +182,7 @@ pub(crate) async fn run(config: Config, options: ServeOptions, shutdown: Shutdow
             fault = file.failed() => Err(RoleError::Other(format!("the log's storage failed: {fault}"))),
             () = stop.cancelled() => Ok(()),
         };
-        // Who cannot write must not seem to: the process ends, and may be started again.
+        // A process that cannot write must not appear healthy, so it exits and can be restarted.
         stop.cancel();
         supervised
     };
@@ -201,7 +202,7 @@ pub(crate) async fn run(config: Config, options: ServeOptions, shutdown: Shutdow
     Ok(())
 }
 
-/// Opens the log in `dir`, which is made where it is not.
+/// Opens the embedded log in `dir`, creating both if necessary.
 fn open_log(dir: &Path, partitions: u32) -> Result<Arc<EmbeddedLog>, RoleError> {
     if let Some(file) = [dir.to_owned(), dir.join(LOG)].iter().find(|file| extract::is_extract(file)) {
         return Err(RoleError::Other(extract::not_a_log_message(file)));
@@ -217,7 +218,7 @@ fn open_log(dir: &Path, partitions: u32) -> Result<Arc<EmbeddedLog>, RoleError> 
     Ok(Arc::new(log))
 }
 
-/// The time until everything in the log is read.
+/// The readiness and API gate that stay closed until the log has been replayed.
 #[derive(Clone)]
 struct Startup {
     readiness: Readiness,
@@ -225,8 +226,8 @@ struct Startup {
 }
 
 impl Startup {
-    /// Waits until `look` says that all is read, but for what cannot be, adds
-    /// the sample and the demo if they are wanted, and opens; then goes on looking.
+    /// Waits until `check_health` reports that the log is replayed as far as it can be, adds the sample and
+    /// the demo if requested, and opens the API. Then keeps checking health.
     async fn finish_and_monitor(
         &self,
         check_health: impl Fn() -> bool,
@@ -266,7 +267,7 @@ impl Startup {
     }
 }
 
-/// A secret of this data directory, made at the first start.
+/// Reads a secret from the data directory, generating it on the first start.
 fn load_or_generate_secret(dir: &Path, name: &str) -> Result<SecretString, RoleError> {
     let file = dir.join(name);
     if !file.exists() {
@@ -307,8 +308,8 @@ async fn generated_key(
     Ok(is_needed.then_some(secret))
 }
 
-/// The configured keys; with no operator's among them, the one made at the
-/// first start, of which only the hash is kept.
+/// Builds the configured API keys. If none is an operator's, adds one that is generated on the first start
+/// and stored only as a hash.
 fn api_keys(config: &Config, dir: &Path) -> Result<Keys, RoleError> {
     let configured = key_rings::api_keys(config, Vec::new())?;
     if configured.has_operator() {

@@ -18,21 +18,21 @@ use usher_runtime::RoleError;
 pub(crate) use self::modes::{refuse_shared_sessions, watch_pooler, watch_redis};
 use crate::roles::topic;
 
-/// How often to look whether a server is there.
+/// The interval between server reachability checks.
 const CHECK_INTERVAL: Duration = Duration::from_secs(1);
-/// How long a look may take: who says nothing is not there.
+/// The time after which a server that has not responded counts as unreachable.
 const CHECK_TIMEOUT: Duration = Duration::from_secs(10);
 
-/// Waits until the topic is there and fit for the log. None: told to stop.
+/// Waits until the Kafka topic exists and is configured safely. Returns `None` if `stop` is cancelled first.
 ///
-/// Kafka being away, or the topic not made yet, is waited for; a topic with
-/// settings that could lose records is refused.
+/// It waits while Kafka is unavailable or the topic is missing, but fails if the topic's settings could lose
+/// records.
 pub(crate) async fn wait_for_topic(
     kafka: &KafkaConfig,
     readiness: &Readiness,
     stop: &CancellationToken,
 ) -> Result<Option<TopicInfo>, RoleError> {
-    // One client for all looks: it tells the same thing once.
+    // Reuse one client for all attempts, so that it logs each error only once.
     let client = TopicClient::connect(kafka).map_err(|fault| RoleError::Other(fault.to_string()))?;
     let mut last_reason = String::new();
     loop {
@@ -58,9 +58,8 @@ pub(crate) async fn wait_for_topic(
     }
 }
 
-/// Checks that the log has its beginning, and was made with as many partitions
-/// as configured. A log that cannot be read now is waited for. False: told to
-/// stop.
+/// Checks that the log's first records still exist and that it has the configured number of partitions,
+/// retrying while it is unreadable. Returns false if `stop` is cancelled first.
 pub(crate) async fn check_partition_count(
     log: &dyn Log,
     configured: u32,
@@ -87,8 +86,8 @@ pub(crate) async fn check_partition_count(
     }
 }
 
-/// Notes in `readiness`, from now on, whether the log can be reached: all of
-/// its partitions, since each has a leader of its own.
+/// Keeps `readiness` updated with whether the log is reachable. All partitions are checked, because each has
+/// its own leader.
 pub(crate) fn watch_log(log: Arc<dyn Log>, partitions: u32, readiness: Readiness, stop: CancellationToken) {
     watch("kafka", Criticality::Required, readiness, stop, move || {
         let log = Arc::clone(&log);
@@ -96,7 +95,7 @@ pub(crate) fn watch_log(log: Arc<dyn Log>, partitions: u32, readiness: Readiness
     });
 }
 
-/// Names the first partition whose end cannot be read.
+/// Reads every partition's end offset, and names the first that fails.
 async fn check_log_reachable(log: &dyn Log, partitions: u32) -> Result<(), String> {
     let ends = join_all((0..partitions).map(|partition| log.end(partition))).await;
     for (partition, end) in ends.into_iter().enumerate() {
@@ -105,7 +104,7 @@ async fn check_log_reachable(log: &dyn Log, partitions: u32) -> Result<(), Strin
     Ok(())
 }
 
-/// Notes in `readiness`, from now on, whether a view's store can be reached.
+/// Keeps `readiness` updated with whether a view's store is reachable.
 pub(crate) fn watch_store(
     part: &'static str,
     store: Arc<dyn Store>,
@@ -115,7 +114,8 @@ pub(crate) fn watch_store(
     watch(part, Criticality::Required, readiness, stop, move || check_store_reachable(Arc::clone(&store)));
 }
 
-/// The same for a store that the role can do without: it reports an outage and stays ready.
+/// Like `watch_store`, for a store that the role can do without: an outage is reported, but the role stays
+/// ready.
 pub(crate) fn watch_optional_store(
     part: &'static str,
     store: Arc<dyn Store>,
@@ -129,7 +129,7 @@ async fn check_store_reachable(store: Arc<dyn Store>) -> Result<(), String> {
     store.checkpoint(0).await.map(drop).map_err(|error| error.to_string())
 }
 
-/// Whether a role needs a server to be ready.
+/// Whether a server's outage makes the role unready.
 #[derive(Clone, Copy)]
 enum Criticality {
     Required,
@@ -174,7 +174,7 @@ mod tests {
     use super::*;
 
     #[tokio::test]
-    async fn a_partition_that_cannot_be_reached_is_named() {
+    async fn the_reachability_error_names_the_unreachable_partition() {
         let log = SimulatedLog::new(3).node(0);
         assert_eq!(check_log_reachable(&log, 3).await, Ok(()));
         let error_text = check_log_reachable(&log, 5).await.unwrap_err();

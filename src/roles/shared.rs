@@ -1,4 +1,4 @@
-//! Parts that several roles are made of.
+//! Components that several roles share.
 
 use std::net::SocketAddr;
 use std::sync::Arc;
@@ -21,7 +21,7 @@ use crate::beacons::BeaconFetcher;
 /// Differs from the module path because operators' log filters match on it.
 const LOG_TARGET: &str = "usher::roles::parts";
 
-/// Where other instances reach this one, as far as is known.
+/// Returns the URL that this instance advertises to others: `http.advertise`, or else its listen address.
 pub(crate) fn advertised_url(config: &Config, listening: SocketAddr) -> String {
     match config.http.advertise.trim() {
         "" => format!("http://{listening}"),
@@ -29,7 +29,8 @@ pub(crate) fn advertised_url(config: &Config, listening: SocketAddr) -> String {
     }
 }
 
-/// The same for a role that others do reach: it must be an address.
+/// Returns the advertised URL for a role that other instances connect to, and fails if it is not a usable
+/// URL.
 pub(crate) fn validated_advertised_url(config: &Config, listening: SocketAddr) -> Result<String, RoleError> {
     let setting_error =
         |why: String| Err(RoleError::Setting(format!("http.advertise (USHER_HTTP__ADVERTISE): {why}")));
@@ -52,7 +53,7 @@ pub(crate) fn validated_advertised_url(config: &Config, listening: SocketAddr) -
     }
 }
 
-/// How many joins are taken.
+/// Builds the join rate limits from the settings.
 pub(crate) fn join_rate_limits(config: &Config) -> Result<Arc<JoinRateLimits>, RoleError> {
     let limits = &config.limits;
     let proxies = Proxies::new(&limits.trusted_proxies)
@@ -63,8 +64,7 @@ pub(crate) fn join_rate_limits(config: &Config) -> Result<Arc<JoinRateLimits>, R
     Ok(Arc::new(JoinRateLimits::new(address, opening, proxies).with_exempt_networks(exempt)))
 }
 
-/// Says in `readiness`, once there is one, which proxy has all who come through
-/// it share one limit.
+/// Reports to `readiness` the first unlisted proxy whose clients all share one rate limit.
 pub(crate) fn report_unlisted_proxy(rates: &Arc<JoinRateLimits>, readiness: Readiness) {
     let rates = Arc::clone(rates);
     tokio::spawn(async move {
@@ -105,7 +105,7 @@ pub(crate) fn writer_config(config: &Config, address: String, draw_keys: Arc<Dra
     }
 }
 
-/// Looks after draws that wait for a beacon's round, until told to stop.
+/// Fetches beacon rounds for waiting draws in the background, until `stop` is cancelled.
 pub(crate) fn spawn_beacon_fetcher(
     config: &Config,
     state: CommandState,
@@ -130,7 +130,7 @@ pub(crate) fn with_gate(
     api.merge(routes)
 }
 
-/// How queries are answered.
+/// The query role's settings.
 pub(crate) fn query_config(config: &Config) -> QueryConfig {
     QueryConfig {
         partitions: config.log.partitions,
@@ -144,13 +144,13 @@ pub(crate) fn query_config(config: &Config) -> QueryConfig {
 mod tests {
     use super::*;
 
-    /// Whatever other tests of this process have in the environment meanwhile.
+    /// Loads the default settings, ignoring variables that other tests in this process may have set.
     fn defaults() -> Config {
         Config::load_without_environment(concat!(env!("CARGO_MANIFEST_DIR"), "/usher.default.toml").as_ref())
             .unwrap()
     }
 
-    /// What others are told when `advertise` is set so.
+    /// Returns the advertised URL for this `advertise` setting and listen address.
     fn advertised_for(advertise: &str, listening: &str) -> Result<String, String> {
         let mut config = defaults();
         config.http.advertise = advertise.to_owned();
@@ -158,7 +158,7 @@ mod tests {
     }
 
     #[test]
-    fn an_instance_tells_an_address_where_others_reach_it_or_does_not_start() {
+    fn the_advertised_address_must_be_a_reachable_plain_http_url() {
         for (advertise, listening, address) in [
             ("", "10.0.0.7:8081", "http://10.0.0.7:8081"),
             (" ", "[fd00::7]:8081", "http://[fd00::7]:8081"),

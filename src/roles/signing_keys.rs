@@ -1,4 +1,4 @@
-//! What subcommands do with the key register.
+//! The subcommands that read and change the key register.
 
 use clap::Subcommand;
 use secrecy::ExposeSecret;

@@ -13,8 +13,8 @@ use usher_runtime::{RoleError, connect, other_error};
 
 use super::shared;
 
-/// Starts to download the shared snapshots, if there is a database, and holds back the writers of `writer_config`
-/// until the returned task has ended. Uploads follow, until `stop`.
+/// Starts downloading the shared snapshots, if there is a database, and makes the writers of `writer_config`
+/// wait until the returned task has finished. Then uploads new snapshots until `stop` is cancelled.
 pub(super) fn start_sharing(
     config: &Config,
     writer_config: &mut WriterConfig,

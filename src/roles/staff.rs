@@ -1,6 +1,5 @@
-//! Routes for staff that are about the deployment, and neither commands nor
-//! views of an opening. Every role has all of them, so that a balancer may send
-//! them wherever their method goes.
+//! Staff routes that concern the deployment rather than an opening's commands or views. Every role serves all
+//! of them, so that a load balancer can route them by method.
 
 mod extracts;
 mod keys;
@@ -42,19 +41,19 @@ const COMMON_PROBLEMS: CommonProblems = CommonProblems {
     ],
 };
 
-/// What a role brings to these routes.
+/// The dependencies that a role provides to the staff routes.
 pub(super) struct StaffRoutes {
     pub(super) role: &'static str,
     pub(super) registrar: Arc<Registrar>,
     pub(super) outbox: Option<Arc<dyn Outbox>>,
-    /// Where it takes joins.
+    /// The join rate limits, in a role that accepts joins.
     pub(super) join_rates: Option<Arc<JoinRateLimits>>,
-    /// Where it makes extracts.
+    /// The log, in a role that can make extracts.
     pub(super) log: Option<ExtractLog>,
 }
 
 impl StaffRoutes {
-    /// Of a role that is a process of its own.
+    /// Creates the dependencies for a role that runs as its own process, with an optional database.
     #[cfg(feature = "servers")]
     pub(super) fn with_database(
         database: Option<Database>,
@@ -73,7 +72,7 @@ impl StaffRoutes {
         })
     }
 
-    /// The routes; what they need is kept fresh until told to stop.
+    /// Builds the routes, and keeps their key register synchronised until `stop` is cancelled.
     pub(super) async fn router(
         self,
         config: &Config,
@@ -81,7 +80,8 @@ impl StaffRoutes {
         stop: &CancellationToken,
     ) -> Result<(Router, OpenApi), RoleError> {
         let (registrar, keys) = (Arc::clone(&self.registrar), self.registrar.keys.clone());
-        // A sale goes on without the database, but a damaged file will not mend itself.
+        // A sale can continue without the database, but a damaged key file will not recover, so that is
+        // fatal.
         if let (Err(error), KeyStore::Directory(_)) =
             (registrar.poll(&layers.readiness).await, &registrar.store)
         {
@@ -103,12 +103,12 @@ impl StaffRoutes {
     }
 }
 
-/// Query parameters where there are none.
+/// Rejects any query parameter, for routes that take none.
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
 struct NoParams {}
 
-/// Reads a body once it is known who sends it, so that a stranger's costs nothing.
+/// Reads a JSON body. Call it after authentication, so that an unauthorised request's body costs nothing.
 async fn read_json_body<T: DeserializeOwned, const MAX: usize>(request: Request) -> Result<T, Problem> {
     Json::<T, MAX>::from_request(request, &()).await.map(|Json(body)| body)
 }

@@ -1,4 +1,4 @@
-//! Looking after subject keys.
+//! Sets up, expires and manages subject keys.
 
 use std::path::Path;
 use std::sync::Arc;
@@ -15,12 +15,12 @@ use usher_text::terminal;
 
 use crate::cli::SubjectsAction;
 
-/// The store of a data directory.
+/// Returns the subject key store in a data directory.
 pub(crate) fn store_in_directory(dir: &Path) -> Arc<dyn SubjectKeyStore> {
     Arc::new(KeyFiles::new(dir.join("subjects")))
 }
 
-/// What claims are checked with, as configured.
+/// Builds the entry claim verifier from the settings.
 pub(crate) async fn claim_verifier(
     config: &Config,
     store: &Arc<dyn SubjectKeyStore>,
@@ -29,7 +29,7 @@ pub(crate) async fn claim_verifier(
     claims.map(Arc::new).map_err(|error| RoleError::Setting(format!("claims.issuers: {error}")))
 }
 
-/// Destroys the keys of openings that are long over, until told to stop.
+/// Destroys expired subject keys in the background until `stop` is cancelled.
 pub(crate) fn spawn_key_expiry(
     config: &Config,
     store: Arc<dyn SubjectKeyStore>,
@@ -40,7 +40,7 @@ pub(crate) fn spawn_key_expiry(
     tokio::spawn(stop.run_until_cancelled_owned(watching));
 }
 
-/// Does what the operator asks for.
+/// Runs `usher subjects list` or `destroy`.
 pub(crate) async fn run_action(config: Config, act: SubjectsAction) -> Result<(), RoleError> {
     let has_database = !config.postgres.url.expose_secret().is_empty();
     let store =

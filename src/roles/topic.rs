@@ -1,5 +1,5 @@
-//! The log's topic, looked at for as long as a role runs: who has rights on
-//! the brokers may change it at any time.
+//! Monitors the log's Kafka topic while a role runs, because anyone with rights on the brokers can change it
+//! at any time.
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicUsize, Ordering};
@@ -13,23 +13,22 @@ use usher_http::server::Readiness;
 use usher_log::kafka::{KafkaLog, TopicAdminError, TopicClient, TopicInfo};
 use usher_log::{Log, ReadError};
 
-/// How often it is looked at. Brokers look every five minutes, by their
-/// defaults, for what they may delete.
+/// The interval between topic checks. By default, brokers look for records to delete every five minutes.
 const CHECK_INTERVAL: Duration = Duration::from_secs(5);
 
-/// A topic that is missing is looked for once more after this.
+/// The delay before a topic that seems to be missing is checked once more.
 const MISSING_RECHECK_DELAY: Duration = Duration::from_secs(1);
 
-/// What keeps the log from being kept, while something does.
+/// The reason that the log could lose records, if there is one.
 pub(crate) type DataLossRisk = Option<String>;
 
-/// How the topic was when it was last looked at.
+/// The result of checking the log's topic.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 struct TopicHealth {
     data_loss_risk: DataLossRisk,
-    /// The log is kept, but a start would be refused.
+    /// A problem that does not endanger the log, but would prevent a role from starting.
     startup_error: Option<String>,
-    /// The log is kept, but is not as well off as it should be.
+    /// Settings that do not endanger the log, but are not recommended.
     warnings: Vec<String>,
     /// The largest record value that the topic accepts, if that is known.
     max_record_bytes: Option<usize>,
@@ -45,9 +44,9 @@ impl TopicHealth {
     }
 }
 
-/// Notes in `readiness`, from now on, whether the log's topic is fit for it; at
-/// the start it was as `facts` say. What comes out says whether the log is in
-/// danger: nothing may be written to it then. `max_record_bytes` follows the topic's limit.
+/// Keeps `readiness` updated with the health of the log's topic, starting from `facts`, and
+/// `max_record_bytes` with its size limit. The returned receiver reports a risk of data loss, during which
+/// nothing may be written.
 pub(crate) fn spawn_monitor(
     log: Arc<KafkaLog>,
     facts: &TopicInfo,
@@ -81,7 +80,7 @@ pub(crate) fn spawn_monitor(
                     });
                     previous = current;
                 }
-                // Whether brokers are there is looked at elsewhere.
+                // Broker reachability is monitored elsewhere.
                 Err(fault) => debug!(%fault, "cannot inspect the topic now"),
             }
             tokio::time::sleep(CHECK_INTERVAL).await;
@@ -128,7 +127,7 @@ async fn check_topic(
     Ok(current)
 }
 
-/// Names every partition whose beginning was deleted.
+/// Describes every partition whose first records were deleted.
 pub(crate) async fn find_truncated_partitions(log: &dyn Log, partitions: u32) -> DataLossRisk {
     let ends = join_all((0..partitions).map(|partition| log.end(partition))).await;
     let truncated = ends.into_iter().filter_map(|end| match end {
@@ -139,7 +138,7 @@ pub(crate) async fn find_truncated_partitions(log: &dyn Log, partitions: u32) ->
     (!truncated.is_empty()).then(|| truncated.join("; "))
 }
 
-/// Logs what changed.
+/// Logs the differences between two topic checks.
 fn log_changes(current: &TopicHealth, previous: &TopicHealth) {
     if current.data_loss_risk != previous.data_loss_risk {
         match &current.data_loss_risk {
@@ -164,7 +163,7 @@ mod tests {
     use super::*;
 
     #[tokio::test]
-    async fn a_log_that_has_its_beginning_is_in_no_danger() {
+    async fn only_a_terminal_read_error_counts_as_lost_records() {
         let log = SimulatedLog::new(3).node(0);
         assert_eq!(find_truncated_partitions(&log, 3).await, None);
         assert!(find_truncated_partitions(&log, 5).await.unwrap().starts_with("there is no partition"));

@@ -1,4 +1,4 @@
-//! Instances of an older usher beside this one, during an upgrade.
+//! Detects instances of an older usher version during a rolling upgrade.
 
 use std::sync::atomic::{AtomicU32, Ordering};
 use std::time::Duration;
@@ -9,13 +9,13 @@ use usher_events::formats;
 use usher_http::server::Readiness;
 use usher_log::kafka::Members;
 
-/// Brokers that have not told by then who is in the group do not tell it.
+/// How long to wait for the brokers to report the group's members before assuming that they never will.
 const MEMBERS_TIMEOUT: Duration = Duration::from_secs(30);
-/// What is said of it in the readiness.
+/// The component name under which mixed versions are reported in the readiness check.
 const READINESS_COMPONENT: &str = "versions";
 
-/// Has nothing written, from now on, that a member of the group cannot read:
-/// `format` is what writers heed. Says so while there is an older one.
+/// Keeps `format`, the newest event format that the writers may use, at one that every group member can read.
+/// Reports to `readiness` while an older instance is running.
 pub(super) async fn limit_format_to_members(
     mut members: watch::Receiver<Option<Members>>,
     format: &AtomicU32,
@@ -70,7 +70,7 @@ mod tests {
 
     use super::*;
 
-    /// What is written, once `members` were told and heeded.
+    /// Waits until `format` has the `wanted` value.
     async fn wait_for_format(
         members_channel: &watch::Sender<Option<Members>>,
         format: &AtomicU32,
@@ -82,7 +82,7 @@ mod tests {
     }
 
     #[tokio::test(start_paused = true)]
-    async fn nothing_is_written_that_an_instance_cannot_read_until_it_is_gone() {
+    async fn the_written_format_follows_the_oldest_group_member() {
         let (members_sender, members_channel) = watch::channel(None);
         let format = Arc::new(AtomicU32::new(1));
         let (shared_format, readiness) = (Arc::clone(&format), Readiness::default());
@@ -99,7 +99,7 @@ mod tests {
     }
 
     #[tokio::test(start_paused = true)]
-    async fn brokers_that_tell_nothing_hold_nothing_up_for_ever() {
+    async fn the_newest_format_is_used_if_the_brokers_never_report_the_members() {
         let (members_sender, members_channel) = watch::channel(None);
         let format = Arc::new(AtomicU32::new(1));
         let shared_format = Arc::clone(&format);

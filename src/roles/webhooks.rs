@@ -1,4 +1,4 @@
-//! Webhooks: how they are wired, and what operators see and do about them.
+//! Sets up webhook delivery, and the operator routes that list and redrive webhooks.
 
 pub(super) mod openapi;
 
@@ -31,10 +31,10 @@ use utoipa_axum::routes;
 #[cfg(feature = "servers")]
 use {usher_projector::webhooks::PostgresOutbox, usher_reach::database::Database, usher_runtime::connect};
 
-/// How long to wait before an outbox that is away is asked again.
+/// The delay before retrying an unavailable outbox.
 const RETRY_DELAY: Duration = Duration::from_secs(1);
 
-/// The outbox with whom it is for; there is none where nobody is told.
+/// The webhook outbox with its receivers. It exists only if receivers are configured.
 #[derive(Clone)]
 pub(crate) struct Webhooks {
     outbox: Arc<dyn Outbox>,
@@ -71,7 +71,7 @@ fn retry_policy(config: &Config) -> RetryPolicy {
 }
 
 impl Webhooks {
-    /// Over the database.
+    /// Creates webhooks with an outbox in Postgres, or returns `None` if there are no receivers.
     #[cfg(feature = "servers")]
     pub(crate) fn in_database(config: &Config) -> Result<Option<Self>, RoleError> {
         let Some(receivers) = receivers(config)? else { return Ok(None) };
@@ -79,7 +79,8 @@ impl Webhooks {
         Ok(Some(Self { outbox, receivers, retry_policy: retry_policy(config) }))
     }
 
-    /// Over a file in the data directory.
+    /// Creates webhooks with an outbox file in the data directory, or returns `None` if there are no
+    /// receivers.
     pub(crate) fn in_directory(config: &Config, dir: &Path) -> Result<Option<Self>, RoleError> {
         let Some(receivers) = receivers(config)? else { return Ok(None) };
         let file = dir.join("webhooks.redb");
@@ -93,8 +94,8 @@ impl Webhooks {
         Arc::clone(&self.outbox) as Arc<dyn Store>
     }
 
-    /// Makes the receivers known, before anything is projected; an outbox
-    /// that is away is waited for. False: told to stop.
+    /// Registers the receivers with the outbox before anything is projected, retrying while it is
+    /// unavailable. Returns false if `stop` is cancelled first.
     pub(crate) async fn register_receivers(&self, stop: &CancellationToken) -> bool {
         let names: Vec<String> = self.receivers.iter().map(|receiver| receiver.name().to_owned()).collect();
         let mut has_warned = false;
@@ -110,8 +111,8 @@ impl Webhooks {
         true
     }
 
-    /// Sends what waits until told to stop, with what `names` calls its seats; the
-    /// tracker ends when the last attempt has.
+    /// Delivers pending webhooks until `stop` is cancelled, with seat labels from `names`. The returned
+    /// tracker completes after the last attempt.
     pub(crate) fn start_delivery(
         &self,
         names: &Arc<SeatNames>,
@@ -127,19 +128,19 @@ impl Webhooks {
         Ok(tasks)
     }
 
-    /// What waits, for operators.
+    /// The outbox, for the operator routes.
     pub(crate) fn outbox(&self) -> Arc<dyn Outbox> {
         Arc::clone(&self.outbox)
     }
 }
 
-/// The outbox for a role that sends nothing, and need not know the receivers.
+/// Opens the outbox for a role that only lists and redrives webhooks, and so needs no configured receivers.
 #[cfg(feature = "servers")]
 pub(super) fn postgres_outbox(database: Database, config: &Config) -> Result<Arc<dyn Outbox>, RoleError> {
     Ok(Arc::new(PostgresOutbox::new(database, receivers(config)?.unwrap_or_default())))
 }
 
-/// The routes for operators; without an outbox there are no receivers.
+/// Builds the operator routes for webhooks. Without an outbox they report no receivers.
 pub(super) fn routes(outbox: Option<Arc<dyn Outbox>>, keys: Keys) -> OpenApiRouter {
     OpenApiRouter::new()
         .routes(routes!(webhooks))
@@ -308,7 +309,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn only_an_operator_of_the_opening_sees_its_webhooks_and_sends_them_again() {
+    async fn listing_and_redriving_webhooks_require_the_right_key_for_the_opening() {
         let dir = tempfile::tempdir().unwrap();
         let shop = ReceiverConfig {
             name: "shop".into(),

@@ -1,4 +1,4 @@
-//! Journeys over the whole: the real binary, and real servers.
+//! End-to-end tests of the real binary against real servers.
 //!
 //! Run them through `compose/stack run -- cargo test`.
 

@@ -53,7 +53,7 @@ async fn every_table_is_backed_up_or_a_known_cache() {
 async fn every_file_is_backed_up_or_a_known_cache() {
     let _permit = machine::light_permit().await;
     let (mut site, release) = (OperatorShell::new(), released_dir().join("128acf0"));
-    // This directory has used every feature that stores something, but for a generated operator key.
+    // This data directory has used every feature that stores something, except a generated operator key.
     let data = unpack_serve(&release, &site.path(""));
     check_serve(&release, &data).await;
     site.run("export USHER_LOG__PARTITIONS=4");
@@ -68,7 +68,7 @@ async fn every_file_is_backed_up_or_a_known_cache() {
 }
 
 #[test]
-fn every_shell_block_of_the_backup_page_is_executed_below() {
+fn backup_doc_has_only_the_shell_blocks_that_these_tests_execute() {
     assert_eq!(include_str!("../../docs/backup.md").matches("```sh").count(), 13);
 }
 
@@ -132,7 +132,7 @@ async fn incremental_backups_restore_in_order() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn backups_of_128acf0_restore_and_say_that_they_lack_the_receipt_key() {
+async fn backups_from_release_128acf0_restore_and_warn_of_the_missing_receipt_key() {
     let _permit = machine::light_permit().await;
     let (mut site, release) = (OperatorShell::new(), released_dir().join("128acf0"));
     unpack(&release.join("backups.tar.gz"), &site.path(""));
@@ -147,7 +147,7 @@ async fn backups_of_128acf0_restore_and_say_that_they_lack_the_receipt_key() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn backups_of_3b93b69_restore_with_all_keys() {
+async fn backups_from_release_3b93b69_restore_with_all_keys() {
     let _permit = machine::light_permit().await;
     let (mut site, release) = (OperatorShell::new(), released_dir().join("3b93b69"));
     unpack(&release.join("backups.tar.gz"), &site.path(""));
@@ -158,7 +158,7 @@ async fn backups_of_3b93b69_restore_with_all_keys() {
 }
 
 #[tokio::test]
-async fn a_standby_and_a_torn_copy_take_over() {
+async fn server_starts_from_a_standby_copy_and_from_a_salvaged_torn_log() {
     let _permit = machine::light_permit().await;
     let ([follow], [salvage]) =
         (shell_blocks(BACKUP_DOC, "Continuous copies"), shell_blocks(BACKUP_DOC, "Damaged files"));
@@ -174,7 +174,7 @@ async fn a_standby_and_a_torn_copy_take_over() {
     site.sell(&usher).await;
     usher.stop().await;
 
-    // Tear the log in the takeovers of one more start.
+    // Corrupt the log within the takeover records that one more start appends.
     let intact = fs::read(site.path("data/log.usher")).unwrap().iter().rposition(|byte| *byte != 0).unwrap();
     site.serve().await.stop().await;
     site.run("mv data copied-by-hand");
@@ -207,7 +207,7 @@ async fn tickets_and_keys_move_from_serve_to_kafka_and_back() {
 }
 
 #[tokio::test]
-async fn a_deleted_topic_is_restored_with_the_old_views_or_with_nothing_left() {
+async fn deleted_topic_is_restored_onto_existing_views_or_empty_servers() {
     let _permit = machine::heavy_permit().await;
     let [back_up, restore] = shell_blocks(BACKUP_DOC, "Backing up Kafka");
     let deployment = Deployment::new().await;
@@ -254,7 +254,7 @@ async fn the_roles_recover_from_a_misconfigured_topic_and_lost_views() {
     crate::failures::outages::wait_for_component_error(roles.command(), "topic").await;
     let [repair] = shell_blocks(OPERATIONS_DOC, "503 `log-endangered`");
     site.run(&repair);
-    // Its key changes are in the log, but not in the backup.
+    // This sale's key changes are in the log, but not in the backup.
     site.sell(&roles).await;
     roles.stop().await;
 

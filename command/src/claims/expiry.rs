@@ -1,4 +1,4 @@
-//! Destroying subject keys some days after the last showing.
+//! Destroys an opening's subject key a configured number of days after its last showing.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -11,12 +11,12 @@ use usher_opening::{Command, CommandResult, Refusal};
 use super::subject_keys::SubjectKeyStore;
 use crate::writer::{Owner, Reply, Writers};
 
-/// How often to look.
+/// The interval between checks for expired subject keys.
 const CHECK_INTERVAL: Duration = Duration::from_secs(3_600);
 const DAY_S: u32 = 24 * 3_600;
 
-/// Destroys the keys of openings that were over `keep_days` ago, as long as it
-/// runs. Each instance looks after the openings that it owns.
+/// Periodically destroys the subject keys of openings that ended at least `keep_days` ago. Never returns.
+/// Each instance handles the openings that it owns.
 pub async fn run_key_expiry(store: Arc<dyn SubjectKeyStore>, writers: Writers, keep_days: u32) {
     let mut ticks = tokio::time::interval(CHECK_INTERVAL);
     ticks.set_missed_tick_behavior(tokio::time::MissedTickBehavior::Delay);
@@ -29,7 +29,7 @@ pub async fn run_key_expiry(store: Arc<dyn SubjectKeyStore>, writers: Writers, k
     }
 }
 
-/// Destroys the keys that are due at `now`.
+/// Destroys the subject keys that have expired at `now`.
 pub async fn destroy_expired_keys(
     store: &dyn SubjectKeyStore,
     writers: &Writers,
@@ -52,7 +52,7 @@ pub async fn destroy_expired_keys(
     }
 }
 
-/// When the opening is over, if this instance owns it.
+/// Returns the time at which the opening is over, or `None` if this instance does not own it.
 async fn opening_end_time(writers: &Writers, opening: &OpeningId) -> Option<Timestamp> {
     if writers.owner(opening) != Owner::Me {
         return None;

@@ -1,4 +1,4 @@
-//! Subject keys in a directory: for the one process of the embedded default.
+//! A subject key store in a directory, for the default single-process deployment.
 
 use std::fs::{self, File, OpenOptions};
 use std::io::{self, ErrorKind, Write};
@@ -12,15 +12,14 @@ use usher_events::ids::OpeningId;
 
 use super::subject_keys::{KeyStoreError, StoredKey, SubjectKey, SubjectKeyStore};
 
-/// A file `<opening>.key` for each key, and `<opening>.destroyed` for each
-/// that was.
+/// Stores each subject key in `<opening>.key`, and marks each destroyed key with `<opening>.destroyed`.
 #[derive(Debug, Clone)]
 pub struct KeyFiles {
     dir: PathBuf,
 }
 
 impl KeyFiles {
-    /// Keys in `dir`, which is made when the first key is.
+    /// Creates a store in `dir`. The directory is created with the first key.
     pub fn new(dir: PathBuf) -> Self {
         Self { dir }
     }
@@ -46,7 +45,7 @@ impl SubjectKeyStore for KeyFiles {
                 read => return read,
             }
             create_key_file(dir, &opening, &SubjectKey::random())?;
-            // Whoever made it first, this is it.
+            // Read the key back, because a concurrent caller may have created it first.
             read_key(dir, &opening)
         })
         .await
@@ -87,7 +86,7 @@ impl SubjectKeyStore for KeyFiles {
     }
 }
 
-/// The openings of the files whose names end so.
+/// Lists the openings that have a file in `dir` whose name ends with `suffix`.
 fn openings_with_suffix(dir: &Path, suffix: &'static str) -> io::Result<Vec<OpeningId>> {
     let entries = match fs::read_dir(dir) {
         Err(fault) if fault.kind() == ErrorKind::NotFound => return Ok(Vec::new()),
@@ -117,7 +116,7 @@ fn read_key(dir: &Path, opening: &OpeningId) -> io::Result<StoredKey> {
     }
 }
 
-/// Keeps a key, unless another one is there first. It appears whole.
+/// Writes a key file atomically, unless one already exists.
 fn create_key_file(dir: &Path, opening: &OpeningId, key: &SubjectKey) -> io::Result<()> {
     fs::DirBuilder::new().recursive(true).mode(0o700).create(dir)?;
     let draft = dir.join(format!("{opening}.{}.draft", uuid::Uuid::new_v4()));
@@ -132,9 +131,9 @@ fn create_key_file(dir: &Path, opening: &OpeningId, key: &SubjectKey) -> io::Res
     }
 }
 
-/// The mark first: whatever happens then, the key is not used again. The key
-/// is overwritten before its file goes; what the disk keeps below the file
-/// system is not ours to reach.
+/// Destroys a key. The marker is written first, so that the key is never used again even after a crash. The
+/// key file is overwritten before it is removed; copies that the disk retains below the file system cannot be
+/// erased.
 fn destroy(dir: &Path, opening: &OpeningId) -> io::Result<bool> {
     let file = key_file(dir, opening);
     if !file.exists() {
@@ -149,7 +148,7 @@ fn destroy(dir: &Path, opening: &OpeningId) -> io::Result<bool> {
     Ok(true)
 }
 
-/// Notes that the key was destroyed.
+/// Writes the marker file that records a destroyed key.
 fn mark_destroyed(dir: &Path, opening: &OpeningId) -> io::Result<()> {
     fs::DirBuilder::new().recursive(true).mode(0o700).create(dir)?;
     let mut marking = OpenOptions::new();

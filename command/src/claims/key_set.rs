@@ -1,4 +1,4 @@
-//! An issuer's public keys, read from a file or a URL and read again.
+//! An issuer's public keys, loaded from a file or a URL and refreshed periodically.
 
 use std::net::IpAddr;
 use std::path::PathBuf;
@@ -15,56 +15,56 @@ use usher_reach::fetch::Fetcher;
 
 use super::verify;
 
-/// The largest set that is read, in bytes, and the most keys of it.
+/// The maximum size of a key set, in bytes and in keys.
 const MAX_BYTES: usize = 256 * 1024;
 const MAX_KEYS: usize = 100;
-/// How long a URL has to answer.
+/// The timeout for fetching a key set from a URL.
 const FETCH_TIMEOUT: Duration = Duration::from_secs(5);
-/// How old a file's or a URL's keys get before they are read again.
+/// The refresh intervals for key sets from a file and from a URL.
 const FILE_REFRESH_INTERVAL: Duration = Duration::from_secs(30);
 const URL_REFRESH_INTERVAL: Duration = Duration::from_secs(300);
-/// Keys that could not be read again for so long are not trusted any more.
+/// Keys that could not be refreshed for this long are not trusted.
 const MAX_KEY_AGE: Duration = Duration::from_secs(24 * 3600);
-/// The least time between two readings, however many unknown keys are asked
-/// for; doubled with each failure, up to the longest.
+/// The minimum delay between reloads, however many unknown key ids are requested. It doubles with each
+/// failure, up to `MAX_RELOAD_DELAY`.
 const MIN_RELOAD_DELAY: Backoff =
     Backoff::new(Duration::from_secs(5), Duration::from_secs(300)).with_jitter(0.8, 1.0);
 
-/// Why there are no keys to check with.
+/// The reason that no issuer key is available to verify a claim.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub(super) enum KeyLookupError {
     /// The issuer has no such key.
     #[error("the issuer has no such key")]
     Unknown,
-    /// The issuer's keys were never read, or too long ago.
+    /// The issuer's keys were never loaded, or are older than `MAX_KEY_AGE`.
     #[error("the issuer's keys cannot be read")]
     Unreadable,
 }
 
-/// Why a set of keys was not taken.
+/// An error loading an issuer's key set.
 #[derive(Debug, thiserror::Error)]
 pub enum KeySetError {
-    /// The file cannot be read.
+    /// The key set file cannot be read.
     #[error("{0}")]
     File(#[from] std::io::Error),
-    /// The URL did not answer with a set.
+    /// Fetching the key set from its URL failed.
     #[error("{0}")]
     Fetch(String),
-    /// The cryptography of TLS cannot be used.
+    /// The TLS client could not be initialised.
     #[error("TLS: {0}")]
     Tls(#[from] rustls::Error),
-    /// It is no JSON Web Key Set.
+    /// The content is not a JSON Web Key Set.
     #[error("not a JSON Web Key Set: {0}")]
     Form(#[from] serde_json::Error),
-    /// It is larger than this takes.
+    /// The key set exceeds the limit on bytes or keys.
     #[error("too large: more than {MAX_BYTES} bytes or {MAX_KEYS} keys")]
     TooLarge,
-    /// No key of it is of use.
+    /// The key set has no signing key of a supported type.
     #[error("no key for EdDSA (Ed25519), ES256 or RS256 signatures")]
     Empty,
 }
 
-/// A key with what it is for.
+/// An issuer's public key and its signature algorithm.
 #[derive(Debug)]
 pub(super) struct IssuerKey {
     id: Option<String>,
@@ -72,8 +72,8 @@ pub(super) struct IssuerKey {
     pub(super) key: DecodingKey,
 }
 
-/// A key as issuers publish them (RFC 7517, 7518, 8037). What is not known of
-/// it is ignored, and so are keys for anything else.
+/// A JSON Web Key as issuers publish it (RFC 7517, 7518, 8037). Unknown fields are ignored, as are keys for
+/// other algorithms or uses.
 #[derive(Deserialize)]
 struct PublishedJwk {
     kty: String,
@@ -121,7 +121,7 @@ fn parse(bytes: &[u8]) -> Result<Vec<Arc<IssuerKey>>, KeySetError> {
     if keys.is_empty() { Err(KeySetError::Empty) } else { Ok(keys) }
 }
 
-/// Where a set is read from.
+/// The file or URL that a key set is loaded from.
 #[derive(Debug)]
 enum KeySetSource {
     File(PathBuf),
@@ -140,7 +140,7 @@ impl KeySetSource {
     }
 }
 
-/// Whether others could read and change what comes from `url`.
+/// Whether `url` is plain HTTP to another host, so that the response could be read or altered in transit.
 fn is_unencrypted_remote(url: &Uri) -> bool {
     let host = url.host().unwrap_or_default();
     let address = host.trim_start_matches('[').trim_end_matches(']').parse::<IpAddr>();
@@ -149,14 +149,14 @@ fn is_unencrypted_remote(url: &Uri) -> bool {
     url.scheme_str() == Some("http") && !is_loopback
 }
 
-/// An issuer's keys, with when they were read and when they may be again.
+/// An issuer's cached keys and their refresh schedule.
 #[derive(Debug)]
 pub(super) struct KeySet {
     name: String,
     from: KeySetSource,
     refresh_interval: Duration,
     state: Mutex<KeySetState>,
-    /// Held by whoever reads: one at a time.
+    /// Held during a reload, so that only one runs at a time.
     reading: tokio::sync::Mutex<()>,
 }
 
@@ -172,7 +172,7 @@ struct KeySetState {
 impl KeySetState {
     fn find(&self, id: Option<&str>) -> Option<Arc<IssuerKey>> {
         match (id, self.keys.as_slice()) {
-            // A set of one needs no names.
+            // A token may omit the key id if the set has only one key.
             (None, [only]) => Some(Arc::clone(only)),
             (None, _) => None,
             (Some(id), keys) => keys.iter().find(|key| key.id.as_deref() == Some(id)).cloned(),
@@ -181,7 +181,7 @@ impl KeySetState {
 }
 
 impl KeySet {
-    /// The set at `place`, a path or a URL, of the issuer called `name`.
+    /// Creates the key set of the issuer `name`, to be loaded from `location`, a path or a URL.
     pub(super) fn new(name: &str, location: &str) -> Result<Self, KeySetError> {
         let is_url = location.starts_with("https://") || location.starts_with("http://");
         let (from, fresh_for) = if is_url {
@@ -201,8 +201,8 @@ impl KeySet {
         Ok(Self { name: name.to_owned(), from, refresh_interval: fresh_for, state, reading })
     }
 
-    /// Reads the set for the first time, and from then on whenever it has
-    /// become old. A file that is not there is an error; a URL may come later.
+    /// Loads the keys and starts the background refresh. An unreadable file is an error; a URL that fails is
+    /// retried later.
     pub(super) async fn start(self: &Arc<Self>) -> Result<(), KeySetError> {
         match (self.read().await, &self.from) {
             (Err(error), KeySetSource::File(_)) => return Err(error),
@@ -211,16 +211,15 @@ impl KeySet {
         Ok(())
     }
 
-    /// How long until the set is to be read again, whoever asks for it or not:
-    /// a key that was withdrawn must not wait for the next claim.
+    /// Returns the time until the next background refresh. Refreshes run even without lookups, so that a
+    /// revoked key is dropped without waiting for the next claim.
     fn time_until_refresh(&self) -> Duration {
         let state = self.state.lock();
         let again_at = state.not_before.filter(|_| state.failures > 0);
         again_at.map_or(self.refresh_interval, |at| at.saturating_duration_since(Instant::now()))
     }
 
-    /// The key called `id`. Reads the set again when it has no such key, at
-    /// most every few seconds.
+    /// Returns the key named `id`. An unknown id triggers a reload, at most every few seconds.
     pub(super) async fn key(&self, id: Option<&str>) -> Result<Arc<IssuerKey>, KeyLookupError> {
         let (found, age) = {
             let state = self.state.lock();
@@ -239,7 +238,7 @@ impl KeySet {
         }
     }
 
-    /// Reads the set, unless it was just read; several who ask at once read once.
+    /// Reloads the keys unless they were just loaded. Concurrent callers share one reload.
     async fn reload_if_allowed(&self) {
         let before = self.state.lock().attempts;
         if !self.can_reload() {
@@ -260,7 +259,7 @@ impl KeySet {
         let mut state = self.state.lock();
         state.attempts += 1;
         state.failures = if read.is_ok() { 0 } else { state.failures.saturating_add(1) };
-        // So that many instances do not ask together.
+        // Add jitter, so that instances do not all fetch at the same time.
         let pause = MIN_RELOAD_DELAY.jittered(state.failures, rand::random());
         state.not_before = Some(Instant::now() + pause);
         match read {
@@ -280,7 +279,7 @@ impl KeySet {
     }
 }
 
-/// Reads a set whenever it has become old, as long as somebody has it.
+/// Refreshes the key set periodically until it is dropped.
 async fn refresh_periodically(set: Weak<KeySet>) {
     while let Some(wait) = set.upgrade().map(|set| set.time_until_refresh()) {
         tokio::time::sleep(wait).await;
@@ -311,13 +310,13 @@ mod tests {
         json!({ "keys": keys }).to_string()
     }
 
-    /// Allows the next reading at once, as if time had passed.
+    /// Allows an immediate reload, as if the delay had passed.
     fn allow_reload(keys: &KeySet) {
         keys.state.lock().not_before = None;
     }
 
     #[test]
-    fn only_keys_that_sign_and_are_of_a_known_kind_are_taken() {
+    fn only_signing_keys_of_supported_types_are_loaded() {
         let rsa =
             json!({"kty": "RSA", "kid": "r", "n": PUBLIC_KEY_X, "e": "AQAB", "alg": "RS256", "use": "sig"});
         let others = [
@@ -349,7 +348,7 @@ mod tests {
     }
 
     #[test]
-    fn a_set_that_cannot_be_is_refused() {
+    fn malformed_or_oversized_key_sets_are_rejected() {
         for bad in ["", "[]", "{}", "{\"keys\": 7}"] {
             assert!(matches!(parse(bad.as_bytes()), Err(KeySetError::Form(_))), "{bad}");
         }
@@ -360,7 +359,7 @@ mod tests {
     }
 
     #[test]
-    fn only_plain_http_from_another_machine_is_in_clear() {
+    fn only_plain_http_to_a_remote_host_counts_as_unencrypted() {
         let is_in_clear = |url: &str| is_unencrypted_remote(&url.parse().unwrap());
         for url in
             ["http://shop.example/", "http://10.0.0.7/", "http://[2001:db8::7]/", "http://127.0.0.1.example/"]
@@ -375,7 +374,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn a_file_is_read_again_for_a_key_that_is_not_known_but_not_for_each() {
+    async fn an_unknown_key_id_reloads_the_file_at_a_limited_rate() {
         let dir = tempfile::tempdir().unwrap();
         let file = dir.path().join("jwks.json");
         std::fs::write(&file, set(&[ed25519("a")])).unwrap();
@@ -396,7 +395,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn a_file_that_becomes_unreadable_leaves_the_old_keys() {
+    async fn previous_keys_are_retained_when_the_file_becomes_unreadable() {
         let dir = tempfile::tempdir().unwrap();
         let file = dir.path().join("jwks.json");
         assert!(Arc::new(KeySet::new("shop", file.to_str().unwrap()).unwrap()).start().await.is_err());
@@ -411,7 +410,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn a_key_that_was_revoked_is_forgotten_though_nobody_asks() {
+    async fn background_refresh_drops_a_revoked_key() {
         let dir = tempfile::tempdir().unwrap();
         let file = dir.path().join("jwks.json");
         std::fs::write(&file, set(&[ed25519("a")])).unwrap();
@@ -424,8 +423,8 @@ mod tests {
         wait.until("the reload", forgotten).await;
     }
 
-    /// A site that answers each request with the next of `answers`, the last
-    /// one again and again; and how often it was asked.
+    /// Starts a server that sends `responses` in order and then repeats the last one. Returns its URL and a
+    /// request counter.
     async fn start_key_server(responses: Vec<String>) -> (String, Arc<AtomicUsize>) {
         let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
         let url = format!("http://{}/jwks.json", listener.local_addr().unwrap());
@@ -448,7 +447,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn a_site_that_was_away_is_asked_again_and_many_who_wait_ask_once() {
+    async fn a_failed_fetch_is_retried_once_for_all_concurrent_lookups() {
         let good = http_response("200 OK", &set(&[ed25519("a")]));
         let (url, request_count) =
             start_key_server(vec![http_response("503 Service Unavailable", ""), good]).await;
@@ -468,7 +467,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn a_site_is_not_followed_elsewhere_and_not_read_without_end() {
+    async fn key_fetch_rejects_redirects_and_oversized_responses() {
         let moved = "HTTP/1.1 302 Found\r\nlocation: http://127.0.0.1:1/\r\ncontent-length: 0\r\n\r\n";
         let endless = http_response("200 OK", &" ".repeat(MAX_BYTES + 1));
         for bad in [moved.to_owned(), endless] {

@@ -1,8 +1,7 @@
-//! Entry claims: who may join where the policy asks for one, and as whom.
+//! Entry claims, which authorise and identify a visitor when the opening's policy requires it.
 //!
-//! A claim is signed by the booking frontend and says who the person is. Only
-//! a keyed hash of that enters the log; the key is kept outside of it, and can
-//! be destroyed.
+//! A claim is a token signed by the booking frontend that identifies a person. Only a keyed hash of the
+//! identity (the subject) enters the log. The key is stored outside the log and can be destroyed.
 
 mod expiry;
 mod files;
@@ -31,31 +30,31 @@ pub use crate::deprecated::claims::*;
 use subject_keys::SubjectKeys;
 use verify::Issuers;
 
-/// An issuer cannot be used.
+/// An entry claim issuer's keys could not be loaded at startup.
 #[derive(Debug, thiserror::Error)]
 #[error("issuer `{issuer}`: {error}")]
 pub struct IssuerError {
-    /// Which one.
+    /// The issuer's name.
     pub issuer: String,
-    /// Why.
+    /// The reason that its keys could not be loaded.
     pub error: KeySetError,
 }
 
-/// What checks claims and makes subjects of them.
+/// Verifies entry claims and derives subjects (keyed hashes of identities) from them.
 #[derive(Debug)]
 pub struct Claims {
     issuers: Issuers,
-    /// None where no claim is ever taken.
+    /// `None` if no subject key store is configured.
     keys: Option<SubjectKeys>,
 }
 
 impl Claims {
-    /// Where no claim is taken.
+    /// Creates a verifier with no issuers and no key store, which rejects every claim.
     pub fn none() -> Self {
         Self { issuers: Issuers::default(), keys: None }
     }
 
-    /// Claims by these issuers, with subject keys in `store`.
+    /// Loads the keys of `issuers` and creates a verifier whose subject keys are in `store`.
     pub async fn start(
         issuers: Vec<IssuerConfig>,
         store: Arc<dyn SubjectKeyStore>,
@@ -65,12 +64,12 @@ impl Claims {
         Ok(Self { issuers, keys: Some(SubjectKeys::new(store)) })
     }
 
-    /// Whether any claim may be taken: only then may a policy ask for one.
+    /// Whether any issuer is configured. A policy may require entry claims only if one is.
     pub fn has_issuers(&self) -> bool {
         !self.issuers.is_empty()
     }
 
-    /// Who `claim` says that they are, if it is good for `opening` at `now`.
+    /// Verifies `claim` for `opening` at `now` and returns the person that it identifies.
     pub async fn verify(
         &self,
         claim: &str,
@@ -80,24 +79,25 @@ impl Claims {
         self.issuers.verify(claim, opening, now).await
     }
 
-    /// Who `person` is in `opening`, if that can be said without asking anyone.
+    /// Returns the subject hash of `person` in `opening`, if the opening's key is cached.
     pub fn cached_subject(&self, opening: &OpeningId, person: &Person) -> Option<Hash> {
         self.cached_key(opening)?.subject(person)
     }
 
-    /// Who `person` is in `opening`. Only for openings that ask for claims: it
-    /// makes the opening's key.
+    /// Returns the subject hash of `person` in `opening`. Call this only for openings that require claims,
+    /// because it creates the opening's key.
     pub async fn subject(&self, opening: &OpeningId, person: &Person) -> Result<Hash, SubjectKeyError> {
         let key = self.key(opening, async { Ok(true) }).await?;
         key.subject(person).ok_or_else(|| KeyStoreError("invalid key length".to_owned()).into())
     }
 
-    /// The opening's key, if it is in memory.
+    /// Returns the opening's subject key, if it is cached.
     pub(crate) fn cached_key(&self, opening: &OpeningId) -> Option<SubjectKey> {
         self.keys.as_ref()?.cached(opening)
     }
 
-    /// The opening's key. It is created only if `is_unused` says that nobody has joined under an earlier one.
+    /// Returns the opening's subject key. A missing key is created only if `is_unused` confirms that nobody
+    /// has joined under an earlier one.
     pub(crate) async fn key(
         &self,
         opening: &OpeningId,
@@ -109,7 +109,8 @@ impl Claims {
         }
     }
 
-    /// The same for a join without a claim; none if it is unavailable.
+    /// Returns the opening's subject key for hashing the source of a join without a claim, or `None` if it is
+    /// unavailable.
     pub(crate) async fn key_for_source(
         &self,
         opening: &OpeningId,
@@ -118,7 +119,7 @@ impl Claims {
         self.keys.as_ref()?.key_for_source(opening, is_unused).await
     }
 
-    /// Whether there is a store for keys: only then may a policy limit sources.
+    /// Whether a subject key store is configured. A policy may limit joins per source only if one is.
     pub(crate) fn has_store(&self) -> bool {
         self.keys.is_some()
     }

@@ -1,4 +1,4 @@
-//! Subject keys in Postgres: one store for all instances.
+//! A subject key store in Postgres, shared by all instances.
 
 use async_trait::async_trait;
 use usher_events::ids::OpeningId;
@@ -6,14 +6,14 @@ use usher_reach::database::Database;
 
 use super::subject_keys::{KeyStoreError, StoredKey, SubjectKey, SubjectKeyStore};
 
-/// The table `usher_subjects.keys`, made by `usher migrate`.
+/// Stores subject keys in the table `usher_subjects.keys`, which `usher migrate` creates.
 #[derive(Debug, Clone)]
 pub struct PostgresKeys {
     pool: Database,
 }
 
 impl PostgresKeys {
-    /// Keys in the database of `pool`.
+    /// Creates a store that uses the database of `pool`.
     pub fn new(pool: impl Into<Database>) -> Self {
         Self { pool: pool.into() }
     }
@@ -34,7 +34,7 @@ fn store_error(error: impl std::fmt::Display) -> KeyStoreError {
 #[async_trait]
 impl SubjectKeyStore for PostgresKeys {
     async fn key(&self, opening: &OpeningId) -> Result<StoredKey, KeyStoreError> {
-        // An existing row wins.
+        // The insert does nothing if the opening already has a row.
         self.keep(opening, &StoredKey::Key(SubjectKey::random())).await?;
         self.find(opening).await?.ok_or_else(|| store_error("the key was deleted while it was being created"))
     }
@@ -65,8 +65,8 @@ impl SubjectKeyStore for PostgresKeys {
         .rows_affected()
             > 0;
         if destroyed {
-            // The old row goes from the table's file, too. What write-ahead
-            // logs and backups hold goes when they do.
+            // Remove the old row version from the table's file too. Copies in write-ahead logs and backups
+            // remain until those expire.
             sqlx::query("VACUUM usher_subjects.keys").execute(&self.pool).await.map_err(store_error)?;
         }
         Ok(destroyed)

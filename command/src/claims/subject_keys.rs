@@ -1,5 +1,5 @@
-//! The keys that make a subject of a person: one for each opening, outside the
-//! log, so that destroying it makes the log's subjects nobody's.
+//! Subject keys, which hash a person's identity into the subject stored in the log. Each opening has one key,
+//! stored outside the log, so that destroying the key anonymises the opening's subjects.
 
 use std::collections::HashMap;
 use std::fmt;
@@ -17,18 +17,18 @@ use usher_events::ids::{Hash, OpeningId, Source};
 
 use super::verify::Person;
 
-/// How old a key in memory gets before the store is asked whether it is still
-/// there. A key destroyed elsewhere is forgotten here within that time.
+/// How long a cached key is used before it is checked against the store. A key destroyed by another instance
+/// leaves the cache within this time.
 const CACHE_TTL: Duration = Duration::from_secs(60);
-/// How long a key in memory is used while the store cannot be asked.
+/// How long a cached key may be used while the store is unavailable.
 const MAX_STALE_AGE: Duration = Duration::from_secs(600);
 /// How long a join waits for the store before it goes on without a source, and how long joins then skip the store.
 const SOURCE_TIMEOUT: Duration = Duration::from_secs(2);
 const SOURCE_BACKOFF: Duration = Duration::from_secs(10);
-/// From so many keys in memory on, those that are old are let go.
+/// The cache size at which expired keys are removed.
 const CACHE_PRUNE_THRESHOLD: usize = 1_024;
 
-/// The key of one opening.
+/// The secret key that hashes one opening's subjects and sources.
 #[derive(Clone)]
 pub struct SubjectKey(Arc<SecretBox<[u8; 32]>>);
 
@@ -39,22 +39,22 @@ impl fmt::Debug for SubjectKey {
 }
 
 impl SubjectKey {
-    /// The key made of these bytes.
+    /// Creates a subject key from its bytes.
     pub fn new(bytes: [u8; 32]) -> Self {
         Self(Arc::new(SecretBox::new(Box::new(bytes))))
     }
 
-    /// A new key.
+    /// Generates a random subject key.
     pub(super) fn random() -> Self {
         Self::new(rand::random())
     }
 
-    /// The secret itself, for stores.
+    /// Returns the secret bytes, for key stores to persist.
     pub fn bytes(&self) -> &[u8; 32] {
         self.0.expose_secret()
     }
 
-    /// Who `person` is in the log: HMAC-SHA-256 over issuer and subject, each
+    /// Returns the hash that identifies `person` in the log: HMAC-SHA-256 over issuer and subject, each
     /// preceded by its length as 8 bytes little-endian.
     pub(crate) fn subject(&self, person: &Person) -> Option<Hash> {
         let mut mac = Hmac::<Sha256>::new_from_slice(self.bytes()).ok()?;
@@ -65,7 +65,8 @@ impl SubjectKey {
         Some(Hash(mac.finalize().into_bytes().into()))
     }
 
-    /// An address in the log: the first 8 bytes of HMAC-SHA-256 over `source:` and the IPv4 address or IPv6 /64.
+    /// Returns the hash that identifies `address` in the log: the first 8 bytes of HMAC-SHA-256 over
+    /// `source:` and the IPv4 address or IPv6 /64.
     pub(crate) fn source(&self, address: IpAddr) -> Option<Source> {
         let mut mac = Hmac::<Sha256>::new_from_slice(self.bytes()).ok()?;
         mac.update(b"source:");
@@ -77,48 +78,48 @@ impl SubjectKey {
     }
 }
 
-/// What a store knows of an opening's key.
+/// The stored state of an opening's subject key.
 #[derive(Debug, Clone)]
 pub enum StoredKey {
-    /// It is there.
+    /// The key exists.
     Key(SubjectKey),
-    /// It was destroyed, for good.
+    /// The key was permanently destroyed.
     Destroyed,
 }
 
-/// The store cannot be used now.
+/// An operation on the subject key store failed.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 #[error("subject key store: {0}")]
 pub struct KeyStoreError(pub String);
 
-/// Where subject keys are kept. All instances of a deployment use one store.
+/// Persistent storage for subject keys. All instances of a deployment share one store.
 #[async_trait]
 pub trait SubjectKeyStore: fmt::Debug + Send + Sync {
-    /// The key of `opening`, made now if there never was one. Whoever asks at
-    /// the same time gets the same key.
+    /// Returns the key of `opening`, and creates it if there never was one. Concurrent callers get the same
+    /// key.
     async fn key(&self, opening: &OpeningId) -> Result<StoredKey, KeyStoreError>;
 
-    /// The key of `opening`, without creating one.
+    /// Returns the key of `opening` without creating one.
     async fn find(&self, opening: &OpeningId) -> Result<Option<StoredKey>, KeyStoreError> {
         let exists = self.openings().await?.contains(opening) || self.destroyed().await?.contains(opening);
         if exists { self.key(opening).await.map(Some) } else { Ok(None) }
     }
 
-    /// Destroys the key of `opening`, for good; false when there is none.
+    /// Permanently destroys the key of `opening`. Returns false if there is none.
     async fn destroy(&self, opening: &OpeningId) -> Result<bool, KeyStoreError>;
 
-    /// The openings that have a key.
+    /// Lists the openings that have a key.
     async fn openings(&self) -> Result<Vec<OpeningId>, KeyStoreError>;
 
-    /// The openings whose key was destroyed.
+    /// Lists the openings whose key was destroyed.
     async fn destroyed(&self) -> Result<Vec<OpeningId>, KeyStoreError>;
 
-    /// Keeps what another store has of `opening`. A key that was destroyed here
-    /// stays so.
+    /// Imports the key state of `opening` from another store. A key that was destroyed in this store stays
+    /// destroyed.
     async fn keep(&self, opening: &OpeningId, stored_key: &StoredKey) -> Result<(), KeyStoreError>;
 }
 
-/// Why a person has no subject.
+/// The reason that an opening's subject key is unavailable.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum SubjectKeyError {
     /// The opening's key was destroyed.
@@ -127,19 +128,19 @@ pub enum SubjectKeyError {
     /// The store has no key, and a new one could give people who joined a second place.
     #[error("the opening's subject key is missing")]
     Missing,
-    /// The store cannot be asked.
+    /// The key store is unavailable.
     #[error(transparent)]
     Store(#[from] KeyStoreError),
 }
 
-/// The store, with what was read of it lately.
+/// A subject key store with an in-memory cache.
 #[derive(Debug)]
 pub(super) struct SubjectKeys {
     store: Arc<dyn SubjectKeyStore>,
     cache: RwLock<HashMap<OpeningId, (StoredKey, Instant)>>,
-    /// When a missing key was last logged, so that a crowd does not flood the log.
+    /// When a missing key was last logged, to rate-limit that message.
     missing_logged_at: Mutex<Option<Instant>>,
-    /// Held while the store is asked, so that a crowd makes one request.
+    /// Held while loading from the store, so that concurrent joins share one request.
     loading: tokio::sync::Mutex<()>,
     /// When each opening's key last failed to load for a source.
     failed_at: Mutex<HashMap<OpeningId, Instant>>,
@@ -156,7 +157,7 @@ impl SubjectKeys {
         }
     }
 
-    /// The key of `opening`, if it is in memory.
+    /// Returns the key of `opening`, if it is cached and fresh.
     pub(super) fn cached(&self, opening: &OpeningId) -> Option<SubjectKey> {
         match self.cached_within(opening, CACHE_TTL)? {
             StoredKey::Key(key) => Some(key),
@@ -164,8 +165,8 @@ impl SubjectKeys {
         }
     }
 
-    /// The key of `opening`. Creates a missing key only if `is_unused` says that nobody
-    /// has joined under an earlier one.
+    /// Returns the key of `opening`. A missing key is created only if `is_unused` confirms that nobody has
+    /// joined under an earlier one.
     pub(super) async fn key(
         &self,
         opening: &OpeningId,
@@ -186,7 +187,8 @@ impl SubjectKeys {
         }
     }
 
-    /// The same for a join without a claim, which must not depend on the store: none if that fails or is slow.
+    /// Returns the key for hashing the source of a join without a claim. Such a join must not depend on the
+    /// store, so if the store fails or is slow this returns the cached key or `None`.
     pub(super) async fn key_for_source(
         &self,
         opening: &OpeningId,
@@ -224,7 +226,7 @@ impl SubjectKeys {
             if is_unused.await? {
                 return self.store.key(opening).await.map(Some);
             }
-            // A concurrent first join may have created it.
+            // A concurrent first join may have created the key.
             self.store.find(opening).await
         };
         match loading.await {

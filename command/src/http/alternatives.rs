@@ -1,4 +1,4 @@
-//! Other seats for those whose hold was refused, while there is time to look.
+//! Suggests alternative seats for a refused hold, within a CPU time budget.
 
 use std::sync::Arc;
 use std::time::{Duration, Instant};
@@ -8,16 +8,16 @@ use usher_opening::Refusal;
 
 use crate::writer::Reply;
 
-/// Searches take one part in so many of a core's time.
+/// Searches for alternative seats may use at most one tenth of a core.
 const TIME_BUDGET_DIVISOR: u32 = 10;
-/// For so long they may be ahead of their share: it is for crowds.
+/// How far searches may run ahead of their time budget, so that only sustained load is limited.
 const MAX_BUDGET_BURST: Duration = Duration::from_secs(5);
 
-/// Who looks for other seats, beside the writers and those who answer: one at
-/// a time, in a thread of its own.
+/// Searches for alternative seats, one search at a time, on a blocking thread so that writers and request
+/// handlers are not delayed.
 #[derive(Debug)]
 pub(super) struct AlternativeSeatFinder {
-    /// Until when the time is used up that searches may take.
+    /// The time until which the search budget is already spent.
     budget_used_until: Arc<Mutex<Instant>>,
 }
 
@@ -26,8 +26,8 @@ impl AlternativeSeatFinder {
         Self { budget_used_until: Arc::new(Mutex::new(Instant::now())) }
     }
 
-    /// The same reply, with other seats if there is time to look for them: when
-    /// thousands are refused at once, everybody's answers come before a hint.
+    /// Adds alternative seats to a refused hold if the time budget allows. When thousands are refused at
+    /// once, prompt responses matter more than suggestions.
     pub(super) async fn add_alternative(&self, mut reply: Reply) -> Reply {
         if let Reply::Refused { refusal, .. } = &mut reply
             && let Refusal::SeatsTaken { alternative, .. } | Refusal::PlaceRule { alternative, .. } =
@@ -57,7 +57,7 @@ mod tests {
     use super::*;
     use crate::test_opening::seat_d5_taken_refusal;
 
-    /// What an answer says is the alternative.
+    /// Returns the alternative seats that a refused hold suggests, as JSON.
     async fn suggested_seats(alternatives: &AlternativeSeatFinder) -> Value {
         let refused = Reply::Refused { refusal: Box::new(seat_d5_taken_refusal()), position: 7 };
         match alternatives.add_alternative(refused).await {
@@ -70,7 +70,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn an_answer_names_other_seats_where_there_is_time_to_look_and_none_where_there_is_not() {
+    async fn a_refusal_suggests_other_seats_only_while_the_search_budget_lasts() {
         let alternatives = AlternativeSeatFinder::new();
         assert_eq!(suggested_seats(&alternatives).await, json!(["D4"]));
         let mut another_search = alternatives.budget_used_until.lock().await;

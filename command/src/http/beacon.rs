@@ -1,4 +1,5 @@
-//! The beacon's round: verified here, so that the writer's thread need not.
+//! The route that submits a beacon round. The round is verified here to keep that work off the writer's
+//! thread.
 
 use axum::extract::State;
 use axum::response::Response;
@@ -27,7 +28,7 @@ pub(super) fn routes() -> OpenApiRouter<SharedState> {
 #[schema(as = NamedBeacon)]
 #[serde(deny_unknown_fields)]
 pub(super) struct BeaconSpec {
-    /// `drand-quicknet`.
+    /// The beacon's name; only `drand-quicknet` is supported.
     #[schema(example = "drand-quicknet")]
     source: String,
     /// The only round that the draw accepts.
@@ -67,7 +68,7 @@ pub struct Round {
 }
 
 impl Round {
-    /// The beacon's value, if the signature is the round's.
+    /// Verifies the round's signature and returns the beacon value.
     fn verify(&self) -> Result<BeaconValue, Problem> {
         let invalid_signature =
             |error: quicknet::InvalidRoundSignature| Problem::invalid("signature", error.to_string());
@@ -107,7 +108,7 @@ async fn submit_beacon(
     submit_round(&state, opening, actor, &round).await
 }
 
-/// Brings the beacon's round on behalf of this process itself.
+/// Submits a beacon round on behalf of this process, with `name` as the actor.
 pub async fn submit_beacon_as(
     name: &'static str,
     state: &CommandState,

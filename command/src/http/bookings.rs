@@ -1,4 +1,4 @@
-//! Confirming, moving and cancelling bookings, and paying them back.
+//! Routes that confirm, move and cancel bookings, and mark refunds as paid.
 
 use std::collections::BTreeMap;
 

@@ -1,5 +1,5 @@
-//! Who sends a command. Known before its body is read, so that a stranger's
-//! body costs nothing.
+//! Extractors that authenticate and authorise a command's caller. They run before the body is read, so that
+//! an unauthorised request's body costs nothing.
 
 use axum::extract::FromRequestParts;
 use axum::http::request::Parts;
@@ -23,13 +23,13 @@ async fn caller_and_opening(parts: &mut Parts, state: &CommandState) -> Result<(
     Ok((state.keys.caller(&parts.headers)?, opening))
 }
 
-/// What staff and shops may say of any act, in the URL: `?reason=`.
+/// The optional `?reason=` query parameter, with which staff and shops explain an action.
 #[derive(Deserialize)]
 struct ReasonParams {
     reason: Option<String>,
 }
 
-/// The same actor, with the reason that the request gives.
+/// Attaches the request's `?reason=` to `actor`.
 async fn with_reason(parts: &mut Parts, actor: Actor) -> Result<Actor, Problem> {
     let Query(ReasonParams { reason }) = Query::from_request_parts(parts, &()).await?;
     let Some(reason) = reason.as_deref().map(str::trim).filter(|reason| !reason.is_empty()) else {
@@ -42,7 +42,7 @@ async fn with_reason(parts: &mut Parts, actor: Actor) -> Result<Actor, Problem> 
     Ok(actor.with_reason(reason))
 }
 
-/// The operator who may manage the opening in the path.
+/// Authorises an operator of the opening in the path.
 pub(super) struct Operator(pub(super) Actor);
 
 impl FromRequestParts<SharedState> for Operator {
@@ -54,7 +54,7 @@ impl FromRequestParts<SharedState> for Operator {
     }
 }
 
-/// Staff who may read the figures of the opening in the path.
+/// Authorises staff with read access to the opening in the path.
 pub(super) struct ReadOnlyStaff(pub(super) Actor);
 
 impl FromRequestParts<SharedState> for ReadOnlyStaff {
@@ -66,7 +66,7 @@ impl FromRequestParts<SharedState> for ReadOnlyStaff {
     }
 }
 
-/// Who sells for the house in the opening in the path: its box office, or an operator.
+/// Authorises the box office or an operator of the opening in the path, who sell on the organiser's behalf.
 pub(super) struct BoxOffice(pub(super) Actor);
 
 impl FromRequestParts<SharedState> for BoxOffice {
@@ -78,7 +78,7 @@ impl FromRequestParts<SharedState> for BoxOffice {
     }
 }
 
-/// Who lets guests of the opening in the path in: a door, or an operator.
+/// Authorises a door key or an operator to check guests in for the opening in the path.
 pub(super) struct Door(pub(super) Actor);
 
 impl FromRequestParts<SharedState> for Door {
@@ -90,8 +90,8 @@ impl FromRequestParts<SharedState> for Door {
     }
 }
 
-/// Who pays: the merchant of the opening in the path, or a visitor, or the
-/// [`BoxOffice`]; whether these may is the opening's to say.
+/// Authenticates the caller who confirms a payment: the opening's merchant, a visitor or the [`BoxOffice`].
+/// The opening's policy decides whether the last two are allowed.
 pub(super) struct Payer(pub(super) Actor);
 
 impl FromRequestParts<SharedState> for Payer {
@@ -109,7 +109,7 @@ impl FromRequestParts<SharedState> for Payer {
     }
 }
 
-/// Who begins to pay for a hold: as [`Payer`], or whoever shows the visitor's
+/// Authenticates the caller who starts a payment for a hold: any [`Payer`], or the bearer of the visitor's
 /// pass.
 pub(super) struct PaymentStarter(pub(super) Actor);
 
@@ -125,7 +125,7 @@ impl FromRequestParts<SharedState> for PaymentStarter {
     }
 }
 
-/// The visitor whose pass is shown; none when something else is.
+/// Returns the ticket of the pass in the request, or `None` if the credential is not a pass.
 fn visitor_by_pass(
     parts: &Parts,
     state: &CommandState,
@@ -138,8 +138,7 @@ fn visitor_by_pass(
     })
 }
 
-/// Who takes bookings back: the merchant or the [`BoxOffice`] of the opening in
-/// the path.
+/// Authorises the merchant or the [`BoxOffice`] of the opening in the path to cancel or refund bookings.
 pub(super) struct Seller(pub(super) Actor);
 
 impl FromRequestParts<SharedState> for Seller {
@@ -156,7 +155,7 @@ impl FromRequestParts<SharedState> for Seller {
     }
 }
 
-/// Who has to do with a booking: its visitor, or as [`Seller`].
+/// Authenticates a caller who may act on a booking: its visitor or a [`Seller`].
 pub(super) struct Customer(pub(super) Actor);
 
 impl FromRequestParts<SharedState> for Customer {
@@ -170,8 +169,8 @@ impl FromRequestParts<SharedState> for Customer {
     }
 }
 
-/// Who holds seats in the opening in the path: the visitor by their secret, or
-/// by the pass that they got at its entry; the [`BoxOffice`] for the house.
+/// Authenticates the caller who holds seats: a visitor, by secret or by pass, or the [`BoxOffice`], which
+/// uses the house ticket.
 pub(super) struct Holder {
     pub(super) ticket: Ticket,
     pub(super) actor: Actor,
@@ -197,7 +196,8 @@ impl FromRequestParts<SharedState> for Holder {
     }
 }
 
-/// Who extends or releases a hold: whoever holds, or the merchant for a customer.
+/// Authenticates the caller who extends or releases a hold: its holder, or the merchant on a customer's
+/// behalf.
 pub(super) struct HoldManager(pub(super) Holder);
 
 impl FromRequestParts<SharedState> for HoldManager {
@@ -208,7 +208,7 @@ impl FromRequestParts<SharedState> for HoldManager {
         if visitor_by_pass(parts, state, &opening)?.is_none()
             && let caller @ Caller::Merchant(_) = state.keys.caller(&parts.headers)?
         {
-            // Whose hold it is, the opening knows.
+            // The house ticket is a placeholder: the opening looks up the hold's real ticket.
             return Ok(Self(Holder {
                 ticket: Ticket::HOUSE,
                 actor: with_reason(parts, caller.merchant(&opening)?).await?,
@@ -223,7 +223,7 @@ struct TicketPath {
     ticket: Ticket,
 }
 
-/// The visitor to whom the ticket in the path belongs.
+/// Authorises the visitor who owns the ticket in the path.
 pub(super) struct TicketOwner(pub(super) Actor);
 
 impl FromRequestParts<SharedState> for TicketOwner {
@@ -235,7 +235,8 @@ impl FromRequestParts<SharedState> for TicketOwner {
     }
 }
 
-/// Who keeps or ends the visit of the ticket in the path: its visitor, by secret or pass, or the merchant.
+/// Authorises the caller who extends or ends the visit of the ticket in the path: its visitor, by secret or
+/// pass, or the merchant.
 pub(super) struct VisitManager(pub(super) Actor);
 
 impl FromRequestParts<SharedState> for VisitManager {
@@ -257,7 +258,7 @@ impl FromRequestParts<SharedState> for VisitManager {
     }
 }
 
-/// The [`Owner`], or an [`Operator`].
+/// Authorises the [`TicketOwner`] or an [`Operator`].
 pub(super) struct OwnerOrOperator(pub(super) Actor);
 
 impl FromRequestParts<SharedState> for OwnerOrOperator {

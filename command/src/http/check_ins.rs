@@ -1,4 +1,4 @@
-//! Letting guests in.
+//! Routes that check guests in at the door.
 
 use axum::extract::State;
 use axum::response::Response;
@@ -107,7 +107,7 @@ async fn undo_check_in(
     response::created_as_ok(state.decide(opening, None, actor, Command::UndoCheckIn { check_in }).await)
 }
 
-/// What a booking is called, however it was typed.
+/// Converts a booking reference or id, as typed by a user, to its canonical form.
 fn normalize_reference(text: &str) -> Result<String, Problem> {
     match (text.parse::<BookingReference>(), text.parse::<uuid::Uuid>()) {
         (Ok(reference), _) => Ok(reference.to_string()),

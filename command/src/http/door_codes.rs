@@ -1,4 +1,4 @@
-//! The codes that people show at the door.
+//! Routes for door codes: the signed QR codes that guests show at the door.
 
 use axum::extract::State;
 use axum::http::{HeaderValue, StatusCode, header};
@@ -27,13 +27,14 @@ pub(super) fn routes() -> OpenApiRouter<SharedState> {
     OpenApiRouter::new().routes(routes!(get_door_code, replace_code)).routes(routes!(look_up_code))
 }
 
-/// A QR code has no room for more.
+/// The capacity of the largest QR code, in bytes.
 const MAX_CODE_BYTES: usize = 2_953;
 
-/// The most bytes of seat labels in a code. With more, a phone's screen shows modules too small to scan.
+/// The maximum total size of the seat labels in a door code, in bytes. A larger QR code is too dense to scan
+/// from a phone screen.
 const MAX_LABEL_BYTES: usize = 400;
 
-/// The labels of the first seats, and the number of all if some are left out.
+/// Returns the seat labels that fit in a door code, and the total number of seats if some were left out.
 fn labels(places: &[SeatLabel]) -> (Vec<String>, Option<usize>) {
     let mut bytes = 0;
     let fits = |label: &String| {
@@ -45,9 +46,10 @@ fn labels(places: &[SeatLabel]) -> (Vec<String>, Option<usize>) {
     (labels, count)
 }
 
-/// A code as a picture: its path and its size.
+/// Renders a door code as a QR code. Returns the SVG path and the width in modules.
 fn render_qr(code: &str) -> Result<(String, usize), Problem> {
-    // A screen is never torn, and fewer modules are read sooner.
+    // Use the lowest error correction: a screen cannot be damaged like paper, and a smaller code scans
+    // faster.
     let drawn = QrCode::with_error_correction_level(code, EcLevel::L).map_err(Problem::internal)?;
     let size = drawn.width();
     Ok((path(&drawn.to_colors(), size), size))
@@ -70,7 +72,7 @@ struct DoorCodeResponse {
     as_of: AsOf,
 }
 
-/// A line for each run of dark modules.
+/// Builds an SVG path with one horizontal line for each run of dark QR modules.
 fn path(modules: &[Color], size: usize) -> String {
     let mut path = String::new();
     for (y, row) in modules.chunks(size).enumerate() {
@@ -234,7 +236,7 @@ async fn look_up_code(
     })
 }
 
-/// What a code says; none where it is not signed by us.
+/// Decodes a door code. Returns `None` if this deployment did not sign it.
 pub(super) fn verify_code(state: &SharedState, code: &str) -> Result<Option<DoorCode>, Problem> {
     let keys = receipts::receipt_keys_or_not_found(state)?;
     Ok(Some(code).filter(|code| code.len() <= MAX_CODE_BYTES).and_then(|code| keys.read_booking(code).ok()))
@@ -247,7 +249,7 @@ fn ensure_not_cancelled(booked: BookingState) -> Result<(), Problem> {
     }
 }
 
-/// An answer that nobody else may keep.
+/// Builds a JSON response with `Cache-Control: no-store`.
 fn no_store_response(payload: &impl Serialize) -> Result<Response, Problem> {
     let mut response = response::json_response(StatusCode::OK, payload)?;
     response.headers_mut().insert(header::CACHE_CONTROL, HeaderValue::from_static("no-store"));

@@ -1,5 +1,5 @@
-//! Heartbeats of visitors, as their owner hears them: one from the visitor,
-//! or many that another instance collected.
+//! Handles heartbeats on the partition's owner, sent either directly by a visitor or in a batch by another
+//! instance.
 
 use axum::extract::State;
 use axum::http::{HeaderMap, StatusCode};
@@ -36,11 +36,11 @@ pub(super) fn routes() -> OpenApiRouter<SharedState> {
     OpenApiRouter::new().routes(routes!(submit_heartbeat_batch))
 }
 
-/// What became of a heartbeat; also what instances tell each other.
+/// The outcome of a heartbeat. It is also the wire format between instances.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(tag = "heard", rename_all = "kebab-case")]
 pub(super) enum HeartbeatOutcome {
-    /// It was heard.
+    /// The heartbeat was recorded.
     Here { state: TicketState, next_in_s: u32, as_of: AsOf },
     /// The ticket is done, left or spent.
     Gone { state: TicketState, as_of: AsOf },
@@ -48,9 +48,9 @@ pub(super) enum HeartbeatOutcome {
     UnknownTicket { as_of: AsOf },
     /// There is no such opening.
     UnknownOpening { as_of: AsOf },
-    /// Another instance owns the opening's partition, or nobody does yet.
+    /// Another instance owns the opening's partition, or it has no owner yet.
     Elsewhere,
-    /// The secret is none.
+    /// The visitor's secret is malformed.
     NoSecret,
 }
 
@@ -69,14 +69,14 @@ pub(super) struct Heartbeat {
 #[derive(Debug, Serialize, Deserialize, utoipa::ToSchema)]
 #[serde(deny_unknown_fields)]
 pub(super) struct Heartbeats {
-    /// At most 256.
+    /// The heartbeats; at most 256.
     #[schema(max_items = 256, example = json!([
         { "opening": "concert-2026", "secret": "AAECAwQFBgcICQoLDA0ODxAREhMUFRYXGBkaGxwdHh8" }
     ]))]
     pub(super) heartbeats: Vec<Heartbeat>,
 }
 
-/// What became of each, in the same order.
+/// The outcome of each heartbeat in a batch, in request order.
 #[derive(Debug, Serialize, Deserialize)]
 pub(super) struct HeartbeatBatchOutcome {
     pub(super) answers: Vec<HeartbeatOutcome>,
@@ -185,7 +185,7 @@ struct HeartbeatResponse<'a> {
     as_of: AsOf,
 }
 
-/// What the visitor is told.
+/// Converts a heartbeat's outcome into the visitor's HTTP response.
 pub(super) fn respond(ticket: &Ticket, outcome: HeartbeatOutcome) -> Result<Response, Problem> {
     let refused = |refusal, as_of: AsOf| Err(problems::from_refusal(&refusal).with("as_of", as_of));
     match outcome {

@@ -1,4 +1,4 @@
-//! Holding seats, extending and releasing.
+//! Routes that create, swap, extend and release holds.
 
 use std::collections::BTreeMap;
 
@@ -22,8 +22,8 @@ pub(super) fn routes() -> OpenApiRouter<SharedState> {
     OpenApiRouter::new().routes(routes!(hold, swap, release)).routes(routes!(extend))
 }
 
-/// Has the opening's writer decide on a choice of seats. Where they cannot be
-/// had, the answer names others if there is time to look for them.
+/// Submits a seat choice to the opening's writer. If the seats are unavailable, the response suggests
+/// alternatives when the search budget allows.
 async fn submit_seat_choice(
     state: &SharedState,
     opening: OpeningId,
@@ -163,7 +163,7 @@ struct SwapBody {
     /// All seats after the swap, by `seat_guid`. Can include seats that the hold already has.
     #[schema(value_type = Vec<String>, example = json!(["G8", "G9"]))]
     seats: Vec<SeatId>,
-    /// As for a new hold.
+    /// Whether a guest uses a wheelchair, as for a new hold.
     #[serde(default)]
     #[schema(required = false)]
     wheelchair: bool,

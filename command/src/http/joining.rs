@@ -12,7 +12,7 @@ use super::{CommandState, problems, response};
 use crate::claims::{KeyStoreError, Person, SubjectKey};
 use crate::writer::{Overloaded, Reply};
 
-/// Joins, once the rate limits have let the join through.
+/// Submits a join that has passed the rate limits, and builds the response.
 pub(super) async fn join(
     state: &CommandState,
     opening: &OpeningId,
@@ -25,10 +25,11 @@ pub(super) async fn join(
     response::respond(opening, state.writers.partition_of(opening), reply)
 }
 
-/// The writer's reply to a join from `address`, which is none for an exempt network.
+/// Submits a join from `address` (`None` for an exempt network) and returns the writer's reply.
 ///
-/// Unless the opening's key is in memory, the opening is asked first whether it needs one. So no key is made for an
-/// opening that does not exist or records no pseudonyms.
+/// Unless the opening's subject key is cached, the first attempt has no pseudonyms and finds out whether the
+/// opening needs them. No key is therefore created for an opening that does not exist or records no
+/// pseudonyms.
 async fn submit_join(
     state: &CommandState,
     opening: &OpeningId,
@@ -51,7 +52,7 @@ async fn submit_join(
     if !is_refused(&reply, &Refusal::KeyNeeded) {
         return Ok(reply);
     }
-    // In a box, because few joins get here, and the others would wait with room for it.
+    // Boxed, because few joins take this path and it would otherwise enlarge every join's future.
     Box::pin(async {
         let is_unused = has_no_subjects(state, opening);
         if person.is_none() {

@@ -1,4 +1,4 @@
-//! The HTTP of commands.
+//! The HTTP API for commands.
 
 mod alternatives;
 mod beacon;
@@ -57,34 +57,35 @@ pub use crate::deprecated::http::*;
 use crate::draw_keys::DrawKeys;
 use crate::writer::{Overloaded, Owner, Reply, Writers};
 
-/// What the routes of commands need.
+/// The dependencies of the command routes.
 #[derive(Debug, Clone)]
 pub struct CommandState {
-    /// The way to the writers.
+    /// The handle for submitting commands to the partition writers.
     pub writers: Writers,
-    /// Who may do what.
+    /// The API keys that authorise callers.
     pub keys: Keys,
-    /// What new openings commit to.
+    /// The keys from which new openings' draw seeds are derived.
     pub draw_keys: Arc<DrawKeys>,
-    /// What passes are signed with.
+    /// The keys that sign passes.
     pub passes: Arc<PassKeys>,
-    /// What receipts are signed with, where some are given.
+    /// The keys that sign receipts, if receipts are enabled.
     pub receipts: Option<Arc<ReceiptKeys>>,
-    /// What entry claims are checked with.
+    /// The verifier for entry claims.
     pub claims: Arc<Claims>,
-    /// How many joins are taken.
+    /// The rate limits on joins.
     pub join_rates: Arc<JoinRateLimits>,
 }
 
-/// What each request is given: one handle, instead of one for each part.
+/// The route state behind one `Arc`, so that a request clones a single handle.
 type SharedState = Arc<RouteState>;
 
-/// The caller's state, and what the routes add to it. As layers, these would cost allocations on every request.
+/// `CommandState` plus the routes' own state. As middleware layers, these would cost allocations on every
+/// request.
 #[derive(Debug)]
 struct RouteState {
     command: CommandState,
     alternatives: AlternativeSeatFinder,
-    /// None if there are no other instances.
+    /// `None` if there are no other instances to forward to.
     relay: Option<HeartbeatRelay>,
 }
 
@@ -112,9 +113,9 @@ impl Deref for RouteState {
 }
 
 impl CommandState {
-    /// Has the opening's writer decide, and answers when it is durable. `id`
-    /// is for commands whose resource does not name them. What waits is small:
-    /// it keeps nothing of the command.
+    /// Submits a command to the opening's writer and responds once the decision is durable. `id` is needed
+    /// for commands that have no id of their own. The returned future is small, because it does not retain
+    /// the command.
     fn decide(
         &self,
         opening: OpeningId,
@@ -137,7 +138,8 @@ impl CommandState {
         let digest = command.digest(opening);
         let id = id.or_else(|| command.own_id(&digest));
         let Some(id) = id else { return Err(Problem::malformed("an `Idempotency-Key` is required")) };
-        // Anyone may join with any ticket; every other command shows a secret.
+        // Anyone may join with any ticket. Every other visitor command proves the secret, so it counts as a
+        // heartbeat.
         let joins = matches!(command, Command::Join { .. } | Command::JoinWith { .. });
         if let (Actor::Visitor(ticket), false) = (&actor, joins) {
             self.writers.record_activity(opening, ticket);
@@ -181,22 +183,22 @@ fn routes() -> OpenApiRouter<SharedState> {
         .merge(check_ins::routes())
 }
 
-/// What the routes of commands say of themselves, for whoever does not have them.
+/// Returns the OpenAPI document of the command routes, for processes that do not serve them.
 pub fn openapi_document() -> OpenApi {
     let mut openapi = routes().into_openapi();
     openapi::complete(&mut openapi);
     openapi
 }
 
-/// The routes of commands. With a `forwarder`, requests for partitions of
-/// other instances are passed on to them.
+/// Builds the command routes. With a `forwarder`, requests for partitions of other instances are forwarded to
+/// their owners.
 pub fn router(state: CommandState, forwarder: Option<Forwarder>) -> (Router, OpenApi) {
     let relay = forwarder.clone().map(HeartbeatRelay::new);
     let shared =
         Arc::new(RouteState { command: state.clone(), alternatives: AlternativeSeatFinder::new(), relay });
     let (router, mut openapi) = routes().with_state(Arc::clone(&shared)).split_for_parts();
     openapi::complete(&mut openapi);
-    // A layer costs something on each request: there are those that do something.
+    // Each layer adds a cost to every request, so add only those that are needed.
     let router = match usher_trace::is_enabled() {
         true => router.layer(axum::middleware::from_fn(in_callers_trace)),
         false => router,

@@ -1,7 +1,7 @@
-//! What the OpenAPI document says beside the routes themselves: the answers'
-//! shapes, who may call, and the problems that every route may have.
+//! The parts of the OpenAPI document that the routes do not declare: response schemas, security schemes and
+//! common problems.
 
-// These only describe: what is sent is `usher_opening::Resource`.
+// These types are only for documentation. The real responses serialise the aggregate's command result.
 #![allow(deprecated, reason = "released schemas stay in the description")]
 #![allow(dead_code, reason = "never made; a test compares them with what is sent")]
 
@@ -157,7 +157,7 @@ pub(super) struct HeartbeatResultResponse {
     /// Seconds until the next heartbeat is due.
     #[schema(example = 40)]
     next_in_s: Option<u32>,
-    /// No longer sent.
+    /// Deprecated; never sent.
     #[schema(deprecated)]
     quiet: Option<crate::presence::Quiet>,
     #[schema(example = "3.1042")]
@@ -175,7 +175,7 @@ pub(super) struct PresenceResponse {
     /// Seconds until the next heartbeat is due.
     #[schema(example = 40)]
     next_in_s: u32,
-    /// No longer sent.
+    /// Deprecated; never sent.
     #[schema(deprecated)]
     quiet: Option<crate::presence::Quiet>,
     #[schema(example = "3.1042")]
@@ -312,9 +312,9 @@ struct CheckInResponse {
     at: String,
     #[schema(example = "North")]
     door: String,
-    /// Its id, with which it can be undone.
+    /// The check-in's id, which is needed to undo it.
     check_in: uuid::Uuid,
-    /// The seats that came in; empty for the whole booking.
+    /// The seats that were checked in; empty for the whole booking.
     #[schema(example = json!(["G7"]))]
     seats: Vec<String>,
 }
@@ -332,7 +332,7 @@ pub(super) struct RefundPaidResponse {
     as_of: String,
 }
 
-/// The problems that routes have for what they are, not for what they do.
+/// The problem responses shared by all routes, by routes with credentials, and by routes with a body.
 const COMMON_PROBLEMS: CommonProblems = CommonProblems {
     any: &[
         ("400", "Problem `malformed` identifies the parameter or the JSON error"),
@@ -354,7 +354,7 @@ const COMMON_PROBLEMS: CommonProblems = CommonProblems {
     ],
 };
 
-/// Completes what the routes say of themselves.
+/// Adds the common problems and the `reason` parameter to the routes' OpenAPI document.
 pub(super) fn complete(openapi: &mut OpenApi) {
     openapi::complete(openapi, &COMMON_PROBLEMS);
     for operation in openapi.paths.paths.values_mut().flat_map(openapi::operations) {
@@ -365,7 +365,7 @@ pub(super) fn complete(openapi: &mut OpenApi) {
     }
 }
 
-/// What staff and shops may say of any act.
+/// Describes the `reason` query parameter, with which staff and shops explain an action.
 fn reason_parameter() -> Parameter {
     let text = ObjectBuilder::new().schema_type(Type::String).max_length(Some(MAX_REASON_CHARS));
     ParameterBuilder::new()

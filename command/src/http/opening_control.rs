@@ -1,5 +1,4 @@
-//! Managing an opening that runs: its states, a word to everybody, and
-//! admissions by hand.
+//! Routes that control a live opening: state changes, the message to visitors and manual admissions.
 
 use axum::extract::State;
 use axum::response::Response;
@@ -97,8 +96,8 @@ async fn set_message(
     Operator(actor): Operator,
     Json(body): Json<MessageBody>,
 ) -> Result<Response, Problem> {
-    // Without a client's id each setting is a command of its own; setting
-    // what is set already changes nothing.
+    // The client sends no id, so each request is a new command. Retries are safe, because setting the same
+    // message changes nothing.
     let id = Some(CommandId(uuid::Uuid::new_v4()));
     response::created_as_ok(
         state.decide(opening, id, actor, Command::SetMessage { message: body.message }).await,
@@ -109,7 +108,7 @@ async fn set_message(
 #[derive(Debug, Deserialize, utoipa::ToSchema)]
 #[serde(deny_unknown_fields)]
 struct AdmissionBody {
-    /// 1 to 4,096.
+    /// Number of visitors, from 1 to 4,096.
     #[schema(minimum = 1, maximum = 4_096, example = 50)]
     count: u32,
 }

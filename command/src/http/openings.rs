@@ -1,4 +1,4 @@
-//! Scheduling openings, and changing what was scheduled.
+//! Routes that schedule and update openings.
 
 use std::collections::BTreeMap;
 
@@ -135,8 +135,8 @@ struct ShowingBody {
     prices: Option<Prices>,
 }
 
-/// A body with plans: whoever sends too large a one is told how large it may
-/// be, and what to do.
+/// Extracts a JSON body that contains seating plans. If it is too large, the error states the limit and how
+/// to stay within it.
 struct JsonWithPlans<T>(T);
 
 impl<S: Send + Sync, T: DeserializeOwned> FromRequest<S> for JsonWithPlans<T> {
@@ -186,8 +186,8 @@ impl ShowingBody {
     }
 }
 
-/// Schedules an opening on behalf of this process itself; false when its id
-/// is taken.
+/// Schedules an opening on behalf of this process, with `name` as the actor. Returns false if the id is
+/// already in use.
 pub async fn schedule_as(
     name: &'static str,
     state: &CommandState,
@@ -289,7 +289,7 @@ struct RescheduleBody {
     closes_at: Option<Timestamp>,
 }
 
-// For fields in which null removes the value, and so differs from an omitted field.
+// Deserialises a field in which null removes the value, so that null differs from an omitted field.
 
 pub(super) fn named<'de, D: Deserializer<'de>, T: Deserialize<'de>>(
     deserializer: D,
@@ -370,13 +370,14 @@ fn check_supported(state: &CommandState, policy: &Policy) -> Result<(), Problem>
     Ok(())
 }
 
-/// Every field of the patch is one of a policy's and has its type; whether the
-/// values fit is the aggregate's to say.
+/// Checks that every field of a policy patch exists and has the right type. The aggregate validates the
+/// values.
 fn check_patch(state: &CommandState, patch: &Value) -> Result<(), Problem> {
     let Value::Object(changes) = patch else {
         return Err(Problem::invalid("policy", "expected an object with the rules to change"));
     };
-    // Null brings a default back; any value of the field will do here. Some defaults are not written.
+    // Null resets a rule to its default, so any valid value can stand in for it here. Some defaults are not
+    // serialised, so those rules are set explicitly.
     let any = Policy { join: Join::Claim, sold_until_s: 0, ..Policy::default() };
     let defaults = serde_json::to_value(any).map_err(Problem::internal)?;
     for (field, requested) in changes {

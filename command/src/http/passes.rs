@@ -1,4 +1,4 @@
-//! The keys that passes are checked with.
+//! The route that publishes the public keys for verifying passes.
 
 use axum::extract::State;
 use axum::http::{HeaderName, HeaderValue, header};
@@ -9,8 +9,7 @@ use utoipa_axum::routes;
 use super::SharedState;
 use super::openapi::KeySetResponse;
 
-/// How long a site may keep the keys. Whoever replaces a key waits longer
-/// than this between its steps.
+/// How long a site may cache the pass keys. A key rotation must wait longer than this between its steps.
 const KEY_SET_CACHE_CONTROL: HeaderValue = HeaderValue::from_static("public, max-age=300");
 
 pub(super) fn routes() -> OpenApiRouter<SharedState> {

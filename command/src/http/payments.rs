@@ -1,4 +1,4 @@
-//! Payments under way: from the button to the money, or to its failure.
+//! Routes that start a payment for a hold and report its failure.
 
 use axum::extract::State;
 use axum::response::Response;

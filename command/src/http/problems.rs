@@ -1,4 +1,4 @@
-//! Every refusal as a problem document, in one place.
+//! Maps every refusal to a problem document.
 
 use std::time::Duration;
 
@@ -9,10 +9,10 @@ use usher_opening::{CommandResult, Refusal};
 
 use crate::claims::{ClaimError, SubjectKeyError};
 
-/// When to ask again for what waits for the end of an upgrade.
+/// The `Retry-After` for commands that are refused until a rolling upgrade finishes.
 const UPGRADE_RETRY_AFTER: Duration = Duration::from_secs(30);
 
-/// The problem that tells a refusal, with the facts that a program needs.
+/// Converts a refusal into a problem document with machine-readable details.
 pub(super) fn from_refusal(refusal: &Refusal) -> Problem {
     let (status, title) = status_and_title(refusal);
     let problem = Problem::new(status, refusal.kind(), title).detail(refusal.to_string());
@@ -168,7 +168,7 @@ fn status_and_title(refusal: &Refusal) -> (StatusCode, &'static str) {
     }
 }
 
-/// A payment that became no booking: the money must go back.
+/// The problem for a payment that could not be booked and must be refunded.
 pub(super) fn refund_due(refund: &CommandResult, as_of: AsOf) -> Problem {
     let problem = Problem::new(StatusCode::CONFLICT, "refund-due", "Booking failed, refund due");
     let problem = problem.with("as_of", as_of);
@@ -184,7 +184,7 @@ pub(super) fn refund_due(refund: &CommandResult, as_of: AsOf) -> Problem {
     }
 }
 
-/// It is not known whether the command was done.
+/// The problem for a command that may or may not have been applied.
 pub(super) fn outcome_unknown() -> Problem {
     Problem::unavailable(
         "outcome-unknown",
@@ -192,17 +192,17 @@ pub(super) fn outcome_unknown() -> Problem {
     )
 }
 
-/// The partition moved to another instance while the command waited.
+/// The problem for a command whose partition moved to another instance while it waited.
 pub(super) fn owner_changed() -> Problem {
     Problem::unavailable("owner-changed", "another instance now owns this opening: retry with the same id")
 }
 
-/// The mailbox is full.
+/// The problem for a command that does not fit in the writer's mailbox.
 pub(super) fn overloaded() -> Problem {
     Problem::unavailable("overloaded", "too many commands are queued for this opening")
 }
 
-/// The owner does not answer.
+/// The problem for a command whose partition owner does not respond.
 pub(super) fn owner_unreachable() -> Problem {
     Problem::unavailable(
         "owner-unreachable",
@@ -210,7 +210,7 @@ pub(super) fn owner_unreachable() -> Problem {
     )
 }
 
-/// An entry claim that is not taken, or cannot be checked now.
+/// The problem for an entry claim that is invalid or cannot be verified at present.
 pub(super) fn claim_refused(error: ClaimError) -> Problem {
     if error == ClaimError::KeysUnreadable {
         return claims_unavailable();
@@ -219,7 +219,8 @@ pub(super) fn claim_refused(error: ClaimError) -> Problem {
         .with("reason", error.to_string())
 }
 
-/// A person whom nobody can name any more, or now.
+/// The problem for a claim that cannot be hashed because the subject key is destroyed, missing or
+/// unavailable.
 pub(super) fn subject_key_unavailable(error: SubjectKeyError) -> Problem {
     match error {
         SubjectKeyError::Destroyed => {

@@ -1,5 +1,5 @@
-//! How many joins are taken: from one address, and into one opening. Joining is
-//! what anyone may do as often as they like.
+//! Rate limits on joins, per client address and per opening. Joins need them because they require no
+//! credentials.
 
 mod default_limits;
 mod origin;
@@ -27,11 +27,11 @@ use usher_http::problem::Problem;
 
 use super::SharedState;
 
-/// Those who are too many are a crowd: over so many seconds
-/// more they are told to come again, or they would be as many again.
+/// Joins over an opening's limit get up to this many extra seconds of `Retry-After`, so that they do not all
+/// retry at once.
 const RETRY_JITTER_S: u64 = 15;
 
-/// The limits of joining, and what was used of them lately.
+/// The rate limits on joins and their recent usage.
 #[derive(Debug, Default)]
 pub struct JoinRateLimits {
     by_address: Option<AddressLimit>,
@@ -43,21 +43,21 @@ pub struct JoinRateLimits {
 
 #[derive(Debug)]
 enum AddressLimit {
-    /// As the operator says, who knows who comes.
+    /// A fixed limit from the settings.
     Configured(RateLimit),
-    /// What nobody notices who is no machine.
+    /// The default limits, which only automated clients should reach.
     Automatic(Box<PerClientUsage>),
 }
 
 impl JoinRateLimits {
-    /// Without any limit.
+    /// Creates limits that allow every join.
     pub fn unlimited() -> Self {
         Self::default()
     }
 
-    /// These limits, 0 for none; where none is said for an address, one that
-    /// people do not notice. `proxies` are believed when they say for whom they
-    /// ask.
+    /// Creates the join rate limits; 0 disables a limit. Without `per_address_per_minute`, default limits
+    /// apply that only automated clients should reach. The client address reported by one of `proxies` is
+    /// trusted.
     pub fn new(per_address_per_minute: Option<u32>, per_opening_per_second: u32, proxies: Proxies) -> Self {
         let clock = DefaultClock::default;
         let by_address = match per_address_per_minute.map(NonZeroU32::new) {
@@ -82,32 +82,32 @@ impl JoinRateLimits {
         }
     }
 
-    /// The same, where joins from `networks` have no source, so that no policy limits them.
+    /// Exempts `networks`: their joins have no source, so no policy limits them.
     pub fn with_exempt_networks(self, networks: Proxies) -> Self {
         Self { exempt: networks, ..self }
     }
 
-    /// The address that a join from `client` counts against; none if its network is exempt.
+    /// Returns the address that a join from `client` counts against, or `None` if its network is exempt.
     pub(super) fn source(&self, client: ClientAddress) -> Option<IpAddr> {
         let (JoinOrigin::Visitor(address) | JoinOrigin::Crowd(address) | JoinOrigin::Unnamed(address)) =
             client.origin;
         Some(address).filter(|address| !self.exempt.contains(*address))
     }
 
-    /// Waits until joins come through a proxy that is not among the trusted
-    /// ones, so that all who come through it share one limit; which it is.
+    /// Waits until joins arrive through an untrusted proxy, whose clients all share one limit, and returns
+    /// its address.
     pub async fn unlisted_proxy(&self) -> IpAddr {
         self.unlisted.first().await
     }
 
-    /// How many joins were refused since the start because they share the address
-    /// of what seems a proxy, with the last such address.
+    /// Returns the last suspected untrusted proxy at whose address a join was refused, and the number of such
+    /// refusals since startup.
     pub fn refused_behind_proxy(&self) -> Option<(IpAddr, u64)> {
         self.unlisted.refusals()
     }
 
-    /// Counts a join against its address, and then against its opening. The allowance belongs in the response
-    /// even if the join is refused.
+    /// Counts a join against its address and then against its opening. The returned headers belong in the
+    /// response even if the join is refused.
     pub(super) fn count(
         &self,
         client: Option<ClientAddress>,
@@ -122,7 +122,8 @@ impl JoinRateLimits {
         (allowance, counted)
     }
 
-    /// The limit that applies to a join from `client`, if any, and what is left of it afterwards.
+    /// Counts a join against the address limit for `client`, if any. Returns that limit and its remaining
+    /// quota.
     fn take_address_quota(&self, client: ClientAddress) -> Option<(&RateLimit, RemainingQuota)> {
         let ClientAddress { origin, trusted: address, is_unlisted_proxy } = client;
         let rate = match self.by_address.as_ref()? {
@@ -130,11 +131,11 @@ impl JoinRateLimits {
             AddressLimit::Configured(rate) => rate,
         };
         let remaining = rate.take(&address_key(address));
-        // Nobody comes from the Internet with a private address.
+        // A private address cannot be a client on the Internet, so it is probably a proxy.
         if remaining.wait.is_some() && (is_unlisted_proxy || origin::is_private(address)) {
             self.unlisted.record_refusal(address);
         }
-        // A stranger may say so, too, and harms nobody but themselves.
+        // Any client can forge a forwarding header, but that only affects its own limit.
         if is_unlisted_proxy && (remaining.wait.is_some() || origin::is_private(address)) {
             self.unlisted.record_proxy(address);
         }
@@ -142,8 +143,7 @@ impl JoinRateLimits {
     }
 }
 
-/// What one household or machine has of its own: an IPv4 address, or the
-/// first half of an IPv6 address.
+/// Returns the rate limit key for one household or machine: its IPv4 address or IPv6 /64 prefix.
 fn address_key(address: IpAddr) -> [u8; 8] {
     let mut key = [0; 8];
     match address {
@@ -153,9 +153,9 @@ fn address_key(address: IpAddr) -> [u8; 8] {
     key
 }
 
-/// What is left of the rate limits after a join. As part of a response, it adds their `RateLimit` headers.
+/// The `RateLimit` response headers that report the quota remaining after a join.
 ///
-/// Joins are counted where they are decided: each once, whichever instance it came to.
+/// Joins are counted on the partition's owner, so each counts once whichever instance received it.
 #[derive(Debug, Default)]
 pub(super) struct RateLimitHeaders(Vec<[(HeaderName, HeaderValue); 2]>);
 
@@ -166,7 +166,7 @@ impl RateLimitHeaders {
     }
 }
 
-/// Extracts the sender of a join; none if the request did not come over a connection.
+/// Extracts the address of a join's client; `None` if the request did not come over a connection.
 pub(super) struct Client(pub(super) Option<ClientAddress>);
 
 impl FromRequestParts<SharedState> for Client {
@@ -184,7 +184,7 @@ impl IntoResponseParts for RateLimitHeaders {
     type Error = Infallible;
 
     fn into_response_parts(self, mut response: ResponseParts) -> Result<ResponseParts, Infallible> {
-        // The last limit comes first: it is the one that refused, if any did.
+        // List the last limit first, because it is the one that refused the join, if any did.
         for (name, value) in self.0.into_iter().rev().flatten() {
             response.headers_mut().append(name, value);
         }
@@ -197,13 +197,13 @@ mod tests {
     use super::*;
 
     #[test]
-    fn no_limit_is_what_somebody_says_and_not_what_holds_when_nobody_does() {
+    fn the_address_limit_is_on_by_default_and_disabled_by_zero() {
         let limits = |per_minute| JoinRateLimits::new(per_minute, 0, Proxies::default()).by_address.is_some();
         assert_eq!([None, Some(0), Some(1)].map(limits), [true, false, true]);
     }
 
     #[test]
-    fn a_household_with_many_addresses_is_one() {
+    fn ipv6_addresses_in_the_same_64_prefix_share_a_key() {
         let of = |text: &str| address_key(text.parse().unwrap());
         assert_eq!(of("2001:db8:1:2::1"), of("2001:db8:1:2:ffff::9"));
         assert_ne!(of("2001:db8:1:2::1"), of("2001:db8:1:3::1"));

@@ -1,4 +1,4 @@
-//! Receipts of places in line, and the keys that they are checked with.
+//! Routes that issue receipts for places in the queue and publish the keys that verify them.
 
 use axum::extract::State;
 use axum::http::{HeaderName, HeaderValue, StatusCode, header};
@@ -23,7 +23,7 @@ use super::tickets::EmptyBody;
 use super::{CommandState, SharedState, response};
 use crate::writer::{self, Reply};
 
-/// How long a page may keep the keys. None is ever taken away.
+/// How long a client may cache the receipt keys. Published keys are never removed.
 const KEY_SET_CACHE_CONTROL: HeaderValue = HeaderValue::from_static("public, max-age=3600");
 
 pub(super) fn routes() -> OpenApiRouter<SharedState> {

@@ -1,4 +1,4 @@
-//! What a command's caller gets.
+//! Converts a writer's reply into an HTTP response.
 
 use axum::body::Body;
 use axum::http::{HeaderValue, StatusCode, header};
@@ -27,7 +27,7 @@ struct CommandResponse<'a> {
     as_of: AsOf,
 }
 
-/// The response to what became of a command.
+/// Builds the HTTP response for a command's outcome.
 pub(super) fn respond(
     opening: &OpeningId,
     partition: Partition,
@@ -36,8 +36,8 @@ pub(super) fn respond(
     respond_with(opening, partition, reply, None)
 }
 
-/// The response to an entry: with a pass while the visitor is inside. Nobody
-/// else may keep it.
+/// Builds the response to an entry, with a pass if the visitor is inside the seat window. The response must
+/// not be cached.
 pub(super) fn respond_with_pass(
     passes: &PassKeys,
     opening: &OpeningId,
@@ -91,7 +91,7 @@ fn respond_with(
     }
 }
 
-/// An answer in JSON.
+/// Builds a JSON response.
 pub(super) fn json_response(status: StatusCode, payload: &impl Serialize) -> Result<Response, Problem> {
     let mut body = Vec::with_capacity(256);
     serde_json::to_writer(&mut body, payload).map_err(Problem::internal)?;
@@ -101,7 +101,7 @@ pub(super) fn json_response(status: StatusCode, payload: &impl Serialize) -> Res
     Ok(response)
 }
 
-/// Changes of something that exists answer 200, also the first time.
+/// Turns 201 into 200, because an update of an existing resource returns 200 even the first time.
 pub(super) fn created_as_ok(response: Result<Response, Problem>) -> Result<Response, Problem> {
     response.map(|mut response| {
         if response.status() == StatusCode::CREATED {

@@ -1,15 +1,17 @@
-//! A seating plan in a request.
+//! Deserialises a seating plan in a request body.
 
 use serde::de::Error;
 use serde::{Deserialize, Deserializer};
 use usher_events::plan::{Category, Seating, Size, Zone};
 
-/// Inside a newtype, null does not count as omitted: a null coordinate or category is a fault of the file.
+/// A seating plan in a request. The newtype stops null from being treated as omitted, because a null
+/// coordinate or category is an error in the plan file.
 #[derive(Debug, Deserialize)]
 pub(super) struct SeatingBody(SeatingFields);
 
-/// A [`Seating`] ignores unknown fields, because plan editors write many. Prices and blocked seats must not be lost
-/// that way. Flattening it here would hide the path of a wrong field.
+/// Mirrors [`Seating`], which ignores unknown fields because plan editors write many. This type rejects
+/// misplaced prices and blocked seats so that they are not silently lost. Flattening `Seating` here would
+/// hide the path of an invalid field.
 #[derive(Debug, Deserialize)]
 struct SeatingFields {
     name: String,

@@ -1,4 +1,4 @@
-//! Adding showings, and what real life changes of them.
+//! Routes that add showings and change their properties and seats.
 
 use axum::extract::State;
 use axum::response::Response;

@@ -43,10 +43,10 @@ struct SourceFigures {
     /// limited, exempt or blocked.
     #[schema(value_type = String, example = "limited")]
     rule: SourceRule,
-    /// Seats that its tickets hold. Only in reports.
+    /// Seats that the source's tickets hold. Present only in reports.
     #[schema(nullable = false, example = 8)]
     held_seats: Option<u32>,
-    /// Not in reports.
+    /// The log position that these figures reflect. Omitted in reports.
     #[schema(nullable = false, example = "3.1042")]
     as_of: Option<String>,
 }
@@ -121,11 +121,12 @@ async fn set_source_rule(
     response::created_as_ok(state.decide(opening, None, actor, Command::RuleSource { source, rule }).await)
 }
 
-/// Strict, so that a misspelt `block` does not remove without blocking.
+/// The query parameters of a source removal. Unknown ones are rejected, so that a misspelt `block` does not
+/// remove tickets without blocking.
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
 struct RemovalParams {
-    /// The caller's extractor reads it.
+    /// Read by the `Operator` extractor; declared here so that it is not rejected as unknown.
     #[serde(rename = "reason")]
     _reason: Option<String>,
     #[serde(default)]
@@ -166,7 +167,8 @@ async fn remove_source(
             return response::respond(&opening, partition, reply);
         }
     }
-    // One event lists a few thousand tickets, and no join is decided between it and its figures.
+    // One event removes a few thousand tickets at most, so repeat until none remain. No join is decided
+    // between an event and the counts returned for it.
     loop {
         let command = Command::RemoveSource { source, signed_in, reason: reason.clone() };
         let reply = state.submit(&opening, None, actor.clone(), command)?.await;
@@ -178,7 +180,7 @@ async fn remove_source(
     }
 }
 
-/// The `?reason=` of a removal.
+/// Returns the request's `?reason=`, which a removal requires.
 pub(super) fn required_reason(actor: &Actor) -> Result<String, Problem> {
     let missing = || Problem::invalid("reason", "a removal needs a reason, which visitors and auditors see");
     ActorHeader::parse(&actor.header()).reason.map(ToOwned::to_owned).ok_or_else(missing)

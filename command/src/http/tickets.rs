@@ -1,4 +1,4 @@
-//! Joining, leaving, presence, entering.
+//! Routes for queue tickets: joining, leaving, heartbeats and entering the seat window.
 
 use axum::extract::State;
 use axum::http::{HeaderMap, Uri};
@@ -88,7 +88,8 @@ async fn join(
         let (Path((opening, ticket)), Json(body)) = (path?, body?);
         let person = match body.claim {
             Some(claim) => {
-                // In a box: most join without one, and would wait with room for it.
+                // Boxed, because most joins have no claim and this would otherwise enlarge every join's
+                // future.
                 let person =
                     Box::pin(state.claims.verify(claim.expose_secret(), &opening, Timestamp::now())).await;
                 Some(person.map_err(problems::claim_refused)?)
@@ -243,7 +244,8 @@ pub(super) async fn enter_as(
     actor: Actor,
 ) -> Result<Response, Problem> {
     let partition = state.writers.partition_of(opening);
-    // Entering would start the clock of a visitor who may not be there.
+    // A merchant may only renew a pass, because entering would start the visit's timer for a visitor who may
+    // be absent.
     if matches!(actor, Actor::Merchant(_)) {
         if let Some(reply) = refuse_unless_inside(state, opening, ticket).await {
             return response::respond(opening, partition, Ok(reply));
@@ -254,7 +256,7 @@ pub(super) async fn enter_as(
     response::respond_with_pass(&state.passes, opening, partition, reply)
 }
 
-/// The reply for a ticket that is not known to be inside.
+/// Returns `None` if the ticket is inside the seat window, and otherwise the reply to send.
 async fn refuse_unless_inside(state: &CommandState, opening: &OpeningId, ticket: Ticket) -> Option<Reply> {
     match state.writers.query(opening, Command::AskTicket { ticket }).await {
         Reply::Done { resource, position, .. } => match *resource {

@@ -1,4 +1,4 @@
-//! What an event changes in what presence knows.
+//! The changes that events make to the presence tables.
 
 use std::sync::Arc;
 
@@ -10,18 +10,18 @@ use usher_opening::{EventEnvelope, Opening};
 
 use super::load::{self, OpeningLoad};
 
-/// Something of one opening is so from now on.
+/// The presence changes of one opening.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct PresenceChange {
-    /// Which opening.
+    /// The opening that changed.
     pub opening: OpeningId,
-    /// What of it, in the order in which it became so.
+    /// The changes, in the order in which they happened.
     pub what: Vec<PresenceChangeKind>,
 }
 
 impl PresenceChange {
-    /// What there is to add to of `opening`: the last change, if it is that
-    /// opening's.
+    /// Returns the list to which changes of `opening` are appended. It reuses the last entry of `changes` if
+    /// that belongs to the same opening.
     pub(crate) fn list_for(opening: OpeningId, changes: &mut Vec<Self>) -> &mut Vec<PresenceChangeKind> {
         if changes.last().is_none_or(|last| last.opening != opening) {
             changes.push(Self { opening, what: Vec::new() });
@@ -31,38 +31,37 @@ impl PresenceChange {
     }
 }
 
-/// What is so from now on.
+/// One change to an opening's presence table.
 #[derive(Debug, Clone, PartialEq, Eq)]
 #[allow(deprecated)]
 pub enum PresenceChangeKind {
-    /// A ticket.
+    /// A ticket's new state and number.
     Ticket(TicketSnapshot),
-    /// The drawn numbers, by index; 0: none.
+    /// The numbers assigned by the draw, by ticket index; 0 means no number.
     Numbers(Arc<[u32]>),
-    /// The opening.
+    /// The opening's new presence rules.
     Rules(PresenceRules),
-    /// The opening's counts.
+    /// The opening's new state and visitor counts.
     Load(OpeningLoad),
-    /// Never emitted.
+    /// Deprecated; never emitted.
     #[deprecated(note = "quiet intervals were removed")]
     News(Timestamp),
-    /// Never emitted.
+    /// Deprecated; never emitted.
     #[deprecated(note = "quiet intervals were removed")]
     Drawn(Box<usher_opening::presence::Outlook>, Timestamp),
     /// The opening sells seats.
     HasSeats,
-    /// The opening is closed and at rest: who asks for a ticket is sent to the
-    /// writer.
+    /// The closed opening was evicted from memory, so ticket lookups must go to the writer.
     Rests,
-    /// The opening is over for so long that nobody asks for it any more.
+    /// The opening was archived, so its presence data is dropped.
     Archived,
 }
 
-/// Adds what `fact` changed to `changes`; `after` is the opening after it.
+/// Appends the presence changes made by an event to `changes`. `after` is the opening with the event applied.
 pub(crate) fn push_changes(envelope: &EventEnvelope, after: &Opening, changes: &mut Vec<PresenceChangeKind>) {
     // Only the last load of a batch matters.
     changes.pop_if(|last| matches!(last, PresenceChangeKind::Load(_)));
-    // The crowd's numbers are only pointed at: the writer waits.
+    // Share the drawn numbers instead of copying them, because this runs on the writer's thread.
     if let Some(numbering) = &envelope.numbering {
         changes.push(PresenceChangeKind::Numbers(numbering.numbers()));
     }
@@ -73,7 +72,7 @@ pub(crate) fn push_changes(envelope: &EventEnvelope, after: &Opening, changes: &
     if matches!(&*envelope.event, Event::DrawHeld(_)) {
         queue.transferred_before_draw().for_each(|owner| ticket(&owner));
     }
-    // All that a room follows of its opening; a join is not to pay for it.
+    // Only these events change the presence rules, so joins skip this work.
     if matches!(
         &*envelope.event,
         Event::OpeningScheduled(_)

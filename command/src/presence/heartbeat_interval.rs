@@ -1,31 +1,30 @@
-//! How often a visitor is to be heard of: longer, the farther back.
+//! Computes heartbeat intervals, which grow with a visitor's distance from the front.
 //!
-//! `next_in_s = min(10 + ahead / 500, away_after_s / 3)`, less up to an eighth
-//! that depends on the ticket, so that a crowd that came together does not go
-//! on coming together. Where nobody has a number yet, everybody is ahead.
+//! `next_in_s = min(10 + ahead / 500, away_after_s / 3)`, minus a per-ticket jitter of up to an eighth, so
+//! that visitors who joined together do not stay synchronised. For a ticket without a number, all tickets
+//! count as ahead.
 //!
-//! `n` in line then send about `500 ln(1 + m / 5,000) + (n - m) * 3 /
-//! away_after_s` heartbeats a second, and a sixteenth more, where `m` is how
-//! far back the longest interval begins: a million send 6,400 with the
-//! default of 600 s, and 27,000 with 120 s.
+//! A queue of `n` then sends about `500 ln(1 + m / 5,000) + (n - m) * 3 / away_after_s` heartbeats a second,
+//! plus a sixteenth, where `m` is the position at which the longest interval begins. A million visitors send
+//! 6,400 with the default of 600 s, and 27,000 with 120 s.
 
 use usher_opening::presence::{MAX_MISSED_HEARTBEATS, max_heartbeat_interval_s};
 
-/// The interval of who is next, in seconds.
+/// The heartbeat interval at the front of the queue, in seconds.
 pub(super) const FRONT_INTERVAL_S: u32 = 10;
-/// How many people ahead make the interval a second longer.
+/// The number of visitors ahead that lengthens the heartbeat interval by one second.
 const VISITORS_PER_EXTRA_SECOND: u32 = 500;
-/// The interval of a visitor with `ahead` before them.
+/// Returns the heartbeat interval for a visitor with `ahead` visitors in front.
 pub(super) fn interval_s(ahead: u32, away_after_s: u32) -> u32 {
     (FRONT_INTERVAL_S + ahead / VISITORS_PER_EXTRA_SECOND).min(max_heartbeat_interval_s(away_after_s))
 }
 
-/// How long whoever was told `interval_s` may be silent.
+/// Returns how long a visitor with this heartbeat interval may be silent before being marked away.
 pub(super) fn timeout_s(interval_s: u32, away_after_s: u32) -> u32 {
     (MAX_MISSED_HEARTBEATS * interval_s).min(away_after_s)
 }
 
-/// An eighth less at most, by something random of the ticket's.
+/// Shortens an interval by up to an eighth, using the per-ticket value `random`.
 pub(super) fn jittered_interval_s(interval_s: u32, random: u64) -> u32 {
     let jitter_range = u64::from(interval_s / 8 + 1);
     interval_s - u32::try_from(random % jitter_range).unwrap_or(0)
@@ -36,7 +35,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn who_is_farther_back_is_asked_less_often_and_nobody_less_than_a_third_of_the_time_until_away() {
+    fn the_interval_grows_with_position_up_to_a_third_of_away_after() {
         assert_eq!(interval_s(0, 600), 10);
         assert_eq!(interval_s(10_000, 600), 30);
         assert_eq!(interval_s(1_000_000, 600), 200);
@@ -49,7 +48,7 @@ mod tests {
     }
 
     #[test]
-    fn a_spread_is_at_most_an_eighth_and_never_makes_an_interval_longer_or_none() {
+    fn jitter_shortens_an_interval_by_at_most_an_eighth_and_never_to_zero() {
         for interval in 1..300 {
             for random in [0, 1, 7, 1 << 40, u64::MAX] {
                 let spread = jittered_interval_s(interval, random);
@@ -59,7 +58,7 @@ mod tests {
     }
 
     #[test]
-    fn a_million_visitors_send_as_much_as_the_text_above_says() {
+    fn a_million_visitors_send_the_documented_heartbeat_rate() {
         let per_second = |away_after_s| -> f64 {
             let rate_at = |ahead: u32| {
                 let random = u64::from(ahead).wrapping_mul(0x9e37_79b9_7f4a_7c15);

@@ -1,4 +1,4 @@
-//! How full an opening is, readable without asking its writer.
+//! How full an opening is, readable without querying its writer.
 
 use usher_events::event::TicketState;
 use usher_events::states::OpeningState;
@@ -15,9 +15,9 @@ pub struct OpeningLoad {
     pub waiting: u32,
     /// Visitors who are admitted or inside.
     pub occupied: u32,
-    /// From the policy.
+    /// The policy's seat window capacity.
     pub capacity: u32,
-    /// From the policy.
+    /// The policy's admission rate limit, if any.
     pub admissions_per_minute: Option<u32>,
 }
 
@@ -35,7 +35,8 @@ impl OpeningLoad {
     }
 }
 
-/// Not part of [`Load`], which is computed for every join: this adds up all showings.
+/// Whether the opening sells seats. This sums over all showings, so it is not part of [`OpeningLoad`], which
+/// is computed for every join.
 pub(super) fn has_seats(opening: &Opening) -> bool {
     opening.size() > opening.queue().len()
 }

@@ -1,18 +1,16 @@
-//! Who is there, of the openings that this instance owns: in memory only.
+//! In-memory presence tracking for the openings that this instance owns.
 //!
-//! A heartbeat is no command and no event. It sets until when its ticket may
-//! be silent, beside the writer's thread, and is answered from what the log
-//! said of the ticket. Only what changes something reaches the writer, many
-//! tickets at a time: who fell silent ([`Command::GoAway`]), and who was away
-//! and was heard of again ([`Command::Return`]). The writer decides whether
-//! it still applies; so nothing here need be right for the log to be.
+//! A heartbeat is neither a command nor an event. It extends its ticket's deadline without involving the
+//! writer's thread, and its response reflects the ticket's state in the log. Only changes reach the writer,
+//! in batches: visitors who missed their deadline ([`Command::GoAway`]), and away visitors who sent a
+//! heartbeat again ([`Command::Return`]). The writer checks whether each still applies, so the log stays
+//! correct even if this module is wrong.
 //!
-//! Time is counted in ticks, of a second, that this process lived through:
-//! while it stands still nobody falls silent. A new owner begins with a full
-//! grace for everybody who is present by the log.
+//! Time is counted in one-second ticks of this process, so nobody times out while the process is suspended. A
+//! new owner grants the full grace period to every visitor who is present according to the log.
 //!
-//! For the gate, it also tracks when visitors who are inside were last active,
-//! and how full each opening is.
+//! For the gate, this module also tracks when visitors who are inside were last active, and how full each
+//! opening is.
 //!
 //! [`Command::GoAway`]: usher_opening::Command::GoAway
 //! [`Command::Return`]: usher_opening::Command::Return
@@ -49,13 +47,13 @@ pub use load::OpeningLoad;
 use table::PresenceTable;
 pub(crate) use visits::{OverdueCause, VisitTimeouts};
 
-/// Whoever was heard of.
+/// The status of a visitor whose heartbeat was accepted.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 #[allow(deprecated)]
 pub struct PresentVisitor {
-    /// What their ticket is, by the log.
+    /// The ticket's state according to the log.
     pub state: TicketState,
-    /// In how many seconds they are to be heard of again.
+    /// Seconds until the next heartbeat is due.
     pub next_in_s: u32,
     /// Always `None`.
     #[deprecated(note = "quiet intervals were removed")]
@@ -69,7 +67,7 @@ impl PresentVisitor {
     }
 }
 
-/// An owned opening, as the gate sees it.
+/// The load of an owned opening, as the gate needs it.
 #[derive(Debug, Clone)]
 pub(crate) struct OpeningSummary {
     pub(crate) opening: OpeningId,
@@ -77,7 +75,7 @@ pub(crate) struct OpeningSummary {
     pub(crate) has_seats: bool,
 }
 
-/// Who is there, of all openings that this instance owns.
+/// Tracks which visitors are present, in all openings that this instance owns.
 #[derive(Debug)]
 pub struct Presence {
     partitions: Vec<PartitionPresence>,
@@ -85,28 +83,26 @@ pub struct Presence {
     heartbeats: AtomicU64,
 }
 
-/// One partition; nothing while it is not owned.
+/// The presence tables of one partition; `None` while this instance does not own it.
 #[derive(Debug, Default)]
 struct PartitionPresence {
     tables: RwLock<Option<Tables>>,
-    /// Up to where the log is known here.
+    /// The log offset up to which the tables are up to date.
     position: AtomicU64,
 }
 
-/// The rooms of openings; none of one that is at rest.
+/// The presence table of each opening; `None` for an evicted opening.
 type Tables = HashMap<OpeningId, Option<Arc<PresenceTable>>>;
 
-/// What there is of an opening.
+/// The result of looking up an opening's presence table.
 enum TableLookup {
-    /// Nothing: there is no such opening.
     UnknownOpening,
-    /// It is at rest.
+    /// The opening is evicted from memory and has no table.
     Evicted,
-    /// Its room.
     Table(Arc<PresenceTable>),
 }
 
-/// What one opening's writer is to be told: tickets by index.
+/// The indexes of one opening's tickets whose presence changed, to be reported to the writer.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) struct PresenceNotice {
     pub(crate) opening: OpeningId,
@@ -114,7 +110,7 @@ pub(crate) struct PresenceNotice {
 }
 
 impl PartitionPresence {
-    /// What there is of `opening`; none while the partition is not owned.
+    /// Looks up the presence table of `opening`. Returns `None` if this instance does not own the partition.
     fn find(&self, opening: &OpeningId) -> Option<TableLookup> {
         let tables = self.tables.read();
         Some(match tables.as_ref()?.get(opening) {
@@ -142,7 +138,7 @@ impl PartitionPresence {
 }
 
 impl Presence {
-    /// Nobody, in any of so many partitions.
+    /// Creates an empty tracker for `partitions` partitions.
     pub(crate) fn new(partitions: u32) -> Self {
         let partitions = (0..partitions).map(|_| PartitionPresence::default()).collect();
         Self { partitions, tick: AtomicU32::new(0), heartbeats: AtomicU64::new(0) }
@@ -156,10 +152,10 @@ impl Presence {
         self.tick.load(Ordering::Relaxed)
     }
 
-    // --- what the log says --------------------------------------------------
+    // --- updates from the log ---
 
-    /// This instance owns the partition from now on: whoever is present by
-    /// `state` may be silent as long as the rules let anybody.
+    /// Starts tracking a partition that this instance has taken over. Every visitor who is present in `state`
+    /// gets the full grace period.
     pub(crate) fn start_tracking(&self, partition: PartitionId, state: &PartitionState) {
         let Some(slot) = self.partition(partition) else { return };
         let tick = self.now();
@@ -181,14 +177,14 @@ impl Presence {
         slot.position.store(state.position, Ordering::Relaxed);
     }
 
-    /// This instance does not own the partition any more.
+    /// Stops tracking a partition that this instance has lost.
     pub(crate) fn stop_tracking(&self, partition: PartitionId) {
         if let Some(slot) = self.partition(partition) {
             slot.set_tables(None);
         }
     }
 
-    /// Takes note of what durable events changed, up to `position`.
+    /// Applies the changes made by durable events up to `position`.
     pub(crate) fn apply(&self, partition: PartitionId, changes: Vec<PresenceChange>, position: Offset) {
         let Some(slot) = self.partition(partition) else { return };
         let tick = self.now();
@@ -213,11 +209,11 @@ impl Presence {
         slot.position.store(position, Ordering::Relaxed);
     }
 
-    // --- what visitors do -----------------------------------------------------
+    // --- visitor activity ---
 
-    /// A visitor says that they are there; nothing when the partition is not
-    /// owned here. The answer is true of the position that comes with it; when
-    /// there is none, the opening is at rest, and its writer is to be asked.
+    /// Records a heartbeat. Returns `None` if this instance does not own the partition, and otherwise the log
+    /// position and the result at that position. `Ok(None)` means that the opening is evicted, so the caller
+    /// must query the writer.
     pub(crate) fn heartbeat(
         &self,
         partition: PartitionId,
@@ -235,19 +231,19 @@ impl Presence {
         Some((position, outcome))
     }
 
-    /// A visitor sends a command, which shows that they are there.
+    /// Counts a visitor's command as a heartbeat.
     pub(crate) fn record_activity(&self, partition: PartitionId, opening: &OpeningId, ticket: &Ticket) {
         if let Some(TableLookup::Table(table)) = self.partition(partition).and_then(|slot| slot.find(opening))
         {
-            // Who is unknown or gone is the command's to say.
+            // Ignore errors, because the command itself is refused for an unknown or finished ticket.
             drop(table.record_heartbeat(ticket, self.now(), false));
         }
     }
 
-    // --- what the gate asks ---------------------------------------------------
+    // --- queries from the gate ---
 
-    /// Records a request to a protected site, and returns whether the visitor is inside. None if the
-    /// partition is not owned here.
+    /// Records a request to a protected site, and returns whether the visitor is inside the seat window.
+    /// Returns `None` if this instance does not own the partition.
     pub(crate) fn touch(
         &self,
         partition: PartitionId,
@@ -261,7 +257,7 @@ impl Presence {
         })
     }
 
-    /// At most `limit` visits that have exceeded one of the `timeouts`.
+    /// Returns at most `limit` visits that have exceeded one of the `timeouts`.
     pub(crate) fn overdue(
         &self,
         partition: PartitionId,
@@ -275,7 +271,8 @@ impl Presence {
         }
     }
 
-    /// The `wanted` openings of a partition; empty if it is not owned here.
+    /// Summarises the partition's openings that match `filter`. The result is empty if this instance does not
+    /// own the partition.
     pub(crate) fn summaries(
         &self,
         partition: PartitionId,
@@ -291,22 +288,23 @@ impl Presence {
         tables.iter().flatten().filter(|(opening, _)| filter(opening)).map(summary).collect()
     }
 
-    // --- what the writer is told ------------------------------------------------
+    // --- notices for the writer ---
 
-    /// A second has passed.
+    /// Advances the presence clock by one second and publishes the heartbeat count.
     pub(crate) fn advance_tick(&self) {
         self.tick.fetch_add(1, Ordering::Relaxed);
         let heartbeats = self.heartbeats.swap(0, Ordering::Relaxed);
         metrics::counter!("usher_heartbeats_total").increment(heartbeats);
     }
 
-    /// Who is away and was heard of, in at most `limit` notices. Whoever is
-    /// named is not named again before they are heard of again.
+    /// Takes the away visitors who have sent a heartbeat, in at most `limit` notices. A visitor is reported
+    /// again only after another heartbeat.
     pub(crate) fn take_returned(&self, partition: PartitionId, limit: usize) -> Vec<PresenceNotice> {
         self.notices(partition, limit, |table, members| table.take_returned(members))
     }
 
-    /// Who fell silent, in at most `limit` notices; once for each tick.
+    /// Takes the visitors who missed their heartbeat deadline, in at most `limit` notices. Call this once per
+    /// tick.
     pub(crate) fn take_silent(&self, partition: PartitionId, limit: usize) -> Vec<PresenceNotice> {
         let tick = self.now();
         self.notices(partition, limit, |table, members| table.take_silent(tick, members))

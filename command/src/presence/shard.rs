@@ -1,15 +1,15 @@
-//! A part of one opening's tickets, with until when each must be heard of.
+//! One shard of an opening's tickets, with each ticket's heartbeat deadline.
 
 use std::sync::Arc;
 
 use hashbrown::HashTable;
 use usher_events::event::TicketState;
 
-/// Every ticket is looked at once in so many ticks.
+/// The number of ticks in which the sweep checks every ticket once.
 const SWEEP_PERIOD_TICKS: u32 = 4;
-/// After so many ticks silence is told again, if nothing came of it.
+/// Ticks after which a missed deadline is reported to the writer again, if the ticket is still not away.
 const SILENCE_RETRY_TICKS: u32 = 5;
-/// After so many ticks a return is told again, if nothing came of it.
+/// Ticks after which a return is reported to the writer again, if the ticket is still away.
 const RETURN_RETRY_TICKS: u32 = 2;
 
 const STATES: [TicketState; 8] = [
@@ -23,35 +23,35 @@ const STATES: [TicketState; 8] = [
     TicketState::Spent,
 ];
 
-/// A ticket as the log has it.
+/// A ticket's state according to the log.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) struct TicketPresence {
-    /// Where it is in the queue's list of tickets.
+    /// The ticket's index in the queue's list of tickets.
     pub(super) index: u32,
-    /// 0: none.
+    /// The ticket's number, or 0 if it has none.
     pub(super) number: u32,
     pub(super) state: TicketState,
     pub(super) waitlisted: bool,
 }
 
-/// What is kept of one ticket, in 12 bytes: there may be two million.
+/// One ticket's presence state, packed into 12 bytes because there may be two million.
 #[derive(Debug, Clone, Copy)]
 pub(super) struct TicketSlot {
     index: u32,
-    /// The tick by which it must be heard of, while it waits. While it is
-    /// away: until when a sign of life that was told on is good.
+    /// For a waiting ticket, the tick by which its next heartbeat must arrive. For an away ticket, the
+    /// deadline that applies once its reported return is logged.
     deadline_tick: u32,
-    /// The number in the low 24 bits, then the state, then three flags.
+    /// The ticket's number in the low 24 bits, then its state, then three flags.
     packed: u32,
 }
 
 const NUMBER_MASK: u32 = 0xff_ffff;
 const STATE_SHIFT: u32 = 24;
-/// `due` follows from an interval that the visitor was told.
+/// Flag: the deadline is based on a heartbeat interval that was sent to the visitor.
 const INTERVAL_SENT: u32 = 1 << 27;
-/// The writer was told: of the silence of who waits, of the return of who is away.
+/// Flag: the writer was notified of a waiting visitor's missed deadline, or of an away visitor's return.
 const WRITER_NOTIFIED: u32 = 1 << 28;
-/// It stays present without heartbeats.
+/// Flag: the ticket is on the waitlist, so it stays present without heartbeats.
 const WAITLISTED: u32 = 1 << 29;
 
 fn is_waiting(state: TicketState) -> bool {
@@ -59,7 +59,7 @@ fn is_waiting(state: TicketState) -> bool {
 }
 
 impl TicketSlot {
-    /// Where it is in the queue's list of tickets.
+    /// The ticket's index in the queue's list of tickets.
     pub(super) fn index(&self) -> u32 {
         self.index
     }
@@ -91,9 +91,8 @@ impl TicketSlot {
         self.packed = if on { self.packed | flag } else { self.packed & !flag };
     }
 
-    /// Heard of, while it waits: it may be silent until `due`. The visitor
-    /// was `told` so, or sent a command. What another page of theirs was told
-    /// is kept, too.
+    /// Sets a waiting visitor's deadline after a heartbeat or a command. A later deadline that was already
+    /// sent to the visitor, perhaps in another browser tab, is never shortened.
     pub(super) fn extend_deadline(&mut self, due: u32, is_heartbeat: bool) {
         self.deadline_tick =
             if self.has_flag(INTERVAL_SENT) || !is_heartbeat { self.deadline_tick.max(due) } else { due };
@@ -101,7 +100,7 @@ impl TicketSlot {
         self.set_flag(WRITER_NOTIFIED, false);
     }
 
-    /// Heard of, while it is away; whether the writer must be told.
+    /// Records activity from an away visitor. Returns whether the writer must be notified.
     pub(super) fn record_return(&mut self, due: u32) -> bool {
         let already_notified =
             self.has_flag(WRITER_NOTIFIED) && due < self.deadline_tick + RETURN_RETRY_TICKS;
@@ -112,8 +111,8 @@ impl TicketSlot {
         !already_notified
     }
 
-    /// What the log says now; whether it was heard of after its silence was
-    /// told, so that it is back already.
+    /// Applies the ticket's state from the log. Returns true if the ticket became away but was active after
+    /// its timeout was reported, so that it must return at once.
     fn apply_logged_state(&mut self, logged: TicketPresence, grace: u32) -> bool {
         let (before, writer_notified) = (self.state(), self.has_flag(WRITER_NOTIFIED));
         self.set_state(logged.state);
@@ -133,14 +132,14 @@ impl TicketSlot {
     }
 }
 
-/// Tickets by fingerprint: 64 bits of a keyed hash, so that nobody can make
-/// a ticket that is taken for another.
+/// Tickets by fingerprint. A fingerprint is 64 bits of a keyed hash, so that nobody can craft a ticket that
+/// collides with another.
 #[derive(Debug, Default)]
 pub(super) struct Shard {
     table: HashTable<u32>,
     fingerprints: Vec<u64>,
     slots: Vec<TicketSlot>,
-    /// What the draw gave, by index: a slot takes its number when somebody asks.
+    /// The numbers assigned by the draw, by ticket index. Each slot copies its number lazily on lookup.
     drawn_numbers: Arc<[u32]>,
 }
 
@@ -156,7 +155,7 @@ impl Shard {
         Some(slot)
     }
 
-    /// Makes room for `more` tickets.
+    /// Reserves capacity for `additional` tickets.
     pub(super) fn reserve(&mut self, additional: usize) {
         let fingerprints = &self.fingerprints;
         self.table.reserve(additional, |at| fingerprints[*at as usize]);
@@ -164,9 +163,8 @@ impl Shard {
         self.slots.reserve(additional);
     }
 
-    /// Takes note of what the log says of a ticket; who is new, or back by
-    /// other ways than a sign of life, may be silent until `grace`. True when
-    /// the ticket is away, and was heard of meanwhile.
+    /// Inserts or updates a ticket from the log. A new ticket, or one that returned without a heartbeat, gets
+    /// the deadline `grace`. Returns true if the ticket became away but has been active since.
     pub(super) fn upsert(&mut self, fingerprint: u64, logged: TicketPresence, grace: u32) -> bool {
         if let Some(slot) = self.get(fingerprint) {
             return slot.index == logged.index && slot.apply_logged_state(logged, grace);
@@ -183,13 +181,13 @@ impl Shard {
         false
     }
 
-    /// Gives every ticket the number that `drawn` has at its index.
+    /// Assigns each ticket the number at its index in `drawn`.
     pub(super) fn set_drawn_numbers(&mut self, drawn: &Arc<[u32]>) {
         self.drawn_numbers = Arc::clone(drawn);
     }
 
-    /// Adds those who fell silent to `silent`, up to `limit` in all: a part
-    /// of the tickets each tick, all of them within a few.
+    /// Appends the tickets that missed their deadline to `silent`, up to `limit` in total. Each tick checks a
+    /// fraction of the tickets, and all are checked within a few ticks.
     pub(super) fn sweep(&mut self, tick: u32, limit: usize, silent: &mut Vec<u32>) {
         let offset = (tick % SWEEP_PERIOD_TICKS) as usize;
         for slot in self.slots.iter_mut().skip(offset).step_by(SWEEP_PERIOD_TICKS as usize) {

@@ -1,4 +1,4 @@
-//! The tickets of one opening.
+//! The presence table of one opening's tickets.
 
 use std::hash::{BuildHasher, RandomState};
 use std::sync::atomic::{AtomicBool, AtomicU32, Ordering};
@@ -13,18 +13,18 @@ use super::shard::{Shard, TicketPresence};
 use super::visits::Visits;
 use super::{OpeningLoad, PresenceChangeKind, PresentVisitor, heartbeat_interval};
 
-/// So many heartbeats of one opening may be taken at a time.
+/// The number of lock shards, and so of heartbeats for one opening that can be handled concurrently.
 const SHARDS: usize = 16;
-/// When a visitor who was away is to come again, to see that they are back.
+/// The heartbeat interval for an away visitor, in seconds; short, so that the client soon sees its return.
 const RETURN_POLL_INTERVAL_S: u32 = 2;
 
-/// Who of one opening is there.
+/// Tracks which visitors of one opening are present.
 #[derive(Debug)]
 pub(super) struct PresenceTable {
-    /// Made anew in each process: tickets are chosen by strangers.
+    /// Randomly keyed in each process, because untrusted clients choose the tickets.
     hasher: RandomState,
     shards: [Mutex<Shard>; SHARDS],
-    /// Tickets that are away and were heard of, by index.
+    /// The indexes of away tickets that have been active again.
     returned: Mutex<Vec<u32>>,
     ticket_count: AtomicU32,
     away_after_s: AtomicU32,
@@ -53,7 +53,7 @@ impl PresenceTable {
         table
     }
 
-    /// Makes room for `tickets` in all.
+    /// Reserves capacity for `tickets` tickets across all shards.
     pub(super) fn reserve(&self, tickets: usize) {
         for shard in &self.shards {
             shard.lock().reserve(tickets / SHARDS);
@@ -66,20 +66,19 @@ impl PresenceTable {
         self.is_over.store(rules.over, Ordering::Relaxed);
     }
 
-    /// A ticket's fingerprint, and in which shard it is.
+    /// Returns a ticket's fingerprint and shard index.
     fn locate(&self, ticket: &Ticket) -> (u64, usize) {
         let fingerprint = self.hasher.hash_one(ticket);
-        // The table takes the lowest and the highest bits; these are others.
+        // Select the shard with the middle bits, because the hash table uses the lowest and highest.
         (fingerprint, (fingerprint >> 40) as usize % SHARDS)
     }
 
-    /// All shards at once, for many tickets: a lock for each would cost more
-    /// than what is done under it.
+    /// Locks all shards for a bulk update, because locking per ticket would cost more than the update itself.
     pub(super) fn lock_all(&self) -> [MutexGuard<'_, Shard>; SHARDS] {
         self.shards.each_ref().map(Mutex::lock)
     }
 
-    /// Takes note of what is so from now on.
+    /// Applies changes from the log to the table.
     pub(super) fn apply(&self, changes: &[PresenceChangeKind], tick: u32) {
         let mut shards = self.lock_all();
         for change in changes {
@@ -93,13 +92,13 @@ impl PresenceTable {
                 #[allow(deprecated)]
                 PresenceChangeKind::News(_) | PresenceChangeKind::Drawn(..) => {}
                 PresenceChangeKind::HasSeats => self.has_seats.store(true, Ordering::Relaxed),
-                // Then the whole room goes.
+                // The caller drops the whole table for these changes.
                 PresenceChangeKind::Rests | PresenceChangeKind::Archived => {}
             }
         }
     }
 
-    /// Takes note of what the log says of a ticket.
+    /// Inserts or updates a ticket with its state from the log.
     pub(super) fn upsert_ticket(
         &self,
         shards: &mut [MutexGuard<'_, Shard>; SHARDS],
@@ -116,7 +115,7 @@ impl PresenceTable {
         let (fingerprint, shard) = self.locate(&now.ticket);
         let has_returned = shards[shard].upsert(fingerprint, logged, grace);
         self.visits.apply_logged_state(&now.ticket, now.state, tick);
-        // Only ever written under the locks.
+        // This is not a race, because the count is written only while all shards are locked.
         if now.index >= self.ticket_count.load(Ordering::Relaxed) {
             self.ticket_count.store(now.index + 1, Ordering::Relaxed);
         }
@@ -133,12 +132,13 @@ impl PresenceTable {
     fn visitors_ahead(&self, number: u32) -> u32 {
         match number {
             0 => self.ticket_count.load(Ordering::Relaxed),
-            // Who of them has left or is away is not worth counting.
+            // An estimate: it includes visitors who have left or are away.
             number => number.saturating_sub(self.serving_number.load(Ordering::Relaxed) + 1),
         }
     }
 
-    /// Heard of: by a heartbeat, that is `told` when to come again, or by a command.
+    /// Records a visitor's activity. `is_heartbeat` is true for a heartbeat, whose response carries the next
+    /// interval, and false for a command.
     pub(super) fn record_heartbeat(
         &self,
         ticket: &Ticket,
@@ -173,21 +173,21 @@ impl PresenceTable {
                 self.visits.touch(ticket, tick, false);
                 max_heartbeat_interval_s(away_after_s)
             }
-            // Nobody is admitted or inside for their heartbeats.
+            // Admitted and inside visitors do not need heartbeats to keep their state.
             _ => max_heartbeat_interval_s(away_after_s),
         };
         Ok(PresentVisitor::new(state, next_in_s))
     }
 
-    /// Takes at most `limit` of those who are away and were heard of.
+    /// Takes at most `limit` away tickets that have been active again.
     pub(super) fn take_returned(&self, limit: usize) -> Vec<u32> {
         let mut back = self.returned.lock();
         let remaining = back.len().saturating_sub(limit);
         back.split_off(remaining)
     }
 
-    /// Who fell silent, at most `limit`; told again as long as the log does
-    /// not say so.
+    /// Returns at most `limit` tickets that missed their deadline. A ticket is reported repeatedly until the
+    /// log marks it away.
     pub(super) fn take_silent(&self, tick: u32, limit: usize) -> Vec<u32> {
         let mut silent = Vec::new();
         if !self.is_over.load(Ordering::Relaxed) {

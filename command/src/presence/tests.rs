@@ -1,4 +1,4 @@
-//! Who falls silent, who is back, and who is asked how often.
+//! Tests of heartbeat timeouts, returns and intervals.
 
 use usher_events::event::TicketState;
 use usher_events::ids::{OpeningId, Ticket};
@@ -16,7 +16,7 @@ const RULES: PresenceRules = PresenceRules { away_after_s: 600, serving_number: 
 
 const NOBODY: [u32; 0] = [];
 
-/// The longest that may pass between a deadline and the notice of it, in seconds.
+/// The maximum delay between a heartbeat deadline and its notice, in seconds.
 const MAX_SWEEP_DELAY_S: u32 = 4;
 
 fn concert() -> OpeningId {
@@ -29,7 +29,7 @@ fn ticket(visitor: u32) -> Ticket {
     Ticket(bytes)
 }
 
-/// One partition with one opening, owned since this very second.
+/// A presence tracker that has just taken over one partition with one opening.
 struct QueueFixture(Presence);
 
 impl QueueFixture {
@@ -40,7 +40,7 @@ impl QueueFixture {
         queue
     }
 
-    /// Ann and Ben wait, with the numbers 1 and 2.
+    /// Creates a queue in which Ann and Ben wait with the numbers 1 and 2.
     fn ann_and_ben() -> Self {
         let queue = Self::empty(RULES);
         queue.set_ticket(ANN, 1, TicketState::Waiting);
@@ -63,7 +63,7 @@ impl QueueFixture {
         outcome.map(|visitor_status| visitor_status.expect("it is not at rest"))
     }
 
-    /// When to come again.
+    /// Sends a heartbeat and returns the seconds until the next one is due.
     fn heartbeat_interval(&self, visitor: u32) -> u32 {
         self.heartbeat(visitor).unwrap().next_in_s
     }
@@ -72,7 +72,7 @@ impl QueueFixture {
         self.0.record_activity(0, &concert(), &ticket(visitor));
     }
 
-    /// Who fell silent in the next `seconds`.
+    /// Advances the clock by `seconds` and returns the visitors who timed out.
     fn silent_within(&self, seconds: u32) -> Vec<u32> {
         let second = |_| {
             self.0.advance_tick();
@@ -81,7 +81,7 @@ impl QueueFixture {
         (0..seconds).flat_map(second).collect()
     }
 
-    /// The visitor falls silent, and the log says so.
+    /// Lets the visitor time out, and marks them away as the log would.
     fn make_away(&self, visitor: u32) {
         self.heartbeat_interval(visitor);
         assert!(self.silent_within(36).contains(&visitor));
@@ -97,10 +97,10 @@ fn indexes(notices: Vec<PresenceNotice>) -> Vec<u32> {
     notices.into_iter().flat_map(|notice| notice.indexes).collect()
 }
 
-// --- silence --------------------------------------------------------------------
+// --- timeouts ---
 
 #[test]
-fn who_was_told_when_to_come_again_is_away_after_three_times_that() {
+fn a_visitor_times_out_after_three_heartbeat_intervals() {
     let queue = QueueFixture::ann_and_ben();
     assert!((9..=10).contains(&queue.heartbeat_interval(ANN)));
     queue.heartbeat_interval(BEN);
@@ -111,7 +111,7 @@ fn who_was_told_when_to_come_again_is_away_after_three_times_that() {
 }
 
 #[test]
-fn who_joined_and_was_told_nothing_yet_has_the_longest_time() {
+fn a_visitor_without_a_first_heartbeat_gets_the_full_grace_period() {
     let queue = QueueFixture::ann_and_ben();
     assert_eq!(queue.silent_within(600), NOBODY);
     let mut silent = queue.silent_within(1 + MAX_SWEEP_DELAY_S);
@@ -120,7 +120,7 @@ fn who_joined_and_was_told_nothing_yet_has_the_longest_time() {
 }
 
 #[test]
-fn nobody_is_silent_longer_than_the_policy_lets_them() {
+fn the_heartbeat_timeout_is_capped_by_away_after() {
     let queue = QueueFixture::empty(PresenceRules { away_after_s: 10, ..RULES });
     queue.set_ticket(ANN, 900_000, TicketState::Waiting);
     assert_eq!(queue.heartbeat_interval(ANN), 3);
@@ -129,7 +129,7 @@ fn nobody_is_silent_longer_than_the_policy_lets_them() {
 }
 
 #[test]
-fn a_command_shows_that_its_sender_is_there() {
+fn a_command_counts_as_a_heartbeat() {
     let queue = QueueFixture::ann_and_ben();
     queue.heartbeat_interval(ANN);
     queue.heartbeat_interval(BEN);
@@ -139,7 +139,7 @@ fn a_command_shows_that_its_sender_is_there() {
 }
 
 #[test]
-fn what_another_page_of_the_visitor_was_told_is_kept() {
+fn a_heartbeat_from_a_second_tab_does_not_shorten_the_deadline() {
     let queue = QueueFixture::empty(RULES);
     queue.set_ticket(ANN, 100_000, TicketState::Waiting);
     assert!(queue.heartbeat_interval(ANN) >= 175, "one page");
@@ -149,7 +149,7 @@ fn what_another_page_of_the_visitor_was_told_is_kept() {
 }
 
 #[test]
-fn silence_is_told_again_until_the_log_says_it() {
+fn a_timeout_is_reported_repeatedly_until_the_ticket_is_away() {
     let queue = QueueFixture::ann_and_ben();
     queue.heartbeat_interval(ANN);
     assert_eq!(queue.silent_within(36), [ANN]);
@@ -160,7 +160,7 @@ fn silence_is_told_again_until_the_log_says_it() {
 }
 
 #[test]
-fn who_is_admitted_or_inside_or_gone_may_be_silent() {
+fn only_waiting_visitors_time_out() {
     for state in [TicketState::Admitted, TicketState::Inside, TicketState::Left, TicketState::Away] {
         let queue = QueueFixture::ann_and_ben();
         queue.heartbeat_interval(ANN);
@@ -170,7 +170,7 @@ fn who_is_admitted_or_inside_or_gone_may_be_silent() {
 }
 
 #[test]
-fn nobody_falls_silent_in_an_opening_that_is_over() {
+fn nobody_times_out_after_the_opening_has_ended() {
     let queue = QueueFixture::ann_and_ben();
     queue.apply_change(PresenceChangeKind::Rules(PresenceRules { over: true, ..RULES }));
     assert_eq!(queue.silent_within(1_000), NOBODY);
@@ -180,15 +180,15 @@ fn nobody_falls_silent_in_an_opening_that_is_over() {
 }
 
 #[test]
-fn nobody_falls_silent_while_this_process_stands_still() {
+fn nobody_times_out_while_the_process_is_suspended() {
     let queue = QueueFixture::ann_and_ben();
     queue.heartbeat_interval(ANN);
-    // No second passes here, however long it takes outside.
+    // The presence clock does not tick here, however much wall-clock time passes.
     assert_eq!(indexes(queue.0.take_silent(0, 100)), NOBODY);
 }
 
 #[test]
-fn a_notice_names_at_most_as_many_as_an_event_and_the_rest_comes_later() {
+fn mass_timeouts_are_split_into_notices_that_fit_one_event() {
     let queue = QueueFixture::empty(PresenceRules { away_after_s: 10, ..RULES });
     let crowd = 3 * MAX_MEMBERS as u32;
     for visitor in 0..crowd {
@@ -208,10 +208,10 @@ fn a_notice_names_at_most_as_many_as_an_event_and_the_rest_comes_later() {
     assert_eq!(silent, (0..crowd).collect::<Vec<_>>());
 }
 
-// --- return ---------------------------------------------------------------------
+// --- returns ---
 
 #[test]
-fn who_is_away_and_heard_of_is_back_and_stays_when_they_come_again() {
+fn an_away_visitor_returns_after_a_heartbeat() {
     let queue = QueueFixture::ann_and_ben();
     queue.make_away(ANN);
     let visitor_status = PresentVisitor::new(TicketState::Away, 2);
@@ -224,7 +224,7 @@ fn who_is_away_and_heard_of_is_back_and_stays_when_they_come_again() {
 }
 
 #[test]
-fn who_comes_back_only_for_a_moment_is_away_again_soon() {
+fn a_visitor_who_returns_with_one_heartbeat_times_out_again_soon() {
     let queue = QueueFixture::ann_and_ben();
     queue.make_away(ANN);
     queue.heartbeat(ANN).unwrap();
@@ -233,7 +233,7 @@ fn who_comes_back_only_for_a_moment_is_away_again_soon() {
 }
 
 #[test]
-fn a_command_of_who_was_away_brings_them_back_too() {
+fn an_away_visitor_returns_after_a_command() {
     let queue = QueueFixture::ann_and_ben();
     queue.make_away(ANN);
     queue.send_command(ANN);
@@ -241,7 +241,7 @@ fn a_command_of_who_was_away_brings_them_back_too() {
 }
 
 #[test]
-fn a_return_is_told_once_and_again_when_nothing_came_of_it() {
+fn a_return_is_reported_once_and_retried_if_the_ticket_stays_away() {
     let queue = QueueFixture::ann_and_ben();
     queue.make_away(ANN);
     queue.heartbeat(ANN).unwrap();
@@ -253,7 +253,7 @@ fn a_return_is_told_once_and_again_when_nothing_came_of_it() {
 }
 
 #[test]
-fn who_is_heard_of_after_their_silence_was_told_is_back_at_once() {
+fn a_heartbeat_after_a_reported_timeout_causes_an_immediate_return() {
     let queue = QueueFixture::ann_and_ben();
     queue.heartbeat_interval(ANN);
     assert_eq!(queue.silent_within(36), [ANN]);
@@ -263,7 +263,7 @@ fn who_is_heard_of_after_their_silence_was_told_is_back_at_once() {
 }
 
 #[test]
-fn who_missed_their_admission_is_back_only_when_they_are_heard_of_after_it() {
+fn returning_after_a_missed_admission_requires_a_new_heartbeat() {
     let queue = QueueFixture::ann_and_ben();
     queue.set_ticket(ANN, 1, TicketState::Admitted);
     queue.heartbeat(ANN).unwrap();
@@ -273,10 +273,10 @@ fn who_missed_their_admission_is_back_only_when_they_are_heard_of_after_it() {
     assert_eq!(queue.returned(), [ANN]);
 }
 
-// --- how often ------------------------------------------------------------------
+// --- heartbeat intervals ---
 
 #[test]
-fn who_is_next_is_asked_most_often() {
+fn the_heartbeat_interval_is_shortest_at_the_front() {
     let queue = QueueFixture::empty(RULES);
     queue.set_ticket(ANN, 50_001, TicketState::Waiting);
     assert!((97..=110).contains(&queue.heartbeat_interval(ANN)));
@@ -285,7 +285,7 @@ fn who_is_next_is_asked_most_often() {
 }
 
 #[test]
-fn the_lobby_is_asked_as_often_as_it_is_large_and_after_the_draw_by_number() {
+fn the_interval_depends_on_lobby_size_before_the_draw_and_number_after_it() {
     let queue = QueueFixture::empty(RULES);
     queue.set_ticket(49_999, 0, TicketState::Lobby);
     queue.set_ticket(ANN, 0, TicketState::Lobby);
@@ -301,7 +301,7 @@ fn the_lobby_is_asked_as_often_as_it_is_large_and_after_the_draw_by_number() {
 }
 
 #[test]
-fn a_crowd_that_came_together_does_not_go_on_coming_together() {
+fn visitors_who_joined_together_get_different_heartbeat_intervals() {
     let queue = QueueFixture::empty(RULES);
     let intervals: std::collections::BTreeSet<u32> = (0..200)
         .map(|visitor| {
@@ -315,10 +315,10 @@ fn a_crowd_that_came_together_does_not_go_on_coming_together() {
     );
 }
 
-// --- who is known ---------------------------------------------------------------
+// --- ticket and opening lookup ---
 
 #[test]
-fn who_is_unknown_or_gone_is_told_so() {
+fn heartbeats_for_unknown_or_finished_tickets_are_refused() {
     let queue = QueueFixture::ann_and_ben();
     assert_eq!(queue.heartbeat(99), Err(Refusal::UnknownTicket));
     let other = OpeningId::new("other").unwrap();
@@ -331,7 +331,7 @@ fn who_is_unknown_or_gone_is_told_so() {
 }
 
 #[test]
-fn every_state_is_answered_as_it_is() {
+fn a_heartbeat_returns_the_tickets_current_state() {
     use TicketState::*;
     let queue = QueueFixture::ann_and_ben();
     for state in [Waiting, Away, Admitted, Inside, Lobby] {
@@ -342,7 +342,7 @@ fn every_state_is_answered_as_it_is() {
 }
 
 #[test]
-fn what_is_not_owned_is_not_answered() {
+fn heartbeats_for_an_unowned_partition_are_not_handled() {
     let queue = QueueFixture::ann_and_ben();
     queue.0.stop_tracking(0);
     assert_eq!(queue.0.heartbeat(0, &concert(), &ticket(ANN)), None);
@@ -351,7 +351,7 @@ fn what_is_not_owned_is_not_answered() {
 }
 
 #[test]
-fn of_an_opening_at_rest_the_writer_is_to_be_asked_also_when_something_happens_to_it() {
+fn heartbeats_for_an_evicted_opening_go_to_the_writer_even_after_new_events() {
     let queue = QueueFixture::ann_and_ben();
     queue.apply_change(PresenceChangeKind::Rests);
     let ann = || queue.0.heartbeat(0, &concert(), &ticket(ANN)).unwrap().1;

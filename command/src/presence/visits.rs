@@ -1,4 +1,4 @@
-//! The visitors who are inside one opening, and when each was last active.
+//! Tracks the visitors inside one opening's seat window, and when each was last active.
 
 use std::collections::HashMap;
 
@@ -8,7 +8,7 @@ use usher_events::ids::Ticket;
 
 const SHARDS: usize = 16;
 
-/// When the gate ends a visit before its deadline.
+/// The timeouts after which the gate ends a visit before its deadline.
 #[derive(Debug, Clone, Copy)]
 pub(crate) struct VisitTimeouts {
     /// Seconds without activity.
@@ -17,21 +17,21 @@ pub(crate) struct VisitTimeouts {
     pub(crate) done_s: u32,
 }
 
-/// Why a visit is to be ended.
+/// The reason that the gate ends a visit early.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum OverdueCause {
     Idle,
     Done,
 }
 
-/// Both times are presence ticks.
+/// When a visitor was last active and first reached a done path, in presence ticks.
 #[derive(Debug)]
 struct Visit {
     active_at: u32,
     done_at: Option<u32>,
 }
 
-/// Holds no more entries than the opening's capacity.
+/// The live visits of one opening. Their number is bounded by the opening's capacity.
 #[derive(Debug, Default)]
 pub(super) struct Visits([Mutex<HashMap<Ticket, Visit>>; SHARDS]);
 
@@ -40,7 +40,7 @@ impl Visits {
         self.0[usize::from(ticket.0[0]) % SHARDS].lock()
     }
 
-    /// Follows the ticket's state in the log.
+    /// Starts or stops tracking a visit according to the ticket's state in the log.
     pub(super) fn apply_logged_state(&self, ticket: &Ticket, state: TicketState, tick: u32) {
         if state == TicketState::Inside {
             self.shard(ticket).entry(*ticket).or_insert(Visit { active_at: tick, done_at: None });
@@ -58,7 +58,7 @@ impl Visits {
         true
     }
 
-    /// At most `limit` visits that have exceeded a timeout.
+    /// Returns at most `limit` visits that have exceeded a timeout.
     pub(super) fn overdue(
         &self,
         tick: u32,

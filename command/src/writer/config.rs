@@ -1,4 +1,4 @@
-//! What a writer is told at its start.
+//! The settings of the writers.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -14,13 +14,13 @@ use usher_shelf::SpillFile;
 use super::snapshots::Snapshots;
 use crate::draw_keys::DrawKeys;
 
-/// Where a record stands in the log; as text `partition@offset`.
+/// A record's location in the log, written as `partition@offset`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Deserialize)]
 #[serde(try_from = "String")]
 pub struct LogLocation {
-    /// In which partition.
+    /// The record's partition.
     pub partition: PartitionId,
-    /// Where in it.
+    /// The record's offset within the partition.
     pub offset: Offset,
 }
 
@@ -40,38 +40,38 @@ impl TryFrom<String> for LogLocation {
 pub struct WriterConfig {
     /// How many partitions the log has.
     pub partitions: u32,
-    /// Where this instance answers commands; stands in its takeovers.
+    /// The address at which this instance accepts commands. It is written in takeover records.
     pub address: String,
-    /// The keys that draws' seeds derive from.
+    /// The keys from which draw seeds are derived.
     pub draw_keys: Arc<DrawKeys>,
-    /// The most records of one partition in flight to the log.
+    /// The maximum number of records per partition in flight to the log.
     pub max_in_flight: usize,
-    /// The most commands of one partition that wait for an answer.
+    /// The maximum number of commands per partition and priority that await a reply.
     pub mailbox: usize,
-    /// How long a command may wait for a writer before it is told to come again.
+    /// How long a command may wait for a writer before the client is told to retry.
     pub patience: Duration,
-    /// How long a second of presence lasts; shorter in tests only.
+    /// The length of a presence tick: one second, except in tests.
     pub presence_second: Duration,
     /// Above this many tickets, a draw is hashed off the writer's thread.
     pub hash_inline: usize,
-    /// Where snapshots are, if any are taken.
+    /// The snapshot store, if snapshots are enabled.
     pub snapshots: Option<Snapshots>,
     /// The file that idle closed openings are evicted to. If `None`, they stay in memory.
     pub shelf: Option<SpillFile>,
     /// Records that an operator has told the writers to skip.
     pub pass_over: BTreeSet<LogLocation>,
-    /// The newest format that all instances read, which may change: nothing is
-    /// written in a newer one. See [`usher_events::formats`].
+    /// The newest event format that all instances can read; it may change at runtime. Nothing is written in a
+    /// newer format. See [`usher_events::formats`].
     pub format: Arc<AtomicU32>,
     /// The largest record value that the log accepts, which may change. A command
     /// whose event is larger is refused.
     pub max_record_bytes: Arc<AtomicUsize>,
-    /// Which parts of the protocol are in force; all, outside of tests.
+    /// The writer protocol's safeguards. All are enabled, except in tests.
     pub rules: WriterRules,
 }
 
 impl WriterConfig {
-    /// The defaults for an instance at `address`.
+    /// Creates the default settings for an instance at `address`.
     pub fn new(partitions: u32, address: String, draw_keys: Arc<DrawKeys>) -> Self {
         Self {
             partitions,
@@ -92,15 +92,15 @@ impl WriterConfig {
     }
 }
 
-/// The protocol's parts that a simulation may switch off, to show that it
-/// notices. Never touched in production.
+/// Safeguards of the writer protocol that a simulation can disable, to prove that it detects the resulting
+/// bugs. They are always enabled in production.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct WriterRules {
-    /// Replies wait until what they tell is durable.
+    /// A reply is sent only once the state that it reflects is durable.
     pub reply_when_durable: bool,
     /// The first failed append ends the tenure.
     pub latch: bool,
-    /// Records that do not continue the open tenure are void.
+    /// Records that do not continue the current tenure are ignored.
     pub void: bool,
 }
 

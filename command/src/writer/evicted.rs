@@ -1,5 +1,4 @@
-//! Closed openings at rest: on the shelf instead of in memory, until somebody
-//! asks for them.
+//! Evicts closed openings from memory to the spill file, and loads them again on demand.
 
 use serde::{Deserialize, Serialize};
 use usher_events::ids::{Hash, OpeningId};
@@ -9,8 +8,8 @@ use usher_shelf::{SpillError, SpillFile, SpillHandle};
 use super::halls::{HallDigests, SharedHalls};
 use super::state::{ArchivedOpening, OpeningWithChainHead, PartitionState};
 
-/// An opening on a shelf, with what is needed of it unasked. `S` says where on
-/// the shelf it is.
+/// An evicted opening, with the metadata that is needed without loading it. `S` is its location in the spill
+/// file.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 pub(super) struct EvictedOpening<S = SpillHandle> {
     pub(super) opening: S,
@@ -18,14 +17,14 @@ pub(super) struct EvictedOpening<S = SpillHandle> {
     seq: u64,
     pub(super) chain: Hash,
     last_at: Timestamp,
-    /// When its last showing starts.
+    /// The time at which the opening's last showing starts.
     pub(super) over_at: Timestamp,
-    /// None as long as it does something by itself, or may.
+    /// When the opening may be archived; `None` while it has or may get timers.
     pub(super) archived_from: Option<Timestamp>,
 }
 
 impl EvictedOpening {
-    /// Puts an opening on `shelf`; `halls` are those that are there.
+    /// Writes an opening to the spill file, along with any of its halls that are not there yet.
     pub(super) fn spill(
         chained: &mut OpeningWithChainHead,
         halls: &mut SharedHalls,
@@ -44,7 +43,7 @@ impl EvictedOpening {
         })
     }
 
-    /// The opening as it was.
+    /// Loads the opening from the spill file.
     pub(super) fn load(&self, halls: &mut SharedHalls) -> Result<OpeningWithChainHead, SpillError> {
         let opening = halls.load_opening(&self.opening, &self.halls)?;
         Ok(OpeningWithChainHead { opening, seq: self.seq, chain: self.chain, last_at: self.last_at })
@@ -52,7 +51,7 @@ impl EvictedOpening {
 }
 
 impl<S> EvictedOpening<S> {
-    /// The same where another shelf has it.
+    /// Converts the opening's location, for use with another spill file.
     pub(super) fn map_handle<T>(
         self,
         map: impl FnOnce(S) -> Result<T, SpillError>,
@@ -61,19 +60,19 @@ impl<S> EvictedOpening<S> {
         Ok(EvictedOpening { opening: map(opening)?, halls, seq, chain, last_at, over_at, archived_from })
     }
 
-    /// Its halls' plans.
+    /// The digests of the opening's seating plans.
     pub(super) fn halls(&self) -> &HallDigests {
         &self.halls
     }
 
-    /// What is kept of it when it is archived.
+    /// Returns the record that remains of the opening once it is archived.
     pub(super) fn to_archived(&self) -> ArchivedOpening {
         ArchivedOpening { seq: self.seq, chain: self.chain, over_at: self.over_at }
     }
 }
 
 impl PartitionState {
-    /// Puts an opening on `shelf`. No timer of it may be to come.
+    /// Evicts an opening to the spill file. It must have no pending timers.
     pub(super) fn evict(&mut self, opening: &OpeningId, spill_file: &SpillFile) -> Result<(), SpillError> {
         if let Some(chained) = self.openings.get_mut(opening) {
             let evicted = EvictedOpening::spill(chained, &mut self.halls, spill_file)?;
@@ -83,8 +82,8 @@ impl PartitionState {
         Ok(())
     }
 
-    /// Has `opening` in memory, if there is one; whether it was at rest. Takeovers
-    /// that it slept through change nothing: no deadline of it is to come.
+    /// Loads `opening` into memory if it is evicted, and returns whether it was. Takeovers that happened
+    /// during the eviction do not affect it, because it has no pending deadlines.
     pub fn restore_evicted(&mut self, opening: &OpeningId) -> Result<bool, SpillError> {
         let Some(evicted) = self.evicted.get(opening) else { return Ok(false) };
         let chained = evicted.load(&mut self.halls)?;

@@ -1,4 +1,4 @@
-//! The followers: read what others write, and notice when they do.
+//! The followers, which read other writers' records from the log and detect when another writer appends.
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
@@ -13,14 +13,14 @@ use super::inbox::Sender;
 use super::state::DecodedRecord;
 use super::threads::WriterInput;
 
-/// The most batches of one partition that wait to be folded.
+/// The maximum number of batches per partition that wait to be folded.
 const MAX_PENDING_BATCHES: usize = 4;
-/// How often an owner looks whether somebody else wrote.
+/// How often an owner checks whether another writer has appended to its partition.
 const END_POLL_INTERVAL: Duration = Duration::from_secs(1);
-/// How long to wait after the log could not be read.
+/// The delay before retrying a failed log read.
 const READ_RETRY_DELAY: Duration = Duration::from_millis(500);
 
-/// Where a partition is to be read from, and since which round.
+/// The offset from which a follower must read, if any, and a counter that identifies this instruction.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 struct FollowInstruction {
     round: u64,
@@ -42,7 +42,7 @@ struct FollowerState {
 }
 
 impl Followers {
-    /// Has the partition read from `from`, or not at all.
+    /// Instructs the partition's follower to read from `from`, or to stop reading if it is `None`.
     pub(super) fn follow(&self, partition: PartitionId, from: Option<Offset>) {
         if let Some(state) = self.states.get(partition as usize) {
             state
@@ -51,12 +51,12 @@ impl Followers {
         }
     }
 
-    /// The round in force: batches of an earlier one are old news.
+    /// The counter of the follower's current instruction. Batches from an earlier one are stale.
     pub(super) fn round(&self, partition: PartitionId) -> u64 {
         self.states.get(partition as usize).map_or(0, |state| state.instruction.borrow().round)
     }
 
-    /// Notes how far the partition is folded.
+    /// Records the offset up to which the partition is folded.
     pub(super) fn set_position(&self, partition: PartitionId, position: Offset, caught_up: bool) {
         if let Some(state) = self.states.get(partition as usize) {
             state.position.store(position, Ordering::Relaxed);
@@ -69,13 +69,13 @@ impl Followers {
         self.states.get(partition as usize).map_or(0, |state| state.position.load(Ordering::Relaxed))
     }
 
-    /// The partitions that have not folded yet what was there at the start.
+    /// The partitions that have not yet caught up with the log's end as of startup.
     pub(super) fn lagging_partitions(&self) -> impl Iterator<Item = PartitionId> {
         let behind = |state: &FollowerState| !state.caught_up.load(Ordering::Relaxed);
         (0..).zip(self.states.iter()).filter(move |(_, state)| behind(state)).map(|(partition, _)| partition)
     }
 
-    /// Ends all followers.
+    /// Stops all followers.
     pub(super) fn stop(&self) {
         for state in self.states.iter() {
             state.stopped.send_replace(true);
@@ -117,7 +117,8 @@ struct Follower {
 
 impl Follower {
     async fn run(mut self) {
-        // The first order follows the loading of the snapshot, which may lie beyond an end looked up before that.
+        // Wait for the first instruction, which is sent once the snapshot is loaded. An end offset read
+        // earlier could lie before the snapshot.
         if self.instructions.changed().await.is_err() {
             return;
         }
@@ -134,7 +135,7 @@ impl Follower {
         }
     }
 
-    /// Tells the writer how far to fold before it may take over.
+    /// Sends the writer the end offset that it must reach before it may take over.
     async fn report_end_offset(&self) {
         let mut warned = false;
         loop {
@@ -154,7 +155,7 @@ impl Follower {
         }
     }
 
-    /// Reads until another order comes; true when the follower is to end.
+    /// Reads the log until the next instruction arrives. Returns true if the follower must stop.
     async fn read(&mut self, round: u64, from: Offset) -> bool {
         let credit = Arc::new(Semaphore::new(MAX_PENDING_BATCHES));
         let mut reader = self.log.read(self.partition, from);
@@ -190,8 +191,8 @@ impl Follower {
         }
     }
 
-    /// While this instance writes: is it the only one? True when the
-    /// follower is to end.
+    /// Polls the end offset while this instance is the writer, to detect appends by another. Returns true if
+    /// the follower must stop.
     async fn watch_for_other_writers(&mut self) -> bool {
         loop {
             tokio::select! {

@@ -1,6 +1,5 @@
-//! Halls that openings have in common, each kept once. A house has many
-//! openings, and each of them answers for half a year after its last showing:
-//! its halls would be most of what it takes.
+//! Deduplicates halls between openings. A venue has many openings, each of which stays available for half a
+//! year after its last showing, so duplicate halls would take most of the memory.
 
 use std::collections::{BTreeMap, HashSet};
 use std::sync::{Arc, Weak};
@@ -10,33 +9,33 @@ use usher_events::ids::{Hash, PlanName};
 use usher_opening::{Hall, Opening};
 use usher_shelf::{SpillError, SpillFile, SpillHandle};
 
-/// The halls that openings have, by their plans' digests.
+/// The halls of a partition's openings, by plan digest.
 #[derive(Debug, Clone, Default)]
 pub(super) struct SharedHalls {
-    /// Those of openings in memory.
+    /// The halls of openings that are in memory.
     in_memory: HashMap<Hash, Weak<Hall>>,
-    /// Those of openings that are on the shelf.
+    /// The halls of evicted openings, in the spill file.
     spilled: HashMap<Hash, SpillHandle>,
 }
 
-/// An opening's halls: the digests of their plans.
+/// The plan digests of an opening's halls, by plan name.
 pub(super) type HallDigests = BTreeMap<PlanName, Hash>;
 
 impl SharedHalls {
-    /// Gives `opening` the halls that others have of the same plans.
+    /// Replaces each hall of `opening` with the shared instance for the same plan.
     pub(super) fn share(&mut self, opening: &mut Opening) {
         let halls = opening.halls().iter().map(|(name, hall)| (name.clone(), self.intern(hall))).collect();
         opening.exchange_halls(halls);
     }
 
-    /// The same for a plan that has just been added.
+    /// Replaces the hall of a newly added plan with the shared instance.
     pub(super) fn share_new(&mut self, opening: &mut Opening, plan: &PlanName) {
         if let Some(hall) = opening.hall_mut(plan) {
             *hall = self.intern(hall);
         }
     }
 
-    /// The hall that is known of the same plan; this one, if none is.
+    /// Returns the shared hall with the same plan, and registers `hall` if there is none.
     fn intern(&mut self, hall: &Arc<Hall>) -> Arc<Hall> {
         if let Some(known) = self.in_memory.get(&hall.plan()).and_then(Weak::upgrade) {
             return known;
@@ -45,7 +44,7 @@ impl SharedHalls {
         Arc::clone(hall)
     }
 
-    /// Puts `opening` on the shelf; its halls beside it, each of them once.
+    /// Writes `opening` to the spill file. Its halls are stored separately, each only once.
     pub(super) fn spill_opening(
         &mut self,
         opening: &mut Opening,
@@ -63,7 +62,7 @@ impl SharedHalls {
         Ok((shelved?, digests))
     }
 
-    /// Takes an opening from the shelf, as it was.
+    /// Loads an opening from the spill file and reattaches its halls.
     pub(super) fn load_opening(
         &mut self,
         shelved: &SpillHandle,
@@ -85,18 +84,17 @@ impl SharedHalls {
         Ok(hall)
     }
 
-    /// Those that are on the shelf.
+    /// The halls in the spill file, by plan digest.
     pub(super) fn spilled(&self) -> impl Iterator<Item = (&Hash, &SpillHandle)> {
         self.spilled.iter()
     }
 
-    /// These are on a shelf, too.
+    /// Registers halls that are already in a spill file.
     pub(super) fn add_spilled(&mut self, shelved: impl IntoIterator<Item = (Hash, SpillHandle)>) {
         self.spilled.extend(shelved);
     }
 
-    /// Forgets those that no opening has any more; `shelved` are those of
-    /// openings on the shelf.
+    /// Drops the halls that no opening uses. `shelved` lists the halls of the evicted openings.
     pub(super) fn prune<'a>(&mut self, shelved: impl Iterator<Item = &'a HallDigests>) {
         self.in_memory.retain(|_, hall| hall.strong_count() > 0);
         let in_use: HashSet<&Hash> = shelved.flat_map(BTreeMap::values).collect();
@@ -114,7 +112,7 @@ mod tests {
     }
 
     #[test]
-    fn equal_plans_are_one_hall_and_others_are_not() {
+    fn only_openings_with_equal_plans_share_a_hall() {
         let mut halls = SharedHalls::default();
         let openings = [6, 6, 7].map(|seats| {
             let mut opening = test_opening::opening_with_seats(seats);
@@ -132,7 +130,7 @@ mod tests {
     }
 
     #[test]
-    fn openings_on_a_shelf_come_back_as_they_were_and_have_their_hall_there_once() {
+    fn spilled_openings_load_unchanged_and_store_a_shared_hall_once() {
         let spill_file = SpillFile::temporary(&std::env::temp_dir()).unwrap();
         let mut halls = SharedHalls::default();
         let shelved = [6, 6].map(|seats| {

@@ -1,9 +1,8 @@
-//! What waits for a writer's thread.
+//! The input queue of a writer thread.
 //!
-//! Channels yield the processor a few times before they sleep. Where every
-//! processor is busy, each of these hands it to somebody else for about a
-//! millisecond, and commands that come meanwhile wait. This one sleeps at once
-//! and is woken by what comes.
+//! Ordinary channels yield the processor a few times before they sleep. When every processor is busy, each
+//! yield costs about a millisecond, during which new commands wait. This queue sleeps immediately and is
+//! woken by the next input.
 
 use std::collections::VecDeque;
 use std::sync::Arc;
@@ -14,15 +13,15 @@ use parking_lot::{Condvar, Mutex};
 use super::priority::{ByPriority, Priority};
 use super::threads::WriterInput;
 
-/// The writer's thread has ended: nobody takes anything any more.
+/// The writer thread has stopped and accepts no more inputs.
 #[derive(Debug, PartialEq, Eq)]
 pub(super) struct InboxClosed;
 
-/// The way into an inbox. Cheap to clone.
+/// The sending end of a writer's inbox. Cheap to clone.
 #[derive(Debug, Clone)]
 pub(super) struct Sender(Arc<Inbox>);
 
-/// The thread's end of an inbox. With it goes all that waits.
+/// The receiving end of a writer's inbox. Dropping it discards all queued inputs.
 #[derive(Debug)]
 pub(super) struct Receiver(Arc<Inbox>);
 
@@ -39,14 +38,14 @@ struct InboxState {
     is_closed: bool,
 }
 
-/// An empty inbox. Whoever sends bounds what waits in it.
+/// Creates an unbounded inbox. Senders must limit how much they queue.
 pub(super) fn inbox() -> (Sender, Receiver) {
     let inbox = Arc::<Inbox>::default();
     (Sender(Arc::clone(&inbox)), Receiver(inbox))
 }
 
 impl Sender {
-    /// Leaves `input` behind all earlier inputs of its priority.
+    /// Queues `input` behind all earlier inputs of its priority.
     pub(super) fn send(&self, input: WriterInput) -> Result<(), InboxClosed> {
         let priority = match &input {
             WriterInput::Submit(_, submitted) => Priority::for_command(&submitted.request.command),
@@ -59,7 +58,7 @@ impl Sender {
         waiting.inputs.get_mut(priority).push_back(input);
         let is_asleep = std::mem::take(&mut waiting.is_asleep);
         drop(waiting);
-        // Waking somebody is a system call: only the first after a pause makes it.
+        // Waking the thread is a system call, so only the first input after it falls asleep does so.
         if is_asleep {
             self.0.wake.notify_one();
         }
@@ -68,8 +67,8 @@ impl Sender {
 }
 
 impl Receiver {
-    /// Takes `at_most` inputs, high priority first. While there is none, sleeps
-    /// until one comes, or until `wait` is over.
+    /// Takes up to `limit` inputs, high priority first. If there are none, sleeps until one arrives or `wait`
+    /// elapses.
     pub(super) fn take(&self, limit: usize, wait: Duration) -> VecDeque<WriterInput> {
         let mut waiting = self.0.waiting.lock();
         if waiting.inputs.high.is_empty() && waiting.inputs.low.is_empty() {
@@ -114,7 +113,7 @@ mod tests {
     }
 
     #[test]
-    fn inputs_are_taken_in_the_order_in_which_they_came_a_few_at_a_time() {
+    fn inputs_are_taken_in_fifo_order_up_to_the_limit() {
         let (sender, receiver) = inbox();
         for partition in 0..5 {
             sender.send(WriterInput::EndSeen(partition, 0)).unwrap();
@@ -125,7 +124,7 @@ mod tests {
     }
 
     #[test]
-    fn a_thread_that_sleeps_is_woken_by_each_input_that_comes() {
+    fn each_input_wakes_a_sleeping_receiver() {
         const INPUTS: Partition = 1_000;
         let (sender, receiver) = inbox();
         let (taken, seen) = std::sync::mpsc::channel();
@@ -142,7 +141,7 @@ mod tests {
     }
 
     #[test]
-    fn what_nobody_takes_any_more_is_dropped_and_so_is_what_comes() {
+    fn dropping_the_receiver_discards_queued_inputs_and_fails_later_sends() {
         let (sender, receiver) = inbox();
         let permits = Arc::new(Semaphore::new(1));
         let permit = Arc::clone(&permits).try_acquire_owned().unwrap();

@@ -1,15 +1,16 @@
-//! Key changes in the log, where they survive the loss of any other store.
+//! API key changes recorded in the log, where they survive the loss of any other store.
 
 use serde::{Deserialize, Serialize};
 use usher_events::event::{Event, KeyChange};
 
-/// The actor of a record after which the log lacks no revocation.
+/// The actor of the record that marks the key store's import as complete. After it, the log contains every
+/// revocation.
 pub(super) const IMPORT_COMPLETE_ACTOR: &str = "timer:keys";
 
-/// The key changes in the log.
+/// The API key changes in the log.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct LoggedKeys {
-    /// In log order.
+    /// The changes, in log order.
     pub changes: Vec<KeyChange>,
     /// Whether the key store has been imported. Earlier releases kept revocations only there.
     pub is_complete: bool,

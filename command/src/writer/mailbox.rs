@@ -1,4 +1,5 @@
-//! Where commands come in: a bounded number per partition and priority, refused early.
+//! Accepts commands for the writers. Each partition and priority has a bounded mailbox, and commands beyond
+//! it are refused immediately.
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -26,33 +27,33 @@ use crate::presence::{Presence, PresentVisitor};
 /// How long a request waits for this instance to learn of a partition's next owner.
 const HANDOVER_TIMEOUT: Duration = Duration::from_secs(2);
 
-/// What became of a command.
+/// The outcome of a submitted command.
 #[derive(Debug, Clone)]
 pub enum Reply {
-    /// It is durable, or was before.
+    /// The command was accepted and is durable, now or from an earlier attempt.
     Done {
-        /// Whether this command did it; else the same one had, earlier.
+        /// Whether this attempt applied the command, rather than an earlier one with the same id.
         created: bool,
-        /// The resource as it is now.
+        /// The current state of the affected resource.
         resource: Box<CommandResult>,
-        /// The position of the partition that this is true of.
+        /// The partition offset that this reply reflects.
         position: Offset,
     },
-    /// It was refused; the same command may be accepted later.
+    /// The command was refused. The same command may be accepted later.
     Refused {
-        /// Why.
+        /// The reason for the refusal.
         refusal: Box<Refusal>,
-        /// The position of the partition that this is true of.
+        /// The partition offset that this reply reflects.
         position: Offset,
     },
-    /// It is not known whether it was done: repeat it with the same id.
+    /// The command may or may not have been applied. Retry it with the same id.
     Unknown,
     /// Another instance owns the partition.
     Elsewhere(Owner),
 }
 
 impl Reply {
-    /// What became of the command, in a word.
+    /// A one-word label for the outcome, for traces and metrics.
     pub(crate) fn outcome(&self) -> &'static str {
         match self {
             Self::Done { .. } => "done",
@@ -63,38 +64,38 @@ impl Reply {
     }
 }
 
-/// Who owns a partition, as far as this instance knows.
+/// The owner of a partition, as far as this instance knows.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Owner {
-    /// This instance.
+    /// This instance owns the partition.
     Me,
-    /// Another one, at this address.
+    /// Another instance, at this address, owns the partition.
     Other(Arc<str>),
-    /// Nobody yet; commands wait here.
+    /// The partition has no owner yet, so commands wait on this instance.
     Nobody,
 }
 
-/// The partition has as many commands waiting as it takes.
+/// The partition's mailbox is full.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 #[error("too many commands are queued for this partition")]
 pub struct Overloaded;
 
-/// Whom to answer; also one permit of the mailbox.
+/// The channel for a command's reply. It also holds the command's mailbox permit.
 #[derive(Debug)]
 pub(super) struct ReplyTo {
     sender: oneshot::Sender<Reply>,
-    /// The writer's part, where the command is followed.
+    /// The trace step for the writer's work, if the command is traced.
     step: Option<Step>,
     _permit: OwnedSemaphorePermit,
 }
 
 impl ReplyTo {
-    /// The writer's thread has taken the command.
+    /// Starts the trace step when the writer's thread takes the command.
     pub(super) fn begin_trace_step(&mut self, command: CommandId) {
         self.step = Step::begin(command, Stage::Writer);
     }
 
-    /// Answers; a caller who is gone misses nothing that the log does not hold.
+    /// Sends the reply. It does not matter if the caller has gone, because the log holds the result.
     pub(super) fn send(self, reply: Reply) {
         if let Some(step) = self.step {
             step.end(reply.outcome(), matches!(reply, Reply::Unknown));
@@ -103,7 +104,7 @@ impl ReplyTo {
     }
 }
 
-/// The way to the writers of this process. Cheap to clone.
+/// The handle to this process's writers. Cheap to clone.
 #[derive(Debug, Clone)]
 pub struct Writers {
     shared: Arc<WritersInner>,
@@ -124,14 +125,14 @@ struct Mailbox {
     inbox: Sender,
     permits: ByPriority<Arc<Semaphore>>,
     owner: watch::Sender<Owner>,
-    /// The group has assigned the partition elsewhere, so another instance may already own it.
+    /// The consumer group has assigned the partition to another instance, which may already own it.
     is_retiring: AtomicBool,
     blocking_error: Mutex<Option<String>>,
     awaited_beacons: watch::Sender<Vec<(OpeningId, Beacon)>>,
 }
 
 impl Writers {
-    /// Mailboxes that lead to `inboxes`, one for each partition.
+    /// Creates one mailbox for each partition's inbox.
     pub(super) fn new(config: &WriterConfig, inboxes: Vec<Sender>, presence: Arc<Presence>) -> Self {
         let mailbox = |inbox| Mailbox {
             inbox,
@@ -159,17 +160,16 @@ impl Writers {
         partition_of(opening, self.shared.partitions)
     }
 
-    /// Who owns the partition of `opening`.
+    /// Returns the owner of the partition of `opening`.
     pub fn owner(&self, opening: &OpeningId) -> Owner {
         self.mailbox(self.partition_of(opening))
             .map_or(Owner::Nobody, |mailbox| mailbox.owner.borrow().clone())
     }
 
-    /// Waits until somebody else than `owner` owns the partition of
-    /// `opening`, or nobody.
+    /// Waits until the owner of the partition of `opening` differs from `owner`.
     pub async fn owner_changed(&self, opening: &OpeningId, owner: &Owner) {
         if let Some(mailbox) = self.mailbox(self.partition_of(opening)) {
-            // An error means that there are no writers any more.
+            // An error means that the writers have stopped.
             drop(mailbox.owner.subscribe().wait_for(|now| now != owner).await);
         }
     }
@@ -185,53 +185,53 @@ impl Writers {
         self.owned_partitions().len()
     }
 
-    /// Which partitions this instance owns.
+    /// The partitions that this instance owns.
     pub fn owned_partitions(&self) -> Vec<PartitionId> {
         let mailboxes = (0..).zip(&self.shared.mailboxes);
         mailboxes.filter(|(_, mailbox)| *mailbox.owner.borrow() == Owner::Me).map(|(id, _)| id).collect()
     }
 
-    /// Which partitions have no owner that this instance knows, each with what
-    /// keeps this instance from owning it, if something does.
+    /// The partitions with no known owner, each with the error that prevents this instance from taking it
+    /// over, if any.
     pub fn ownerless_partitions(&self) -> Vec<(PartitionId, Option<String>)> {
         let mailboxes = (0..).zip(&self.shared.mailboxes);
         let ownerless = mailboxes.filter(|(_, mailbox)| *mailbox.owner.borrow() == Owner::Nobody);
         ownerless.map(|(id, mailbox)| (id, mailbox.blocking_error.lock().clone())).collect()
     }
 
-    /// Sets who owns a partition.
+    /// Records the owner of a partition.
     pub(super) fn set_owner(&self, partition: PartitionId, owner: Owner) {
         if let Some(mailbox) = self.mailbox(partition) {
             mailbox.owner.send_replace(owner);
         }
     }
 
-    /// Whether something keeps this instance from owning a partition.
+    /// Whether an error prevents this instance from owning a partition.
     pub(super) fn has_blocking_error(&self, partition: PartitionId) -> bool {
         self.mailbox(partition).is_some_and(|mailbox| mailbox.blocking_error.lock().is_some())
     }
 
-    /// Sets what keeps this instance from owning a partition.
+    /// Sets or clears the error that prevents this instance from owning a partition.
     pub(super) fn set_blocking_error(&self, partition: PartitionId, fault: Option<String>) {
         if let Some(mailbox) = self.mailbox(partition) {
             *mailbox.blocking_error.lock() = fault;
         }
     }
 
-    /// The openings of this instance whose draw waits for its beacon's round.
+    /// The openings owned by this instance whose draw is waiting for its beacon round.
     pub fn awaited_beacons(&self) -> Vec<(OpeningId, Beacon)> {
         let mailboxes = self.shared.mailboxes.iter();
         mailboxes.flat_map(|mailbox| mailbox.awaited_beacons.borrow().clone()).collect()
     }
 
-    /// Sets which openings of a partition wait for their beacon's round.
+    /// Sets the openings of a partition that are waiting for their beacon round.
     pub(super) fn set_beacons(&self, partition: PartitionId, awaited: Vec<(OpeningId, Beacon)>) {
         if let Some(mailbox) = self.mailbox(partition) {
             mailbox.awaited_beacons.send_replace(awaited);
         }
     }
 
-    /// The key changes in the log; `None` until it has been read.
+    /// Watches the API key changes in the log. The value is `None` until the log has been read.
     pub fn logged_keys(&self) -> watch::Receiver<Option<LoggedKeys>> {
         self.shared.keys.subscribe()
     }
@@ -248,19 +248,18 @@ impl Writers {
         }
     }
 
-    /// Has the writer of `opening` decide `request`, and waits for its answer,
-    /// at most as long as the configured patience.
+    /// Submits `request` to the writer of `opening`, and waits for the reply for at most the configured
+    /// timeout.
     ///
-    /// The command is on its way when this returns; dropping the future does
-    /// not take it back. A crowd waits at a time: the future holds only where
-    /// the answer comes.
+    /// The command is already queued when this returns, and dropping the future does not cancel it. The
+    /// future holds only the reply channel, because many wait at once.
     pub fn decide(
         &self,
         opening: OpeningId,
         request: Request,
     ) -> impl Future<Output = Result<Reply, Overloaded>> + Send + use<> {
         let receiver = self.submit(opening, request);
-        // The partition answers in time, also when it knows no answer.
+        // No timer is needed here: the partition replies by the deadline, if necessary with `Unknown`.
         async move { Ok(receiver?.await.unwrap_or(Reply::Unknown)) }
     }
 
@@ -279,22 +278,20 @@ impl Writers {
             patience_until: Timestamp::now() + self.shared.command_timeout,
             reply_to: ReplyTo { sender, step: None, _permit: permit },
         };
-        // Where nobody takes it any more, the receiver learns that.
+        // If the writer has stopped, the reply channel closes and the caller gets `Unknown`.
         drop(mailbox.inbox.send(WriterInput::Submit(partition, Box::new(submitted))));
         Ok(receiver)
     }
 
-    /// Asks the writer of `opening` for what changes nothing, on this process's
-    /// own account.
+    /// Submits a read-only command to the writer of `opening` on behalf of this process.
     pub async fn query(&self, opening: &OpeningId, command: Command) -> Reply {
         let request = Request::for_timer(opening, command, Timestamp::default(), Timestamp::default());
         self.decide(opening.clone(), request).await.unwrap_or(Reply::Unknown)
     }
 
-    /// A visitor of `opening` says that they are there; nothing when this
-    /// instance does not own its partition. The answer is true of the
-    /// position that comes with it; none when its writer is to be asked, by
-    /// [`Command::AskTicket`].
+    /// Records a visitor's heartbeat. Returns `None` if this instance does not own the partition, and
+    /// otherwise the log position and the result at that position. `Ok(None)` means that the caller must
+    /// query the writer with [`Command::AskTicket`].
     pub fn heartbeat(
         &self,
         opening: &OpeningId,
@@ -303,7 +300,8 @@ impl Writers {
         let partition = self.partition_of(opening);
         let is_retiring = self.mailbox(partition)?.is_retiring.load(Ordering::Relaxed);
         Some(match self.shared.presence.heartbeat(partition, opening, ticket)? {
-            // A successor may have accepted the join. The writer proves its ownership before it refuses.
+            // The next owner may already have accepted the join, so defer to the writer, which proves its
+            // ownership before it refuses.
             (position, Err(Refusal::UnknownTicket | Refusal::UnknownOpening)) if is_retiring => {
                 (position, Ok(None))
             }
@@ -317,12 +315,12 @@ impl Writers {
         }
     }
 
-    /// A visitor who showed their secret sends a command of another kind.
+    /// Counts a command authenticated with the visitor's secret as a heartbeat.
     pub fn record_activity(&self, opening: &OpeningId, ticket: &Ticket) {
         self.shared.presence.record_activity(self.partition_of(opening), opening, ticket);
     }
 
-    /// What is known of the owned openings without asking a writer.
+    /// The presence data of the owned openings, readable without querying a writer.
     pub(crate) fn presence(&self) -> &Presence {
         &self.shared.presence
     }

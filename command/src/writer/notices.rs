@@ -1,4 +1,4 @@
-//! The thread that tells the writers what presence noticed.
+//! The thread that reports presence timeouts and returns to the writers.
 
 use std::sync::Arc;
 use std::thread::JoinHandle;
@@ -14,12 +14,12 @@ use super::inbox;
 use super::threads::WriterInput;
 use crate::presence::{Presence, PresenceNotice};
 
-/// Returns are told so often in a second.
+/// How many times per second returned visitors are reported to the writers.
 const POLLS_PER_SECOND: u32 = 10;
-/// The most notices of one partition that wait for its writer.
+/// The maximum number of notices per partition that wait for its writer.
 const MAX_PENDING_NOTICES: usize = 8;
 
-/// The running thread.
+/// A handle to the running presence thread.
 #[derive(Debug)]
 pub(super) struct PresenceThread {
     stop: Sender<()>,
@@ -48,7 +48,7 @@ impl PresenceThread {
         Ok(Self { stop, thread })
     }
 
-    /// Ends the thread.
+    /// Stops the thread and waits for it to exit.
     pub(super) fn stop(self) {
         drop(self.stop);
         if self.thread.join().is_err() {
@@ -57,14 +57,14 @@ impl PresenceThread {
     }
 }
 
-/// The way to one partition's writer.
+/// One partition's inbox, with a limit on pending notices.
 struct WriterInbox {
     inbox: inbox::Sender,
     permits: Arc<Semaphore>,
 }
 
 impl WriterInbox {
-    /// How many notices it takes now.
+    /// The number of further notices that the inbox accepts now.
     fn available_permits(&self) -> usize {
         self.permits.available_permits()
     }
@@ -75,7 +75,7 @@ impl WriterInbox {
         notice: PresenceNotice,
         command: impl Fn(Vec<u32>) -> Command,
     ) {
-        // Only this thread takes permits, and looked how many there are.
+        // This succeeds, because only this thread takes permits and it has checked how many are available.
         let Ok(permit) = Arc::clone(&self.permits).try_acquire_owned() else { return };
         let (opening, command) = (notice.opening, command(notice.indexes));
         drop(self.inbox.send(WriterInput::PresenceNotice {

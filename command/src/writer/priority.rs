@@ -2,13 +2,13 @@
 
 use usher_opening::Command;
 
-/// Which commands go first under overload. Each priority has its own limits, so that a stampede of joins cannot
-/// take the room that a buyer's hold needs.
+/// Determines which commands go first under overload. Each priority has its own limits, so that a burst of
+/// joins cannot use up the capacity that holds need.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub(crate) enum Priority {
     /// Entries, holds, payments and staff commands: few, and usually against a deadline.
     High,
-    /// Joins and receipts: the whole crowd sends them, and they can be retried.
+    /// Joins and receipts: high in volume, and safe to retry.
     Low,
 }
 

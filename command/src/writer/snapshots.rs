@@ -1,6 +1,5 @@
-//! Snapshots: what the log of a partition came to, in a file, so that a start
-//! need not read all of it. Only a cache: whatever is wrong with one, the log
-//! is read from its start.
+//! Snapshots of a partition's state, so that startup need not replay the whole log. They are only a cache: if
+//! one is unusable for any reason, the log is replayed from its start.
 
 #[cfg(feature = "servers")]
 pub(super) mod shared;
@@ -25,14 +24,14 @@ use super::evicted::EvictedOpening;
 use super::halls::SharedHalls;
 use super::state::PartitionState;
 
-/// Goes up when a partition's records come to something else, or its state is
-/// written otherwise: what another version kept is not used.
+/// The snapshot version. Increment it when folding or the serialised state changes. Snapshots of other
+/// versions are ignored.
 const VERSION: u32 = 1;
-/// Fewer new records than these are read in no time.
+/// The minimum number of new records for a snapshot, because fewer replay almost instantly.
 const MIN_NEW_RECORDS: u64 = 100_000;
 
-/// Where snapshots are kept. Several instances may have the same place: what
-/// fits the log is right for all of them.
+/// The snapshot directory. Several instances may share it, because a snapshot that matches the log is valid
+/// for all of them.
 #[derive(Debug, Clone)]
 pub struct Snapshots {
     directory: PathBuf,
@@ -56,29 +55,30 @@ struct SnapshotIndex<L = Extent> {
 }
 
 impl Snapshots {
-    /// Those in `directory`, which is made when the first one is written.
+    /// Stores snapshots in `directory`, which is created with the first one.
     pub fn in_directory(directory: PathBuf) -> Self {
         Self { directory, min_new_records: MIN_NEW_RECORDS, deferred: None }
     }
 
-    /// The same, where fewer new records are worth a snapshot.
+    /// Sets the minimum number of new records for which a snapshot is taken.
     pub fn min_new_records(self, records: u64) -> Self {
         Self { min_new_records: records, ..self }
     }
 
-    /// Makes the writers wait, so that snapshots can be put into the directory first.
+    /// Makes the writers wait until the returned guard is dropped, so that snapshots can be put into the
+    /// directory first.
     pub fn deferred(self) -> (Self, SnapshotLoadGuard) {
         let (sender, receiver) = bounded(0);
         (Self { deferred: Some(receiver), ..self }, SnapshotLoadGuard { _connected: sender })
     }
 
-    /// An empty shelf beside them.
+    /// Creates an empty temporary spill file in the snapshot directory.
     pub fn create_spill_file(&self) -> io::Result<SpillFile> {
         self.create_directory()?;
         SpillFile::temporary(&self.directory)
     }
 
-    /// For this account only: who stands in line is nobody else's business.
+    /// Creates the directory, readable only by this user because snapshots contain visitors' data.
     fn create_directory(&self) -> io::Result<()> {
         fs::DirBuilder::new().recursive(true).mode(0o700).create(&self.directory)
     }
@@ -87,7 +87,7 @@ impl Snapshots {
         self.directory.join(format!("{partition}.snapshot"))
     }
 
-    /// Starts the thread that writes them. It ends when nobody keeps any more.
+    /// Starts the thread that writes snapshots. It exits when every scheduler has been dropped.
     pub(super) fn start(&self) -> io::Result<(SnapshotScheduler, JoinHandle<()>)> {
         let (writer, states) = bounded::<(PartitionId, PartitionState)>(1);
         let snapshots = self.clone();
@@ -104,7 +104,7 @@ impl Snapshots {
         Ok((SnapshotScheduler { snapshots: self.clone(), writer, last_checks: HashMap::new() }, thread))
     }
 
-    /// The partition's snapshot, if there is one of any use.
+    /// Loads the partition's snapshot, if a usable one exists.
     pub fn load(&self, partition: PartitionId) -> Option<PartitionState> {
         let file = self.file(partition);
         match read(&file) {
@@ -117,14 +117,14 @@ impl Snapshots {
         }
     }
 
-    /// Puts `state` in the place of the partition's last snapshot.
+    /// Saves `state`, replacing the partition's previous snapshot.
     pub fn save(&self, partition: PartitionId, state: PartitionState) -> Result<(), SpillError> {
         self.create_directory()?;
         write(&self.file(partition), state)
     }
 }
 
-/// The snapshots of one thread's partitions.
+/// Loads and schedules the snapshots of one writer thread's partitions.
 #[derive(Debug, Clone)]
 pub(super) struct SnapshotScheduler {
     snapshots: Snapshots,
@@ -132,7 +132,7 @@ pub(super) struct SnapshotScheduler {
     last_checks: HashMap<PartitionId, LastSnapshotCheck>,
 }
 
-/// When it was last looked whether a snapshot is due, and what the last one has.
+/// The day on which a partition was last considered for a snapshot, and the position of its last snapshot.
 #[derive(Debug, Clone, Copy, Default)]
 struct LastSnapshotCheck {
     day: i64,
@@ -140,7 +140,7 @@ struct LastSnapshotCheck {
 }
 
 impl SnapshotScheduler {
-    /// The partition's snapshot, if it has a usable one. Blocks while there is a [`Deferral`].
+    /// Loads the partition's snapshot, if it has a usable one. Blocks while a [`SnapshotLoadGuard`] exists.
     pub(super) fn load(&mut self, partition: PartitionId) -> Option<PartitionState> {
         if let Some(deferred) = &self.snapshots.deferred {
             let Err(_disconnected) = deferred.recv();
@@ -150,8 +150,8 @@ impl SnapshotScheduler {
         Some(state)
     }
 
-    /// Takes a snapshot with the first record of a day, if it is worth it: then
-    /// little is going on, and a million tickets are copied in some 30 ms.
+    /// Takes a snapshot at the first record of a day, if there are enough new records. Traffic is usually low
+    /// then, and copying a million tickets takes about 30 ms.
     pub(super) fn snapshot_if_due(&mut self, partition: PartitionId, state: &PartitionState) {
         let last_check = self.last_checks.entry(partition).or_default();
         if state.day <= last_check.day || self.writer.is_full() {
@@ -160,13 +160,13 @@ impl SnapshotScheduler {
         last_check.day = state.day;
         if state.position >= last_check.position + self.snapshots.min_new_records {
             last_check.position = state.position;
-            // Should another thread have been faster, there is one tomorrow.
+            // If another thread filled the channel first, skip this snapshot until tomorrow.
             drop(self.writer.try_send((partition, state.clone())));
         }
     }
 
-    /// Takes the last one before the process ends, if it is worth it: the next
-    /// start is quick also after a crowd.
+    /// Takes a final snapshot at shutdown if there are enough new records, so that the next start is fast
+    /// even after heavy traffic.
     pub(super) fn snapshot_on_shutdown(&mut self, partition: PartitionId, state: &PartitionState) {
         let last_check = self.last_checks.entry(partition).or_default();
         if state.position >= last_check.position + self.snapshots.min_new_records {
@@ -200,7 +200,7 @@ fn write(file: &Path, mut state: PartitionState) -> Result<(), SpillError> {
     })
 }
 
-/// The state as it was. What is closed stays in the file until somebody asks.
+/// Reads a snapshot. Closed openings stay in the file until they are requested.
 fn read(file: &Path) -> Result<PartitionState, SpillError> {
     let (SnapshotIndex { mut state, openings, halls }, spill_file) =
         snapshot::read::<SnapshotIndex>(file, &version())?;
@@ -225,7 +225,7 @@ mod tests {
     }
 
     #[test]
-    fn a_snapshot_that_is_torn_is_not_used() {
+    fn a_truncated_snapshot_is_ignored() {
         let directory = tempfile::tempdir().unwrap();
         let snapshots = Snapshots::in_directory(directory.path().join("new"));
         assert!(snapshots.load(3).is_none());
@@ -238,7 +238,7 @@ mod tests {
     }
 
     #[test]
-    fn one_is_taken_once_a_day_if_there_is_enough_new() {
+    fn a_snapshot_is_taken_once_a_day_if_there_are_enough_new_records() {
         let (writer, taken) = bounded(9);
         let snapshots = Snapshots::in_directory(PathBuf::new()).min_new_records(10);
         let mut scheduler = SnapshotScheduler { snapshots, writer, last_checks: HashMap::new() };

@@ -1,4 +1,4 @@
-//! What is checked before a writer serves.
+//! The checks that a writer runs before it serves commands.
 
 use usher_events::event::Event;
 use usher_events::time::Timestamp;
@@ -8,32 +8,32 @@ use super::config::WriterRules;
 use super::state::PartitionState;
 use crate::draw_keys::DrawKeys;
 
-/// The most that this clock and the log's may differ, in milliseconds.
+/// The maximum difference between this instance's clock and the log's, in milliseconds.
 pub(super) const MAX_CLOCK_SKEW_MS: i64 = 2_000;
 
-/// Why an instance does not start.
+/// An error that prevents an instance from starting.
 #[derive(Debug, thiserror::Error)]
 pub enum StartError {
-    /// The log was made with another number of partitions.
+    /// The log was created with a different number of partitions.
     #[error(
         "the log was created with {actual} partitions, but {configured} are configured; the number cannot \
          be changed"
     )]
     PartitionCount {
-        /// What the configuration says.
+        /// The number of partitions in the settings.
         configured: u32,
-        /// What the log says.
+        /// The number of partitions recorded in the log.
         actual: u32,
     },
     /// The log cannot be read.
     #[error(transparent)]
     Read(#[from] ReadError),
-    /// The first record of a partition is no takeover.
+    /// The first record of a partition is not a takeover, so this is not an usher log.
     #[error("the first record of partition {0} is not a takeover: this is not an usher log")]
     NotOurs(u32),
 }
 
-/// Checks that the log was made with `configured` partitions.
+/// Checks that the log was created with `configured` partitions.
 pub async fn check_partition_count(log: &dyn Log, configured: u32) -> Result<(), StartError> {
     for partition in 0..configured {
         if log.end(partition).await? == 0 {
@@ -60,7 +60,7 @@ pub(super) struct WrongDrawKey {
     opening: String,
 }
 
-/// Checks that every draw that is still to come can be held.
+/// Checks that the draw key of every opening that has not been drawn yet matches its commitment.
 pub(super) fn check_draw_keys(state: &PartitionState, keys: &DrawKeys) -> Result<(), WrongDrawKey> {
     for (opening, chained) in &state.openings {
         let Some(undrawn) = chained.opening.pending_draw() else { continue };
@@ -75,20 +75,19 @@ pub(super) fn check_draw_keys(state: &PartitionState, keys: &DrawKeys) -> Result
     Ok(())
 }
 
-/// By how much this clock and the log's differ at least, in milliseconds,
-/// when a record sent at `sent_at` and seen at `seen_at` (by this clock) was
-/// taken at `appended_at` (by the log's).
+/// Returns a lower bound on the skew between this instance's clock and the log's, in milliseconds. `sent_at`
+/// and `seen_at` are a record's times by this clock, and `appended_at` is its time by the log's.
 pub(super) fn clock_skew_ms(sent_at: Timestamp, appended_at: Timestamp, seen_at: Timestamp) -> i64 {
     sent_at.ms_since(appended_at).max(appended_at.ms_since(seen_at)).max(0)
 }
 
-/// The reader's rules in force.
+/// Converts the writer's safeguards into the fencing rules for reading the log.
 pub(super) fn cursor_rules(rules: WriterRules) -> usher_log::tenure::CursorRules {
     use usher_log::tenure::CursorRules;
     if rules.void { CursorRules::default() } else { CursorRules::NOTHING_IS_VOID }
 }
 
-/// The writer's rules in force.
+/// Converts the writer's safeguards into the fencing rules for appending.
 pub(super) fn tenure_rules(rules: WriterRules) -> usher_log::tenure::WriterRules {
     usher_log::tenure::WriterRules { latch: rules.latch, ..Default::default() }
 }
@@ -98,7 +97,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn clocks_agree_while_the_log_takes_a_record_between_sending_and_seeing() {
+    fn clock_skew_is_zero_if_the_append_time_lies_between_send_and_receipt() {
         let skew =
             |sent, appended, seen| clock_skew_ms(Timestamp(sent), Timestamp(appended), Timestamp(seen));
         assert_eq!(skew(1_000, 1_500, 9_000), 0, "a slow log is not a wrong clock");

@@ -1,4 +1,4 @@
-//! The state of one partition as its valid records make it.
+//! A partition's state, built by folding its valid records.
 
 use std::sync::Arc;
 
@@ -17,16 +17,16 @@ use super::keys::LoggedKeys;
 
 const DAY_MS: i64 = 24 * 3_600 * 1_000;
 
-/// An opening with its place in its own chain of records.
+/// An opening with the head of its hash chain.
 #[derive(Debug, Clone, Default, Serialize, Deserialize)]
 pub struct OpeningWithChainHead {
     /// The aggregate.
     pub opening: Opening,
-    /// How many valid records it has.
+    /// The number of valid records of the opening.
     pub seq: u64,
-    /// The chain value of the last one.
+    /// The hash chain value of the opening's last record.
     pub chain: Hash,
-    /// When the last one was decided; time never runs backwards in an opening.
+    /// The time of the opening's last event. Time never runs backwards within an opening.
     pub last_at: Timestamp,
 }
 
@@ -37,7 +37,8 @@ impl OpeningWithChainHead {
         self.opening.fold(envelope)
     }
 
-    /// The resource of `command`. The aggregate does not know the hash chain, so a receipt gets it here.
+    /// Returns the result of `command`. The aggregate does not know the hash chain, so its head is added to a
+    /// receipt here.
     pub(super) fn resource(&self, command: &Command) -> CommandResult {
         let mut resource = self.opening.resource(command);
         if let CommandResult::Receipt { seq, chain, .. } = &mut resource {
@@ -46,72 +47,71 @@ impl OpeningWithChainHead {
         resource
     }
 
-    /// Goes on behind a record that stays without effect.
+    /// Advances the hash chain past a record without applying its event.
     fn skip_event(&mut self, envelope: &EventEnvelope, seq: u64, chain: Hash) {
         self.last_at = self.last_at.max(envelope.event.at());
         (self.seq, self.chain) = (seq, chain);
     }
 }
 
-/// What is kept of an archived opening: its id is never used again, and its
-/// chain goes on, should a record still come.
+/// What remains of an archived opening, so that its id is never reused and its hash chain can continue if a
+/// late record arrives.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ArchivedOpening {
-    /// How many valid records it has.
+    /// The number of valid records of the opening.
     pub seq: u64,
-    /// The chain value of the last one.
+    /// The hash chain value of the opening's last record.
     pub chain: Hash,
-    /// When it was over.
+    /// When the opening ended.
     pub over_at: Timestamp,
 }
 
-/// A takeover as it landed.
+/// A takeover record in the log, which starts a writer's tenure.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Takeover {
-    /// Where it stands.
+    /// The record's offset.
     pub offset: Offset,
-    /// What it drew.
+    /// The random number that identifies the tenure.
     pub drew: u64,
-    /// What it says.
+    /// The takeover event.
     #[serde(rename = "claimed")]
     pub event: WriterClaimed,
-    /// When the log took it, by the log's clock.
+    /// When the record was appended, by the log's clock.
     pub appended_at: Timestamp,
 }
 
-/// Why a valid record cannot be folded.
+/// The reason that a valid record cannot be folded.
 #[derive(Debug, thiserror::Error)]
 pub enum FoldError {
-    /// This binary does not know it: the partition cannot be owned, or followed
-    /// further, from here.
+    /// This binary cannot decode the record, so it cannot own the partition or follow it further.
     #[error("record at offset {offset} cannot be folded: {error}")]
     Unknown {
-        /// Where it stands.
+        /// The record's offset.
         offset: Offset,
-        /// What is wrong with it.
+        /// The decoding error.
         error: DecodeError,
     },
-    /// It does not fit its opening. Nobody may go on without it but by an
-    /// operator's word, who names it to all instances.
+    /// The event cannot be applied to its opening. No instance may skip it unless an operator configures all
+    /// of them to.
     #[error("record at offset {offset} cannot be applied to opening `{opening}`: {misfit}")]
     Misfit {
-        /// Where it stands.
+        /// The record's offset.
         offset: Offset,
-        /// Whose.
+        /// The record's opening.
         opening: OpeningId,
-        /// What is wrong with it.
+        /// The reason that the event cannot be applied.
         misfit: ApplyError,
     },
-    /// Its opening is on the shelf and cannot be read back; the log has it still.
+    /// The record's opening is evicted and cannot be reloaded from the spill file. It can still be rebuilt
+    /// from the log.
     #[error("cannot reload a closed opening from disk: {0}")]
     Lost(#[from] usher_shelf::SpillError),
 }
 
-/// A record with its event, decoded by whoever reads the log: whoever folds has
-/// enough to do.
+/// A record with its decoded event. The log reader decodes it, to keep that work off the writer's thread.
 #[derive(Debug)]
 pub struct DecodedRecord {
-    /// The record as it stands in the log.
+    /// The record as stored in the log.
     pub stored: StoredRecord,
     event: Result<Arc<Event>, DecodeError>,
 }
@@ -122,36 +122,36 @@ impl From<StoredRecord> for DecodedRecord {
     }
 }
 
-/// All of one partition: the follower's state, and what a writer starts from.
+/// The complete state of one partition: what a follower maintains and a writer starts from.
 #[derive(Debug, Clone, Default, Serialize, Deserialize)]
 pub struct PartitionState {
-    /// Its openings, but for those at rest.
+    /// The openings in memory, which excludes evicted ones.
     pub openings: HashMap<OpeningId, OpeningWithChainHead>,
-    /// Closed ones that nobody asks for. Snapshots have them beside the state.
+    /// Idle closed openings in the spill file. Snapshots store them separately from this struct.
     #[serde(skip)]
     pub(super) evicted: HashMap<OpeningId, EvictedOpening>,
-    /// Those that were over long ago.
+    /// The openings that ended long ago and were archived.
     pub archived: HashMap<OpeningId, ArchivedOpening>,
-    /// The newest day that a record is of, counted since 1970.
+    /// The day of the newest record, counted from 1970.
     pub(super) day: i64,
-    /// Which records count next.
+    /// The fencing cursor, which determines whether the next record is valid.
     pub cursor: Cursor,
     /// The next offset to fold.
     pub position: Offset,
-    /// The record before it, whether it counts or not.
+    /// The fencing token of the record before `position`, whether valid or not.
     pub(super) last: Option<FencingToken>,
-    /// The newest takeover. Snapshots have it, and its time, under their first names.
+    /// The newest takeover. Snapshots store it and its time under their original field names.
     #[serde(rename = "claim")]
     pub takeover: Option<Takeover>,
-    /// The latest time of a takeover. One that lands late brings no earlier back.
+    /// The latest time of any takeover. A takeover that is appended late never moves it back.
     #[serde(rename = "claimed_at")]
     pub(super) taken_over_at: Timestamp,
-    /// Void records met so far.
+    /// The number of records so far that fencing has made void.
     pub voids: u64,
-    /// The key changes, in the partition that holds them.
+    /// The API key changes, if this is the partition that holds them.
     #[serde(default)]
     pub keys: LoggedKeys,
-    /// What its openings have in common.
+    /// The halls that the partition's openings share.
     #[serde(skip)]
     pub(super) halls: SharedHalls,
 }
@@ -164,8 +164,8 @@ impl PartitionState {
         self.fold_with(record.into(), None, false)
     }
 
-    /// The same with what a draw leads to, where it was hashed before, or with the
-    /// word that this event stays without effect.
+    /// Like `fold`, but accepts a draw's precomputed `numbering`, and can skip the event instead of applying
+    /// it.
     pub(super) fn fold_with(
         &mut self,
         decoded: DecodedRecord,
@@ -183,7 +183,8 @@ impl PartitionState {
         }
         let event = match verdict {
             Verdict::Void => None,
-            // What cannot be folded changes nothing, so that it is not passed over later.
+            // Fail before changing any state, so that a record that cannot be decoded is not skipped on the
+            // next attempt.
             _ => Some(event.map_err(|error| FoldError::Unknown { offset, error })?),
         };
         (self.cursor, self.position, self.last) = (cursor, offset + 1, Some(stamp));
@@ -215,8 +216,7 @@ impl PartitionState {
         Ok(verdict)
     }
 
-    /// Applies a valid record of `opening`, and gives back what it is then;
-    /// nothing when it is archived.
+    /// Applies a valid record of `opening` and returns the updated opening, or `None` if it is archived.
     pub(super) fn apply_event(
         &mut self,
         opening: &OpeningId,
@@ -238,9 +238,8 @@ impl PartitionState {
         Ok(Some(&chained.opening))
     }
 
-    /// The log has come to `at`: with the first record of a day, openings are
-    /// forgotten that were archived the day before, so that no clock is behind
-    /// what is forgotten. Gives back which.
+    /// On the first record of each day, drops the openings that were already archived a day before `at`, and
+    /// returns their ids. The extra day ensures that no instance's clock still considers them live.
     pub(super) fn archive_expired(&mut self, at: Timestamp) -> Vec<OpeningId> {
         let day = at.0.div_euclid(DAY_MS);
         if day <= self.day {
@@ -267,17 +266,17 @@ impl PartitionState {
         archived_ids
     }
 
-    /// Whether there is such an opening, at rest or not.
+    /// Whether the opening exists, in memory or evicted.
     pub(super) fn has_opening(&self, opening: &OpeningId) -> bool {
         self.openings.contains_key(opening) || self.evicted.contains_key(opening)
     }
 
-    /// Whether it is at rest.
+    /// Whether the opening is evicted to the spill file.
     pub(super) fn is_evicted(&self, opening: &OpeningId) -> bool {
         self.evicted.contains_key(opening)
     }
 
-    /// The openings that are at rest.
+    /// The ids of the evicted openings.
     pub fn evicted(&self) -> impl Iterator<Item = &OpeningId> {
         self.evicted.keys()
     }

@@ -1,4 +1,4 @@
-//! The threads that drive partitions: real clock, real log.
+//! The threads that drive the partitions with the real clock and log.
 
 use std::collections::HashMap;
 use std::sync::Arc;
@@ -25,31 +25,31 @@ use super::snapshots::{SnapshotScheduler, Snapshots};
 use super::state::DecodedRecord;
 use crate::presence::Presence;
 
-/// The most inputs that are handled before their records go out.
+/// The maximum number of inputs handled before their records are sent to the log.
 const MAX_INPUTS_PER_BATCH: usize = 1_024;
-/// The longest a thread waits before it looks at its clock again.
+/// The maximum time that a writer thread sleeps before it checks the clock again.
 const MAX_SLEEP: Duration = Duration::from_millis(500);
 
-/// What reaches a writer's thread.
+/// A message to a writer thread.
 #[derive(Debug)]
 pub(super) enum WriterInput {
     Submit(PartitionId, Box<SubmittedCommand<ReplyTo>>),
     Reported(Vec<AppendReport>),
-    /// Records read in the follower's round `round`; the permit bounds how
-    /// much waits here.
+    /// Records that the follower read under the instruction numbered `round`. The permit limits how many
+    /// batches are queued.
     Followed {
         partition: PartitionId,
         round: u64,
         records: Vec<DecodedRecord>,
         permit: OwnedSemaphorePermit,
     },
-    /// The partition cannot be read any further, and why.
+    /// The partition cannot be read any further, with the error message.
     Unreadable(PartitionId, String),
     EndSeen(PartitionId, Offset),
     CatchUpTo(PartitionId, Offset),
     Want(PartitionId, bool),
     Assign(PartitionId, bool),
-    /// What presence noticed; the permit bounds how much waits here.
+    /// A command reporting visitors who timed out or returned. The permit limits how many are queued.
     PresenceNotice {
         partition: PartitionId,
         opening: OpeningId,
@@ -78,9 +78,9 @@ pub struct WriterThreads {
 }
 
 impl WriterThreads {
-    /// Starts min(cores, partitions) threads, and a follower for each
-    /// partition in the current tokio runtime. Nothing is taken over before
-    /// [`WriterThreads::want`] says so.
+    /// Starts min(cores, partitions) threads, and a follower for each partition in the current tokio runtime.
+    /// No partition is taken over until [`WriterThreads::set_wanted_partitions`] or [`WriterThreads::assign`]
+    /// requests it.
     pub fn start(config: WriterConfig, log: Arc<dyn Log>) -> std::io::Result<Self> {
         let config = Arc::new(config);
         let cores = std::thread::available_parallelism().map_or(1, usize::from);
@@ -105,7 +105,7 @@ impl WriterThreads {
         Ok(Self { writers, inboxes, threads, snapshots, followers, presence_thread })
     }
 
-    /// The way in for commands.
+    /// Returns the handle for submitting commands.
     pub fn writers(&self) -> Writers {
         self.writers.clone()
     }
@@ -127,7 +127,7 @@ impl WriterThreads {
         }
     }
 
-    /// Has others take over what this instance owns, and decides on until they do.
+    /// Gives up all partitions, but keeps deciding commands until other instances take them over.
     pub fn retire(&self) {
         self.assign(&[]);
     }
@@ -137,14 +137,13 @@ impl WriterThreads {
         self.followers.position(partition) >= end || self.writers.has_blocking_error(partition)
     }
 
-    /// Whether all that stood in the log at the start is folded, but for what
-    /// cannot be.
+    /// Whether every partition has been folded up to the log's end as of startup, apart from those that an
+    /// error blocks.
     pub fn is_caught_up(&self) -> bool {
         self.followers.lagging_partitions().all(|partition| self.writers.has_blocking_error(partition))
     }
 
-    /// Hands all partitions over, and ends the threads once nothing is in
-    /// flight any more.
+    /// Releases all partitions, and stops the threads once no record is in flight.
     pub fn stop(self) {
         self.set_wanted_partitions(&[]);
         for inbox in &self.inboxes {
@@ -173,7 +172,7 @@ struct WriterThread {
     stride: usize,
     partitions: Vec<Partition<ReplyTo>>,
     snapshot_scheduler: Option<SnapshotScheduler>,
-    /// Of batches that are not folded yet.
+    /// The permits of follower batches that are not folded yet.
     permits: HashMap<PartitionId, Vec<OwnedSemaphorePermit>>,
     stopping: bool,
 }
@@ -194,7 +193,7 @@ impl WriterThread {
             .step_by(stride)
             .map(|id| {
                 let mut partition = Partition::new(id, Arc::clone(config));
-                // Until the log's end is known, nobody knows what is to be folded first.
+                // Block takeovers until the follower reports the log's end offset.
                 partition.catch_up_to(Offset::MAX);
                 partition
             })
@@ -342,8 +341,8 @@ impl WriterThread {
         }
     }
 
-    /// Notes how far a partition is folded. While it waits for hashes, its
-    /// follower reads no further than there are permits.
+    /// Publishes how far a partition is folded. While it waits for a hash job, the batch permits are withheld
+    /// to stop its follower from reading far ahead.
     fn report_position(&mut self, id: PartitionId) {
         let Some(partition) = self.partition(id) else { return };
         let (position, caught_up) = (partition.state().position, partition.is_caught_up());
@@ -377,7 +376,8 @@ impl WriterThread {
         }
     }
 
-    /// Presence begins before the first heartbeat is sent here.
+    /// Publishes a partition's owner. Presence tracking starts first, so that it is ready before heartbeats
+    /// are routed here.
     fn set_owner(&self, id: PartitionId, owner: Owner) {
         match (&owner, self.partitions.get(id as usize / self.stride)) {
             (Owner::Me, Some(partition)) => self.presence.start_tracking(id, partition.state()),
@@ -386,7 +386,7 @@ impl WriterThread {
         self.writers.set_owner(id, owner);
     }
 
-    /// Hashes in a thread of its own: a draw is rare and takes seconds.
+    /// Runs a hash job on a new thread, because draws are rare and take seconds.
     fn hash(&self, partition: PartitionId, order: HashRequest) {
         let own = self.own_sender.clone();
         let HashRequest { purpose, opening, job, seed } = order;

@@ -1,5 +1,5 @@
-//! A partition's writers over a log in a list, driven by hand: nothing
-//! happens before the test says so.
+//! A test harness that drives partitions by hand over an in-memory log. Nothing happens until the test
+//! triggers it.
 
 use std::collections::VecDeque;
 use std::sync::Arc;
@@ -16,16 +16,16 @@ use usher_log::record::{Record, StoredRecord};
 use usher_opening::{Command, Request, Schedule, schedule_id};
 use uuid::Uuid;
 
-/// When quicknet's round 1,000 came out.
+/// The time at which quicknet's round 1,000 was published.
 const ROUND_AT: Timestamp = Timestamp(1_692_806_364_000);
 const RANDOM: u64 = 0x5eed;
 
-/// The moment `seconds` after round 1,000 came out.
+/// Returns the time `seconds` after round 1,000 was published.
 pub(crate) fn at(seconds: i64) -> Timestamp {
     Timestamp(ROUND_AT.0 + seconds * 1_000)
 }
 
-/// Opens a minute before the round.
+/// The opening time: a minute before the beacon round.
 pub(crate) const OPENS_AT_S: i64 = -60;
 
 pub(crate) fn opening(name: &str) -> OpeningId {
@@ -40,7 +40,7 @@ pub(crate) fn beacon() -> Beacon {
     Beacon { source: "drand-quicknet".to_owned(), round: 1_000, round_at: ROUND_AT }
 }
 
-/// The round as the edge hands it on.
+/// Returns round 1,000 as the HTTP layer passes it to the writer after verification.
 pub(crate) fn beacon_value() -> BeaconValue {
     BeaconValue {
         source: "drand-quicknet".to_owned(),
@@ -52,7 +52,7 @@ pub(crate) fn beacon_value() -> BeaconValue {
     }
 }
 
-/// The command that brings it.
+/// Builds the command that submits the beacon round.
 pub(crate) fn submit_beacon_command() -> Command {
     Command::BringBeacon { beacon: beacon_value(), drawn: None }
 }
@@ -62,14 +62,14 @@ fn draw_keys() -> Arc<DrawKeys> {
     Arc::new(DrawKeys::new(vec![("test".to_owned(), key)]).unwrap())
 }
 
-/// The log: what landed, for all desks.
+/// An in-memory log shared by all test writers.
 #[derive(Default)]
 pub(crate) struct TestLog {
     records: Vec<Record>,
 }
 
 impl TestLog {
-    /// What happened to `opening`.
+    /// Returns the logged events of `opening`.
     pub(crate) fn events(&self, opening: &OpeningId) -> Vec<Event> {
         let records = self.records.iter().filter(|record| record.key.as_ref() == Some(opening));
         records.map(|record| Arc::unwrap_or_clone(record.event().unwrap())).collect()
@@ -80,22 +80,22 @@ impl TestLog {
     }
 }
 
-/// One instance's partition.
+/// One instance's partition, with its outputs captured.
 pub(crate) struct TestWriter {
     pub(crate) partition: Partition<u64>,
     keys: Arc<DrawKeys>,
-    /// Hashes that are asked for and not made.
+    /// Hash jobs that were requested but have not run.
     pub(crate) hash_requests: VecDeque<HashRequest>,
-    /// Records handed over that have not landed.
+    /// Records that were sent but are not in the log yet.
     pub(crate) unappended: VecDeque<Record>,
     pub(crate) replies: Vec<(u64, Reply)>,
-    /// Who waits for which beacon, as it was told last.
+    /// The awaited beacon rounds that the partition last published.
     pub(crate) beacons: Vec<(OpeningId, Beacon)>,
     last_token: u64,
 }
 
 impl TestWriter {
-    /// One that hashes everything in another thread.
+    /// Creates a writer that requests every hash job instead of running it inline.
     pub(crate) fn new() -> Self {
         let keys = draw_keys();
         let config = WriterConfig::new(1, "http://127.0.0.1:1".to_owned(), Arc::clone(&keys));
@@ -111,7 +111,7 @@ impl TestWriter {
         }
     }
 
-    /// Reads what it has not read, and owns the partition from now on.
+    /// Takes the partition over and catches up with the log.
     pub(crate) fn take_over(&mut self, log: &mut TestLog, now: Timestamp) {
         self.request_ownership(now);
         self.append_pending(log, now);
@@ -119,19 +119,19 @@ impl TestWriter {
         assert!(self.partition.is_serving());
     }
 
-    /// Is asked to own the partition.
+    /// Asks the writer to take the partition over.
     pub(crate) fn request_ownership(&mut self, now: Timestamp) {
         self.partition.set_wanted(true, now, RANDOM ^ now.0.cast_unsigned());
         self.drain_outputs();
     }
 
-    /// Reads what it has not folded.
+    /// Feeds the writer the records that it has not folded.
     pub(crate) fn read(&mut self, log: &TestLog, now: Timestamp) {
         let from = usize::try_from(self.partition.state().position).unwrap();
         self.read_from(log, from, now);
     }
 
-    /// Reads from a place in the log on.
+    /// Feeds the writer the records from offset `from`.
     pub(crate) fn read_from(&mut self, log: &TestLog, from: usize, now: Timestamp) {
         let stored = |(at, record): (usize, &Record)| StoredRecord {
             offset: at as u64,
@@ -143,7 +143,7 @@ impl TestWriter {
         self.drain_outputs();
     }
 
-    /// Sends a command; its answer comes under the number given back.
+    /// Submits a command and returns the token that identifies its reply.
     pub(crate) fn send(&mut self, opening: &OpeningId, command: Command, now: Timestamp) -> u64 {
         self.last_token += 1;
         let digest = command.digest(opening);
@@ -166,7 +166,7 @@ impl TestWriter {
         self.drain_outputs();
     }
 
-    /// Everything that was handed over lands, and is reported.
+    /// Appends all pending records to the log and reports their delivery.
     pub(crate) fn append_pending(&mut self, log: &mut TestLog, now: Timestamp) {
         while let Some(record) = self.unappended.pop_front() {
             let (tenure, n) = (record.headers.tenure, record.headers.n);
@@ -181,7 +181,7 @@ impl TestWriter {
         }
     }
 
-    /// Makes the hashes that were asked for first.
+    /// Runs the oldest requested hash job and delivers its result.
     pub(crate) fn run_next_hash_job(&mut self, now: Timestamp) {
         let HashRequest { purpose, opening, job, seed } =
             self.hash_requests.pop_front().expect("no hashes are asked for");
@@ -208,12 +208,12 @@ impl TestWriter {
         }
     }
 
-    /// The answer to a command, if there is one.
+    /// Returns the reply to the command with `token`, if there is one yet.
     pub(crate) fn reply(&self, token: u64) -> Option<&Reply> {
         self.replies.iter().find(|(answered, _)| *answered == token).map(|(_, reply)| reply)
     }
 
-    /// A schedule whose draw takes `beacon`.
+    /// Builds the command that schedules an opening whose draw uses `beacon`.
     pub(crate) fn schedule(&self, name: &str, beacon: Option<Beacon>) -> Command {
         let opening = opening(name);
         let (draw_key_id, seed_commitment) = self.keys.commit(&opening, schedule_id(&opening)).unwrap();

@@ -1,5 +1,5 @@
-//! The draw as the writer holds it: hashed in other threads, with a beacon's
-//! round or without one, and across a change of owner.
+//! Tests of the draw in the writer: off-thread hashing, with and without a beacon, and across a change of
+//! owner.
 
 mod harness;
 
@@ -16,7 +16,7 @@ use harness::{
 
 const LOBBY_VISITORS: std::ops::RangeInclusive<u8> = 1..=20;
 
-/// A lobby of twenty that is about to be closed.
+/// Schedules an opening whose lobby has twenty visitors and is about to close.
 fn fill_lobby(
     writer: &mut TestWriter,
     log: &mut TestLog,
@@ -33,7 +33,7 @@ fn fill_lobby(
     concert
 }
 
-/// The lobby is closed, and its draw waits for hashes or for the beacon.
+/// Fills and closes a lobby, so that its draw waits for hashes or for the beacon.
 fn fill_and_close_lobby(
     writer: &mut TestWriter,
     log: &mut TestLog,
@@ -89,7 +89,7 @@ fn assert_numbered_in_order(writer: &TestWriter, concert: &OpeningId, order: &[T
 }
 
 #[test]
-fn while_the_lobby_is_hashed_it_does_not_change_and_other_openings_go_on() {
+fn hashing_the_lobby_parks_its_commands_but_not_those_of_other_openings() {
     let (mut writer, mut log) = (TestWriter::new(), TestLog::default());
     let concert = fill_lobby(&mut writer, &mut log, None);
     let other = opening("other");
@@ -108,7 +108,7 @@ fn while_the_lobby_is_hashed_it_does_not_change_and_other_openings_go_on() {
 }
 
 #[test]
-fn while_the_order_is_hashed_joins_and_leaves_of_the_same_opening_go_on() {
+fn joins_and_leaves_continue_while_the_draw_is_hashed() {
     let (mut writer, mut log) = (TestWriter::new(), TestLog::default());
     let concert = fill_and_close_lobby(&mut writer, &mut log, None);
     let now = at(OPENS_AT_S + 1);
@@ -129,7 +129,7 @@ fn while_the_order_is_hashed_joins_and_leaves_of_the_same_opening_go_on() {
 }
 
 #[test]
-fn an_opening_that_is_closed_while_its_order_is_hashed_is_not_drawn() {
+fn an_opening_closed_while_its_draw_is_hashed_is_not_drawn() {
     let (mut writer, mut log) = (TestWriter::new(), TestLog::default());
     let concert = fill_and_close_lobby(&mut writer, &mut log, None);
     writer.tick(at(OPENS_AT_S));
@@ -173,7 +173,7 @@ fn with_a_beacon_the_draw_waits_for_its_round_and_later_joins_are_numbered_at_on
 }
 
 #[test]
-fn two_who_bring_the_round_at_once_are_both_answered_and_it_is_drawn_once() {
+fn concurrent_beacon_submissions_both_succeed_and_draw_once() {
     let (mut writer, mut log) = (TestWriter::new(), TestLog::default());
     let concert = fill_and_close_lobby(&mut writer, &mut log, Some(beacon()));
     let first = writer.send(&concert, submit_beacon_command(), at(1));
@@ -189,14 +189,14 @@ fn two_who_bring_the_round_at_once_are_both_answered_and_it_is_drawn_once() {
 }
 
 #[test]
-fn the_round_comes_too_early_while_the_lobby_is_open() {
+fn a_beacon_round_is_refused_while_the_lobby_is_open() {
     let (mut writer, mut log) = (TestWriter::new(), TestLog::default());
     let concert = fill_lobby(&mut writer, &mut log, Some(beacon()));
     let early = writer.send(&concert, submit_beacon_command(), at(OPENS_AT_S - 1));
     writer.append_pending(&mut log, at(OPENS_AT_S - 1));
     let Some(Reply::Refused { refusal, .. }) = writer.reply(early) else { panic!("not refused") };
     assert!(matches!(**refusal, Refusal::WrongState { .. }));
-    // It may be brought again, and waits while the lobby closes.
+    // The round can be submitted again, and is parked while the lobby closes.
     let again = writer.send(&concert, submit_beacon_command(), at(OPENS_AT_S));
     writer.run_next_hash_job(at(OPENS_AT_S));
     writer.run_next_hash_job(at(OPENS_AT_S));
@@ -205,7 +205,7 @@ fn the_round_comes_too_early_while_the_lobby_is_open() {
 }
 
 #[test]
-fn another_writer_that_takes_over_waits_for_the_same_round_and_draws_the_same_order() {
+fn a_new_owner_awaits_the_same_beacon_round_and_draws_the_same_order() {
     let (mut first, mut second, mut log) = (TestWriter::new(), TestWriter::new(), TestLog::default());
     let concert = fill_and_close_lobby(&mut first, &mut log, Some(beacon()));
     second.take_over(&mut log, at(10));
@@ -217,10 +217,9 @@ fn another_writer_that_takes_over_waits_for_the_same_round_and_draws_the_same_or
     assert_numbered_in_order(&second, &concert, &expected_order(&second, true));
 }
 
-/// A follower numbers alike, from the log alone, and goes on with the rest
-/// once the draw is hashed.
+/// A follower derives the same numbers from the log alone, and folds later records once the draw is hashed.
 #[test]
-fn a_follower_hashes_a_large_draw_beside_the_thread_and_loses_no_record() {
+fn a_follower_hashes_a_large_draw_off_thread_and_loses_no_record() {
     let (mut owner, mut log) = (TestWriter::new(), TestLog::default());
     let concert = fill_and_close_lobby(&mut owner, &mut log, Some(beacon()));
     let mut follower = TestWriter::new();
@@ -242,14 +241,13 @@ fn a_follower_hashes_a_large_draw_beside_the_thread_and_loses_no_record() {
     assert_eq!(follower.partition.state().position, log.len() as u64);
     assert_numbered_in_order(&follower, &concert, &expected_order(&owner, true));
     assert_eq!(number_of(&follower, &concert, ticket(98)), Some(22));
-    // It may take over from there.
+    // The follower can then take over.
     follower.take_over(&mut log, at(5));
 }
 
-/// A follower that is asked to own the partition while a draw is hashed does
-/// not serve before it is folded.
+/// A follower that is assigned the partition while it hashes a draw does not serve until the draw is folded.
 #[test]
-fn nobody_serves_before_the_draw_is_folded() {
+fn a_new_owner_does_not_serve_until_the_draw_is_folded() {
     let (mut owner, mut log) = (TestWriter::new(), TestLog::default());
     let concert = fill_and_close_lobby(&mut owner, &mut log, None);
     owner.tick(at(OPENS_AT_S + 1));
@@ -258,7 +256,7 @@ fn nobody_serves_before_the_draw_is_folded() {
     let mut second = TestWriter::new();
     second.read(&log, at(0));
     let read = log.len();
-    // The owner's takeover is old by then.
+    // By this time the owner's takeover is old enough to be contested.
     second.request_ownership(at(10));
     second.append_pending(&mut log, at(10));
     let behind = usize::try_from(second.partition.state().position).unwrap();
@@ -269,17 +267,17 @@ fn nobody_serves_before_the_draw_is_folded() {
     assert_numbered_in_order(&second, &concert, &expected_order(&second, false));
 }
 
-/// The tenure ends while the round's order is hashed or on its way: whoever
-/// brought it is answered all the same, by hashes of the lobby that counts.
+/// The tenure ends while the draw is being hashed or appended. The caller still gets a reply, based on hashes
+/// recomputed in the new tenure.
 #[test]
-fn a_round_that_was_brought_survives_the_end_of_the_tenure() {
+fn a_submitted_beacon_round_survives_the_end_of_the_tenure() {
     for was_decided in [false, true] {
         let (mut writer, mut log) = (TestWriter::new(), TestLog::default());
         let concert = fill_and_close_lobby(&mut writer, &mut log, Some(beacon()));
         let submission = writer.send(&concert, submit_beacon_command(), at(1));
         let before = log.len();
         if was_decided {
-            // Decided, but lost on its way.
+            // The draw is decided, but its record never reaches the log.
             writer.run_next_hash_job(at(1));
             writer.unappended.clear();
         }

@@ -1,4 +1,4 @@
-//! Who may do what: told before a writer, or even the body, is looked at.
+//! Tests of authorisation, which runs before the body is read or a writer is involved.
 
 use axum::http::Method;
 use serde_json::Value;
@@ -7,7 +7,7 @@ use crate::http::fixtures::{CONCERT, confirm, hold, join, schedule};
 use crate::http::instance::Instance;
 use crate::http::requests::{MERCHANT, OPERATOR, OTHER_OPERATOR, TestRequest, put, test_id, visitor};
 
-/// A call of the route, by nobody, with a body that nobody can read.
+/// Builds a request for the route with no credentials and an invalid body.
 fn anonymous_request(template: &str, method: &str) -> TestRequest {
     let path = template
         .replace("{opening}", "concert")
@@ -23,14 +23,14 @@ fn anonymous_request(template: &str, method: &str) -> TestRequest {
     TestRequest { method, ..put(path).text("no JSON at all") }
 }
 
-/// Whose credentials the route asks for, by its description.
+/// Returns the roles that a route accepts, according to its OpenAPI operation.
 fn accepted_roles(operation: &Value) -> Vec<&str> {
     let requirements = operation["security"].as_array().map(Vec::as_slice).unwrap_or_default();
     requirements.iter().map(|requirement| requirement["bearer"][0].as_str().unwrap()).collect()
 }
 
 #[tokio::test]
-async fn only_joining_the_public_keys_and_what_brings_its_own_need_no_credentials() {
+async fn only_join_public_key_and_self_authenticating_routes_need_no_credentials() {
     let instance = Instance::new().await;
     let routes = instance.spec.operations();
     let open = routes.iter().filter(|(_, _, operation)| accepted_roles(operation).is_empty());
@@ -46,7 +46,7 @@ async fn only_joining_the_public_keys_and_what_brings_its_own_need_no_credential
 }
 
 #[tokio::test]
-async fn who_cannot_be_told_is_401_on_every_route_that_asks() {
+async fn missing_or_unknown_credentials_get_401_on_every_protected_route() {
     let instance = Instance::new().await;
     instance.open().await;
     for (template, method, operation) in instance.spec.operations() {
@@ -66,7 +66,7 @@ async fn who_cannot_be_told_is_401_on_every_route_that_asks() {
 }
 
 #[tokio::test]
-async fn whose_credentials_are_for_something_else_is_403_on_every_route() {
+async fn credentials_for_another_role_or_opening_get_403_on_every_route() {
     let instance = Instance::new().await;
     instance.open().await;
     let visitor = visitor('a').secret;
@@ -89,7 +89,7 @@ async fn whose_credentials_are_for_something_else_is_403_on_every_route() {
 }
 
 #[tokio::test]
-async fn a_secret_is_good_for_its_own_ticket_only() {
+async fn a_visitors_secret_is_valid_only_for_its_own_ticket() {
     let instance = Instance::new().await;
     let [a, b] = instance.open_and_enter(['a', 'b']).await;
     for (template, method, operation) in instance.spec.operations() {
@@ -102,7 +102,7 @@ async fn a_secret_is_good_for_its_own_ticket_only() {
 }
 
 #[tokio::test]
-async fn an_operator_with_a_prefix_manages_what_begins_with_it() {
+async fn a_prefix_scoped_operator_manages_only_matching_openings() {
     let instance = Instance::new().await;
     let body = crate::http::fixtures::opening(3_600);
     instance.send_refused(schedule(&body).bearer(OTHER_OPERATOR)).await.problem(403, "forbidden");
@@ -110,7 +110,7 @@ async fn an_operator_with_a_prefix_manages_what_begins_with_it() {
 }
 
 #[tokio::test]
-async fn no_credential_is_taken_from_the_url() {
+async fn credentials_in_the_url_are_ignored() {
     let instance = Instance::new().await;
     instance.open().await;
     let secret = visitor('a').secret;
@@ -119,7 +119,7 @@ async fn no_credential_is_taken_from_the_url() {
 }
 
 #[tokio::test]
-async fn a_stranger_who_joins_needs_no_credentials_and_wrong_ones_change_nothing() {
+async fn joining_needs_no_credentials_and_ignores_invalid_ones() {
     let instance = Instance::new().await;
     instance.open().await;
     instance.send(&join(&visitor('a')).bearer("short")).await.expect(201);

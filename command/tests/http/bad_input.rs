@@ -1,4 +1,4 @@
-//! What cannot be is refused with the field or the reason, and changes nothing.
+//! Tests that invalid input is refused with the field or the reason, and changes nothing.
 
 use serde_json::{Value, json};
 use usher_http::body::{LARGE_LIMIT_BYTES, SMALL_LIMIT_BYTES};
@@ -11,7 +11,7 @@ use crate::http::requests::{
     OPERATOR, TestRequest, TestResponse, delete, patch, post, put, test_id, visitor,
 };
 
-/// What a problem must name: its field, or else words of its detail.
+/// What a problem document must mention: a field name, or text in its detail.
 enum ExpectedMention {
     Field(&'static str),
     Detail(&'static str),
@@ -30,7 +30,7 @@ fn assert_problem(response: TestResponse, status: u16, kind: &str, expected: &Ex
     }
 }
 
-/// The opening's body with one thing changed.
+/// Builds a request to schedule the opening, with the value at `pointer` replaced.
 fn schedule_with(pointer: &str, value: Value) -> TestRequest {
     let mut body = opening(3_600);
     let (parent, name) = pointer.rsplit_once('/').unwrap();
@@ -49,7 +49,7 @@ fn schedule_without(field: &str) -> TestRequest {
 }
 
 #[tokio::test]
-async fn an_opening_that_cannot_be_is_refused_by_its_field() {
+async fn an_invalid_opening_is_refused_naming_the_field() {
     let instance = Instance::new().await;
     let first_seat = "/plans/hall-1/zones/0/rows/0/seats/0";
     let twice = format!("{first_seat}/seat_guid");
@@ -94,9 +94,9 @@ fn seating_with(seats: Value) -> Value {
     seating
 }
 
-/// Databases take no NUL: one would stop the views of a whole partition.
+/// Databases reject NUL characters, so one would halt the views of a whole partition.
 #[tokio::test]
-async fn a_text_with_a_control_character_is_refused_by_its_field_wherever_it_stands() {
+async fn control_characters_in_any_text_field_are_refused_naming_the_field() {
     let instance = Instance::new().await;
     let nul = || json!("a\0b");
     let hall = "/plans/hall-1";
@@ -136,7 +136,7 @@ async fn a_text_with_a_control_character_is_refused_by_its_field_wherever_it_sta
 }
 
 #[tokio::test]
-async fn the_same_showing_twice_in_one_opening_is_named() {
+async fn a_duplicate_showing_id_is_refused_naming_the_field() {
     let instance = Instance::new().await;
     let mut body = opening(3_600);
     let showing = body["showings"][0].clone();
@@ -150,7 +150,7 @@ async fn the_same_showing_twice_in_one_opening_is_named() {
 }
 
 #[tokio::test]
-async fn a_name_that_cannot_be_is_refused_by_its_parameter() {
+async fn an_invalid_path_parameter_is_refused_naming_the_parameter() {
     let instance = Instance::new().await;
     instance.open().await;
     let ticket = visitor('a').ticket;
@@ -180,7 +180,7 @@ async fn a_name_that_cannot_be_is_refused_by_its_parameter() {
 }
 
 #[tokio::test]
-async fn a_body_that_is_no_json_is_refused_and_shows_the_place() {
+async fn malformed_json_is_refused_with_the_error_location() {
     let instance = Instance::new().await;
     instance.open().await;
     let a = visitor('a');
@@ -200,7 +200,7 @@ async fn a_body_that_is_no_json_is_refused_and_shows_the_place() {
 }
 
 #[tokio::test]
-async fn a_body_of_another_type_is_refused() {
+async fn a_non_json_content_type_gets_415() {
     let instance = Instance::new().await;
     instance.open().await;
     let form = join(&visitor('a')).text("a=b").header("content-type", "application/x-www-form-urlencoded");
@@ -208,7 +208,7 @@ async fn a_body_of_another_type_is_refused() {
 }
 
 #[tokio::test]
-async fn a_body_over_the_limit_is_refused_and_visitors_have_a_lower_one() {
+async fn an_oversized_body_gets_413_with_a_lower_limit_for_visitors() {
     let instance = Instance::new().await;
     let padded = |bytes: usize| {
         let body = opening(-1).to_string();
@@ -225,7 +225,7 @@ async fn a_body_over_the_limit_is_refused_and_visitors_have_a_lower_one() {
 }
 
 #[tokio::test]
-async fn fields_that_nobody_knows_and_values_of_another_type_are_named() {
+async fn unknown_fields_and_invalid_values_are_refused_naming_the_field() {
     let instance = Instance::new().await;
     let [a] = instance.open_and_enter(['a']).await;
     let held = |body| put(format!("{CONCERT}/holds/{}", test_id(1))).bearer(&a.secret).json(&body);
@@ -315,7 +315,7 @@ async fn null_in_an_optional_field_is_read_as_omitted() {
 }
 
 #[tokio::test]
-async fn a_swap_that_cannot_be_is_refused_by_its_field_and_the_hold_keeps_its_seats() {
+async fn an_invalid_swap_is_refused_and_the_hold_keeps_its_seats() {
     let instance = Instance::new().await;
     let [a] = instance.open_and_enter(['a']).await;
     let held = hold(1, &a, &["G7", "G8"]);
@@ -340,7 +340,7 @@ async fn a_swap_that_cannot_be_is_refused_by_its_field_and_the_hold_keeps_its_se
 }
 
 #[tokio::test]
-async fn a_plan_or_a_showing_that_cannot_be_is_refused_by_its_field() {
+async fn an_invalid_plan_or_showing_is_refused_naming_the_field() {
     let instance = Instance::new().await;
     instance.open_lobby().await;
     let plan = |body| put(format!("{CONCERT}/plans/hall-2")).bearer(OPERATOR).json(&body);
@@ -366,7 +366,7 @@ async fn a_plan_or_a_showing_that_cannot_be_is_refused_by_its_field() {
 }
 
 #[tokio::test]
-async fn seats_and_showings_that_do_not_exist_are_named() {
+async fn a_refused_hold_names_its_unknown_seats_or_showing() {
     let instance = Instance::new().await;
     let [a] = instance.open_and_enter(['a']).await;
     let unknown = instance.send_refused(hold(1, &a, &["G7", "Z9"])).await.problem(422, "unknown-seats");
@@ -376,7 +376,7 @@ async fn seats_and_showings_that_do_not_exist_are_named() {
 }
 
 #[tokio::test]
-async fn an_opening_that_does_not_exist_is_unknown_to_every_command() {
+async fn every_command_for_an_unknown_opening_gets_404() {
     let instance = Instance::new().await;
     let a = visitor('a');
     let showing = json!({"title": "x", "starts_at": from_now(9), "plan": "hall-1"});
@@ -411,7 +411,7 @@ async fn an_opening_that_does_not_exist_is_unknown_to_every_command() {
 }
 
 #[tokio::test]
-async fn a_change_without_a_key_of_its_own_is_refused() {
+async fn a_change_without_a_valid_idempotency_key_is_refused() {
     let instance = Instance::new().await;
     instance.open_lobby().await;
     for call in [

@@ -1,4 +1,4 @@
-//! Instances take the crowd's work off the owner: batches of commands, and receipts.
+//! Tests of the work that other instances take off the owner: batching commands and signing receipts.
 
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, Mutex};
@@ -27,7 +27,7 @@ struct InstancePair {
     owner: Instance,
     other: Instance,
     received: Arc<Mutex<Vec<TestRequest>>>,
-    /// Makes the owner respond to batches as release 0.3.0 does.
+    /// Makes the owner respond to batches with 404, as release 0.3.0 does.
     rejects_batches: Arc<AtomicBool>,
 }
 
@@ -71,7 +71,7 @@ impl InstancePair {
 }
 
 #[tokio::test]
-async fn a_crowds_joins_reach_the_owner_in_a_few_batches_and_each_gets_its_own_response() {
+async fn many_joins_are_forwarded_in_a_few_batches_and_each_gets_its_own_response() {
     let pair = InstancePair::new().await;
     pair.owner.open().await;
     let crowd = crowd_joins(600);
@@ -101,7 +101,7 @@ async fn entries_and_holds_are_forwarded_without_the_visitors_secret() {
 }
 
 #[tokio::test]
-async fn a_batch_that_no_instance_signed_is_refused_and_changes_nothing() {
+async fn a_batch_without_a_valid_signature_is_refused_and_changes_nothing() {
     let pair = InstancePair::new().await;
     pair.owner.open().await;
     let (ann, ben) = (visitor('a'), visitor('b'));
@@ -129,7 +129,7 @@ async fn a_batch_that_no_instance_signed_is_refused_and_changes_nothing() {
 }
 
 #[tokio::test]
-async fn an_owner_that_takes_no_batches_gets_the_original_requests() {
+async fn an_owner_that_rejects_batches_gets_the_original_requests() {
     let pair = InstancePair::new().await;
     pair.rejects_batches.store(true, Ordering::SeqCst);
     pair.owner.open().await;
@@ -145,7 +145,7 @@ async fn a_follower_that_knows_the_number_signs_the_same_receipt_without_the_own
     pair.owner.open().await;
     pair.owner.send(&join(&visitor('a'))).await.expect(201);
     let from_owner = receipts::fetch_verified_receipt(&pair.owner, 'a').await;
-    // Until it has followed the join, it forwards.
+    // The other instance forwards the request until it has read the join from the log.
     let signed_alone = async {
         loop {
             let receipt = receipts::fetch_verified_receipt(&pair.other, 'a').await;

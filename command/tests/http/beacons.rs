@@ -1,5 +1,5 @@
-//! Bringing the beacon's round. The rounds are real ones of quicknet's, so
-//! the openings are long open: their lobbies were empty.
+//! Tests of submitting a beacon round. They use real past quicknet rounds, so the openings' start times are
+//! long past and their lobbies are empty.
 
 use serde_json::{Value, json};
 
@@ -13,7 +13,7 @@ const NEXT_SIGNATURE: &str =
     "b33bf3667cbd5a82de3a24b4e0e9fe5513cc1a0e840368c6e31f5fcfa79bea03f73896b25883abf2853d10337fb8fa41";
 const RANDOMNESS: &str = "fe290beca10872ef2fb164d2aa4442de4566183ec51c56ff3cd603d930e54fdd";
 
-/// An opening whose draw takes round 1,000, a minute after it opened.
+/// Builds an opening whose draw uses round 1,000, published a minute after the opening time.
 fn opening_with_beacon() -> Value {
     let mut body = opening(-1);
     body["opens_at"] = json!("2023-08-23T15:58:24Z");
@@ -31,7 +31,7 @@ fn valid_round() -> Value {
 }
 
 #[tokio::test]
-async fn the_named_round_is_taken_and_the_opening_opens() {
+async fn the_scheduled_beacon_round_is_accepted_and_the_opening_opens() {
     let instance = Instance::new().await;
     instance.send(&schedule(&opening_with_beacon())).await.expect(201);
     let before = instance.send(&join(&visitor('a'))).await.expect(201);
@@ -47,7 +47,7 @@ async fn the_named_round_is_taken_and_the_opening_opens() {
 }
 
 #[tokio::test]
-async fn what_is_not_the_named_round_is_refused_with_the_field() {
+async fn a_wrong_round_or_signature_is_refused_naming_the_field() {
     let instance = Instance::new().await;
     instance.send(&schedule(&opening_with_beacon())).await.expect(201);
     instance.send(&join(&visitor('a'))).await.expect(201);
@@ -72,7 +72,7 @@ async fn what_is_not_the_named_round_is_refused_with_the_field() {
 }
 
 #[tokio::test]
-async fn a_round_is_not_taken_before_the_lobby_is_closed_or_when_none_was_named() {
+async fn a_round_is_refused_unless_the_opening_is_waiting_for_it() {
     let instance = Instance::new().await;
     instance.open_lobby().await;
     instance.send_refused(submit_round(&valid_round())).await.problem(409, "no-beacon");
@@ -86,7 +86,7 @@ async fn a_round_is_not_taken_before_the_lobby_is_closed_or_when_none_was_named(
     instance.send_refused(nowhere).await.problem(404, "unknown-opening");
 }
 
-/// The first round that comes out at least so many seconds from now.
+/// Returns the first quicknet round published at least `seconds` from now, and its time.
 fn first_round_after(seconds: i64) -> (i64, String) {
     let then = usher_events::time::Timestamp::now().0 / 1_000 + seconds;
     let round = (then - 1_692_803_367).div_euclid(3) + 2;
@@ -95,7 +95,7 @@ fn first_round_after(seconds: i64) -> (i64, String) {
 }
 
 #[tokio::test]
-async fn only_quicknets_rounds_at_their_own_times_can_be_named() {
+async fn scheduling_accepts_only_quicknet_rounds_with_their_correct_time() {
     let instance = Instance::new().await;
     let refused = async |field: &str, beacon: Value| {
         let mut body = opening(30);

@@ -1,4 +1,4 @@
-//! Settling payments and cancelling bookings.
+//! Tests of settling payments and cancelling bookings.
 
 use axum::http::Method;
 use serde_json::json;
@@ -10,7 +10,7 @@ use crate::http::instance::Instance;
 use crate::http::requests::{MERCHANT, OPERATOR, TestRequest, post, put, test_id};
 
 #[tokio::test]
-async fn a_paid_hold_is_booked_once_under_whatever_booking_id() {
+async fn a_paid_hold_is_booked_once_even_if_retried_with_another_booking_id() {
     let instance = Instance::new().await;
     let [a] = instance.open_and_enter(['a']).await;
     instance.send(&hold(1, &a, &["G7", "G8"])).await.expect(201);
@@ -28,7 +28,7 @@ async fn a_paid_hold_is_booked_once_under_whatever_booking_id() {
 }
 
 #[tokio::test]
-async fn a_payment_that_cannot_book_is_due_back_and_that_is_final() {
+async fn a_payment_that_cannot_be_booked_results_in_a_final_refund_due() {
     let instance = Instance::new().await;
     let [a, b] = instance.open_and_enter(['a', 'b']).await;
     instance.send(&hold(1, &a, &["G7"])).await.expect(201);
@@ -47,7 +47,7 @@ async fn a_payment_that_cannot_book_is_due_back_and_that_is_final() {
 }
 
 #[tokio::test]
-async fn a_payment_for_other_seats_than_are_held_by_then_is_due_back() {
+async fn a_payment_for_seats_that_differ_from_the_hold_must_be_refunded() {
     let instance = Instance::new().await;
     let [a] = instance.open_and_enter(['a']).await;
     instance.send(&hold(1, &a, &["G6", "G7"])).await.expect(201);
@@ -63,14 +63,14 @@ async fn a_payment_for_other_seats_than_are_held_by_then_is_due_back() {
 }
 
 #[tokio::test]
-async fn a_payment_for_a_hold_that_never_was_is_a_final_404() {
+async fn a_payment_for_an_unknown_hold_gets_404() {
     let instance = Instance::new().await;
     instance.open().await;
     instance.send_refused(confirm(2, 1, "p-1")).await.problem(404, "unknown-hold");
 }
 
 #[tokio::test]
-async fn visitors_confirm_only_where_nothing_is_paid_and_only_their_own() {
+async fn visitors_confirm_only_their_own_holds_and_only_if_no_payment_is_required() {
     let instance = Instance::new().await;
     let [a] = instance.open_and_enter(['a']).await;
     instance.send(&hold(1, &a, &["G7"])).await.expect(201);
@@ -125,14 +125,14 @@ async fn one_seat_of_a_booking_is_cancelled_and_the_booking_keeps_its_reference(
 }
 
 #[tokio::test]
-async fn a_booking_that_never_was_cannot_be_cancelled() {
+async fn cancelling_an_unknown_booking_gets_404() {
     let instance = Instance::new().await;
     instance.open().await;
     instance.send_refused(cancel(2)).await.problem(404, "unknown-booking");
 }
 
 #[tokio::test]
-async fn a_bookings_id_names_one_booking() {
+async fn a_booking_id_cannot_be_reused() {
     let instance = Instance::new().await;
     let [a, b] = instance.open_and_enter(['a', 'b']).await;
     instance.send(&hold(1, &a, &["G7"])).await.expect(201);
@@ -143,7 +143,7 @@ async fn a_bookings_id_names_one_booking() {
 }
 
 #[tokio::test]
-async fn what_is_shown_at_the_door_is_for_who_booked_and_not_for_cancelled_seats() {
+async fn door_codes_are_refused_for_other_visitors_and_cancelled_bookings() {
     let instance = Instance::new().await;
     let [a, b] = instance.open_and_enter(['a', 'b']).await;
     instance.send(&hold(1, &a, &["G7"])).await.expect(201);
@@ -163,7 +163,7 @@ async fn what_is_shown_at_the_door_is_for_who_booked_and_not_for_cancelled_seats
 }
 
 #[tokio::test]
-async fn whoever_has_the_code_finds_the_ticket_on_any_device_and_nobody_finds_another() {
+async fn a_door_code_looks_up_its_booking_without_credentials_and_invalid_codes_get_404() {
     let instance = Instance::new().await;
     let [a] = instance.open_and_enter(['a']).await;
     instance.send(&hold(1, &a, &["G7", "G8"])).await.expect(201);

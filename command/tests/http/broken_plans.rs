@@ -1,5 +1,5 @@
-//! Plans as pretix's editor writes them load as they are; hundreds that were
-//! broken on purpose are each refused with the path of what is wrong.
+//! Tests that plans from pretix's editor load unmodified, and that deliberately broken plans are refused with
+//! the path of the error.
 
 use rand::rngs::StdRng;
 use rand::seq::IndexedRandom;
@@ -13,7 +13,7 @@ use crate::http::requests::{OPERATOR, put};
 
 const PLAN_COUNT: usize = 400;
 
-/// A row with all that the editor writes, also what usher has no use for.
+/// Builds a row with every field that pretix's editor writes, including those that usher ignores.
 fn row(zone: &str, number: u32) -> Value {
     let seat = |seat: u32| {
         json!({
@@ -40,7 +40,7 @@ fn area(shape: &str) -> Value {
     })
 }
 
-/// As the editor writes it.
+/// Builds a seating plan as pretix's editor writes it.
 fn editor_plan() -> Value {
     let zone = |zone: &str, y: u32| {
         json!({
@@ -65,7 +65,7 @@ fn valid_plan() -> Value {
     }})
 }
 
-/// A plan with one thing wrong, and where the fault is to be found.
+/// Returns a plan with one random error, and the path of that error.
 fn randomly_broken_plan(random: &mut StdRng) -> (Value, String) {
     let mut plan = valid_plan();
     let (z, r, s) = (random.random_range(0..2), random.random_range(0..2), random.random_range(1..6));
@@ -107,21 +107,21 @@ fn randomly_broken_plan(random: &mut StdRng) -> (Value, String) {
     (plan, path)
 }
 
-/// What stands at a path like `zones[0].name`.
+/// Returns the JSON value at a path like `zones[0].name`.
 fn value_at_path<'a>(plan: &'a mut Value, path: &str) -> &'a mut Value {
     let pointer = path.replace('[', "/").replace(']', "").replace('.', "/");
     plan.pointer_mut(&format!("/{pointer}")).unwrap_or_else(|| panic!("there is no {path}"))
 }
 
 #[test]
-fn a_plan_as_pretixs_editor_writes_it_loads_as_it_is() {
+fn a_plan_from_the_pretix_editor_loads_unmodified() {
     let plan = Plan::read(&editor_plan().to_string()).unwrap();
     assert_eq!(plan.seating.seats().count(), 24);
     assert_eq!(Plan::read(&valid_plan().to_string()).unwrap().seating, plan.seating);
 }
 
 #[test]
-fn hundreds_of_broken_plans_are_each_told_with_the_path() {
+fn each_broken_plan_reports_the_path_of_its_error() {
     let mut random = StdRng::seed_from_u64(1);
     for i in 0..PLAN_COUNT {
         let (plan, path) = randomly_broken_plan(&mut random);
@@ -132,7 +132,7 @@ fn hundreds_of_broken_plans_are_each_told_with_the_path() {
 }
 
 #[test]
-fn a_plan_of_which_anything_was_taken_away_is_read_or_refused_and_never_a_panic() {
+fn a_plan_with_random_bytes_removed_never_causes_a_panic() {
     let text = valid_plan().to_string();
     let mut random = StdRng::seed_from_u64(2);
     for _ in 0..PLAN_COUNT {
@@ -147,7 +147,7 @@ fn a_plan_of_which_anything_was_taken_away_is_read_or_refused_and_never_a_panic(
 }
 
 #[tokio::test]
-async fn over_http_each_is_refused_by_its_field_and_nothing_is_appended() {
+async fn broken_plans_are_refused_over_http_naming_the_field_and_append_nothing() {
     let instance = Instance::new().await;
     instance.open().await;
     let mut random = StdRng::seed_from_u64(3);

@@ -1,4 +1,4 @@
-//! Joining with entry claims: one person, one place.
+//! Tests of joining with entry claims, which give each person one place.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -18,7 +18,7 @@ use crate::http::fixtures::{
 use crate::http::instance::Instance;
 use crate::http::requests::{OPERATOR, TestRequest, Visitor, patch, put, test_id, visitor};
 
-/// PKCS #8 of an Ed25519 seed, up to the seed.
+/// The bytes that precede an Ed25519 seed in PKCS #8.
 const PKCS8_PREFIX: [u8; 16] =
     [0x30, 0x2e, 0x02, 0x01, 0x00, 0x30, 0x05, 0x06, 0x03, 0x2b, 0x65, 0x70, 0x04, 0x22, 0x04, 0x20];
 
@@ -26,7 +26,7 @@ fn shop_key() -> EncodingKey {
     EncodingKey::from_ed_der(&[&PKCS8_PREFIX[..], &[1; 32]].concat())
 }
 
-/// An instance that takes the shop's claims, with its store of subject keys.
+/// An instance that accepts claims from the issuer `shop`, with its subject key store.
 struct ClaimsFixture {
     instance: Instance,
     store: Arc<dyn SubjectKeyStore>,
@@ -52,7 +52,7 @@ impl ClaimsFixture {
         Self { instance: Instance::with_claims(claims, set).await, store, _dir: dir }
     }
 
-    /// The concert is open, for claims.
+    /// Creates the fixture with an open opening that requires claims.
     async fn open() -> Self {
         let shop = Self::new().await;
         shop.instance.open_with(requiring_claims(opening(-1))).await;
@@ -87,7 +87,7 @@ fn join_as(letter: char, person: &str) -> TestRequest {
 }
 
 #[tokio::test]
-async fn each_person_has_one_place_and_it_goes_where_they_go() {
+async fn a_persons_place_moves_to_their_newest_ticket() {
     let shop = ClaimsFixture::open().await;
     let instance = &shop.instance;
     let kim = instance.send(&join_as('a', "kim")).await.expect(201);
@@ -95,7 +95,7 @@ async fn each_person_has_one_place_and_it_goes_where_they_go() {
     assert_eq!(instance.send(&join_as('b', "lee")).await.expect(201)["number"], 2);
     let moved = instance.send(&join_as('c', "kim")).await.expect(201);
     assert_eq!((&moved["ticket"], &moved["number"]), (&json!(visitor('c').ticket), &json!(1)));
-    // A reload need not have the claim any more.
+    // Joining again, as after a page reload, does not need the claim.
     assert_eq!(instance.send(&join(&visitor('c'))).await.expect(200)["number"], 1);
     assert_eq!(instance.send(&join(&visitor('a'))).await.expect(200)["state"], "left");
     instance.send_refused(enter(&visitor('a'))).await.problem(410, "gone");
@@ -104,7 +104,7 @@ async fn each_person_has_one_place_and_it_goes_where_they_go() {
 }
 
 #[tokio::test]
-async fn where_claims_are_asked_for_nobody_joins_without() {
+async fn joining_without_a_claim_is_refused_if_claims_are_required() {
     let shop = ClaimsFixture::open().await;
     shop.instance.send_refused(join(&visitor('a'))).await.problem(403, "claim-needed");
     shop.instance
@@ -114,7 +114,7 @@ async fn where_claims_are_asked_for_nobody_joins_without() {
 }
 
 #[tokio::test]
-async fn a_claim_that_is_not_taken_says_why_and_is_not_repeated() {
+async fn a_rejected_claim_gets_a_reason_and_is_not_echoed() {
     let shop = ClaimsFixture::open().await;
     let good = json!({"iss": "shop", "aud": "concert", "sub": "kim", "exp": in_seconds(60)});
     let with = |name: &str, value: Value| {
@@ -148,7 +148,7 @@ async fn a_claim_that_is_not_taken_says_why_and_is_not_repeated() {
 }
 
 #[tokio::test]
-async fn who_is_inside_or_was_served_does_not_join_again_and_who_left_may() {
+async fn a_person_cannot_rejoin_while_inside_or_after_booking_but_can_after_leaving() {
     let shop = ClaimsFixture::open().await;
     let instance = &shop.instance;
     for (n, letter, person) in [(1, 'a', "kim"), (2, 'b', "lee")] {
@@ -166,7 +166,7 @@ async fn who_is_inside_or_was_served_does_not_join_again_and_who_left_may() {
 }
 
 #[tokio::test]
-async fn an_opening_for_anyone_checks_a_claim_and_keeps_nothing_of_it() {
+async fn an_optional_claim_is_verified_but_not_stored() {
     let shop = ClaimsFixture::new().await;
     shop.instance.open().await;
     shop.instance.send(&join_as('a', "kim")).await.expect(201);
@@ -177,7 +177,7 @@ async fn an_opening_for_anyone_checks_a_claim_and_keeps_nothing_of_it() {
 }
 
 #[tokio::test]
-async fn no_key_is_made_for_an_opening_that_does_not_exist_or_is_closed() {
+async fn no_subject_key_is_created_for_an_unknown_or_closed_opening() {
     let shop = ClaimsFixture::new().await;
     shop.instance.send_refused(join_as('a', "kim")).await.problem(404, "unknown-opening");
     shop.instance.open_with(requiring_claims(opening(-1))).await;
@@ -188,7 +188,7 @@ async fn no_key_is_made_for_an_opening_that_does_not_exist_or_is_closed() {
 }
 
 #[tokio::test]
-async fn a_key_that_was_destroyed_is_not_made_again() {
+async fn a_destroyed_subject_key_is_not_recreated() {
     let shop = ClaimsFixture::new().await;
     let concert = OpeningId::new("concert").unwrap();
     shop.store.key(&concert).await.unwrap();
@@ -199,7 +199,7 @@ async fn a_key_that_was_destroyed_is_not_made_again() {
 }
 
 #[tokio::test]
-async fn keys_are_destroyed_some_days_after_the_last_showing_and_not_before() {
+async fn subject_keys_are_destroyed_only_after_the_retention_period() {
     let shop = ClaimsFixture::open().await;
     shop.instance.send(&join_as('a', "kim")).await.expect(201);
     let concert = OpeningId::new("concert").unwrap();
@@ -213,7 +213,7 @@ async fn keys_are_destroyed_some_days_after_the_last_showing_and_not_before() {
 }
 
 #[tokio::test]
-async fn claims_are_asked_for_only_where_some_are_taken() {
+async fn a_policy_cannot_require_claims_without_a_configured_issuer() {
     let instance = Instance::new().await;
     let refused =
         instance.send_refused(schedule(&requiring_claims(opening(3_600)))).await.problem(422, "invalid");
@@ -229,7 +229,7 @@ async fn claims_are_asked_for_only_where_some_are_taken() {
 }
 
 #[tokio::test]
-async fn who_may_join_changes_while_the_opening_is_open() {
+async fn the_claim_requirement_can_change_while_the_opening_is_open() {
     let shop = ClaimsFixture::new().await;
     shop.instance.open().await;
     shop.instance.send(&join(&visitor('a'))).await.expect(201);
@@ -247,7 +247,7 @@ async fn who_may_join_changes_while_the_opening_is_open() {
 }
 
 #[tokio::test]
-async fn a_place_that_moved_cannot_be_left_or_used_with_the_old_secret() {
+async fn a_transferred_place_cannot_be_left_or_used_with_the_old_secret() {
     let shop = ClaimsFixture::open().await;
     let (a, c): (Visitor, Visitor) = (visitor('a'), visitor('c'));
     shop.instance.send(&join_as('a', "kim")).await.expect(201);
@@ -260,14 +260,14 @@ async fn a_place_that_moved_cannot_be_left_or_used_with_the_old_secret() {
 }
 
 #[tokio::test]
-async fn who_joins_with_anothers_ticket_does_not_show_that_the_other_is_there() {
+async fn joining_with_another_visitors_ticket_does_not_count_as_their_heartbeat() {
     let shop = ClaimsFixture::with_config(|config| config.presence_second = Duration::from_millis(10)).await;
     let mut body = requiring_claims(opening(-1));
     body["policy"]["away_after_s"] = json!(10);
     shop.instance.open_with(body).await;
     shop.instance.send(&join_as('a', "kim")).await.expect(201);
     shop.instance.wait_for_event().await;
-    // Tickets are public, and lee has a claim of their own.
+    // Tickets are public, so Lee can send Kim's ticket with a valid claim of their own.
     for _ in 0..10 {
         shop.instance.send(&join_as('a', "lee")).await;
         tokio::time::sleep(Duration::from_millis(10)).await;

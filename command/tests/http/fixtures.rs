@@ -1,4 +1,4 @@
-//! What tests begin with: an opening, visitors in line and inside, a hold.
+//! Fixtures and request builders for the HTTP tests: an opening, visitors and holds.
 
 use serde_json::{Value, json};
 use usher_events::time::Timestamp;
@@ -8,12 +8,12 @@ use crate::http::requests::{MERCHANT, OPERATOR, TestRequest, Visitor, delete, pa
 
 pub(crate) const CONCERT: &str = "/v1/openings/concert";
 
-/// A time `seconds` from now, as HTTP has it.
+/// Returns the RFC 3339 time `seconds` from now.
 pub(crate) fn from_now(seconds: i64) -> String {
     Timestamp(Timestamp::now().0 + seconds * 1_000).to_rfc3339()
 }
 
-/// A hall of one row, G1 to G8; G1 is not sold.
+/// Builds a seating plan with one row, G1 to G8.
 pub(crate) fn seating() -> Value {
     let seat = |n: u32| {
         json!({"seat_guid": format!("G{n}"), "seat_number": n.to_string(), "category": "Prime",
@@ -29,7 +29,7 @@ pub(crate) fn seating() -> Value {
     })
 }
 
-/// The body of an opening that opens `opens_in_s` from now.
+/// Builds the body of an opening that opens `opens_in_s` seconds from now, with seat G1 blocked.
 pub(crate) fn opening(opens_in_s: i64) -> Value {
     json!({
         "title": "Northern Lights",
@@ -52,7 +52,7 @@ pub(crate) fn join(visitor: &Visitor) -> TestRequest {
     put(format!("{CONCERT}/tickets/{}", visitor.ticket))
 }
 
-/// The joins of `count` different visitors.
+/// Builds join requests for `count` different visitors.
 pub(crate) fn crowd_joins(count: u32) -> Vec<TestRequest> {
     (1..=count).map(|n| put(format!("{CONCERT}/tickets/{n:064x}"))).collect()
 }
@@ -119,12 +119,12 @@ pub(crate) fn cancel_seat(n: u128, seat: &str) -> TestRequest {
 }
 
 impl Instance {
-    /// The lobby of the concert is open.
+    /// Schedules the test opening so that its lobby is open.
     pub(crate) async fn open_lobby(&self) {
         self.send(&schedule(&opening(3_600))).await.expect(201);
     }
 
-    /// The concert is open, and admits by hand only.
+    /// Opens the test opening and pauses it, so that visitors are admitted only manually.
     pub(crate) async fn open(&self) {
         self.open_with(opening(-1)).await;
     }
@@ -134,7 +134,7 @@ impl Instance {
         self.send(&post(format!("{CONCERT}/pause")).bearer(OPERATOR).idempotency_key(900)).await.expect(200);
     }
 
-    /// The concert is open, and these are inside the seat window.
+    /// Opens the test opening and brings the given visitors into the seat window.
     pub(crate) async fn open_and_enter<const N: usize>(&self, letters: [char; N]) -> [Visitor; N] {
         self.open().await;
         self.join_and_enter(letters).await

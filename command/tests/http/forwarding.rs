@@ -1,4 +1,4 @@
-//! Any instance takes any command; the owner decides it.
+//! Tests that any instance accepts any command and forwards it to the owner.
 
 use std::ops::Deref;
 use std::sync::Arc;
@@ -26,10 +26,10 @@ use crate::http::requests::{OPERATOR, TestRequest, post, visitor};
 pub(crate) const TIMEOUT: Duration = Duration::from_secs(10);
 /// A forwarder timeout that outlasts any test.
 const LONG_TIMEOUT: Duration = Duration::from_secs(3_600);
-/// When a test gives up on an answer.
+/// How long a test waits for a response before it fails.
 const TEST_TIMEOUT: Duration = Duration::from_secs(120);
 
-/// An instance that answers on the loopback.
+/// An instance that listens on a loopback port.
 pub(crate) struct ListeningInstance {
     instance: Instance,
     _stop: oneshot::Sender<()>,
@@ -51,7 +51,7 @@ pub(crate) fn refusing_address() -> (TcpSocket, String) {
     (socket, address)
 }
 
-/// Instance `node` of those that share `log`, answering on the loopback.
+/// Starts instance number `node` on the shared `log`, listening on a loopback port.
 pub(crate) async fn serve(log: &SimulatedLog, node: usize) -> ListeningInstance {
     let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
     let address = format!("http://{}", listener.local_addr().unwrap());
@@ -62,7 +62,7 @@ pub(crate) async fn serve(log: &SimulatedLog, node: usize) -> ListeningInstance 
     ListeningInstance { instance, _stop: stop }
 }
 
-/// Instance `node`, which says that it answers at `address`.
+/// Creates instance number `node`, which advertises `address` in its takeovers.
 pub(crate) fn instance_at(log: &SimulatedLog, node: usize, address: &str, timeout: Duration) -> Instance {
     Instance::on_log(
         Arc::new(log.node(node)),
@@ -72,14 +72,14 @@ pub(crate) fn instance_at(log: &SimulatedLog, node: usize, address: &str, timeou
 }
 
 impl Instance {
-    /// Waits until this instance knows that another one owns the concert.
+    /// Waits until this instance knows that another one owns the test opening.
     pub(crate) async fn wait_for_other_owner(&self) {
         let (writers, concert) = (self.writers(), OpeningId::new("concert").unwrap());
         WAIT.until("the other owner", async || matches!(writers.owner(&concert), Owner::Other(_))).await;
     }
 }
 
-/// One that owns everything, and one that owns nothing.
+/// Starts one instance that owns all partitions and one that owns none.
 pub(crate) async fn owner_and_other() -> (ListeningInstance, ListeningInstance) {
     let log = SimulatedLog::new(PARTITIONS);
     let owner = serve(&log, 0).await;
@@ -101,7 +101,7 @@ async fn every_command_may_be_sent_to_an_instance_that_owns_nothing() {
 }
 
 #[tokio::test]
-async fn the_owners_answer_passes_through_unchanged() {
+async fn the_owners_response_is_forwarded_unchanged() {
     let (owner, other) = owner_and_other().await;
     other.open().await;
     other.send(&join(&visitor('a'))).await.expect(201);
@@ -116,7 +116,7 @@ async fn the_owners_answer_passes_through_unchanged() {
     for call in calls {
         let call = call.header("x-request-id", "one-and-the-same");
         let (mut direct, mut forwarded) = (owner.send(&call).await, other.send(&call).await);
-        // When to come again is drawn anew for each.
+        // Ignore the retry delay, which is randomised for each response.
         for response in [&mut direct, &mut forwarded] {
             response.headers.remove("retry-after").is_some().then(|| response.body["retry_after_s"].take());
             response.headers.remove("content-length");
@@ -137,7 +137,7 @@ async fn a_pass_is_signed_by_the_owner_and_holds_seats_through_any_instance() {
 }
 
 #[tokio::test]
-async fn a_command_keeps_its_id_whichever_way_it_comes() {
+async fn a_command_is_deduplicated_whether_sent_directly_or_forwarded() {
     let (owner, other) = owner_and_other().await;
     other.open().await;
     let resume = post(format!("{CONCERT}/resume")).bearer(OPERATOR).idempotency_key(1);
@@ -151,7 +151,7 @@ async fn a_command_keeps_its_id_whichever_way_it_comes() {
 }
 
 #[tokio::test]
-async fn a_command_is_passed_on_at_most_once() {
+async fn a_command_is_forwarded_at_most_once() {
     let (_owner, other) = owner_and_other().await;
     other.open().await;
     let response = other.send_refused(join(&visitor('a')).header("usher-hop", "1")).await;
@@ -160,14 +160,14 @@ async fn a_command_is_passed_on_at_most_once() {
 }
 
 #[tokio::test]
-async fn a_takeover_with_a_wrong_address_sends_nobody_in_circles() {
+async fn a_takeover_with_a_wrong_address_causes_no_forwarding_loop() {
     let log = SimulatedLog::new(PARTITIONS);
     let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
     let address = format!("http://{}", listener.local_addr().unwrap());
     let other = instance_at(&log, 1, &address, TIMEOUT);
     let served = usher_http::server::serve(listener, other.router.clone(), std::future::pending());
     tokio::spawn(served);
-    // The owner says that it answers where the other one does.
+    // The owner advertises the other instance's address.
     let owner = instance_at(&log, 0, &address, TIMEOUT);
     owner.own_all_partitions().await;
     other.wait_for_other_owner().await;
@@ -175,7 +175,7 @@ async fn a_takeover_with_a_wrong_address_sends_nobody_in_circles() {
 }
 
 #[tokio::test]
-async fn a_command_that_waited_for_a_writer_goes_to_whoever_takes_the_partition_over() {
+async fn a_command_waiting_for_an_owner_is_forwarded_after_a_takeover() {
     let log = SimulatedLog::new(PARTITIONS);
     let owner = serve(&log, 0).await;
     let other = serve(&log, 1).await;
@@ -191,7 +191,7 @@ async fn a_command_that_waited_for_a_writer_goes_to_whoever_takes_the_partition_
 }
 
 #[tokio::test]
-async fn after_a_handover_the_former_owner_passes_on() {
+async fn after_a_handover_the_former_owner_forwards_commands() {
     let (first, second) = owner_and_other().await;
     first.open().await;
     first.send(&join(&visitor('a'))).await.expect(201);
@@ -204,7 +204,7 @@ async fn after_a_handover_the_former_owner_passes_on() {
 }
 
 #[tokio::test]
-async fn an_owner_that_cannot_be_reached_is_503_and_the_caller_may_come_again() {
+async fn an_unreachable_owner_results_in_503_with_retry_after() {
     let log = SimulatedLog::new(PARTITIONS);
     let (_reserved, gone) = refusing_address();
     let owner = instance_at(&log, 0, &gone, TIMEOUT);
@@ -217,7 +217,7 @@ async fn an_owner_that_cannot_be_reached_is_503_and_the_caller_may_come_again() 
 }
 
 #[tokio::test]
-async fn an_address_that_is_none_is_503() {
+async fn an_invalid_owner_address_results_in_503() {
     let log = SimulatedLog::new(PARTITIONS);
     let owner = instance_at(&log, 0, "nowhere at all", TIMEOUT);
     let other = instance_at(&log, 1, "http://127.0.0.1:1", TIMEOUT);
@@ -226,8 +226,8 @@ async fn an_address_that_is_none_is_503() {
     other.send_refused(join(&visitor('a'))).await.problem(503, "owner-unreachable");
 }
 
-/// An owner that takes connections and does nothing good with them: it keeps
-/// them open, or closes them as soon as something has come.
+/// Starts a fake owner that accepts connections but never responds. It keeps them open, or with `closes`
+/// drops them after the first read.
 async fn unresponsive_owner(closes: bool) -> (String, Arc<AtomicUsize>) {
     use tokio::io::AsyncReadExt;
 
@@ -249,8 +249,8 @@ async fn unresponsive_owner(closes: bool) -> (String, Arc<AtomicUsize>) {
     (address, connections)
 }
 
-/// An owner that answers HTTP/2 pings but no request, so that the connection's
-/// keep-alive never ends the wait. Also returns the number of requests.
+/// Starts a fake owner that responds to HTTP/2 pings but to no request, so that keep-alive never ends the
+/// wait. Also returns a request counter.
 async fn hanging_owner() -> (String, Arc<AtomicUsize>) {
     let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
     let address = format!("http://{}", listener.local_addr().unwrap());
@@ -277,7 +277,7 @@ async fn assert_outcome_unknown(address: &str, timeout: Duration) {
 }
 
 #[tokio::test]
-async fn an_owner_that_does_not_answer_leaves_the_outcome_unknown() {
+async fn an_unresponsive_owner_results_in_outcome_unknown() {
     let (address, connections) = unresponsive_owner(false).await;
     assert_outcome_unknown(&address, Duration::from_millis(300)).await;
     WAIT.until("a connection", async || connections.load(Ordering::SeqCst) > 0).await;
@@ -292,7 +292,7 @@ async fn the_forwarder_times_out_on_a_connection_that_stays_healthy() {
 }
 
 #[tokio::test]
-async fn nobody_waits_for_an_owner_that_was_replaced() {
+async fn a_forwarded_request_stops_waiting_once_its_owner_is_replaced() {
     let log = SimulatedLog::new(PARTITIONS);
     let (address, requests) = hanging_owner().await;
     let silent = instance_at(&log, 0, &address, TIMEOUT);
@@ -308,14 +308,13 @@ async fn nobody_waits_for_an_owner_that_was_replaced() {
 }
 
 #[tokio::test]
-async fn an_owner_that_breaks_off_leaves_the_outcome_unknown_and_is_not_asked_again() {
+async fn a_dropped_connection_results_in_outcome_unknown_without_a_retry() {
     let (address, connections) = unresponsive_owner(true).await;
     assert_outcome_unknown(&address, LONG_TIMEOUT).await;
     assert_eq!(connections.load(Ordering::SeqCst), 1, "it is never sent again");
 }
 
-/// An owner that answers nobody who asks for an opening that begins with
-/// `stuck`, and one that owns nothing.
+/// Starts an owner that hangs on requests for openings named `stuck…`, and an instance that owns nothing.
 async fn half_stuck_owner_and_other() -> (Instance, Instance) {
     let log = SimulatedLog::new(PARTITIONS);
     let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
@@ -335,7 +334,7 @@ async fn half_stuck_owner_and_other() -> (Instance, Instance) {
 }
 
 #[tokio::test]
-async fn commands_for_a_partition_that_is_stuck_are_refused_early_and_hold_up_no_others() {
+async fn a_stuck_partition_sheds_excess_commands_and_does_not_block_others() {
     let (_owner, other) = half_stuck_owner_and_other().await;
     other.open().await;
     let partition = |name: &str| other.writers().partition_of(&OpeningId::new(name).unwrap());
@@ -343,7 +342,7 @@ async fn commands_for_a_partition_that_is_stuck_are_refused_early_and_hold_up_no
     let stuck = names.into_iter().find(|name| partition(name) != partition("concert")).unwrap();
     let call = post(format!("/v1/openings/{stuck}/pause")).bearer(OPERATOR).idempotency_key(1);
     let mut in_flight: FuturesUnordered<_> = (0..5_000).map(|_| other.send(&call)).collect();
-    // The first that gets an answer is one too many; the others go on waiting.
+    // The first response is for a command over the limit; the others are still waiting.
     let refused = in_flight.next().await.unwrap();
     assert!(refused.headers.contains_key("retry-after"));
     refused.problem(503, "overloaded");
@@ -352,12 +351,12 @@ async fn commands_for_a_partition_that_is_stuck_are_refused_early_and_hold_up_no
 }
 
 #[tokio::test]
-async fn a_body_over_the_limit_is_refused_before_it_is_passed_on() {
+async fn an_oversized_body_is_refused_before_it_is_forwarded() {
     let (_owner, other) = owner_and_other().await;
     other.open().await;
     let large: TestRequest = join(&visitor('a')).text(&format!("{{}}{}", " ".repeat(64 * 1024)));
     other.send_refused(large).await.problem(413, "too-large");
-    // What an operator sends may be larger.
+    // Operators may send larger bodies.
     let mut body = opening(-1);
     body["title"] = json!("Northern Lights");
     let padded = format!("{body}{}", " ".repeat(64 * 1024));

@@ -47,7 +47,7 @@ fn gate_router(instance: &Instance, api: &Router) -> Router {
     routes
 }
 
-/// What the site's proxy at 10.0.0.1 asks for a visitor at 192.0.2.7.
+/// Sends the gate a request as the site's proxy at 10.0.0.1 would, for a visitor at 192.0.2.7.
 async fn proxy_request(gate: &Router, route: &str, cookie: &str, target: &str) -> Response {
     let request = Request::get(format!("/gate/shop/{route}"))
         .header(COOKIE, cookie)

@@ -38,7 +38,7 @@ async fn no_join_or_heartbeat_fails_on_any_instance_while_a_partition_moves() {
 }
 
 #[tokio::test]
-async fn a_retiring_owner_proves_its_ownership_before_it_calls_a_heartbeats_ticket_unknown() {
+async fn a_retiring_owner_proves_ownership_before_refusing_an_unknown_tickets_heartbeat() {
     let log = usher_log::simulated::SimulatedLog::new(PARTITIONS);
     let records = || (0..PARTITIONS).map(|partition| log.end_of(partition)).sum::<u64>();
     let old = serve(&log, 0).await;

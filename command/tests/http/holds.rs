@@ -1,4 +1,4 @@
-//! Holding seats, extending and releasing.
+//! Tests of creating, extending and releasing holds.
 
 use serde_json::{Value, json};
 use usher_testing::Wait;
@@ -8,7 +8,7 @@ use crate::http::instance::Instance;
 use crate::http::requests::{OPERATOR, OTHER_OPERATOR, put, test_id};
 
 #[tokio::test]
-async fn seats_are_held_once_and_the_same_again_answers_as_it_is_now() {
+async fn a_repeated_hold_request_returns_the_current_hold_without_a_new_event() {
     let instance = Instance::new().await;
     let [a] = instance.open_and_enter(['a']).await;
     let held = instance.send(&hold(1, &a, &["G7", "G8"])).await.expect(201);
@@ -24,7 +24,7 @@ async fn seats_are_held_once_and_the_same_again_answers_as_it_is_now() {
 }
 
 #[tokio::test]
-async fn a_hold_of_taken_seats_names_each_and_why_and_takes_none() {
+async fn a_hold_of_taken_seats_lists_each_with_a_reason_and_holds_none() {
     let instance = Instance::new().await;
     let [a, b] = instance.open_and_enter(['a', 'b']).await;
     instance.send(&hold(1, &a, &["G7"])).await.expect(201);
@@ -42,7 +42,7 @@ async fn a_hold_of_taken_seats_names_each_and_why_and_takes_none() {
 }
 
 #[tokio::test]
-async fn an_operator_holds_and_books_for_the_house_what_no_visitor_may() {
+async fn only_an_operator_can_hold_and_book_house_seats() {
     let instance = Instance::new().await;
     let mut kept = opening(-1);
     kept["details"]["hall-1"]["kinds"]["G2"] = json!("house");
@@ -67,7 +67,7 @@ async fn an_operator_holds_and_books_for_the_house_what_no_visitor_may() {
 }
 
 #[tokio::test]
-async fn a_seat_that_is_sold_later_is_blocked_until_then() {
+async fn a_seat_with_a_later_release_time_is_blocked_until_then() {
     let instance = Instance::new().await;
     let mut later = opening(-1);
     later["details"]["hall-1"]["opens_at"] = json!({"G2": from_now(3), "G3": from_now(3_600)});
@@ -79,7 +79,7 @@ async fn a_seat_that_is_sold_later_is_blocked_until_then() {
 }
 
 #[tokio::test]
-async fn no_visitor_has_more_seats_than_the_policy_lets_them() {
+async fn a_hold_beyond_the_per_visitor_seat_limit_is_refused() {
     let instance = Instance::new().await;
     let [a] = instance.open_and_enter(['a']).await;
     instance.send(&hold(1, &a, &["G2", "G3", "G4"])).await.expect(201);
@@ -91,7 +91,7 @@ async fn no_visitor_has_more_seats_than_the_policy_lets_them() {
 }
 
 #[tokio::test]
-async fn a_hold_is_extended_once_per_extension_and_as_often_as_the_policy_lets_it() {
+async fn hold_extensions_are_idempotent_and_limited_by_the_policy() {
     let instance = Instance::new().await;
     let [a] = instance.open_and_enter(['a']).await;
     let held = instance.send(&hold(1, &a, &["G7"])).await.expect(201);
@@ -106,7 +106,7 @@ async fn a_hold_is_extended_once_per_extension_and_as_often_as_the_policy_lets_i
 }
 
 #[tokio::test]
-async fn a_hold_that_was_released_is_over_and_its_seats_are_free() {
+async fn a_released_hold_frees_its_seats_and_cannot_be_extended() {
     let instance = Instance::new().await;
     let [a, b] = instance.open_and_enter(['a', 'b']).await;
     instance.send(&hold(1, &a, &["G7"])).await.expect(201);
@@ -117,7 +117,7 @@ async fn a_hold_that_was_released_is_over_and_its_seats_are_free() {
 }
 
 #[tokio::test]
-async fn a_hold_is_nobody_elses_to_see_and_its_id_nobody_elses_to_use() {
+async fn another_visitor_cannot_access_a_hold_or_reuse_its_id() {
     let instance = Instance::new().await;
     let [a, b] = instance.open_and_enter(['a', 'b']).await;
     instance.send(&hold(1, &a, &["G7"])).await.expect(201);
@@ -129,7 +129,7 @@ async fn a_hold_is_nobody_elses_to_see_and_its_id_nobody_elses_to_use() {
 }
 
 #[tokio::test]
-async fn an_id_that_was_refused_may_be_used_again() {
+async fn the_id_of_a_refused_hold_can_be_used_again() {
     let instance = Instance::new().await;
     let [a, b] = instance.open_and_enter(['a', 'b']).await;
     instance.send(&hold(1, &a, &["G7"])).await.expect(201);
@@ -156,7 +156,7 @@ async fn a_closed_opening_lets_live_holds_finish_and_takes_no_new_ones() {
 }
 
 #[tokio::test]
-async fn the_best_seats_are_chosen_for_who_asks_for_some() {
+async fn a_best_seats_request_holds_the_best_free_seats() {
     let instance = Instance::new().await;
     let [a, b] = instance.open_and_enter(['a', 'b']).await;
     let held = instance.send(&hold_best(1, &a, json!({"count": 2}))).await.expect(201);
@@ -170,7 +170,7 @@ async fn the_best_seats_are_chosen_for_who_asks_for_some() {
 }
 
 #[tokio::test]
-async fn a_rule_about_seats_is_named_with_what_it_is_about_and_what_to_take_instead() {
+async fn a_seat_rule_refusal_names_the_rule_the_seats_and_an_alternative() {
     let instance = Instance::new().await;
     let mut body = opening(-1);
     body["policy"]["no_single_seat"] = json!(true);
@@ -189,7 +189,7 @@ async fn a_rule_about_seats_is_named_with_what_it_is_about_and_what_to_take_inst
 }
 
 #[tokio::test]
-async fn a_holds_seats_are_swapped_in_one_step_or_kept() {
+async fn a_swap_replaces_all_seats_atomically_or_leaves_the_hold_unchanged() {
     let instance = Instance::new().await;
     let [a, b] = instance.open_and_enter(['a', 'b']).await;
     let held = instance.send(&hold(1, &a, &["G2", "G3"])).await.expect(201);

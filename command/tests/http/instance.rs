@@ -1,4 +1,4 @@
-//! One instance: routes, writers and a log.
+//! A test instance of the command role: routes, writers and a log.
 
 use std::path::Path;
 use std::sync::Arc;
@@ -30,7 +30,7 @@ use crate::http::requests::{MERCHANT, OPERATOR, OTHER_OPERATOR, TestRequest, Tes
 
 pub(crate) const PARTITIONS: u32 = 4;
 
-/// Routes, writers and a log; all end when it is dropped.
+/// A test instance with routes, writers and a log. Dropping it stops the writers.
 pub(crate) struct Instance {
     pub(crate) router: Router,
     pub(crate) spec: ApiSpec,
@@ -40,22 +40,22 @@ pub(crate) struct Instance {
 }
 
 impl Instance {
-    /// One that owns every partition of an embedded log of its own.
+    /// Starts an instance that owns every partition of its own embedded log.
     pub(crate) async fn new() -> Self {
         Self::with_config(|_| {}).await
     }
 
-    /// The same with other settings of the writer.
+    /// Starts an instance with adjusted writer settings.
     pub(crate) async fn with_config(configure: impl FnOnce(&mut WriterConfig)) -> Self {
         Self::with_claims_and_limits(Claims::none(), JoinRateLimits::unlimited(), configure).await
     }
 
-    /// The same, taking entry claims.
+    /// Starts an instance that accepts entry claims.
     pub(crate) async fn with_claims(claims: Claims, configure: impl FnOnce(&mut WriterConfig)) -> Self {
         Self::with_claims_and_limits(claims, JoinRateLimits::unlimited(), configure).await
     }
 
-    /// One that takes so many joins.
+    /// Starts an instance with the given join rate limits.
     pub(crate) async fn with_limits(limits: impl Into<Arc<JoinRateLimits>>) -> Self {
         Self::with_claims_and_limits(Claims::none(), limits, |_| {}).await
     }
@@ -75,12 +75,12 @@ impl Instance {
         instance
     }
 
-    /// One over `log`, which owns nothing yet.
+    /// Starts an instance on `log` that owns no partition yet.
     pub(crate) fn on_log(log: Arc<dyn Log>, config: WriterConfig, forwarder: Option<Forwarder>) -> Self {
         Self::on_log_with_limits(log, config, forwarder, JoinRateLimits::unlimited())
     }
 
-    /// The same, taking so many joins.
+    /// Starts an instance on `log` with join rate limits. It owns no partition yet.
     pub(crate) fn on_log_with_limits(
         log: Arc<dyn Log>,
         config: WriterConfig,
@@ -130,24 +130,24 @@ impl Instance {
         self.writers.as_ref().unwrap()
     }
 
-    /// Owns every partition from now on.
+    /// Takes over every partition and waits until it owns them.
     pub(crate) async fn own_all_partitions(&self) {
         self.threads().set_wanted_partitions(&(0..PARTITIONS).collect::<Vec<_>>());
         let writers = self.writers();
         WAIT.until("ownership", async || writers.owned_count() == PARTITIONS as usize).await;
     }
 
-    /// The consumer group assigns it these partitions.
+    /// Simulates the consumer group assigning `partitions` to this instance.
     pub(crate) fn assign(&self, partitions: &[u32]) {
         self.threads().assign(partitions);
     }
 
-    /// Owns nothing any more.
+    /// Gives up all partitions.
     pub(crate) fn release_partitions(&self) {
         self.threads().set_wanted_partitions(&[]);
     }
 
-    /// Sends a request, and compares the answer with the description.
+    /// Sends a request and validates the response against the OpenAPI document.
     pub(crate) async fn send(&self, call: &TestRequest) -> TestResponse {
         let response = self.router.clone().oneshot(call.request()).await.unwrap();
         let test_response = read_response(response).await;
@@ -155,8 +155,8 @@ impl Instance {
         test_response
     }
 
-    /// How many events all openings have. Signs of life do not count: a writer
-    /// that has sent nothing of late refuses nobody without one.
+    /// Counts the events of all openings. Writer heartbeats are excluded, because an idle writer appends one
+    /// before it refuses a command.
     pub(crate) async fn event_count(&self) -> u64 {
         let mut events = 0;
         for partition in 0..PARTITIONS {
@@ -171,7 +171,7 @@ impl Instance {
         events
     }
 
-    /// Sends a request that must change nothing.
+    /// Sends a request and asserts that it fails and appends no event.
     #[track_caller]
     pub(crate) fn send_refused(&self, call: TestRequest) -> impl Future<Output = TestResponse> {
         let from = std::panic::Location::caller();
@@ -193,7 +193,7 @@ impl Drop for Instance {
     }
 }
 
-/// The answer as a whole.
+/// Reads a response, parses its JSON body and checks its content type.
 pub(crate) async fn read_response(response: axum::response::Response) -> TestResponse {
     let (head, body) = response.into_parts();
     let bytes = body.collect().await.unwrap().to_bytes();
@@ -210,14 +210,14 @@ fn embedded_log(directory: &Path) -> Arc<dyn Log> {
     Arc::new(EmbeddedLog::open(&directory.join("log.usher"), PARTITIONS).unwrap())
 }
 
-/// The settings of an instance that answers at `address`.
+/// Returns the writer settings of an instance that advertises `address`.
 pub(crate) fn writer_config(address: &str) -> WriterConfig {
     let key = SecretString::from("a-draw-key-of-at-least-32-characters");
     let draw_keys = Arc::new(DrawKeys::new(vec![("test".to_owned(), key)]).unwrap());
     WriterConfig::new(PARTITIONS, address.to_owned(), draw_keys)
 }
 
-/// The key ring of the deployment called `issuer`, made of `letter`.
+/// Returns the pass keys of the deployment `issuer`, with a seed made of `letter` repeated.
 pub(crate) fn pass_keys(issuer: &str, letter: char) -> PassKeys {
     let seed = SecretString::from(format!("{}A", letter.to_string().repeat(42)));
     PassKeys::new(issuer, vec![("test".to_owned(), seed)]).unwrap()
@@ -234,7 +234,6 @@ fn api_keys() -> Keys {
     .unwrap()
 }
 
-/// The keys of receipts.
 pub(crate) fn receipt_keys() -> ReceiptKeys {
     let seed = SecretString::from(format!("{}A", "r".repeat(42)));
     ReceiptKeys::new("usher", vec![("receipts".to_owned(), seed)]).unwrap()

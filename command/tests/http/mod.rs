@@ -1,7 +1,6 @@
-//! The HTTP of commands over real writers and a real log.
+//! Tests of the command HTTP API, with real writers and a real log.
 //!
-//! Every answer is compared with what the OpenAPI document says of its route,
-//! wherever it is asked for.
+//! Every response is validated against the OpenAPI document of its route.
 
 mod authorization;
 mod bad_input;

@@ -1,4 +1,4 @@
-//! The OpenAPI document, and whether answers are as it says.
+//! Tests of the OpenAPI document, and a check that responses conform to it.
 
 use std::collections::BTreeSet;
 
@@ -7,7 +7,7 @@ use usher_http::openapi::check::{AnsweredRequest, ApiSpec};
 use crate::http::instance::Instance;
 use crate::http::requests::{TestRequest, TestResponse};
 
-/// Panics unless the answer is one that the route announces.
+/// Panics unless the response matches the route's OpenAPI description.
 #[track_caller]
 pub(crate) fn assert_matches_spec(spec: &ApiSpec, call: &TestRequest, actual: &TestResponse) {
     let answered = AnsweredRequest {
@@ -21,7 +21,7 @@ pub(crate) fn assert_matches_spec(spec: &ApiSpec, call: &TestRequest, actual: &T
 }
 
 #[tokio::test]
-async fn every_command_of_the_interface_has_its_route() {
+async fn the_openapi_document_lists_exactly_the_expected_routes() {
     let instance = Instance::new().await;
     let routes = instance.spec.operations();
     let routes: BTreeSet<(&str, &str)> = routes.iter().map(|(path, method, _)| (*path, *method)).collect();
@@ -74,7 +74,7 @@ async fn every_command_of_the_interface_has_its_route() {
 }
 
 #[tokio::test]
-async fn every_route_shows_what_it_answers_and_what_problems_look_like() {
+async fn every_route_documents_its_success_and_problem_schemas() {
     let instance = Instance::new().await;
     for (path, method, spec_entry) in instance.spec.operations() {
         for (status, response) in spec_entry["responses"].as_object().unwrap() {
@@ -92,7 +92,7 @@ async fn every_route_shows_what_it_answers_and_what_problems_look_like() {
 }
 
 #[tokio::test]
-async fn every_body_and_every_answer_has_an_example() {
+async fn every_request_and_response_schema_has_an_example() {
     let instance = Instance::new().await;
     let schemas = instance.spec.document()["components"]["schemas"].as_object().unwrap();
     for (name, schema) in schemas {
@@ -113,7 +113,7 @@ async fn every_body_and_every_answer_has_an_example() {
 /// A generated client sets the token of only one scheme, and sends a collection that is not nullable even if it
 /// was not set.
 #[tokio::test]
-async fn a_generated_client_authenticates_everywhere_and_erases_nothing() {
+async fn there_is_one_security_scheme_and_optional_patch_collections_are_nullable() {
     let instance = Instance::new().await;
     let schemes = instance.spec.document()["components"]["securitySchemes"].as_object().unwrap();
     assert_eq!(schemes.keys().collect::<Vec<_>>(), ["bearer"]);

@@ -1,4 +1,4 @@
-//! Scheduling and managing openings.
+//! Tests of scheduling and managing openings.
 
 use serde_json::json;
 
@@ -7,7 +7,7 @@ use crate::http::instance::Instance;
 use crate::http::requests::{OPERATOR, patch, post, put, test_id, visitor};
 
 #[tokio::test]
-async fn an_opening_is_scheduled_once_and_the_same_again_answers_as_it_is_now() {
+async fn a_repeated_schedule_request_returns_the_current_opening_without_a_new_event() {
     let instance = Instance::new().await;
     let body = opening(3_600);
     let scheduled = instance.send(&schedule(&body)).await.expect(201);
@@ -21,7 +21,7 @@ async fn an_opening_is_scheduled_once_and_the_same_again_answers_as_it_is_now() 
 }
 
 #[tokio::test]
-async fn an_openings_id_is_never_another_openings() {
+async fn an_opening_id_cannot_be_reused_for_a_different_opening() {
     let instance = Instance::new().await;
     instance.open_lobby().await;
     let mut other = opening(3_600);
@@ -30,7 +30,7 @@ async fn an_openings_id_is_never_another_openings() {
 }
 
 #[tokio::test]
-async fn title_and_times_change_until_the_lobby_closes_and_the_title_still_after() {
+async fn the_opening_time_is_fixed_once_the_lobby_closes_but_the_title_is_not() {
     let instance = Instance::new().await;
     instance.open_lobby().await;
     let change = |n, body| patch(CONCERT).bearer(OPERATOR).idempotency_key(n).json(&body);
@@ -47,7 +47,7 @@ async fn title_and_times_change_until_the_lobby_closes_and_the_title_still_after
 }
 
 #[tokio::test]
-async fn a_policy_changes_by_a_merge_patch_over_the_one_in_force() {
+async fn a_merge_patch_updates_the_current_policy() {
     let instance = Instance::new().await;
     instance.open_lobby().await;
     let change = |n, body| patch(format!("{CONCERT}/policy")).bearer(OPERATOR).idempotency_key(n).json(&body);
@@ -64,7 +64,7 @@ async fn a_policy_changes_by_a_merge_patch_over_the_one_in_force() {
 }
 
 #[tokio::test]
-async fn plans_and_showings_are_added_while_the_opening_is_open_and_never_change() {
+async fn plans_and_showings_can_be_added_to_an_open_opening_but_not_overwritten() {
     let instance = Instance::new().await;
     instance.open().await;
     let plan = |body| put(format!("{CONCERT}/plans/hall-2")).bearer(OPERATOR).json(&body);
@@ -123,7 +123,7 @@ async fn an_opening_pauses_resumes_drains_and_closes() {
 }
 
 #[tokio::test]
-async fn a_change_with_the_same_key_again_has_no_second_effect() {
+async fn repeating_a_change_with_the_same_idempotency_key_has_no_second_effect() {
     let instance = Instance::new().await;
     instance.open().await;
     let resume = post(format!("{CONCERT}/resume")).bearer(OPERATOR).idempotency_key(1);
@@ -137,7 +137,7 @@ async fn a_change_with_the_same_key_again_has_no_second_effect() {
 }
 
 #[tokio::test]
-async fn a_message_is_said_and_taken_away() {
+async fn the_message_to_visitors_can_be_set_and_removed() {
     let instance = Instance::new().await;
     instance.open_lobby().await;
     let set_message =
@@ -148,7 +148,7 @@ async fn a_message_is_said_and_taken_away() {
 }
 
 #[tokio::test]
-async fn an_admission_by_hand_lets_in_as_many_as_there_are_and_fit_and_counts_once() {
+async fn a_manual_admission_needs_waiting_visitors_and_is_idempotent() {
     let instance = Instance::new().await;
     instance.open().await;
     let nobody = instance.send_refused(admit(1, 5)).await.problem(409, "nothing-to-admit");
@@ -166,14 +166,14 @@ async fn an_admission_by_hand_lets_in_as_many_as_there_are_and_fit_and_counts_on
 }
 
 #[tokio::test]
-async fn an_act_may_carry_its_reason_which_changes_nothing_else() {
+async fn an_operators_reason_is_validated_and_does_not_affect_idempotency() {
     let instance = Instance::new().await;
     instance.open().await;
     let pause = |reason: &str| {
         post(format!("{CONCERT}/pause?reason={reason}")).bearer(OPERATOR).idempotency_key(1).json(&json!({}))
     };
     assert_eq!(instance.send(&pause("a%20fire%20alarm")).await.expect(200)["state"], "paused");
-    // The same command, however it is explained.
+    // A retry with a different reason is still the same command.
     assert_eq!(instance.send(&pause("%ED%99%94%EC%9E%AC")).await.expect(200)["state"], "paused");
     for wrong in ["%0A%0A_two_%0Alines", &"x".repeat(301)] {
         let problem = instance.send_refused(pause(wrong)).await.problem(422, "invalid");

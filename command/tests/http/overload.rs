@@ -1,4 +1,4 @@
-//! What a caller is told when nobody decides.
+//! Tests of the responses when commands cannot be decided in time.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -11,7 +11,7 @@ use crate::http::instance::{Instance, PARTITIONS, writer_config};
 use crate::http::requests::visitor;
 
 #[tokio::test]
-async fn a_full_mailbox_refuses_at_once_and_says_when_to_come_again() {
+async fn a_full_mailbox_refuses_immediately_with_retry_after() {
     let instance = Instance::with_config(|config| config.mailbox = 0).await;
     let response = instance.send_refused(join(&visitor('a'))).await;
     let seconds: u64 = response.headers["retry-after"].to_str().unwrap().parse().unwrap();
@@ -20,7 +20,7 @@ async fn a_full_mailbox_refuses_at_once_and_says_when_to_come_again() {
 }
 
 #[tokio::test]
-async fn not_all_who_are_refused_come_again_at_the_same_time() {
+async fn retry_after_is_randomised_under_overload() {
     let instance = Instance::with_config(|config| config.mailbox = 0).await;
     let mut seconds = std::collections::BTreeSet::new();
     for _ in 0..200 {
@@ -31,7 +31,7 @@ async fn not_all_who_are_refused_come_again_at_the_same_time() {
 }
 
 #[tokio::test]
-async fn a_command_that_nobody_decided_in_time_may_be_repeated_with_its_id() {
+async fn a_command_that_times_out_gets_outcome_unknown_with_retry_after() {
     let log = Arc::new(SimulatedLog::new(PARTITIONS).node(0));
     let mut config = writer_config("http://127.0.0.1:1");
     config.patience = Duration::from_millis(50);

@@ -1,4 +1,4 @@
-//! Passes: what entering answers with, and what may be done with one.
+//! Tests of passes: how they are issued on entry and what they authorise.
 
 use axum::http::header;
 use http_body_util::BodyExt;
@@ -20,7 +20,7 @@ async fn fetch_pass(instance: &Instance, visitor: &Visitor) -> String {
     instance.send(&enter(visitor)).await.expect(200)["pass"].as_str().unwrap().to_owned()
 }
 
-/// A pass for `visitor`, of another opening, deployment, key or time.
+/// Signs a pass for `visitor` with a chosen opening, issuer, key and time offset.
 fn signed_pass(visitor: &Visitor, opening: &str, issuer: &str, letter: char, at_s: i64) -> String {
     let opening = OpeningId::new(opening).unwrap();
     let ticket: Ticket = visitor.ticket.parse().unwrap();
@@ -30,7 +30,7 @@ fn signed_pass(visitor: &Visitor, opening: &str, issuer: &str, letter: char, at_
 }
 
 #[tokio::test]
-async fn who_enters_gets_a_pass_that_tells_the_visit() {
+async fn entering_returns_a_pass_that_describes_the_visit() {
     let instance = Instance::new().await;
     let [a] = instance.open_and_enter(['a']).await;
     let entered = instance.send(&enter(&a)).await;
@@ -46,7 +46,7 @@ async fn who_enters_gets_a_pass_that_tells_the_visit() {
 }
 
 #[tokio::test]
-async fn the_keys_are_public_and_may_be_kept_for_a_while() {
+async fn the_pass_keys_are_public_and_cacheable() {
     let instance = Instance::new().await;
     let call = TestRequest { method: axum::http::Method::GET, ..put("/.well-known/jwks.json") };
     let response = instance.router.clone().oneshot(call.request()).await.unwrap();
@@ -65,7 +65,7 @@ async fn a_pass_holds_extends_and_releases_seats_of_its_visitor() {
     let [a, b] = instance.open_and_enter(['a', 'b']).await;
     let (of_a, of_b) = (fetch_pass(&instance, &a).await, fetch_pass(&instance, &b).await);
     instance.send(&with_pass(hold(1, &a, &["G7"]), &of_a)).await.expect(201);
-    // The same visitor, whichever way they show who they are.
+    // The secret and the pass identify the same visitor, so this is a retry.
     instance.send(&hold(1, &a, &["G7"])).await.expect(200);
     instance.send(&with_pass(extend(1, 2, &a), &of_a)).await.expect(201);
     instance.send_refused(with_pass(release(1, &b), &of_b)).await.problem(404, "unknown-hold");
@@ -94,7 +94,7 @@ async fn a_site_renews_and_ends_a_visit_with_its_pass_or_the_merchant_key_but_ca
 }
 
 #[tokio::test]
-async fn a_pass_is_good_for_nothing_else() {
+async fn a_pass_is_rejected_for_leaving_the_queue_bookings_and_heartbeats() {
     let instance = Instance::new().await;
     let mut body = crate::http::fixtures::opening(-1);
     body["policy"]["payment"] = json!("none");
@@ -116,7 +116,7 @@ async fn a_pass_is_good_for_nothing_else() {
 }
 
 #[tokio::test]
-async fn a_pass_that_is_not_of_this_visit_is_refused_with_the_reason() {
+async fn an_invalid_pass_is_refused_with_a_reason() {
     let instance = Instance::new().await;
     let [a] = instance.open_and_enter(['a']).await;
     let good = fetch_pass(&instance, &a).await;
@@ -139,7 +139,7 @@ async fn a_pass_that_is_not_of_this_visit_is_refused_with_the_reason() {
 }
 
 #[tokio::test]
-async fn after_the_visit_there_is_no_pass_and_the_old_one_holds_nothing() {
+async fn after_a_visit_ends_no_pass_is_issued_and_the_old_one_cannot_hold_seats() {
     let instance = Instance::new().await;
     let [a] = instance.open_and_enter(['a']).await;
     let pass = fetch_pass(&instance, &a).await;

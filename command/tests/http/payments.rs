@@ -1,4 +1,4 @@
-//! Payments under way: the hold keeps the seats that are paid for.
+//! Tests of payments in progress, which lock a hold's seats.
 
 use serde_json::json;
 
@@ -19,7 +19,7 @@ fn end_payment(hold: u128, n: u128) -> TestRequest {
 }
 
 #[tokio::test]
-async fn seats_are_not_swapped_while_they_are_paid_for() {
+async fn seats_cannot_be_swapped_while_a_payment_is_in_progress() {
     let instance = Instance::new().await;
     let [a, b] = instance.open_and_enter(['a', 'b']).await;
     instance.send(&hold(1, &a, &["G7", "G8"])).await.expect(201);
@@ -37,7 +37,7 @@ async fn seats_are_not_swapped_while_they_are_paid_for() {
 }
 
 #[tokio::test]
-async fn a_payment_begins_by_the_shop_or_with_a_pass_and_ends_with_its_hold() {
+async fn a_payment_can_be_started_by_the_shop_or_with_a_pass_and_ends_with_its_hold() {
     let instance = Instance::new().await;
     let [a] = instance.open_and_enter(['a']).await;
     instance.send(&hold(1, &a, &["G7"])).await.expect(201);
@@ -50,7 +50,7 @@ async fn a_payment_begins_by_the_shop_or_with_a_pass_and_ends_with_its_hold() {
 }
 
 #[tokio::test]
-async fn where_the_rules_ask_for_it_a_merchant_names_the_seats_that_were_paid_for() {
+async fn a_confirmation_must_list_its_seats_if_the_policy_requires_it() {
     let instance = Instance::new().await;
     let mut body = opening(-1);
     body["policy"]["booking_names_seats"] = json!(true);

@@ -1,4 +1,4 @@
-//! Who is there, who fell silent and who is back.
+//! Tests of heartbeats, timeouts and returns over HTTP.
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicUsize, Ordering};
@@ -17,8 +17,7 @@ use crate::http::forwarding::{TIMEOUT, instance_at, owner_and_other, refusing_ad
 use crate::http::instance::{Instance, PARTITIONS};
 use crate::http::requests::{OPERATOR, TestRequest, Visitor, post, visitor};
 
-/// An instance in which a second of presence lasts a hundredth, with an
-/// opening whose visitors are away after ten of them.
+/// Starts an instance whose presence tick is 10 ms, with an opening whose visitors are away after ten ticks.
 async fn fast_clock_instance() -> Instance {
     let instance = Instance::with_config(|config| config.presence_second = Duration::from_millis(10)).await;
     let mut body = opening(-1);
@@ -30,7 +29,7 @@ async fn fast_clock_instance() -> Instance {
 const WAIT: Wait = Wait::up_to(Duration::from_secs(20)).every_ms(5);
 
 impl Instance {
-    /// Says that the visitor is there until the log says that they are `state`.
+    /// Sends heartbeats until the visitor's ticket is in `state`.
     async fn heartbeat_until(&self, visitor: &Visitor, state: &str) {
         WAIT.until(state, async || {
             self.send(&heartbeat_request(visitor)).await.expect(200)["state"] == state
@@ -38,7 +37,7 @@ impl Instance {
         .await;
     }
 
-    /// Waits until something more is in the log.
+    /// Waits until another event is appended to the log.
     pub(crate) async fn wait_for_event(&self) {
         let before = self.event_count().await;
         WAIT.until("a new record", async || self.event_count().await != before).await;
@@ -46,12 +45,12 @@ impl Instance {
 }
 
 #[tokio::test]
-async fn who_falls_silent_is_skipped_and_is_back_first_when_they_are_heard_of() {
+async fn an_away_visitor_is_skipped_and_regains_their_place_after_a_heartbeat() {
     let instance = fast_clock_instance().await;
     let [a, b] = ['a', 'b'].map(visitor);
     instance.send(&join(&a)).await.expect(201);
     instance.wait_for_event().await;
-    // Somebody new waits behind who is away.
+    // A new visitor queues behind the away visitor.
     instance.send(&join(&b)).await.expect(201);
     instance.send(&admit(1, 1)).await.expect(201);
     instance.send(&enter(&b)).await.expect(201);
@@ -63,13 +62,13 @@ async fn who_falls_silent_is_skipped_and_is_back_first_when_they_are_heard_of() 
 }
 
 #[tokio::test]
-async fn who_is_admitted_and_who_is_inside_may_be_silent() {
+async fn admitted_and_inside_visitors_need_no_heartbeats() {
     let instance = fast_clock_instance().await;
     let [a] = instance.join_and_enter(['a']).await;
     let b = visitor('b');
     instance.send(&join(&b)).await.expect(201);
     instance.send(&admit(1, 1)).await.expect(201);
-    // Somebody who only waits falls silent, and nothing else happens.
+    // Only the waiting visitor times out.
     instance.send(&join(&visitor('c'))).await.expect(201);
     instance.wait_for_event().await;
     assert_eq!(instance.send(&heartbeat_request(&a)).await.expect(200)["state"], "inside");
@@ -88,7 +87,7 @@ async fn a_heartbeat_with_another_secret_is_refused() {
 }
 
 #[tokio::test]
-async fn a_heartbeat_in_an_opening_that_is_closed_is_answered_and_changes_nothing() {
+async fn a_heartbeat_in_a_closed_opening_succeeds_and_changes_nothing() {
     let instance = fast_clock_instance().await;
     let a = visitor('a');
     instance.send(&join(&a)).await.expect(201);
@@ -100,10 +99,10 @@ async fn a_heartbeat_in_an_opening_that_is_closed_is_answered_and_changes_nothin
     }
 }
 
-// --- through other instances ------------------------------------------------------
+// --- forwarded heartbeats ---
 
 #[tokio::test]
-async fn a_heartbeat_gets_the_same_answer_through_any_instance() {
+async fn a_heartbeat_gets_the_same_response_through_any_instance() {
     let (owner, other) = owner_and_other().await;
     other.open().await;
     let [a, b, c] = ['a', 'b', 'c'].map(visitor);
@@ -129,8 +128,7 @@ async fn a_heartbeat_gets_the_same_answer_through_any_instance() {
     }
 }
 
-/// An owner that counts the requests in which heartbeats come together, and
-/// one that owns nothing.
+/// Starts an owner that counts heartbeat batch requests, and an instance that owns nothing.
 async fn counting_owner_and_other() -> (Instance, Instance, Arc<AtomicUsize>) {
     let log = SimulatedLog::new(PARTITIONS);
     let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
@@ -150,7 +148,7 @@ async fn counting_owner_and_other() -> (Instance, Instance, Arc<AtomicUsize>) {
 }
 
 #[tokio::test]
-async fn heartbeats_of_a_moment_go_to_their_owner_together() {
+async fn concurrent_heartbeats_are_forwarded_to_the_owner_in_batches() {
     let (_owner, other, requests) = counting_owner_and_other().await;
     other.open().await;
     let letters: Vec<char> = ('a'..='z').chain('A'..='Z').collect();
@@ -159,18 +157,18 @@ async fn heartbeats_of_a_moment_go_to_their_owner_together() {
         other.send(&join(visitor)).await.expect(201);
     }
     let calls: Vec<TestRequest> = visitors.iter().map(heartbeat_request).collect();
-    // As many at a time as one instance has visitors.
+    // Send enough concurrent heartbeats to fill two batches.
     let responses = join_all(calls.iter().cycle().take(520).map(|call| other.send(call))).await;
     for (response, visitor) in responses.into_iter().zip(visitors.iter().cycle()) {
         let body = response.expect(200);
         assert_eq!((&body["ticket"], &body["state"]), (&json!(visitor.ticket), &json!("waiting")));
     }
-    // Two that are full, and the rest.
+    // Expect two full batches and a few partial ones.
     assert!((3..=6).contains(&requests.load(Ordering::SeqCst)), "{requests:?}");
 }
 
 #[tokio::test]
-async fn a_heartbeat_whose_owner_cannot_be_reached_may_come_again() {
+async fn a_heartbeat_gets_503_with_retry_after_if_the_owner_is_unreachable() {
     let log = SimulatedLog::new(PARTITIONS);
     let (_reserved, gone) = refusing_address();
     for address in [gone, "nowhere at all".to_owned()] {
@@ -185,7 +183,7 @@ async fn a_heartbeat_whose_owner_cannot_be_reached_may_come_again() {
 }
 
 #[tokio::test]
-async fn a_heartbeat_that_nobody_owns_yet_may_come_again() {
+async fn a_heartbeat_gets_503_with_retry_after_if_the_partition_has_no_owner() {
     let log = SimulatedLog::new(PARTITIONS);
     let nobody = instance_at(&log, 0, "http://127.0.0.1:1", TIMEOUT);
     let response = nobody.send(&heartbeat_request(&visitor('a'))).await;
@@ -210,7 +208,7 @@ async fn a_new_owner_knows_who_is_present_and_who_is_away() {
     }
 }
 
-// --- what instances tell each other -------------------------------------------------
+// --- the heartbeat batch route ---
 
 fn heartbeat_batch(secrets: &[&str]) -> TestRequest {
     let heartbeat = |secret: &&str| json!({"opening": "concert", "secret": secret});
@@ -219,7 +217,7 @@ fn heartbeat_batch(secrets: &[&str]) -> TestRequest {
 }
 
 #[tokio::test]
-async fn heartbeats_that_come_together_are_each_judged_by_their_own_secret() {
+async fn each_heartbeat_in_a_batch_is_authenticated_by_its_own_secret() {
     let instance = fast_clock_instance().await;
     let [a, b, c] = ['a', 'b', 'c'].map(visitor);
     instance.send(&join(&a)).await.expect(201);
@@ -235,7 +233,7 @@ async fn heartbeats_that_come_together_are_each_judged_by_their_own_secret() {
 }
 
 #[tokio::test]
-async fn heartbeats_that_come_together_are_not_sent_on() {
+async fn a_heartbeat_batch_is_not_forwarded_again() {
     let (_owner, other) = owner_and_other().await;
     other.open().await;
     let a = visitor('a');
@@ -245,7 +243,7 @@ async fn heartbeats_that_come_together_are_not_sent_on() {
 }
 
 #[tokio::test]
-async fn at_most_256_heartbeats_come_together() {
+async fn a_heartbeat_batch_is_limited_to_256() {
     let instance = fast_clock_instance().await;
     let secret = visitor('a').secret;
     instance.send(&heartbeat_batch(&vec![secret.as_str(); 256])).await.expect(200);

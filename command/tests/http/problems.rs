@@ -1,4 +1,4 @@
-//! The problem documents that programs rely on, whole.
+//! Snapshot tests of the problem documents that clients rely on.
 
 use serde_json::{Value, json};
 
@@ -9,7 +9,7 @@ use crate::http::fixtures::{
 use crate::http::instance::Instance;
 use crate::http::requests::{OPERATOR, put, test_id, visitor};
 
-/// What differs from run to run does not show.
+/// Replaces the fields that differ between runs with placeholders.
 fn redact_volatile_fields(mut problem: Value) -> Value {
     for name in ["as_of", "retry_after_s", "expired_at"] {
         if let Some(value) = problem.get_mut(name) {
@@ -31,7 +31,7 @@ macro_rules! shows {
 }
 
 #[tokio::test]
-async fn problems_of_the_queue() {
+async fn queue_problems_match_their_snapshots() {
     let instance = Instance::new().await;
     shows!(instance, join(&visitor('a')));
     let mut body = opening(-1);
@@ -52,7 +52,7 @@ async fn problems_of_the_queue() {
 }
 
 #[tokio::test]
-async fn problems_of_seats_and_payments() {
+async fn seat_and_payment_problems_match_their_snapshots() {
     let instance = Instance::new().await;
     let [a, b] = instance.open_and_enter(['a', 'b']).await;
     instance.send(&hold(1, &a, &["G7", "G8"])).await.expect(201);
@@ -72,7 +72,7 @@ async fn problems_of_seats_and_payments() {
 }
 
 #[tokio::test]
-async fn problems_of_who_calls_and_what_they_send() {
+async fn credential_and_malformed_body_problems_match_their_snapshots() {
     let instance = Instance::new().await;
     shows!(instance, schedule(&json!({})).bearer("a-key-that-nobody-has-been-given-yet"));
     shows!(instance, schedule(&json!({})).bearer(&visitor('a').secret));

@@ -1,4 +1,4 @@
-//! Joining, leaving, presence, entering.
+//! Tests of joining, leaving, heartbeats and entering.
 
 use serde_json::json;
 
@@ -7,7 +7,7 @@ use crate::http::instance::Instance;
 use crate::http::requests::{TestRequest, delete, visitor};
 
 #[tokio::test]
-async fn who_joins_the_lobby_has_no_number_yet_and_joins_once() {
+async fn joining_the_lobby_assigns_no_number_and_is_idempotent() {
     let instance = Instance::new().await;
     instance.open_lobby().await;
     let a = visitor('a');
@@ -19,7 +19,7 @@ async fn who_joins_the_lobby_has_no_number_yet_and_joins_once() {
 }
 
 #[tokio::test]
-async fn who_joins_an_open_opening_is_numbered_at_once_in_order() {
+async fn joining_an_open_opening_assigns_the_next_number() {
     let instance = Instance::new().await;
     instance.open().await;
     for (number, letter) in [(1, 'a'), (2, 'b'), (3, 'c')] {
@@ -29,7 +29,7 @@ async fn who_joins_an_open_opening_is_numbered_at_once_in_order() {
 }
 
 #[tokio::test]
-async fn a_full_opening_takes_no_more() {
+async fn a_full_opening_refuses_new_joins() {
     let instance = Instance::new().await;
     let mut body = opening(-1);
     body["policy"]["max_tickets"] = json!(1);
@@ -41,7 +41,7 @@ async fn a_full_opening_takes_no_more() {
 }
 
 #[tokio::test]
-async fn who_left_is_gone_for_good() {
+async fn leaving_the_queue_is_permanent() {
     let instance = Instance::new().await;
     instance.open().await;
     let a = visitor('a');
@@ -53,7 +53,7 @@ async fn who_left_is_gone_for_good() {
 }
 
 #[tokio::test]
-async fn a_sign_of_life_is_no_event_and_says_when_to_come_again() {
+async fn a_heartbeat_appends_no_event_and_returns_the_next_interval() {
     let instance = Instance::new().await;
     instance.open().await;
     let a = visitor('a');
@@ -65,7 +65,7 @@ async fn a_sign_of_life_is_no_event_and_says_when_to_come_again() {
 }
 
 #[tokio::test]
-async fn who_comes_too_early_is_told_where_they_stand() {
+async fn entering_before_admission_is_refused_with_the_queue_position() {
     let instance = Instance::new().await;
     instance.open().await;
     for letter in ['a', 'b', 'c'] {
@@ -80,7 +80,7 @@ async fn who_comes_too_early_is_told_where_they_stand() {
 }
 
 #[tokio::test]
-async fn who_is_admitted_enters_once_and_stays_inside_when_they_say_it_again() {
+async fn entering_again_keeps_the_visitor_inside() {
     let instance = Instance::new().await;
     let [a] = instance.open_and_enter(['a']).await;
     let again = instance.send(&enter(&a)).await.expect(200);
@@ -89,7 +89,7 @@ async fn who_is_admitted_enters_once_and_stays_inside_when_they_say_it_again() {
 }
 
 #[tokio::test]
-async fn who_leaves_the_seat_window_gives_the_seats_back_and_does_not_return() {
+async fn leaving_the_seat_window_releases_holds_and_prevents_reentry() {
     let instance = Instance::new().await;
     let [a, b] = instance.open_and_enter(['a', 'b']).await;
     instance.send(&hold(1, &a, &["G7"])).await.expect(201);
@@ -100,7 +100,7 @@ async fn who_leaves_the_seat_window_gives_the_seats_back_and_does_not_return() {
 }
 
 #[tokio::test]
-async fn who_only_waits_is_not_inside() {
+async fn a_waiting_visitor_cannot_hold_seats_or_leave_the_seat_window() {
     let instance = Instance::new().await;
     instance.open().await;
     let a = visitor('a');
@@ -124,7 +124,7 @@ async fn a_ticket_that_never_joined_is_unknown() {
 }
 
 #[tokio::test]
-async fn what_is_told_is_told_as_of_a_position_that_only_grows() {
+async fn the_as_of_position_in_responses_never_decreases() {
     let instance = Instance::new().await;
     instance.open().await;
     let position = |body: serde_json::Value| {

@@ -1,4 +1,4 @@
-//! How many joins are taken from one address, and into one opening.
+//! Tests of the join rate limits per address and per opening.
 
 use std::net::IpAddr;
 use std::sync::Arc;
@@ -28,7 +28,7 @@ fn two_joins_per_address(trusted: &[&str]) -> JoinRateLimits {
 }
 
 impl Instance {
-    /// Sends a request as it comes in from `address`.
+    /// Sends a request as if its connection came from `address`.
     async fn send_from(&self, address: &str, call: &TestRequest) -> TestResponse {
         let mut request = call.request();
         let peer: IpAddr = address.parse().unwrap();
@@ -51,14 +51,14 @@ fn assert_rate_limited(response: TestResponse, limit: &str) -> Value {
 }
 
 #[tokio::test]
-async fn an_address_that_sends_too_many_joins_is_told_when_to_come_again_and_others_are_not() {
+async fn an_address_over_its_limit_gets_429_and_others_are_unaffected() {
     let instance = Instance::with_limits(two_joins_per_address(&[])).await;
     instance.open().await;
     let first = instance.send_from(HOME_ADDRESS, &join(&visitor('a'))).await;
     assert_eq!(header(&first, "ratelimit-policy"), r#""address";q=2;w=60"#);
     assert_eq!(header(&first, "ratelimit"), r#""address";a=1;w=30;r=1;t=30"#);
     first.expect(201);
-    // The same again counts, too: it costs as much.
+    // A repeated join also counts, because it costs as much to process.
     instance.send_from(HOME_ADDRESS, &join(&visitor('a'))).await.expect(200);
     let refused = instance.send_from(HOME_ADDRESS, &join(&visitor('b'))).await;
     assert!(header(&refused, "ratelimit").starts_with(r#""address";a=0;w="#));
@@ -67,7 +67,7 @@ async fn an_address_that_sends_too_many_joins_is_told_when_to_come_again_and_oth
 }
 
 #[tokio::test]
-async fn only_joins_are_counted() {
+async fn only_joins_count_against_the_rate_limit() {
     let instance = Instance::with_limits(two_joins_per_address(&[])).await;
     instance.open().await;
     instance.send_from(HOME_ADDRESS, &join(&visitor('a'))).await.expect(201);
@@ -82,7 +82,7 @@ async fn only_joins_are_counted() {
 }
 
 #[tokio::test]
-async fn an_opening_takes_so_many_joins_in_a_second_whoever_sends_them() {
+async fn the_per_opening_limit_applies_across_all_clients() {
     let instance = Instance::with_limits(JoinRateLimits::new(Some(0), 3, Proxies::default())).await;
     instance.open().await;
     let calls: Vec<TestRequest> = ('a'..='z').map(|letter| join(&visitor(letter))).collect();
@@ -98,7 +98,7 @@ async fn an_opening_takes_so_many_joins_in_a_second_whoever_sends_them() {
 }
 
 #[tokio::test]
-async fn an_opening_is_limited_under_every_spelling_of_its_path() {
+async fn percent_encoding_the_path_does_not_bypass_the_per_opening_limit() {
     let instance = Instance::with_limits(JoinRateLimits::new(Some(0), 3, Proxies::default())).await;
     instance.open().await;
     let spelled = |letter| {
@@ -113,14 +113,14 @@ async fn an_opening_is_limited_under_every_spelling_of_its_path() {
     assert!(responses.iter().any(|response| response.status == 429));
 }
 
-/// Which proxy is told of, if one is.
+/// Returns the unlisted proxy that the limits have detected, if any.
 async fn detected_proxy(limits: &JoinRateLimits) -> Option<String> {
     let reported = tokio::time::timeout(Duration::from_millis(1), limits.unlisted_proxy()).await;
     reported.ok().map(|address| address.to_string())
 }
 
 #[tokio::test]
-async fn a_proxy_that_is_not_configured_is_told_of_where_it_has_visitors_share_a_limit() {
+async fn an_unconfigured_proxy_whose_clients_share_a_limit_is_reported() {
     let through = |letter| join(&visitor(letter)).header("x-forwarded-for", SCHOOL_ADDRESS);
     let cases: [(&[&str], &str, Option<&str>); 3] =
         [(&[], "10.1.2.3", Some("10.1.2.3")), (&["10.0.0.0/8"], "10.1.2.3", None), (&[], HOME_ADDRESS, None)];
@@ -133,14 +133,14 @@ async fn a_proxy_that_is_not_configured_is_told_of_where_it_has_visitors_share_a
         instance.send_from(peer, &through('b')).await.expect(201);
         assert_eq!(detected_proxy(&limits).await.as_deref(), reported, "{peer}");
         if peer == HOME_ADDRESS {
-            // They may have made it up, until somebody is refused for it.
+            // A public address may have forged the header, so it is reported only once a join is refused.
             assert_rate_limited(instance.send_from(peer, &through('c')).await, "address");
             assert_eq!(detected_proxy(&limits).await.as_deref(), Some(HOME_ADDRESS));
         }
     }
 }
 
-/// An owner and one that owns nothing, which trust those in `trusted`.
+/// Starts an owner and an instance that owns nothing, both trusting the proxies in `trusted`.
 async fn owner_and_other(trusted: &[&str]) -> (Instance, Instance) {
     let log = SimulatedLog::new(PARTITIONS);
     let instance = |node, address: &str| {
@@ -163,7 +163,7 @@ async fn owner_and_other(trusted: &[&str]) -> (Instance, Instance) {
 }
 
 #[tokio::test]
-async fn a_join_counts_once_for_whom_it_came_from_whichever_instance_it_came_to() {
+async fn a_join_counts_once_against_its_client_on_any_instance() {
     let (owner, other) = owner_and_other(&["127.0.0.1"]).await;
     owner.open().await;
     other.send_from("192.0.2.3", &join(&visitor('x'))).await.expect(201);
@@ -195,7 +195,7 @@ async fn the_owner_counts_batched_joins_by_client_without_trusting_the_other_ins
 }
 
 #[tokio::test]
-async fn a_stranger_who_says_that_they_passed_it_on_is_counted() {
+async fn forged_forwarding_headers_do_not_bypass_the_address_limit() {
     let (owner, _other) = owner_and_other(&["127.0.0.1"]).await;
     owner.open().await;
     let forged = |letter, client: &str| {
@@ -207,10 +207,10 @@ async fn a_stranger_who_says_that_they_passed_it_on_is_counted() {
 }
 
 #[tokio::test]
-async fn who_has_a_trusted_proxy_say_that_they_passed_it_on_is_counted() {
+async fn forged_headers_sent_through_a_trusted_proxy_do_not_bypass_the_limit() {
     let (owner, other) = owner_and_other(&["127.0.0.1", "10.0.0.0/8"]).await;
     owner.open().await;
-    // Proxies pass on what clients send, and add from whom they have it.
+    // A proxy forwards the client's forged header and appends the client's real address.
     let forged = |letter| {
         let forwarded_for = format!("192.0.2.99, {HOME_ADDRESS}");
         join(&visitor(letter)).header("usher-hop", "1").header("x-forwarded-for", &forwarded_for)
@@ -222,7 +222,7 @@ async fn who_has_a_trusted_proxy_say_that_they_passed_it_on_is_counted() {
 }
 
 #[tokio::test]
-async fn whom_a_trusted_proxy_asks_for_is_counted_and_not_the_proxy() {
+async fn joins_through_a_trusted_proxy_count_against_the_client_address() {
     let instance = Instance::with_limits(two_joins_per_address(&["10.0.0.0/8"])).await;
     instance.open().await;
     let join_for = |letter, address| join(&visitor(letter)).header("x-forwarded-for", address);
@@ -234,8 +234,7 @@ async fn whom_a_trusted_proxy_asks_for_is_counted_and_not_the_proxy() {
     }
 }
 
-/// An opening whose lobby takes `most`, with what holds where nothing is
-/// configured.
+/// Starts an instance with the default rate limits and a lobby for `max_tickets` tickets.
 async fn lobby_with_default_limits(max_tickets: u32) -> Instance {
     let instance = Instance::with_limits(JoinRateLimits::new(None, 0, Proxies::default())).await;
     let mut body = opening(3_600);
@@ -268,7 +267,7 @@ async fn a_flood_from_one_address_does_not_fill_the_lobby_and_others_join_meanwh
 }
 
 #[tokio::test]
-async fn what_holds_for_whom_is_told_where_nothing_is_configured() {
+async fn the_ratelimit_policy_header_shows_the_default_limit_for_each_client_type() {
     let instance = lobby_with_default_limits(100).await;
     let reported = async |peer, call: TestRequest| {
         let response = instance.send_from(peer, &call).await;
@@ -285,6 +284,6 @@ async fn what_holds_for_whom_is_told_where_nothing_is_configured() {
         reported(HOME_ADDRESS, for_another('c')).await,
         Some(r#""network";q=200000;w=3600"#.to_owned())
     );
-    // A rehearsal, or a proxy that names nobody.
+    // A loopback client without `X-Forwarded-For`, such as a rehearsal, has no limit.
     assert_eq!(reported("127.0.0.1", join(&visitor('d'))).await, None);
 }

@@ -1,4 +1,4 @@
-//! Receipts: what a visitor keeps of their place.
+//! Tests of receipts, a visitor's signed proof of their place in the queue.
 
 use axum::http::Method;
 use serde_json::{Value, json};
@@ -20,7 +20,7 @@ async fn fetch_receipt_keys(instance: &Instance) -> Value {
     instance.send(&call).await.expect(200)
 }
 
-/// What the receipt of `who` says to whoever has the published keys.
+/// Fetches the receipt of the visitor `letter` and verifies it with the published keys.
 pub(crate) async fn fetch_verified_receipt(instance: &Instance, letter: char) -> Receipt {
     let visitor = visitor(letter);
     let body = instance.send(&receipt_request(&visitor.ticket).bearer(&visitor.secret)).await.expect(200);
@@ -31,7 +31,7 @@ pub(crate) async fn fetch_verified_receipt(instance: &Instance, letter: char) ->
 }
 
 #[tokio::test]
-async fn a_receipt_names_the_place_and_how_the_log_stood() {
+async fn a_receipt_contains_the_number_and_the_hash_chain_head() {
     let instance = Instance::new().await;
     instance.open().await;
     for letter in ['a', 'b'] {
@@ -49,7 +49,7 @@ async fn a_receipt_names_the_place_and_how_the_log_stood() {
 }
 
 #[tokio::test]
-async fn only_who_has_a_place_gets_a_receipt_and_only_of_their_own() {
+async fn a_receipt_requires_an_existing_ticket_and_its_own_secret() {
     let instance = Instance::new().await;
     instance.open().await;
     let (ann, ben) = (visitor('a'), visitor('b'));
@@ -62,7 +62,7 @@ async fn only_who_has_a_place_gets_a_receipt_and_only_of_their_own() {
 }
 
 #[tokio::test]
-async fn the_keys_of_receipts_are_none_of_the_keys_of_passes() {
+async fn receipt_keys_differ_from_pass_keys() {
     let instance = Instance::new().await;
     let call = TestRequest { method: Method::GET, ..put("/.well-known/jwks.json") };
     let passes = instance.send(&call).await.expect(200);

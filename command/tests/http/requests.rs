@@ -1,4 +1,4 @@
-//! Requests as a client makes them, and what comes back.
+//! Test requests and responses.
 
 use axum::body::Body;
 use axum::http::{HeaderMap, Method, Request, header};
@@ -9,29 +9,29 @@ use uuid::Uuid;
 
 pub(crate) const OPERATOR: &str = "an-operator-key-of-at-least-32-characters";
 pub(crate) const MERCHANT: &str = "a-merchant-key-of-at-least-32-characters";
-/// Manages openings whose ids begin with `play-` only.
+/// An operator key that manages only openings whose ids begin with `play-`.
 pub(crate) const OTHER_OPERATOR: &str = "an-operator-key-that-is-for-plays-only";
 
-/// One who wants in.
+/// A test visitor's secret and queue ticket.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) struct Visitor {
     pub(crate) secret: String,
     pub(crate) ticket: String,
 }
 
-/// The visitor whose secret is made of `letter`.
+/// Returns the visitor whose secret is `letter` repeated.
 pub(crate) fn visitor(letter: char) -> Visitor {
     let text = format!("{}A", letter.to_string().repeat(42));
     let ticket = Ticket::from_secret(&decode_secret(&text).unwrap()).to_string();
     Visitor { secret: text, ticket }
 }
 
-/// A client's id: the same number, the same id.
+/// Returns a deterministic client-generated id for the number `n`.
 pub(crate) fn test_id(n: u128) -> Uuid {
     Uuid::from_u128(0x0190_163d_8694_7000_8000_0000_0000_0000 + n)
 }
 
-/// A request to be sent.
+/// An HTTP request for a test to send.
 #[derive(Debug, Clone)]
 pub(crate) struct TestRequest {
     pub(crate) method: Method,
@@ -92,7 +92,7 @@ impl TestRequest {
     }
 }
 
-/// What came back.
+/// An HTTP response with its JSON body parsed.
 #[derive(Debug, Clone, PartialEq)]
 pub(crate) struct TestResponse {
     pub(crate) status: u16,
@@ -101,14 +101,14 @@ pub(crate) struct TestResponse {
 }
 
 impl TestResponse {
-    /// The body, if the status is this one.
+    /// Asserts the status and returns the body.
     #[track_caller]
     pub(crate) fn expect(self, status: u16) -> Value {
         assert_eq!(self.status, status, "{}", self.body);
         self.body
     }
 
-    /// The problem document, if it is of this kind.
+    /// Asserts the status and problem type, and returns the problem document.
     #[track_caller]
     pub(crate) fn problem(self, status: u16, kind: &str) -> Value {
         let body = self.expect(status);

@@ -1,4 +1,4 @@
-//! Showings and seats after the opening was announced.
+//! Tests of changing showings and seats after an opening is scheduled.
 
 use serde_json::{Value, json};
 
@@ -15,7 +15,7 @@ fn change_seats(key: u128, body: &Value) -> TestRequest {
 }
 
 #[tokio::test]
-async fn a_showing_with_a_wrong_time_is_corrected_and_answers_as_it_is_now() {
+async fn patching_a_showing_returns_its_updated_state() {
     let instance = Instance::new().await;
     instance.open().await;
     let body = json!({"starts_at": "2027-01-08T19:00:00+09:00", "titles": {"ko": "저녁 회차"}, "time_zone": "Asia/Seoul"});
@@ -34,7 +34,7 @@ async fn a_showing_with_a_wrong_time_is_corrected_and_answers_as_it_is_now() {
 }
 
 #[tokio::test]
-async fn a_showing_that_is_called_off_is_not_booked_any_more_until_it_is_back_on() {
+async fn a_cancelled_showing_refuses_holds_until_it_is_reinstated() {
     let instance = Instance::new().await;
     let [a, b] = instance.open_and_enter(['a', 'b']).await;
     instance.send(&hold(1, &a, &["G7"])).await.expect(201);
@@ -45,12 +45,12 @@ async fn a_showing_that_is_called_off_is_not_booked_any_more_until_it_is_back_on
     );
     instance.send_refused(hold(3, &b, &["G8"])).await.problem(409, "sale-over");
     instance.send(&change_showing(2, &json!({"cancelled": false}))).await.expect(200);
-    // What was booked has been cancelled meanwhile.
+    // Cancelling the showing also cancelled its booking, so G7 is free.
     instance.send(&hold(3, &b, &["G7", "G8"])).await.expect(201);
 }
 
 #[tokio::test]
-async fn seats_go_off_sale_with_a_reason_and_on_sale_at_any_time() {
+async fn free_seats_can_be_blocked_with_a_reason_and_unblocked() {
     let instance = Instance::new().await;
     let [a] = instance.open_and_enter(['a']).await;
     instance.send(&change_seats(1, &json!({"block": ["G7"], "reason": "a camera"}))).await.expect(200);
@@ -65,7 +65,7 @@ async fn seats_go_off_sale_with_a_reason_and_on_sale_at_any_time() {
 }
 
 #[tokio::test]
-async fn what_cannot_be_changed_is_refused_by_its_field() {
+async fn an_invalid_showing_or_seat_change_is_refused_naming_the_field() {
     let instance = Instance::new().await;
     instance.open().await;
     for (call, field) in [

@@ -1,4 +1,4 @@
-//! Nothing holds the queue back when it gets faster.
+//! Tests that nothing delays admissions when the queue speeds up.
 
 use futures::future::join_all;
 use serde_json::json;
@@ -8,7 +8,7 @@ use crate::http::forwarding::owner_and_other;
 use crate::http::requests::{OPERATOR, TestRequest, patch, post, visitor};
 
 #[tokio::test]
-async fn a_client_that_asks_for_quiet_intervals_gets_ordinary_ones_and_its_turn_at_once() {
+async fn the_deprecated_quiet_parameter_is_ignored_and_does_not_delay_admission() {
     let (owner, other) = owner_and_other().await;
     owner.open().await;
     let crowd: Vec<TestRequest> = crowd_joins(600);

@@ -1,4 +1,4 @@
-//! Bookings after the sale: moved, let in, paid back.
+//! Tests of moving, checking in and refunding bookings.
 
 use serde_json::{Value, json};
 
@@ -6,7 +6,7 @@ use crate::http::fixtures::{CONCERT, cancel, confirm, hold};
 use crate::http::instance::Instance;
 use crate::http::requests::{MERCHANT, OPERATOR, TestRequest, patch, post, put, test_id};
 
-/// G7 is booked: its reference, and its code.
+/// Starts an instance with seat G7 booked, and returns it with the booking's reference and door code.
 async fn instance_with_booking() -> (Instance, String, String) {
     let instance = Instance::new().await;
     let [a] = instance.open_and_enter(['a']).await;
@@ -26,7 +26,7 @@ fn move_booking(body: &Value) -> TestRequest {
 }
 
 #[tokio::test]
-async fn a_ticket_from_before_a_move_admits_once_to_the_new_seat() {
+async fn a_door_code_issued_before_a_move_checks_in_once_with_the_new_seat() {
     let (instance, reference, code) = instance_with_booking().await;
     assert_eq!(
         instance.send(&move_booking(&json!({"seats": ["G5"]}))).await.expect(200)["reference"],
@@ -42,7 +42,7 @@ async fn a_ticket_from_before_a_move_admits_once_to_the_new_seat() {
 }
 
 #[tokio::test]
-async fn what_is_cancelled_admits_nobody_and_the_second_who_pays_it_back_is_told() {
+async fn a_cancelled_booking_cannot_check_in_and_its_refund_is_marked_paid_once() {
     let (instance, _, code) = instance_with_booking().await;
     let paid = |by| put(format!("{CONCERT}/refunds/{}.0/payment", test_id(2))).bearer(by);
     instance.send_refused(paid(MERCHANT)).await.problem(404, "unknown-refund");
@@ -53,7 +53,7 @@ async fn what_is_cancelled_admits_nobody_and_the_second_who_pays_it_back_is_told
 }
 
 #[tokio::test]
-async fn nonsense_at_the_door_and_at_the_desk_is_refused_by_its_field() {
+async fn invalid_check_ins_and_moves_are_refused_naming_the_field() {
     let (instance, reference, code) = instance_with_booking().await;
     for (call, field) in [
         (check_in(10, &json!({})), "reference"),

@@ -1,5 +1,4 @@
-//! What happens when: the real writer, a log in which records land at once,
-//! and a clock that is set by hand.
+//! Timing tests, with the real writer, a log that appends instantly and a manual clock.
 
 mod outages;
 mod slots;

@@ -1,4 +1,4 @@
-//! An opening keeps its times, whoever was there at that moment.
+//! Tests that an opening follows its schedule across outages.
 
 use usher_events::event::TicketState;
 use usher_events::policy::Policy;
@@ -7,7 +7,8 @@ use usher_opening::{Command, Refusal};
 
 use crate::on_time::writer::{TestWriter, at, policy, visitor};
 
-/// Opens at 0, drains after 10 minutes, closes after 20; three in the lobby.
+/// Schedules an opening that opens at time 0, drains after 10 minutes and closes after 20, with three
+/// visitors in the lobby.
 fn scheduled_with_lobby() -> TestWriter {
     let mut writer = TestWriter::with_opening(policy(), Some(at(600)), at(1_200));
     for n in 1..=3 {
@@ -16,7 +17,7 @@ fn scheduled_with_lobby() -> TestWriter {
     writer
 }
 
-/// The opening's states after the lobby, with when each began.
+/// Returns the opening's state transition events with their times.
 fn state_transitions(writer: &TestWriter) -> Vec<(&'static str, Timestamp)> {
     let transition_kinds = ["LobbyClosed", "DrawHeld", "OpeningOpened", "OpeningDrained", "OpeningClosed"];
     let events = writer.events().into_iter();
@@ -24,7 +25,7 @@ fn state_transitions(writer: &TestWriter) -> Vec<(&'static str, Timestamp)> {
 }
 
 #[test]
-fn an_opening_opens_drains_and_closes_on_time_by_itself() {
+fn an_opening_opens_drains_and_closes_on_schedule() {
     let mut writer = scheduled_with_lobby();
     writer.advance_to(at(2_000));
     let expected = [
@@ -40,7 +41,7 @@ fn an_opening_opens_drains_and_closes_on_time_by_itself() {
 }
 
 #[test]
-fn an_opening_that_nobody_was_there_to_open_opens_as_soon_as_somebody_is() {
+fn an_opening_due_to_open_during_an_outage_opens_on_restart() {
     let mut writer = scheduled_with_lobby();
     writer.advance_to(at(-10));
     writer.outage_until(at(45));
@@ -53,7 +54,7 @@ fn an_opening_that_nobody_was_there_to_open_opens_as_soon_as_somebody_is() {
 }
 
 #[test]
-fn an_opening_that_nobody_was_there_to_drain_takes_no_joins_afterwards() {
+fn an_opening_due_to_drain_during_an_outage_refuses_joins_on_restart() {
     let mut writer = scheduled_with_lobby();
     writer.advance_to(at(1));
     writer.outage_until(at(900));
@@ -63,7 +64,7 @@ fn an_opening_that_nobody_was_there_to_drain_takes_no_joins_afterwards() {
 }
 
 #[test]
-fn an_opening_that_was_missed_altogether_runs_its_course_and_admits_nobody_into_its_end() {
+fn an_opening_missed_entirely_by_an_outage_closes_without_admitting_anyone() {
     let mut writer = scheduled_with_lobby();
     writer.advance_to(at(-10));
     writer.outage_until(at(5_000));
@@ -73,7 +74,7 @@ fn an_opening_that_was_missed_altogether_runs_its_course_and_admits_nobody_into_
 }
 
 #[test]
-fn a_command_that_comes_first_after_an_outage_is_decided_after_what_was_due() {
+fn overdue_timers_run_before_the_first_command_after_an_outage() {
     let mut writer = scheduled_with_lobby();
     writer.advance_to(at(-10));
     writer.stop();
@@ -86,7 +87,7 @@ fn a_command_that_comes_first_after_an_outage_is_decided_after_what_was_due() {
 }
 
 #[test]
-fn nobody_loses_a_deadline_to_our_outage() {
+fn visitors_deadlines_are_extended_after_an_outage() {
     let rules = Policy { enter_within_s: 20, stay_for_s: 60, ..policy() };
     let mut admitted = TestWriter::open(rules.clone(), 2);
     admitted.outage_until(at(300));
@@ -105,7 +106,7 @@ fn nobody_loses_a_deadline_to_our_outage() {
 }
 
 #[test]
-fn an_outage_is_followed_by_no_burst() {
+fn admissions_do_not_burst_after_an_outage() {
     let slow = Policy { capacity: 100, admissions_per_minute: Some(60), ..policy() };
     let mut writer = TestWriter::open(slow, 30);
     writer.advance_to(at(2));
@@ -117,7 +118,7 @@ fn an_outage_is_followed_by_no_burst() {
 }
 
 #[test]
-fn who_was_away_before_an_outage_stays_away_until_they_are_heard_of() {
+fn an_away_visitor_stays_away_across_an_outage() {
     let mut writer = TestWriter::open(policy(), 3);
     writer.report_presence(Command::GoAway { indexes: vec![1] });
     writer.outage_until(at(30));

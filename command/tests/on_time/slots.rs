@@ -1,4 +1,4 @@
-//! Whoever frees a slot of the seat window lets the next one in.
+//! Tests that a freed slot in the seat window admits the next visitor promptly.
 
 use usher_events::event::{Event, TicketState};
 use usher_events::ids::{AdmissionId, BookingId, HoldId, PaymentReference, Ticket};
@@ -9,7 +9,7 @@ use uuid::Uuid;
 
 use crate::on_time::writer::{TestWriter, at, at_ms, policy, seat, showing_id, visitor};
 
-/// How long a free slot may wait for the next visitor, in milliseconds.
+/// The maximum delay between a slot becoming free and the next admission, in milliseconds.
 const MAX_ADMISSION_DELAY_MS: i64 = 200;
 
 fn enter(n: u8) -> Command {
@@ -42,8 +42,8 @@ fn change_policy(patch: serde_json::Value) -> Command {
     Command::ChangePolicy { patch }
 }
 
-/// One place in the seat window, the first visitor in it since a second, and
-/// two more in line.
+/// Creates an opening with capacity 1, in which the first visitor has been inside for a second and two more
+/// are waiting.
 fn opening_with_one_inside() -> TestWriter {
     let mut writer = TestWriter::open(policy(), 3);
     writer.submit_ok(enter(1));
@@ -52,7 +52,7 @@ fn opening_with_one_inside() -> TestWriter {
     writer
 }
 
-/// That the second visitor was admitted soon after `freed`.
+/// Asserts that the second visitor was admitted soon after `freed`.
 #[track_caller]
 fn assert_second_admitted_promptly(writer: &mut TestWriter, freed: Timestamp) {
     writer.advance_to(Timestamp(freed.0 + 1_000));
@@ -63,14 +63,14 @@ fn assert_second_admitted_promptly(writer: &mut TestWriter, freed: Timestamp) {
 }
 
 #[test]
-fn leaving_the_seat_window_admits_the_next_within_a_moment() {
+fn leaving_the_seat_window_promptly_admits_the_next_visitor() {
     let mut writer = opening_with_one_inside();
     writer.submit_ok(Command::LeaveWindow { ticket: visitor(1) });
     assert_second_admitted_promptly(&mut writer, at(1));
 }
 
 #[test]
-fn leaving_for_good_admits_the_next_within_a_moment() {
+fn leaving_the_queue_after_admission_promptly_admits_the_next_visitor() {
     let mut writer = opening_with_one_inside();
     writer.submit_ok(leave(1));
     assert_second_admitted_promptly(&mut writer, at(1));
@@ -81,7 +81,7 @@ fn leaving_for_good_admits_the_next_within_a_moment() {
 }
 
 #[test]
-fn booking_admits_the_next_within_a_moment() {
+fn booking_promptly_admits_the_next_visitor() {
     let mut writer = opening_with_one_inside();
     writer.submit_ok(hold(&["G7"]));
     writer.advance_to(at(2));
@@ -91,7 +91,7 @@ fn booking_admits_the_next_within_a_moment() {
 }
 
 #[test]
-fn an_admission_that_was_missed_admits_the_next_within_a_moment() {
+fn an_expired_admission_promptly_admits_the_next_visitor() {
     let mut writer = TestWriter::open(Policy { enter_within_s: 20, ..policy() }, 3);
     writer.advance_to(at(30));
     assert_eq!(writer.times_of("AdmissionsExpired"), [at(20)]);
@@ -99,7 +99,7 @@ fn an_admission_that_was_missed_admits_the_next_within_a_moment() {
 }
 
 #[test]
-fn a_visit_that_is_over_admits_the_next_within_a_moment() {
+fn an_expired_visit_promptly_admits_the_next_visitor() {
     let mut writer = TestWriter::open(Policy { stay_for_s: 60, ..policy() }, 3);
     writer.submit_ok(enter(1));
     writer.advance_to(at(70));
@@ -125,11 +125,11 @@ fn a_hold_in_progress_extends_the_visit_and_its_end_admits_the_next() {
 }
 
 #[test]
-fn slots_that_free_one_after_the_other_are_each_given_within_a_moment() {
+fn slots_freed_in_quick_succession_are_each_refilled_promptly() {
     let mut writer = TestWriter::open(Policy { capacity: 2, ..policy() }, 9);
     let mut freed = Vec::new();
     for n in 1..=7 {
-        // Much faster than one event for each would be worth.
+        // Free the slots 30 ms apart, faster than admission events are written.
         writer.advance_to(Timestamp(at_ms(1_000 + i64::from(n) * 30).0.max(writer.now.0)));
         while writer.submit(enter(n)).is_err() {
             writer.advance_to(Timestamp(writer.now.0 + 10));
@@ -147,7 +147,7 @@ fn slots_that_free_one_after_the_other_are_each_given_within_a_moment() {
 }
 
 #[test]
-fn a_rate_lets_the_next_one_wait_for_its_turn_and_nobody_longer() {
+fn the_admission_rate_spaces_admissions_without_bursts_or_extra_delay() {
     let slow = Policy { capacity: 2, admissions_per_minute: Some(6), ..policy() };
     let mut writer = TestWriter::open(slow, 4);
     writer.advance_to(at(60));
@@ -160,12 +160,12 @@ fn a_rate_lets_the_next_one_wait_for_its_turn_and_nobody_longer() {
     writer.advance_to(at(65));
     assert_eq!(times(&writer)[2..], [at(60)], "no burst of what the capacity held back");
     writer.advance_to(at(80));
-    // A tenth of a second of the rate's time may be caught up.
+    // The rate limiter may catch up by at most a tenth of a second.
     let fourth = times(&writer)[3];
     assert!((at_ms(69_900)..=at(70)).contains(&fourth), "{fourth}");
 }
 
-// --- who is away ------------------------------------------------------------------
+// --- away visitors ---
 
 fn go_away(index: u32) -> Command {
     Command::GoAway { indexes: vec![index] }
@@ -180,7 +180,7 @@ fn admitted_tickets(writer: &TestWriter) -> Vec<Ticket> {
 }
 
 #[test]
-fn who_is_away_is_not_admitted_and_goes_first_when_they_are_back() {
+fn an_away_visitor_is_skipped_and_admitted_first_after_returning() {
     let mut writer = opening_with_one_inside();
     writer.report_presence(go_away(1));
     writer.submit_ok(leave(1));
@@ -194,7 +194,7 @@ fn who_is_away_is_not_admitted_and_goes_first_when_they_are_back() {
 }
 
 #[test]
-fn who_is_back_while_a_slot_is_free_is_admitted_within_a_moment() {
+fn a_visitor_who_returns_while_a_slot_is_free_is_admitted_promptly() {
     let mut writer = opening_with_one_inside();
     writer.report_presence(go_away(1));
     writer.report_presence(go_away(2));
@@ -206,7 +206,7 @@ fn who_is_back_while_a_slot_is_free_is_admitted_within_a_moment() {
 }
 
 #[test]
-fn what_presence_notices_is_caused_by_its_timers_and_once() {
+fn presence_events_have_timer_actors_and_are_not_duplicated() {
     let mut writer = opening_with_one_inside();
     for command in [go_away(1), go_away(1), come_back(1), come_back(1)] {
         writer.report_presence(command);
@@ -221,10 +221,10 @@ fn what_presence_notices_is_caused_by_its_timers_and_once() {
     assert_eq!(noticed, expected.map(|(actor, kind)| (actor.to_owned(), kind)));
 }
 
-// --- who runs the opening -----------------------------------------------------------
+// --- operator commands ---
 
 #[test]
-fn a_larger_capacity_counts_at_once_and_the_log_says_who_wanted_it() {
+fn raising_the_capacity_admits_at_once_and_logs_the_operator() {
     let mut writer = opening_with_one_inside();
     writer.submit_ok(change_policy(serde_json::json!({"capacity": 2})));
     assert_second_admitted_promptly(&mut writer, at(1));
@@ -234,7 +234,7 @@ fn a_larger_capacity_counts_at_once_and_the_log_says_who_wanted_it() {
 }
 
 #[test]
-fn a_smaller_capacity_throws_nobody_out_and_admits_nobody_until_there_is_room() {
+fn lowering_the_capacity_ends_no_visits_and_admits_nobody_until_a_slot_is_free() {
     let mut writer = TestWriter::open(Policy { capacity: 3, ..policy() }, 5);
     for n in 1..=3 {
         writer.advance_to(at_ms(i64::from(n) * 100));
@@ -255,7 +255,7 @@ fn a_smaller_capacity_throws_nobody_out_and_admits_nobody_until_there_is_room() 
 }
 
 #[test]
-fn a_pause_stops_admissions_and_nothing_else_and_may_be_said_twice() {
+fn pausing_stops_only_automatic_admissions_and_is_idempotent() {
     let mut writer = opening_with_one_inside();
     writer.submit_ok(Command::Pause);
     writer.submit_ok(Command::Pause);
@@ -275,7 +275,7 @@ fn a_pause_stops_admissions_and_nothing_else_and_may_be_said_twice() {
 }
 
 #[test]
-fn draining_takes_no_joins_serves_who_is_in_line_and_closes_when_they_are_gone() {
+fn draining_refuses_joins_serves_the_queue_and_closes_when_it_is_empty() {
     let mut writer = opening_with_one_inside();
     writer.submit_ok(Command::Drain);
     writer.submit_ok(Command::Drain);

@@ -1,5 +1,4 @@
-//! A writer with its log and a clock that is set by hand: timers fire when
-//! they are due, and records land at once.
+//! A test writer with its log and a manual clock. Timers fire when due, and records are appended instantly.
 
 use std::collections::HashMap;
 use std::sync::Arc;
@@ -18,15 +17,15 @@ use usher_log::record::StoredRecord;
 use usher_opening::{Command, CommandResult, Refusal, Request, Schedule, schedule_id};
 use uuid::Uuid;
 
-/// When every opening here opens.
+/// The opening time of every test opening.
 const OPENS_AT: Timestamp = Timestamp(1_800_000_000_000);
 
-/// The moment `ms` milliseconds after the opening opens.
+/// Returns the time `ms` milliseconds after the opening time.
 pub(crate) fn at_ms(ms: i64) -> Timestamp {
     Timestamp(OPENS_AT.0 + ms)
 }
 
-/// The moment `seconds` after the opening opens.
+/// Returns the time `seconds` after the opening time.
 pub(crate) fn at(seconds: i64) -> Timestamp {
     at_ms(seconds * 1_000)
 }
@@ -43,17 +42,17 @@ pub(crate) fn seat(name: &str) -> SeatId {
     SeatId::new(name).unwrap()
 }
 
-/// The rules of these tests: one in the seat window, for ten minutes.
+/// The default test policy: a seat window with capacity 1 and no payment.
 pub(crate) fn policy() -> Policy {
     Policy { capacity: 1, payment: Payment::None, ..Policy::default() }
 }
 
-/// The `n`th visitor.
+/// Returns the ticket of visitor number `n`.
 pub(crate) fn visitor(n: u8) -> Ticket {
     Ticket([n; 32])
 }
 
-/// A process that owns the only partition, while it runs.
+/// A simulated process that owns the only partition while it is running.
 pub(crate) struct TestWriter {
     config: Arc<WriterConfig>,
     partition: Option<Partition<u64>>,
@@ -64,7 +63,7 @@ pub(crate) struct TestWriter {
 }
 
 impl TestWriter {
-    /// One that has just taken its partition over, an hour before the opening.
+    /// Starts a writer that has just taken over its partition, an hour before the opening time.
     pub(crate) fn start() -> Self {
         let key = SecretString::from("a-draw-key-of-at-least-32-characters");
         let draw_keys = Arc::new(DrawKeys::new(vec![("a".to_owned(), key)]).unwrap());
@@ -80,7 +79,7 @@ impl TestWriter {
         writer
     }
 
-    /// The opening with these rules, that drains and closes at these times.
+    /// Starts a writer and schedules an opening with the given policy, drain time and closing time.
     pub(crate) fn with_opening(policy: Policy, drains_at: Option<Timestamp>, closes_at: Timestamp) -> Self {
         let mut writer = Self::start();
         let seats = [serde_json::json!({"seat_guid": "G7"}), serde_json::json!({"seat_guid": "G8"})];
@@ -120,7 +119,7 @@ impl TestWriter {
         writer
     }
 
-    /// The opening is open, with so many visitors in line.
+    /// Starts a writer with an open opening that `visitors` visitors have joined.
     pub(crate) fn open(policy: Policy, visitors: u8) -> Self {
         let mut writer = Self::with_opening(policy, None, at(86_400));
         writer.advance_to(at(0));
@@ -130,9 +129,9 @@ impl TestWriter {
         writer
     }
 
-    // --- the process --------------------------------------------------------
+    // --- process lifecycle ---
 
-    /// The process starts again, and takes its partition over.
+    /// Starts the process and takes over the partition.
     pub(crate) fn restart(&mut self) {
         let mut partition = Partition::new(0, Arc::clone(&self.config));
         partition.catch_up_to(self.log.len() as u64);
@@ -143,12 +142,12 @@ impl TestWriter {
         assert!(self.partition().is_serving());
     }
 
-    /// The process is gone.
+    /// Simulates a crash of the process.
     pub(crate) fn stop(&mut self) {
         self.partition = None;
     }
 
-    /// The process is gone until `then`.
+    /// Stops the process and restarts it at `then`.
     pub(crate) fn outage_until(&mut self, then: Timestamp) {
         self.stop();
         self.now = then;
@@ -160,7 +159,7 @@ impl TestWriter {
         self.partition.as_mut().expect("the process runs")
     }
 
-    /// Time passes; every timer fires when it is due.
+    /// Advances the clock to `then`, firing each timer when it is due.
     pub(crate) fn advance_to(&mut self, then: Timestamp) {
         while self.partition().next_tick() <= then {
             self.now = self.now.max(self.partition().next_tick());
@@ -171,7 +170,7 @@ impl TestWriter {
         self.now = self.now.max(then);
     }
 
-    /// Carries out all that the writer wants until it wants nothing.
+    /// Executes the partition's outputs until it produces no more.
     fn drain_outputs(&mut self) {
         loop {
             let (now, outputs) = (self.now, self.partition().take_outputs());
@@ -214,7 +213,7 @@ impl TestWriter {
 
     // --- commands -----------------------------------------------------------
 
-    /// What becomes of a command.
+    /// Submits a command and returns its result.
     pub(crate) fn submit(&mut self, command: Command) -> Result<CommandResult, Refusal> {
         self.last_token += 1;
         let digest = command.digest(&concert());
@@ -244,7 +243,7 @@ impl TestWriter {
         }
     }
 
-    /// A command that is accepted.
+    /// Submits a command and panics if it is refused.
     #[track_caller]
     pub(crate) fn submit_ok(&mut self, command: Command) {
         let name = command.name();
@@ -253,16 +252,16 @@ impl TestWriter {
         }
     }
 
-    /// Presence notices something of the `n`th visitor who joined.
+    /// Delivers a presence command, which reports that visitors went away or returned.
     pub(crate) fn report_presence(&mut self, command: Command) {
         let now = self.now;
         self.partition().on_presence_notice(&concert(), command, now);
         self.drain_outputs();
     }
 
-    // --- what happened ------------------------------------------------------
+    // --- inspecting the log ---
 
-    /// The events of the opening, with who caused them.
+    /// Returns the opening's events, each with its actor.
     pub(crate) fn events(&self) -> Vec<(String, Event)> {
         let of_opening = self.log.iter().filter(|stored| stored.record.key.is_some());
         let event = |stored: &StoredRecord| {
@@ -271,13 +270,13 @@ impl TestWriter {
         of_opening.map(event).collect()
     }
 
-    /// When something of this kind happened.
+    /// Returns the times of all events of type `kind`.
     pub(crate) fn times_of(&self, kind: &str) -> Vec<Timestamp> {
         let events = self.events();
         events.iter().filter(|(_, event)| event.kind() == kind).map(|(_, event)| event.at()).collect()
     }
 
-    /// Who was admitted, and when.
+    /// Returns each admitted ticket with its admission time.
     pub(crate) fn admissions(&self) -> Vec<(Ticket, Timestamp)> {
         let mut admissions = Vec::new();
         for (_, event) in self.events() {

@@ -1,5 +1,5 @@
-//! Who sends commands: visitors, a merchant and an operator. Most of the time
-//! they want what people want; else they ask for anything.
+//! The simulated clients: visitors, a merchant and an operator. They mostly behave realistically, and
+//! otherwise send random commands.
 
 use std::sync::Arc;
 
@@ -23,26 +23,26 @@ use usher_opening::{
 };
 use uuid::Uuid;
 
-/// How many visitors there are at a time.
+/// The number of concurrent visitors.
 const VISITORS: u8 = 8;
-/// How many seats the hall has.
+/// The number of seats in the hall.
 const SEATS: usize = 12;
-/// What every visitor's secret begins with.
+/// The prefix of every visitor's secret, which makes leaks easy to search for.
 const SECRET_PREFIX: [u8; 16] = [0xc3; 16];
-/// The draw key.
 const DRAW_KEY: &str = "the draw key of the simulated keyring";
 
-/// The one opening of a simulation.
+/// The id of the simulation's only opening.
 pub(crate) fn opening() -> OpeningId {
     OpeningId::new("concert").unwrap()
 }
 
-/// The keys of all its writers.
+/// The draw keys shared by all simulated writers.
 pub(crate) fn draw_keys() -> Arc<DrawKeys> {
     Arc::new(DrawKeys::new(vec![("a".to_owned(), DRAW_KEY.into())]).unwrap())
 }
 
-/// How secrets would show in a log: as text, in hexadecimal, in base64.
+/// The strings that would reveal a leaked secret in the log: the draw key, and the visitors' secret prefix in
+/// hexadecimal and base64.
 pub(crate) fn secret_encodings() -> [String; 3] {
     let hex = SECRET_PREFIX.map(|byte| format!("{byte:02x}")).concat();
     [DRAW_KEY.to_owned(), hex, "w8PDw8PDw8PDw8PD".to_owned()]
@@ -71,13 +71,13 @@ fn seat(i: usize) -> SeatId {
     SeatId::new(&format!("G{i}")).unwrap()
 }
 
-/// What a visitor wants next.
+/// The next step that a simulated visitor intends to take.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum VisitorGoal {
     Join,
     Enter,
     Seats,
-    /// To pay for a hold, after having asked for other things so many times.
+    /// Pay for the hold after sending this many other requests.
     Pay(HoldId, u8),
     Leave,
 }
@@ -88,29 +88,29 @@ enum ClientRole {
     Visitor { ticket: Ticket, goal: VisitorGoal },
 }
 
-/// One who sends a command at a time, and repeats it until it is answered.
+/// A client that sends one command at a time, and retries it until it gets a definite reply.
 #[derive(Debug)]
 struct Client {
     client_index: u8,
-    /// How many visitors it was before.
+    /// How many earlier visitors this client has played.
     generation: u8,
     role: ClientRole,
-    /// Holds it has asked for, whether it got them or not.
+    /// The holds that the client has requested, whether or not they succeeded.
     holds: Vec<HoldId>,
     bookings: Vec<BookingId>,
-    /// The last one that was accepted.
+    /// The client's last accepted request.
     last_accepted: Option<Request>,
 }
 
-/// Everybody.
+/// All simulated clients.
 #[derive(Debug)]
 pub(crate) struct Crowd {
     clients: Vec<Client>,
-    /// Holds that anyone asked for.
+    /// The hold ids that any client has requested.
     all_holds: Vec<HoldId>,
 }
 
-/// The command that lets the opening be.
+/// Builds the request that schedules the opening, with randomised settings.
 pub(crate) fn schedule(now: Timestamp, random: &mut StdRng) -> Request {
     let seats: Vec<_> = (0..SEATS).map(|i| serde_json::json!({"seat_guid": seat(i).as_str()})).collect();
     let seating = serde_json::from_value(serde_json::json!({
@@ -157,7 +157,7 @@ fn uuid(random: &mut StdRng) -> Uuid {
 }
 
 impl Crowd {
-    /// The operator, then the visitors.
+    /// Creates the clients: the operator first, then the visitors.
     pub(crate) fn new() -> Self {
         let clients = (0..=VISITORS).map(|client_index| {
             let role = if client_index == 0 { ClientRole::Operator } else { visitor(client_index, 0) };
@@ -170,7 +170,7 @@ impl Crowd {
         self.clients.len()
     }
 
-    /// What a client asks for next.
+    /// Returns the next request of `client`.
     pub(crate) fn next(&mut self, client: usize, random: &mut StdRng) -> Request {
         let request = self.clients[client].next(&self.all_holds, random);
         if let Command::Hold { hold, .. } | Command::HoldBest { hold, .. } = &request.command {
@@ -180,7 +180,7 @@ impl Crowd {
         request
     }
 
-    /// A client is answered.
+    /// Updates a client's state with the reply to its request.
     pub(crate) fn on_reply(&mut self, client: usize, request: &Request, reply: &Reply, random: &mut StdRng) {
         let client = &mut self.clients[client];
         if let Reply::Done { created: true, .. } = reply {
@@ -190,7 +190,7 @@ impl Crowd {
         let goal = next_goal(goal, &request.command, reply, random);
         client.role = match goal {
             Some(goal) => ClientRole::Visitor { ticket, goal },
-            // Their place is used up: somebody else comes.
+            // The ticket is finished, so the client continues as a new visitor.
             None => {
                 client.generation += 1;
                 visitor(client.client_index, client.generation)
@@ -206,7 +206,7 @@ fn visitor(client_index: u8, generation: u8) -> ClientRole {
     ClientRole::Visitor { ticket: Ticket::from_secret(&secret), goal: VisitorGoal::Join }
 }
 
-/// What a visitor wants after an answer; none when their place is used up.
+/// Returns a visitor's next goal after a reply, or `None` if the ticket is finished.
 fn next_goal(
     goal: VisitorGoal,
     command: &Command,
@@ -234,7 +234,7 @@ fn next_goal(
             Reply::Refused { refusal, .. },
         ) => {
             match refusal.as_ref() {
-                // Who has a hold to pay for pays late.
+                // A visitor with an unpaid hold continues, and pays late.
                 Refusal::Gone { .. } if !matches!(goal, VisitorGoal::Pay(..)) => return None,
                 Refusal::NotInside { .. } => VisitorGoal::Enter,
                 Refusal::TooManySeats { .. } => VisitorGoal::Leave,
@@ -264,7 +264,7 @@ impl Client {
         }
     }
 
-    /// What was accepted comes with other content.
+    /// Builds a request that reuses an accepted command's id with different content.
     fn reuse_id(&self, other: Request, ticket: Ticket) -> Request {
         let command = match other.command.clone() {
             Command::Hold { hold, ticket, seats, .. } => Command::Hold {
@@ -325,8 +325,8 @@ impl Client {
         request(Actor::Visitor(ticket), None, command)
     }
 
-    /// A payment is settled, sometimes the same one again under another
-    /// booking id; or a booking is cancelled.
+    /// Builds a request that settles a payment, sometimes repeating one under another booking id, or that
+    /// cancels a booking.
     fn pay(&mut self, hold: HoldId, ticket: Ticket, random: &mut StdRng) -> Request {
         let merchant = Actor::Merchant("shop".into());
         if random.random_bool(0.4)

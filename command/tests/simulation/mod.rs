@@ -1,12 +1,12 @@
-//! The real writer on the simulated log: many seeds, every fault, and after
-//! each run every rule that never bends, checked from the log alone.
+//! Runs the real writer on the simulated log, with many seeds and injected faults. After each run, every
+//! invariant is checked from the log.
 //!
-//! A failing seed is printed; `USHER_STACK_SEED=n cargo test -p usher-command
-//! --test command simulation::` runs that one again, exactly as it was.
+//! A failing seed is printed; `USHER_STACK_SEED=n cargo test -p usher-command --test command simulation::`
+//! replays it exactly.
 //!
-//! That it finds what is wrong is shown by taking a rule of the writer away:
-//! `cargo test -p usher-command --test command it_bites -- --nocapture`
-//! says for each at which seed it is caught, and how.
+//! To show that the simulation finds bugs, some tests disable one of the writer's safeguards. `cargo test -p
+//! usher-command --test command simulation_detects -- --nocapture` prints the seed and the violation for
+//! each.
 
 #![allow(clippy::print_stdout)]
 
@@ -23,12 +23,12 @@ use usher_command::writer::WriterRules;
 use crate::simulation::summary::CoverageCounts;
 use crate::simulation::world::World;
 
-/// How many seeds each run of the tests plays.
+/// The number of seeds in each test run.
 const SEEDS: u64 = 1_500;
-/// How many seeds a broken rule may survive.
+/// The number of seeds within which a disabled safeguard must be detected.
 const MAX_SEEDS_TO_DETECT: u64 = 1_500;
 
-/// Plays one seed; what broke, if something did.
+/// Runs one seed, and returns its summary or the violated invariant.
 fn run_seed(seed: u64, rules: WriterRules) -> Result<CoverageCounts, String> {
     let result = catch_unwind(AssertUnwindSafe(|| {
         let mut world = World::new(seed, rules);
@@ -45,7 +45,7 @@ fn run_seed(seed: u64, rules: WriterRules) -> Result<CoverageCounts, String> {
 }
 
 #[test]
-fn no_rule_bends_under_any_fault() {
+fn invariants_hold_under_all_injected_faults() {
     let one =
         std::env::var("USHER_STACK_SEED").ok().map(|seed| seed.parse::<u64>().expect("a seed is a number"));
     let seeds = one.map_or(0..SEEDS, |seed| seed..seed + 1);
@@ -66,7 +66,7 @@ fn no_rule_bends_under_any_fault() {
     let all = all.into_inner().unwrap();
     println!("{all:?}");
     if one.is_none() {
-        // A simulation in which nothing happens would find nothing.
+        // Check that the simulation reached each case, because an uneventful one would find nothing.
         assert!(
             all.bookings > SEEDS
                 && all.takeovers > 2 * SEEDS
@@ -100,13 +100,13 @@ fn a_seed_replays_exactly() {
     }
 }
 
-/// The first seed at which a writer without a rule is caught.
+/// Returns the first seed that violates an invariant under `rules`, with the violation.
 fn first_failing_seed(rules: WriterRules) -> Option<(u64, String)> {
     (0..MAX_SEEDS_TO_DETECT).find_map(|seed| run_seed(seed, rules).err().map(|violation| (seed, violation)))
 }
 
 #[test]
-fn it_bites_when_replies_are_sent_before_they_are_durable() {
+fn simulation_detects_replies_sent_before_they_are_durable() {
     let (seed, violation) =
         first_failing_seed(WriterRules { reply_when_durable: false, ..WriterRules::default() })
             .expect("caught");
@@ -114,14 +114,14 @@ fn it_bites_when_replies_are_sent_before_they_are_durable() {
 }
 
 #[test]
-fn it_bites_when_a_failed_append_does_not_end_the_tenure() {
+fn simulation_detects_a_failed_append_that_does_not_end_the_tenure() {
     let (seed, violation) =
         first_failing_seed(WriterRules { latch: false, ..WriterRules::default() }).expect("caught");
     println!("no latch: seed {seed}: {violation}");
 }
 
 #[test]
-fn it_bites_when_void_records_are_folded() {
+fn simulation_detects_fenced_records_being_folded() {
     let (seed, violation) =
         first_failing_seed(WriterRules { void: false, ..WriterRules::default() }).expect("caught");
     println!("no voiding: seed {seed}: {violation}");

@@ -1,6 +1,6 @@
 //! Counts that show that the simulation reaches each case.
 
-/// What happened, over many runs.
+/// How often each case occurred, summed over simulation runs.
 #[derive(Debug, Clone, Copy, Default)]
 pub(crate) struct CoverageCounts {
     pub(crate) records: u64,
@@ -12,20 +12,20 @@ pub(crate) struct CoverageCounts {
     /// Bookings of holds that had expired.
     pub(crate) late_bookings: u64,
     pub(crate) cancelled: u64,
-    /// Holds that ran out.
+    /// Holds that expired.
     pub(crate) expired_holds: u64,
-    /// Admissions that nobody used.
+    /// Admissions that expired unused.
     pub(crate) missed_admissions: u64,
     pub(crate) closed: u64,
-    /// Commands that came when the opening was archived.
+    /// Commands that were refused because the opening was archived.
     pub(crate) archived: u64,
-    /// Takeovers of another process than the one before.
+    /// Takeovers by a different process than the previous owner.
     pub(crate) owner_changes: u64,
-    /// Definite responses that came in a batch with others.
+    /// Definite replies that were delivered as part of a batch.
     pub(crate) batched: u64,
     /// Commands that an owner accepted after it had lost its assignment.
     pub(crate) during_handover: u64,
-    /// Receipts that a follower gave.
+    /// Receipts that a follower issued.
     pub(crate) followers_receipts: u64,
 }
 

@@ -1,4 +1,4 @@
-//! Processes, a log, a crowd and a clock, all driven by one seed.
+//! The simulated world: processes, a log, clients and a clock, all driven by one seed.
 
 use std::collections::{HashMap, VecDeque};
 use std::sync::Arc;
@@ -19,46 +19,46 @@ use usher_shelf::SpillFile;
 use crate::simulation::crowd::{self, Crowd, opening};
 use crate::simulation::summary::CoverageCounts;
 
-/// How many things happen before the world is left in peace.
+/// The number of random steps before faults stop and the world settles.
 const STEPS: usize = 2_500;
-/// How many processes there are at a time.
+/// The number of concurrent processes.
 const NODES: usize = 3;
-/// In one of so many worlds, an opening is over for long before the end.
+/// One in this many runs continues until long after the opening has ended.
 const LONG_LIVED_ONE_IN: u64 = 9;
-/// How many things happen in each of the half-years that follow.
+/// The number of steps in each further half-year of a long run.
 const LATE_STEPS: usize = 150;
-/// How long peace may take to settle everything.
+/// The maximum number of fault-free steps until every caller must have a reply.
 const MAX_SETTLING_STEPS: usize = 20_000;
 
-/// After so many seconds an opening that is over is archived.
+/// The seconds after which an ended opening is archived.
 pub(crate) const HALF_A_YEAR_S: u32 = 180 * 24 * 3_600;
 
-/// A command on its way, and who waits for it.
+/// A command in flight and the client that waits for it.
 #[derive(Debug, Clone)]
 struct PendingRequest {
     client: usize,
     request: Request,
 }
 
-/// A definite answer that a client got.
+/// A definite reply that a client received, with its request.
 #[derive(Debug, Clone)]
 pub(crate) struct ObservedReply {
     pub(crate) request: Request,
     pub(crate) reply: Reply,
-    /// When it came.
+    /// When the reply arrived.
     pub(crate) at: Timestamp,
 }
 
 impl ObservedReply {
-    /// Whether it says that the opening is archived.
+    /// Whether the reply is a refusal because the opening is archived.
     pub(crate) fn is_archived(&self) -> bool {
         matches!(&self.reply, Reply::Refused { refusal, .. } if matches!(**refusal, Refusal::Archived { .. }))
     }
 }
 
-/// One process.
+/// One simulated process.
 struct Node {
-    /// Anew after each crash: its old records are nobody's.
+    /// A new id after each crash, so that reports for the old process's records are dropped.
     id: usize,
     partition: Partition<u64>,
     inbox: VecDeque<AppendReport>,
@@ -67,14 +67,14 @@ struct Node {
     is_revoked: bool,
 }
 
-/// Everything.
+/// The complete state of one simulation run.
 pub(crate) struct World {
     pub(crate) log: SimulatedLog,
     pub(crate) replies: Vec<ObservedReply>,
     pub(crate) unanswered: usize,
-    /// What the log does not show.
+    /// Counts of the cases that cannot be seen in the log.
     pub(crate) counts: CoverageCounts,
-    /// Where closed openings rest, and snapshots are.
+    /// The directory for the spill file and snapshots.
     directory: TempDir,
     random: StdRng,
     faults: FaultRates,
@@ -84,12 +84,12 @@ pub(crate) struct World {
     nodes: Vec<Node>,
     next_node: usize,
     crowd: Crowd,
-    /// What each client waits for, if it does.
+    /// The token of each client's outstanding command, if any.
     outstanding: Vec<Option<u64>>,
     waiting: HashMap<u64, PendingRequest>,
     /// Batches in flight: each member, with its reply once there is one.
     batches: Vec<Vec<(u64, Option<Reply>)>>,
-    /// Commands that are to be sent again.
+    /// The tokens of commands to retry.
     to_retry: Vec<u64>,
     next_token: u64,
 }
@@ -99,7 +99,7 @@ impl World {
         let directory = TempDir::new().expect("there is room");
         let config = WriterConfig {
             rules,
-            // Where callers give up soon, less gets done.
+            // Use a short timeout in only a quarter of the runs, because they make less progress.
             patience: Duration::from_secs(if seed.is_multiple_of(4) { 5 } else { 60 }),
             max_in_flight: 64,
             shelf: Some(SpillFile::temporary(directory.path()).expect("there is room")),
@@ -114,7 +114,7 @@ impl World {
             counts: CoverageCounts::default(),
             batches: Vec::new(),
             random: StdRng::seed_from_u64(seed),
-            // Half of the worlds are quieter, so that more gets done in them.
+            // Half of the runs have fewer faults, so that they make more progress.
             faults: if seed.is_multiple_of(2) { FaultRates::ALL } else { FaultRates::ALL.scaled(0.2) },
             long_lived: seed % LONG_LIVED_ONE_IN == 1,
             now: Timestamp(1_700_000_000_000),
@@ -149,7 +149,7 @@ impl World {
         }
     }
 
-    /// Lets everything happen that can.
+    /// Runs the simulation's random steps, with faults.
     pub(crate) fn run(&mut self) {
         self.assign_exclusively(0);
         self.run_steps(STEPS);
@@ -184,7 +184,7 @@ impl World {
         }
     }
 
-    /// Leaves the world in peace until every caller has an answer.
+    /// Runs without faults until every caller has a reply.
     pub(crate) fn settle(&mut self) -> Result<(), String> {
         self.faults = FaultRates::NONE;
         for node in &mut self.nodes {
@@ -210,7 +210,7 @@ impl World {
         Err(format!("{} callers got no answer in peace", self.unanswered))
     }
 
-    /// The state of the process that owns the partition in the end.
+    /// The partition of the process that is the owner after settling.
     pub(crate) fn owner(&self) -> &Partition<u64> {
         &self.nodes[0].partition
     }
@@ -276,7 +276,7 @@ impl World {
         self.execute_outputs(node_index);
     }
 
-    /// Usually the owner is asked, sometimes whoever answers.
+    /// Picks the node that receives a request: usually the owner, sometimes any node.
     fn pick_node(&mut self) -> usize {
         match self.nodes.iter().position(|node| node.partition.is_serving()) {
             Some(owner) if self.random.random_bool(0.9) => owner,
@@ -334,8 +334,8 @@ impl World {
         self.execute_outputs(node_index);
     }
 
-    /// Somebody is told, and the others are not: two think that they own it,
-    /// or nobody does.
+    /// Changes one node's assignment without informing the others, so that two nodes or none may try to own
+    /// the partition.
     fn assign_one_node_only(&mut self) {
         let node_index = self.random.random_range(0..NODES);
         let assigned = self.random.random_bool(0.8);
@@ -349,8 +349,8 @@ impl World {
         self.execute_outputs(node_index);
     }
 
-    /// Presence notices that somebody fell silent, or is back: rightly or not,
-    /// and also where nobody owns the partition.
+    /// Reports random visitors as away or returned, whether or not that is true, and on any node, including
+    /// one that is not the owner.
     fn report_random_presence(&mut self) {
         let Some(node_index) = self.random_running_node() else { return };
         let partition = &mut self.nodes[node_index].partition;
@@ -370,13 +370,13 @@ impl World {
         self.nodes[node_index].paused_until = Timestamp(self.now.0 + self.random.random_range(1_000..30_000));
     }
 
-    /// A process dies: whoever waited for it asks another.
+    /// Crashes a random process and replaces it. Waiting clients retry.
     fn crash(&mut self) {
         let node_index = self.random.random_range(0..NODES);
         self.log.crash(self.nodes[node_index].id, &mut self.random);
         let mut node = self.new_node();
         if self.random.random_bool(0.5) {
-            // Whoever took it.
+            // Resume from a snapshot of any node's state.
             let source_node = self.random.random_range(0..NODES);
             let snapshots = Snapshots::in_directory(self.directory.path().to_owned());
             snapshots
@@ -385,8 +385,8 @@ impl World {
             node.partition.resume(snapshots.load(0).expect("and read again"));
         }
         self.nodes[node_index] = node;
-        // A real caller's connection breaks; here everyone asks again after
-        // a while, which is the same command with the same id.
+        // A real caller's connection would break. Here every waiting client retries the same command with the
+        // same id.
         self.batches.clear();
         let mut lost: Vec<u64> = self.waiting.keys().copied().collect();
         lost.sort_unstable();
@@ -455,10 +455,10 @@ impl World {
 
     fn deliver_reply(&mut self, token: u64, reply: Reply) {
         match reply {
-            // Whoever gets no definite answer asks again, after a while.
+            // A client without a definite reply retries later.
             Reply::Unknown | Reply::Elsewhere(_) => self.to_retry.push(token),
             definite => {
-                // A late answer to a command that was sent again is one, too.
+                // Ignore a late reply to an attempt that has already been retried.
                 if let Some(PendingRequest { client, request }) = self.waiting.remove(&token) {
                     self.outstanding[client] = None;
                     self.crowd.on_reply(client, &request, &definite, &mut self.random);

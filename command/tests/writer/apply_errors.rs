@@ -1,4 +1,4 @@
-//! Records that do not fit what was before them.
+//! Tests of records that cannot be applied to the preceding state.
 
 use std::collections::BTreeSet;
 
@@ -12,8 +12,8 @@ use uuid::Uuid;
 use crate::writer::cluster::{TestCluster, config};
 use crate::writer::commands::{join, opening, seat, showing, ticket};
 
-/// Another version of usher takes the partition over, and releases a hold that
-/// nobody has; where that stands.
+/// Simulates another usher version that takes over and releases a hold that does not exist. Returns that
+/// record's offset.
 fn append_release_of_unknown_hold(cluster: &mut TestCluster) -> u64 {
     let takeover = WriterClaimed {
         at: cluster.now,
@@ -45,7 +45,7 @@ fn append_release_of_unknown_hold(cluster: &mut TestCluster) -> u64 {
 }
 
 #[test]
-fn a_record_that_does_not_fit_stops_its_partition_until_an_operator_names_it() {
+fn an_inapplicable_record_halts_its_partition_until_an_operator_skips_it() {
     let mut cluster = TestCluster::opened();
     let offset = append_release_of_unknown_hold(&mut cluster);
     let late = cluster.add_node(config());

@@ -1,5 +1,4 @@
-//! Openings that were over long ago are forgotten, by all who follow the log
-//! alike.
+//! Tests that the owner and its followers archive long-ended openings identically.
 
 use usher_command::writer::ArchivedOpening;
 use usher_events::event::{Event, MessageChanged, WriterClaimed};
@@ -17,12 +16,12 @@ const DAY_S: i64 = 86_400;
 /// The showing begins a day after the opening opens.
 const OVER_AT_S: i64 = DAY_S;
 
-/// The moment `days` after the last showing.
+/// Returns the time `days` after the last showing.
 fn days_after(days: i64) -> Timestamp {
     at(OVER_AT_S + days * DAY_S)
 }
 
-/// What a node keeps of the archived opening; none while it keeps it whole.
+/// Returns a node's archive record of the opening, or `None` while the node still has the full opening.
 fn archived(cluster: &mut TestCluster, node: usize) -> Option<ArchivedOpening> {
     let state = cluster.partition(node).state();
     let archived_state = state.archived.get(&opening()).cloned();
@@ -30,7 +29,7 @@ fn archived(cluster: &mut TestCluster, node: usize) -> Option<ArchivedOpening> {
     archived_state
 }
 
-/// An opening that is over, and was archived `days` after its last showing.
+/// Creates a closed opening, with the clock set to `days` after its last showing.
 fn ended_days_ago(days: i64) -> TestCluster {
     let mut cluster = TestCluster::opened();
     cluster.advance_to(days_after(0));
@@ -41,7 +40,7 @@ fn ended_days_ago(days: i64) -> TestCluster {
 }
 
 #[test]
-fn an_opening_takes_commands_for_half_a_year_after_its_last_showing() {
+fn an_opening_accepts_commands_for_half_a_year_after_its_last_showing() {
     let mut cluster = ended_days_ago(179);
     cluster.advance_to(Timestamp(days_after(180).0 - 1));
     cluster.send_ok(0, message("Thanks for coming"));
@@ -55,7 +54,7 @@ fn an_opening_takes_commands_for_half_a_year_after_its_last_showing() {
 }
 
 #[test]
-fn with_the_first_record_of_a_day_owner_and_followers_forget_the_same() {
+fn the_owner_and_followers_archive_identically_at_the_first_record_of_a_day() {
     let mut cluster = ended_days_ago(181);
     for command in [join(1), join(1), schedule(&draw_keys("k"))] {
         let late = cluster.send(0, command);
@@ -74,7 +73,7 @@ fn with_the_first_record_of_a_day_owner_and_followers_forget_the_same() {
 }
 
 #[test]
-fn what_an_outage_left_open_is_ended_first() {
+fn an_opening_left_open_by_an_outage_is_closed_before_it_can_be_archived() {
     let mut cluster = TestCluster::opened();
     cluster.read(1);
     cluster.now = days_after(200);
@@ -87,7 +86,7 @@ fn what_an_outage_left_open_is_ended_first() {
 }
 
 #[test]
-fn a_record_that_comes_all_the_same_goes_on_with_the_chain() {
+fn a_late_record_for_an_archived_opening_continues_its_hash_chain() {
     let mut cluster = ended_days_ago(181);
     let late = cluster.send(0, join(1));
     cluster.append_and_report(0);

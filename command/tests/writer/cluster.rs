@@ -1,5 +1,5 @@
-//! Partitions of several instances over the simulated log, driven by hand:
-//! nothing lands, is reported, read or late before the test says so.
+//! A test cluster: several instances of one partition on the simulated log. Nothing is appended, reported,
+//! read or timed out until the test triggers it.
 
 use std::collections::VecDeque;
 use std::sync::Arc;
@@ -18,20 +18,20 @@ use usher_shelf::SpillFile;
 
 use crate::writer::commands::{at, draw_keys, opening, request, schedule};
 
-/// How long a command waits for a writer.
+/// How long a command waits for a writer, in seconds.
 pub(crate) const COMMAND_TIMEOUT_S: i64 = 8;
 
-/// One instance.
+/// One instance in the test cluster.
 struct Node {
     partition: Partition<u64>,
     owner: Owner,
     error: Option<String>,
-    /// Handed over, and on its way.
+    /// Records that were sent but are not in the log yet.
     unappended: VecDeque<Record>,
     reports: Vec<AppendReport>,
 }
 
-/// Instances, a log, and a clock that they share.
+/// Several instances with a shared log and clock.
 pub(crate) struct TestCluster {
     pub(crate) log: SimulatedLog,
     pub(crate) now: Timestamp,
@@ -50,8 +50,8 @@ pub(crate) fn config() -> WriterConfig {
 }
 
 impl TestCluster {
-    /// `count` instances, at addresses `http://0`, `http://1`, ... It is an
-    /// hour before the opening opens.
+    /// Creates `count` instances with the addresses `http://0`, `http://1` and so on, an hour before the
+    /// opening time.
     pub(crate) fn new(count: usize) -> Self {
         Self::with_config(count, config())
     }
@@ -71,7 +71,7 @@ impl TestCluster {
         cluster
     }
 
-    /// One more instance; its number.
+    /// Adds an instance and returns its index.
     pub(crate) fn add_node(&mut self, config: WriterConfig) -> usize {
         let node = self.nodes.len();
         let config = WriterConfig { address: format!("http://{node}"), ..config };
@@ -87,7 +87,7 @@ impl TestCluster {
         node
     }
 
-    /// An instance that serves an opening which it has scheduled.
+    /// Creates two instances, of which the first owns the partition and has scheduled the opening.
     pub(crate) fn scheduled() -> Self {
         let mut cluster = Self::new(2);
         cluster.make_owner(0);
@@ -97,7 +97,7 @@ impl TestCluster {
         cluster
     }
 
-    /// The same after it opened, with visitors 1 and 2 inside, and 3 in line.
+    /// Creates a cluster whose opening is open, with visitors 1 and 2 inside and visitor 3 waiting.
     pub(crate) fn opened() -> Self {
         let mut cluster = Self::scheduled();
         cluster.advance_to(at(1));
@@ -114,12 +114,12 @@ impl TestCluster {
 
     // --- the log ------------------------------------------------------------
 
-    /// How many records of a node are on their way.
+    /// Returns the number of records that a node has sent but that are not in the log yet.
     pub(crate) fn in_flight(&self, node: usize) -> usize {
         self.nodes[node].unappended.len()
     }
 
-    /// The first `count` of them land; their reports are not told yet.
+    /// Appends a node's next `count` records to the log, without delivering their reports.
     pub(crate) fn append_next(&mut self, node: usize, count: usize) {
         self.log.set_now(self.now);
         for record in self.take_in_flight(node, count) {
@@ -129,7 +129,7 @@ impl TestCluster {
         }
     }
 
-    /// They are lost, and reported so.
+    /// Drops a node's next `count` records and queues failure reports for them.
     pub(crate) fn lose_next(&mut self, node: usize, count: usize) {
         for record in self.take_in_flight(node, count) {
             let (tenure, n) = (record.headers.tenure, record.headers.n);
@@ -143,7 +143,7 @@ impl TestCluster {
         self.nodes[node].unappended.drain(..count).collect()
     }
 
-    /// A node is told what became of its records.
+    /// Delivers a node's queued delivery reports.
     pub(crate) fn deliver_reports(&mut self, node: usize) {
         let reports = std::mem::take(&mut self.nodes[node].reports);
         let now = self.now;
@@ -151,19 +151,18 @@ impl TestCluster {
         self.execute_outputs(node);
     }
 
-    /// What became of a node's records, which it is not told.
+    /// Removes a node's queued delivery reports without delivering them.
     pub(crate) fn take_reports(&mut self, node: usize) -> Vec<AppendReport> {
         std::mem::take(&mut self.nodes[node].reports)
     }
 
-    /// A node is told this of its records.
+    /// Delivers `reports` to a node.
     pub(crate) fn deliver_given_reports(&mut self, node: usize, reports: Vec<AppendReport>) {
         self.nodes[node].reports = reports;
         self.deliver_reports(node);
     }
 
-    /// All that a node has on its way lands and is reported, also what it
-    /// sends then.
+    /// Appends and reports all of a node's records, including any that it sends as a result.
     pub(crate) fn append_and_report(&mut self, node: usize) {
         while self.in_flight(node) > 0 {
             self.append_next(node, self.in_flight(node));
@@ -171,7 +170,7 @@ impl TestCluster {
         }
     }
 
-    /// A node reads what it has not read, if it follows.
+    /// Feeds a node its unread records, if it is following the log.
     pub(crate) fn read(&mut self, node: usize) {
         let partition = &mut self.nodes[node].partition;
         if partition.is_following() {
@@ -182,20 +181,20 @@ impl TestCluster {
         }
     }
 
-    /// Events of the opening that are in the log.
+    /// Returns the opening's events in the log.
     pub(crate) fn events(&self) -> Vec<Event> {
         let records = self.log.records(0, 0, usize::MAX).into_iter();
         let records = records.filter(|stored| stored.record.key.is_some());
         records.map(|stored| Arc::unwrap_or_clone(stored.record.event().unwrap())).collect()
     }
 
-    /// How many signs of life are in the log.
+    /// Counts the writer heartbeat records in the log.
     pub(crate) fn heartbeat_count(&self) -> usize {
         let records = self.log.records(0, 0, usize::MAX).into_iter();
         records.filter(|stored| matches!(*stored.record.event().unwrap(), Event::WriterAlive(_))).count()
     }
 
-    /// Somebody else writes.
+    /// Appends a record as if from a writer outside the cluster.
     pub(crate) fn append_external(&mut self, record: Record) {
         self.log.set_now(self.now);
         self.log.submit(usize::MAX, 0, vec![record]);
@@ -214,19 +213,19 @@ impl TestCluster {
         self.execute_outputs(node);
     }
 
-    /// The consumer group assigns the partition to a node, or revokes it.
+    /// Simulates the consumer group assigning the partition to a node, or revoking it.
     pub(crate) fn assign(&mut self, node: usize, assigned: bool) {
         let now = self.now;
         self.nodes[node].partition.assign(assigned, now, 2_000 + node as u64);
         self.execute_outputs(node);
     }
 
-    /// A node takes the partition over and serves it.
+    /// Makes a node take over the partition and serve it.
     pub(crate) fn make_owner(&mut self, node: usize) {
         self.read(node);
         self.set_wanted(node, true);
         if self.in_flight(node) == 0 {
-            // A takeover that is news is let settle first.
+            // Wait until another node's recent takeover may be contested.
             self.now = Timestamp(self.now.0 + 1_500);
             self.tick(node);
         }
@@ -234,7 +233,7 @@ impl TestCluster {
         assert!(self.is_serving(node));
     }
 
-    /// The takeover of a node lands, is reported and read.
+    /// Appends a node's takeover record, reports it and lets the node read it.
     pub(crate) fn complete_takeover(&mut self, node: usize) {
         self.append_next(node, 1);
         self.deliver_reports(node);
@@ -249,24 +248,24 @@ impl TestCluster {
         &mut self.nodes[node].partition
     }
 
-    /// Who owns the partition, as a node announced it last.
+    /// Returns the partition owner that a node last published.
     pub(crate) fn owner(&self, node: usize) -> &Owner {
         &self.nodes[node].owner
     }
 
-    /// What keeps a node from owning the partition, as it said last.
+    /// Returns the error that a node last reported as preventing ownership.
     pub(crate) fn blocking_error(&self, node: usize) -> &str {
         self.nodes[node].error.as_deref().unwrap_or_default()
     }
 
-    /// A node looks at the log's end.
+    /// Makes a node check the log's end offset for other writers' records.
     pub(crate) fn check_end_offset(&mut self, node: usize) {
         let (end, now) = (self.end_offset(), self.now);
         self.nodes[node].partition.on_end_offset(end, now, 7);
         self.execute_outputs(node);
     }
 
-    /// The clock shows `now`, and a tick comes to all.
+    /// Sets the clock to `now` and ticks every node.
     pub(crate) fn advance_to(&mut self, now: Timestamp) {
         self.now = now;
         for node in 0..self.nodes.len() {
@@ -276,14 +275,14 @@ impl TestCluster {
         }
     }
 
-    /// A tick comes to one node.
+    /// Ticks one node at the current time.
     pub(crate) fn tick(&mut self, node: usize) {
         let now = self.now;
         self.nodes[node].partition.tick(now, 7);
         self.execute_outputs(node);
     }
 
-    /// Time passes, and a tick comes to all.
+    /// Advances the clock by `ms` milliseconds and ticks every node.
     pub(crate) fn advance_ms(&mut self, ms: i64) {
         self.advance_to(Timestamp(self.now.0 + ms));
     }
@@ -303,21 +302,21 @@ impl TestCluster {
 
     // --- callers ------------------------------------------------------------
 
-    /// Sends a command to a node; its answer comes under the number given back.
+    /// Sends a command to a node and returns the token that identifies its reply.
     pub(crate) fn send(&mut self, node: usize, command: Command) -> u64 {
         self.last_token += 1;
         let key = u128::from(self.last_token);
         self.send_with_key(node, command, key)
     }
 
-    /// The same, with the key of an earlier one.
+    /// Sends a command with a given idempotency key, e.g. to retry an earlier one.
     pub(crate) fn send_with_key(&mut self, node: usize, command: Command, key: u128) -> u64 {
         let token = self.submit(node, command, key);
         self.execute_outputs(node);
         token
     }
 
-    /// Several at once: what they lead to goes out together.
+    /// Sends several commands before taking any output, so that their records form one batch.
     pub(crate) fn send_together<const N: usize>(&mut self, node: usize, commands: [Command; N]) -> [u64; N] {
         let tokens = commands.map(|command| {
             let key = u128::from(self.last_token) + 1;
@@ -338,7 +337,7 @@ impl TestCluster {
         self.last_token
     }
 
-    /// A command that is done, durably.
+    /// Sends a command, appends its records and asserts that it succeeds.
     pub(crate) fn send_ok(&mut self, node: usize, command: Command) {
         let token = self.send(node, command);
         self.append_and_report(node);
@@ -352,7 +351,7 @@ impl TestCluster {
         reply
     }
 
-    /// Done, as of which position.
+    /// Asserts that a command succeeded, and returns the reply's log position.
     #[track_caller]
     pub(crate) fn expect_done(&self, token: u64) -> Offset {
         match self.reply(token) {
@@ -361,7 +360,7 @@ impl TestCluster {
         }
     }
 
-    /// Refused, why and as of which position.
+    /// Asserts that a command was refused, and returns the refusal and the reply's log position.
     #[track_caller]
     pub(crate) fn expect_refused(&self, token: u64) -> (&Refusal, Offset) {
         match self.reply(token) {

@@ -1,4 +1,4 @@
-//! One opening, and what its crowd asks.
+//! The test opening, and builders for its commands.
 
 use std::sync::Arc;
 
@@ -12,10 +12,10 @@ use usher_events::time::Timestamp;
 use usher_opening::{Command, Request, Schedule, schedule_id};
 use uuid::Uuid;
 
-/// When the opening opens.
+/// The opening time of the test opening.
 pub(crate) const OPENS_AT: Timestamp = Timestamp(1_800_000_000_000);
 
-/// The moment `seconds` after the opening opens.
+/// Returns the time `seconds` after the opening time.
 pub(crate) fn at(seconds: i64) -> Timestamp {
     Timestamp(OPENS_AT.0 + seconds * 1_000)
 }
@@ -40,7 +40,7 @@ pub(crate) fn seat(i: usize) -> SeatId {
     SeatId::new(&format!("G{i}")).unwrap()
 }
 
-/// Opens at [`OPENS_AT`], with room for two and six seats.
+/// Builds the command that schedules an opening at [`OPENS_AT`], with a capacity of two and six seats.
 pub(crate) fn schedule(keys: &DrawKeys) -> Command {
     schedule_at(keys, OPENS_AT)
 }
@@ -101,7 +101,7 @@ pub(crate) fn hold(id: u128, visitor: u8, seats: &[usize]) -> Command {
     }
 }
 
-/// Pays for a hold. The booking has a number of its own.
+/// Builds the command that confirms a hold's payment. The booking id is derived from the hold's.
 pub(crate) fn confirm(hold: u128, payment: &str) -> Command {
     Command::Confirm {
         booking: BookingId(Uuid::from_u128(hold + 100)),
@@ -112,7 +112,7 @@ pub(crate) fn confirm(hold: u128, payment: &str) -> Command {
     }
 }
 
-/// Cancels the booking of a hold, or one seat of it.
+/// Builds the command that cancels a hold's booking, or one seat of it.
 pub(crate) fn cancel(hold: u128, seat_index: Option<usize>) -> Command {
     Command::Cancel { booking: BookingId(Uuid::from_u128(hold + 100)), seat: seat_index.map(seat) }
 }
@@ -121,7 +121,8 @@ pub(crate) fn message(text: &str) -> Command {
     Command::SetMessage { message: Some(text.to_owned()) }
 }
 
-/// `command` as who may sends it; `key` is for what has no id of its own.
+/// Wraps `command` in a request from a permitted actor. `key` is the id for commands that have none of their
+/// own.
 pub(crate) fn request(command: Command, key: u128) -> Request {
     let digest = command.digest(&opening());
     let id = match &command {

@@ -1,4 +1,4 @@
-//! Closed openings that nothing happens to rest, and answer as if they did not.
+//! Tests that idle closed openings are evicted, and respond as if they were not.
 
 use std::collections::BTreeMap;
 
@@ -14,7 +14,7 @@ use usher_opening::{Command, CommandResult, Decision, EventEnvelope, Opening, Re
 use crate::writer::cluster::{TestCluster, config};
 use crate::writer::commands::{cancel, confirm, enter, hold, join, message, request};
 
-/// What somebody asks, and how long after the last one.
+/// A command and its delay after the previous one.
 #[derive(Debug, Clone)]
 struct DelayedCommand {
     after_s: i64,
@@ -36,13 +36,13 @@ fn delayed_command(pauses: &'static [i64], payments: u32) -> impl Strategy<Value
     (prop::sample::select(pauses), command).prop_map(|(after_s, command)| DelayedCommand { after_s, command })
 }
 
-/// An evening, and who comes after its end.
+/// Generates the commands sent before and after the opening closes.
 fn history() -> impl Strategy<Value = (Vec<DelayedCommand>, Vec<DelayedCommand>)> {
     let busy = prop::collection::vec(delayed_command(&[0, 1, 20], 2), 10..40);
     (busy, prop::collection::vec(delayed_command(&[5, 61, 3_700, 3_700], 20), 5..25))
 }
 
-/// Time passes, and all that it brings is durable.
+/// Advances the clock and makes all resulting records durable.
 fn advance_and_flush(cluster: &mut TestCluster, seconds: i64) {
     cluster.advance_ms(seconds * 1_000);
     while cluster.in_flight(0) > 0 {
@@ -51,7 +51,7 @@ fn advance_and_flush(cluster: &mut TestCluster, seconds: i64) {
     }
 }
 
-/// The opening as the log alone tells it, and when its last event was.
+/// Folds the opening from the log alone, and returns it with the time of its last event.
 fn replay_log(cluster: &TestCluster) -> (Opening, Timestamp) {
     let (mut opening, mut last_at) = (Opening::default(), Timestamp(0));
     for stored in cluster.log.records(0, 0, usize::MAX) {
@@ -67,7 +67,7 @@ fn replay_log(cluster: &TestCluster) -> (Opening, Timestamp) {
     (opening, last_at)
 }
 
-/// Who paid late still gets their seats five hours later.
+/// Creates an open opening that accepts late payments for five hours.
 fn opened_with_long_payment_grace() -> TestCluster {
     let mut cluster = TestCluster::opened();
     let patch = serde_json::json!({ "late_payment_grace_s": 18_000 });
@@ -75,9 +75,8 @@ fn opened_with_long_payment_grace() -> TestCluster {
     cluster
 }
 
-/// Plays an evening until it is closed; whoever comes then is answered as the
-/// log's own opening decides. Counts what became of them, and how often the
-/// opening rested before.
+/// Runs `before`, closes the opening, and checks each command of `after` against an opening folded from the
+/// log. Counts the outcomes of the commands that arrived while the opening was evicted.
 fn run_history(
     before: Vec<DelayedCommand>,
     after: Vec<DelayedCommand>,
@@ -131,14 +130,14 @@ proptest! {
     #![proptest_config(ProptestConfig { cases: 64, failure_persistence: None, ..ProptestConfig::default() })]
 
     #[test]
-    fn whoever_comes_to_a_closed_opening_is_answered_as_if_it_had_never_rested((before, after) in history()) {
+    fn eviction_does_not_change_the_replies_of_a_closed_opening((before, after) in history()) {
         run_history(before, after, &mut BTreeMap::new());
     }
 }
 
-/// Without this, the other could pass on evenings that nobody comes back to.
+/// Guards the property test, which would pass trivially if no generated command reached an evicted opening.
 #[test]
-fn those_who_come_while_it_rests_are_of_every_kind() {
+fn generated_histories_reach_every_outcome_on_an_evicted_opening() {
     let (mut runner, mut outcomes) = (TestRunner::deterministic(), BTreeMap::new());
     for _ in 0..64 {
         let (before, after) = history().new_tree(&mut runner).unwrap().current();
@@ -149,7 +148,7 @@ fn those_who_come_while_it_rests_are_of_every_kind() {
     }
 }
 
-/// Where the opening is: in memory twice, once, or not at all.
+/// Counts the opening's copies in memory: 2 with a working copy, 1 without, and 0 if it is evicted.
 fn copies_in_memory(cluster: &mut TestCluster) -> usize {
     let partition = cluster.partition(0);
     let copies = partition.state().openings.len() + partition.working_copies();
@@ -158,7 +157,7 @@ fn copies_in_memory(cluster: &mut TestCluster) -> usize {
 }
 
 #[test]
-fn an_opening_leaves_memory_when_it_has_been_closed_and_quiet_for_a_minute() {
+fn a_closed_opening_is_evicted_after_a_minute_without_events() {
     let mut cluster = TestCluster::opened();
     advance_and_flush(&mut cluster, 580);
     cluster.send_ok(0, hold(1, 1, &[0]));
@@ -188,7 +187,7 @@ fn an_opening_leaves_memory_when_it_has_been_closed_and_quiet_for_a_minute() {
     assert!(matches!(**resource, CommandResult::Booking { state: BookingState::Booked, late: true, .. }));
 }
 
-/// Passes the time until the last visit is over, and a quiet minute.
+/// Advances the clock until the last visit has ended and the opening is evicted.
 fn advance_until_evicted(cluster: &mut TestCluster) {
     for _ in 0..100 {
         advance_and_flush(cluster, 61);
@@ -197,7 +196,7 @@ fn advance_until_evicted(cluster: &mut TestCluster) {
 }
 
 #[test]
-fn when_an_opening_is_over_is_told_without_waking_it() {
+fn querying_an_evicted_openings_end_time_does_not_reload_it() {
     let mut cluster = TestCluster::opened();
     cluster.send_ok(0, Command::Close);
     let over_at = replay_log(&cluster).0.resource(&Command::AskWhenOver);
@@ -210,7 +209,7 @@ fn when_an_opening_is_over_is_told_without_waking_it() {
 }
 
 #[test]
-fn whoever_shows_up_after_the_end_is_told_how_their_ticket_stands() {
+fn ticket_queries_work_on_an_evicted_opening() {
     let mut cluster = TestCluster::opened();
     cluster.send_ok(0, Command::Close);
     advance_until_evicted(&mut cluster);
@@ -220,7 +219,7 @@ fn whoever_shows_up_after_the_end_is_told_how_their_ticket_stands() {
         cluster.append_and_report(0);
         cluster.reply(submitted).cloned().unwrap()
     };
-    // Nobody let the third one in.
+    // The third visitor was never admitted.
     let Reply::Done { resource, .. } = query_ticket(3) else { panic!("they wait still") };
     assert!(matches!(*resource, CommandResult::There { state: TicketState::Waiting, next_in_s: 60.. }));
     let Reply::Refused { refusal, .. } = query_ticket(1) else { panic!("their visit is over") };
@@ -230,7 +229,7 @@ fn whoever_shows_up_after_the_end_is_told_how_their_ticket_stands() {
 }
 
 #[test]
-fn who_asks_for_an_opening_that_the_disk_has_lost_is_answered_once_the_log_was_read_again() {
+fn a_command_for_a_corrupted_evicted_opening_succeeds_after_a_log_replay() {
     let directory = tempfile::tempdir().unwrap();
     let snapshots = Snapshots::in_directory(directory.path().to_owned());
     let mut cluster = opened_with_long_payment_grace();

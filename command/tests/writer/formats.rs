@@ -1,5 +1,4 @@
-//! Instances of two ages beside each other: what the older one cannot read is
-//! not written before it is gone.
+//! Tests of mixed versions: no event is written in a format that a running older instance cannot read.
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU32, Ordering};
@@ -14,7 +13,8 @@ use uuid::Uuid;
 use crate::writer::cluster::{TestCluster, config};
 use crate::writer::commands::{draw_keys, hold, join, schedule};
 
-/// An instance beside which one runs that reads format 1, until the test says otherwise.
+/// Creates an owner that is limited to format 1, as if an older instance were running. The test can raise the
+/// returned limit.
 fn with_older_instance() -> (TestCluster, Arc<AtomicU32>) {
     let format = Arc::new(AtomicU32::new(1));
     let mut cluster = TestCluster::with_config(1, WriterConfig { format: Arc::clone(&format), ..config() });
@@ -29,7 +29,7 @@ fn schedule_needing_newer_format() -> Command {
 }
 
 #[test]
-fn an_opening_with_a_rule_that_an_older_instance_does_not_know_waits_until_that_is_gone() {
+fn a_policy_rule_in_a_newer_format_is_refused_until_older_instances_are_gone() {
     let (mut cluster, format) = with_older_instance();
     let early = cluster.send(0, schedule_needing_newer_format());
     cluster.append_and_report(0);
@@ -40,7 +40,7 @@ fn an_opening_with_a_rule_that_an_older_instance_does_not_know_waits_until_that_
 }
 
 #[test]
-fn all_else_goes_on_beside_an_older_instance_and_is_written_as_that_reads_it() {
+fn other_commands_are_written_in_the_old_format_while_an_older_instance_runs() {
     let (mut cluster, _) = with_older_instance();
     cluster.send_ok(0, schedule(&draw_keys("k")));
     cluster.advance_to(crate::writer::commands::at(1));

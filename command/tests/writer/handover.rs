@@ -1,4 +1,4 @@
-//! A partition goes from one owner to the next.
+//! Tests of a partition moving from one owner to the next.
 
 use usher_command::writer::{Owner, Reply};
 use usher_events::event::Event;
@@ -13,7 +13,7 @@ fn redirects_to(reply: Option<&Reply>, address: &str) -> bool {
 }
 
 #[test]
-fn an_owner_that_is_not_wanted_any_more_finishes_what_is_in_flight_and_then_follows() {
+fn an_owner_told_to_stop_finishes_in_flight_records_and_then_follows() {
     let mut cluster = TestCluster::scheduled();
     let sent = cluster.send(0, join(1));
     cluster.set_wanted(0, false);
@@ -31,13 +31,13 @@ fn an_owner_that_is_not_wanted_any_more_finishes_what_is_in_flight_and_then_foll
 }
 
 #[test]
-fn an_owner_that_is_not_wanted_any_more_begins_nothing() {
+fn an_owner_told_to_stop_decides_no_new_commands_or_timers() {
     let mut cluster = TestCluster::scheduled();
     cluster.advance_to(at(-1));
     let sent = cluster.send(0, join(1));
     cluster.set_wanted(0, false);
     let waiting = cluster.send(0, join(2));
-    // Not even what is due.
+    // Not even the due timers run.
     cluster.advance_to(at(1));
     cluster.append_next(0, 1);
     assert_eq!(cluster.in_flight(0), 0, "else it would never be done with what is in flight");
@@ -51,7 +51,7 @@ fn an_owner_that_is_not_wanted_any_more_begins_nothing() {
 }
 
 #[test]
-fn who_asks_a_follower_is_sent_to_the_owner() {
+fn a_follower_redirects_commands_to_the_owner() {
     let mut cluster = TestCluster::scheduled();
     cluster.read(1);
     cluster.set_wanted(1, false);
@@ -60,11 +60,11 @@ fn who_asks_a_follower_is_sent_to_the_owner() {
 }
 
 #[test]
-fn an_owner_that_was_replaced_unknown_to_it_acknowledges_nothing_more() {
+fn an_owner_unaware_of_its_replacement_acknowledges_no_more_commands() {
     let mut cluster = TestCluster::opened();
     cluster.read(1);
     cluster.make_owner(1);
-    // The old owner was asleep, and still thinks that it owns the partition.
+    // The old owner was suspended, and still believes that it owns the partition.
     assert!(cluster.is_serving(0) && cluster.is_serving(1));
     let held = cluster.send(0, hold(1, 1, &[0]));
     let already = cluster.send(0, enter(2));
@@ -73,8 +73,8 @@ fn an_owner_that_was_replaced_unknown_to_it_acknowledges_nothing_more() {
     assert!(!cluster.is_serving(0));
     cluster.expect_no_reply(held);
     cluster.expect_no_reply(already);
-    // What it wrote is void, and stands where the new owner's records should:
-    // that one takes over again, and what it was asked is decided then.
+    // The old owner's void records occupy the offsets that the new owner expected. The new owner therefore
+    // takes over again and then decides the command.
     cluster.set_wanted(0, false);
     let other = cluster.send(1, hold(2, 2, &[0]));
     cluster.append_next(1, 1);
@@ -89,7 +89,7 @@ fn an_owner_that_was_replaced_unknown_to_it_acknowledges_nothing_more() {
 }
 
 #[test]
-fn an_owner_that_sees_more_in_the_log_than_it_wrote_is_no_owner() {
+fn an_owner_stops_serving_when_the_log_has_records_that_it_did_not_write() {
     let mut cluster = TestCluster::opened();
     cluster.check_end_offset(0);
     assert!(cluster.is_serving(0));
@@ -100,10 +100,10 @@ fn an_owner_that_sees_more_in_the_log_than_it_wrote_is_no_owner() {
 }
 
 #[test]
-fn a_command_whose_owner_lost_the_partition_has_one_effect_wherever_it_is_asked_again() {
+fn a_command_retried_on_the_next_owner_takes_effect_once() {
     let mut cluster = TestCluster::opened();
     let lost = cluster.send_with_key(0, hold(1, 1, &[0]), 1);
-    // It lands, and its owner never hears of it.
+    // The record is appended, but its owner never gets the delivery report.
     cluster.append_next(0, 1);
     cluster.take_reports(0);
     cluster.read(1);
@@ -117,12 +117,12 @@ fn a_command_whose_owner_lost_the_partition_has_one_effect_wherever_it_is_asked_
 }
 
 #[test]
-fn what_was_not_durable_is_forgotten_with_the_tenure() {
+fn unconfirmed_events_are_discarded_when_the_tenure_ends() {
     let mut cluster = TestCluster::opened();
     let lost = cluster.send(0, hold(1, 1, &[0]));
     cluster.lose_next(0, 1);
     cluster.deliver_reports(0);
-    // Its caller stops waiting while nobody serves.
+    // The command times out while no instance is serving.
     cluster.now = Timestamp(cluster.now.0 + 60_000);
     cluster.tick(0);
     cluster.expect_unknown(lost);
@@ -134,14 +134,14 @@ fn what_was_not_durable_is_forgotten_with_the_tenure() {
 }
 
 #[test]
-fn an_owner_that_retires_decides_until_somebody_else_owns_the_partition() {
+fn a_retiring_owner_keeps_deciding_until_another_instance_takes_over() {
     let mut cluster = TestCluster::opened();
     cluster.partition(0).retire();
     cluster.send_ok(0, hold(1, 1, &[0]));
     assert!(cluster.is_serving(0), "nobody else decides yet");
     cluster.read(1);
     cluster.make_owner(1);
-    // The new owner's takeover has landed, and the old one does not know.
+    // The new owner's takeover is in the log, but the old owner has not seen it.
     let late = cluster.send(0, hold(2, 2, &[1]));
     cluster.append_next(0, 1);
     cluster.deliver_reports(0);
@@ -169,7 +169,7 @@ fn an_owner_that_loses_its_assignment_decides_until_the_takeover_and_can_be_assi
 }
 
 #[test]
-fn an_owner_that_lost_its_assignment_still_stops_at_once_when_it_is_not_wanted() {
+fn an_unassigned_owner_stops_immediately_when_told_to() {
     let mut cluster = TestCluster::opened();
     cluster.assign(0, false);
     cluster.set_wanted(0, false);

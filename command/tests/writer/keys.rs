@@ -1,4 +1,4 @@
-//! Key changes in the log.
+//! Tests of recording API key changes in the log.
 
 use std::sync::Arc;
 
@@ -23,7 +23,7 @@ fn record_key_changes(cluster: &mut TestCluster, changes: &[KeyChange]) -> Logge
 }
 
 #[test]
-fn each_change_is_logged_once_and_the_log_is_complete_only_after_the_last() {
+fn each_key_change_is_logged_once_and_the_import_completes_after_the_last() {
     let (mut cluster, changes) = (TestCluster::new(2), revocations(401));
     cluster.make_owner(0);
     assert!(!record_key_changes(&mut cluster, &changes).is_complete);
@@ -45,7 +45,7 @@ fn a_deployment_without_key_changes_stays_readable_for_earlier_releases() {
 }
 
 #[test]
-fn nothing_is_logged_beside_an_older_instance() {
+fn key_changes_are_not_logged_while_an_older_instance_runs() {
     let mut cluster = TestCluster::with_config(1, WriterConfig { format: Arc::new(2.into()), ..config() });
     cluster.make_owner(0);
     for count in [0, 1] {

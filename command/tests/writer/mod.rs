@@ -1,5 +1,5 @@
-//! The writer of a partition: when it takes over, serves, answers, counts and
-//! hands over; by hand on the simulated log, and in threads on real ones.
+//! Tests of a partition's writer: takeovers, replies, refusal counts and handovers. Some drive it by hand on
+//! the simulated log, and others run its threads on real logs.
 
 mod apply_errors;
 mod archiving;

@@ -1,4 +1,4 @@
-//! Under overload, buyers go before the crowd.
+//! Tests that holds and payments take priority over joins under overload.
 
 use usher_command::writer::WriterConfig;
 use usher_events::event::Event;
@@ -7,7 +7,7 @@ use usher_events::time::Timestamp;
 use crate::writer::cluster::{COMMAND_TIMEOUT_S, TestCluster, config};
 use crate::writer::commands::{confirm, hold, join};
 
-/// An open sale whose writer has room for one record in flight, which a join has taken.
+/// Creates an open opening whose writer allows one record in flight, already used by a join.
 fn overloaded() -> TestCluster {
     let mut cluster = TestCluster::opened();
     let slow = cluster.add_node(WriterConfig { max_in_flight: 1, ..config() });

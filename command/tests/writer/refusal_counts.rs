@@ -1,4 +1,5 @@
-//! Refusals are no events, but counted: once a minute, if there are any.
+//! Tests of refusal counts. Refusals are not events, but their counts are logged once a minute if there are
+//! any.
 
 use usher_events::event::{Event, RefusalsCounted};
 use usher_events::time::Timestamp;
@@ -45,7 +46,7 @@ fn refusals_are_counted_once_a_minute_by_reason_and_by_seat() {
 }
 
 #[test]
-fn a_minute_without_refusals_has_no_event() {
+fn a_minute_without_refusals_appends_no_count_event() {
     let mut cluster = TestCluster::opened();
     cluster.advance_to(at(10));
     send_refused(&mut cluster, enter(3));
@@ -61,7 +62,7 @@ fn a_minute_without_refusals_has_no_event() {
 }
 
 #[test]
-fn whoever_hands_over_counts_first() {
+fn an_owner_records_refusal_counts_before_it_hands_over() {
     let mut cluster = TestCluster::opened();
     cluster.advance_to(at(10));
     send_refused(&mut cluster, enter(3));
@@ -72,7 +73,7 @@ fn whoever_hands_over_counts_first() {
 }
 
 #[test]
-fn whoever_ends_soon_counts_soon() {
+fn a_retiring_owner_records_refusal_counts_within_a_second() {
     let mut cluster = TestCluster::opened();
     cluster.advance_to(at(10));
     send_refused(&mut cluster, enter(3));
@@ -83,7 +84,7 @@ fn whoever_ends_soon_counts_soon() {
 }
 
 #[test]
-fn refusals_of_what_does_not_exist_are_not_counted() {
+fn refusals_for_an_unknown_opening_are_not_counted() {
     let mut cluster = TestCluster::new(1);
     cluster.make_owner(0);
     send_refused(&mut cluster, join(1));

@@ -1,4 +1,4 @@
-//! An answer comes when what it tells is durable, and says as of when.
+//! Tests that a reply is sent only once the state that it reflects is durable, and carries that log position.
 
 use usher_command::writer::{Reply, WriterConfig};
 use usher_events::event::{Event, TicketState};
@@ -12,7 +12,7 @@ use crate::writer::cluster::{COMMAND_TIMEOUT_S, TestCluster, config};
 use crate::writer::commands::{draw_keys, enter, hold, join, message, schedule};
 
 #[test]
-fn a_success_is_told_when_its_event_is_durable_and_not_before() {
+fn a_success_reply_waits_until_its_event_is_durable() {
     let mut cluster = TestCluster::scheduled();
     let token = cluster.send(0, join(1));
     cluster.expect_no_reply(token);
@@ -40,7 +40,7 @@ fn a_success_waits_for_every_earlier_record() {
 }
 
 #[test]
-fn who_waits_too_long_for_a_record_is_told_that_nobody_knows_and_what_lands_later_counts() {
+fn a_slow_append_times_out_as_unknown_but_still_takes_effect() {
     let mut cluster = TestCluster::scheduled();
     let token = cluster.send(0, join(1));
     cluster.advance_ms(COMMAND_TIMEOUT_S * 1_000 - 1);
@@ -69,7 +69,7 @@ fn commands_are_decided_while_earlier_ones_are_in_flight_and_build_on_them() {
 }
 
 #[test]
-fn a_refusal_waits_for_what_is_in_flight_at_its_decision_and_for_no_more() {
+fn a_refusal_waits_only_for_records_in_flight_when_it_was_decided() {
     let mut cluster = TestCluster::opened();
     let invalid_command = || Command::SetMessage { message: Some(String::new()) };
     let immediate = cluster.send(0, invalid_command());
@@ -86,7 +86,7 @@ fn a_refusal_waits_for_what_is_in_flight_at_its_decision_and_for_no_more() {
 }
 
 #[test]
-fn a_refusal_of_a_writer_that_sent_nothing_of_late_waits_for_one_own_record() {
+fn an_idle_writer_appends_a_heartbeat_before_it_refuses() {
     let mut cluster = TestCluster::opened();
     let invalid_command = || Command::SetMessage { message: Some(String::new()) };
     let end = cluster.end_offset();
@@ -105,7 +105,7 @@ fn a_refusal_of_a_writer_that_sent_nothing_of_late_waits_for_one_own_record() {
 }
 
 #[test]
-fn a_writer_that_was_stopped_does_not_refuse_by_what_it_knew_before() {
+fn a_suspended_writer_does_not_refuse_from_stale_state() {
     let mut cluster = TestCluster::opened();
     cluster.read(1);
     cluster.set_wanted(1, true);
@@ -114,7 +114,7 @@ fn a_writer_that_was_stopped_does_not_refuse_by_what_it_knew_before() {
     cluster.complete_takeover(1);
     assert!(cluster.is_serving(1));
     cluster.send_ok(1, join(9));
-    // It does not know the ticket, nor that another has taken over.
+    // The old owner knows neither the new ticket nor that it has been replaced.
     let left = cluster.send(0, enter(9));
     cluster.expect_no_reply(left);
     cluster.append_and_report(0);
@@ -123,12 +123,12 @@ fn a_writer_that_was_stopped_does_not_refuse_by_what_it_knew_before() {
 }
 
 #[test]
-fn a_refusal_of_what_is_lost_with_its_reason_is_not_told() {
+fn a_refusal_based_on_a_lost_record_is_not_sent() {
     let mut cluster = TestCluster::opened();
     let held = cluster.send(0, hold(1, 1, &[0]));
     let refused = cluster.send(0, hold(2, 2, &[0]));
     cluster.lose_next(0, 1);
-    // While the tenure is over, the first one's caller goes away.
+    // The failed append ends the tenure, so neither caller gets a reply yet.
     cluster.deliver_reports(0);
     cluster.expect_no_reply(held);
     cluster.expect_no_reply(refused);
@@ -136,10 +136,10 @@ fn a_refusal_of_what_is_lost_with_its_reason_is_not_told() {
 }
 
 #[test]
-fn what_is_so_already_waits_for_one_own_record_and_one_sign_of_life_serves_all() {
+fn no_op_commands_wait_for_one_shared_writer_heartbeat() {
     let mut cluster = TestCluster::opened();
     let end = cluster.end_offset();
-    // In one batch: nothing is taken out before both are decided.
+    // Submit in one batch, so that all are decided before any output is taken.
     let tokens = cluster.send_together(0, [enter(1), enter(2), enter(1)]);
     for token in tokens {
         cluster.expect_no_reply(token);
@@ -155,7 +155,7 @@ fn what_is_so_already_waits_for_one_own_record_and_one_sign_of_life_serves_all()
 }
 
 #[test]
-fn what_is_so_already_is_served_by_the_next_event_when_one_follows() {
+fn a_no_op_command_needs_no_writer_heartbeat_if_an_event_follows() {
     let mut cluster = TestCluster::opened();
     let [already, joined] = cluster.send_together(0, [enter(1), join(9)]);
     cluster.append_and_report(0);
@@ -165,7 +165,7 @@ fn what_is_so_already_is_served_by_the_next_event_when_one_follows() {
 }
 
 #[test]
-fn an_own_record_that_was_sent_before_does_not_serve_what_is_so_already() {
+fn an_earlier_record_does_not_release_the_reply_to_a_no_op_command() {
     let mut cluster = TestCluster::opened();
     let joined = cluster.send(0, join(9));
     let already = cluster.send(0, enter(1));
@@ -178,7 +178,7 @@ fn an_own_record_that_was_sent_before_does_not_serve_what_is_so_already() {
 }
 
 #[test]
-fn what_was_done_before_is_told_when_the_original_is_durable() {
+fn a_retry_gets_its_reply_once_the_original_is_durable() {
     let mut cluster = TestCluster::opened();
     let first = cluster.send(0, hold(1, 1, &[0]));
     let again = cluster.send(0, hold(1, 1, &[0]));
@@ -193,13 +193,13 @@ fn what_was_done_before_is_told_when_the_original_is_durable() {
 }
 
 #[test]
-fn after_a_failed_append_those_who_still_wait_are_decided_again() {
+fn waiting_commands_are_decided_again_after_a_failed_append() {
     let mut cluster = TestCluster::opened();
     let before = cluster.events().len();
     let held = cluster.send(0, hold(1, 1, &[0]));
     let refused = cluster.send(0, hold(2, 2, &[0]));
     let joined = cluster.send(0, join(9));
-    // The first is lost, the second lands: it is void.
+    // The first record is lost, so the second is void although it is appended.
     cluster.lose_next(0, 1);
     cluster.append_next(0, 1);
     cluster.deliver_reports(0);
@@ -219,7 +219,7 @@ fn after_a_failed_append_those_who_still_wait_are_decided_again() {
 }
 
 #[test]
-fn a_success_that_was_reported_in_another_place_is_none() {
+fn an_append_reported_at_an_unexpected_offset_ends_the_tenure() {
     let mut cluster = TestCluster::scheduled();
     let token = cluster.send(0, join(1));
     cluster.append_next(0, 1);
@@ -236,7 +236,7 @@ fn a_success_that_was_reported_in_another_place_is_none() {
 }
 
 #[test]
-fn no_more_is_in_flight_than_is_allowed_and_the_rest_waits() {
+fn commands_beyond_the_in_flight_limit_wait() {
     let mut cluster = TestCluster::with_config(1, WriterConfig { max_in_flight: 2, ..config() });
     cluster.make_owner(0);
     cluster.send_ok(0, schedule(&draw_keys("k")));
@@ -252,7 +252,7 @@ fn no_more_is_in_flight_than_is_allowed_and_the_rest_waits() {
 }
 
 #[test]
-fn answers_say_as_of_which_position_they_are_true() {
+fn replies_carry_the_log_position_that_they_reflect() {
     let mut cluster = TestCluster::scheduled();
     let tokens = [cluster.send(0, join(1)), cluster.send(0, join(1)), cluster.send(0, message("Welcome"))];
     cluster.append_and_report(0);
@@ -262,7 +262,7 @@ fn answers_say_as_of_which_position_they_are_true() {
 }
 
 #[test]
-fn what_is_larger_than_a_record_may_be_is_refused_and_ends_no_tenure() {
+fn an_oversized_event_is_refused_without_ending_the_tenure() {
     let mut cluster = TestCluster::new(1);
     cluster.make_owner(0);
     let Command::Schedule(mut large_schedule) = schedule(&draw_keys("k")) else { panic!("it schedules") };

@@ -1,4 +1,4 @@
-//! Snapshots that instances share through a real Postgres.
+//! Tests of sharing snapshots between instances through a real Postgres.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -42,7 +42,7 @@ async fn migrated_database() -> PgPool {
     database
 }
 
-/// Each stored part, with the transaction that wrote it.
+/// Returns each stored snapshot part with the id of the transaction that wrote it.
 async fn stored_parts(database: &PgPool) -> BTreeMap<String, String> {
     let query = sqlx::query_as("SELECT part, xmin::text FROM usher_snapshots.chunks");
     query.fetch_all(database).await.unwrap().into_iter().collect()
@@ -61,7 +61,8 @@ struct LogFixture {
 }
 
 impl LogFixture {
-    /// The openings `ballet` and `concert` are in their lobbies, and `matinee` is closed.
+    /// Creates a log in which the openings `ballet` and `concert` are in their lobbies and `matinee` is
+    /// closed.
     async fn new() -> Self {
         let log: Arc<dyn Log> = Arc::new(SimulatedLog::new(1).node(0));
         let fixture = Self { owner: take_over(&log, None).await, log };
@@ -103,7 +104,7 @@ impl LogFixture {
         state
     }
 
-    /// An instance with an empty disk.
+    /// Creates an instance with an empty snapshot directory.
     fn instance(&self, database: &PgPool) -> Instance {
         let disk = TempDir::new().unwrap();
         let local = Snapshots::in_directory(disk.path().join("snapshots")).min_new_records(1);
@@ -111,7 +112,7 @@ impl LogFixture {
         Instance { local, shared, _disk: disk }
     }
 
-    /// An instance that has replayed the log and written a snapshot.
+    /// Creates an instance that has replayed the log and written a local snapshot.
     async fn instance_with_snapshot(&self, database: &PgPool) -> Instance {
         let instance = self.instance(database);
         instance.local.save(0, self.replay_log().await).unwrap();
@@ -122,7 +123,7 @@ impl LogFixture {
         self.instance_with_snapshot(database).await.shared.upload(0).await.unwrap();
     }
 
-    /// What a new instance starts from.
+    /// Returns the snapshot that a new instance would download.
     async fn download(&self, database: &PgPool) -> Option<PartitionState> {
         let instance = self.instance(database);
         instance.shared.download().await;
@@ -170,7 +171,7 @@ async fn only_changed_openings_are_uploaded_and_their_old_parts_are_deleted() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_takeover_changes_the_openings_that_are_not_closed() {
+async fn after_a_takeover_only_unclosed_openings_are_uploaded_again() {
     let (fixture, database) = (LogFixture::new().await, migrated_database().await);
     fixture.upload(&database).await;
     let before = stored_parts(&database).await;
@@ -238,7 +239,7 @@ async fn a_snapshot_of_a_longer_or_shorter_log_is_ignored_and_replaced() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_local_snapshot_of_another_log_is_not_uploaded_and_gives_way_to_the_shared_one() {
+async fn a_local_snapshot_of_another_log_is_not_uploaded_and_is_replaced_on_download() {
     let (fixture, other, database) =
         (LogFixture::new().await, LogFixture::new().await, migrated_database().await);
     other.send_ok("concert", join(2)).await;

@@ -1,4 +1,4 @@
-//! An instance may start from what the log came to before.
+//! Tests of starting an instance from a snapshot.
 
 use serde_json::Value;
 use usher_command::writer::{PartitionState, Snapshots};
@@ -6,7 +6,7 @@ use usher_command::writer::{PartitionState, Snapshots};
 use crate::writer::cluster::{TestCluster, config};
 use crate::writer::commands::{draw_keys, join, message, schedule};
 
-/// What a file gives back of a node's state.
+/// Writes a node's state to a snapshot file and reads it back.
 fn snapshot_round_trip(cluster: &mut TestCluster, node: usize) -> PartitionState {
     let directory = tempfile::tempdir().unwrap();
     let snapshots = Snapshots::in_directory(directory.path().to_owned());
@@ -18,7 +18,7 @@ fn state_json(cluster: &mut TestCluster, node: usize) -> Value {
     serde_json::to_value(cluster.partition(node).state()).unwrap()
 }
 
-/// Five records that are in no other log.
+/// Returns a snapshot of five records from an unrelated log.
 fn snapshot_of_another_log() -> PartitionState {
     let mut other = TestCluster::new(2);
     other.make_owner(1);
@@ -30,7 +30,7 @@ fn snapshot_of_another_log() -> PartitionState {
 }
 
 #[test]
-fn who_starts_from_a_snapshot_knows_what_who_read_all_knows() {
+fn resuming_from_a_snapshot_gives_the_same_state_as_a_full_replay() {
     let mut cluster = TestCluster::opened();
     let snapshot = snapshot_round_trip(&mut cluster, 0);
     cluster.send_ok(0, message("Back soon"));
@@ -56,7 +56,7 @@ fn a_snapshot_of_another_log_is_not_used() {
 }
 
 #[test]
-fn a_snapshot_of_more_than_the_log_holds_is_not_used() {
+fn a_snapshot_beyond_the_end_of_the_log_is_not_used() {
     let mut cluster = TestCluster::new(1);
     cluster.partition(0).resume(snapshot_of_another_log());
     cluster.set_wanted(0, true);

@@ -1,4 +1,4 @@
-//! When an instance takes a partition over, and when it serves.
+//! Tests of when an instance takes a partition over and starts serving.
 
 use usher_command::writer::{Owner, WriterConfig};
 use usher_events::event::{Event, WriterClaimed};
@@ -13,7 +13,7 @@ use crate::writer::cluster::{COMMAND_TIMEOUT_S, TestCluster, config};
 use crate::writer::commands::{at, draw_keys, join, opening, schedule};
 
 #[test]
-fn commands_wait_while_it_takes_over_and_are_decided_when_it_serves() {
+fn commands_wait_during_a_takeover_and_are_decided_after_it() {
     let mut cluster = TestCluster::new(1);
     cluster.set_wanted(0, true);
     let early = cluster.send(0, schedule(&draw_keys("k")));
@@ -31,7 +31,7 @@ fn commands_wait_while_it_takes_over_and_are_decided_when_it_serves() {
 }
 
 #[test]
-fn who_waits_longer_than_the_patience_is_told_that_nobody_knows() {
+fn a_command_that_times_out_without_an_owner_gets_unknown_and_is_dropped() {
     let mut cluster = TestCluster::new(1);
     let first = cluster.send(0, schedule(&draw_keys("k")));
     cluster.advance_ms(1_000);
@@ -48,7 +48,7 @@ fn who_waits_longer_than_the_patience_is_told_that_nobody_knows() {
 }
 
 #[test]
-fn an_instance_that_is_not_wanted_takes_over_nothing() {
+fn an_unassigned_instance_does_not_take_over() {
     let mut cluster = TestCluster::new(1);
     cluster.advance_ms(60_000);
     assert_eq!(cluster.in_flight(0), 0);
@@ -56,7 +56,7 @@ fn an_instance_that_is_not_wanted_takes_over_nothing() {
 }
 
 #[test]
-fn nothing_is_claimed_before_what_was_there_at_the_start_is_folded() {
+fn no_takeover_starts_before_the_instance_has_caught_up() {
     let mut cluster = TestCluster::scheduled();
     let late = cluster.add_node(config());
     let end = cluster.end_offset();
@@ -69,7 +69,7 @@ fn nothing_is_claimed_before_what_was_there_at_the_start_is_folded() {
 }
 
 #[test]
-fn a_takeover_that_is_lost_is_followed_by_another_and_never_sooner_than_its_wait() {
+fn a_lost_takeover_is_retried_after_a_backoff() {
     let mut cluster = TestCluster::new(1);
     cluster.set_wanted(0, true);
     cluster.lose_next(0, 1);
@@ -81,11 +81,11 @@ fn a_takeover_that_is_lost_is_followed_by_another_and_never_sooner_than_its_wait
 }
 
 #[test]
-fn clocks_that_differ_by_more_than_two_seconds_do_not_serve() {
+fn an_instance_with_over_two_seconds_of_clock_skew_does_not_serve() {
     for (behind_ms, serves) in [(2_000, true), (2_001, false)] {
         let mut cluster = TestCluster::new(1);
         cluster.set_wanted(0, true);
-        // The log's clock stamps the takeover; this one goes on slower.
+        // Stamp the takeover with a log clock that is behind this instance's.
         cluster.now = Timestamp(cluster.now.0 - behind_ms);
         cluster.append_next(0, 1);
         cluster.now = Timestamp(cluster.now.0 + behind_ms);
@@ -109,7 +109,7 @@ fn clocks_that_differ_by_more_than_two_seconds_do_not_serve() {
 }
 
 #[test]
-fn draw_keys_that_do_not_open_a_commitment_do_not_take_over() {
+fn an_instance_with_the_wrong_draw_key_does_not_take_over() {
     let mut cluster = TestCluster::scheduled();
     for wrong in [draw_keys("z"), {
         let keys = vec![("another".to_owned(), "k".repeat(32).into())];
@@ -132,7 +132,7 @@ fn draw_keys_that_do_not_open_a_commitment_do_not_take_over() {
 }
 
 #[test]
-fn a_drawn_opening_needs_its_key_no_more() {
+fn an_opening_does_not_need_its_draw_key_after_the_draw() {
     let mut cluster = TestCluster::scheduled();
     cluster.advance_to(at(1));
     cluster.append_and_report(0);
@@ -143,7 +143,7 @@ fn a_drawn_opening_needs_its_key_no_more() {
 }
 
 #[test]
-fn a_takeover_that_is_news_is_let_settle_before_it_is_answered_with_another() {
+fn a_recent_takeover_is_not_contested_for_at_least_a_second() {
     let mut cluster = TestCluster::new(2);
     cluster.set_wanted(1, true);
     cluster.set_wanted(0, true);
@@ -151,7 +151,7 @@ fn a_takeover_that_is_news_is_let_settle_before_it_is_answered_with_another() {
     cluster.deliver_reports(0);
     cluster.read(1);
     cluster.append_next(1, 1);
-    // Both takeovers landed; the second stands, and the first one's reign is over.
+    // Both takeovers are in the log. The second wins and ends the first one's tenure.
     cluster.deliver_reports(1);
     cluster.read(1);
     cluster.read(0);
@@ -162,7 +162,7 @@ fn a_takeover_that_is_news_is_let_settle_before_it_is_answered_with_another() {
     assert_eq!(cluster.in_flight(0), 1, "it is still wanted, too");
 }
 
-/// A record whose event this binary does not know.
+/// Builds a record with an event type that this binary does not know.
 fn record_with_unknown_event(tenure: u64, n: u64) -> Record {
     let headers = Headers {
         tenure,
@@ -178,7 +178,7 @@ fn record_with_unknown_event(tenure: u64, n: u64) -> Record {
 }
 
 #[test]
-fn a_partition_with_a_record_that_cannot_be_folded_is_taken_over_no_more() {
+fn an_undecodable_record_prevents_takeovers() {
     let mut cluster = TestCluster::new(2);
     let takeover = WriterClaimed {
         at: cluster.now,
@@ -205,7 +205,7 @@ fn a_partition_with_a_record_that_cannot_be_folded_is_taken_over_no_more() {
 }
 
 #[test]
-fn a_partition_whose_log_cannot_be_read_on_is_taken_over_no_more() {
+fn a_terminal_read_error_prevents_takeovers() {
     let mut cluster = TestCluster::new(1);
     cluster.partition(0).on_read_error("a record is in format 2".to_owned(), Timestamp(0));
     cluster.set_wanted(0, true);
@@ -215,7 +215,7 @@ fn a_partition_whose_log_cannot_be_read_on_is_taken_over_no_more() {
 }
 
 #[test]
-fn a_void_record_that_cannot_be_folded_is_in_nobodys_way() {
+fn an_undecodable_fenced_record_is_ignored() {
     let mut cluster = TestCluster::scheduled();
     cluster.append_external(record_with_unknown_event(5, 1));
     cluster.set_wanted(0, false);
@@ -224,7 +224,7 @@ fn a_void_record_that_cannot_be_folded_is_in_nobodys_way() {
 }
 
 #[test]
-fn a_follower_has_what_the_owner_has() {
+fn a_follower_has_the_owners_state_but_runs_no_timers() {
     let mut cluster = TestCluster::opened();
     cluster.read(1);
     let opening_json = |cluster: &mut TestCluster, node| {

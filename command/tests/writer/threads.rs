@@ -1,4 +1,4 @@
-//! The threads, with a real clock, over real and simulated logs.
+//! Tests of the writer threads with a real clock, on real and simulated logs.
 
 use std::fs;
 use std::sync::Arc;
@@ -34,7 +34,7 @@ fn all_partitions() -> Vec<u32> {
     (0..PARTITIONS).collect()
 }
 
-/// Owns everything from when it returns.
+/// Starts the writers for all partitions and waits until they own the test opening's.
 async fn start_as_owner(config: WriterConfig, log: &Arc<dyn Log>) -> WriterThreads {
     let threads = start(config, log);
     threads.set_wanted_partitions(&all_partitions());
@@ -48,7 +48,7 @@ async fn wait_until_owner(writers: &Writers) {
     }
 }
 
-/// Closes a log, once the followers that were told to stop have let go of it.
+/// Closes a log once the stopped followers have dropped their references to it.
 async fn wait_until_released(log: Arc<dyn Log>) {
     while Arc::strong_count(&log) > 1 {
         tokio::task::yield_now().await;
@@ -63,17 +63,17 @@ async fn send(writers: &Writers, command: Command, key: u128) -> Reply {
     writers.decide(opening(), request(command, key)).await.unwrap()
 }
 
-/// An opening whose lobby is open for hours.
+/// Builds the command that schedules an opening whose lobby stays open for hours.
 fn schedule_with_open_lobby() -> Command {
     schedule_at(&draw_keys("k"), Timestamp::now().plus_s(36_000))
 }
 
-/// An opening that is open, with a visitor inside.
+/// Opens the opening and brings one visitor into the seat window.
 async fn open_with_visitor_inside(writers: &Writers) {
     let opens_at = Timestamp(Timestamp::now().0 - 1_000);
     send_ok(writers, schedule_at(&draw_keys("k"), opens_at)).await;
     send_ok(writers, join(1)).await;
-    // Admitted by a timer, as soon as there is one to admit.
+    // Retry until the admission timer has admitted the visitor.
     while !matches!(send(writers, enter(1), 1).await, Reply::Done { .. }) {}
 }
 
@@ -82,7 +82,7 @@ async fn send_ok(writers: &Writers, command: Command) {
     assert!(matches!(reply, Reply::Done { .. }), "{reply:?}");
 }
 
-/// What stands in the log, folded.
+/// Folds the opening's partition from the log.
 async fn fold_log(log: &Arc<dyn Log>) -> PartitionState {
     let partition = partition_of(&opening(), PARTITIONS);
     let mut state = PartitionState::default();
@@ -97,7 +97,7 @@ async fn fold_log(log: &Arc<dyn Log>) -> PartitionState {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn what_is_acknowledged_is_in_the_log_when_it_is_opened_again() {
+async fn acknowledged_commands_are_in_the_log_after_it_is_reopened() {
     let directory = TempDir::new().unwrap();
     let log = embedded_log(&directory);
     let threads = start_as_owner(config("http://one"), &log).await;
@@ -121,7 +121,7 @@ async fn what_is_acknowledged_is_in_the_log_when_it_is_opened_again() {
 #[tokio::test(flavor = "multi_thread")]
 async fn a_full_mailbox_refuses_at_once() {
     let log: Arc<dyn Log> = Arc::new(SimulatedLog::new(PARTITIONS).node(0));
-    // Nobody owns anything, so that commands wait.
+    // No partition has an owner, so commands wait.
     let threads = start(WriterConfig { mailbox: 2, ..config("http://one") }, &log);
     let writers = threads.writers();
     let mut waiting = Vec::new();
@@ -131,7 +131,7 @@ async fn a_full_mailbox_refuses_at_once() {
         waiting.push(decided);
     }
     assert!(matches!(writers.decide(opening(), request(join(3), 1)).await, Err(Overloaded)));
-    // Once somebody serves, the two are answered, and there is room again.
+    // Once the partition has an owner, both commands get replies and the mailbox has space again.
     threads.set_wanted_partitions(&all_partitions());
     for decided in waiting {
         let reply = decided.await.unwrap();
@@ -142,7 +142,7 @@ async fn a_full_mailbox_refuses_at_once() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn who_asks_while_nobody_serves_is_told_in_the_end_that_nobody_knows() {
+async fn a_command_times_out_as_unknown_while_the_partition_has_no_owner() {
     let log: Arc<dyn Log> = Arc::new(SimulatedLog::new(PARTITIONS).node(0));
     let threads = start(WriterConfig { patience: Duration::from_millis(20), ..config("http://one") }, &log);
     let reply = send(&threads.writers(), join(1), 1).await;
@@ -150,7 +150,7 @@ async fn who_asks_while_nobody_serves_is_told_in_the_end_that_nobody_knows() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn the_next_owner_goes_on_where_the_last_one_ended() {
+async fn the_next_owner_continues_from_the_previous_owners_state() {
     let log = SimulatedLog::new(PARTITIONS);
     let nodes: [Arc<dyn Log>; 2] = [Arc::new(log.node(0)), Arc::new(log.node(1))];
     let one = start_as_owner(config("http://one"), &nodes[0]).await;
@@ -163,7 +163,7 @@ async fn the_next_owner_goes_on_where_the_last_one_ended() {
     let again = send(&two.writers(), join(1), 1).await;
     assert!(matches!(again, Reply::Done { created: false, .. }), "{again:?}");
     send_ok(&two.writers(), join(2)).await;
-    // Whoever asks the first one is sent to the second.
+    // The first instance redirects commands to the second.
     while one.writers().owner(&opening()) != Owner::Other("http://two".into()) {
         one.writers().owner_changed(&opening(), &one.writers().owner(&opening())).await;
     }
@@ -172,11 +172,11 @@ async fn the_next_owner_goes_on_where_the_last_one_ended() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn an_owner_that_was_replaced_notices_by_itself() {
+async fn an_owner_detects_its_replacement_without_being_notified() {
     let log = SimulatedLog::new(PARTITIONS);
     let nodes: [Arc<dyn Log>; 2] = [Arc::new(log.node(0)), Arc::new(log.node(1))];
     let one = start_as_owner(config("http://one"), &nodes[0]).await;
-    // Nobody tells the first one.
+    // The first owner is not notified of this takeover.
     let two = start_as_owner(config("http://two"), &nodes[1]).await;
     one.writers().owner_changed(&opening(), &Owner::Me).await;
     one.set_wanted_partitions(&[]);
@@ -185,7 +185,7 @@ async fn an_owner_that_was_replaced_notices_by_itself() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn what_is_so_already_is_told_after_a_sign_of_life() {
+async fn a_no_op_command_gets_its_reply_after_a_writer_heartbeat() {
     let directory = TempDir::new().unwrap();
     let log = embedded_log(&directory);
     let threads = start_as_owner(config("http://one"), &log).await;
@@ -206,7 +206,7 @@ async fn what_is_so_already_is_told_after_a_sign_of_life() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn whoever_stops_has_answered_what_it_took() {
+async fn stopping_the_writers_replies_to_every_accepted_command() {
     let directory = TempDir::new().unwrap();
     let log = embedded_log(&directory);
     let threads = start_as_owner(config("http://one"), &log).await;
@@ -232,7 +232,7 @@ async fn whoever_stops_has_answered_what_it_took() {
 }
 
 #[tokio::test]
-async fn a_log_of_another_number_of_partitions_is_refused() {
+async fn a_log_with_a_different_partition_count_is_refused() {
     let log = SimulatedLog::new(PARTITIONS);
     let node: Arc<dyn Log> = Arc::new(log.node(0));
     check_partition_count(&*node, PARTITIONS).await.unwrap();
@@ -245,7 +245,7 @@ async fn a_log_of_another_number_of_partitions_is_refused() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn an_instance_starts_with_whatever_is_left_of_its_snapshots() {
+async fn an_instance_starts_with_a_missing_intact_or_truncated_snapshot() {
     let directory = TempDir::new().unwrap();
     let log = embedded_log(&directory);
     let snapshot_dir = directory.path().join("snapshots");

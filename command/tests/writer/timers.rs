@@ -1,4 +1,4 @@
-//! Timers are commands of whoever owns the partition, and of nobody else.
+//! Tests that timers are commands issued only by the partition's owner.
 
 use usher_events::event::{Event, TicketState};
 use usher_events::time::Timestamp;
@@ -11,7 +11,7 @@ fn kinds(events: &[Event]) -> Vec<&'static str> {
 }
 
 #[test]
-fn at_its_time_the_opening_opens_by_itself_and_each_step_is_an_event() {
+fn the_opening_opens_on_schedule_with_one_event_per_step() {
     let mut cluster = TestCluster::scheduled();
     cluster.advance_to(Timestamp(at(0).0 - 1));
     assert_eq!(cluster.in_flight(0), 0);
@@ -22,7 +22,7 @@ fn at_its_time_the_opening_opens_by_itself_and_each_step_is_an_event() {
 }
 
 #[test]
-fn no_timer_fires_before_the_takeover_has_won() {
+fn no_timer_fires_before_the_takeover_completes() {
     let mut cluster = TestCluster::scheduled();
     cluster.read(1);
     cluster.now = at(100);
@@ -42,7 +42,7 @@ fn no_timer_fires_before_the_takeover_has_won() {
 #[test]
 fn due_timers_are_decided_before_a_command() {
     let mut cluster = TestCluster::scheduled();
-    // No tick came since the opening opened.
+    // Pass the opening time without a tick.
     cluster.now = at(5);
     let token = cluster.send(0, crate::writer::commands::join(1));
     cluster.append_and_report(0);
@@ -52,14 +52,14 @@ fn due_timers_are_decided_before_a_command() {
 }
 
 #[test]
-fn nobody_is_punished_for_an_outage() {
-    // Visitor 3 is admitted as soon as there is room; 1 and 2 are inside
-    // until 602, and 1 holds until 304.
+fn deadlines_that_pass_during_an_outage_are_extended() {
+    // Visitor 3 is admitted as soon as a slot is free. Visitors 1 and 2 are inside until 602 s, and visitor
+    // 1's hold lasts until 304 s.
     let mut cluster = TestCluster::opened();
     cluster.advance_to(at(4));
     cluster.send_ok(0, hold(1, 1, &[0]));
     cluster.read(1);
-    // Nobody writes until 700.
+    // No writer runs until 700 s.
     cluster.now = at(700);
     cluster.make_owner(1);
     for (second, inside) in [(729, true), (730, false)] {
@@ -88,7 +88,7 @@ fn time_in_an_opening_never_runs_backwards() {
 }
 
 #[test]
-fn a_timers_event_has_the_same_id_whoever_decides_it() {
+fn a_timer_event_has_the_same_command_id_on_any_owner() {
     let ids = |cluster: &TestCluster| {
         let records = cluster.log.records(0, 0, usize::MAX).into_iter();
         let own = records.filter(|stored| stored.record.key.is_some());
@@ -108,7 +108,7 @@ fn a_timers_event_has_the_same_id_whoever_decides_it() {
 }
 
 #[test]
-fn an_opening_that_nobody_scheduled_has_no_timers() {
+fn an_unscheduled_opening_has_no_timers() {
     let mut cluster = TestCluster::new(1);
     cluster.make_owner(0);
     let token = cluster.send(0, enter(1));

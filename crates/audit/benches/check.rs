@@ -1,9 +1,8 @@
-//! How long `usher audit check` takes for a million events, and how much memory
-//! for ten million: `cargo bench -p usher-audit --bench check`.
+//! Measures the time that `usher audit check` takes per million events, and its memory for ten million:
+//! `cargo bench -p usher-audit --bench check`.
 //!
-//! The log is generated in between, and only judging is timed. Three of ten
-//! visitors are admitted, enter, hold two seats and pay. The CPU times stay
-//! meaningful on a busy machine.
+//! The log is generated in batches, and only validation is timed. Three in ten visitors are admitted, enter,
+//! hold two seats and pay. The CPU times stay meaningful on a busy machine.
 
 #![allow(clippy::unwrap_used, clippy::print_stdout)]
 
@@ -16,11 +15,12 @@ use usher_audit::validation::LogValidator;
 
 use crowd::{LogGenerator, VISITORS, peak_memory_mib};
 
-/// As in the binary.
+/// The same allocator as in the usher binary.
 #[global_allocator]
 static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 
-/// The CPU time of this process or thread, which Linux counts in hundredths of a second.
+/// Returns the CPU seconds of this process (`self`) or thread (`thread-self`). Linux counts them in
+/// hundredths.
 fn cpu_s(proc_entry: &str) -> f64 {
     let stat = std::fs::read_to_string(format!("/proc/{proc_entry}/stat")).unwrap();
     let times = stat.rsplit_once(") ").unwrap().1.split(' ').skip(11).take(2);

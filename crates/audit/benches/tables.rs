@@ -1,7 +1,7 @@
-//! How long it takes to make all tables of an opening with half a million bookings,
-//! and how much memory: `cargo bench -p usher-audit --bench tables`.
+//! Measures the time and memory needed to build all tables of an opening with half a million bookings:
+//! `cargo bench -p usher-audit --bench tables`.
 //!
-//! What `usher export` does beside is to write the rows, some thousand at a time.
+//! `usher export` additionally writes the rows, a few thousand at a time.
 
 #![allow(clippy::unwrap_used, clippy::print_stdout)]
 
@@ -14,7 +14,7 @@ use usher_audit::validation::{LogValidator, RecordClass};
 
 use crowd::{LogGenerator, VISITORS, peak_memory_mib};
 
-/// As in the binary.
+/// The same allocator as in the usher binary.
 #[global_allocator]
 static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 

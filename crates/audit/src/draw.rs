@@ -1,5 +1,4 @@
-//! Checks a draw from what was published of it, and from nothing else. See
-//! `docs/draw.md`.
+//! Verifies a draw using only its published data. See `docs/draw.md`.
 
 mod checks;
 mod log;

@@ -1,4 +1,4 @@
-//! Numbers, lengths and times as people write them.
+//! Formats numbers, durations and times for people to read.
 
 use jiff::Zoned;
 use jiff::tz::TimeZone;
@@ -16,7 +16,7 @@ pub enum Language {
     Korean,
 }
 
-/// `4,193`.
+/// Formats a number with thousands separators, such as `4,193`.
 pub fn format_count(number: impl TryInto<u64>) -> String {
     let digits = number.try_into().unwrap_or(u64::MAX).to_string();
     let first = digits.len() % 3;
@@ -30,13 +30,13 @@ pub fn format_count(number: impl TryInto<u64>) -> String {
     text
 }
 
-/// `1 seat`, `2 seats`.
+/// Formats a count with the singular or plural noun, such as `1 seat` or `2 seats`.
 pub fn count_with_noun(number: impl TryInto<u64> + Copy, one: &str, many: &str) -> String {
     let is_one = number.try_into().ok() == Some(1_u64);
     format!("{} {}", format_count(number), if is_one { one } else { many })
 }
 
-/// What answers over HTTP call a state, a rule or a reason.
+/// Returns the name that the HTTP API uses for a state, a rule or a reason.
 pub fn api_name(value: &impl Serialize) -> String {
     let value = serde_json::to_value(value).unwrap_or_default();
     value.as_str().unwrap_or("unknown").to_owned()
@@ -48,7 +48,7 @@ const HOUR_MS: i64 = 60 * MINUTE_MS;
 const DAY_MS: i64 = 24 * HOUR_MS;
 
 impl Language {
-    /// `0.4 s`, `58 s`, `2 min 24 s`, `3 h 5 min`, `2 days`.
+    /// Formats a duration, such as `0.4 s`, `58 s`, `2 min 24 s`, `3 h 5 min` or `2 days`.
     pub fn format_duration(self, ms: i64) -> String {
         let ms = ms.max(0);
         let unit = |id: &str, number: i64| say!(self, id, n = number);
@@ -81,14 +81,14 @@ impl Default for TimeFormatter {
 }
 
 impl TimeFormatter {
-    /// By the name of a zone, as `Asia/Seoul`.
+    /// Creates a formatter for an IANA time zone, such as `Asia/Seoul`.
     pub fn new(zone: &str) -> Result<Self, String> {
         let found = TimeZone::get(zone);
         found.map(|zone| Self { zone }).map_err(|_| format!("`{zone}` is not a time zone: try `Asia/Seoul`"))
     }
 
-    /// A time as people write it: RFC 3339, or without its zone or its date. Then it
-    /// is in this zone, and on the day of `near`.
+    /// Parses an RFC 3339 time. The zone and the date are optional, and default to this zone and the day of
+    /// `near`.
     pub fn parse(&self, text: &str, near: Timestamp) -> Result<Timestamp, String> {
         if let Ok(at) = Timestamp::parse_rfc3339(text) {
             return Ok(at);
@@ -101,7 +101,7 @@ impl TimeFormatter {
         zoned.map(|at| Timestamp(at.timestamp().as_millisecond()))
     }
 
-    /// The zone's name.
+    /// Returns the time zone's IANA name.
     pub fn zone_name(&self) -> &str {
         self.zone.iana_name().unwrap_or("UTC")
     }
@@ -110,27 +110,27 @@ impl TimeFormatter {
         jiff::Timestamp::from_millisecond(at.0).unwrap_or_default().to_zoned(self.zone.clone())
     }
 
-    /// `20:27:26`.
+    /// Formats the time of day, such as `20:27:26`.
     pub fn time(&self, at: Timestamp) -> String {
         self.zoned(at).strftime("%H:%M:%S").to_string()
     }
 
-    /// `20:27`.
+    /// Formats the time of day without seconds, such as `20:27`.
     pub fn minute(&self, at: Timestamp) -> String {
         self.zoned(at).strftime("%H:%M").to_string()
     }
 
-    /// `20:27:26.769`.
+    /// Formats the time of day with milliseconds, such as `20:27:26.769`.
     pub fn time_with_millis(&self, at: Timestamp) -> String {
         self.zoned(at).strftime("%H:%M:%S%.3f").to_string()
     }
 
-    /// `2026-12-15`.
+    /// Formats the date in ISO form, such as `2026-12-15`.
     pub fn day(&self, at: Timestamp) -> String {
         self.zoned(at).strftime("%Y-%m-%d").to_string()
     }
 
-    /// `Tuesday 15 December 2026`, `2026년 12월 15일 화요일`.
+    /// Formats the date in words, such as `Tuesday 15 December 2026` or `2026년 12월 15일 화요일`.
     pub fn date(&self, at: Timestamp, language: Language) -> String {
         let at = self.zoned(at);
         let part = |format: &str| at.strftime(format).to_string();
@@ -144,7 +144,7 @@ impl TimeFormatter {
         self.zoned(at).offset().seconds().into()
     }
 
-    /// `UTC+9`.
+    /// Formats the zone's offset from UTC, such as `UTC+9`.
     pub fn offset(&self, at: Timestamp) -> String {
         let seconds = self.offset_s(at);
         let (hours, minutes) = (seconds.abs() / 3_600, seconds.abs() % 3_600 / 60);
@@ -162,7 +162,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn numbers_and_lengths_are_written_as_people_do() {
+    fn formats_counts_with_separators_and_durations_with_units() {
         assert_eq!([0_u64, 999, 4_193, 1_234_567].map(format_count), ["0", "999", "4,193", "1,234,567"]);
         let lengths = [400, 11_800, 58_000, 144_000, 120_000, 11_100_000, 90_000_000, 180_000_000];
         assert_eq!(
@@ -173,7 +173,7 @@ mod tests {
     }
 
     #[test]
-    fn a_time_is_told_in_the_zone_that_is_named() {
+    fn formats_and_parses_times_in_the_given_time_zone() {
         let at = Timestamp::parse_rfc3339("2026-12-15T11:27:26.769Z").unwrap();
         let seoul = TimeFormatter::new("Asia/Seoul").unwrap();
         assert_eq!((seoul.time(at), seoul.offset(at)), ("20:27:26".to_owned(), "UTC+9".to_owned()));

@@ -1,4 +1,4 @@
-//! The halls and showings of one opening, each seat by its index in the plan.
+//! The halls and showings of one opening. Seats are identified by their index in the plan.
 
 use std::sync::{Arc, OnceLock};
 
@@ -10,14 +10,14 @@ use usher_events::plan::{Money, Plan, Seat, SeatKind, Showing};
 use usher_events::prices::Prices;
 use usher_events::{queue_events, sale_events, setup_events, writer_events};
 
-/// A hall.
+/// A hall's seating plan, with its seats indexed in plan order.
 #[derive(Debug, Default)]
 pub struct Hall {
-    /// As it was given; empty where only its seats are followed.
+    /// The plan as it was submitted. `None` if only seat ids are tracked.
     pub plan: Option<Box<Plan>>,
-    /// Which seats a new showing does not sell, or not yet.
+    /// Indexes of the seats that start out blocked in a new showing.
     pub blocked: Vec<u32>,
-    /// Its seats, in the plan's order.
+    /// The seat ids, in plan order.
     pub seats: Vec<SeatId>,
     index: HashMap<SeatId, u32>,
     prices: Prices,
@@ -36,12 +36,12 @@ impl Hall {
         Self { plan, blocked, seats, index, prices, ..Self::default() }
     }
 
-    /// What people call the hall.
+    /// Returns the hall's display name.
     pub fn name(&self) -> &str {
         self.plan.as_ref().map_or("", |plan| &plan.seating.name)
     }
 
-    /// What people call each seat, as `G7`: its row and number, or its id.
+    /// Returns each seat's label: its row and number, such as `G7`, or else its id.
     pub fn labels(&self) -> &[Box<str>] {
         self.labels.get_or_init(|| {
             let rows = self.plan.iter().flat_map(|plan| &plan.seating.zones).flat_map(|zone| &zone.rows);
@@ -53,7 +53,7 @@ impl Hall {
         })
     }
 
-    /// Each seat's price category.
+    /// Returns each seat's price category, in plan order.
     pub fn categories(&self) -> &[Box<str>] {
         self.categories.get_or_init(|| {
             let seats = self.plan.iter().flat_map(|plan| plan.seating.seats());
@@ -72,7 +72,7 @@ impl Hall {
         self.price(self.find(seat)?, &Prices::default())
     }
 
-    /// The seats that only the house can hold in `showing`.
+    /// Returns the house seats that `showing` has not released to the public.
     pub(crate) fn house_seats(&self, showing: &Showing) -> impl Iterator<Item = u32> {
         let kinds = self.plan.iter().flat_map(|plan| &plan.details.kinds);
         let house_seats =
@@ -80,7 +80,7 @@ impl Hall {
         house_seats.filter_map(|(seat, _)| self.find(seat))
     }
 
-    /// The seats that somebody may mean by `name`: its id, or what people call it.
+    /// Returns the seats that match `name`: by exact id, or else by label, ignoring case and punctuation.
     pub fn seats_named(&self, name: &str) -> Vec<u32> {
         if let Ok(Some(seat)) = SeatId::new(name).map(|id| self.find(&id)) {
             return vec![seat];
@@ -93,7 +93,7 @@ impl Hall {
         (0..).zip(self.labels()).filter(|(_, label)| normalize(label) == name).map(|(seat, _)| seat).collect()
     }
 
-    /// Where a seat is in the plan.
+    /// Returns a seat's index in the plan.
     pub fn find(&self, seat: &SeatId) -> Option<u32> {
         self.index.get(seat).copied()
     }
@@ -102,29 +102,29 @@ impl Hall {
 /// A showing with its hall.
 #[derive(Debug, Clone)]
 pub struct ShowingState {
-    /// The showing.
+    /// The showing as last changed.
     pub showing: Showing,
-    /// Where it is.
+    /// The hall in which the showing takes place.
     pub hall: Arc<Hall>,
 }
 
-/// All of one opening.
+/// All halls and showings of one opening.
 #[derive(Debug, Default)]
 pub struct Halls {
     without_plans: bool,
     plans: HashMap<PlanName, Arc<Hall>>,
-    /// In the order in which they were added.
+    /// The showings, in the order in which they were added.
     pub showings: Vec<ShowingState>,
     showing_indexes: HashMap<ShowingId, u32>,
 }
 
 impl Halls {
-    /// Without plans, for whoever neither draws halls nor tells prices.
+    /// Creates an instance that tracks only seat ids, for callers that need neither seat maps nor prices.
     pub fn without_plans() -> Self {
         Self { without_plans: true, ..Self::default() }
     }
 
-    /// Takes note of halls and showings that are added; how many showings are new.
+    /// Applies an event that adds or changes plans or showings. Returns the number of new showings.
     pub fn apply(&mut self, event: &Event) -> usize {
         match event {
             Event::OpeningScheduled(event) => {
@@ -161,41 +161,41 @@ impl Halls {
         1
     }
 
-    /// The hall of a plan.
+    /// Returns the hall with the given plan name.
     pub fn hall(&self, plan: &PlanName) -> Option<&Hall> {
         self.plans.get(plan).map(|hall| &**hall)
     }
 
-    /// Before a showing's new hall is seen: its place in the list, and where each of its seats
-    /// will be.
+    /// Returns the showing's index and, for each seat of its current hall, the seat's index in the new hall.
+    /// Call this before applying the hall change.
     pub fn seat_mapping(&self, showing: &Showing) -> Option<(u32, Vec<Option<u32>>)> {
         let (index, new) = (self.find(&showing.showing)?, self.hall(&showing.plan)?);
         Some((index, self.showing_at(index)?.hall.seats.iter().map(|seat| new.find(seat)).collect()))
     }
 
-    /// A showing's place in the list.
+    /// Returns a showing's index in `showings`.
     pub fn find(&self, showing: &ShowingId) -> Option<u32> {
         self.showing_indexes.get(showing).copied()
     }
 
-    /// The showing at a place of the list.
+    /// Returns the showing with the given index.
     pub fn showing_at(&self, index: u32) -> Option<&ShowingState> {
         self.showings.get(index as usize)
     }
 
-    /// The id of a seat.
+    /// Returns the id of a seat, given the showing's and the seat's index.
     pub fn seat(&self, showing: u32, seat: u32) -> Option<&SeatId> {
         self.showing_at(showing)?.hall.seats.get(seat as usize)
     }
 
-    /// What people call some seats of a showing, as `G7 G8`.
+    /// Returns the labels of the given seats of a showing, separated by spaces, such as `G7 G8`.
     pub fn seat_labels(&self, showing: u32, seats: &[u32]) -> String {
         let Some(state) = self.showing_at(showing) else { return String::new() };
         let labels = seats.iter().filter_map(|seat| state.hall.labels().get(*seat as usize));
         labels.map(|label| &**label).collect::<Vec<_>>().join(" ")
     }
 
-    /// The ids of some seats of a showing.
+    /// Returns the ids of the given seats of a showing.
     pub fn seat_ids(&self, showing: u32, seats: &[u32]) -> Vec<&SeatId> {
         seats.iter().filter_map(|seat| self.seat(showing, *seat)).collect()
     }

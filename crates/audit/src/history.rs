@@ -1,5 +1,5 @@
-//! All that happened in one opening, by visitor, by hold and by payment: what
-//! stories, reports, tables and comparisons are made from.
+//! The full history of one opening, by visitor, hold and payment. Explanations, reports, tables and what-if
+//! comparisons are built from it.
 
 mod exceptions;
 mod hold_log;
@@ -40,128 +40,128 @@ pub use sales::{
 pub use seats::{SeatHolder, SeatLossReason};
 pub use stock::SeatCounts;
 
-/// When something happened, and where the log says so.
+/// An event's timestamp and log offset.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct EventTime {
     pub at: Timestamp,
     pub offset: Offset,
 }
 
-/// One place in line. Who goes on with another ticket keeps it.
+/// A visitor's place in the queue. The place stays the same when it is transferred to another queue ticket.
 #[derive(Debug, Clone)]
 pub struct Visitor {
-    /// The newest ticket.
+    /// The visitor's current queue ticket.
     pub ticket: Ticket,
-    /// From 1; 0 is none yet.
+    /// The queue number, starting at 1, or 0 if none is assigned yet.
     pub number: u32,
     pub joined: EventTime,
-    /// As of the last record.
+    /// The ticket's state after the last record.
     pub state: TicketState,
 }
 
-/// How a place became what it is.
+/// The cause of a change to a queue ticket.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum TransitionCause {
     Joined,
-    /// Got its number in the draw.
+    /// The draw assigned the ticket its number.
     Drawn,
-    /// Goes on with another ticket.
+    /// The place was transferred to another queue ticket.
     Moved,
     FellSilent,
     CameBack,
     Admitted,
-    /// Did not come in time.
+    /// The visitor did not enter before the admission expired.
     Missed,
     Entered,
-    /// Gave the place up.
+    /// The visitor left the queue.
     Left,
-    /// The visit ended: by leaving, or as its time was up.
+    /// The visit was ended before its time limit, by the visitor, staff, a shop or the gate.
     WentOut,
     TimeUp,
-    /// With a booking that left nothing to do.
+    /// A booking ended the visit.
     Booked,
-    /// Stays present without heartbeats.
+    /// The visitor joined the waitlist, and counts as present without heartbeats.
     Waitlisted,
-    /// By an operator.
+    /// An operator removed the ticket.
     Removed,
 }
 
-/// Something that happened to a place in line.
+/// A change to a visitor's queue ticket.
 #[derive(Debug, Clone, Copy)]
 pub struct TicketTransition {
     pub visitor: u32,
     pub when: EventTime,
     pub how: TransitionCause,
-    /// What it is from then on.
+    /// The ticket's state after the change.
     pub became: TicketState,
-    /// Until when there was time for what comes next.
+    /// The deadline for the visitor's next step: entering after an admission, or leaving after an entry.
     pub until: Option<Timestamp>,
 }
 
-/// Something that happened to the opening itself, or that staff did.
+/// An event that concerns the opening as a whole, or an action by staff.
 #[derive(Debug, Clone)]
 pub struct OpeningEvent {
     pub when: EventTime,
-    /// `kind:name`.
+    /// Who caused the event, as `kind:name`.
     pub actor: Box<str>,
     pub event: Arc<Event>,
 }
 
 impl OpeningEvent {
-    /// Whether a person of the staff did it.
+    /// Returns whether an operator or a merchant caused the event.
     pub fn is_by_staff(&self) -> bool {
         ["operator:", "merchant:"].iter().any(|kind| self.actor.starts_with(kind))
     }
 }
 
-/// Whether `usher rehearse` played the opening with this id and first title.
+/// Returns whether the opening with this id and initial title was created by `usher rehearse`.
 pub(crate) fn is_rehearsal(opening: &str, title: &str) -> bool {
     title == "A rehearsal" || opening.starts_with("rehearsal-")
 }
 
-/// The log of one opening, in order.
+/// The history of one opening, built by applying its valid records in log order.
 #[derive(Debug, Default)]
 pub struct History {
     pub opening: Option<OpeningId>,
     pub partition: Partition,
     pub halls: Halls,
-    /// As it was announced.
+    /// The `OpeningScheduled` event.
     pub scheduled: Option<Arc<Event>>,
     pub drawn: Option<Arc<Event>>,
     pub acts: Vec<OpeningEvent>,
     pub visitors: Vec<Visitor>,
-    /// What happened to them, in order.
+    /// All changes to the visitors' queue tickets, in log order.
     pub steps: Vec<TicketTransition>,
     pub sales: Sales,
-    /// What was refused, counted about once a minute.
+    /// Counts of refused commands, which the writer logs about once a minute.
     pub refusals: Vec<(EventTime, RefusalsCounted)>,
-    /// Changes of writer while visitors were being admitted, choosing or paying. The log does not say when the
-    /// former writer stopped, so each is the longest time for which it can have been down.
+    /// Writer takeovers while visitors were being admitted, choosing or paying. The log does not show when
+    /// the previous writer stopped, so each interval is the longest possible downtime.
     pub outages: Vec<(Timestamp, Timestamp)>,
-    /// How many records count; the first one and the last one with their chain values.
+    /// Number of valid records.
     pub records: u64,
     pub first: (EventTime, Hash),
     pub last: (EventTime, Hash),
-    /// Joins under a limit per source that had neither a claim nor a source.
+    /// Number of joins that had neither an identity claim nor a source while a per-source limit applied.
     pub joins_without_source: u64,
-    /// The actor, where staff, a shop or the gate ended a visit.
+    /// The actor of each record in which staff, a shop or the gate ended a visit, by offset.
     pub(crate) visits_ended_by: HashMap<Offset, Box<str>>,
     limits_sources: bool,
     stock_changes: stock::SeatChanges,
     is_taken_over: bool,
     hold_log: Vec<HoldRecord>,
-    /// The first place of each person with a claim.
+    /// Maps the subject of each identity claim to the index of the first visitor who presented it.
     subjects: HashMap<Hash, u32>,
-    /// For each place with a claim, the first place of the same person.
+    /// Maps each visitor with an identity claim to the first visitor index of the same person.
     first_visitor_of_person: HashMap<u32, u32>,
     visitor_indexes: HashMap<Ticket, u32>,
-    /// Whom the draw is about.
+    /// The tickets that take part in the draw.
     cohort: Vec<Ticket>,
     cohort_root: Hash,
 }
 
 impl History {
-    /// Takes note of the next event that counts.
+    /// Applies the opening's next valid record.
     pub fn apply(&mut self, valid_record: &ValidRecord<'_>) {
         let (headers, event) = (&valid_record.stored.record.headers, &valid_record.event);
         let when = EventTime { at: event.at(), offset: valid_record.stored.offset };
@@ -200,7 +200,7 @@ impl History {
             Cause::Held => entry.is_house(),
             _ => false,
         });
-        // Keeping seats blocked changes no seat, so it has no entry.
+        // Blocking seats that are already blocked produces no ledger entry, but is still a staff action.
         if is_staff_action || matches!(**event, Event::SeatsBlocked(_)) {
             self.record_opening_event(when, &headers.actor, event);
         }
@@ -378,7 +378,7 @@ impl History {
         }
     }
 
-    /// The place of a ticket, also of one that was exchanged for another.
+    /// Returns the visitor index of a ticket, including a ticket whose place was transferred to another.
     pub fn find(&self, ticket: &Ticket) -> Option<u32> {
         self.visitor_indexes.get(ticket).copied()
     }
@@ -390,53 +390,53 @@ impl History {
         buyers.collect::<std::collections::HashSet<u32>>().len()
     }
 
-    /// The opening as it was announced.
+    /// Returns the event that first scheduled the opening.
     pub fn initial_schedule(&self) -> Option<&OpeningScheduled> {
         if let Event::OpeningScheduled(event) = self.scheduled.as_deref()? { Some(event) } else { None }
     }
 
-    /// What people read, as it was last.
+    /// Returns the opening's latest title.
     pub fn title(&self) -> &str {
         let renamed = self.last_reschedule().map(|event| event.title.as_str());
         renamed.or_else(|| self.initial_schedule().map(|event| event.title.as_str())).unwrap_or_default()
     }
 
-    /// The last change of its title or times.
+    /// Returns the last change of the opening's title or times.
     fn last_reschedule(&self) -> Option<&OpeningRescheduled> {
         let mut events = self.acts.iter().rev().map(|act| &*act.event);
         events.find_map(|event| if let Event::OpeningRescheduled(event) = event { Some(event) } else { None })
     }
 
-    /// When it opens and when it closes, as it was scheduled last.
+    /// Returns the opening and closing times according to the latest schedule.
     fn opening_times(&self) -> (Timestamp, Timestamp) {
         let last = self.last_reschedule().map(|event| (event.opens_at, event.closes_at));
         let last = last.or_else(|| self.initial_schedule().map(|event| (event.opens_at, event.closes_at)));
         last.unwrap_or_default()
     }
 
-    /// When the lobby had to close.
+    /// Returns the scheduled opening time, at which the lobby closes.
     pub fn opened_at(&self) -> Timestamp {
         self.opening_times().0
     }
 
-    /// When the sale has to be over.
+    /// Returns the scheduled closing time.
     pub fn closes_at(&self) -> Timestamp {
         self.opening_times().1
     }
 
-    /// When the sale was closed.
+    /// Returns when the opening was closed, if it was.
     pub(crate) fn closed(&self) -> Option<EventTime> {
         self.acts.iter().find(|act| matches!(*act.event, Event::OpeningClosed(_))).map(|act| act.when)
     }
 
-    /// When the first could be called.
+    /// Returns when admissions could begin: the time of `OpeningOpened`, or else the scheduled opening time.
     pub fn began_at(&self) -> Timestamp {
         let opened = self.acts.iter().find(|act| matches!(&*act.event, Event::OpeningOpened(_)));
         opened.map_or_else(|| self.opened_at(), |act| act.when.at)
     }
 
-    /// How long each waited for the first call, in milliseconds: from the opening on, or
-    /// from coming if that was later.
+    /// Returns each visitor's wait for their first admission, in milliseconds. A wait starts when admissions
+    /// began, or at the join if that was later.
     pub fn admission_waits_ms(&self) -> Vec<Option<i64>> {
         let (began, mut waits) = (self.began_at(), vec![None; self.visitors.len()]);
         for step in self.steps.iter().filter(|step| step.how == TransitionCause::Admitted) {
@@ -446,7 +446,7 @@ impl History {
         waits
     }
 
-    /// The rules with the time from which on they were in force, in order.
+    /// Returns each policy with the time at which it took effect, in order.
     pub fn policies(&self) -> impl Iterator<Item = (EventTime, &Policy)> {
         self.acts.iter().filter_map(|act| {
             let (Event::OpeningScheduled(OpeningScheduled { policy, .. })
@@ -458,7 +458,7 @@ impl History {
         })
     }
 
-    /// The rules at a time.
+    /// Returns the policy that was in effect at `at`.
     pub fn policy_at(&self, at: Timestamp) -> Option<&Policy> {
         self.policies().take_while(|(from, _)| from.at <= at).last().map(|(_, policy)| policy)
     }

@@ -1,4 +1,4 @@
-//! The texts of the report and of `why`, from the Fluent files in `messages/`.
+//! Localised texts for the report and for `why`, from the Fluent files in `messages/`.
 
 use std::sync::LazyLock;
 
@@ -11,9 +11,9 @@ const ENGLISH: [&str; 2] =
     [include_str!("../messages/en/report.ftl"), include_str!("../messages/en/why.ftl")];
 const KOREAN: [&str; 2] = [include_str!("../messages/ko/report.ftl"), include_str!("../messages/ko/why.ftl")];
 
-/// A message as plain text: `say!(language, "seats-sold", seats = 12, hall = name)`.
+/// Formats a localised message as plain text: `say!(language, "seats-sold", seats = 12, hall = name)`.
 ///
-/// Numbers select plural forms, and whole ones are printed with thousands separators.
+/// Numbers select plural forms, and integers are printed with thousands separators.
 macro_rules! say {
     ($language:expr, $id:expr $(, $name:ident = $value:expr)* $(,)?) => {
         $language.message($id, vec![$((stringify!($name), fluent_bundle::FluentValue::from($value))),*])
@@ -23,7 +23,8 @@ pub(crate) use say;
 
 fn bundle(locale: &str, files: [&str; 2]) -> FluentBundle<FluentResource> {
     let mut bundle = FluentBundle::new_concurrent(locale.parse().into_iter().collect());
-    // Terminals show the isolation marks, and neither language is written from right to left.
+    // Disable Unicode isolation marks: terminals display them, and neither language is written from right to
+    // left.
     bundle.set_use_isolating(false);
     bundle.set_formatter(Some(|value, _| match value {
         FluentValue::Number(number) => number.as_string().parse::<u64>().ok().map(format_count),

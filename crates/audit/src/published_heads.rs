@@ -1,4 +1,4 @@
-//! What others were told of the log when it was shorter: the log must still say so.
+//! Chain heads that were published earlier in receipts and checkpoints. The log must still match them.
 
 use std::collections::BTreeMap;
 
@@ -8,22 +8,22 @@ use usher_events::ids::{Hash, OpeningId};
 use usher_log::Partition;
 use usher_log::record::Offset;
 
-/// Where an opening's chain stood at a position, as a receipt or a checkpoint tells.
+/// The head of an opening's hash chain at a log position, as stated in a receipt or checkpoint.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ChainHead {
-    /// Which opening.
+    /// The opening that the chain belongs to.
     pub opening: OpeningId,
-    /// In which partition.
+    /// The opening's partition.
     pub partition: Partition,
-    /// What is before this position is in it.
+    /// The head covers all records before this offset.
     pub position: Offset,
-    /// How many records the opening had.
+    /// Number of records that the opening had at this position.
     pub seq: u64,
-    /// The chain value of the last of them.
+    /// The chain hash of the opening's last record before this position.
     pub chain: Hash,
 }
 
-/// Heads that a log has yet to come to.
+/// Published heads whose positions the validator has not reached yet.
 #[derive(Debug, Default)]
 pub(crate) struct PublishedHeads(BTreeMap<Partition, BTreeMap<Offset, Vec<ChainHead>>>);
 
@@ -33,7 +33,7 @@ impl PublishedHeads {
         heads.entry(head.position).or_default().push(head);
     }
 
-    /// Those that a partition has come to, if everything before `position` is read.
+    /// Removes and returns the partition's heads at or before `position`.
     pub(crate) fn take_due(&mut self, partition: Partition, position: Offset) -> Vec<ChainHead> {
         let Some(heads) = self.0.get_mut(&partition) else { return Vec::new() };
         if heads.first_key_value().is_none_or(|(first, _)| *first > position) {
@@ -43,7 +43,7 @@ impl PublishedHeads {
         std::mem::replace(heads, later).into_values().flatten().collect()
     }
 
-    /// Those that are left.
+    /// Removes and returns all remaining heads.
     pub(crate) fn take_remaining(&mut self) -> Vec<ChainHead> {
         std::mem::take(&mut self.0).into_values().flat_map(BTreeMap::into_values).flatten().collect()
     }

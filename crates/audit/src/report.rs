@@ -1,11 +1,11 @@
-//! The audit report: what was promised, what happened, and the evidence.
+//! The audit report: the announced rules, the course of the sale, and the evidence.
 //!
-//! The same records of the opening, evidence, language and time zone give the same bytes. Nothing may depend
-//! on other openings, because an extract has to give the same report as the whole log.
+//! The output is byte-identical for the same opening records, evidence, language and time zone. Nothing may
+//! depend on other openings, because an extract has to give the same report as the whole log.
 
 pub use crate::deprecated::report::*;
 
-/// A message from `messages/*/report.ftl` in the page's language.
+/// Formats a message from `messages/*/report.ftl` in the report's language.
 macro_rules! t {
     ($page:expr, $($message:tt)*) => { $crate::messages::say!($page.report.language, $($message)*) };
 }
@@ -48,9 +48,9 @@ pub use limits::{Unprovable, UnprovableKind};
 pub use removals::{Removal, SourceRuling};
 
 const STYLE: &str = include_str!("report/page.css");
-/// The most rows of a table, unless it sets its own limit.
+/// Maximum number of rows in a table that does not set its own limit.
 const MAX_TABLE_ROWS: usize = 50;
-/// The most seats or queue numbers that one sentence names.
+/// Maximum number of seats or queue numbers that one sentence lists.
 const MAX_NAMED_ITEMS: usize = 12;
 
 /// The inputs of a report.
@@ -65,33 +65,33 @@ pub struct Report<'a> {
 }
 
 impl<'a> Report<'a> {
-    /// The figures for programs.
+    /// Returns the report's machine-readable figures.
     pub fn figures(&self) -> ReportFigures {
         ReportFigures::from_report(self, false)
     }
 
-    /// The page.
+    /// Renders the report as an HTML page.
     pub fn html(&self) -> String {
         ReportPage::new(*self, self.figures()).html()
     }
 
-    /// The same report without free text typed by staff, which can contain names.
+    /// Returns the same report without free text typed by staff, which can contain names.
     pub fn without_reasons(self) -> WithoutReasons<'a> {
         WithoutReasons(self)
     }
 }
 
-/// A report that omits reasons, messages and the details of violations, and says so.
+/// A report that omits reasons, messages and the details of violations, and states that they were omitted.
 #[derive(Debug, Clone, Copy)]
 pub struct WithoutReasons<'a>(Report<'a>);
 
 impl WithoutReasons<'_> {
-    /// The figures for programs.
+    /// Returns the report's machine-readable figures.
     pub fn figures(&self) -> ReportFigures {
         ReportFigures::from_report(&self.0, true)
     }
 
-    /// The page.
+    /// Renders the report as an HTML page.
     pub fn html(&self) -> String {
         ReportPage::new(self.0, self.figures()).html()
     }
@@ -103,11 +103,11 @@ struct ReportPage<'a> {
     history: &'a History,
     clock: &'a TimeFormatter,
     figures: ReportFigures,
-    /// When the sale opened, or is scheduled to. Charts count from there.
+    /// When the sale opened, or is scheduled to open. Chart time axes start here.
     opened: Timestamp,
 }
 
-/// A hash that may wrap.
+/// Renders a hash with a line break opportunity after every eight digits.
 fn hash_markup(hash: &impl ToString) -> Markup {
     let digits = hash.to_string();
     let parts = (0..digits.len()).step_by(8).filter_map(|at| digits.get(at..at + 8));
@@ -118,7 +118,7 @@ fn figure(title: &str, caption: &str, content: Markup) -> Markup {
     html! { figure { figcaption { h3 { (title) } " " p { (caption) } } (content) } }
 }
 
-/// An actor header without its reason: `kind:name`.
+/// Returns an actor header as `kind:name`, without its reason.
 fn actor_without_reason(actor: &str) -> String {
     let ActorHeader { kind, name, .. } = ActorHeader::parse(actor);
     format!("{kind}:{name}")
@@ -166,13 +166,15 @@ impl<'a> ReportPage<'a> {
         page.into_string()
     }
 
-    /// The question `{id}-question`, its answer, and the evidence.
+    /// Renders a report section: the message `{id}-question` and its `answer` as the heading, then the
+    /// evidence.
     fn section(&self, id: &str, answer: &str, evidence: Markup) -> Markup {
         let question = t!(self, &format!("{id}-question"));
         html! { "\n" section id=(id) { h2 { small { (question) } " " (answer) } (evidence) } }
     }
 
-    /// A table of the first `most` items, with the headings `column-*`. `cells` renders one row.
+    /// Renders a table of the first `max_rows` items, with headings from the `column-*` messages. `cells`
+    /// renders one row.
     fn table<T>(
         &self,
         class: &str,
@@ -209,7 +211,7 @@ impl<'a> ReportPage<'a> {
         html! { @if rest > 0 { p.note { (t!(self, "not-listed", n = rest)) } } }
     }
 
-    /// A count with its unit, such as `2 seats`.
+    /// Formats a count with its unit, such as `2 seats`.
     fn count_with_unit(&self, unit: &str, number: impl TryInto<u64>) -> String {
         t!(self, &format!("n-{unit}"), n = number.try_into().unwrap_or_default())
     }
@@ -235,7 +237,7 @@ impl<'a> ReportPage<'a> {
         if ms < 1_000 { t!(self, "unit-ms", n = ms.max(0)) } else { self.report.language.format_duration(ms) }
     }
 
-    /// `operator kim`.
+    /// Formats an actor header for display, such as `operator kim`.
     fn actor(&self, actor: &str) -> String {
         let ActorHeader { kind, name, .. } = ActorHeader::parse(actor);
         t!(self, "actor", kind = kind, name = name)
@@ -257,7 +259,7 @@ impl<'a> ReportPage<'a> {
         title.clone()
     }
 
-    /// `G7 G8 (Evening)`.
+    /// Formats seat labels with their showing, such as `G7 G8 (Evening)`.
     fn seats_with_showing(&self, showing: u32, seats: &[u32]) -> String {
         let (named, rest) = seats.split_at(seats.len().min(MAX_NAMED_ITEMS));
         let named = self.and_more(self.history.halls.seat_labels(showing, named), rest.len());
@@ -268,12 +270,12 @@ impl<'a> ReportPage<'a> {
         self.report.judge.referee.violations_of_rule(rule) == 0
     }
 
-    /// The heading of a section about one rule.
+    /// Returns the section heading that states whether `rule` held or was violated.
     fn rule_heading(&self, rule: Rule) -> String {
         t!(self, &format!("{}-{}", api_name(&rule), if self.rule_holds(rule) { "held" } else { "broken" }))
     }
 
-    /// False for a gate, or an opening without showings so far.
+    /// Returns whether the opening has showings. An opening that only gates a website has none.
     fn has_seats(&self) -> bool {
         !self.history.halls.showings.is_empty()
     }

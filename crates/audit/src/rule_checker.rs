@@ -45,41 +45,41 @@ pub use crate::deprecated::rule_checker::*;
 pub use duplicates::{DoubleBooking, DuplicateShowings, ShowingRef};
 pub use rule::{DeadlineKind, Rule, ViolationKind};
 
-/// The most violations that are kept; all are counted.
+/// Maximum number of violations that are stored. Further ones are only counted.
 const MAX_STORED_VIOLATIONS: usize = 1_000;
 /// The version that releases 0.1.0 and 0.2.0 both report.
 const LEGACY_VERSION: &str = "0.1.0";
 
-/// An event that counts, where it stands, and who caused it.
+/// A valid event with its log position and actor.
 #[derive(Debug, Clone, Copy)]
 pub struct RecordedEvent<'a> {
-    /// In which partition.
+    /// The partition that holds the event.
     pub partition: Partition,
-    /// Where in it.
+    /// The event's offset in its partition.
     pub offset: Offset,
-    /// Of which opening.
+    /// The opening that the event belongs to.
     pub opening: &'a OpeningId,
-    /// `kind:name`.
+    /// Who caused the event, as `kind:name`.
     pub actor: &'a str,
-    /// What happened.
+    /// The decoded event.
     pub event: &'a Event,
 }
 
 impl RecordedEvent<'_> {
-    /// Whether a deadline caused it, and no person.
+    /// Returns whether a timer caused the event, rather than a person.
     pub fn is_by_timer(&self) -> bool {
         self.actor.starts_with("timer:")
     }
 }
 
-/// A rule that did not hold.
+/// A rule violation and its position in the log.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct Violation {
-    /// Where in the partition.
+    /// The offset of the offending record in its partition.
     pub offset: Offset,
-    /// In which opening.
+    /// The opening in which the rule was violated.
     pub opening: OpeningId,
-    /// What broke.
+    /// The kind of violation, with its details.
     pub broken: ViolationKind,
 }
 
@@ -89,40 +89,40 @@ impl fmt::Display for Violation {
     }
 }
 
-/// What happened in all openings together, for a report.
+/// Event counts over all audited openings, for the report.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize)]
 pub struct AuditTotals {
-    /// Tickets that joined.
+    /// Number of tickets that joined.
     pub joined: u64,
-    /// Tickets that the draws were about.
+    /// Number of tickets that took part in draws.
     pub drawn: u64,
-    /// Tickets that got their number by coming.
+    /// Number of tickets that were numbered in order of arrival, after the draw.
     pub numbered: u64,
-    /// Admissions, those that came again included.
+    /// Number of admissions, including repeated admissions of one ticket.
     pub admitted: u64,
-    /// Visits begun.
+    /// Number of entries into the seat window.
     pub entered: u64,
-    /// Admissions that were missed.
+    /// Number of admissions that expired before the visitor entered.
     pub missed: u64,
-    /// Times that somebody fell silent.
+    /// Number of times that a visitor was marked away.
     pub went_away: u64,
-    /// Times that somebody was back.
+    /// Number of times that an away visitor returned.
     pub returned: u64,
-    /// Tickets that were given up or used up: left, done, spent.
+    /// Number of tickets that reached a final state: left, done or spent.
     pub ended: u64,
-    /// The most that were admitted or inside at once, in one opening.
+    /// The highest number of visitors who were admitted or inside at the same time in one opening.
     pub most_in_window: u32,
-    /// Seats put into a hold.
+    /// Number of seats that were put into a hold.
     pub held: u64,
-    /// Seats booked.
+    /// Number of seats booked.
     pub booked: u64,
-    /// Payments that became bookings.
+    /// Number of payments that became bookings.
     pub bookings: u64,
-    /// Payments that must go back.
+    /// Number of payments that must be refunded.
     pub refunds: u64,
 }
 
-/// What is followed of one opening.
+/// The rule checker's state for one opening.
 #[derive(Debug, Default)]
 struct TrackedOpening {
     partition: Partition,
@@ -133,19 +133,21 @@ struct TrackedOpening {
 /// The current writer of a partition.
 #[derive(Debug, Clone, Copy, Default)]
 struct WriterInfo {
-    /// The latest takeover time. A writer whose clock is behind still honours an earlier writer's.
+    /// The latest takeover time. It never decreases, because a writer whose clock is behind still honours an
+    /// earlier writer's takeover time.
     taken_over_at: Timestamp,
     is_legacy: bool,
     allows_quiet: bool,
 }
 
-/// Whether `version` is a release before 0.4.0, which removed quiet intervals. Anything but three numbers is not.
+/// Returns whether `version` is a release before 0.4.0, which removed quiet intervals. A version that is not
+/// three numbers returns false.
 fn allows_quiet(version: &str) -> bool {
     let numbers: Result<Vec<u64>, _> = version.split('.').map(str::parse).collect();
     matches!(numbers.as_deref(), Ok([0, ..4, _]))
 }
 
-/// Watches any number of openings.
+/// Checks the events of any number of openings against the rules, and collects violations.
 #[derive(Debug, Default)]
 pub struct RuleChecker {
     openings: HashMap<OpeningId, Box<TrackedOpening>>,
@@ -157,7 +159,7 @@ pub struct RuleChecker {
 }
 
 impl RuleChecker {
-    /// Takes note of the next event that counts.
+    /// Checks the next valid event and applies it to the opening's state.
     pub fn check_event(&mut self, recorded: RecordedEvent<'_>) {
         let writer = self.writers.get(&recorded.partition).copied().unwrap_or_default();
         let new = || Box::new(TrackedOpening { partition: recorded.partition, ..TrackedOpening::default() });
@@ -171,7 +173,8 @@ impl RuleChecker {
         }
     }
 
-    /// A new writer took the partition over: time is given to everybody there.
+    /// Records that a new writer took over the partition, which grants its openings a grace period on
+    /// deadlines.
     pub fn record_takeover(&mut self, partition: Partition, at: Timestamp) {
         let writer = self.writers.entry(partition).or_default();
         writer.taken_over_at = writer.taken_over_at.max(at);
@@ -180,8 +183,8 @@ impl RuleChecker {
         }
     }
 
-    /// The partition's next events are checked against the rules of this version of usher. The default is the
-    /// current one.
+    /// Sets the usher version whose rules apply to the partition's following events. The default is the
+    /// current version.
     pub fn set_writer_version(&mut self, partition: Partition, version: &str) {
         let writer = self.writers.entry(partition).or_default();
         writer.is_legacy = version == LEGACY_VERSION;
@@ -199,28 +202,28 @@ impl RuleChecker {
         }
     }
 
-    /// The first violations, in order.
+    /// Returns the first 1,000 violations, in the order in which they were found.
     pub fn violations(&self) -> &[Violation] {
         &self.violations
     }
 
-    /// How many violations there were.
+    /// Returns the total number of violations.
     pub fn violation_count(&self) -> u64 {
         self.violation_count.values().sum()
     }
 
-    /// How often a rule was broken.
+    /// Returns the number of violations of `rule`.
     pub fn violations_of_rule(&self, rule: Rule) -> u64 {
         self.violation_count.get(&rule).copied().unwrap_or(0)
     }
 
-    /// Automatic admissions that left slots free while visitors waited, and passed only because their writer
-    /// reported a version before 0.4.0.
+    /// Returns the number of automatic admissions that left slots free while visitors waited, and passed only
+    /// because their writer reported a version before 0.4.0.
     pub fn short_admissions(&self) -> u64 {
         self.short_admissions
     }
 
-    /// Showings that share an external id. Call this after the whole log has been read.
+    /// Returns the showings that share an external id. Call this after the whole log has been read.
     pub fn duplicates(&self) -> Vec<DuplicateShowings> {
         duplicates::find_duplicates(
             self.openings.iter().map(|(opening, tracked)| (opening, &tracked.performances)),
@@ -242,7 +245,7 @@ impl RuleChecker {
         self.openings.get(opening).is_some_and(|tracked| tracked.sale.returns.has_pending())
     }
 
-    /// What happened.
+    /// Returns the event counts over all openings.
     pub fn totals(&self) -> AuditTotals {
         self.totals
     }

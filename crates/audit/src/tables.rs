@@ -1,5 +1,5 @@
-//! An opening as tables: the same names, columns and meaning as the analysts'
-//! views in Postgres (`migrations/0009_seat_events.sql` and later).
+//! Exports an opening as tables, with the same names, columns and meaning as the analytics views in Postgres
+//! (`migrations/0009_seat_events.sql` and later).
 
 mod bookings;
 mod ledger_details;
@@ -17,7 +17,7 @@ pub use crate::deprecated::tables::*;
 use crate::history::{History, is_rehearsal};
 use crate::validation::ValidRecord;
 
-/// What a column holds. Each may be empty.
+/// The data type of a column. Every column is nullable.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum ColumnType {
     Yes,
@@ -25,11 +25,11 @@ pub enum ColumnType {
     Decimal,
     Text,
     Time,
-    /// Several texts.
+    /// A list of strings.
     List,
 }
 
-/// A value; none is empty.
+/// A value in a table. `None` is SQL's NULL.
 #[derive(Debug, Clone, PartialEq)]
 pub enum Cell {
     None,
@@ -92,7 +92,7 @@ impl From<Timestamp> for Cell {
 /// A row, in the order of the table's columns.
 pub type Row = Vec<Cell>;
 
-/// A table whose rows are made as they are asked for.
+/// A table whose rows are computed lazily.
 pub struct Table<'a> {
     pub name: &'static str,
     pub columns: Vec<(&'static str, ColumnType)>,
@@ -100,7 +100,7 @@ pub struct Table<'a> {
 }
 
 impl<'a> Table<'a> {
-    /// Each row says first which opening it is of, and last up to where the log was read.
+    /// Creates a table, and adds the columns `opening` and `rehearsal` at the start and `as_of` at the end.
     fn new(
         history: &History,
         name: &'static str,
@@ -117,7 +117,7 @@ impl<'a> Table<'a> {
     }
 }
 
-/// Everything that the tables of one opening are made from.
+/// The data from which one opening's tables are built.
 #[derive(Debug, Default)]
 pub struct TableSource {
     history: History,
@@ -125,7 +125,7 @@ pub struct TableSource {
 }
 
 impl TableSource {
-    /// Takes note of the opening's next event.
+    /// Applies the opening's next valid record.
     pub fn apply(&mut self, valid_record: &ValidRecord<'_>) {
         self.history.apply(valid_record);
         self.notes.apply(self.history.last.0, &valid_record.event, &self.history);
@@ -149,7 +149,8 @@ impl TableSource {
     }
 }
 
-/// The tables of totals and holds, for which a history is enough. [`Recorded::tables`] has all tables.
+/// Returns the tables of totals and holds, which need only a history. [`TableSource::tables`] returns all
+/// tables.
 pub fn history_tables(history: &History) -> Vec<Table<'_>> {
     vec![
         times::openings_table(history),
@@ -169,13 +170,13 @@ impl History {
         self.opening.as_ref().map(ToString::to_string).unwrap_or_default()
     }
 
-    /// Whether `usher rehearse` played it.
+    /// Returns whether the opening was created by `usher rehearse`.
     pub fn is_rehearsal(&self) -> bool {
         let title = self.initial_schedule().map_or("", |event| event.title.as_str());
         is_rehearsal(&self.opening_name(), title)
     }
 
-    /// Everything before it is in the tables.
+    /// Returns the log position, as `partition.offset`, up to which the tables are complete.
     pub fn as_of(&self) -> String {
         format!("{}.{}", self.partition, self.last.0.offset + 1)
     }
@@ -186,7 +187,7 @@ fn seconds(ms: i64) -> f64 {
     ms as f64 / 1_000.0
 }
 
-/// JSON as text, in the order in which databases write its fields.
+/// Serialises `value` as JSON text with its top-level keys sorted, to match the database views.
 fn json_cell(value: &impl serde::Serialize) -> Cell {
     let fields: BTreeMap<String, Value> =
         serde_json::to_value(value).and_then(serde_json::from_value).unwrap_or_default();

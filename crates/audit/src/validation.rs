@@ -1,5 +1,5 @@
-//! A log, record after record: which of them count, and whether each is as it
-//! was written. `docs/log.md`, written down a second time.
+//! Validates a log record by record: which records survive fencing, and whether each opening's hash chain is
+//! intact. This is a second, independent implementation of `docs/log.md`.
 
 mod prefetch;
 
@@ -19,27 +19,27 @@ use crate::evidence::Evidence;
 use crate::published_heads::{ChainHead, PublishedHeads};
 use crate::rule_checker::{RecordedEvent, RuleChecker, ViolationKind};
 
-/// So many void records of an opening are remembered, should one be obeyed.
+/// How many void records are remembered per opening, to detect a writer that built on one of them.
 const MAX_REMEMBERED_VOIDS: usize = 16;
 
-/// Why a log cannot be judged.
+/// An error that prevents validating a log.
 #[derive(Debug, thiserror::Error)]
 pub enum LogValidationError {
-    /// The log does not begin with its first record.
+    /// The partition does not start at offset 0.
     #[error(
         "partition {partition} begins with record {offset}: the audit needs the earlier records, which are \
          missing"
     )]
     NoBeginning { partition: Partition, offset: Offset },
-    /// There are offsets without records, where there are none.
+    /// Offsets are missing from a log that should have no gaps.
     #[error("records {from} to {to} of partition {partition} are missing: they were removed")]
     Missing { partition: Partition, from: Offset, to: Offset },
-    /// A record that counts cannot be read.
+    /// A valid record cannot be decoded.
     #[error("record {offset} of partition {partition}: {error}")]
     Unreadable { partition: Partition, offset: Offset, error: DecodeError },
 }
 
-/// Which records of a partition count.
+/// A partition's current tenure and record count, which determine whether the next record is valid.
 #[derive(Debug, Default)]
 struct FencingState {
     tenure: u64,
@@ -72,7 +72,7 @@ impl FencingState {
     }
 }
 
-/// A record of an opening, as the next one follows from it.
+/// A record's position in its opening's hash chain.
 #[derive(Debug, Clone, Copy, Default)]
 struct ChainLink {
     offset: Offset,
@@ -86,14 +86,14 @@ impl ChainLink {
         Self { offset: stored.offset, seq: headers.seq, chain: headers.chain }
     }
 
-    /// Whether `record` is the next one after this.
+    /// Returns whether `record` directly follows this link, by sequence number and chain hash.
     fn is_followed_by(&self, opening: &OpeningId, record: &Record) -> bool {
         record.headers.seq == self.seq + 1 && record.headers.chain == chain_hash(&self.chain, opening, record)
     }
 }
 
-/// What a record's chain value has to be: BLAKE3 over its parts, each after its
-/// length.
+/// Computes a record's expected chain hash: BLAKE3 over the previous hash and the record's fields, each
+/// prefixed with its length.
 fn chain_hash(previous: &Hash, opening: &OpeningId, record: &Record) -> Hash {
     let headers = &record.headers;
     let seq = headers.seq.to_le_bytes();
@@ -114,18 +114,19 @@ fn chain_hash(previous: &Hash, opening: &OpeningId, record: &Record) -> Hash {
     Hash(blake3::hash(&text).into())
 }
 
-/// The records of one opening.
+/// The state of one opening's hash chain.
 #[derive(Debug, Default)]
 struct OpeningChain {
     partition: Partition,
     last: ChainLink,
     latest_time: Timestamp,
-    /// The newest ones that do not count.
+    /// The opening's most recent void (fenced-out) records.
     voids: VecDeque<ChainLink>,
 }
 
 impl OpeningChain {
-    /// `follows` is a chain value that the record is already known to follow from.
+    /// Appends a record and returns its violation, if any. `follows` is a previous chain hash against which
+    /// the record was already verified.
     fn verify_and_append(
         &mut self,
         opening: &OpeningId,
@@ -155,21 +156,21 @@ impl OpeningChain {
     }
 }
 
-/// A record that counts, with its event.
+/// A record that fencing accepts, with its decoded event.
 #[derive(Debug)]
 pub struct ValidRecord<'a> {
-    /// In which partition.
+    /// The partition that holds the record.
     pub partition: Partition,
-    /// As it stands there.
+    /// The record as stored in the log.
     pub stored: &'a StoredRecord,
-    /// Of which opening.
+    /// The opening that the record belongs to.
     pub opening: &'a OpeningId,
-    /// What happened.
+    /// The decoded event.
     pub event: Arc<Event>,
 }
 
 impl ValidRecord<'_> {
-    /// What the rules are about.
+    /// Returns the event and its metadata as input for the rule checker.
     pub fn recorded_event(&self) -> RecordedEvent<'_> {
         RecordedEvent {
             partition: self.partition,
@@ -181,60 +182,60 @@ impl ValidRecord<'_> {
     }
 }
 
-/// What a record is for its reader.
+/// The validator's classification of a record.
 #[derive(Debug)]
 pub enum RecordClass<'a> {
-    /// Something happened in an opening.
+    /// A valid event of an audited opening.
     Counted(ValidRecord<'a>),
     /// A writer took the partition over.
     Takeover,
-    /// It counts for nobody.
+    /// A record that fencing rejects, and that all readers ignore.
     Void,
-    /// A sign of life, another opening's, or without effect.
+    /// A record that the audit skips: a writer heartbeat, another opening's event, or an excluded record.
     Nothing,
 }
 
-/// Judges a log.
+/// Validates a log's fencing and hash chains, and passes its events to the rule checker.
 #[derive(Debug, Default)]
 pub struct LogValidator {
-    /// What it knows of the rules.
+    /// The rule checker, which also collects the violations.
     pub referee: RuleChecker,
-    /// Whether offsets may be left out, as Kafka does.
+    /// Whether gaps between offsets are allowed, as they are in Kafka.
     pub has_gaps: bool,
-    /// What the log was compared with.
+    /// The checkpoints and receipts that the log was compared with.
     pub evidence: Evidence,
     tenures: HashMap<Partition, FencingState>,
     chains: HashMap<OpeningId, OpeningChain>,
     only_opening: Option<OpeningId>,
     excluded_records: Vec<(Partition, Offset)>,
     published: PublishedHeads,
-    /// Records read, and those of them that count for nobody.
+    /// Number of records read, including void ones.
     pub records: u64,
     pub void: u64,
 }
 
 impl LogValidator {
-    /// Judges one opening, or all of them. The records of `pass_over` are
-    /// without effect, by an operator's word.
+    /// Creates a validator for the opening `only`, or for all openings. The records in `pass_over`, which an
+    /// operator excluded, have no effect.
     pub fn new(only: Option<OpeningId>, pass_over: Vec<(Partition, Offset)>) -> Self {
         Self { only_opening: only, excluded_records: pass_over, ..Self::default() }
     }
 
-    /// Somebody was told so of the log: it has to say the same when it comes there.
+    /// Adds a chain head from a receipt or checkpoint. The log must match it on reaching its position.
     pub fn add_published_head(&mut self, head: ChainHead) {
         if self.only_opening.as_ref().is_none_or(|only| *only == head.opening) {
             self.published.add(head);
         }
     }
 
-    /// Compares what was told of the log up to where it was read.
+    /// Checks the published heads whose positions have been read so far.
     pub fn compare_published_heads(&mut self) {
         let ends: Vec<_> =
             self.tenures.iter().map(|(partition, tenure)| (*partition, tenure.next_offset)).collect();
         ends.into_iter().for_each(|(partition, next)| self.compare_heads_up_to(partition, next));
     }
 
-    /// The same when the log has no more: what else was told is not in it.
+    /// Checks the published heads at the end of the log, and reports those beyond the end as truncation.
     pub fn finish(&mut self) {
         self.compare_published_heads();
         for head in self.published.take_remaining() {
@@ -257,7 +258,7 @@ impl LogValidator {
         }
     }
 
-    /// Where each opening's chain stands now.
+    /// Returns the current chain head of each opening.
     pub fn heads(&self) -> impl Iterator<Item = ChainHead> {
         self.chains.iter().filter(|(_, chain)| chain.last.seq > 0).map(|(opening, chain)| ChainHead {
             opening: opening.clone(),
@@ -268,7 +269,7 @@ impl LogValidator {
         })
     }
 
-    /// Takes note of the next record of a partition.
+    /// Validates and classifies the next record of a partition.
     pub fn validate<'a>(
         &mut self,
         partition: Partition,
@@ -330,7 +331,7 @@ impl LogValidator {
         Ok(RecordClass::Counted(valid_record))
     }
 
-    /// The openings that were met.
+    /// Returns the ids of the openings encountered so far.
     pub fn openings(&self) -> impl Iterator<Item = &OpeningId> {
         self.chains.keys()
     }

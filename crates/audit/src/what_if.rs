@@ -1,9 +1,9 @@
-//! The same visitors under other rules: they come and go when they did, wait in
-//! the same order, and choose and pay as they did.
+//! Simulates a sale with the same visitors under different rules. They arrive and leave at the same times,
+//! wait in the same order, and choose and pay as they did.
 //!
-//! Who was never called, or came in when all was sold, has shown nothing of
-//! themselves: they do what somebody else did, who is chosen by their ticket.
-//! Any free seats will do for anybody.
+//! The log shows no buying behaviour for visitors who were never admitted, or who entered after all seats
+//! were sold. Each of them copies another visitor, selected by their ticket. All free seats are treated as
+//! interchangeable.
 
 mod behaviour;
 mod simulation;
@@ -13,7 +13,7 @@ use serde::Serialize;
 pub use crate::deprecated::what_if::*;
 use crate::history::{Booking, History};
 
-/// Rules that are to be tried; none are as they were.
+/// Policy values to try in a simulation. `None` keeps the value that the opening had.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize)]
 pub struct RuleOverrides {
     pub capacity: Option<u32>,
@@ -22,33 +22,33 @@ pub struct RuleOverrides {
     pub max_seats: Option<u32>,
 }
 
-/// How an evening went. Times are in milliseconds.
+/// The results of an actual or simulated sale. Times are in milliseconds.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
 pub struct SaleOutcome {
-    /// From the opening until nineteen of twenty seats were sold, if they were.
+    /// Time from the opening until 95% of the seats were sold, or `None` if that never happened.
     pub mostly_sold_after_ms: Option<i64>,
-    /// From the opening on; none if seats were left.
+    /// Time from the opening until all seats were sold, or `None` if seats were left.
     pub sold_out_after_ms: Option<i64>,
     pub seats_sold: i64,
-    /// Visitors who were called at least once.
+    /// Number of visitors who were admitted at least once.
     pub called: usize,
     pub never_called: usize,
-    /// Of those who were called, who has a booking.
+    /// Number of admitted visitors who have a booking.
     pub buyers: usize,
-    /// From the opening, or from coming if that was later, to the first call:
-    /// half of those who were called waited no longer.
+    /// Median wait for the first admission, measured from the opening or from the join if that was later.
     pub half_waited_ms: i64,
-    /// Nineteen of twenty waited no longer.
+    /// 95th percentile of the wait for the first admission.
     pub most_waited_ms: i64,
 }
 
-/// The value below which `part` of a hundred are.
+/// Returns the nearest-rank percentile of `sorted`, or 0 if it is empty.
 fn percentile(sorted: &[i64], percent: usize) -> i64 {
     let at = (sorted.len() * percent).div_ceil(100).saturating_sub(1);
     sorted.get(at).copied().unwrap_or(0)
 }
 
-/// The last few seats are sold when somebody wants just those.
+/// Returns whether at least 95% of the seats are sold. The last few seats sell only when somebody wants
+/// exactly those.
 fn is_mostly_sold(sold: i64, for_sale: i64) -> bool {
     for_sale > 0 && sold * 20 >= for_sale * 19
 }
@@ -60,7 +60,7 @@ impl SaleOutcome {
         self
     }
 
-    /// How it was, by the same measures.
+    /// Returns the outcome of the real sale, with the same measures as a simulation.
     pub fn actual(history: &History) -> Self {
         let opened = history.began_at();
         let waits = history.admission_waits_ms();
@@ -83,7 +83,7 @@ impl SaleOutcome {
         .with_waits(waits.into_iter().flatten().collect())
     }
 
-    /// How it would have been under these rules.
+    /// Simulates the sale under `rules` and returns its outcome.
     pub fn simulate(history: &History, rules: &RuleOverrides) -> Self {
         simulation::run_simulation(history, rules)
     }

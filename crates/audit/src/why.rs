@@ -21,7 +21,7 @@ pub use crate::deprecated::why::*;
 #[allow(deprecated)]
 pub use crate::deprecated::{Teller, Told};
 
-/// A sentence, and where the log says so.
+/// One sentence of an explanation, with the event and log position that support it.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Statement {
     pub when: EventTime,
@@ -29,29 +29,29 @@ pub struct Statement {
     pub says: String,
 }
 
-/// What is told of a ticket, a seat or a booking.
+/// The explanation of a ticket's, a seat's or a booking's outcome.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Explanation {
     pub title: String,
     pub told: Vec<Statement>,
-    /// What follows from it.
+    /// The conclusions, printed after the statements.
     pub ends: Vec<String>,
 }
 
-/// Why there is no story.
+/// The ticket, seat or booking to explain was not found, or its name is ambiguous.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 #[error("{}", self.text(Language::English))]
 pub enum ExplainError {
     Ticket(Ticket),
-    /// The name, and an example of a valid one.
+    /// No seat has this name. Holds the name and an example of a valid one.
     Seat(String, String),
-    /// The name, and the seats or booking ids that it matches.
+    /// The name matches several seats or bookings. Holds the name and the matches.
     Ambiguous(String, String),
     Booking(String),
 }
 
 impl ExplainError {
-    /// The error message in a language.
+    /// Returns the error message in `language`.
     pub fn text(&self, language: Language) -> String {
         match self.clone() {
             Self::Ticket(ticket) => say!(language, "why-unknown-ticket", ticket = ticket.to_string()),
@@ -70,28 +70,28 @@ pub struct Explainer<'a> {
 }
 
 impl<'a> Explainer<'a> {
-    /// The same explanations in a chosen language.
+    /// Returns an explainer that writes in `language`.
     pub fn in_language(&self, language: Language) -> LocalizedExplainer<'a> {
         LocalizedExplainer { history: self.history, clock: self.clock, language }
     }
 
-    /// See [`Narrator::ticket`].
+    /// Explains a ticket in English. See [`LocalizedExplainer::ticket`].
     pub fn ticket(&self, ticket: &Ticket) -> Result<Explanation, ExplainError> {
         self.in_language(Language::English).ticket(ticket)
     }
 
-    /// See [`Narrator::seat`].
+    /// Explains a seat in English. See [`LocalizedExplainer::seat`].
     pub fn seat(&self, name: &str, at: Option<Timestamp>) -> Result<Explanation, ExplainError> {
         self.in_language(Language::English).seat(name, at)
     }
 
-    /// See [`Narrator::booking`].
+    /// Explains a booking in English. See [`LocalizedExplainer::booking`].
     pub fn booking(&self, name: &str) -> Result<Explanation, ExplainError> {
         self.in_language(Language::English).booking(name)
     }
 }
 
-/// An [`Explainer`] with a language.
+/// An [`Explainer`] that writes in a chosen language.
 #[derive(Debug, Clone, Copy)]
 pub struct LocalizedExplainer<'a> {
     history: &'a History,
@@ -104,7 +104,7 @@ impl LocalizedExplainer<'_> {
         self.history.opening.as_ref().map_or("", |opening| opening.as_str())
     }
 
-    /// Visitors are named by their number, where they have one. Holds without a visitor are the box office's.
+    /// Names a visitor by queue number, or by ticket if they have no number. `None` means the box office.
     fn visitor_name(&self, visitor: Option<u32>) -> String {
         let Some(visitor) = visitor.and_then(|at| self.history.visitors.get(at as usize)) else {
             return say!(self.language, "why-box-office");
@@ -115,7 +115,7 @@ impl LocalizedExplainer<'_> {
         }
     }
 
-    /// Who an actor header names.
+    /// Returns the display name for an actor header.
     fn actor_name(&self, actor: &str) -> String {
         let ActorHeader { kind, name, .. } = ActorHeader::parse(actor);
         match kind {
@@ -153,7 +153,7 @@ impl LocalizedExplainer<'_> {
         format!("{} ({showing})", labels.join(" "))
     }
 
-    /// A time, with its date unless that is the date of `near`.
+    /// Formats a time, and adds its date if that differs from the date of `near`.
     fn time(&self, at: Timestamp, near: Timestamp) -> String {
         self.with_date_if_different(self.clock.time(at), at, near)
     }
@@ -163,7 +163,8 @@ impl LocalizedExplainer<'_> {
         if day == self.clock.day(near) { time } else { format!("{day} {time}") }
     }
 
-    /// Staff actions can be milliseconds apart, which must not read as "0 s".
+    /// Formats a duration. Short ones are in milliseconds, so that staff actions in quick succession do not
+    /// read as "0 s".
     fn duration(&self, ms: i64) -> String {
         if ms < 1_000 {
             say!(self.language, "why-milliseconds", ms = ms.max(0))
@@ -177,7 +178,7 @@ fn statement(when: EventTime, event: &'static str, says: String) -> Statement {
     Statement { when, event, says: join_sentences([Some(says)]) }
 }
 
-/// Joins sentences. Each gets a capital, because it may begin with a name such as "number 4".
+/// Joins sentences and capitalises each, because it may begin with a name such as "number 4".
 fn join_sentences(parts: impl IntoIterator<Item = Option<String>>) -> String {
     let capital = |text: String| {
         let mut letters = text.chars();
@@ -187,7 +188,7 @@ fn join_sentences(parts: impl IntoIterator<Item = Option<String>>) -> String {
 }
 
 impl Explanation {
-    /// As a page of text; every line ends with where the log says so.
+    /// Renders the explanation as plain text. Each statement is followed by its event type and log position.
     pub fn text(&self, clock: &TimeFormatter, partition: u32) -> String {
         let mut text = format!("{}\n\n", self.title);
         let mut day = String::new();

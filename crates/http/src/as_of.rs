@@ -1,4 +1,4 @@
-//! `as_of`: which positions of the log an answer is true of.
+//! The `as_of` token: the log positions that a response reflects.
 
 use std::fmt;
 use std::str::FromStr;
@@ -8,7 +8,7 @@ use serde::{Deserialize, Deserializer, Serialize, Serializer, de};
 use usher_log::Partition;
 use usher_log::record::Offset;
 
-/// The most positions that one token holds.
+/// The maximum number of positions in one token.
 const MAX_POSITIONS: usize = 1_024;
 
 /// One or more positions of the log. Opaque to clients; `partition.position`
@@ -17,36 +17,34 @@ const MAX_POSITIONS: usize = 1_024;
 pub struct AsOf(Vec<(Partition, Offset)>);
 
 impl AsOf {
-    /// Of one partition: everything before `position`, the next offset.
+    /// Creates a token that covers the records of `partition` before the offset `position`.
     pub fn one(partition: Partition, position: Offset) -> Self {
         Self(vec![(partition, position)])
     }
 
-    /// Of several partitions.
+    /// Creates a token with positions in several partitions.
     pub fn several(positions: Vec<(Partition, Offset)>) -> Self {
         Self(positions)
     }
 
-    /// Its positions.
+    /// The token's `(partition, offset)` pairs.
     pub fn positions(&self) -> &[(Partition, Offset)] {
         &self.0
     }
 
-    /// The position of `partition`; 0, which every view has, where none is named.
+    /// Returns the token's position in `partition`, or 0, which every view has reached, if it has none.
     pub fn position(&self, partition: Partition) -> Offset {
         let of_partition = self.0.iter().filter(|(of, _)| *of == partition);
         of_partition.map(|(_, position)| *position).max().unwrap_or(0)
     }
 
-    /// Whether what is at `position` in `partition` has been seen: everything
-    /// before it.
+    /// Whether the token covers all records of `partition` before `position`.
     pub fn covers(&self, partition: Partition, position: Offset) -> bool {
         self.position(partition) >= position
     }
 }
 
-/// A plain decimal number: no sign, no leading zero, so that a token has one
-/// way to be written.
+/// Parses a decimal number without a sign or leading zeros, so that each token has only one spelling.
 fn parse_canonical_number<N: FromStr>(text: &str) -> Result<N, ParseAsOfError> {
     let plain = text.bytes().all(|b| b.is_ascii_digit()) && (text.len() == 1 || !text.starts_with('0'));
     if plain { text.parse().map_err(|_| ParseAsOfError) } else { Err(ParseAsOfError) }
@@ -64,7 +62,7 @@ impl fmt::Display for AsOf {
     }
 }
 
-/// A text that is no `as_of`.
+/// The text is not a valid `as_of` token.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 #[error("expected the `as_of` of an earlier response")]
 pub struct ParseAsOfError;
@@ -104,13 +102,13 @@ mod tests {
 
     proptest! {
         #[test]
-        fn an_as_of_reads_as_it_was_written(positions in prop::collection::vec(any::<(u32, u64)>(), 1..20)) {
+        fn an_as_of_round_trips_through_text(positions in prop::collection::vec(any::<(u32, u64)>(), 1..20)) {
             let as_of = AsOf::several(positions);
             prop_assert_eq!(as_of.to_string().parse::<AsOf>(), Ok(as_of));
         }
 
         #[test]
-        fn a_text_is_refused_or_is_the_one_way_to_write_it(text in "[-+a.0-9_ ]{0,20}") {
+        fn only_the_canonical_text_of_an_as_of_parses(text in "[-+a.0-9_ ]{0,20}") {
             if let Ok(as_of) = text.parse::<AsOf>() {
                 prop_assert_eq!(as_of.to_string(), text);
             }
@@ -118,7 +116,7 @@ mod tests {
     }
 
     #[test]
-    fn garbage_is_refused() {
+    fn a_malformed_as_of_is_rejected() {
         for text in ["", "3", "3.", ".4", "3.4_", "+3.4", "3.-4", "03.4", "3.4 ", "4294967296.1", "a.b"] {
             assert_eq!(text.parse::<AsOf>(), Err(ParseAsOfError), "{text}");
         }
@@ -127,7 +125,7 @@ mod tests {
     }
 
     #[test]
-    fn it_covers_what_is_before_its_position_in_the_same_partition() {
+    fn an_as_of_covers_earlier_offsets_of_the_same_partition() {
         let as_of: AsOf = "3.1042_7.12".parse().unwrap();
         assert!(as_of.covers(3, 1042) && !as_of.covers(3, 1043));
         assert!(as_of.covers(7, 12) && as_of.covers(1, 0) && !as_of.covers(1, 1));

@@ -1,7 +1,7 @@
-//! Who calls: visitors by their secret, staff and merchants by API keys.
+//! Authenticates callers: visitors by their secret, and staff and merchants by API keys.
 //!
-//! All come as `Authorization: Bearer`, and never in a URL. Of an API key only
-//! its SHA-256 is known, and keys are random, so a fast hash is enough.
+//! All credentials are sent as `Authorization: Bearer`, never in a URL. Only an API key's SHA-256 is stored.
+//! Keys are random, so a fast hash is enough.
 
 mod roles;
 
@@ -21,23 +21,24 @@ pub use self::roles::{KeyKind, Right, Scope};
 pub use crate::deprecated::auth::*;
 use crate::problem::Problem;
 
-/// The least length of an API key, in characters.
+/// The minimum length of an API key, in characters.
 pub const MIN_KEY_CHARS: usize = 32;
 
-/// An API key as it is configured: only its hash is known.
+/// The settings of an API key. They contain only the key's hash.
 #[derive(Debug, Clone, PartialEq, Eq, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct KeyConfig {
-    /// Who it belongs to, as the log names them: 1 to 40 of `[a-z0-9-]`.
+    /// The key holder's name, as recorded in the log: 1 to 40 of `[a-z0-9-]`.
     pub name: String,
-    /// What it is for.
+    /// The key's role.
     pub kind: KeyKind,
     /// SHA-256 of the key, in lower-case hexadecimal.
     pub sha256: Hash,
-    /// Only this part of it; empty: all.
+    /// The scopes to which the key is restricted. If empty, it has all scopes.
     #[serde(default)]
     pub scopes: Vec<Scope>,
-    /// Only openings whose ids begin with one of these; empty: all.
+    /// Restricts the key to openings whose ids begin with one of these prefixes. If empty, it covers all
+    /// openings.
     #[serde(default)]
     pub prefixes: Vec<String>,
 }
@@ -47,9 +48,10 @@ impl KeyConfig {
         self.scopes.is_empty() || self.scopes.contains(&scope)
     }
 
-    /// What its holder may do, as staff.
+    /// The staff permissions that this key grants.
     pub fn rights(&self) -> impl Iterator<Item = Right> {
-        // Who could make keys could make one without their own limits.
+        // Only an unrestricted key may manage keys, or its holder could create one without those
+        // restrictions.
         let is_unrestricted = self.prefixes.is_empty() && self.has_scope(Scope::Read);
         let rights = self.kind.rights().iter().copied();
         rights
@@ -57,21 +59,21 @@ impl KeyConfig {
     }
 }
 
-/// Why a configured key cannot be used.
+/// The reason that a configured API key is invalid.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum KeyError {
-    /// It could be guessed.
+    /// The key is short enough to be guessed.
     #[error("the {0} key is shorter than {MIN_KEY_CHARS} characters")]
     TooShort(&'static str),
-    /// A name is not one that the log can hold.
+    /// The key's name is empty, too long or has invalid characters.
     #[error("key name `{0}`: expected 1 to 40 characters of [a-z0-9-]")]
     BadName(String),
-    /// Nobody could say whose it is.
+    /// Two keys have the same hash, so their holders could not be told apart.
     #[error("keys `{0}` and `{1}` have the same hash")]
     Twice(String, String),
 }
 
-/// An API key, as far as it is known here.
+/// A known API key.
 #[derive(Debug, PartialEq, Eq)]
 pub struct Key {
     config: KeyConfig,
@@ -84,7 +86,7 @@ impl Key {
         &self.name
     }
 
-    /// What it is for, and where.
+    /// The key's role and restrictions.
     pub fn config(&self) -> &KeyConfig {
         &self.config
     }
@@ -104,7 +106,7 @@ impl Key {
     }
 }
 
-/// All API keys. Clones have the same ones.
+/// The set of valid API keys. Clones share the same set.
 #[derive(Debug, Clone, Default)]
 pub struct Keys {
     keys: Arc<RwLock<KeyRegistry>>,
@@ -113,16 +115,16 @@ pub struct Keys {
 #[derive(Debug, Default)]
 struct KeyRegistry {
     configured: Vec<Arc<Key>>,
-    /// By operators, while usher runs.
+    /// Keys that operators created at runtime.
     created: Vec<Arc<Key>>,
-    /// Of either sort.
+    /// The hashes of revoked keys, whether configured or created at runtime.
     revoked: Vec<Hash>,
-    /// While the revocations are unknown.
+    /// True until the revocations have been loaded.
     is_suspended: bool,
 }
 
 impl Keys {
-    /// The configured keys.
+    /// Validates the configured keys and builds the set.
     pub fn new(configs: Vec<KeyConfig>) -> Result<Self, KeyError> {
         let mut keys: Vec<Arc<Key>> = Vec::with_capacity(configs.len());
         for config in configs {
@@ -139,13 +141,14 @@ impl Keys {
         Ok(Self { keys: Arc::new(RwLock::new(KeyRegistry { configured: keys, ..KeyRegistry::default() })) })
     }
 
-    /// From now on these are the configured keys.
+    /// Replaces the configured keys with those of `keys`.
     pub fn replace(&self, keys: &Self) {
         let keys = keys.configured();
         self.keys.write().configured = keys;
     }
 
-    /// From now on `made` are valid beside the configured keys, and of both none that is `withdrawn`.
+    /// Sets the keys that were created at runtime, and the hashes of revoked keys of either kind. This ends a
+    /// suspension.
     pub fn set_runtime_keys(&self, created: impl Iterator<Item = KeyConfig>, revoked: Vec<Hash>) {
         let created =
             created.map(|config| Arc::new(Key { name: config.name.as_str().into(), config })).collect();
@@ -153,12 +156,12 @@ impl Keys {
         (known.created, known.revoked, known.is_suspended) = (created, revoked, false);
     }
 
-    /// Responds to every API key with 503 until [`Keys::amend`] says which are revoked.
+    /// Responds to every API key with 503 until [`Keys::set_runtime_keys`] provides the revocations.
     pub fn suspend(&self) {
         self.keys.write().is_suspended = true;
     }
 
-    /// Those of the settings.
+    /// Returns the keys from the settings.
     pub fn configured(&self) -> Vec<Arc<Key>> {
         self.read_registry().configured.clone()
     }
@@ -167,7 +170,7 @@ impl Keys {
         self.keys.read()
     }
 
-    /// A key that is given in clear, of which only the hash is kept.
+    /// Builds the settings of a key given in plaintext. Only its hash is retained.
     pub fn config_from_plaintext(
         name: &'static str,
         kind: KeyKind,
@@ -180,7 +183,7 @@ impl Keys {
         Ok(KeyConfig { name: name.to_owned(), kind, sha256, scopes: Vec::new(), prefixes: Vec::new() })
     }
 
-    /// Whether there is an operator's key that may give commands.
+    /// Whether any configured key may manage openings.
     pub fn has_operator(&self) -> bool {
         self.read_registry()
             .configured
@@ -190,10 +193,11 @@ impl Keys {
 
     fn find(&self, credential: &str) -> Result<Option<Arc<Key>>, Problem> {
         let hash = hash_of(credential);
-        // Every key is compared, in constant time: how long it takes tells nothing.
+        // Compare every key in constant time, so that timing reveals nothing.
         let mut found = None;
         let all = self.read_registry();
-        // Visitors' secrets, which come in crowds, are compared with none of the many that are made.
+        // Keys created at runtime start with `usher_`, so visitors' secrets, which arrive in large numbers,
+        // skip them.
         let created = if credential.starts_with("usher_") { &all.created[..] } else { &[] };
         for key in created.iter().chain(&all.configured) {
             if bool::from(key.config.sha256.0.ct_eq(&hash.0)) {
@@ -209,8 +213,8 @@ impl Keys {
         Ok(found.filter(|_| !all.revoked.contains(&hash)))
     }
 
-    /// Who calls, by the `Authorization` header. Nobody is anonymous; who
-    /// cannot be told is a 401.
+    /// Identifies the caller from the `Authorization` header. A request without one is anonymous, and an
+    /// unknown credential is a 401.
     pub fn caller(&self, headers: &HeaderMap) -> Result<Caller, Problem> {
         let Some(credential) = credential(headers)? else { return Ok(Caller::Anonymous) };
         if let Some(key) = self.find(credential)? {
@@ -231,7 +235,7 @@ fn hash_of(key: &str) -> Hash {
     Hash(Sha256::digest(key).into())
 }
 
-/// What the caller shows, if anything.
+/// Returns the bearer token in the `Authorization` header, if there is one.
 pub fn credential(headers: &HeaderMap) -> Result<Option<&str>, Problem> {
     let Some(value) = headers.get(header::AUTHORIZATION) else { return Ok(None) };
     match value.to_str().ok().and_then(bearer) {
@@ -240,16 +244,16 @@ pub fn credential(headers: &HeaderMap) -> Result<Option<&str>, Problem> {
     }
 }
 
-/// What follows the scheme, whose name may be in any case.
+/// Returns the token after the `Bearer` scheme, whose name is case-insensitive.
 fn bearer(value: &str) -> Option<&str> {
     let (scheme, credential) = value.split_once(' ')?;
     scheme.eq_ignore_ascii_case("bearer").then(|| credential.trim_start_matches(' '))
 }
 
-/// A visitor's secret: 32 bytes as 43 characters of base64url.
+/// Decodes a 32-byte secret from 43 characters of base64url.
 pub fn decode_secret(text: &str) -> Option<[u8; 32]> {
     let mut bytes = [0; 32];
-    // One spare byte: the decoder asks for room for whole groups of three.
+    // The decoder needs a buffer with whole groups of three bytes, so add a spare one.
     let mut buffer = [0; 33];
     if text.len() != 43 || URL_SAFE_NO_PAD.decode_slice(text, &mut buffer).ok()? != 32 {
         return None;
@@ -258,13 +262,13 @@ pub fn decode_secret(text: &str) -> Option<[u8; 32]> {
     Some(bytes)
 }
 
-/// Makes a random secret: 32 bytes as base64url.
+/// Generates a random secret: 32 bytes as base64url.
 pub fn generate_secret() -> String {
     URL_SAFE_NO_PAD.encode(rand::random::<[u8; 32]>())
 }
 
-/// Makes an API key with what to configure for it. Keys that are made here
-/// begin with `usher_` and their kind, so that one that leaked can be found.
+/// Generates an API key and its settings. Generated keys begin with `usher_` and their role, so that scanners
+/// can detect a leaked one.
 pub fn generate_key(name: &str, kind: KeyKind) -> (SecretString, KeyConfig) {
     let prefix = match kind {
         KeyKind::Operator => "usher_op_",
@@ -279,24 +283,24 @@ pub fn generate_key(name: &str, kind: KeyKind) -> (SecretString, KeyConfig) {
     (SecretString::from(key), config)
 }
 
-/// Who calls.
+/// The authenticated sender of a request.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Caller {
-    /// Nobody says who they are.
+    /// The request has no credentials.
     Anonymous,
-    /// Who holds the secret of this ticket.
+    /// A visitor with the secret of this ticket.
     Visitor(Ticket),
-    /// Who holds an operator's key.
+    /// The holder of an operator key.
     Operator(Arc<Key>),
-    /// Who holds a key of the box office, of a door or of a reader.
+    /// The holder of a box office, door or reader key.
     Staff(Arc<Key>),
-    /// Who holds a merchant's key.
+    /// The holder of a merchant key.
     Merchant(Arc<Key>),
 }
 
 impl Caller {
-    /// The name of whoever of the staff has `right` in `opening`, or where no
-    /// opening is concerned; or why not.
+    /// Checks that the caller is staff with `right` in `opening`, or in general if that is `None`. Returns
+    /// the key's name.
     pub fn authorize(&self, right: Right, opening: Option<&OpeningId>) -> Result<&Arc<str>, Problem> {
         let forbidden = || Problem::forbidden(right.denial_message());
         match self {
@@ -309,7 +313,7 @@ impl Caller {
         }
     }
 
-    /// The key of whoever of the staff calls, whatever they may.
+    /// Returns the caller's staff key, regardless of its permissions.
     pub fn staff(&self) -> Result<&Key, Problem> {
         match self {
             Self::Operator(key) | Self::Staff(key) => Ok(key),
@@ -318,33 +322,34 @@ impl Caller {
         }
     }
 
-    /// To the log all staff are operators, told apart by their keys' names.
+    /// Checks `right` and returns the actor. The log records all staff as operators, distinguished by key
+    /// name.
     fn actor_with(&self, right: Right, opening: &OpeningId) -> Result<Actor, Problem> {
         self.authorize(right, Some(opening)).map(|name| Actor::Operator(Arc::clone(name)))
     }
 
-    /// The operator who may manage `opening`, or why not.
+    /// Checks that the caller may manage `opening`, and returns the actor.
     pub fn operator(&self, opening: &OpeningId) -> Result<Actor, Problem> {
         self.actor_with(Right::Manage, opening)
     }
 
-    /// Who may sell the seats of `opening` for the house, or why not.
+    /// Checks that the caller may sell the seats of `opening` for the house, and returns the actor.
     pub fn box_office(&self, opening: &OpeningId) -> Result<Actor, Problem> {
         self.actor_with(Right::Sell, opening)
     }
 
-    /// Who may let the guests of `opening` in, or why not.
+    /// Checks that the caller may check in the guests of `opening`, and returns the actor.
     pub fn door(&self, opening: &OpeningId) -> Result<Actor, Problem> {
         self.actor_with(Right::CheckIn, opening)
     }
 
-    /// The name of whoever may read what operators see of `opening`, or of the
-    /// deployment as a whole; or why not.
+    /// Checks that the caller may read the staff views of `opening`, or of the whole deployment if that is
+    /// `None`. Returns the key's name.
     pub fn authorize_staff_read(&self, opening: Option<&OpeningId>) -> Result<&Arc<str>, Problem> {
         self.authorize(Right::See, opening)
     }
 
-    /// The merchant who may act on bookings of `opening`, or why not.
+    /// Checks that the caller is a merchant who may act on the bookings of `opening`, and returns the actor.
     pub fn merchant(&self, opening: &OpeningId) -> Result<Actor, Problem> {
         match self {
             Self::Merchant(key) => {
@@ -356,7 +361,7 @@ impl Caller {
         }
     }
 
-    /// The visitor whose ticket this is, or why not.
+    /// Checks that the caller is the visitor who owns `ticket`, and returns the actor.
     pub fn visitor_of(&self, ticket: &Ticket) -> Result<Actor, Problem> {
         match self.visitor()? {
             (own, actor) if own == *ticket => Ok(actor),
@@ -364,7 +369,7 @@ impl Caller {
         }
     }
 
-    /// The visitor who calls, or why there is none.
+    /// Checks that the caller is a visitor, and returns the ticket and the actor.
     pub fn visitor(&self) -> Result<(Ticket, Actor), Problem> {
         match self {
             Self::Visitor(ticket) => Ok((*ticket, Actor::Visitor(*ticket))),
@@ -373,8 +378,7 @@ impl Caller {
         }
     }
 
-    /// Nothing, if this caller may read what belongs to `ticket` in `opening`; else why
-    /// not.
+    /// Checks that the caller may read the data of `ticket` in `opening`.
     pub fn authorize_ticket_read(&self, opening: &OpeningId, ticket: &Ticket) -> Result<(), Problem> {
         match self {
             Self::Operator(_) | Self::Staff(_) | Self::Merchant(_) => self.authorize_opening_read(opening),
@@ -382,12 +386,12 @@ impl Caller {
         }
     }
 
-    /// Nothing, if this is staff who may read all of `opening`, or its merchant; else why not.
+    /// Checks that the caller is the merchant of `opening`, or staff who may read all of it.
     pub fn authorize_opening_read(&self, opening: &OpeningId) -> Result<(), Problem> {
         self.authorize_merchant_or_right(Right::See, opening)
     }
 
-    /// Nothing, if this caller may know who has booked in `opening`, as doors may too; else why not.
+    /// Checks that the caller may read the guest list of `opening`, which door keys also may.
     pub fn authorize_guest_list_read(&self, opening: &OpeningId) -> Result<(), Problem> {
         self.authorize_merchant_or_right(Right::Guests, opening)
     }
@@ -399,7 +403,7 @@ impl Caller {
         }
     }
 
-    /// Whether this caller may read what belongs to `ticket` in `opening`.
+    /// Whether this caller may read the data of `ticket` in `opening`.
     pub fn can_read(&self, opening: &OpeningId, ticket: &Ticket) -> bool {
         self.authorize_ticket_read(opening, ticket).is_ok()
     }

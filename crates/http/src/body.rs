@@ -1,4 +1,5 @@
-//! Bodies and parameters; what is wrong with one is a problem that names it.
+//! Extractors for request bodies and parameters. Invalid input becomes a problem document that names the
+//! field.
 
 mod nulls;
 
@@ -16,10 +17,9 @@ use uuid::Uuid;
 pub use crate::deprecated::body::*;
 use crate::problem::Problem;
 
-/// More than any command of a visitor or a merchant needs, in bytes.
+/// The body size limit for visitors and merchants, in bytes; more than any of their commands needs.
 pub const SMALL_LIMIT_BYTES: usize = 64 * 1024;
-/// What operators may send, in bytes: with what is added to it, it fits into a
-/// record of the log.
+/// The body size limit for operators, in bytes. With its metadata, such a body fits into one log record.
 pub const LARGE_LIMIT_BYTES: usize = 15 * 1024 * 1024;
 
 /// A JSON body of type `T`, of at most `MAX` bytes. An empty one is read as
@@ -51,12 +51,12 @@ pub async fn read(body: Body, max: usize) -> Result<Bytes, Problem> {
     })
 }
 
-/// Reads a JSON text; the problem names the field and the place. An optional field whose type has no meaning for
-/// null is read as omitted when it is null.
+/// Parses JSON; a problem names the field and the location. A null in an optional field whose type has no
+/// meaning for null is treated as omitted.
 pub fn parse<T: DeserializeOwned>(json: &[u8]) -> Result<T, Problem> {
-    // Some editors begin a file with a mark of its encoding.
+    // Some editors begin a file with a byte order mark.
     let json = json.strip_prefix("\u{feff}".as_bytes()).unwrap_or(json);
-    // Keeping account of the place costs something: only when it will be told.
+    // Tracking the path is slower, so do it only after a plain parse has failed.
     if let Ok(value) = serde_json::from_slice(json) {
         return Ok(value);
     }
@@ -115,7 +115,7 @@ fn path_problem(rejection: PathRejection) -> Problem {
     match rejection.into_kind() {
         ErrorKind::DeserializeError { key, message, .. } => Problem::malformed(message).with("field", key),
         ErrorKind::InvalidUtf8InPathParam { key } => Problem::malformed("expected UTF-8").with("field", key),
-        // A route and its handler disagree about the parameters.
+        // The route and its handler disagree about the parameters, which is a bug.
         kind @ (ErrorKind::WrongNumberOfParameters { .. } | ErrorKind::UnsupportedType { .. }) => {
             Problem::internal(kind)
         }
@@ -123,8 +123,7 @@ fn path_problem(rejection: PathRejection) -> Problem {
     }
 }
 
-/// Query parameters of type `T`; one that `T` does not know should be an error
-/// of `T`.
+/// Query parameters of type `T`, which should reject unknown fields.
 #[derive(Debug, Clone)]
 pub struct Query<T>(pub T);
 
@@ -156,7 +155,7 @@ impl<S: Send + Sync> FromRequestParts<S> for IdempotencyKey {
             Problem::malformed("an `Idempotency-Key` header with a new UUID is required")
                 .with("field", "Idempotency-Key")
         })?;
-        // By the header's draft it is a string in quotes; most clients send it bare.
+        // The header's draft standard specifies a quoted string, but most clients omit the quotes.
         let bare = |text: &'_ str| -> Option<Uuid> {
             let text = text.trim();
             text.strip_prefix('"').and_then(|text| text.strip_suffix('"')).unwrap_or(text).parse().ok()
@@ -192,12 +191,12 @@ mod tests {
     }
 
     #[test]
-    fn a_file_with_a_mark_of_its_encoding_is_read() {
+    fn a_body_with_a_byte_order_mark_is_parsed() {
         assert_eq!(parse::<Body>("\u{feff}{\"seats\": [1]}".as_bytes()).unwrap().seats, [1]);
     }
 
     #[test]
-    fn an_unknown_field_is_named() {
+    fn an_unknown_field_is_named_in_the_problem() {
         assert!(problem(r#"{"seats": [], "sets": 1}"#)["detail"].as_str().unwrap().contains("sets"));
     }
 
@@ -223,7 +222,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn a_parameter_that_cannot_be_is_400_and_named() {
+    async fn an_invalid_parameter_gets_400_naming_the_field() {
         assert_eq!(extract_parameters("/v1/openings/concert?since=3").await.unwrap().1, Some(3));
         for (uri, field, detail) in [
             ("/v1/openings/Concert", Some("opening"), "[a-z0-9]"),
@@ -241,7 +240,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn a_body_that_is_too_large_or_no_json_is_refused_and_none_is_an_empty_object() {
+    async fn oversized_or_non_json_bodies_are_refused_and_an_empty_one_is_an_empty_object() {
         #[derive(Debug, Deserialize)]
         #[serde(deny_unknown_fields)]
         struct EmptyBody {}
@@ -265,7 +264,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn an_idempotency_key_is_a_uuid() {
+    async fn an_idempotency_key_must_be_a_bare_or_quoted_uuid() {
         for (key, status) in [
             (Some("0190163d-8694-739b-aea5-966c26f8ad91"), Ok(())),
             (Some("\"0190163d-8694-739b-aea5-966c26f8ad91\""), Ok(())),

@@ -1,5 +1,5 @@
-//! Answers that many get are compressed once, for whoever takes them so: on a slow
-//! line the plan of a hall comes in a tenth of the time.
+//! Compresses shared responses once, for all clients that accept gzip. On a slow connection, a seating plan
+//! then arrives in a tenth of the time.
 
 use std::io::Write;
 use std::sync::OnceLock;
@@ -10,15 +10,15 @@ use bytes::Bytes;
 use flate2::Compression;
 use flate2::write::GzEncoder;
 
-/// Fewer bytes fit into a packet or two as they are.
+/// Smaller bodies are not compressed, because they already fit into a packet or two.
 const MIN_COMPRESSED_BYTES: usize = 2_048;
 
-/// A body in its compressed form, made when it is first asked for.
+/// The gzip form of a response body, computed on first use.
 #[derive(Debug, Default)]
 pub struct GzipCache(OnceLock<Option<Bytes>>);
 
 impl GzipCache {
-    /// `body`, as the caller takes it; says in `answer` which form that is.
+    /// Returns `body`, compressed if the request accepts gzip, and sets the matching response headers.
     pub fn negotiate(
         &self,
         request_headers: &HeaderMap,
@@ -46,7 +46,7 @@ fn gzip(body: &[u8]) -> std::io::Result<Bytes> {
     zipped.finish().map(Bytes::from)
 }
 
-/// Whether `Accept-Encoding` has gzip, and not as what is refused (`q=0`).
+/// Whether `Accept-Encoding` allows gzip, with a weight other than `q=0`.
 fn accepts_gzip(headers: &HeaderMap) -> bool {
     let listed = headers.get_all(header::ACCEPT_ENCODING).iter().filter_map(|value| value.to_str().ok());
     listed.flat_map(|list| list.split(',')).any(|coding| {
@@ -73,7 +73,7 @@ mod tests {
     }
 
     #[test]
-    fn a_large_answer_comes_compressed_to_who_takes_that_and_whole_to_others() {
+    fn only_large_bodies_are_compressed_and_only_for_clients_that_accept_gzip() {
         let seats = Bytes::from(r#"{"seat":"G7","state":"free"},"#.repeat(1_000));
         for accepts in ["gzip", "br, gzip;q=0.8", "deflate,*"] {
             let (zipped, response_headers) = negotiate_body(&seats, Some(accepts));

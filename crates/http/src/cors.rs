@@ -1,4 +1,4 @@
-//! Which other sites' pages may use the interface from a browser.
+//! CORS: which other sites' pages may call the API from a browser.
 
 use std::time::Duration;
 
@@ -7,24 +7,24 @@ use axum::response::Response;
 use tower_http::cors::{AllowOrigin, CorsLayer};
 use tower_http::set_header::SetResponseHeaderLayer;
 
-/// For so long browsers need not ask again; Chromium takes no more.
+/// How long browsers may cache a preflight response. This is Chromium's maximum.
 const PREFLIGHT_MAX_AGE: Duration = Duration::from_hours(2);
 
-/// It is no site.
+/// The configured text is not a valid origin.
 #[derive(Debug, thiserror::Error)]
 #[error("`{0}` is not a valid origin: expected one like https://shop.example, or `*`")]
 pub struct InvalidOrigin(String);
 
-/// The sites whose pages may send commands and read what is not public. No
-/// cookie lets anybody in, so that a page can do no more than who opened it.
+/// The origins whose pages may send commands and read private responses. The API accepts no cookies, so a
+/// page gains no credentials from the user who opens it.
 #[derive(Debug, Clone, Default)]
 pub struct Cors(Option<CorsLayer>);
 
 impl Cors {
-    /// These sites, or any with `*`.
+    /// Allows the origins in `sites`, or any origin if one of them is `*`.
     ///
     /// # Errors
-    /// One of them is no site.
+    /// One of `sites` is not a valid origin.
     pub fn new(sites: &[String]) -> Result<Self, InvalidOrigin> {
         let allowed = match sites {
             [] => return Ok(Self::default()),
@@ -62,7 +62,7 @@ impl Cors {
     }
 }
 
-/// As browsers write it: a scheme, a host, a port if it is not the scheme's.
+/// Normalises an origin as browsers send it: the scheme, the host, and the port unless it is the default.
 fn normalize_origin(site: &str) -> Result<HeaderValue, InvalidOrigin> {
     let refused = || InvalidOrigin(site.to_owned());
     let uri: Uri = site.trim().trim_end_matches('/').parse().map_err(|_| refused())?;
@@ -78,8 +78,8 @@ fn normalize_origin(site: &str) -> Result<HeaderValue, InvalidOrigin> {
     HeaderValue::from_str(&origin).map_err(|_| refused())
 }
 
-/// What anybody may read, any page may: the same answer for all, so that a cache
-/// on the way gives nobody one that is meant for another site.
+/// A layer that lets any origin read publicly cacheable responses. The header is the same for all origins, so
+/// a shared cache cannot serve one meant for another site.
 pub(crate) type PublicCorsLayer = SetResponseHeaderLayer<fn(&Response) -> Option<HeaderValue>>;
 
 pub(crate) fn public_cors_layer() -> PublicCorsLayer {
@@ -95,7 +95,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_site_is_named_as_people_copy_it_and_no_path_of_it() {
+    fn origins_are_normalised_and_other_urls_are_rejected() {
         for (written, expected) in [
             ("https://shop.example", "https://shop.example"),
             (" https://Shop.example/ ", "https://shop.example"),

@@ -1,9 +1,8 @@
-//! The code that people show at the door: a signed booking, which is checked without
-//! a network.
+//! Door codes: signed bookings that a door can verify offline.
 //!
-//! A JWT by the keys of receipts, which stay published for good. As short as it can
-//! be, since it is shown as a QR code. It does not say whether the booking was
-//! cancelled later: that stands in the door's list.
+//! A door code is a JWT signed with the receipt keys, which stay published permanently. It is as short as
+//! possible, because it is shown as a QR code. It does not show whether the booking was cancelled later; the
+//! door's guest list does.
 
 use serde::{Deserialize, Serialize};
 use usher_events::ids::{OpeningId, ShowingId};
@@ -11,19 +10,19 @@ use usher_events::ids::{OpeningId, ShowingId};
 use crate::problem::Problem;
 use crate::receipt::{ReceiptError, ReceiptKeys, verify_signed};
 
-/// What its header calls it.
+/// The `typ` in a door code's JWT header.
 const JWT_TYPE: &str = "usher-booking+jwt";
 
-/// What the code of a booking says.
+/// The claims of a booking's door code.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct DoorCode {
-    /// In which opening it was booked.
+    /// The booking's opening.
     pub opening: OpeningId,
-    /// For which showing.
+    /// The booking's showing.
     pub showing: ShowingId,
-    /// What people read out; the booking's id where it has no reference.
+    /// The human-readable booking reference, or the booking's id if it has none.
     pub reference: String,
-    /// What people call the seats.
+    /// The human-readable seat labels.
     pub seats: Vec<String>,
     /// The number of seats, if `seats` lists only the first ones of a large booking.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -31,18 +30,18 @@ pub struct DoorCode {
 }
 
 impl ReceiptKeys {
-    /// The code of a booking.
+    /// Signs the door code of a booking.
     ///
     /// # Errors
-    /// The ring has no key.
+    /// The key ring has no signing key.
     pub fn sign_booking(&self, booking: &DoorCode) -> Result<String, Problem> {
         self.keys.sign(JWT_TYPE, booking)
     }
 
-    /// What such a code says, if it is one of ours.
+    /// Verifies a door code with this deployment's keys and returns its claims.
     ///
     /// # Errors
-    /// It is none, or was changed.
+    /// The code is malformed, or its signature is invalid.
     pub fn read_booking(&self, code: &str) -> Result<DoorCode, ReceiptError> {
         let published = serde_json::from_slice(&self.published()).map_err(|_| ReceiptError::Malformed)?;
         verify_signed(JWT_TYPE, code, &published)
@@ -59,7 +58,7 @@ mod tests {
     use crate::receipt::Receipt;
 
     #[test]
-    fn a_door_that_has_the_published_keys_reads_what_was_booked() {
+    fn a_door_code_verifies_with_the_published_keys_and_forgeries_do_not() {
         let keys = ReceiptKeys::new("usher", vec![("a".to_owned(), generate_secret().into())]).unwrap();
         let booking = DoorCode {
             opening: OpeningId::new("concert").unwrap(),

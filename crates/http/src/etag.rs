@@ -1,25 +1,25 @@
-//! Entity tags: an answer that the caller has already is not sent again.
+//! Entity tags, which avoid resending a response that the client already has.
 
 pub use crate::deprecated::etag::*;
 use axum::http::{HeaderMap, HeaderValue, header};
 use sha2::{Digest, Sha256};
 use usher_events::ids::Hash;
 
-/// The strong tag of these bytes.
+/// Returns the strong entity tag of `body`.
 pub fn strong(body: &[u8]) -> HeaderValue {
     let hash = Hash(Sha256::digest(body).into()).to_string();
     HeaderValue::from_str(&format!("\"{}\"", &hash[..32])).unwrap_or(HeaderValue::from_static("\"\""))
 }
 
-/// The weak tag of what is the same in answers that differ in what does not
-/// matter, e.g. the position that they are true of.
+/// Returns a weak entity tag for `content`, the part shared by responses that differ only in unimportant
+/// details such as their log position.
 pub fn weak(content: &[u8]) -> HeaderValue {
     let tag = format!("W/{}", strong(content).to_str().unwrap_or_default());
     HeaderValue::from_str(&tag).unwrap_or(HeaderValue::from_static("W/\"\""))
 }
 
-/// Whether `If-None-Match` has this tag: a list, `*`, and the weak comparison
-/// of RFC 9110, section 13.1.2.
+/// Whether `If-None-Match` matches `etag`. It supports lists, `*`, and the weak comparison of RFC 9110,
+/// section 13.1.2.
 pub fn matches(headers: &HeaderMap, etag: &HeaderValue) -> bool {
     let listed = headers.get_all(header::IF_NONE_MATCH).iter().filter_map(|value| value.to_str().ok());
     let mut tags = listed.flat_map(|list| list.split(',')).map(str::trim);
@@ -36,7 +36,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_caller_may_list_several_tags_weak_ones_or_any() {
+    fn if_none_match_accepts_lists_weak_tags_and_the_wildcard() {
         let strong_tag = strong(b"the seats");
         let tag = strong_tag.to_str().unwrap();
         for etag in [strong_tag.clone(), weak(b"the seats")] {

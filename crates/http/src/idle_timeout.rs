@@ -1,8 +1,8 @@
-//! Connections on which nothing moves are given up.
+//! Closes idle connections.
 //!
-//! Each has one slow clock for as long as it lasts. hyper would have a timer
-//! for each request, which is an allocation and a lock for every join, and
-//! none for who never sends a first byte.
+//! Each connection has one slow timer for its whole life. hyper's timeouts would need a timer per request,
+//! which costs an allocation and a lock for every join, and would not cover a client that never sends a first
+//! byte.
 
 use std::io;
 use std::pin::Pin;
@@ -14,56 +14,54 @@ use std::time::Duration;
 use tokio::io::{AsyncRead, AsyncWrite, ReadBuf};
 use tokio::time::{Instant, Interval, MissedTickBehavior, interval_at};
 
-/// How often a connection looks whether anything moves.
+/// How often a connection checks whether it is idle.
 const CHECK_INTERVAL: Duration = Duration::from_secs(15);
-/// The same for one that has to make room soon.
+/// The idle check interval for a connection accepted near the connection limit.
 const SHORT_CHECK_INTERVAL: Duration = Duration::from_secs(1);
 
-/// For how many looks a connection may be silent until its first request is
-/// there whole.
+/// The number of idle checks within which the first request must arrive completely.
 const FIRST_REQUEST_TIMEOUT_TICKS: u32 = 2;
-/// The same from an answer to the next request: longer than proxies keep
-/// connections that they do not use (Caddy two minutes, others less), or one
-/// would end under a request now and then. Streams of events send something
-/// every 15 seconds.
+/// The number of idle checks allowed between a response and the next request. This is longer than proxies
+/// keep idle connections (Caddy two minutes, others less), or a connection could close just as a request is
+/// sent. Event streams send something every 15 seconds.
 const KEEP_ALIVE_TIMEOUT_TICKS: u32 = 10;
-/// The same while there is something to send that the reader does not take.
+/// The number of idle checks allowed while the client does not read pending output.
 const WRITE_TIMEOUT_TICKS: u32 = 4;
-/// The same while we owe an answer: longer than `http.timeout_s` can be.
+/// The number of idle checks allowed while a response is pending; longer than the maximum `http.timeout_s`.
 const RESPONSE_TIMEOUT_TICKS: u32 = 41;
 
-/// Whether a request came whole and its answer has not begun.
+/// Whether a connection has received a request whose response has not started.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct PendingRequestFlag(Arc<AtomicBool>);
 
 impl PendingRequestFlag {
-    /// Notes that a request is there, or that an answer is on its way.
+    /// Sets the flag when a request arrives, and clears it when the response starts.
     pub(crate) fn set(&self, is_pending: bool) {
         self.0.store(is_pending, Ordering::Relaxed);
     }
 }
 
-/// A connection that is given up when nothing moves on it.
+/// A connection that fails with a timeout when it is idle for too long.
 #[derive(Debug)]
 pub(crate) struct IdleTimeoutStream<S> {
     stream: S,
     short_lived: bool,
     ticker: Interval,
-    /// How many looks ago something was sent last.
+    /// The number of idle checks since the last write.
     idle_ticks: u32,
-    /// Whether anything was ever sent.
+    /// Whether anything has been written to this connection.
     has_sent: bool,
-    /// Whether what is to be sent cannot be.
+    /// Whether a write is waiting for the client to read.
     is_write_blocked: bool,
     pending_request: PendingRequestFlag,
 }
 
 impl<S> IdleTimeoutStream<S> {
-    /// Gives `stream` up in a few seconds if it is `hurried`, else in minutes.
+    /// Wraps `stream`, which times out within seconds if it is `short_lived`, and otherwise within minutes.
     pub(crate) fn new(stream: S, short_lived: bool) -> Self {
         let interval = if short_lived { SHORT_CHECK_INTERVAL } else { CHECK_INTERVAL };
         let mut ticker = interval_at(Instant::now() + interval, interval);
-        // Who could not answer while this process stood still was not silent.
+        // Time during which this process was suspended must not count as the client being idle.
         ticker.set_missed_tick_behavior(MissedTickBehavior::Delay);
         metrics::gauge!("usher_connections").increment(1.0);
         let pending_request = PendingRequestFlag::default();
@@ -82,12 +80,12 @@ impl<S> IdleTimeoutStream<S> {
         self.short_lived
     }
 
-    /// Where to note when a request is there.
+    /// The flag that the request handler sets when a request arrives.
     pub(crate) fn pending_request(&self) -> &PendingRequestFlag {
         &self.pending_request
     }
 
-    /// Whose turn it is, as a fault of theirs, and how long it may take them.
+    /// Returns the error message and the limit, in idle checks, for whatever the connection is waiting for.
     fn current_timeout(&self) -> (&'static str, u32) {
         if self.is_write_blocked {
             ("timed out writing to the client", WRITE_TIMEOUT_TICKS)
@@ -100,7 +98,7 @@ impl<S> IdleTimeoutStream<S> {
         }
     }
 
-    /// Waits on, or fails if that took too long.
+    /// Stays pending until the connection has been idle for too long, and then fails.
     fn poll_timeout<T>(&mut self, context: &mut Context<'_>) -> Poll<io::Result<T>> {
         loop {
             ready!(self.ticker.poll_tick(context));
@@ -112,13 +110,13 @@ impl<S> IdleTimeoutStream<S> {
         }
     }
 
-    /// Passes on what became of sending.
+    /// Updates the idle state with the result of a write, and returns that result.
     fn track_write<T>(
         &mut self,
         context: &mut Context<'_>,
         sent: Poll<io::Result<T>>,
     ) -> Poll<io::Result<T>> {
-        // Now the reader is waited for, and not for what came before.
+        // Restart the count, so that a blocked write is not charged for earlier idle time.
         if !self.is_write_blocked || sent.is_ready() {
             self.idle_ticks = 0;
         }
@@ -194,7 +192,7 @@ mod tests {
         (IdleTimeoutStream::new(ours, short_lived), theirs)
     }
 
-    /// Reads until the connection is given up; after how many seconds, and why.
+    /// Reads until the connection times out, and returns the elapsed seconds and the error message.
     async fn read_until_timeout(connection: &mut IdleTimeoutStream<DuplexStream>) -> (u64, String) {
         let started = Instant::now();
         loop {
@@ -209,7 +207,7 @@ mod tests {
     }
 
     #[tokio::test(start_paused = true)]
-    async fn who_asks_for_nothing_is_given_up_soon_and_sooner_where_there_is_little_room() {
+    async fn a_connection_without_a_request_times_out_and_sooner_near_the_limit() {
         for (short_lived, after_s) in [(false, 30), (true, 2)] {
             let (mut connection, _theirs) = connection(short_lived);
             assert_eq!(
@@ -220,7 +218,7 @@ mod tests {
     }
 
     #[tokio::test(start_paused = true)]
-    async fn a_request_that_comes_byte_by_byte_gains_no_time() {
+    async fn sending_a_request_byte_by_byte_does_not_extend_the_timeout() {
         let (mut connection, mut theirs) = connection(false);
         let slow = tokio::spawn(async move {
             while theirs.write_all(b"x").await.is_ok() {
@@ -233,7 +231,7 @@ mod tests {
     }
 
     #[tokio::test(start_paused = true)]
-    async fn a_connection_is_kept_for_a_next_request_longer_than_proxies_keep_it() {
+    async fn the_keep_alive_timeout_is_longer_than_that_of_proxies() {
         let (mut connection, _theirs) = connection(false);
         connection.write_all(b"an answer").await.unwrap();
         assert_eq!(
@@ -243,7 +241,7 @@ mod tests {
     }
 
     #[tokio::test(start_paused = true)]
-    async fn who_waits_for_our_answer_is_not_given_up_for_it() {
+    async fn a_connection_does_not_time_out_while_its_response_is_pending() {
         let (mut connection, _theirs) = connection(false);
         connection.pending_request().set(true);
         let longest = Duration::from_secs(600);
@@ -253,7 +251,7 @@ mod tests {
     }
 
     #[tokio::test(start_paused = true)]
-    async fn a_stream_that_sends_something_now_and_then_lasts() {
+    async fn a_stream_with_periodic_writes_does_not_time_out() {
         let (connection, mut theirs) = connection(false);
         let (mut reading, mut writing) = tokio::io::split(connection);
         let ended = tokio::spawn(async move { reading.read(&mut [0; 100]).await });
@@ -266,9 +264,9 @@ mod tests {
     }
 
     #[tokio::test(start_paused = true)]
-    async fn a_connection_whose_reader_takes_nothing_fails_after_a_while() {
+    async fn a_write_times_out_if_the_client_reads_nothing() {
         let (mut connection, _reader) = connection(false);
-        // However long the answer took before.
+        // The time spent waiting for the response does not count towards the write timeout.
         connection.pending_request().set(true);
         tokio::time::timeout(Duration::from_secs(200), connection.read(&mut [0; 100])).await.unwrap_err();
         let started = Instant::now();
@@ -278,7 +276,7 @@ mod tests {
     }
 
     #[tokio::test(start_paused = true)]
-    async fn one_that_takes_a_little_now_and_then_goes_on() {
+    async fn a_slow_reader_that_makes_progress_does_not_time_out() {
         let (mut connection, mut reader) = connection(false);
         let slow = tokio::spawn(async move {
             let mut taken = 0;

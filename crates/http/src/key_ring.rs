@@ -1,5 +1,5 @@
-//! The Ed25519 keys that a deployment signs with (RFC 8037). All its instances have
-//! the same ring: the first key signs, and all are published.
+//! The Ed25519 keys that a deployment signs with (RFC 8037). All instances have the same key ring: the first
+//! key signs, and all are published.
 
 use std::fmt;
 use std::sync::Arc;
@@ -19,16 +19,16 @@ use crate::auth;
 pub use crate::deprecated::key_ring::*;
 use crate::problem::Problem;
 
-/// Why there is no key ring.
+/// An error building a key ring.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum KeyRingError {
-    /// The ring is empty.
+    /// The key ring has no keys.
     #[error("no key is configured")]
     Empty,
-    /// A key has no name that a token can say.
+    /// A key's id is empty, too long or has invalid characters.
     #[error("a key's id is 1 to 64 characters of [A-Za-z0-9._-]")]
     BadId,
-    /// A key is no seed.
+    /// A key's secret is not a 32-byte seed in base64url.
     #[error("key `{0}`: expected 32 random bytes as 43 characters of base64url")]
     BadSecret(String),
     /// Two keys have the same id.
@@ -36,7 +36,7 @@ pub enum KeyRingError {
     Twice(String),
 }
 
-/// The key ring. What it shows of itself are the keys' names.
+/// A set of signing keys. Its `Debug` output shows only the key ids.
 pub struct KeyRing(RwLock<Arc<KeyRingState>>);
 
 /// The public half of a signing key.
@@ -85,7 +85,7 @@ impl fmt::Debug for KeyRing {
 }
 
 impl KeyRing {
-    /// A ring of `keys`, each with its id.
+    /// Builds a key ring from `(id, secret)` pairs.
     pub fn new(keys: Vec<(String, SecretString)>) -> Result<Self, KeyRingError> {
         if keys.is_empty() {
             return Err(KeyRingError::Empty);
@@ -104,8 +104,8 @@ impl KeyRing {
         Self(RwLock::new(KeyRingState::new(Vec::new(), Vec::new())))
     }
 
-    /// From now on this is the ring. Who follows the steps by which a key is
-    /// replaced has nothing refused, since the ring has both for a while.
+    /// Replaces the signing keys with those of `keys`. No valid token is rejected if the documented rotation
+    /// steps are followed, because the old and new keys overlap.
     pub fn replace(&self, keys: &Self) {
         let keys = keys.ring().keys.clone();
         let mut ring = self.0.write();
@@ -118,20 +118,20 @@ impl KeyRing {
         *ring = KeyRingState::new(ring.keys.clone(), retained);
     }
 
-    /// The keys whose secrets the ring has.
+    /// Returns the public halves of the keys that have secrets, without the retained ones.
     pub fn active(&self) -> Vec<PublicKey> {
         self.ring().keys.iter().map(|key| key.public.clone()).collect()
     }
 
-    /// A symmetric key for `purpose` from each secret, in the ring's order. It reveals nothing about the
-    /// secret, or about the keys for other purposes.
+    /// Derives a symmetric key for `purpose` from each secret, in key ring order. A derived key reveals
+    /// nothing about the secret, or about the keys for other purposes.
     pub fn derive(&self, purpose: &str) -> Vec<[u8; 32]> {
         let derive =
             |key: &SigningKey| Sha256::new().chain_update(purpose).chain_update(key.seed).finalize().into();
         self.ring().keys.iter().map(derive).collect()
     }
 
-    /// Whether it can neither sign nor verify.
+    /// Whether the key ring has no keys, not even retained ones.
     pub fn is_empty(&self) -> bool {
         self.ring().public_keys().next().is_none()
     }
@@ -145,10 +145,10 @@ impl KeyRing {
         self.ring().published.clone()
     }
 
-    /// `claims` as a JWT of this type.
+    /// Signs `claims` as a JWT whose `typ` is `kind`.
     pub(crate) fn sign(&self, kind: &str, claims: &impl Serialize) -> Result<String, Problem> {
         let ring = self.ring();
-        // Only the receipt ring can be without a secret.
+        // Only the receipt key ring can lack a signing key.
         let key =
             ring.keys.first().ok_or_else(|| Problem::not_found("cannot sign: `receipt.keys` is not set"))?;
         let (typ, kid) = (Some(kind.to_owned()), Some(key.public.id.clone()));
@@ -158,7 +158,7 @@ impl KeyRing {
         Ok(format!("{signed}.{}", URL_SAFE_NO_PAD.encode(signature)))
     }
 
-    /// What checks signatures of the key with this id.
+    /// Returns the verification key with this id.
     pub(crate) fn verifying_key(&self, id: &str) -> Option<DecodingKey> {
         DecodingKey::from_ed_components(&self.ring().public_keys().find(|key| key.id == id)?.x).ok()
     }
@@ -185,13 +185,13 @@ fn jwt_part(part: &impl Serialize) -> Result<String, Problem> {
     serde_json::to_vec(part).map(|json| URL_SAFE_NO_PAD.encode(json)).map_err(Problem::internal)
 }
 
-/// A name for a key that has none: what its public part hashes to, so that a
-/// new key never goes by an old one's name.
+/// Derives an id for an unnamed key from the hash of its public half, so that a new key never reuses an old
+/// key's id.
 pub fn derive_key_id(secret: &SecretString) -> Result<String, KeyRingError> {
     public_key_of(secret).map(|key| key.id)
 }
 
-/// The public half of an unnamed key, under the id that [`id_of`] gives it.
+/// Returns the public half of an unnamed key, with the id that [`derive_key_id`] gives it.
 pub fn public_key_of(secret: &SecretString) -> Result<PublicKey, KeyRingError> {
     let x = SigningKey::new("unnamed".to_owned(), secret)?.public.x;
     Ok(PublicKey { id: URL_SAFE_NO_PAD.encode(&Sha256::digest(&x)[..12]), x })

@@ -1,5 +1,8 @@
-//! What every role's HTTP shares: problem documents, bodies and parameters,
-//! who calls, positions, and the routes for operators.
+//! HTTP building blocks shared by all roles: problem documents, extractors, authentication, signed tokens,
+//! log positions and the operational routes.
+//!
+//! Start with [`server`] for the listener and its middleware, [`problem`] for errors, and [`auth`] for
+//! callers.
 
 #![cfg_attr(test, allow(clippy::unwrap_used, clippy::expect_used, clippy::panic))]
 

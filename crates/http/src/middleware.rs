@@ -1,6 +1,5 @@
-//! What is around every request: its limits, its id, its measure, and a
-//! problem instead of a panic. One layer for all, since each one that axum
-//! puts around a route costs an allocation or two per request.
+//! The middleware around every request: timeout, request id, metrics, and conversion of panics to problems.
+//! It is a single layer, because each axum layer costs an allocation or two per request.
 
 use std::any::Any;
 use std::borrow::Cow;
@@ -27,12 +26,12 @@ use crate::server::ApiGate;
 /// Differs from the module path because operators' log filters match on it.
 const LOG_TARGET: &str = "usher_http::bounded";
 
-/// Which request it is, in the log of every instance that it passes.
+/// The header that identifies a request in the logs of every instance that handles it.
 pub(crate) const REQUEST_ID: HeaderName = HeaderName::from_static("x-request-id");
-/// The longest request id that is taken from a caller, in bytes.
+/// The maximum length of a client-supplied request id, in bytes.
 const MAX_REQUEST_ID_BYTES: usize = 64;
 
-/// Puts [`Middleware`] around a route.
+/// Wraps a route in [`Middleware`].
 #[derive(Clone)]
 pub(crate) struct MiddlewareLayer(Arc<MiddlewareState>);
 
@@ -56,8 +55,7 @@ impl<S> Layer<S> for MiddlewareLayer {
     }
 }
 
-/// Bounds, counts and times each request by its route, and logs each fault of
-/// ours once.
+/// Applies the timeout, records metrics by route, and logs each internal error once.
 #[derive(Clone)]
 pub(crate) struct Middleware<S> {
     inner: S,
@@ -94,7 +92,8 @@ where
                 return Box::pin(ready(Ok(request_context.finish(panic_problem(&*panic).into_response()))));
             }
         };
-        // A crowd waits at a time: an `async` block would take twice the room.
+        // Use a combinator, because an `async` block would double the size of this future and many wait at
+        // once.
         let timeout = self.shared.timeout;
         Box::pin(tokio::time::timeout(timeout, response_future).map(move |outcome| {
             let response = match outcome {
@@ -107,7 +106,7 @@ where
     }
 }
 
-/// What is known of a request while it is answered.
+/// The details of a request that are needed for its metrics and log line.
 struct RequestContext {
     start: Instant,
     id: HeaderValue,
@@ -117,7 +116,7 @@ struct RequestContext {
 }
 
 impl RequestContext {
-    /// Measures and logs the answer, and names it.
+    /// Records metrics, logs the request and adds its id to the response.
     fn finish(self, mut response: Response) -> Response {
         let Self { start, id, route, method, shared } = self;
         let took = start.elapsed();
@@ -145,14 +144,14 @@ fn panic_problem(payload: &(dyn Any + Send)) -> Problem {
     Problem::internal(format_args!("a handler panicked: {text}"))
 }
 
-/// The outcome is not known: what was asked may still happen.
+/// The problem for a request that timed out. Its command may still take effect.
 fn timeout_problem(after: Duration) -> Problem {
     Problem::unavailable("timed-out", "the request timed out; retry, with the same id if it is a command")
         .with("timeout_s", after.as_secs())
 }
 
-/// The caller's request id, if it is a plain short one, or a new one; noted in
-/// the request, so that it goes along when the request is forwarded.
+/// Returns the client's request id if it is short and safe, or else generates one and adds it to the request,
+/// so that it is preserved when the request is forwarded.
 pub(crate) fn request_id(headers: &mut HeaderMap) -> HeaderValue {
     let is_allowed_byte = |b: &u8| b.is_ascii_alphanumeric() || matches!(b, b'-' | b'_' | b'.');
     let given = headers.get(REQUEST_ID).filter(|id| {
@@ -167,7 +166,7 @@ pub(crate) fn request_id(headers: &mut HeaderMap) -> HeaderValue {
     id
 }
 
-/// A stranger chooses the method: what is counted stays bounded.
+/// Maps unknown methods to `other`, so that clients cannot create unbounded metric labels.
 fn method_label(method: &Method) -> &'static str {
     match *method {
         Method::GET => "GET",

@@ -1,5 +1,5 @@
-//! What the OpenAPI documents of all roles say alike: who may call, and the
-//! problems that routes have for what they are, not for what they do.
+//! The parts of the OpenAPI document that all roles share: the security scheme and the common problem
+//! responses.
 
 #[cfg(feature = "check")]
 pub mod check;
@@ -20,21 +20,21 @@ const CREDENTIALS_DESCRIPTION: &str = "Each route lists the roles that may call 
     bytes as 43 characters of base64url. `pass`: the pass of a visitor who is inside, for the opening in the path. \
     `merchant`: a merchant's API key. `operator`: an operator key, or a staff key whose role has the permission.";
 
-/// A status with what it means.
+/// A status code and its description.
 pub type ResponseDoc = (&'static str, &'static str);
 
-/// The problems that many routes of a role have.
+/// The problem responses that many routes of a role share.
 #[derive(Debug, Clone, Copy)]
 pub struct CommonProblems {
-    /// Of every route.
+    /// The problems of every route.
     pub any: &'static [ResponseDoc],
-    /// Of routes that look at credentials.
+    /// The problems of routes that check credentials.
     pub with_credentials: &'static [ResponseDoc],
-    /// Of routes that take a body.
+    /// The problems of routes that take a body.
     pub with_body: &'static [ResponseDoc],
 }
 
-/// Completes what the routes say of themselves.
+/// Adds the security scheme, the problem schema and the common problems to a role's OpenAPI document.
 pub fn complete(openapi: &mut OpenApi, common: &CommonProblems) {
     let components = openapi.components.get_or_insert_with(Components::new);
     register::<Problem>(components);
@@ -57,7 +57,7 @@ pub fn register<T: ToSchema>(components: &mut Components) -> Ref {
     Ref::from_schema_name(T::name())
 }
 
-/// Like [`OpenApi::merge`], which drops the webhooks of `other`.
+/// Merges `other` into `openapi`, including the webhooks that [`OpenApi::merge`] would drop.
 pub fn merge(openapi: &mut OpenApi, mut other: OpenApi) {
     if let Some(webhooks) = other.webhooks.take() {
         openapi.webhooks.get_or_insert_default().merge(webhooks);
@@ -68,7 +68,7 @@ pub fn merge(openapi: &mut OpenApi, mut other: OpenApi) {
 /// Routes name each caller as a scheme. The document has one scheme with the callers as its roles, because a
 /// generated client's `setBearerToken` sets the token of only one scheme.
 fn as_bearer_role(requirement: &mut SecurityRequirement) {
-    // A requirement reveals its names only when serialised.
+    // `SecurityRequirement` exposes its names only through serialisation.
     if let Ok(Value::Object(callers)) = serde_json::to_value(&*requirement)
         && !callers.is_empty()
     {
@@ -76,7 +76,7 @@ fn as_bearer_role(requirement: &mut SecurityRequirement) {
     }
 }
 
-/// What each route of a path says of itself.
+/// Returns the operations of a path.
 pub fn operations(path: &mut PathItem) -> impl Iterator<Item = &mut Operation> {
     let PathItem { get, put, post, patch, delete, .. } = path;
     [get, put, post, patch, delete].into_iter().flatten()
@@ -99,7 +99,7 @@ fn add_problems(operation: &mut Operation, common: &CommonProblems) {
     }
 }
 
-/// Problems all look alike, and a repeat is answered like the first time.
+/// Gives every error response the problem schema, and gives a retry's 200 response the schema of the 201.
 fn add_response_schemas(operation: &mut Operation) {
     let responses = &mut operation.responses.responses;
     let content = |response: &RefOr<Response>| match response {

@@ -1,4 +1,4 @@
-//! The routes for operators: health, metrics, the interface's description.
+//! The operational routes: health checks, metrics and the API documentation.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -13,7 +13,7 @@ use metrics_exporter_prometheus::PrometheusHandle;
 use parking_lot::RwLock;
 use serde::Serialize;
 
-/// The parts of this process that must be well before it is ready.
+/// The health of the components that this process needs in order to be ready.
 #[derive(Debug, Clone, Default)]
 pub struct Readiness {
     parts: Arc<RwLock<BTreeMap<&'static str, ComponentStatus>>>,
@@ -23,31 +23,31 @@ pub struct Readiness {
 #[derive(Debug)]
 struct ComponentStatus {
     error: Option<String>,
-    /// Whether requests for it may be sent here.
+    /// Whether the component can serve requests.
     ready: bool,
 }
 
 #[derive(Serialize)]
 struct ReadinessReport {
     ready: bool,
-    /// Each part, with what is wrong with it, or null.
+    /// Each component with its error, or null if it is healthy.
     parts: BTreeMap<&'static str, Option<String>>,
 }
 
 impl Readiness {
-    /// Says how `part` is.
+    /// Sets the health of the component `part`. An error makes the process unready.
     pub fn set(&self, part: &'static str, state: Result<(), String>) {
         self.set_status(part, ComponentStatus { ready: state.is_ok(), error: state.err() });
     }
 
-    /// Says what is wrong with a piece of `part` when the rest of it goes on:
-    /// the process stays ready, or one opening's fault would close all others.
+    /// Reports a partial failure of `part`. The process stays ready, so that one opening's error does not
+    /// take down all others.
     pub fn set_degraded(&self, part: &'static str, fault: String) {
         self.set_status(part, ComponentStatus { ready: true, error: Some(fault) });
     }
 
-    /// This process ends soon: it is not ready any more, however its parts are.
-    /// Who has a connection is served, and told that it ends.
+    /// Marks the process as shutting down, and so unready whatever its components report. Existing
+    /// connections are still served, and told to close.
     pub fn begin_shutdown(&self) {
         self.set("serving", Err("stopping".to_owned()));
         self.is_stopping.store(true, Ordering::Relaxed);
@@ -61,12 +61,12 @@ impl Readiness {
         self.parts.write().insert(part, state);
     }
 
-    /// Whether requests may be sent here.
+    /// Whether this process should receive requests.
     pub fn is_ready(&self) -> bool {
         self.report().ready
     }
 
-    /// The parts with which something is wrong.
+    /// Returns the components that report an error.
     pub fn unhealthy_parts(&self) -> Vec<&'static str> {
         self.report().parts.into_iter().filter_map(|(part, fault)| fault.and(Some(part))).collect()
     }
@@ -80,18 +80,18 @@ impl Readiness {
     }
 }
 
-/// What the routes for operators need.
+/// The state of the operational routes.
 #[derive(Clone)]
 pub struct OperationsState {
-    /// The parts that must be well.
+    /// The health of the process's components.
     pub readiness: Readiness,
-    /// The metrics.
+    /// The handle that renders the Prometheus metrics.
     pub metrics: PrometheusHandle,
     /// The OpenAPI document, as JSON.
     pub openapi: Arc<str>,
 }
 
-/// `/health/live`, `/health/ready`, `/metrics`, `/openapi.json`, `/docs`.
+/// Builds the operational routes: `/health/live`, `/health/ready`, `/metrics`, `/openapi.json` and `/docs`.
 pub fn operations(state: OperationsState) -> Router {
     Router::new()
         .route("/health/live", get(|| async { Json(serde_json::json!({"live": true})) }))
@@ -146,7 +146,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn it_is_ready_when_every_part_is_and_else_says_which_is_not_and_why() {
+    async fn readiness_requires_every_component_and_reports_each_error() {
         let readiness = Readiness::default();
         readiness.set("redis", Ok(()));
         readiness.set("postgres", Err("connection refused".to_owned()));
@@ -158,7 +158,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn it_is_ready_when_a_part_is_well_but_for_a_piece_and_names_the_piece() {
+    async fn a_degraded_component_is_reported_but_leaves_the_process_ready() {
         let readiness = Readiness::default();
         readiness.set_degraded("partitions", "partition 3: a record is damaged".to_owned());
         let (status, _, body) = get_route(&readiness, "/health/ready").await;
@@ -167,14 +167,14 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn it_lives_even_when_it_is_not_ready() {
+    async fn liveness_succeeds_even_when_the_process_is_not_ready() {
         let readiness = Readiness::default();
         readiness.set("redis", Err("away".to_owned()));
         assert_eq!(get_route(&readiness, "/health/live").await.0, StatusCode::OK);
     }
 
     #[tokio::test]
-    async fn metrics_and_the_description_are_there() {
+    async fn metrics_and_the_openapi_document_are_served() {
         let readiness = Readiness::default();
         let (_, kind, body) = get_route(&readiness, "/metrics").await;
         assert!(kind.to_str().unwrap().starts_with("text/plain; version=0.0.4"));
@@ -183,7 +183,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn the_reader_page_needs_nothing_from_elsewhere() {
+    async fn the_docs_page_loads_no_external_resources() {
         let readiness = Readiness::default();
         for uri in ["/docs", "/docs.js"] {
             let (status, _, body) = get_route(&readiness, uri).await;

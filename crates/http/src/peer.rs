@@ -1,4 +1,4 @@
-//! Who is at the other end of a connection, and for whom they ask.
+//! The peer address of a connection, and the client address behind trusted proxies.
 
 use std::net::{IpAddr, SocketAddr};
 
@@ -13,12 +13,12 @@ const FORWARDED_FOR: HeaderName = HeaderName::from_static("x-forwarded-for");
 pub struct Peer(pub IpAddr);
 
 impl Peer {
-    /// Who is at this address.
+    /// Creates a peer from a socket address, converting an IPv4-mapped address to IPv4.
     pub(crate) fn from_socket_addr(address: SocketAddr) -> Self {
         Self(address.ip().to_canonical())
     }
 
-    /// Notes in a request that is passed on who sent it here, as proxies do.
+    /// Appends this peer to `X-Forwarded-For` in a request that is being forwarded, as proxies do.
     pub fn append_forwarded_for(self, headers: &mut HeaderMap) {
         if let Ok(from) = HeaderValue::from_str(&self.0.to_string()) {
             headers.append(FORWARDED_FOR, from);
@@ -26,7 +26,7 @@ impl Peer {
     }
 }
 
-/// Those who are believed when they say for whom they ask.
+/// The networks of the proxies whose `X-Forwarded-For` is trusted.
 #[derive(Debug, Clone, Default)]
 pub struct Proxies(Vec<IpNet>);
 
@@ -36,7 +36,7 @@ pub struct Proxies(Vec<IpNet>);
 pub struct InvalidNetwork(String);
 
 impl Proxies {
-    /// Those in `networks`.
+    /// Parses a list of IP addresses and CIDR networks.
     pub fn new(networks: &[String]) -> Result<Self, InvalidNetwork> {
         let network = |text: &String| {
             let address = || text.parse::<IpAddr>().map(IpNet::from);
@@ -50,8 +50,8 @@ impl Proxies {
         self.0.iter().any(|network| network.contains(&address))
     }
 
-    /// Who asks, when `peer` sent a request with these headers: the nearest
-    /// one who is no proxy of ours. What strangers say of others is not heard.
+    /// Returns the client address of a request from `peer`: the nearest hop that is not a trusted proxy.
+    /// Entries added by untrusted hops are ignored.
     pub fn client(&self, peer: IpAddr, headers: &HeaderMap) -> IpAddr {
         let forwarded_for = headers.get_all(FORWARDED_FOR).into_iter().rev();
         let forwarded_for = forwarded_for.flat_map(|value| value.to_str().unwrap_or_default().rsplit(','));
@@ -66,7 +66,7 @@ impl Proxies {
     }
 }
 
-/// An address, with a port or without.
+/// Parses an IP address with an optional port.
 fn parse_address(text: &str) -> Option<IpAddr> {
     let with_port = || text.parse::<SocketAddr>().ok().map(|address| address.ip());
     text.parse().ok().or_else(with_port).map(|address: IpAddr| address.to_canonical())
@@ -78,7 +78,7 @@ mod tests {
 
     const PROXY: &str = "10.0.0.1";
 
-    /// Who asks, when `peer` says that it has this request from `said`.
+    /// Returns the client address for a request from `peer` with these `X-Forwarded-For` values.
     fn client(peer: &str, forwarded_for: &[&str]) -> String {
         let proxies = Proxies::new(&["10.0.0.0/8".to_owned(), "fd00::1".to_owned()]).unwrap();
         let mut headers = HeaderMap::new();
@@ -89,7 +89,7 @@ mod tests {
     }
 
     #[test]
-    fn a_proxy_of_ours_is_believed_and_nobody_else_is() {
+    fn forwarded_for_is_used_only_from_trusted_proxies() {
         assert_eq!(client(PROXY, &["192.0.2.7"]), "192.0.2.7");
         assert_eq!(client("fd00::1", &["2001:db8::7"]), "2001:db8::7");
         assert_eq!(client("192.0.2.7", &["192.0.2.8"]), "192.0.2.7");
@@ -98,7 +98,7 @@ mod tests {
     }
 
     #[test]
-    fn what_a_client_made_up_before_it_reached_us_is_not_heard() {
+    fn forwarded_for_entries_forged_by_the_client_are_ignored() {
         assert_eq!(client(PROXY, &["192.0.2.8, 192.0.2.7"]), "192.0.2.7");
         assert_eq!(client(PROXY, &["192.0.2.8", "192.0.2.7"]), "192.0.2.7");
         assert_eq!(client(PROXY, &["192.0.2.8, 192.0.2.7, 10.0.0.2"]), "192.0.2.7");
@@ -106,7 +106,7 @@ mod tests {
     }
 
     #[test]
-    fn who_is_noted_by_one_of_ours_is_who_asks() {
+    fn the_address_appended_by_a_forwarding_instance_is_the_client() {
         let proxies = Proxies::new(&["10.0.0.0/8".to_owned()]).unwrap();
         let mut headers = HeaderMap::new();
         headers.append(FORWARDED_FOR, "192.0.2.8".parse().unwrap());
@@ -116,14 +116,14 @@ mod tests {
     }
 
     #[test]
-    fn an_address_is_the_same_however_it_is_written() {
+    fn ports_and_ipv4_mapped_addresses_are_normalised() {
         assert_eq!(client(PROXY, &["192.0.2.7:4711"]), "192.0.2.7");
         assert_eq!(client(PROXY, &["[2001:db8::7]:4711"]), "2001:db8::7");
         assert_eq!(client("::ffff:10.0.0.1", &["::ffff:192.0.2.7"]), "192.0.2.7");
     }
 
     #[test]
-    fn what_is_no_network_is_an_error_that_names_it() {
+    fn an_invalid_network_is_named_in_the_error() {
         let error = Proxies::new(&["10.0.0.0/40".to_owned()]).unwrap_err();
         assert!(error.to_string().starts_with("`10.0.0.0/40`"), "{error}");
     }

@@ -12,7 +12,7 @@ use serde_json::{Map, Value};
 
 use fields::ProblemFields;
 
-/// What every problem's `type` begins with; its stable kind follows.
+/// The prefix of every problem's `type`, which is followed by its stable kind.
 pub const TYPE_PREFIX: &str = "urn:usher:problem:";
 
 /// A problem document, with a stable `type` and machine-readable details.
@@ -42,7 +42,7 @@ pub struct Problem {
     /// Seconds to wait before retrying; the same as the `Retry-After` header.
     #[serde(skip_serializing_if = "Option::is_none")]
     retry_after_s: Option<u64>,
-    // No doc comment: it would wrap the inlined schema in another `allOf`.
+    // This field has no doc comment, because one would wrap the inlined schema in another `allOf`.
     #[serde(flatten)]
     #[schema(inline, value_type = ProblemFields)]
     facts: Map<String, Value>,
@@ -50,7 +50,7 @@ pub struct Problem {
     fault: Option<InternalErrorDetail>,
 }
 
-/// A fault of ours, on its way to the log: never part of what is sent.
+/// The detail of an internal error, carried to the log. It is never sent to the client.
 #[derive(Debug, Clone, PartialEq)]
 pub(crate) struct InternalErrorDetail(pub(crate) Box<str>);
 
@@ -63,7 +63,7 @@ fn as_number<S: serde::Serializer>(status: &StatusCode, serializer: S) -> Result
 }
 
 impl Problem {
-    /// A problem of a stable `kind`, e.g. `seats-taken`.
+    /// Creates a problem of a stable `kind`, e.g. `seats-taken`.
     pub fn new(status: StatusCode, kind: &'static str, title: &'static str) -> Self {
         Self {
             kind,
@@ -76,22 +76,22 @@ impl Problem {
         }
     }
 
-    /// Says more about this occurrence.
+    /// Sets the explanation of this occurrence.
     #[must_use]
     pub fn detail(mut self, detail: impl Into<String>) -> Self {
         self.detail = detail.into().into();
         self
     }
 
-    /// Adds a fact that a program may need.
+    /// Adds a machine-readable field to the document.
     #[must_use]
     pub fn with(mut self, name: &str, value: impl Serialize) -> Self {
         self.facts.insert(name.to_owned(), serde_json::to_value(value).unwrap_or(Value::Null));
         self
     }
 
-    /// Says when to try again: about `after`, spread so that not all come at
-    /// once, and never at once.
+    /// Sets `Retry-After` to about `after`: at least one second, with jitter so that clients do not all retry
+    /// at once.
     #[must_use]
     pub fn retry_after(mut self, after: Duration) -> Self {
         let min_s = after.as_secs().max(1);
@@ -100,7 +100,7 @@ impl Problem {
         self
     }
 
-    /// The stable kind.
+    /// The problem's stable kind, e.g. `seats-taken`.
     pub fn kind(&self) -> &'static str {
         self.kind
     }
@@ -110,24 +110,24 @@ impl Problem {
         self.status
     }
 
-    /// 400: the request cannot be understood.
+    /// 400: the request cannot be parsed.
     pub fn malformed(detail: impl Into<String>) -> Self {
         Self::new(StatusCode::BAD_REQUEST, "malformed", "Malformed request").detail(detail)
     }
 
-    /// 422: `field` has a value that cannot be.
+    /// 422: `field` has an invalid value.
     pub fn invalid(field: &str, detail: impl Into<String>) -> Self {
         Self::new(StatusCode::UNPROCESSABLE_ENTITY, "invalid", "Invalid field value")
             .detail(detail)
             .with("field", field)
     }
 
-    /// 401: who calls is not known.
+    /// 401: the credentials are missing or unknown.
     pub fn unauthorized(detail: impl Into<String>) -> Self {
         Self::new(StatusCode::UNAUTHORIZED, "unauthorized", "Authentication required").detail(detail)
     }
 
-    /// 403: who calls may not do this.
+    /// 403: the caller lacks permission.
     pub fn forbidden(detail: impl Into<String>) -> Self {
         Self::new(StatusCode::FORBIDDEN, "forbidden", "Permission denied").detail(detail)
     }
@@ -137,14 +137,14 @@ impl Problem {
         Self::new(StatusCode::NOT_FOUND, "not-found", "Resource not found").detail(detail)
     }
 
-    /// 503: something this needs is away; `kind` says what.
+    /// 503: a dependency is temporarily unavailable; `kind` identifies it.
     pub fn unavailable(kind: &'static str, detail: impl Into<String>) -> Self {
         Self::new(StatusCode::SERVICE_UNAVAILABLE, kind, "Service temporarily unavailable")
             .detail(detail)
             .retry_after(Duration::from_secs(2))
     }
 
-    /// 500: a fault of ours; `detail` goes to the log, not to the caller.
+    /// 500: an internal error. `detail` goes to the log, not to the caller.
     pub fn internal(detail: impl std::fmt::Display) -> Self {
         let problem = Self::new(StatusCode::INTERNAL_SERVER_ERROR, "internal", "Internal server error");
         Self { fault: Some(InternalErrorDetail(detail.to_string().into())), ..problem }
@@ -167,7 +167,7 @@ impl IntoResponse for Problem {
         if self.status == StatusCode::UNAUTHORIZED {
             headers.insert(header::WWW_AUTHENTICATE, HeaderValue::from_static("Bearer"));
         }
-        // Logged once, at the boundary, where the request is known.
+        // The middleware logs the error, once and with the request's details.
         if let Some(fault) = fault {
             response.extensions_mut().insert(fault);
         }
@@ -182,7 +182,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_problem_shows_its_type_status_and_facts() {
+    fn a_problem_serialises_its_type_status_and_extra_fields() {
         let problem = Problem::new(StatusCode::CONFLICT, "seats-taken", "Some seats are unavailable")
             .with("seats", [serde_json::json!({"seat": "G7", "why": "held"})]);
         insta::assert_json_snapshot!(problem, @r#"
@@ -201,7 +201,7 @@ mod tests {
     }
 
     #[test]
-    fn a_fault_of_ours_is_kept_for_the_log_and_leaks_nothing() {
+    fn an_internal_errors_detail_is_logged_but_not_sent() {
         let response = Problem::internal("the password is 1234").into_response();
         assert_eq!(response.extensions().get(), Some(&InternalErrorDetail("the password is 1234".into())));
         let sent = serde_json::to_string(&Problem::internal("the password is 1234")).unwrap();
@@ -209,7 +209,7 @@ mod tests {
     }
 
     #[test]
-    fn who_is_not_known_is_told_how_to_say_it_and_who_comes_too_early_when_to_come() {
+    fn a_401_has_www_authenticate_and_a_503_has_retry_after() {
         let unauthorized = Problem::unauthorized("").into_response();
         assert_eq!(unauthorized.headers()[header::WWW_AUTHENTICATE], "Bearer");
         let unavailable = Problem::unavailable("x", "").retry_after(Duration::ZERO).into_response();
@@ -218,7 +218,7 @@ mod tests {
     }
 
     #[test]
-    fn retry_after_is_spread_and_never_at_once() {
+    fn retry_after_is_jittered_and_at_least_one_second() {
         let waits = |after| -> BTreeSet<u64> {
             let problem = || Problem::unavailable("x", "").retry_after(Duration::from_secs(after));
             (0..1_000).map(|_| problem().retry_after_s.unwrap()).collect()

@@ -1,9 +1,8 @@
-//! The receipt: what a visitor keeps of their place, so that nobody can take it
-//! away unseen.
+//! Receipts: a visitor's signed proof of their place in the queue, so that it cannot be removed undetected.
 //!
-//! A JWT that names the place and the chain value that the opening's log had then.
-//! It opens nothing: it has keys of its own, no audience and no end, so that
-//! whoever checks passes refuses it. Its keys stay published for good.
+//! A receipt is a JWT with the place and the hash chain value of the opening's log at that time. It grants no
+//! access: it has its own keys, and no audience or expiry, so pass verifiers reject it. Its keys stay
+//! published permanently.
 
 use std::sync::Arc;
 
@@ -26,54 +25,54 @@ use crate::problem::Problem;
 pub use crate::deprecated::Place;
 pub use crate::deprecated::receipt::*;
 
-/// What its header calls it.
+/// The `typ` in a receipt's JWT header.
 const JWT_TYPE: &str = "usher-receipt+jwt";
-/// The longest text that is looked at as a receipt, in bytes; ours are a third of it.
+/// The maximum size of a receipt, in bytes; real ones are a third of this.
 const MAX_BYTES: usize = 2_048;
 
-/// What a receipt says.
+/// The claims of a receipt.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Receipt {
-    /// The deployment that signed it.
+    /// The deployment that signed the receipt.
     pub iss: String,
-    /// In which opening.
+    /// The ticket's opening.
     pub opening: OpeningId,
-    /// Whose place.
+    /// The visitor's queue ticket.
     pub ticket: Ticket,
-    /// What the ticket was.
+    /// The ticket's state when the receipt was signed.
     pub state: TicketState,
-    /// Its number; none in the lobby.
+    /// The ticket's number; `None` in the lobby.
     pub number: Option<u32>,
-    /// The position of the log that this is true of.
+    /// The log position that the receipt reflects.
     pub as_of: AsOf,
-    /// How many records the opening had by then.
+    /// The number of the opening's records at that position.
     pub seq: u64,
-    /// The chain value of the last of them.
+    /// The hash chain value of the opening's last record at that position.
     pub chain: Hash,
-    /// When it was signed, in seconds since 1970.
+    /// When the receipt was signed, in seconds since 1970.
     pub iat: i64,
 }
 
-/// A place, as a receipt tells it.
+/// A place in the queue, from which a receipt is signed.
 #[derive(Debug, Clone)]
 pub struct QueuePosition<'a> {
-    /// In which opening.
+    /// The ticket's opening.
     pub opening: &'a OpeningId,
-    /// Whose.
+    /// The visitor's queue ticket.
     pub ticket: Ticket,
-    /// What the ticket is.
+    /// The ticket's current state.
     pub state: TicketState,
-    /// Its number.
+    /// The ticket's number; `None` in the lobby.
     pub number: Option<u32>,
-    /// The position of the log that this is true of.
+    /// The log position that these values reflect.
     pub as_of: AsOf,
-    /// How many records the opening has.
+    /// The number of the opening's records at that position.
     pub seq: u64,
-    /// The chain value of the last of them.
+    /// The hash chain value of the opening's last record at that position.
     pub chain: Hash,
 }
 
-/// The key ring of receipts.
+/// The key ring that signs receipts and door codes.
 #[derive(Debug)]
 pub struct ReceiptKeys {
     issuer: Arc<str>,
@@ -81,17 +80,17 @@ pub struct ReceiptKeys {
 }
 
 impl ReceiptKeys {
-    /// A ring of `keys`, each with its id, for the deployment called `issuer`.
+    /// Builds the key ring of the deployment `issuer` from `(id, secret)` pairs.
     pub fn new(issuer: &str, keys: Vec<(String, SecretString)>) -> Result<Self, KeyRingError> {
         Ok(Self { issuer: issuer.into(), keys: KeyRing::new(keys)? })
     }
 
-    /// From now on these are the keys.
+    /// Replaces the signing keys with those of `keys`.
     pub fn replace(&self, keys: &Self) {
         self.keys.replace(&keys.keys);
     }
 
-    /// A ring that cannot sign, and verifies with the keys that it is told to retain.
+    /// Creates a key ring that cannot sign, and verifies only with retained public keys.
     pub fn without_secrets(issuer: &str) -> Self {
         Self { issuer: issuer.into(), keys: KeyRing::empty() }
     }
@@ -106,7 +105,7 @@ impl ReceiptKeys {
         self.keys.published()
     }
 
-    /// A receipt of `place`.
+    /// Signs a receipt for `place`.
     pub fn sign(&self, place: QueuePosition<'_>, now: Timestamp) -> Result<String, Problem> {
         let QueuePosition { opening, ticket, state, number, as_of, seq, chain } = place;
         let (iss, opening, iat) = (self.issuer.as_ref().to_owned(), opening.clone(), unix_seconds(now));
@@ -114,22 +113,22 @@ impl ReceiptKeys {
     }
 }
 
-/// Why a text is no receipt.
+/// The reason that a receipt or door code fails verification.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum ReceiptError {
-    /// It is something else, or was cut off.
+    /// The text is not a token of the expected type, or is truncated.
     #[error("the receipt is malformed or truncated")]
     Malformed,
-    /// No key that was given is called so.
+    /// None of the given public keys has the token's key id.
     #[error("it was signed with the key `{0}`, which is not among the given public keys")]
     UnknownKey(String),
-    /// Its signature is not its key's.
+    /// The signature does not verify with the named key.
     #[error("invalid signature: it was modified or forged")]
     Signature,
 }
 
 impl Receipt {
-    /// What `text` says, if one of the `published` keys signed it.
+    /// Verifies the receipt `text` with the `published` keys and returns its claims.
     pub fn verify(text: &str, published: &JwkSet) -> Result<Self, ReceiptError> {
         if text.len() > MAX_BYTES {
             return Err(ReceiptError::Malformed);
@@ -138,7 +137,7 @@ impl Receipt {
     }
 }
 
-/// What a text of this type says, if one of the `published` keys signed it.
+/// Verifies a JWT of the given type with the `published` keys and returns its claims.
 pub(crate) fn verify_signed<T: DeserializeOwned>(
     r#type: &str,
     text: &str,
@@ -153,7 +152,7 @@ pub(crate) fn verify_signed<T: DeserializeOwned>(
     validation.required_spec_claims.clear();
     (validation.validate_exp, validation.validate_aud) = (false, false);
     let mut refusal = ReceiptError::UnknownKey(kid.clone());
-    // An operator may have given a new key the id of a retained one.
+    // Try every key with this id, because an operator may have given a new key the id of a retained one.
     let named = published.keys.iter().filter(|key| key.common.key_id.as_ref() == Some(&kid));
     for key in named.filter_map(|key| DecodingKey::from_jwk(key).ok()) {
         match jsonwebtoken::decode::<T>(text, &key, &validation).map_err(|error| error.into_kind()) {
@@ -194,7 +193,7 @@ mod tests {
     }
 
     #[test]
-    fn a_receipt_says_what_was_so_to_whoever_has_the_published_keys() {
+    fn a_receipt_verifies_only_with_the_published_signing_key() {
         let keys = ReceiptKeys::new("usher", vec![("a".to_owned(), generate_secret().into())]).unwrap();
         let text = keys.sign(place(&opening()), Timestamp(1_790_000_000_250)).unwrap();
         let read = Receipt::verify(&text, &published(&keys)).unwrap();
@@ -211,7 +210,7 @@ mod tests {
     }
 
     #[test]
-    fn a_receipt_is_no_pass_and_a_pass_no_receipt_even_where_they_have_one_key() {
+    fn receipts_and_passes_are_not_interchangeable_even_with_the_same_key() {
         let secret = generate_secret();
         let ring = || vec![("a".to_owned(), SecretString::from(secret.clone()))];
         let (receipts, passes) =

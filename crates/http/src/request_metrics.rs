@@ -1,4 +1,4 @@
-//! How long requests take, by method, route and status.
+//! Request duration metrics, by method, route and status.
 
 use std::collections::HashMap;
 use std::time::Duration;
@@ -7,9 +7,8 @@ use axum::http::StatusCode;
 use metrics::Histogram;
 use parking_lot::RwLock;
 
-/// The histograms of request times. Each is looked up by its labels once, and
-/// kept: that costs more than all else of measuring. There are as many as
-/// routes, methods and statuses together.
+/// The histograms of request durations. Each is cached after its first lookup by labels, which costs more
+/// than all the rest of measuring. There is at most one per combination of route, method and status.
 #[derive(Default)]
 pub(crate) struct RequestMetrics {
     by_route: RwLock<HashMap<Box<str>, Vec<LabelledHistogram>>>,
@@ -22,7 +21,7 @@ struct LabelledHistogram {
 }
 
 impl RequestMetrics {
-    /// Counts one request.
+    /// Records one request's duration.
     pub(crate) fn record(&self, method: &'static str, route: &str, status: StatusCode, took: Duration) {
         if !self.record_if_cached(method, route, status, took) {
             self.register(method, route, status).record(took.as_secs_f64());

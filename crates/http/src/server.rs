@@ -1,4 +1,4 @@
-//! What is around all routes, and serving.
+//! The HTTP server and the middleware around all routes.
 
 mod acceptor;
 mod connection;
@@ -25,16 +25,15 @@ use connection::MakeConnection;
 pub use connection_limit::ConnectionLimit;
 pub use gate::ApiGate;
 
-/// Puts around all routes: the gate, the longest that an answer may take up to
-/// its head, request ids, measurements, and problems instead of bare errors.
-/// Pages of other sites may use them as `origins` says.
+/// Wraps all routes in the shared middleware: the [`ApiGate`], a `timeout` until the response head, request
+/// ids, metrics, problem documents instead of bare errors, and CORS for `origins`.
 pub fn with_middleware(router: Router, timeout: Duration, gate: ApiGate, origins: &Cors) -> Router {
     router
         .fallback(|| async { Problem::not_found("there is no such route") })
         .method_not_allowed_fallback(|| async {
             Problem::new(StatusCode::METHOD_NOT_ALLOWED, "method-not-allowed", "Method not allowed")
         })
-        // One layer for the router, since each costs an allocation for a request.
+        // Add these as one layer, because each layer costs an allocation per request.
         .layer((
             cors::public_cors_layer(),
             option_layer(origins.layer()),
@@ -42,7 +41,7 @@ pub fn with_middleware(router: Router, timeout: Duration, gate: ApiGate, origins
         ))
 }
 
-/// Serves `router` until `stop` is done, then finishes what is under way.
+/// Serves `router` until `stop` completes, and then finishes the requests in flight.
 pub async fn serve(
     listener: tokio::net::TcpListener,
     router: Router,
@@ -51,9 +50,8 @@ pub async fn serve(
     serve_with_limits(ConnectionLimit::default(), Readiness::default(), listener, router, stop).await
 }
 
-/// The same where there is so much room for connections: who comes when it is
-/// used up is refused at once, which `readiness` tells. A connection on which
-/// nothing moves is given up.
+/// Like [`serve`], with a connection limit. Connections beyond it are refused immediately, which is reported
+/// through `readiness`. Idle connections time out.
 pub async fn serve_with_limits(
     connection_limit: ConnectionLimit,
     readiness: Readiness,
@@ -109,7 +107,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn an_unknown_route_and_a_wrong_method_are_problems() {
+    async fn an_unknown_route_or_method_gets_a_problem_document() {
         assert_eq!(problem(get_at("/nowhere").await).await["status"], 404);
         let response = send(Request::delete("/things/1").body(Body::empty()).unwrap()).await;
         assert_eq!(response.headers()[header::ALLOW], "GET,HEAD");
@@ -124,14 +122,14 @@ mod tests {
     }
 
     #[tokio::test(start_paused = true)]
-    async fn who_waits_too_long_is_told_to_come_again() {
+    async fn a_request_that_times_out_gets_503_with_retry_after() {
         let response = get_at("/never").await;
         assert!(response.headers().contains_key(header::RETRY_AFTER));
         assert_eq!(problem(response).await["type"], "urn:usher:problem:timed-out");
     }
 
     #[tokio::test]
-    async fn the_interface_is_closed_until_its_gate_is_opened() {
+    async fn api_routes_get_503_while_the_gate_is_closed() {
         let gate = ApiGate::new(false);
         let inside = || async { "inside" };
         let router = Router::new().route("/v1/things", get(inside)).route("/health/live", get(inside));
@@ -155,7 +153,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn every_answer_names_its_request_by_the_callers_id_or_a_new_one() {
+    async fn every_response_has_the_clients_request_id_or_a_generated_one() {
         let reply = |id: &'static str| async move {
             let request = Request::get("/things/1").header(REQUEST_ID, id);
             send(request.body(Body::empty()).unwrap()).await.headers()[REQUEST_ID].clone()
@@ -166,7 +164,7 @@ mod tests {
     }
 
     #[test]
-    fn requests_are_counted_by_route_and_never_by_what_strangers_write() {
+    fn request_metrics_never_use_client_supplied_labels() {
         let recorder = PrometheusBuilder::new().build_recorder();
         let handle = recorder.handle();
         let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().unwrap();
@@ -185,7 +183,7 @@ mod tests {
         assert!(!metrics.to_lowercase().contains("secret"), "{metrics}");
     }
 
-    /// The whole answer to a request whose connection the other side ends.
+    /// Sends a raw request and reads until the server closes the connection.
     async fn send_raw(address: std::net::SocketAddr, request: &str) -> String {
         use tokio::io::{AsyncReadExt, AsyncWriteExt};
         let mut stream = tokio::net::TcpStream::connect(address).await.unwrap();
@@ -195,13 +193,13 @@ mod tests {
         reply
     }
 
-    /// The same for a request that wants just one answer.
+    /// Sends `GET /` with `Connection: close` and returns the raw response.
     async fn get_root(address: std::net::SocketAddr) -> String {
         send_raw(address, "GET / HTTP/1.1\r\nhost: a\r\nconnection: close\r\n\r\n").await
     }
 
     #[tokio::test]
-    async fn a_handler_knows_who_is_at_the_other_end() {
+    async fn a_handler_receives_the_peer_address() {
         use axum::extract::ConnectInfo;
         let peer_handler = |ConnectInfo(Peer(address)): ConnectInfo<Peer>| async move { address.to_string() };
         let router = with_middleware(
@@ -216,7 +214,7 @@ mod tests {
         assert!(get_root(address).await.ends_with("127.0.0.1"));
     }
 
-    /// Serves a page and a command where there is so much room.
+    /// Starts a server with a page, a command and a health route, under `connection_limit`.
     async fn start_server(connection_limit: ConnectionLimit) -> std::net::SocketAddr {
         let router = Router::new()
             .route("/", get(|| async { "a page" }).put(|| async { "done" }))
@@ -235,7 +233,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn with_little_room_health_and_commands_are_answered_and_all_else_is_refused() {
+    async fn near_the_connection_limit_only_health_checks_and_commands_are_served() {
         let address = start_server(ConnectionLimit { allowance: 0, hard_limit: u64::MAX }).await;
         for (request, status, body) in [
             ("GET /health/live", "200 OK", "live"),
@@ -250,7 +248,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn without_room_who_comes_is_told_so_before_they_have_said_a_word() {
+    async fn at_the_connection_limit_a_503_is_sent_before_any_request() {
         let reply = send_raw(start_server(ConnectionLimit { allowance: 0, hard_limit: 0 }).await, "").await;
         let (head, body) = reply.split_once("\r\n\r\n").unwrap();
         assert!(head.starts_with("HTTP/1.1 503 Service Unavailable\r\n"), "{head}");
@@ -261,7 +259,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn who_is_served_while_the_process_leaves_is_told_that_the_connection_ends() {
+    async fn responses_during_shutdown_have_connection_close() {
         let router = Router::new().route("/", get(|| async { "a page" }));
         let (listener, readiness) =
             (tokio::net::TcpListener::bind("127.0.0.1:0").await.unwrap(), Readiness::default());
@@ -281,7 +279,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn a_request_under_way_is_finished_before_the_server_ends() {
+    async fn an_in_flight_request_completes_before_the_server_stops() {
         let (entered, go) = (
             std::sync::Arc::new(tokio::sync::Notify::new()),
             std::sync::Arc::new(tokio::sync::Notify::new()),

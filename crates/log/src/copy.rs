@@ -1,11 +1,10 @@
-//! Copying a log: each record to the same offset of another one, whatever the
-//! two are kept in, and whether or not the first one goes on meanwhile.
+//! Copies a log record by record to the same offsets of another, between any two adapters, even while the
+//! source is being written.
 //!
-//! A log may have offsets without records, which a copy has not: Kafka makes
-//! some for itself. Then what follows moves forward. A tenure is named by what
-//! its takeover drew and by where that stands ([`crate::tenure::named`]), so a
-//! takeover that moves is written as if it had drawn so much more: its tenure
-//! keeps its name, and its records count as before.
+//! Kafka leaves some offsets without records, but a copy has no gaps, so later records shift to lower
+//! offsets. A tenure's id is its takeover's nonce plus that record's offset ([`crate::tenure::tenure_id`]).
+//! The nonce of a shifted takeover is therefore increased by the shift, which preserves the id and the
+//! validity of the tenure's records.
 
 use std::collections::{BTreeSet, VecDeque};
 use std::sync::Arc;
@@ -20,10 +19,10 @@ use crate::record::{Offset, Record, StoredRecord};
 use crate::wire;
 use crate::{AppendError, AppendReport, Log, LogReader, Partition, ReadError, ReportSink};
 
-/// How much is read before it is written, in bytes of records' values.
+/// The number of record value bytes to buffer before writing them.
 const BATCH_BYTES: usize = 4 * 1024 * 1024;
 
-/// Why a log could not be copied, or not to its end.
+/// Why a copy failed or is incomplete.
 #[derive(Debug, thiserror::Error)]
 pub enum CopyError {
     /// The log's file cannot be read.
@@ -35,27 +34,27 @@ pub enum CopyError {
     /// The copy cannot be written.
     #[error("the copy cannot be written: {0}; run the same command again to resume")]
     Append(#[from] AppendError),
-    /// There is something else where the copy is to go on.
+    /// The existing copy differs from the source.
     #[error(
         "record {offset} of partition {partition} differs between the source and the existing copy: they are \
          different logs, or usher has run on the copy. Use a new file, an empty directory or a new topic"
     )]
     Another {
-        /// In which partition.
+        /// The affected partition.
         partition: Partition,
-        /// Where they differ first.
+        /// The first offset known to differ.
         offset: Offset,
     },
-    /// What is read begins behind the end of the copy.
+    /// The source starts after the end of the existing copy.
     #[error(
         "records {from} to {to} of partition {partition} are missing: the source continues an earlier backup. Restore the full backup, then every incremental one, oldest first"
     )]
     Missing {
-        /// In which partition.
+        /// The affected partition.
         partition: Partition,
-        /// The first one that is missing.
+        /// The first missing offset.
         from: Offset,
-        /// The last one.
+        /// The last missing offset.
         to: Offset,
     },
     /// The copy has fewer partitions.
@@ -63,17 +62,16 @@ pub enum CopyError {
     Partition(Partition),
 }
 
-/// Reads a log up to what is there at each moment.
+/// A log to copy from, read up to its current end.
 #[async_trait]
 pub trait Source: Send {
-    /// More records of a partition; none when there are no more now.
+    /// The next records of one partition, or `None` if the source currently has no more.
     async fn more(&mut self) -> Result<Option<Appended>, CopyError>;
 
-    /// Whether offsets may be left out.
+    /// Whether the source may have offsets without records.
     fn has_gaps(&self) -> bool;
 
-    /// How much of what is known to be there was read, of how much: in whatever
-    /// unit, for who waits.
+    /// Progress as (read, total), in an arbitrary unit.
     fn so_far(&self) -> (u64, u64);
 }
 
@@ -81,22 +79,22 @@ pub trait Source: Send {
 #[derive(Debug)]
 pub struct FileSource {
     frames: Frames,
-    /// What stood beside the log last.
+    /// The latest auxiliary records in the file, such as keys and pending webhooks.
     pub beside: Vec<StoredRecord>,
 }
 
 impl FileSource {
-    /// Reads all that `frames` has.
+    /// Creates a source that reads all of `frames`.
     pub fn new(frames: Frames) -> Self {
         Self { frames, beside: Vec::new() }
     }
 
-    /// Whether the file ends within a record; see [`Frames::is_cut`].
+    /// Whether the file ends in the middle of a record; see [`Frames::is_truncated`].
     pub fn is_truncated(&mut self) -> Result<bool, FramesError> {
         self.frames.is_truncated()
     }
 
-    /// What stands behind a torn place; see [`Frames::behind`].
+    /// Lists the records after a damaged region; see [`Frames::scan_after_tear`].
     pub fn scan_after_tear(&mut self, later: u64) -> Result<Vec<RecordRange>, FramesError> {
         self.frames.scan_after_tear(later)
     }
@@ -122,7 +120,7 @@ impl Source for FileSource {
     }
 }
 
-/// Any other log.
+/// A copy source that reads through the [`Log`] trait.
 pub struct LogSource {
     log: Arc<dyn Log>,
     readers: Vec<PartitionReader>,
@@ -138,7 +136,7 @@ struct PartitionReader {
 }
 
 impl LogSource {
-    /// Reads these partitions of `log`, each from its offset on.
+    /// Reads the given partitions of `log`, each from its start offset.
     pub fn new(log: Arc<dyn Log>, from: impl IntoIterator<Item = (Partition, Offset)>) -> Self {
         let reading = |(partition, next): (Partition, Offset)| PartitionReader {
             partition,
@@ -180,12 +178,12 @@ impl Source for LogSource {
     }
 }
 
-/// Where a copy goes.
+/// The destination of a copy.
 #[derive(Clone)]
 pub enum Target {
-    /// A file.
+    /// An embedded log file.
     File(Arc<EmbeddedLog>),
-    /// Any other log.
+    /// A log that is written through the [`Log`] trait.
     Log(Arc<dyn Log>),
 }
 
@@ -197,7 +195,7 @@ impl Target {
         }
     }
 
-    /// Makes all of it durable, or says why it may not be.
+    /// Durably writes `appends`. After an error, some of them may have been written.
     async fn write(&self, appends: Vec<Appended>) -> Result<(), CopyError> {
         if appends.is_empty() {
             return Ok(());
@@ -213,7 +211,7 @@ impl Target {
     }
 }
 
-/// Appends in their order, and checks that each record landed where it belongs.
+/// Appends in order, and checks that each record is stored at its expected offset.
 async fn append_all(log: &dyn Log, appends: Vec<Appended>) -> Result<(), CopyError> {
     let (sender, mut receiver) = mpsc::unbounded_channel();
     let sink: ReportSink = Arc::new(move |reports: Vec<AppendReport>| drop(sender.send(reports)));
@@ -239,22 +237,22 @@ async fn append_all(log: &dyn Log, appends: Vec<Appended>) -> Result<(), CopyErr
     Ok(())
 }
 
-/// How far one partition is copied.
+/// The copy progress of one partition.
 #[derive(Debug)]
 struct PartitionProgress {
-    /// The copy's end when this began, and now.
+    /// The target's end offset at the last verification. `end` is the current one.
     start: Offset,
     end: Offset,
-    /// Whether the copy has what is before its end.
+    /// Whether the target contains the record just before its end offset.
     has_previous_record: bool,
-    /// From which offset on records move forward, and by how much.
+    /// Each source offset from which records shift down, with the size of the shift.
     target_offset: Vec<(Offset, u64)>,
-    /// Over what was written, to be compared with what can be read.
+    /// A running hash of the written records, for comparison with what is read back.
     written: blake3::Hasher,
 }
 
 impl PartitionProgress {
-    /// The offset in the copy of what stands at `offset`.
+    /// Maps a source offset to its offset in the copy.
     fn target_offset(&self, offset: Offset) -> Offset {
         let by = self.target_offset.iter().rev().find(|(from, _)| *from <= offset);
         offset - by.map_or(0, |(_, by)| *by).min(offset)
@@ -268,12 +266,12 @@ fn hash_record(hasher: &mut blake3::Hasher, stored: &StoredRecord) {
     hasher.update(&bytes);
 }
 
-/// What was copied.
+/// Statistics of a copy.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub struct Summary {
-    /// How many records, this time.
+    /// The number of records copied in this run.
     pub records: u64,
-    /// When the log took the last one.
+    /// The append time of the newest copied record.
     pub newest: Option<Timestamp>,
 }
 
@@ -286,8 +284,7 @@ pub struct Copier {
 }
 
 impl Copier {
-    /// Goes on where `target` ends. One that has nothing of a partition yet
-    /// begins with its record `since`.
+    /// Resumes at the end of `target`. An empty partition starts at its offset in `since`.
     pub async fn new(target: Target, since: &[Offset]) -> Result<Self, CopyError> {
         let mut partitions = Vec::with_capacity(since.len());
         for (partition, since) in (0..).zip(since) {
@@ -305,7 +302,8 @@ impl Copier {
         Ok(Self { target, partitions, openings: BTreeSet::new(), summary: Summary::default() })
     }
 
-    /// Where each partition has to be read from: its last record is compared.
+    /// The offset from which to read each source partition. It includes the last copied record, for
+    /// comparison.
     pub fn source_offsets(&self) -> Vec<Offset> {
         let from = |copied: &PartitionProgress| copied.end - u64::from(copied.has_previous_record);
         self.partitions.iter().map(from).collect()
@@ -316,7 +314,7 @@ impl Copier {
         self.partitions.iter().map(|copied| copied.end).collect()
     }
 
-    /// The offset in the copy of what stands at `offset` in the log.
+    /// Maps a source offset to its offset in the copy.
     pub fn moved(&self, partition: Partition, offset: Offset) -> Offset {
         self.partitions.get(partition as usize).map_or(offset, |copied| copied.target_offset(offset))
     }
@@ -326,15 +324,15 @@ impl Copier {
         self.openings.iter()
     }
 
-    /// What was copied so far.
+    /// Statistics of the copy so far.
     pub fn summary(&self) -> Summary {
         self.summary
     }
 
-    /// Copies what `source` has now, and compares it with what can be read then.
+    /// Copies the records that `source` currently has, then reads them back to verify them.
     pub async fn copy(&mut self, source: &mut dyn Source) -> Result<(), CopyError> {
         let read = self.copy_available(source).await;
-        // What came before a fault is whole, too.
+        // Verify even after an error, because the records copied before it remain valid.
         self.verify_written().await?;
         read
     }
@@ -360,7 +358,7 @@ impl Copier {
         }
     }
 
-    /// What the copy has not yet of `appended`, as it will stand there.
+    /// Returns the records of `appended` that the copy still lacks, with their target offsets.
     async fn prepare_new_records(
         &mut self,
         appended: Appended,
@@ -401,7 +399,7 @@ impl Copier {
         Ok(Appended { partition, records: new })
     }
 
-    /// Reads what was written since the last time, and finds it the same.
+    /// Reads back the records written since the last verification, and compares their hash.
     async fn verify_written(&mut self) -> Result<(), CopyError> {
         for (partition, copied) in (0..).zip(&mut self.partitions) {
             if copied.start == copied.end {
@@ -426,14 +424,14 @@ impl Copier {
     }
 }
 
-/// Keeps the name of a takeover's tenure when the record moves forward `by` offsets.
+/// Adjusts a takeover's nonce so that its tenure id is unchanged when the record shifts down `by` offsets.
 fn relocate(record: &mut Record, by: u64) {
     if record.stamp().is_takeover() {
         record.headers.tenure = record.headers.tenure.wrapping_add(by);
     }
 }
 
-/// Finds `record` at `offset` of `log`.
+/// Checks that `log` has `record` at `offset`.
 async fn verify_record_at(
     log: &dyn Log,
     partition: Partition,

@@ -1,9 +1,8 @@
-//! The log in one file, for one process, which only ever grows at its end.
+//! A single-process log in one append-only file.
 //!
-//! An append is one durable write, by the thread that calls: what comes
-//! meanwhile waits in its mailbox and makes the next one. Handing it to a
-//! thread of the log and back took longer than the disk. A store with pages
-//! would write several places for each commit, and take twice as long again.
+//! Each append is one durable write on the calling thread. Commands that arrive meanwhile wait in the
+//! caller's mailbox and form the next append. Handing off to a dedicated thread took longer than the disk
+//! write, and a page-based store would write several places per commit and take twice as long again.
 
 mod file;
 mod frame;
@@ -36,15 +35,15 @@ use crate::tenure::FencingToken;
 /// Why the log could not be opened.
 #[derive(Debug, thiserror::Error)]
 pub enum OpenError {
-    /// Another process has it open: one process is its writer.
+    /// Another process has the file open. Only one may write it.
     #[error("another process has {0} open")]
     Locked(String),
     /// The file cannot be opened or is damaged.
     #[error("{path}: {error}")]
     Storage {
-        /// Which file.
+        /// The file's path.
         path: String,
-        /// What is wrong with it.
+        /// A description of the problem.
         error: String,
     },
 }
@@ -54,13 +53,13 @@ pub enum OpenError {
 pub struct EmbeddedLog {
     file: Arc<LogFile>,
     write_cursor: Mutex<WriteCursor>,
-    /// After a failed append nothing may land any more: what follows in a
-    /// partition would stand in the wrong place.
+    /// The first append error. All later appends are refused, because their records could get the wrong
+    /// offsets.
     failed: watch::Sender<Option<String>>,
 }
 
 impl EmbeddedLog {
-    /// Opens the log in `path`, or makes it, with `partitions` partitions.
+    /// Opens or creates the log at `path`, with `partitions` partitions.
     pub fn open(path: &Path, partitions: u32) -> Result<Self, OpenError> {
         let log = Self::open_file(path, partitions, Some(&path.with_extension("index")))?;
         if let Some((partition, first)) = log.file.first_incomplete_partition() {
@@ -73,8 +72,7 @@ impl EmbeddedLog {
         Ok(log)
     }
 
-    /// The same for a copy that may have only the last part of a log. All of it
-    /// is read.
+    /// Opens a log that may lack its first records, such as an incremental backup. Scans the whole file.
     pub fn open_partial(path: &Path, partitions: u32) -> Result<Self, OpenError> {
         Self::open_file(path, partitions, None)
     }
@@ -90,13 +88,13 @@ impl EmbeddedLog {
             Err(TryLockError::Error(error)) => return Err(storage(error)),
         }
         if let Some(directory) = std::path::absolute(path).map_err(storage)?.parent().filter(|_| is_new) {
-            // Else a power cut may take the file's name away.
+            // Sync the directory, or a power cut could lose the new file's entry.
             File::open(directory).and_then(|directory| directory.sync_all()).map_err(storage)?;
         }
         Self::open_storage(name, file, partitions, index)
     }
 
-    /// The same on another storage than a file, e.g. one that fails.
+    /// Opens the log on a custom storage, such as one that injects failures.
     pub fn open_on(storage: impl Storage, partitions: u32) -> Result<Self, OpenError> {
         Self::open_storage(format!("{storage:?}"), storage, partitions, None)
     }
@@ -113,16 +111,16 @@ impl EmbeddedLog {
         Ok(Self { file: Arc::new(file), write_cursor: Mutex::new(cursor), failed: watch::Sender::new(None) })
     }
 
-    /// Waits until the storage fails, and says why. From then on nothing is
-    /// appended any more: the process is of no use as a writer.
+    /// Waits until the storage fails, and returns the error. No append succeeds after that, so the process
+    /// can no longer act as a writer.
     pub async fn failed(&self) -> String {
         let mut failure = self.failed.subscribe();
         let failed = failure.wait_for(Option::is_some).await;
         failed.ok().and_then(|error| error.clone()).unwrap_or_default()
     }
 
-    /// Takes over appends of another log, as they are there. For copies: no
-    /// writer may be at work, and what comes must go on where each partition ends.
+    /// Writes another log's appends unchanged, for copying. No writer may be active, and the records must
+    /// continue each partition at its end.
     pub fn restore(&self, appends: &[Appended]) -> Result<(), AppendError> {
         let mut cursor = self.write_cursor.lock();
         self.file.restore(&mut cursor, appends).map_err(|error| AppendError::Unknown(error.to_string()))
@@ -133,7 +131,7 @@ impl EmbeddedLog {
         self.file.trim(&self.write_cursor.lock())
     }
 
-    /// Makes the records durable; the offset of the first one.
+    /// Durably writes the records and returns the first one's offset.
     fn commit(&self, partition: Partition, records: Vec<Record>) -> Result<Offset, AppendError> {
         let mut cursor = self.write_cursor.lock();
         if self.failed.borrow().is_some() {
@@ -181,7 +179,8 @@ struct EmbeddedReader {
 }
 
 impl EmbeddedReader {
-    /// What memory has from the next offset on, else the rest of its run.
+    /// Reads from the next offset: from the memory cache if possible, otherwise up to the end of the run in
+    /// the file.
     fn read_batch(&mut self) -> Result<Vec<StoredRecord>, ReadError> {
         if let Some(records) = self.file.recent(self.partition, self.next) {
             return Ok(records);

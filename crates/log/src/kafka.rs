@@ -1,15 +1,11 @@
-//! The log in one Kafka topic, by librdkafka.
+//! The log adapter for a Kafka topic, using librdkafka.
 //!
-//! Appends go out with `acks=all`, idempotent, a batch at a time, each to an
-//! explicit partition. Neither that nor anything else in a Kafka client keeps
-//! a burst whole: when a record times out, later ones still land. That is what
-//! the tenure in each record is for, and why a report's offset is passed on
-//! untouched.
+//! Appends use an idempotent producer with `acks=all`, one batch at a time, to an explicit partition. No
+//! Kafka client setting makes a burst atomic: when one record times out, later ones can still be stored.
+//! Tenures detect such gaps, which is why reported offsets are passed on unchanged.
 //!
-//! A record in the topic that carries no stamp of ours cannot be told apart
-//! from a torn reign's: it is read as one that is void (see
-//! [`crate::tenure::Cursor`]), counted and logged. So followers go on, and all
-//! of them agree.
+//! A record without usher's fencing token is indistinguishable from one in a broken tenure. It is treated as
+//! void (see [`crate::tenure::Cursor`]), counted and logged, so all readers continue and agree.
 
 mod admin;
 mod dead_letters;
@@ -55,53 +51,51 @@ pub use self::topic::{Setting, Severity, TopicInfo, TopicProblem};
 pub use self::work_group::{Assignment, WorkGroup};
 pub use crate::deprecated::kafka::*;
 
-/// The most bytes of a record with its key, headers and batch: the
-/// `max.message.bytes` that topics get where the brokers allow it.
+/// The maximum size of a record including its key, headers and batch overhead. New topics get this
+/// `max.message.bytes` if the brokers allow it.
 pub const MAX_MESSAGE_BYTES: usize = MAX_RECORD_BYTES + 1024 * 1024;
 /// The smallest `max.message.bytes` that the log works with. A command can be
 /// refused for its size but a timer cannot, and the largest timer event lists 4,096
 /// seat ids of 190 four-byte characters: 3 MiB.
 pub const MIN_MESSAGE_BYTES: usize = 4 * 1024 * 1024;
 
-/// How to reach Kafka, and how the log is laid out there.
+/// The Kafka connection settings and the log's topic layout.
 #[derive(Debug, Clone)]
 pub struct KafkaConfig {
-    /// Where to look for brokers first: `host:port`, separated by commas.
+    /// The bootstrap brokers, as comma-separated `host:port` pairs.
     pub brokers: String,
     /// The log's topic.
     pub topic: String,
     /// The topic that takes copies of records that a projection cannot apply.
     pub dead_letter_topic: String,
-    /// How many partitions the log has; never changes.
+    /// The log's partition count, which never changes.
     pub partitions: u32,
-    /// How many brokers keep each record, when the topic is made; none: three,
-    /// or as many as there are.
+    /// The replication factor for new topics. `None` means three, or the number of brokers if there are
+    /// fewer.
     pub replicas: Option<u32>,
-    /// How long a record may wait for its acknowledgement before it is given
-    /// up and its tenure with it. A little longer than the brokers take to
-    /// replace a dead leader (`broker.session.timeout.ms`, and an election):
-    /// shorter breaks every tenure at each failover, longer keeps callers
-    /// waiting for an outcome that is not known anyway.
+    /// How long a record may wait for its acknowledgement before it fails and ends its tenure. Set it
+    /// slightly above the time that brokers need to replace a dead leader (`broker.session.timeout.ms` plus
+    /// an election). A shorter one breaks every tenure at each failover, and a longer one keeps callers
+    /// waiting for an outcome that stays unknown.
     pub message_timeout: Duration,
-    /// How many producers share the partitions; 0: one for each core, at most four.
+    /// The number of producers that share the partitions. 0 means one per core, at most four.
     pub producers: u32,
-    /// The consumer group that suggests owners.
+    /// The consumer group that assigns partitions to writers.
     pub owners_group: String,
-    /// After which silence an instance's partitions are suggested to others.
-    /// The brokers' `group.min.session.timeout.ms` (6 s by default) bounds it.
+    /// The session timeout after which an instance's partitions are reassigned. It must be at least the
+    /// brokers' `group.min.session.timeout.ms` (6 s by default).
     pub owners_session: Duration,
-    /// TLS, and who we are.
+    /// The TLS settings and credentials.
     pub security: Security,
-    /// Further options of librdkafka, by name. Some are not to be chosen:
-    /// [`refused_option`].
+    /// Additional librdkafka options. See [`refused_option`] for those that cannot be set.
     pub options: Vec<(String, SecretString)>,
 }
 
 impl KafkaConfig {
-    /// The defaults for the brokers at `brokers`.
+    /// The default settings for the given `brokers`.
     ///
-    /// The message timeout of 6 s is twice the broker session of our stack,
-    /// and ends before a caller's patience of 8 s does.
+    /// The 6 s message timeout is twice the broker session timeout in usher's reference deployment, and
+    /// shorter than a caller's 8 s timeout.
     pub fn new(brokers: &str) -> Self {
         Self {
             brokers: brokers.to_owned(),
@@ -136,15 +130,16 @@ impl KafkaConfig {
         let mut client = self.client();
         client
             .set("allow.auto.create.topics", "false")
-            // As for readers, or an end could precede a record that was read.
+            // Use the readers' isolation level, or an end offset could precede a record that was already
+            // read.
             .set("isolation.level", "read_uncommitted")
-            // Only this log line says that a broker hung up at once.
+            // This log line is the only sign that a broker closed the connection immediately.
             .set("log.connection.close", "true")
             .set_log_level(RDKafkaLogLevel::Info);
         client
     }
 
-    /// What all of our clients have in common.
+    /// The settings shared by all of usher's Kafka clients.
     fn client(&self) -> ClientConfig {
         let mut client = ClientConfig::new();
         client
@@ -154,7 +149,7 @@ impl KafkaConfig {
             .set("socket.nagle.disable", "true")
             .set("socket.keepalive.enable", "true")
             .set("socket.connection.setup.timeout.ms", "10000")
-            // An outage ends within a second of the broker's return, not ten.
+            // Reconnect within a second of a broker's return, instead of the default ten.
             .set("reconnect.backoff.ms", "50")
             .set("reconnect.backoff.max.ms", "1000")
             .set("log.connection.close", "false")
@@ -163,17 +158,17 @@ impl KafkaConfig {
     }
 }
 
-/// Why a client of Kafka could not be made: the configuration is wrong.
+/// A Kafka client could not be created because its configuration is invalid.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 #[error("invalid Kafka client configuration: {0}")]
 pub struct KafkaConfigError(String);
 
-/// The log in Kafka. Producers and other clients are made when first needed.
+/// The Kafka log adapter. Producers and other clients are created on first use.
 pub struct KafkaLog {
     config: Arc<KafkaConfig>,
     contact: BrokerHealth,
-    /// The partition `p` belongs to the lane `p % lanes`, also after it was
-    /// taken over anew: its older records go out before the new takeover.
+    /// Partition `p` always uses producer `p % producers.len()`, so its older records are sent before a new
+    /// takeover.
     producers: Vec<Mutex<Option<PartitionProducer>>>,
     readers: Arc<Readers>,
     metadata: Arc<CachedClient<BaseConsumer<BrokerHealth>>>,
@@ -187,8 +182,7 @@ impl std::fmt::Debug for KafkaLog {
 }
 
 impl KafkaLog {
-    /// A log that is not connected yet; it connects when it is used. Whether
-    /// the topic is fit for it is for [`check_topic`] to say.
+    /// Creates a log that connects on first use. Use [`check_topic`] to validate the topic.
     pub fn new(config: KafkaConfig) -> Result<Self, KafkaConfigError> {
         config.check(&producer::config(&config))?;
         config.check(&reader::config(&config))?;
@@ -205,7 +199,7 @@ impl KafkaLog {
         TopicClient::sharing(&self.config, self.contact.clone(), Arc::clone(&self.metadata))
     }
 
-    /// The producer in `slot`; a new one in place of one that is over.
+    /// Returns the producer in `slot`, first replacing it if it has failed or is outdated.
     fn producer<'a>(
         &self,
         slot: &'a mut Option<PartitionProducer>,
@@ -262,8 +256,7 @@ impl Log for KafkaLog {
     }
 }
 
-/// Refuses a partition that begins at `first`: a new one begins at 0, and of
-/// this one something was deleted.
+/// Fails if the partition's `first` offset is above 0, which means that records were deleted.
 fn check_not_truncated(partition: Partition, first: i64) -> Result<(), ReadError> {
     if first <= 0 {
         return Ok(());
@@ -285,7 +278,7 @@ fn failure_reports(partition: Partition, records: &[Record], error: &AppendError
     records.iter().map(report).collect()
 }
 
-/// A partition as Kafka counts them.
+/// Converts a partition number to Kafka's signed type.
 fn kafka_partition(partition: Partition) -> i32 {
     i32::try_from(partition).unwrap_or(i32::MAX)
 }

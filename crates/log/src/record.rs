@@ -1,4 +1,4 @@
-//! One record of the log: an event with where it belongs and who caused it.
+//! A log record: an event with its fencing token, command id, actor and hash chain.
 
 use std::ops::Deref;
 use std::sync::Arc;
@@ -12,23 +12,23 @@ use uuid::Uuid;
 
 use crate::tenure::FencingToken;
 
-/// A place in a partition, from 0.
+/// A zero-based position in a partition.
 pub type Offset = u64;
 
 /// The largest value of a record, in bytes.
 pub const MAX_RECORD_BYTES: usize = 16 * 1024 * 1024;
 
-/// What a record says beside its value. Binary and short on the wire.
+/// A record's metadata, stored in a compact binary format.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Headers {
-    /// The tenure in which it was written; of a takeover, what it drew: random,
-    /// new for each attempt. See [`crate::tenure::named`].
+    /// The id of the tenure that wrote the record. A takeover instead carries a nonce that is random for each
+    /// attempt. See [`crate::tenure::tenure_id`].
     pub tenure: u64,
-    /// Its rank since the takeover, from 1; a takeover has 0.
+    /// The record's sequence number within its tenure, from 1. A takeover has 0.
     pub n: u64,
-    /// Its rank among the opening's valid records, from 1.
+    /// The record's sequence number among its opening's valid records, from 1.
     pub seq: u64,
-    /// The command that caused it.
+    /// The id of the command that produced the event.
     pub command_id: CommandId,
     /// BLAKE3 of the command's canonical request.
     pub digest: Hash,
@@ -38,9 +38,8 @@ pub struct Headers {
     pub chain: Hash,
 }
 
-/// An event as JSON, and as itself where it was made in this process: who reads
-/// along with its writer need not read the JSON. Two are the same when their
-/// JSON is.
+/// An event as JSON. If it was created in this process, the parsed event is cached too, so local readers need
+/// not parse it. Equality compares only the JSON.
 #[derive(Debug, Clone)]
 pub struct Value {
     json: Bytes,
@@ -48,12 +47,12 @@ pub struct Value {
 }
 
 impl Value {
-    /// The value of a record about to be appended.
+    /// Encodes `event` for appending, and caches it.
     pub fn from_event(event: Arc<Event>) -> Result<Self, serde_json::Error> {
         Ok(Self { json: encode(&event)?, event: Some(event) })
     }
 
-    /// As whoever has nothing but the log reads it.
+    /// A copy without the cached event, as another process would read it from the log.
     pub fn without_cached_event(&self) -> Self {
         self.json.clone().into()
     }
@@ -63,19 +62,19 @@ impl Value {
             return Ok(Arc::clone(event));
         }
         serde_json::from_slice(&self.json).map(Arc::new).map_err(|error| {
-            // Only a fault is looked at twice.
+            // Parse a second time only after an error, to check for a newer version.
             self.newer_event_error().unwrap_or_else(|| error.into())
         })
     }
 
-    /// Which event it is, if it is one that this build is too old for.
+    /// Returns an error that names the event if its type or version is unknown to this build.
     fn newer_event_error(&self) -> Option<DecodeError> {
         let EventTag { kind, version } = serde_json::from_slice(&self.json).ok()?;
         (!Event::is_known(&kind, version)).then_some(DecodeError::NewerEvent { kind, version })
     }
 }
 
-/// What every event begins with, whatever else it says.
+/// The type and version fields with which every event's JSON starts.
 #[derive(Deserialize)]
 struct EventTag {
     #[serde(rename = "type")]
@@ -109,49 +108,49 @@ impl Eq for Value {}
 /// A record as it is appended.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Record {
-    /// The opening; takeovers and alive records have none.
+    /// The opening's id. The writer's own records, such as takeovers, have none.
     pub key: Option<OpeningId>,
     /// The event.
     pub value: Value,
-    /// The rest.
+    /// The record's metadata.
     pub headers: Headers,
 }
 
 /// A record as it is read.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct StoredRecord {
-    /// Where it stands.
+    /// The record's offset in its partition.
     pub offset: Offset,
-    /// When the log took it, by the log's clock.
+    /// When the record was appended, by the log's clock.
     pub appended_at: Timestamp,
     /// The record.
     pub record: Record,
 }
 
-/// Why a record cannot be understood.
+/// Why a record cannot be decoded.
 #[derive(Debug, thiserror::Error)]
 pub enum DecodeError {
-    /// The value is not what an event of its type and version looks like.
+    /// The value does not match the schema of its event type and version.
     #[error("the value is not a valid event: {0}")]
     Value(#[from] serde_json::Error),
-    /// A newer usher wrote this event. It counts, so nobody may pass over it.
+    /// A newer usher wrote this event. It is valid, so readers must not skip it.
     #[error("a newer usher wrote this record, {kind} of version {version}: upgrade this instance")]
     NewerEvent {
-        /// Its type.
+        /// The event's type.
         kind: String,
-        /// Its version.
+        /// The event's version.
         version: u32,
     },
     /// A header is missing or has the wrong form.
     #[error("header `{0}` is missing or malformed")]
     Header(&'static str),
-    /// A newer usher wrote this. It counts, so nobody may pass over it.
+    /// A newer usher wrote this record's header format. The record is valid, so readers must not skip it.
     #[error("a newer usher wrote this record, in format {0}: upgrade this instance")]
     Newer(u8),
-    /// The key is no opening id.
+    /// The key is not a valid opening id.
     #[error("the key is not an opening id")]
     Key,
-    /// An event of an opening without a key, or a writer's with one.
+    /// An opening's event has no key, or a writer's event has one.
     #[error("{0} has an unexpected or missing record key")]
     Misplaced(&'static str),
 }
@@ -164,7 +163,7 @@ impl DecodeError {
 }
 
 impl Record {
-    /// A record of the writer itself: a takeover or a sign of life.
+    /// Builds a record that belongs to no opening, such as a takeover or a writer heartbeat.
     pub fn for_writer(stamp: FencingToken, event: &Event) -> Result<Self, serde_json::Error> {
         Ok(Self {
             key: None,
@@ -181,15 +180,14 @@ impl Record {
         })
     }
 
-    /// Which reign wrote it, and where in it.
+    /// The record's fencing token: its tenure and its sequence number within it.
     ///
-    /// Whether it is a takeover is decided without decoding the value: a takeover is
-    /// the only record with `n` = 0.
+    /// A takeover is the only record with `n` = 0, so it is recognised without decoding the value.
     pub fn stamp(&self) -> FencingToken {
         FencingToken { tenure: self.headers.tenure, n: self.headers.n }
     }
 
-    /// The event it holds.
+    /// Decodes the record's event.
     pub fn event(&self) -> Result<Arc<Event>, DecodeError> {
         let event = self.value.event()?;
         let is_writer_event =
@@ -201,18 +199,18 @@ impl Record {
     }
 }
 
-/// An event as a record's value.
+/// Encodes an event as a record's JSON value.
 pub fn encode(event: &Event) -> Result<Bytes, serde_json::Error> {
     let mut value = Vec::with_capacity(256);
     serde_json::to_writer(&mut value, event)?;
     Ok(value.into())
 }
 
-/// The chain value of a record: BLAKE3 over, each preceded by its length as
-/// 8 bytes little-endian: the opening's previous chain value, key, value,
-/// seq, command id, digest, actor. Numbers are 8 bytes little-endian.
+/// Computes a record's chain value: BLAKE3 over the opening's previous chain value, the key, value, seq,
+/// command id, digest and actor. Each part is preceded by its length. Lengths and numbers are 8 bytes
+/// little-endian.
 pub fn chain(previous: &Hash, key: &OpeningId, value: &[u8], headers: &Headers) -> Hash {
-    // Put together first: the hash is fast over one text, not over many parts.
+    // Build one buffer first: BLAKE3 is faster on one input than on many small ones.
     let mut text = Vec::with_capacity(512 + value.len());
     let mut part = |bytes: &[u8]| {
         text.extend_from_slice(&(bytes.len() as u64).to_le_bytes());

@@ -1,8 +1,7 @@
-//! A log in memory with every fault that a real one has, by a seed.
+//! An in-memory log with seeded injection of every failure that a real log has.
 //!
-//! A simulator drives it step by step: what is appended is in flight until
-//! [`SimulatedLog::step`] decides what becomes of it. Without faults it is
-//! also an ordinary [`Log`] (see [`SimulatedNode`]).
+//! A simulator drives it step by step: an appended record stays in flight until [`SimulatedLog::step`]
+//! decides its outcome. [`SimulatedNode`] exposes it as an ordinary, fault-free [`Log`].
 
 use std::collections::{HashMap, VecDeque};
 use std::sync::Arc;
@@ -18,30 +17,30 @@ use super::{AppendError, AppendReport, Log, LogReader, Partition, ReadError, Rep
 pub use crate::deprecated::simulated::*;
 use crate::record::{Offset, Record, StoredRecord};
 
-/// Which of several processes that share the log.
+/// The index of a simulated process that shares the log.
 pub type Node = usize;
 
-/// How probable each fault is, for each record, from 0 to 1.
+/// The probability of each injected fault per record, from 0 to 1.
 #[derive(Debug, Clone, Copy, PartialEq)]
 pub struct FaultRates {
-    /// It lands, but its report says that nobody knows.
+    /// The record is stored, but its outcome is reported as unknown.
     pub lost_acknowledgement: f64,
-    /// It never lands, while its successors may.
+    /// The record is never stored, although later ones may be.
     pub dropped: f64,
-    /// It is reported as unknown, and lands at some later time.
+    /// The record's outcome is reported as unknown, and it is stored later.
     pub late: f64,
-    /// Its successor lands before it.
+    /// The next record is stored before this one.
     pub overtaken: f64,
-    /// It lands twice.
+    /// The record is stored twice.
     pub doubled: f64,
-    /// It lands, and is reported with an offset of its place in the batch.
+    /// The record is stored, but reported with its index in the batch as its offset.
     pub wrong_offset: f64,
-    /// A reader is shown a part only of what is there.
+    /// A read returns only some of the stored records.
     pub stale_read: f64,
 }
 
 impl FaultRates {
-    /// Nothing goes wrong.
+    /// No faults.
     pub const NONE: Self = Self {
         lost_acknowledgement: 0.0,
         dropped: 0.0,
@@ -52,7 +51,7 @@ impl FaultRates {
         stale_read: 0.0,
     };
 
-    /// Everything goes wrong now and then.
+    /// Every fault, at a low rate.
     pub const ALL: Self = Self {
         lost_acknowledgement: 0.01,
         dropped: 0.01,
@@ -63,7 +62,7 @@ impl FaultRates {
         stale_read: 0.2,
     };
 
-    /// The same faults, `factor` times as probable.
+    /// Multiplies every probability by `factor`.
     #[must_use]
     pub fn scaled(self, factor: f64) -> Self {
         Self {
@@ -78,14 +77,14 @@ impl FaultRates {
     }
 }
 
-/// Records of one node and partition on their way, in order.
+/// The in-flight records of one node and partition, in order.
 type InFlight = VecDeque<Record>;
 
 #[derive(Debug, Default)]
 struct State {
     partitions: Vec<Vec<StoredRecord>>,
     queues: HashMap<(Node, Partition), InFlight>,
-    /// Reported already, and yet to land.
+    /// Records that were reported or abandoned, but may still be stored.
     delayed: Vec<(Partition, Record)>,
     now: Timestamp,
 }
@@ -109,24 +108,24 @@ impl SimulatedLog {
         self.state.lock()
     }
 
-    /// Sets the log's clock, which stamps what lands from now on.
+    /// Sets the clock that timestamps records when they are stored.
     pub fn set_now(&self, now: Timestamp) {
         self.lock().now = now;
     }
 
-    /// Puts `records` on their way, after all earlier ones of this node.
+    /// Queues `records` behind this node's earlier in-flight records.
     pub fn submit(&self, node: Node, partition: Partition, records: Vec<Record>) {
         self.lock().queues.entry((node, partition)).or_default().extend(records);
     }
 
-    /// How many records are on their way.
+    /// The number of records in flight.
     pub fn in_flight(&self) -> usize {
         let state = self.lock();
         state.queues.values().map(VecDeque::len).sum::<usize>() + state.delayed.len()
     }
 
-    /// Lets something happen to one record, or to one that was given up; the
-    /// report that its node gets, if it gets one now.
+    /// Decides the outcome of one in-flight record, or stores a delayed one. Returns the resulting report and
+    /// its node, if any.
     pub fn step(&self, faults: &FaultRates, random: &mut StdRng) -> Option<(Node, AppendReport)> {
         let mut state = self.lock();
         if !state.delayed.is_empty() && random.random_bool(0.2) {
@@ -177,7 +176,7 @@ impl SimulatedLog {
             return unknown("the acknowledgement was lost");
         }
         if random.random_bool(faults.wrong_offset) {
-            // Its place in the batch, which is never its place in the log.
+            // Report an index within the batch, which is never the record's real offset.
             return Ok(random.random_range(0..n.max(1)));
         }
         Ok(offset)
@@ -193,7 +192,7 @@ impl SimulatedLog {
         offset
     }
 
-    /// A node is gone: of what it had on its way, a part may still land.
+    /// Simulates a node's crash. A random prefix of its in-flight records may still be stored.
     pub fn crash(&self, node: Node, random: &mut StdRng) {
         let mut state = self.lock();
         let mut queues: Vec<(Node, Partition)> =
@@ -206,7 +205,7 @@ impl SimulatedLog {
         }
     }
 
-    /// What a reader gets from `from` on; perhaps not all of what is there.
+    /// Reads from offset `from`. A stale read returns only some of the stored records.
     pub fn read_from(
         &self,
         partition: Partition,
@@ -222,7 +221,7 @@ impl SimulatedLog {
         records.into_iter().take(shown).collect()
     }
 
-    /// At most `most` records from `from` on, as they stand.
+    /// Up to `max` stored records from offset `from`, without faults.
     pub fn records(&self, partition: Partition, from: Offset, max: usize) -> Vec<StoredRecord> {
         let state = self.lock();
         let stored = state.partitions.get(partition as usize).map(Vec::as_slice).unwrap_or_default();
@@ -241,7 +240,7 @@ impl SimulatedLog {
     }
 }
 
-/// The simulated log as one process's [`Log`]: what is appended lands at once.
+/// One process's [`Log`] view of the simulated log. Appends are stored immediately.
 #[derive(Debug, Clone)]
 pub struct SimulatedNode {
     log: SimulatedLog,
@@ -263,7 +262,7 @@ impl Log for SimulatedNode {
         }
         let mut state = self.log.lock();
         state.now = Timestamp::now();
-        // What the simulator left on its way goes first.
+        // Records that the simulator left in flight are stored first.
         let earlier = state.queues.remove(&(self.node, partition)).unwrap_or_default();
         let mut stored = Vec::with_capacity(earlier.len() + records.len());
         for record in earlier.into_iter().chain(records) {

@@ -40,42 +40,42 @@ impl PartitionTip {
     }
 }
 
-/// Where an opening's hash chain ends.
+/// The head of an opening's hash chain.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct ChainHead {
-    /// The number of its valid events.
+    /// The number of the opening's valid events.
     pub events: u64,
-    /// The chain value of the last one.
+    /// The chain value of the last valid event.
     pub chain: Hash,
-    /// Whether somebody joined with a claim.
+    /// Whether any visitor joined with an entry claim.
     pub has_subjects: bool,
 }
 
-/// What an opening that is not drawn yet has committed to.
+/// The draw commitment of an opening whose draw has not been held.
 #[derive(Debug, Clone)]
 pub struct PendingDraw {
-    /// The draw key that its seed derives from.
+    /// The id of the draw key that the seed derives from.
     pub key_id: String,
-    /// The command that scheduled it.
+    /// The command that scheduled the opening.
     pub scheduled_by: CommandId,
-    /// The hash of its seed.
+    /// The hash of the draw's seed.
     pub commitment: Hash,
 }
 
-/// What a log contains.
+/// A summary of a log's contents.
 #[derive(Debug, Clone, Default)]
 pub struct Tally {
-    /// Of each partition that has records.
+    /// The tip of each partition that has records.
     pub tips: BTreeMap<Partition, PartitionTip>,
-    /// Of each opening.
+    /// The chain head of each opening.
     pub heads: BTreeMap<OpeningId, ChainHead>,
     /// The openings that still need their draw key.
     pub undrawn: BTreeMap<OpeningId, PendingDraw>,
-    /// The partition count that its takeovers state.
+    /// The partition count recorded in the log's takeovers.
     pub partitions: Option<u32>,
-    /// Each with the offset of its event.
+    /// All key changes, each with the offset of its event.
     pub key_changes: Vec<(Offset, KeyChange)>,
-    /// When the log took its newest record.
+    /// The append time of the newest record.
     pub newest: Option<Timestamp>,
 }
 
@@ -99,7 +99,7 @@ impl Tally {
         Ok(())
     }
 
-    /// Continues with what `source` has now.
+    /// Adds the records that `source` currently has to the tally.
     pub async fn read(&mut self, source: &mut dyn Source) -> Result<(), CopyError> {
         let mut unlinked = self.heads.clone();
         let timed_out = |_| ReadError::Retryable(format!("no record arrived within {READ_TIMEOUT:?}"));
@@ -121,7 +121,7 @@ impl Tally {
                 tip.end += 1;
                 tip.last = (index == count).then(|| fingerprint(stored));
                 self.newest = self.newest.max(Some(stored.appended_at));
-                // Void records are checked too: a part of another log looks like them.
+                // Check void records too, because records from a different log appear as void.
                 let record = &stored.record;
                 let is_void = tip.cursor.advance(offset, record.stamp()) == Verdict::Void;
                 if let Some((opening, head)) = record.key.as_ref().and_then(|key| unlinked.remove_entry(key))
@@ -171,7 +171,8 @@ impl Tally {
     }
 }
 
-/// The same in every copy: a takeover that moved keeps the name of its tenure, not its header.
+/// A record hash that is the same in every copy. A takeover is hashed with its tenure id, because shifting it
+/// changes its nonce.
 fn fingerprint(stored: &StoredRecord) -> Hash {
     let (mut record, mut bytes) = (stored.record.clone(), Vec::new());
     if record.stamp().is_takeover() {

@@ -1,9 +1,8 @@
-//! Who may write, and which records count: the two sides of one protocol.
+//! The fencing protocol, which decides who may write and which records are valid.
 //!
-//! A *tenure* is one writer's time at a partition: what Raft calls a term, and
-//! Kafka a leader epoch. It begins with a takeover. The writer's side ([`Reign`])
-//! says what is confirmed, the reader's ([`Cursor`]) what is valid; neither does
-//! I/O or knows a clock.
+//! A *tenure* is one writer's period of ownership of a partition, like a Raft term or a Kafka leader epoch.
+//! It begins with a takeover record. The writer's side ([`TenureState`]) tracks which records are confirmed,
+//! and the reader's side ([`Cursor`]) decides which are valid. Neither does I/O or reads a clock.
 
 mod reader;
 mod writer;

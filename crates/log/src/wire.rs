@@ -1,9 +1,8 @@
-//! A record as bytes: one blob for the embedded log, whose head is also what
-//! Kafka carries beside key and value.
+//! The binary encoding of a record. The embedded log stores the whole blob, and Kafka stores its head as a
+//! message header.
 //!
-//! The head is versioned; all numbers are big-endian:
-//! `version u8, tenure u64, n u64, seq u64, command_id 16, digest 32,
-//! chain 32, actor (u16 length)`. In the blob there follow
+//! The head is versioned, and all numbers are big-endian: `version u8, tenure u64, n u64, seq u64, command_id
+//! 16, digest 32, chain 32, actor (u16 length)`. In a blob it is followed by
 //! `key (u16 length, 0: none), value (the rest)`.
 
 use bytes::Bytes;
@@ -13,7 +12,7 @@ use uuid::Uuid;
 use crate::record::{DecodeError, Headers, Record};
 use crate::tenure::FencingToken;
 
-/// The format that is written.
+/// The version of the head that this build writes.
 const VERSION: u8 = 1;
 
 /// Appends the record's blob to `out`.
@@ -41,8 +40,8 @@ fn write_length_prefixed(bytes: &[u8], out: &mut Vec<u8>) {
     out.extend_from_slice(bytes);
 }
 
-/// Reads a blob that [`write()`] made. The value is shared with `whole`, not
-/// copied; `like` is what the key probably is, and spares making it again.
+/// Decodes a blob from [`write()`]. The value shares `whole`'s memory. If the key equals `key_hint`, that id
+/// is reused to save an allocation.
 pub fn read(whole: &Bytes, key_hint: Option<&OpeningId>) -> Result<Record, DecodeError> {
     let mut blob = &whole[..];
     let headers = read_head(&mut blob)?;
@@ -55,7 +54,7 @@ pub fn read(whole: &Bytes, key_hint: Option<&OpeningId>) -> Result<Record, Decod
     Ok(Record { key, value: whole.slice_ref(blob).into(), headers })
 }
 
-/// Takes a head that [`write_head()`] made from the front of `blob`.
+/// Decodes and consumes a head from [`write_head()`] at the start of `blob`.
 pub fn read_head(blob: &mut &[u8]) -> Result<Headers, DecodeError> {
     let stamp = read_stamp(blob)?;
     let seq = u64::from_be_bytes(take(blob, "seq")?);
@@ -66,11 +65,11 @@ pub fn read_head(blob: &mut &[u8]) -> Result<Headers, DecodeError> {
     Ok(Headers { tenure: stamp.tenure, n: stamp.n, seq, command_id, digest, actor, chain })
 }
 
-/// Takes the front of a head: which record it is of.
+/// Decodes and consumes the version and fencing token at the start of a head.
 pub fn read_stamp(blob: &mut &[u8]) -> Result<FencingToken, DecodeError> {
     match take(blob, "version")? {
         [VERSION] => {}
-        // Text begins with a space or more: that is somebody else's.
+        // A first byte of 0x20 or more is text from another producer, not a newer version.
         [newer @ ..b' '] if newer > VERSION => return Err(DecodeError::Newer(newer)),
         _ => return Err(DecodeError::Header("version")),
     }
@@ -79,13 +78,13 @@ pub fn read_stamp(blob: &mut &[u8]) -> Result<FencingToken, DecodeError> {
     Ok(FencingToken { tenure, n })
 }
 
-/// A key of a record as an opening's id.
+/// Parses a record key as an opening id.
 pub fn opening(key: &[u8]) -> Result<OpeningId, DecodeError> {
     let text = std::str::from_utf8(key).map_err(|_| DecodeError::Key)?;
     OpeningId::new(text).map_err(|_| DecodeError::Key)
 }
 
-/// The actor header.
+/// Parses the actor header as UTF-8.
 pub fn actor(bytes: &[u8]) -> Result<Box<str>, DecodeError> {
     std::str::from_utf8(bytes).map(Into::into).map_err(|_| DecodeError::Header("actor"))
 }
@@ -144,7 +143,7 @@ mod tests {
 
     proptest! {
         #[test]
-        fn a_record_reads_as_it_was_written(record in any_record()) {
+        fn a_record_round_trips_through_its_binary_encoding(record in any_record()) {
             let mut blob = Vec::new();
             write(&record, &mut blob);
             let (blob, other) = (Bytes::from(blob), OpeningId::new("other").unwrap());
@@ -154,12 +153,12 @@ mod tests {
         }
 
         #[test]
-        fn garbage_is_an_error_and_no_panic(blob in prop::collection::vec(any::<u8>(), 0..300)) {
+        fn decoding_random_bytes_does_not_panic(blob in prop::collection::vec(any::<u8>(), 0..300)) {
             drop(read(&blob.into(), None));
         }
 
         #[test]
-        fn a_record_cut_short_is_never_read_as_another(record in any_record(), cut in 1usize..120) {
+        fn decoding_a_truncated_record_header_fails(record in any_record(), cut in 1usize..120) {
             let mut blob = Vec::new();
             write(&record, &mut blob);
             let fixed = blob.len() - record.value.len();

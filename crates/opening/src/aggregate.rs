@@ -1,7 +1,6 @@
-//! The opening as an aggregate of the `cqrs-es` framework: whoever knows the
-//! framework can test it with its `TestFramework`, or run it on one of its event
-//! stores. The writer calls [`Opening::decide`] and [`Opening::fold`] directly,
-//! since it decides the next command while the last one's event is on its way.
+//! Implements the `cqrs-es` `Aggregate` trait, so that an opening works with that framework's `TestFramework`
+//! and event stores. The writer calls [`Opening::decide`] and [`Opening::fold`] directly instead, because it
+//! decides the next command while the previous event is still being appended.
 
 use cqrs_es::event_sink::EventSink;
 use cqrs_es::{Aggregate, DomainEvent};

@@ -1,9 +1,8 @@
-//! Events that do not fit their opening.
+//! The error for an event that is inconsistent with its opening's state.
 
 use usher_events::ids::{BookingId, HoldId, PlanName, SeatId, ShowingId, Ticket};
 
-/// Why an event cannot be applied: it speaks of what the opening does not have.
-/// Whoever passed over that would sell seats that are sold.
+/// An event refers to something that the opening does not have. Ignoring this error could sell a seat twice.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 #[allow(missing_docs, reason = "the message says what each is")]
 pub enum ApplyError {

@@ -1,4 +1,4 @@
-//! Maps whose keys are no texts, as JSON: lists of pairs.
+//! Serializes a map with non-string keys as a JSON list of pairs.
 
 use std::collections::BTreeMap;
 

@@ -1,4 +1,4 @@
-//! What may be asked of an opening.
+//! The commands that an opening accepts.
 
 mod accepted;
 mod ids;
@@ -24,56 +24,57 @@ use super::joining::Joiner;
 use super::queue::Numbering;
 use super::showings::ShowingPatch;
 
-/// A command with all that its decision may depend on.
+/// A command with every input that its decision may depend on.
 #[derive(Debug, Clone)]
 pub struct Request {
-    /// The command's id: the same id is the same command.
+    /// The command's id, used for deduplication.
     pub id: CommandId,
     /// BLAKE3 of the canonical request; see [`Command::digest`].
     pub digest: Hash,
-    /// Who sent it.
+    /// The sender of the command.
     pub actor: Actor,
-    /// When it is decided.
+    /// The time of the decision.
     pub now: Timestamp,
-    /// What is asked.
+    /// The command to decide.
     pub command: Command,
 }
 
-/// All that a new opening is told.
+/// The parameters of a new opening.
 #[derive(Debug, Clone, PartialEq, Serialize)]
 pub struct Schedule {
-    /// What people read.
+    /// The display title.
     pub title: String,
-    /// The same in other languages.
+    /// Translations of the title.
     #[serde(skip_serializing_if = "Titles::is_empty")]
     pub titles: Titles,
-    /// The URL of its poster.
+    /// The URL of the opening's poster.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub poster: Option<String>,
     /// When the lobby closes and the opening opens.
     pub opens_at: Timestamp,
-    /// When it starts to drain by itself, if it does.
+    /// When the opening starts draining automatically, if ever.
     pub drains_at: Option<Timestamp>,
-    /// When it closes.
+    /// When the opening closes.
     pub closes_at: Timestamp,
-    /// The rules.
+    /// The opening's queue and sales rules.
     pub policy: Policy,
     /// The beacon that the draw waits for, if any.
     pub beacon: Option<Beacon>,
-    /// Its halls.
+    /// The seating plans, by name.
     pub plans: BTreeMap<PlanName, Plan>,
-    /// Its showings.
+    /// The opening's showings.
     pub showings: Vec<Showing>,
-    /// SHA-256 of the draw's seed; not part of what the caller asked.
+    /// SHA-256 of the draw's seed. The server supplies it, so the request digest excludes it.
     #[serde(skip)]
     pub seed_commitment: Hash,
-    /// Which draw key the seed derives from; not part of what the caller asked.
+    /// The id of the draw key that the seed derives from. The server supplies it, so the request digest
+    /// excludes it.
     #[serde(skip)]
     pub draw_key_id: String,
 }
 
 impl Request {
-    /// A timer's command, with the id that the state gives it.
+    /// Builds the request for a timer's command, with a deterministic id.
     pub fn for_timer(opening: &OpeningId, command: Command, due: Timestamp, now: Timestamp) -> Self {
         let id = command.timer_id(opening, due);
         let digest = command.digest(opening);
@@ -81,221 +82,223 @@ impl Request {
     }
 }
 
-/// The lobby's order, as it was hashed.
+/// The computed result of the draw.
 #[derive(Debug, Clone, PartialEq, Serialize)]
 pub struct DrawResult {
-    /// Opens the commitment.
+    /// The revealed seed, whose hash is the published commitment.
     pub seed: Hash,
     /// RFC 6962 tree hash of the tickets in drawn order.
     pub order_root: Hash,
-    /// The numbers, so that no fold need hash again.
+    /// The assigned numbers, cached so that `fold` does not recompute them.
     #[serde(skip)]
     pub numbering: Arc<Numbering>,
 }
 
-/// What may be asked of an opening, by people and by its own timers.
+/// A command to an opening, from a client or from one of its timers.
 #[derive(Debug, Clone, PartialEq, Serialize)]
 #[serde(tag = "command", rename_all = "snake_case")]
 #[allow(missing_docs, reason = "fields are named as in the events, which document them")]
 pub enum Command {
-    /// Let the opening be.
+    /// Schedules a new opening.
     Schedule(Box<Schedule>),
-    /// Change title or times; what is not named stays.
+    /// Changes the title or times. Omitted fields are unchanged.
     Reschedule {
         title: Option<String>,
         #[serde(skip_serializing_if = "Option::is_none")]
         titles: Option<Titles>,
-        /// `Some(None)` removes it.
+        /// `Some(None)` removes the poster.
         #[serde(skip_serializing_if = "Option::is_none")]
         poster: Option<Option<String>>,
         opens_at: Option<Timestamp>,
-        /// `Some(None)` takes it away.
+        /// `Some(None)` disables automatic draining.
         drains_at: Option<Option<Timestamp>>,
         closes_at: Option<Timestamp>,
     },
-    /// One more plan.
+    /// Adds a seating plan.
     AddPlan { name: PlanName, plan: Box<Plan> },
-    /// One more showing.
+    /// Adds a showing.
     AddShowing { showing: Showing },
-    /// Correct or postpone a showing, or call it off.
+    /// Corrects, postpones or cancels a showing.
     ChangeShowing { showing: ShowingId, patch: ShowingPatch },
-    /// Take free seats of a showing off sale.
+    /// Takes free seats of a showing off sale.
     BlockSeats { showing: ShowingId, seats: Vec<SeatId>, reason: String },
-    /// Put seats on sale that are not.
+    /// Puts blocked seats on sale.
     UnblockSeats { showing: ShowingId, seats: Vec<SeatId> },
-    /// Change the rules by a JSON merge patch (RFC 7396).
+    /// Changes the policy with a JSON merge patch (RFC 7396).
     ChangePolicy { patch: serde_json::Value },
-    /// Change the word to everybody.
+    /// Sets or clears the announcement to all visitors.
     SetMessage { message: Option<String> },
-    /// Stop admissions.
+    /// Pauses admissions.
     Pause,
-    /// Go on with admissions.
+    /// Resumes admissions.
     Resume,
-    /// Take no new joins.
+    /// Stops accepting joins.
     Drain,
-    /// End it.
+    /// Closes the opening.
     Close,
-    /// The beacon's round, whose signature was verified: draw with it.
+    /// Holds the draw with a beacon round whose signature has been verified.
     BringBeacon {
         beacon: BeaconValue,
-        /// What the round leads to; not part of what the caller asked. See
-        /// [`Opening::hashes_for`](super::Opening::hashes_for).
+        /// The precomputed draw for this round. The server supplies it, so the request digest excludes it.
+        /// See [`Opening::hashes_for`](super::Opening::hashes_for).
         #[serde(skip)]
         drawn: Option<DrawResult>,
     },
-    /// Get in line.
+    /// Joins the queue.
     Join { ticket: Ticket },
-    /// Get in line as this person, or take over the place that they have.
+    /// Joins the queue as an identified person, or takes over their existing place.
     JoinAs { ticket: Ticket, subject: Hash },
-    /// Get in line, with all that is known about the join. The digest is public, so it covers only the ticket.
+    /// Joins the queue with the joiner's claim and source. The digest is public, so it covers only the
+    /// ticket.
     JoinWith {
         ticket: Ticket,
         #[serde(skip)]
         joiner: Joiner,
     },
-    /// Stay in line without heartbeats.
+    /// Joins the waitlist, which keeps the visitor present without heartbeats.
     JoinWaitlist { ticket: Ticket },
-    /// Remove a queue ticket.
+    /// Removes a queue ticket.
     Remove { ticket: Ticket, reason: String },
-    /// Remove a source's queue tickets without a claim, and with `signed_in` the others too.
+    /// Removes a source's queue tickets that have no entry claim, or all of them if `signed_in` is set.
     RemoveSource { source: Source, signed_in: bool, reason: String },
-    /// Exempt or block a source, or undo that.
+    /// Exempts or blocks a source, or restores its normal limit.
     RuleSource { source: Source, rule: SourceRule },
-    /// Ask for the largest sources; changes nothing.
+    /// Reads the sources with the most tickets.
     AskSources,
-    /// Give the place up.
+    /// Leaves the queue.
     Leave { ticket: Ticket },
-    /// Enter the seat window.
+    /// Enters the seat window.
     Enter { ticket: Ticket },
-    /// Leave the seat window.
+    /// Leaves the seat window.
     LeaveWindow { ticket: Ticket },
-    /// Ask when the opening will be over; changes nothing.
+    /// Reads when the last showing starts, or when the opening closes if it has none.
     AskWhenOver,
-    /// Asks how many people have joined with a claim.
+    /// Reads how many people have joined with an entry claim.
     AskSubjects,
-    /// Ask how a ticket stands, where presence does not know; changes nothing.
+    /// Reads a ticket's state, for heartbeats that the presence table cannot answer.
     AskTicket { ticket: Ticket },
-    /// Ask for what a receipt of a ticket's place says; changes nothing.
+    /// Reads the data for a ticket's receipt.
     AskReceipt { ticket: Ticket },
-    /// Ask what is booked; changes nothing.
+    /// Reads a booking by its id.
     AskBooking { booking: BookingId },
-    /// Ask for the booking that is called so; changes nothing.
+    /// Reads a booking by its reference.
     AskCalled { reference: String },
-    /// Let the next ones in, by hand.
+    /// Manually admits the next `count` visitors.
     AdmitByHand { admission: AdmissionId, count: u32 },
-    /// Keep these seats for the visitor.
+    /// Holds the given seats for a visitor.
     Hold {
         hold: HoldId,
         ticket: Ticket,
         showing: ShowingId,
         seats: Vec<SeatId>,
-        /// Whether somebody who sits there comes in a wheelchair.
+        /// Whether the party includes a wheelchair user.
         #[serde(skip_serializing_if = "std::ops::Not::not")]
         wheelchair: bool,
         /// Seats that are not listed get the default type.
         #[serde(skip_serializing_if = "BTreeMap::is_empty")]
         ticket_types: BTreeMap<SeatId, String>,
     },
-    /// Keep the best free seats for the visitor.
+    /// Holds the best free seats for a visitor.
     HoldBest {
         hold: HoldId,
         ticket: Ticket,
         showing: ShowingId,
         best: BestSeatsRequest,
-        /// One for each seat, or none.
+        /// One ticket type per seat, or empty for the default type.
         #[serde(skip_serializing_if = "Vec::is_empty")]
         ticket_types: Vec<String>,
     },
-    /// Exchange the seats of a live hold for these, or change nothing.
+    /// Atomically replaces the seats of a live hold.
     Swap {
         hold: HoldId,
         ticket: Ticket,
         seats: Vec<SeatId>,
-        /// As for a new hold.
+        /// Whether the party includes a wheelchair user.
         #[serde(skip_serializing_if = "std::ops::Not::not")]
         wheelchair: bool,
         /// Seats that are not listed keep their type, or get the default.
         #[serde(skip_serializing_if = "BTreeMap::is_empty")]
         ticket_types: BTreeMap<SeatId, String>,
     },
-    /// Keep them longer.
+    /// Extends a hold's deadline.
     Extend { hold: HoldId, ticket: Ticket, extension: ExtensionId },
-    /// Begin to pay for them: until that ends they are not swapped.
+    /// Starts a payment for a hold. Its seats cannot be swapped until the payment ends.
     StartPayment {
         hold: HoldId,
         payment: PaymentId,
         #[serde(skip_serializing_if = "Option::is_none")]
         pay_by: Option<Timestamp>,
     },
-    /// A payment ended without money.
+    /// Reports that a payment failed or was abandoned.
     EndPayment { hold: HoldId, payment: PaymentId },
-    /// Give them back.
+    /// Releases a hold.
     Release { hold: HoldId, ticket: Ticket },
-    /// Settle a payment of the hold.
+    /// Settles a payment for a hold, which yields a booking or a refund.
     Confirm {
         booking: BookingId,
         hold: HoldId,
         payment_reference: PaymentReference,
-        /// What was paid for, if that is said.
+        /// The seats that were paid for, if reported.
         #[serde(skip_serializing_if = "Option::is_none")]
         seats: Option<Vec<SeatId>>,
-        /// The amount for each seat, if that is said.
+        /// The amount paid for each seat, if reported.
         #[serde(skip_serializing_if = "BTreeMap::is_empty")]
         paid: BTreeMap<SeatId, Money>,
     },
-    /// Give a booking's seats back, or one of them.
+    /// Cancels a booking, or one of its seats.
     Cancel {
         booking: BookingId,
         #[serde(skip_serializing_if = "Option::is_none")]
         seat: Option<SeatId>,
     },
-    /// The same, and keep the seats off sale.
+    /// Cancels a booking or one of its seats, and blocks the cancelled seats.
     CancelAndBlock { booking: BookingId, seat: Option<SeatId>, reason: String },
-    /// Give a booking other seats, and block those that it leaves if there is a reason.
+    /// Moves a booking to other seats. If `block` gives a reason, the vacated seats are blocked.
     Move { booking: BookingId, seats: Vec<SeatId>, block: Option<String> },
-    /// Let a booking's guests in.
+    /// Checks a booking's guests in.
     CheckIn { check_in: CheckInId, arrival: Arrival },
-    /// Undo a check-in.
+    /// Undoes a check-in.
     UndoCheckIn { check_in: CheckInId },
-    /// Give a booking a new reference and door code.
+    /// Gives a booking a new reference and door code.
     ReplaceCode { booking: BookingId },
-    /// Note that money has gone back.
+    /// Records that a refund was paid.
     PayBack { refund: RefundId },
 
-    /// Timer: `opens_at` has come.
+    /// Timer: closes the lobby at `opens_at`.
     CloseLobby { cohort_root: Hash, count: u32 },
-    /// Timer: the lobby is closed, draw its order.
+    /// Timer: holds the draw after the lobby closes.
     HoldDraw(DrawResult),
-    /// Timer: the order is drawn, open.
+    /// Timer: starts admissions after the draw.
     Open,
-    /// Timer: slots are free and visitors wait.
+    /// Timer: admits waiting visitors to free slots in the seat window.
     AdmitNext,
-    /// Timer: admitted visitors did not enter.
+    /// Timer: expires the admissions of visitors who did not enter in time.
     ExpireAdmissions,
-    /// Timer: visits have lasted long enough.
+    /// Timer: ends visits that reached their deadline.
     EndVisits,
-    /// Timer: holds ran out.
+    /// Timer: expires holds that reached their deadline.
     ExpireHolds,
-    /// Give a hold that is being paid for an extension that its visitor has left.
+    /// Timer: extends a hold that reaches its deadline during a payment, using one of the visitor's remaining
+    /// extensions.
     ExtendForPayment { hold: HoldId },
-    /// Timer: a booking's showing was called off.
+    /// Timer: cancels a booking whose showing was cancelled.
     CallOff { booking: BookingId },
-    /// Timer: seats came back that must not go on sale at once.
+    /// Timer: blocks returned seats for a random time before they go on sale again.
     WithholdSeats { random: u32 },
     /// Timer: the policy's next phase starts.
     StartPhase,
-    /// Timer: seats are sold from now on.
+    /// Timer: unblocks seats whose sale time has come.
     OpenSeats,
-    /// Timer: these did not say that they are there; tickets by their index
-    /// in the queue's list, which never changes.
+    /// Timer: marks visitors without a recent heartbeat as away. Tickets are identified by their permanent
+    /// index in the queue.
     GoAway { indexes: Vec<u32> },
-    /// Timer: these said that they are there; whoever of them was away is back.
+    /// Timer: returns away visitors who sent a heartbeat to the waiting state.
     Return { indexes: Vec<u32> },
-    /// Timer: `drains_at` has come.
+    /// Timer: starts draining at `drains_at`.
     DrainOnTime,
-    /// Timer: `closes_at` has come, or a drained opening is empty.
+    /// Timer: closes the opening at `closes_at`, or when a draining opening is empty.
     CloseOnTime,
-    /// Timer: there were refusals in the last minute.
+    /// Timer: records the refusal counts of the last minute.
     CountRefusals { since: Timestamp, by_reason: BTreeMap<String, u64>, by_seat: Vec<SeatRefusals> },
 }
 
@@ -303,17 +306,16 @@ impl Command {
     /// BLAKE3 of the canonical request: the opening, then the command as JSON
     /// with its fields in their fixed order.
     pub fn digest(&self, opening: &OpeningId) -> Hash {
-        // Put together first: the hash is fast over one text, not over many parts.
+        // Serialize into one buffer first: BLAKE3 is faster on one input than on many small ones.
         let mut text = Vec::with_capacity(256);
         text.extend_from_slice(&(opening.as_str().len() as u64).to_le_bytes());
         text.extend_from_slice(opening.as_str().as_bytes());
-        // A command holds nothing that JSON cannot: text keys, finite numbers
-        // that came as JSON.
+        // Serialization cannot fail: commands contain only string keys and finite numbers.
         drop(serde_json::to_writer(&mut text, self));
         Hash(blake3::hash(&text).into())
     }
 
-    /// What was hashed for it.
+    /// The precomputed draw that this command carries, if any.
     pub fn drawn(&self) -> Option<&DrawResult> {
         match self {
             Self::HoldDraw(drawn) | Self::BringBeacon { drawn: Some(drawn), .. } => Some(drawn),
@@ -321,7 +323,7 @@ impl Command {
         }
     }
 
-    /// Takes what was hashed for the same round of a beacon.
+    /// Copies the precomputed draw from `made`, if both commands carry the same beacon value.
     pub fn take_hashes(&mut self, made: &Self) {
         if let (Self::BringBeacon { beacon, drawn }, Self::BringBeacon { beacon: same, drawn: made }) =
             (self, made)
@@ -331,7 +333,7 @@ impl Command {
         }
     }
 
-    /// Gives up what was hashed for a caller's command.
+    /// Discards the precomputed draw of a `BringBeacon` command.
     pub fn drop_hashes(&mut self) {
         if let Self::BringBeacon { drawn, .. } = self {
             *drawn = None;

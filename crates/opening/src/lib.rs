@@ -72,7 +72,7 @@ use showings::Returns;
 /// ignored.
 pub const VERSION: u32 = 8;
 
-/// The most members that one event lists.
+/// The maximum number of items, such as tickets or seats, that one event lists.
 pub const MAX_MEMBERS: usize = 4_096;
 
 /// An event with the command that caused it.
@@ -82,12 +82,12 @@ pub struct EventEnvelope {
     pub command_id: CommandId,
     /// BLAKE3 of the command's canonical request.
     pub digest: Hash,
-    /// What happened.
+    /// The event that the command produced.
     pub event: Arc<Event>,
     /// Whether a visitor sent the command. A booking that its visitor confirms was not paid for.
     #[serde(default)]
     pub by_visitor: bool,
-    /// A draw's numbers where they are known already; else its fold hashes.
+    /// The draw's precomputed numbers, if available. Otherwise `fold` computes them.
     #[serde(skip)]
     pub numbering: Option<Arc<Numbering>>,
 }
@@ -98,17 +98,15 @@ impl PartialEq for EventEnvelope {
     }
 }
 
-/// What a command leads to.
+/// The outcome of a command that is not refused.
 #[derive(Debug, Clone, PartialEq)]
 #[allow(clippy::large_enum_variant, reason = "taken apart at once; a box would be an allocation per command")]
 pub enum Decision {
-    /// This happens.
+    /// The command is accepted and produces this event.
     Accepted(Event),
-    /// The same command was done before, or there is nothing to do that
-    /// anyone relies on: answer with the resource as it is.
+    /// The command is a retry, or a no-op that nobody relies on. Respond with the resource's current state.
     Repeated,
-    /// What was asked for is so already. Only the partition's owner knows
-    /// that it still is.
+    /// The requested state already holds. The response is valid only if this writer still owns the partition.
     Already,
 }
 
@@ -132,7 +130,7 @@ pub struct Opening {
 }
 
 impl Opening {
-    /// Whether it was ever scheduled.
+    /// Whether the opening has been scheduled.
     pub fn exists(&self) -> bool {
         self.lifecycle.scheduled_by().is_some()
     }
@@ -147,7 +145,7 @@ impl Opening {
         &self.queue
     }
 
-    /// The rules in force.
+    /// The current policy.
     pub fn policy(&self) -> &Policy {
         &self.policy
     }
@@ -361,7 +359,7 @@ impl Opening {
     }
 }
 
-/// The longest prefix of `items` that one event can list: their `members` add up to at most [`MAX_MEMBERS`].
+/// The longest prefix of `items` that fits into one event: their `members` add up to at most [`MAX_MEMBERS`].
 fn take_within_event_limit<T>(items: impl Iterator<Item = T>, members: impl Fn(&T) -> usize) -> Vec<T> {
     let mut room = MAX_MEMBERS;
     let fits = |item: &T| {

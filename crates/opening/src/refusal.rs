@@ -1,4 +1,4 @@
-//! Why a command is refused, with the facts that a program needs.
+//! The reasons for refusing a command, with machine-readable details.
 
 use serde::Serialize;
 use usher_events::event::TicketState;
@@ -13,31 +13,31 @@ use super::{Alternative, CheckIn};
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum SeatProblem {
-    /// Someone holds it.
+    /// The seat is already held.
     Held,
-    /// It is booked.
+    /// The seat is booked.
     Booked,
-    /// It is not sold.
+    /// The seat is off sale.
     Blocked,
-    /// A rule keeps it for others.
+    /// A seat rule reserves the seat for others.
     NotForYou,
 }
 
 /// A seat that cannot be held, and why.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct SeatConflict {
-    /// Which seat.
+    /// The unavailable seat.
     pub seat: SeatId,
-    /// Why.
+    /// Why the seat is unavailable.
     pub why: SeatProblem,
 }
 
-/// A seat that a rule is about, and which.
+/// A seat involved in a violation of a seat rule.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct RestrictedSeat {
-    /// Which seat.
+    /// The affected seat.
     pub seat: SeatId,
-    /// The rule that keeps it, or that would leave it alone.
+    /// The rule that reserves the seat, or that forbids leaving it isolated.
     pub rule: SeatRule,
 }
 
@@ -164,7 +164,7 @@ pub enum Refusal {
 }
 
 impl Refusal {
-    /// The problem's stable type.
+    /// The stable problem type that identifies this refusal in API responses.
     pub fn kind(&self) -> &'static str {
         match self {
             Self::UnknownOpening => "unknown-opening",
@@ -224,7 +224,7 @@ impl Refusal {
         }
     }
 
-    /// The seats that were refused because they are taken, for analysts.
+    /// The seats that were refused because they are taken, for analytics.
     pub fn seats(&self) -> impl Iterator<Item = (&ShowingId, &SeatId)> {
         let taken = match self {
             Self::SeatsTaken { showing, conflicts, .. } => Some((showing, conflicts)),

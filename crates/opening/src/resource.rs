@@ -1,4 +1,4 @@
-//! A command's resource as it is now: what answers show.
+//! The results of commands, as API responses show them.
 
 use serde::Serialize;
 use usher_events::event::{RefundReason, TicketState};
@@ -16,7 +16,7 @@ use super::inventory::NamedSeats;
 use super::queue::{ReportedSource, SourceFigures};
 use super::{CheckIn, Command, Opening, presence};
 
-/// What a showing says of itself.
+/// A showing's descriptive fields in a command's result.
 #[derive(Debug, Clone, PartialEq, Serialize)]
 #[allow(missing_docs, reason = "fields are named as in the HTTP answers and the events")]
 pub struct ShowingDetails {
@@ -73,7 +73,7 @@ impl From<&Showing> for ShowingDetails {
     }
 }
 
-/// The resource of a command, as it is now.
+/// The current state of the resource that a command affects.
 #[derive(Debug, Clone, PartialEq, Serialize)]
 #[serde(untagged)]
 #[allow(missing_docs, reason = "fields are named as in the HTTP answers and the events")]
@@ -83,7 +83,7 @@ pub enum CommandResult {
         opening: Option<OpeningId>,
         state: OpeningState,
         title: String,
-        /// The same in other languages.
+        /// Translations of the title.
         #[serde(skip_serializing_if = "Titles::is_empty")]
         titles: Titles,
         #[serde(skip_serializing_if = "Option::is_none")]
@@ -129,13 +129,13 @@ pub enum CommandResult {
         state: HoldState,
         showing: ShowingId,
         seats: Vec<SeatId>,
-        /// What people call them, and what each costs.
+        /// The seats' labels and prices.
         places: NamedSeats,
         #[serde(with = "rfc3339")]
         expires_at: Timestamp,
-        /// By their visitor, of all holds together; none: as many as wanted.
+        /// The visitor's remaining extensions across all holds. `None` means unlimited.
         extensions_left: Option<u32>,
-        /// Whether a payment is under way, so that the seats stay these.
+        /// Whether a payment is in progress, which prevents swapping seats.
         paying: bool,
         /// The deadline of a slow payment, until which the hold outlasts the visit.
         #[serde(with = "rfc3339::option", skip_serializing_if = "Option::is_none")]
@@ -149,18 +149,17 @@ pub enum CommandResult {
         hold: HoldId,
         showing: ShowingId,
         seats: Vec<SeatId>,
-        /// What people call them, and what each costs.
+        /// The seats' labels and prices.
         places: NamedSeats,
         payment_reference: PaymentReference,
-        /// What people read out; none for bookings older than references.
+        /// The short booking reference. `None` for bookings that predate references.
         reference: Option<String>,
         late: bool,
-        /// Whether the hold's seats had been swapped, and nobody had said since
-        /// that they begin to pay.
+        /// Whether the hold's seats were swapped with no payment started since.
         #[serde(skip)]
         swapped: bool,
     },
-    /// A booking as a door sees it.
+    /// A booking with its check-ins, for door staff.
     Guests {
         booking: BookingId,
         reference: Option<String>,
@@ -169,13 +168,13 @@ pub enum CommandResult {
         places: NamedSeats,
         check_ins: Vec<CheckIn>,
     },
-    /// Money that has gone back.
+    /// A refund that was paid.
     PaidBack {
         refund: RefundId,
         #[serde(with = "rfc3339")]
         paid_at: Timestamp,
     },
-    /// The payment became no booking.
+    /// A payment that did not become a booking and must be refunded.
     Refund {
         refund: RefundId,
         booking: BookingId,
@@ -184,13 +183,13 @@ pub enum CommandResult {
         reason: RefundReason,
         amount: Option<Money>,
     },
-    /// A ticket's visitor, and in how many seconds they are to be heard of again.
+    /// A ticket's state, and the seconds until its next heartbeat is due.
     There {
         state: TicketState,
         next_in_s: u32,
     },
-    /// A ticket's place, and where its opening's chain stands: whoever appends knows
-    /// that.
+    /// A ticket's place in the queue and the head of the opening's hash chain. The writer fills in `seq` and
+    /// `chain`.
     Receipt {
         ticket: Ticket,
         state: TicketState,
@@ -208,12 +207,12 @@ pub enum CommandResult {
         count: usize,
     },
     Source(SourceFigures),
-    /// The largest sources, and how many live tickets there are in all.
+    /// The sources with the most tickets, and the total number of live tickets.
     Sources {
         tickets: usize,
         sources: Vec<ReportedSource>,
     },
-    /// There is nothing to show; never after an accepted command.
+    /// No resource was found. Never returned for an accepted command.
     Nothing {},
 }
 

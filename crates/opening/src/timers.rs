@@ -1,4 +1,4 @@
-//! Timers: what an opening does by itself, and when.
+//! Timers: the commands that an opening issues to itself, and when they are due.
 
 use usher_events::event::{
     OpeningClosed, OpeningDrained, OpeningOpened, RefusalsCounted, TAKEOVER_GRACE_S, TicketState,
@@ -8,7 +8,7 @@ use usher_events::time::Timestamp;
 
 use super::{Command, Decision, HashJob, Opening, Refusal};
 
-/// A timer, by what it does.
+/// The kinds of timer.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum Timer {
     WithholdSeats,
@@ -26,19 +26,19 @@ enum Timer {
     AdmitNext,
 }
 
-/// What is due now.
+/// The work for a timer that is due.
 #[derive(Debug)]
 pub enum DueTimer {
-    /// This command.
+    /// Decide this command.
     Decide(Command),
-    /// The command that these hashes lead to.
+    /// Run this hash job, then decide the command that it returns.
     Hash(HashJob),
-    /// The command that an unpredictable number leads to.
+    /// Call this function with an unpredictable number, then decide the command that it returns.
     Random(fn(u32) -> Command),
 }
 
 impl Opening {
-    /// When the next timer is due as of `now`, if any is to come.
+    /// When the next timer is due, if any.
     pub fn next_due(&self, now: Timestamp) -> Option<Timestamp> {
         self.timers(now).filter_map(|(_, at)| at).min()
     }
@@ -68,8 +68,8 @@ impl Opening {
         })
     }
 
-    /// When the timer that sends `command` is or was due as of `now`, for its id;
-    /// none for commands that no deadline sends.
+    /// The due time of the timer that issues `command`, from which its id is derived. `None` if no deadline
+    /// triggers the command.
     pub fn due_at(&self, command: &Command, now: Timestamp) -> Option<Timestamp> {
         let sends = |timer: Timer| match command {
             Command::CloseLobby { .. } => timer == Timer::CloseLobby,
@@ -89,9 +89,8 @@ impl Opening {
         self.timers(now).find(|(timer, _)| sends(*timer)).and_then(|(_, at)| at)
     }
 
-    /// When each timer is due, if it is to come, in the order in which those
-    /// that are due go: what frees slots before admissions, holds before the
-    /// visits that they belong to, and nobody is admitted into the end.
+    /// Each timer's due time, in priority order. Timers that free slots run before admissions, holds expire
+    /// before their visits end, and closing precedes admitting.
     fn timers(&self, now: Timestamp) -> impl Iterator<Item = (Timer, Option<Timestamp>)> {
         [
             (Timer::WithholdSeats, self.returns.has_pending().then(Timestamp::default)),
@@ -161,7 +160,8 @@ impl Opening {
         }
     }
 
-    /// A writer took the partition over at `takeover_at`: part of the fold.
+    /// Postpones imminent deadlines after a writer took over the partition at `takeover_at`. Replay must call
+    /// this too, like `fold`.
     pub fn apply_takeover(&mut self, takeover_at: Timestamp) {
         let floor = takeover_at.plus_s(TAKEOVER_GRACE_S);
         self.queue.raise_deadlines(floor);

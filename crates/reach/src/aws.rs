@@ -1,8 +1,7 @@
-//! Amazon Web Services: secrets, and tokens for its Kafka (MSK).
+//! Amazon Web Services: Secrets Manager, and tokens for its managed Kafka (MSK).
 //!
-//! The account, the region and the address come from where all of Amazon's
-//! programs have them: `AWS_` variables, a profile, or the role of a container
-//! or machine.
+//! The credentials, region and endpoint come from the standard AWS sources: `AWS_` variables, a profile, or
+//! the role of the container or machine.
 
 #[cfg(feature = "aws")]
 mod sdk;
@@ -10,22 +9,22 @@ mod sdk;
 #[cfg(feature = "aws")]
 pub use self::sdk::Aws;
 
-/// Why there is no secret or token.
+/// An error fetching an AWS secret or token.
 #[derive(Debug, thiserror::Error)]
 pub enum AwsError {
-    /// This build was made without.
+    /// This binary was built without the `aws` feature.
     #[error("this build has no AWS support: use a shipped build, or build with `--features aws`")]
     NotBuilt,
-    /// Secrets Manager says no, or nothing.
+    /// Secrets Manager returned an error or did not respond.
     #[error("AWS Secrets Manager: {0}")]
     Secrets(String),
-    /// It holds bytes that are no text.
+    /// The secret is binary and not valid UTF-8.
     #[error("AWS Secrets Manager: the secret is not a string")]
     NoText,
-    /// Nobody says which region.
+    /// No AWS region is configured.
     #[error("the region of the brokers is not known: set `kafka.region` or AWS_REGION")]
     NoRegion,
-    /// There is no account to sign with.
+    /// The MSK token cannot be signed, typically because there are no AWS credentials.
     #[error("cannot sign an Amazon MSK token: {0}")]
     Token(String),
 }
@@ -37,23 +36,23 @@ mod absent {
     use super::AwsError;
     use crate::token::Token;
 
-    /// An account that is never asked.
+    /// A stub for builds without the `aws` feature, whose requests all fail.
     #[derive(Debug)]
     pub struct Aws;
 
     #[allow(clippy::unused_async, reason = "it stands for one that waits")]
     impl Aws {
-        /// None.
+        /// Creates the stub.
         pub async fn new() -> Self {
             Self
         }
 
-        /// Fails.
+        /// Always fails with [`AwsError::NotBuilt`].
         pub async fn secret(&self, _: &str) -> Result<SecretString, AwsError> {
             Err(AwsError::NotBuilt)
         }
 
-        /// Fails.
+        /// Always fails with [`AwsError::NotBuilt`].
         pub async fn kafka_token(&self, _: &str) -> Result<Token, AwsError> {
             Err(AwsError::NotBuilt)
         }

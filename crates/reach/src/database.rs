@@ -1,4 +1,4 @@
-//! Connections to Postgres, with a password that may be replaced.
+//! A Postgres connection pool whose password can be rotated.
 
 use std::ops::Deref;
 use std::sync::Arc;
@@ -18,27 +18,26 @@ pub use crate::deprecated::database::*;
 use crate::rotation::Rotating;
 use crate::trust;
 
-/// How Postgres says that a password or a role is wrong.
+/// The SQLSTATE codes for an invalid password or role.
 const AUTH_ERROR_CODES: [&str; 2] = ["28P01", "28000"];
 
-/// So many connections are made at a time. A server that is slow to take one, as on a
-/// new database or after a failover, would take too long for each of many, and all
-/// would be given up and begun again, for ever.
+/// The maximum number of connections being opened at once. If a slow server, e.g. after a failover, were sent
+/// many at once, all would time out and be retried indefinitely.
 const MAX_CONCURRENT_CONNECTS: usize = 4;
 
-/// A pool of connections. What a statement needs a new one for waits where the
-/// server refuses the password, until there is another. Cheap to clone.
+/// A Postgres connection pool. If the server rejects the password, a statement that needs a new connection
+/// waits briefly for a rotated one. Cheap to clone.
 #[derive(Debug, Clone)]
 pub struct Database {
     pool: PgPool,
     server: Rotating<PgConnectOptions>,
-    /// What new connections are made with.
+    /// The options that the pool currently uses for new connections.
     current_options: Arc<Mutex<Arc<PgConnectOptions>>>,
     connect_permits: Arc<Semaphore>,
 }
 
 impl Database {
-    /// Connects when it is needed.
+    /// Creates a pool that connects lazily.
     pub fn new(server: Rotating<PgConnectOptions>, pool: PgPoolOptions) -> Self {
         let current_options = server.get();
         let pool = pool.connect_lazy_with((*current_options).clone());
@@ -54,7 +53,7 @@ impl Database {
         Self { pool, server, current_options: Arc::new(Mutex::new(current_options)), connect_permits }
     }
 
-    /// Has new connections made as the server is reached now; how that is.
+    /// Applies the latest connection options to the pool if they have changed, and returns them.
     fn refresh_options(&self) -> Arc<PgConnectOptions> {
         let mut current_options = self.current_options.lock();
         if self.server.is_stale(&current_options) {
@@ -64,7 +63,7 @@ impl Database {
         Arc::clone(&current_options)
     }
 
-    /// A connection of the pool.
+    /// Acquires a connection, and retries if the password was rejected and has since been rotated.
     pub async fn acquire(&self) -> Result<PoolConnection<Postgres>, Error> {
         loop {
             let current_options = self.refresh_options();
@@ -76,15 +75,15 @@ impl Database {
         }
     }
 
-    /// One of the pool, or a new one as soon as few others are being made.
+    /// Acquires an idle connection, or opens one once fewer than `MAX_CONCURRENT_CONNECTS` are being opened.
     async fn acquire_or_connect(&self) -> Result<PoolConnection<Postgres>, Error> {
         if self.pool.num_idle() > 0 || self.pool.size() >= self.pool.options().get_max_connections() {
             return self.pool.acquire().await;
         }
         let throttled = async {
             let (turn, pool) = (Arc::clone(&self.connect_permits).acquire_owned().await, self.pool.clone());
-            // The login outlives a caller who waited long for its turn, and then fills the pool.
-            // Otherwise a queue of such callers would cancel every login.
+            // Spawn the login so that it completes and fills the pool even if its caller times out after a
+            // long wait. Otherwise a queue of such callers would cancel every login.
             let login = tokio::spawn(async move {
                 let _turn = turn;
                 pool.acquire().await
@@ -101,10 +100,10 @@ impl Database {
     }
 }
 
-/// How the server at `url` is reached. A name or password that is not empty
-/// takes the place of what stands there; both may have any character.
+/// Builds the connection options for `url`. A non-empty `username` or `password` overrides the URL's, and may
+/// contain any character.
 pub fn connect_options(url: &str, username: &str, password: &str) -> Result<PgConnectOptions, Error> {
-    // Poolers refuse a connection that begins with settings they do not know.
+    // Omit `extra_float_digits`, because connection poolers reject unknown startup parameters.
     let mut options = url.parse::<PgConnectOptions>()?.extra_float_digits(None);
     if !username.is_empty() {
         options = options.username(username);
@@ -127,7 +126,7 @@ fn is_auth_error(error: &Error) -> bool {
 }
 
 impl From<PgPool> for Database {
-    /// A pool whose password nobody replaces.
+    /// Wraps a pool whose password is never rotated.
     fn from(pool: PgPool) -> Self {
         let server = Rotating::from((*pool.connect_options()).clone());
         let current_options = server.get();
@@ -168,7 +167,7 @@ impl<'p> Executor<'p> for &'_ Database {
         let database = self.clone();
         let fetching = async move {
             let mut connection = database.acquire().await?;
-            // Our answers are bounded, and collected by who asks anyhow.
+            // Collect all rows here: usher's result sets are bounded, and callers collect them anyway.
             let all: Vec<_> = connection.fetch_many(query).try_collect().await?;
             Ok::<_, Error>(stream::iter(all.into_iter().map(Ok)))
         };
@@ -206,12 +205,12 @@ mod tests {
     use super::*;
 
     #[tokio::test]
-    async fn a_server_that_is_slow_to_take_connections_is_asked_for_few_at_a_time() {
+    async fn concurrent_connection_attempts_to_a_slow_server_are_limited() {
         let slow = TcpListener::bind("127.0.0.1:0").await.unwrap();
         let url = format!("postgres://usher@{}/usher", slow.local_addr().unwrap());
         let pool = PgPoolOptions::new().max_connections(16).acquire_timeout(Duration::from_millis(500));
         let database = Database::new(connect_options(&url, "", "").unwrap().into(), pool);
-        // It takes them, and never says a word.
+        // The server accepts connections but never responds.
         let mut taken = Vec::new();
         let mut attempts: FuturesUnordered<_> = (0..16).map(|_| database.acquire()).collect();
         let first_result = loop {

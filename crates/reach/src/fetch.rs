@@ -1,4 +1,4 @@
-//! Small documents from other servers.
+//! An HTTP client for fetching small documents from other servers.
 
 use std::time::Duration;
 
@@ -12,47 +12,47 @@ use hyper_util::rt::TokioExecutor;
 
 use crate::trust;
 
-/// Why a document could not be read.
+/// An error fetching a document.
 #[derive(Debug, thiserror::Error)]
 pub enum FetchError {
-    /// There is nothing that could be asked.
+    /// The URL is invalid.
     #[error("`{0}` is not a valid URL")]
     Address(String),
-    /// Nobody answers there, or not in TLS.
+    /// The connection or the TLS handshake failed.
     #[error("no connection: {}", error_chain(.0))]
     Connection(#[from] hyper_util::client::legacy::Error),
-    /// The server says no.
+    /// The server responded with an unsuccessful status.
     #[error("answered {0}")]
     Status(StatusCode),
-    /// What came is not all, or too much.
+    /// The response body is truncated or too large.
     #[error("the response is truncated or too long: {0}")]
     Body(Box<dyn std::error::Error + Send + Sync>),
-    /// Nothing came.
+    /// The request timed out.
     #[error("no response within {0:?}")]
     Late(Duration),
 }
 
-/// An error with what caused it: the outermost one says only that there was one.
+/// Formats an error with all its causes, because the outermost message alone is uninformative.
 fn error_chain(error: &dyn std::error::Error) -> String {
     let causes = std::iter::successors(Some(error), |error| error.source());
     causes.map(ToString::to_string).collect::<Vec<_>>().join(": ")
 }
 
-/// A client for other servers, with and without TLS. Cheap to clone.
+/// An HTTP and HTTPS client. Cheap to clone.
 #[derive(Debug, Clone)]
 pub struct Fetcher {
     client: Client<HttpsConnector<HttpConnector>, Full<Bytes>>,
 }
 
 impl Fetcher {
-    /// Trusts whom all of usher trusts.
+    /// Creates a client that trusts usher's shared set of certificate authorities.
     pub fn new() -> Result<Self, rustls::Error> {
         let tls = HttpsConnectorBuilder::new().with_tls_config(trust::tls_client_config()?);
         let connector = tls.https_or_http().enable_http1().enable_http2().build();
         Ok(Self { client: Client::builder(TokioExecutor::new()).build(connector) })
     }
 
-    /// What stands at `url`: at most `most` bytes, within a time.
+    /// Fetches `url` and returns its body, of at most `max_bytes`, within `timeout`.
     pub async fn get(&self, url: &str, max_bytes: usize, timeout: Duration) -> Result<Bytes, FetchError> {
         let address: Uri = url.parse().map_err(|_| FetchError::Address(url.to_owned()))?;
         let mut request = Request::new(Full::default());
@@ -63,7 +63,7 @@ impl Fetcher {
         }
     }
 
-    /// What is answered to `request`, whatever its status.
+    /// Sends `request` and returns the response's status and body, whatever the status.
     pub async fn send(
         &self,
         request: Request<Full<Bytes>>,

@@ -1,5 +1,7 @@
-//! How other servers are reached: whose certificates are trusted, and what is
-//! shown to them.
+//! Outbound connections to other servers: trusted certificates, credentials and their rotation.
+//!
+//! Start with [`trust`] for TLS, [`fetch`] for HTTP requests, and [`rotation`] for secrets that change at
+//! runtime.
 
 #![cfg_attr(test, allow(clippy::unwrap_used, clippy::expect_used, clippy::panic))]
 

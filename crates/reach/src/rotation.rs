@@ -1,5 +1,4 @@
-//! Values that others take the place of while the process runs: a password,
-//! and whatever is made of one.
+//! Values that can be replaced while the process runs: passwords, and anything derived from them.
 
 use std::fmt;
 use std::sync::Arc;
@@ -9,45 +8,44 @@ use std::time::Duration;
 pub use crate::deprecated::rotation::*;
 use tokio::sync::{Notify, watch};
 
-/// How long who was refused waits for another value: a rotation changes the
-/// server's password a moment before the secret's.
+/// How long a caller whose secret was rejected waits for a new one. A rotation changes the server's password
+/// slightly before the stored secret.
 const ROTATION_WAIT: Duration = Duration::from_secs(5);
 
-/// Asks for secrets to be fetched again. Cheap to clone.
+/// A handle that requests an immediate refresh of the secrets. Cheap to clone.
 #[derive(Debug, Clone, Default)]
 pub struct RotationTrigger(Option<Arc<RotationSignal>>);
 
 #[derive(Debug, Default)]
 struct RotationSignal {
     requested: Notify,
-    /// The last ones who asked got nothing new.
+    /// Whether the last requested refresh found no new secret.
     last_fetch_unchanged: AtomicBool,
 }
 
-/// Who fetches secrets, as those who ask see them.
+/// The receiving end of refresh requests, held by the task that fetches secrets.
 #[derive(Debug, Default)]
 pub struct RotationListener(Arc<RotationSignal>);
 
 impl RotationListener {
-    /// For those who may ask.
+    /// Returns a handle that can request a refresh.
     pub fn trigger(&self) -> RotationTrigger {
         RotationTrigger(Some(Arc::clone(&self.0)))
     }
 
-    /// Waits until somebody asks.
+    /// Waits until a refresh is requested.
     pub async fn wait_for_request(&self) {
         self.0.requested.notified().await;
     }
 
-    /// Says whether asking has led to something: nobody waits for what does
-    /// not come.
+    /// Reports whether the requested refresh found a new secret. If not, later callers do not wait for one.
     pub fn report_result(&self, rotated: bool) {
         self.0.last_fetch_unchanged.store(!rotated, Ordering::Relaxed);
     }
 }
 
 impl RotationTrigger {
-    /// Has the secrets fetched again at once. Whether that may help.
+    /// Requests an immediate refresh of the secrets. Returns whether waiting for the result may help.
     pub fn request_refresh(&self) -> bool {
         let Some(signal) = &self.0 else { return false };
         signal.requested.notify_one();
@@ -55,7 +53,7 @@ impl RotationTrigger {
     }
 }
 
-/// A value that may be replaced. All clones have the same one.
+/// A value that can be replaced at runtime. All clones share it.
 pub struct Rotating<T> {
     values: Arc<watch::Sender<Arc<T>>>,
     trigger: RotationTrigger,
@@ -68,42 +66,42 @@ impl<T> Clone for Rotating<T> {
 }
 
 impl<T> fmt::Debug for Rotating<T> {
-    /// Values are secrets, or contain them.
+    /// Omits the value, because it is or contains a secret.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.debug_struct("Rotating").finish_non_exhaustive()
     }
 }
 
 impl<T> From<T> for Rotating<T> {
-    /// A value that nobody replaces.
+    /// Wraps a value that is never rotated.
     fn from(value: T) -> Self {
         Self::new(value, RotationTrigger::default())
     }
 }
 
 impl<T> Rotating<T> {
-    /// Begins with `value`. Who is refused with it asks `renewals`.
+    /// Starts with `value`. `trigger` requests a refresh when a server rejects it.
     pub fn new(value: T, trigger: RotationTrigger) -> Self {
         Self { values: Arc::new(watch::Sender::new(Arc::new(value))), trigger }
     }
 
-    /// The value now. Another one is another pointer, even if it is equal.
+    /// Returns the current value. Each replacement is a new pointer, even if the values are equal.
     pub fn get(&self) -> Arc<T> {
         Arc::clone(&self.values.borrow())
     }
 
-    /// Whether `value` was replaced.
+    /// Whether `value` has been replaced.
     pub fn is_stale(&self, value: &Arc<T>) -> bool {
         !Arc::ptr_eq(&self.values.borrow(), value)
     }
 
-    /// From now on it is this.
+    /// Replaces the value for all clones.
     pub fn replace(&self, value: T) {
         self.values.send_replace(Arc::new(value));
     }
 
-    /// Waits for another value than the one that a server `refused`. False:
-    /// there is none, and no reason to think that there will be one.
+    /// Requests a refresh and waits for a replacement of the value that a server `refused`. Returns false if
+    /// none arrives or none is expected.
     pub async fn wait_for_replacement(&self, refused: &Arc<T>) -> bool {
         let mut values = self.values.subscribe();
         if self.is_stale(refused) {
@@ -122,7 +120,7 @@ mod tests {
     use super::*;
 
     #[tokio::test(start_paused = true)]
-    async fn who_is_refused_has_the_secret_fetched_and_goes_on_with_the_new_one() {
+    async fn a_rejected_secret_triggers_a_refresh_and_the_new_value_is_used() {
         let listener = RotationListener::default();
         let password = Rotating::new("old", listener.trigger());
         let (rotator, refused) = (password.clone(), password.get());
@@ -137,7 +135,7 @@ mod tests {
     }
 
     #[tokio::test(start_paused = true)]
-    async fn nobody_waits_for_a_secret_that_does_not_come() {
+    async fn callers_do_not_wait_if_the_secret_is_fixed_or_the_last_refresh_changed_nothing() {
         let fixed = Rotating::from("fixed");
         assert!(!fixed.wait_for_replacement(&fixed.get()).await);
         let listener = RotationListener::default();

@@ -1,5 +1,4 @@
-//! Tokens that an identity provider gives for a client's own secret (RFC 6749,
-//! 4.4: client credentials).
+//! Fetches OAuth access tokens with the client credentials grant (RFC 6749, section 4.4).
 
 use std::time::{Duration, SystemTime};
 
@@ -13,51 +12,51 @@ use serde::Deserialize;
 
 use crate::fetch::{FetchError, Fetcher};
 
-/// How long a provider may take to answer.
+/// The timeout for a token request.
 const REQUEST_TIMEOUT: Duration = Duration::from_secs(10);
-/// The longest answer, in bytes.
+/// The maximum size of a token response, in bytes.
 const MAX_RESPONSE_BYTES: usize = 256 * 1024;
-/// How long a token is used that does not say how long it is good.
+/// The assumed lifetime of a token that does not state one.
 const DEFAULT_TOKEN_LIFETIME: Duration = Duration::from_mins(5);
 
-/// Shown to a server, for a while.
+/// A temporary access token for logging in to a server.
 #[derive(Debug, Clone)]
 pub struct Token {
-    /// What is shown.
+    /// The token that is sent to the server.
     pub value: SecretString,
-    /// Whose it is, for logs.
+    /// The name of the token's owner, for logs.
     pub principal: String,
-    /// When it is no good any more.
+    /// When the token expires.
     pub expires_at: SystemTime,
 }
 
-/// Why there is no token.
+/// An error fetching an access token.
 #[derive(Debug, thiserror::Error)]
 pub enum TokenError {
-    /// The endpoint is no address.
+    /// The token endpoint is not a valid URL.
     #[error("`{0}` is not a valid URL")]
     Address(String),
-    /// The provider cannot be asked.
+    /// The request to the identity provider failed.
     #[error("the token request failed: {0}")]
     Fetch(#[from] FetchError),
-    /// The provider does not know the client, or gives it nothing.
+    /// The identity provider rejected the client or its request.
     #[error("the identity provider refuses the client: {0}")]
     Refused(String),
-    /// It gives something else.
+    /// The response does not contain an access token.
     #[error("the token endpoint returned no token")]
     NoToken,
 }
 
-/// A client of an identity provider.
+/// The credentials of an OAuth client at an identity provider.
 #[derive(Debug, Clone)]
 pub struct ClientCredentials {
-    /// Where tokens are given.
+    /// The URL of the token endpoint.
     pub endpoint: String,
-    /// The client's name.
+    /// The client id.
     pub id: String,
     /// The client's secret.
     pub secret: SecretString,
-    /// What the token is to be good for; empty: what the provider thinks.
+    /// The requested scope. If empty, the provider's default applies.
     pub scope: String,
 }
 
@@ -67,7 +66,7 @@ struct TokenResponse {
     expires_in: Option<u64>,
 }
 
-/// How a provider says no.
+/// The body of an OAuth error response.
 #[derive(Deserialize)]
 struct TokenErrorResponse {
     error: String,
@@ -79,7 +78,7 @@ fn form_encode(text: &str) -> String {
 }
 
 impl ClientCredentials {
-    /// Asks for a token.
+    /// Requests an access token from the identity provider.
     pub async fn fetch_token(&self, fetcher: &Fetcher) -> Result<Token, TokenError> {
         let login = format!("{}:{}", form_encode(&self.id), form_encode(self.secret.expose_secret()));
         let scope = if self.scope.is_empty() {
@@ -119,7 +118,7 @@ fn error_message(status: StatusCode, body: &[u8]) -> String {
     }
 }
 
-/// When a JSON Web Token says that it expires.
+/// Returns the expiry time of `token`, if it is a JSON Web Token with one.
 fn jwt_expiry(token: &str) -> Option<SystemTime> {
     #[derive(Deserialize)]
     struct Claims {

@@ -1,5 +1,5 @@
-//! Whose certificates are trusted. One answer for all clients: the authorities
-//! that browsers trust, and this machine's own.
+//! The certificate authorities that all of usher's clients trust: those that browsers trust, plus the
+//! system's own.
 
 use std::io;
 use std::path::Path;
@@ -12,14 +12,13 @@ use rustls::pki_types::CertificateDer;
 use rustls::{ClientConfig, RootCertStore};
 use tracing::warn;
 
-/// What a text in PEM begins with.
+/// The text with which PEM data begins.
 const PEM_PREFIX: &str = "-----BEGIN ";
-/// The characters of one line in PEM.
+/// The number of characters per line of PEM.
 const PEM_LINE_CHARS: usize = 64;
 
-/// All that are trusted. Those that are compiled in make a machine or a
-/// container without any as good as others. `SSL_CERT_FILE` and `SSL_CERT_DIR`
-/// stand for the machine's own, as with other programs.
+/// Returns all trusted authorities. The compiled-in ones make TLS work on a machine or container that has
+/// none. `SSL_CERT_FILE` and `SSL_CERT_DIR` replace the system's own, as in other programs.
 fn authorities() -> &'static [CertificateDer<'static>] {
     static AUTHORITIES: OnceLock<Vec<CertificateDer<'static>>> = OnceLock::new();
     AUTHORITIES.get_or_init(|| {
@@ -31,13 +30,13 @@ fn authorities() -> &'static [CertificateDer<'static>] {
         all.extend_from_slice(webpki_root_certs::TLS_SERVER_ROOT_CERTS);
         all.sort_unstable_by(|one, other| one.as_ref().cmp(other.as_ref()));
         all.dedup();
-        // Some machines have one that is no good any more; a client may not take the rest then.
+        // Drop invalid system certificates, because one could make a client reject the whole list.
         all.retain(|one| RootCertStore::empty().add(one.clone()).is_ok());
         all
     })
 }
 
-/// The same as a text, for clients that take nothing else.
+/// Returns the trusted authorities as PEM, for clients that accept no other form.
 pub fn authorities_in_pem() -> &'static str {
     static PEM: OnceLock<String> = OnceLock::new();
     PEM.get_or_init(|| authorities().iter().map(|one| to_pem(one)).collect())
@@ -50,7 +49,7 @@ fn to_pem(certificate: &[u8]) -> String {
     format!("{PEM_PREFIX}CERTIFICATE-----\n{lines}\n-----END CERTIFICATE-----\n")
 }
 
-/// How TLS is spoken with other servers.
+/// Builds the TLS configuration for connections to other servers.
 pub fn tls_client_config() -> Result<ClientConfig, rustls::Error> {
     let mut roots = RootCertStore::empty();
     roots.add_parsable_certificates(authorities().iter().cloned());
@@ -60,7 +59,7 @@ pub fn tls_client_config() -> Result<ClientConfig, rustls::Error> {
     Ok(config.with_root_certificates(roots).with_no_client_auth())
 }
 
-/// A certificate or a key: in PEM, or a file that has it.
+/// Returns a certificate or key in PEM, given either the PEM text itself or the path of a file.
 pub fn read_pem(pem_or_path: &str) -> io::Result<String> {
     if pem_or_path.trim_start().starts_with(PEM_PREFIX) {
         return Ok(pem_or_path.to_owned());
@@ -79,7 +78,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_certificate_is_the_same_after_its_way_through_a_text() {
+    fn the_trusted_certificates_round_trip_through_pem() {
         let text = authorities_in_pem();
         assert!(text.lines().all(|line| line.len() <= PEM_LINE_CHARS));
         let read: Vec<_> = CertificateDer::pem_slice_iter(text.as_bytes()).collect::<Result<_, _>>().unwrap();
@@ -88,7 +87,7 @@ mod tests {
     }
 
     #[test]
-    fn a_certificate_may_stand_in_the_setting_or_in_a_file() {
+    fn a_certificate_is_read_from_inline_pem_or_a_pem_file() {
         let certificate = to_pem(&authorities()[0]);
         assert_eq!(read_pem(&certificate).unwrap(), certificate);
         let file = tempfile::NamedTempFile::new().unwrap();

@@ -1,8 +1,7 @@
-//! States in files instead of memory: parts that nobody asks for at the moment
-//! ([`Shelf`]), and whole ones that a start begins with ([`snapshot`]).
+//! Stores state on disk instead of in memory. [`SpillFile`] holds evicted values until they are needed, and
+//! [`snapshot`] saves a whole state for the next start.
 //!
-//! Nothing here is the truth: the log is. What cannot be read back is made anew
-//! from it.
+//! The log remains the source of truth: anything that cannot be read back is rebuilt from it.
 
 #![cfg_attr(test, allow(clippy::unwrap_used, clippy::expect_used, clippy::panic))]
 
@@ -24,28 +23,27 @@ pub use crate::deprecated::root::*;
 pub use packed::Packed;
 pub use spill_file::{Extent, SpillFile, SpillHandle};
 
-/// Why something cannot be put into a file or read back.
+/// Why a value could not be written to a file or read back.
 #[derive(Debug, thiserror::Error)]
 pub enum SpillError {
-    /// The file's.
+    /// An I/O error.
     #[error(transparent)]
     File(#[from] io::Error),
-    /// A value that has no encoded form.
+    /// The value could not be encoded.
     #[error("it cannot be encoded: {0}")]
     Encode(#[from] rmp_serde::encode::Error),
-    /// What was read is no such value.
+    /// The stored bytes are not a value of the expected type.
     #[error("it cannot be decoded: {0}")]
     Decode(#[from] rmp_serde::decode::Error),
-    /// What was read is not what was written.
+    /// The stored bytes are truncated or fail their checksum.
     #[error("it is damaged")]
     Damaged,
-    /// Another version wrote it.
+    /// The snapshot was written by another version.
     #[error("another version of usher wrote it")]
     OtherVersion,
 }
 
-/// With the names of fields: types that leave some out, or have others flattened
-/// into them, cannot be read back without.
+/// Encodes with field names, which types with skipped or flattened fields need in order to be decoded.
 fn encode(value: &impl Serialize) -> Result<Vec<u8>, SpillError> {
     Ok(rmp_serde::to_vec_named(value)?)
 }

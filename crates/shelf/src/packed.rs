@@ -1,4 +1,5 @@
-//! Compressed values, for transfer between machines. One that is put on a shelf stays compressed until it is read.
+//! Compressed values, for transfer between machines. In a spill file, a value stays compressed until it is
+//! read.
 
 use serde::Serialize;
 use serde::de::DeserializeOwned;
@@ -19,7 +20,7 @@ impl Packed {
         compress(encode(value)?)
     }
 
-    /// Accepts `bytes` from elsewhere if they match the sender's [`Self::digest`].
+    /// Wraps received `bytes` if they match the sender's [`Self::digest`].
     pub fn verified(bytes: Vec<u8>, digest: &[u8]) -> Result<Self, SpillError> {
         let packed = Self(bytes);
         if packed.digest() == digest { Ok(packed) } else { Err(SpillError::Damaged) }
@@ -40,7 +41,7 @@ impl Packed {
         decode(&decompress(self.0)?)
     }
 
-    /// Like [`Self::verified`], but stores the compressed value on `shelf`, which hashes it anyway.
+    /// Like [`Self::verified`], but writes the compressed value to the spill file, which hashes it anyway.
     pub fn spill_verified(bytes: &[u8], digest: &[u8], shelf: &SpillFile) -> Result<SpillHandle, SpillError> {
         let shelved = shelf.put_bytes(bytes)?;
         if shelved.extent().hash == digest { Ok(shelved) } else { Err(SpillError::Damaged) }
@@ -73,7 +74,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_packed_value_is_smaller_and_reads_back_from_another_shelf() {
+    fn a_packed_value_is_smaller_and_reads_back_from_another_spill_file() {
         let shelf = || SpillFile::temporary(&std::env::temp_dir()).unwrap();
         let value = vec!["a booking".to_owned(); 1_000];
         let sent = shelf().put(&value).unwrap().pack().unwrap();

@@ -1,8 +1,7 @@
-//! A whole state in a file: values that are left there until somebody asks for
-//! them, and an index that a start reads.
+//! A snapshot file: an index that is read at startup, and values that are loaded on demand.
 //!
 //! ```text
-//! name of the state and its version, a line | values | index | where the index is | hash of the last two
+//! name and version, one line | values | index | index offset | hash of the last two
 //! ```
 
 use std::fs::{self, File, OpenOptions};
@@ -18,9 +17,8 @@ use super::{SpillError, decode, encode};
 
 const OFFSET_BYTES: usize = size_of::<u64>();
 
-/// Writes a snapshot in the place of the last one at `path`: what `fill` puts on
-/// the shelf, and the index that it gives back. `version` tells what can be read
-/// back from what cannot.
+/// Atomically replaces the snapshot at `path`. `fill` writes the values and returns the index. Only a reader
+/// with the same `version` can load it.
 pub fn write<I: Serialize>(
     path: &Path,
     version: &str,
@@ -29,7 +27,7 @@ pub fn write<I: Serialize>(
     let unfinished = path.with_extension(std::process::id().to_string());
     let written = write_to(&unfinished, version, fill).and_then(|()| Ok(fs::rename(&unfinished, path)?));
     if written.is_err() {
-        // A full disk is not left fuller.
+        // Remove the partial file, in case the disk is full.
         drop(fs::remove_file(&unfinished));
     }
     written
@@ -50,11 +48,11 @@ fn write_to<I: Serialize>(
     index.extend(at.to_le_bytes());
     index.extend(blake3::hash(&index).as_bytes());
     shelf.file().write_all_at(&index, at)?;
-    // What is not asked for at a start would be found torn much later.
+    // Sync, because values load lazily and a torn one would be discovered only much later.
     Ok(shelf.file().sync_data()?)
 }
 
-/// Reads a snapshot's index, and the shelf with its values.
+/// Reads a snapshot's index, and opens its values as a spill file.
 pub fn read<I: DeserializeOwned>(path: &Path, version: &str) -> Result<(I, SpillFile), SpillError> {
     let file = File::open(path)?;
     let len = file.metadata()?.len();
@@ -99,7 +97,7 @@ mod tests {
     }
 
     #[test]
-    fn a_snapshot_gives_back_its_index_and_each_value_when_it_is_asked_for() {
+    fn a_snapshot_returns_its_index_and_loads_values_on_demand() {
         let directory = tempfile::tempdir().unwrap();
         let path = directory.path().join("0.snapshot");
         write_test_snapshot(&path);
@@ -111,7 +109,7 @@ mod tests {
     }
 
     #[test]
-    fn one_that_is_torn_or_of_another_version_is_refused() {
+    fn a_truncated_or_wrong_version_snapshot_is_refused() {
         let directory = tempfile::tempdir().unwrap();
         let path = directory.path().join("0.snapshot");
         write_test_snapshot(&path);
@@ -124,7 +122,7 @@ mod tests {
     }
 
     #[test]
-    fn one_that_cannot_be_finished_leaves_the_last_one_and_nothing_else() {
+    fn a_failed_write_keeps_the_previous_snapshot_and_leaves_no_temp_file() {
         let directory = tempfile::tempdir().unwrap();
         let path = directory.path().join("0.snapshot");
         write_test_snapshot(&path);

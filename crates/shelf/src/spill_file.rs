@@ -1,4 +1,4 @@
-//! Values in a file, each found by its place.
+//! An append-only file of values, each located by its extent.
 
 use std::fs::File;
 use std::io::{self, BufWriter, Write};
@@ -13,23 +13,22 @@ use serde::{Deserialize, Serialize};
 
 use super::{SpillError, decode};
 
-/// Every value begins at a multiple of this, so that its room is given back
-/// whole.
+/// Values are aligned to this size, so that freeing one releases whole disk blocks.
 const BLOCK_BYTES: u64 = 4_096;
 /// Values are written in parts of this size: encoding a million tickets at once would double their memory.
 const WRITE_BUFFER_BYTES: usize = 64 * 1_024;
 
-/// A file of values. Cheap to clone.
+/// A file that stores values evicted from memory. Cheap to clone.
 #[derive(Debug, Clone)]
 pub struct SpillFile {
     file: Arc<File>,
     /// Locked while a value is written, because its length is known only afterwards.
     end: Arc<Mutex<u64>>,
-    /// Whether it has no name, so that nobody needs a value that is dropped.
+    /// Whether the file is unnamed and temporary, so that a dropped value's space can be freed.
     temporary: bool,
 }
 
-/// Where a value is in its file.
+/// A value's position, length and checksum in its file.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Extent {
     at: u64,
@@ -37,7 +36,8 @@ pub struct Extent {
     pub(super) hash: [u8; 16],
 }
 
-/// A value on a shelf. Cheap to clone; its room is given back with the last one.
+/// A handle to a value in a spill file. Cheap to clone. In a temporary file, dropping the last clone frees
+/// the value's space.
 #[derive(Debug, Clone)]
 pub struct SpillHandle(Arc<Stored>);
 
@@ -52,7 +52,7 @@ impl Drop for Stored {
     fn drop(&mut self) {
         if self.temporary {
             let (at, len) = (self.extent.at, self.extent.len.next_multiple_of(BLOCK_BYTES));
-            // Where the file system cannot, the room comes back with the process's end.
+            // If the file system cannot punch holes, the space is freed when the process exits.
             let _ = fallocate(&self.file, FallocateFlags::PUNCH_HOLE | FallocateFlags::KEEP_SIZE, at, len);
         }
     }
@@ -84,18 +84,17 @@ impl Write for Appender<'_> {
 }
 
 impl SpillFile {
-    /// An empty one in `directory`, that ends with this process: its file has no
-    /// name.
+    /// Creates an unnamed spill file in `directory`, which disappears when the process exits.
     pub fn temporary(directory: &Path) -> io::Result<Self> {
         Ok(Self { temporary: true, ..Self::from_file(tempfile::tempfile_in(directory)?, 0) })
     }
 
-    /// The part of `file` from `end` on.
+    /// Wraps `file`, appending new values at `end`.
     pub(super) fn from_file(file: File, end: u64) -> Self {
         Self { file: Arc::new(file), end: Arc::new(Mutex::new(end)), temporary: false }
     }
 
-    /// Puts `value` into the file.
+    /// Encodes `value` and appends it to the file.
     pub fn put(&self, value: &impl Serialize) -> Result<SpillHandle, SpillError> {
         self.append(|file| {
             rmp_serde::encode::write_named(file, value).map_err(|error| match error {
@@ -105,7 +104,7 @@ impl SpillFile {
         })
     }
 
-    /// Puts what is on another shelf on this one, too.
+    /// Copies a value from another spill file into this one.
     pub fn copy(&self, shelved: &SpillHandle) -> Result<SpillHandle, SpillError> {
         self.put_bytes(&shelved.read()?)
     }
@@ -134,7 +133,7 @@ impl SpillFile {
         self.end.lock()
     }
 
-    /// What was put at `place`.
+    /// A handle to the value stored at `extent`.
     pub fn at(&self, extent: Extent) -> SpillHandle {
         SpillHandle(Arc::new(Stored { file: Arc::clone(&self.file), extent, temporary: self.temporary }))
     }
@@ -149,7 +148,7 @@ impl SpillFile {
 }
 
 impl SpillHandle {
-    /// The value, read back.
+    /// Reads and decodes the value.
     pub fn get<T: DeserializeOwned>(&self) -> Result<T, SpillError> {
         let bytes = self.read()?;
         #[cfg(feature = "packed")]
@@ -157,14 +156,14 @@ impl SpillHandle {
         decode(&bytes)
     }
 
-    /// Where it is.
+    /// The value's location in its file.
     pub fn extent(&self) -> Extent {
         self.0.extent
     }
 
     pub(super) fn read(&self) -> Result<Vec<u8>, SpillError> {
         let Stored { file, extent, .. } = &*self.0;
-        // A place that was damaged may name any length.
+        // A corrupted extent may claim any length, so check it before allocating.
         if extent
             .at
             .checked_add(extent.len)
@@ -190,7 +189,7 @@ mod tests {
         #![proptest_config(ProptestConfig { cases: 32, failure_persistence: None, ..ProptestConfig::default() })]
 
         #[test]
-        fn whatever_is_put_on_a_shelf_is_read_back_in_any_order(
+        fn spilled_values_can_be_read_back_in_any_order(
             values in prop::collection::vec(prop::collection::vec(any::<u32>(), 0..3_000), 1..12),
             asked in prop::collection::vec(any::<prop::sample::Index>(), 1..24),
         ) {
@@ -207,7 +206,7 @@ mod tests {
     }
 
     #[test]
-    fn what_nobody_needs_any_more_takes_no_room_on_the_disk() {
+    fn dropping_a_spilled_value_frees_its_disk_space() {
         let directory = tempfile::tempdir().unwrap();
         let shelf = SpillFile::temporary(directory.path()).unwrap();
         let retained = shelf.put(&"kept").unwrap();
@@ -234,7 +233,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_damaged_is_not_taken_for_what_was_written() {
+    fn a_corrupted_value_is_reported_as_damaged() {
         let directory = tempfile::tempdir().unwrap();
         let shelf = SpillFile::temporary(directory.path()).unwrap();
         let shelved = shelf.put(&"a booking").unwrap();

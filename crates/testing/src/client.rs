@@ -15,7 +15,6 @@ use crate::{OPERATOR_KEY, Wait};
 
 /// How long a request is retried.
 const RETRY_TIMEOUT: Duration = Duration::from_secs(120);
-/// How long one request may take.
 const REQUEST_TIMEOUT: Duration = Duration::from_secs(15);
 /// A lobby that outlasts any test, in seconds. [`ApiClient::open_now`] ends it.
 pub const LONG_LOBBY_S: i64 = 1_800;
@@ -55,7 +54,7 @@ pub struct RequestStats {
     /// The number of 503 responses with each problem type.
     pub unavailable: BTreeMap<String, u64>,
     pub longest: Duration,
-    /// Why the last unanswered request failed.
+    /// The error of the last request that got no response.
     pub last_error: Option<String>,
 }
 

@@ -22,7 +22,7 @@ pub async fn create_database(url: &str, name: &str) -> String {
 /// A private, empty Redis server, for tests that would disturb the shared one.
 pub struct RedisServer {
     _process: Process,
-    /// `host:port`
+    /// The server's address, as `host:port`.
     pub address: String,
     _dir: TempDir,
 }

@@ -52,7 +52,7 @@ pub struct ScriptedSale {
 }
 
 impl ScriptedSale {
-    /// Schedules the opening, an hour before [`OPENS`]. The hall has seats A1 to A6, and A6 is blocked.
+    /// Schedules the opening, an hour before [`OPENS_AT`]. The hall has seats A1 to A6, and A6 is blocked.
     pub fn new(policy: serde_json::Value) -> Self {
         let mut sale = Self {
             now: Timestamp(OPENS_AT.0 - 3_600_000),
@@ -102,12 +102,12 @@ impl ScriptedSale {
         Uuid::from_u128(self.ids)
     }
 
-    /// A new writer takes over.
+    /// Appends a takeover by a writer of the current version.
     pub fn take_over(&mut self) {
         self.take_over_as(env!("CARGO_PKG_VERSION"));
     }
 
-    /// A new writer that reports `version` takes over.
+    /// Appends a takeover by a writer that reports `version`.
     pub fn take_over_as(&mut self, version: &str) {
         let offset = self.log.len() as u64;
         let nonce = 1_000 + offset;
@@ -163,7 +163,7 @@ impl ScriptedSale {
         event
     }
 
-    /// Advances the clock to `seconds` after [`OPENS`], and fires each timer at its due time.
+    /// Advances the clock to `seconds` after [`OPENS_AT`], and fires each timer at its due time.
     pub fn advance_to(&mut self, seconds: i64) {
         let until = Timestamp(OPENS_AT.0 + seconds * 1_000);
         while let Some(due) = self.opening.next_due(self.now).filter(|due| *due <= until) {
@@ -183,7 +183,6 @@ impl ScriptedSale {
         self.now = until;
     }
 
-    /// The ticket with this number.
     pub fn number(&self, number: u32) -> Ticket {
         let mut all = self.opening.queue().all_statuses();
         all.find(|ticket| ticket.number == number).unwrap().ticket

@@ -38,12 +38,12 @@ impl Stack {
         Self::start(&["up", "--brokers", &brokers.to_string()], "")
     }
 
-    /// Only Postgres.
+    /// Starts only Postgres.
     pub fn postgres() -> Self {
         Self::start(&["up", "--only", "postgres"], "")
     }
 
-    /// Only Kafka, with three brokers.
+    /// Starts only Kafka, with three brokers.
     pub fn three_brokers() -> Self {
         Self::start(&["up", "--only", "kafka", "--brokers", "3"], "")
     }

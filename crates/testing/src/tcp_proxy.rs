@@ -63,7 +63,7 @@ impl TcpProxy {
         server.clone_into(&mut self.shared.upstream.lock().unwrap());
     }
 
-    /// From now on, a connection stalls when its client sends `word`.
+    /// From now on, a connection stalls when its client sends `trigger`.
     pub fn stall_on(&self, trigger: Option<&'static str>) {
         *self.shared.stall_on.lock().unwrap() = trigger;
     }

@@ -1,4 +1,5 @@
-//! Text input and output: files as people save them, and the terminal.
+//! Text I/O shared by usher's commands. [`text_file`] reads files in common encodings and replaces them
+//! atomically, and [`terminal`] prints a subcommand's output.
 
 #![cfg_attr(test, allow(clippy::unwrap_used, clippy::expect_used, clippy::panic))]
 

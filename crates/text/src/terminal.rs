@@ -4,8 +4,7 @@ pub use crate::deprecated::terminal::*;
 use std::io::{ErrorKind, Write};
 use std::process::ExitCode;
 
-/// Prints what was asked for to standard output. Whoever has read enough of it
-/// closes the pipe, as `head` does: then there is nobody to print for.
+/// Prints `text` to standard output. A closed pipe, as with `head`, counts as success.
 pub fn print(text: &str) -> ExitCode {
     let mut out = std::io::stdout().lock();
     match out.write_all(text.as_bytes()).and_then(|()| out.flush()) {
@@ -15,7 +14,7 @@ pub fn print(text: &str) -> ExitCode {
     }
 }
 
-/// Says on standard error what went wrong before there was a log.
+/// Prints an error to standard error and returns the failure exit code. For use before logging is set up.
 #[allow(clippy::print_stderr, reason = "there is no log yet")]
 pub fn fail(text: &str) -> ExitCode {
     eprintln!("usher: {text}");

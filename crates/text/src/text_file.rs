@@ -1,21 +1,20 @@
-//! Text as people and their programs save it.
+//! Reads text files in common encodings, and replaces files atomically.
 
 pub use crate::deprecated::text_file::*;
 use std::io::{self, Write};
 use std::os::unix::fs::{MetadataExt, fchown};
 use std::path::Path;
 
-/// What is said of text in an encoding that has no mark.
+/// The error message for text that is neither UTF-8 nor recognisable as UTF-16.
 pub const NOT_UTF_8_MESSAGE: &str = "this is not UTF-8: save it with that encoding";
 
-/// Reads a file of text, in UTF-8 or as Windows saves it: with a mark in front,
-/// in UTF-16 too.
+/// Reads a UTF-8 or UTF-16 text file, with or without a byte order mark.
 pub fn read(file: &Path) -> Result<String, String> {
     let bytes = std::fs::read(file).map_err(|error| format!("{}: {error}", file.display()))?;
     decode(bytes).map_err(|error| format!("{}: {error}", file.display()))
 }
 
-/// The same for bytes that were read already.
+/// Decodes UTF-8 or UTF-16 bytes, with or without a byte order mark.
 pub fn decode(bytes: Vec<u8>) -> Result<String, &'static str> {
     let wide = |unit: fn([u8; 2]) -> u16, bytes: &[u8]| {
         let (units, rest) = bytes.as_chunks::<2>();
@@ -57,7 +56,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn text_is_read_as_it_was_saved() {
+    fn utf_8_and_utf_16_are_decoded_and_other_encodings_are_rejected() {
         let text = "북극광 {}\r\n";
         let wide = |mark: &[u8], unit: fn(u16) -> [u8; 2]| {
             let units = text.encode_utf16().flat_map(unit);

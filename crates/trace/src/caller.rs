@@ -11,12 +11,12 @@ tokio::task_local! {
     static CURRENT: SpanContext;
 }
 
-/// The span in which a request was sent.
+/// The client's span, from which a request was sent.
 #[derive(Debug)]
 pub struct Caller(SpanContext);
 
 impl Caller {
-    /// None unless `traceparent` is valid and sampled.
+    /// Reads the `traceparent` header. `None` unless it is valid and sampled.
     pub fn from_headers(headers: &HeaderMap) -> Option<Self> {
         let context =
             TraceContextPropagator::new().extract_with_context(&Context::new(), &HeaderExtractor(headers));

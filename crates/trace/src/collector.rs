@@ -1,4 +1,4 @@
-//! The way to the collector: OTLP over HTTP.
+//! Exports spans to the collector with OTLP over HTTP.
 
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
@@ -15,28 +15,26 @@ use tokio::runtime::Handle;
 use tracing::{info, warn};
 use usher_reach::fetch::Fetcher;
 
-/// How long the collector may take for a batch. What comes meanwhile waits, up
-/// to the most that may; the rest is not told.
+/// The timeout for exporting one batch. New spans queue meanwhile, and are dropped if the queue is full.
 const EXPORT_TIMEOUT: Duration = Duration::from_secs(5);
-/// The longest answer, in bytes; it says how many steps were not taken.
+/// The size limit for the collector's response, which only reports rejected spans.
 const MAX_RESPONSE_BYTES: usize = 64 * 1024;
-/// Steps of a second at a thousand followed commands, with room.
+/// Enough for one second's spans at a thousand traced commands per second, with headroom.
 const MAX_QUEUED_SPANS: usize = 16_384;
-/// So often is the collector told.
 const EXPORT_INTERVAL: Duration = Duration::from_secs(1);
 
-/// Why nothing can be told to a collector.
+/// Why the trace exporter could not be created.
 #[derive(Debug, thiserror::Error)]
 pub enum CollectorError {
-    /// Its address is none.
+    /// The collector's endpoint is invalid.
     #[error("{0}")]
     Endpoint(#[from] ExporterBuildError),
-    /// There is no way to speak TLS.
+    /// TLS could not be set up.
     #[error("TLS: {0}")]
     Tls(#[from] rustls::Error),
 }
 
-/// Where steps go that have ended. They are sent in batches, by a thread of its own.
+/// Builds the processor that exports finished spans in batches, on its own thread.
 pub(crate) fn span_processor(endpoint: &str, role: &str) -> Result<BatchSpanProcessor, CollectorError> {
     let client =
         Client { fetcher: Fetcher::new()?, runtime: Handle::current(), is_failing: AtomicBool::new(false) };
@@ -56,11 +54,11 @@ pub(crate) fn span_processor(endpoint: &str, role: &str) -> Result<BatchSpanProc
     Ok(spans)
 }
 
-/// Asks as all of usher does: it trusts the same certificates.
+/// Exports through usher's shared HTTP client, so that the same certificates are trusted.
 #[derive(Debug)]
 struct Client {
     fetcher: Fetcher,
-    /// The thread that sends is not of the runtime.
+    /// Needed because the exporter's thread is outside the tokio runtime.
     runtime: Handle,
     is_failing: AtomicBool,
 }
@@ -86,7 +84,7 @@ impl HttpClient for Client {
 }
 
 impl Client {
-    /// Once when it goes, and once when it is back: nobody waits for it.
+    /// Logs once when exports start failing, and once when they recover.
     fn log_state_change(&self, fault: Option<String>) {
         let was_failing = self.is_failing.swap(fault.is_some(), Ordering::Relaxed);
         match fault {

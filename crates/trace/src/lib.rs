@@ -1,10 +1,9 @@
-//! Follows some commands from their request through the writer to the views,
-//! and tells an OpenTelemetry collector how long each step took.
+//! Traces a sample of commands from the request through the writer to the views, and exports the spans to an
+//! OpenTelemetry collector. Start with [`start`] and [`Step`].
 //!
-//! A trace has the id of its command, which the log's records have too. So
-//! whoever meets a command knows whether it is followed, and where its steps
-//! belong, without being told: the instance that was asked, the writer that
-//! decides, and each projector.
+//! A trace's id is its command's id, which log records also carry. The receiving instance, the writer and
+//! each projector can therefore decide independently whether a command is sampled and which trace its spans
+//! belong to.
 
 #![cfg_attr(test, allow(clippy::unwrap_used))]
 
@@ -29,10 +28,10 @@ pub use self::deprecated::{Place, follows};
 use self::sample::Sample;
 pub use crate::deprecated::root::*;
 
-/// How long the last steps may take to reach the collector.
+/// The timeout for flushing the last spans at shutdown.
 const FLUSH_TIMEOUT: Duration = Duration::from_secs(2);
 
-/// There is one for the process, as there is of log lines and metrics.
+/// The process-wide tracer.
 static TRACER: OnceLock<Tracer> = OnceLock::new();
 
 #[derive(Debug)]
@@ -42,8 +41,8 @@ struct Tracer {
     scope: InstrumentationScope,
 }
 
-/// Follows a share of all commands from now on, and tells the collector at
-/// `endpoint`. `role` is what this process is called there. Needs a runtime.
+/// Starts tracing a fraction `ratio` of commands to the collector at `endpoint`. `role` determines the
+/// service name. Needs a tokio runtime.
 pub fn start(endpoint: &str, ratio: f64, role: &str) -> Result<(), CollectorError> {
     let spans = collector::span_processor(endpoint, role)?;
     let tracer = Tracer {
@@ -51,13 +50,12 @@ pub fn start(endpoint: &str, ratio: f64, role: &str) -> Result<(), CollectorErro
         spans,
         scope: InstrumentationScope::builder("usher").build(),
     };
-    // A second start changes nothing: there is one collector.
+    // A second call has no effect.
     drop(TRACER.set(tracer));
     Ok(())
 }
 
-/// Tells the collector what it was not told yet. Blocks for a moment, and
-/// needs the runtime still.
+/// Flushes pending spans to the collector. Blocks briefly, and needs the runtime to be still running.
 pub fn stop() {
     if let Some(Err(error)) = TRACER.get().map(|tracer| tracer.spans.shutdown_with_timeout(FLUSH_TIMEOUT)) {
         info!(%error, "failed to flush the last traces to the collector");
@@ -68,28 +66,28 @@ fn tracer_for(command: CommandId) -> Option<&'static Tracer> {
     TRACER.get().filter(|tracer| tracer.sample.contains(command))
 }
 
-/// Whether some commands are followed at all.
+/// Whether tracing has been started.
 pub fn is_enabled() -> bool {
     TRACER.get().is_some()
 }
 
-/// Whether this command is followed.
+/// Whether `command` is in the traced sample.
 pub fn is_traced(command: CommandId) -> bool {
     tracer_for(command).is_some()
 }
 
-/// Where in usher a step was taken.
+/// The part of usher that a span covers.
 #[derive(Debug, Clone, Copy)]
 pub enum Stage {
-    /// Where the request came; by the command's name.
+    /// The HTTP request, with the command's name.
     Request(&'static str),
-    /// Where it was decided, and waited until that was durable.
+    /// The writer, from deciding the command until its event is durable.
     Writer,
-    /// A view that has what came of it; by its name.
+    /// A view that applied the command's event, with the view's name.
     View(&'static str),
 }
 
-/// A step of a followed command that is under way. Small where there is none.
+/// An open span of a traced command. It is boxed, so that `Option<Step>` stays small for untraced commands.
 #[derive(Debug)]
 #[must_use = "a step is told when it ends"]
 pub struct Step(Box<OpenSpan>);
@@ -103,8 +101,8 @@ struct OpenSpan {
 }
 
 impl Step {
-    /// The request for `command`, which also appears in its [`Caller`]'s trace. Only a `trusted` caller
-    /// can have that for a command that is not sampled, or visitors could flood the collector.
+    /// Starts the request span for `command`, which also appears in its [`Caller`]'s trace. Only a `trusted`
+    /// caller gets a span for an unsampled command, because visitors could otherwise flood the collector.
     pub fn request(command: CommandId, name: &'static str, trusted: bool) -> Option<Self> {
         let caller = caller::current();
         (is_traced(command) || trusted && caller.is_some()).then(|| {
@@ -112,18 +110,18 @@ impl Step {
         })
     }
 
-    /// The first step of `command`, or its next; none if it is not followed.
+    /// Starts a span for `command`. `None` if the command is not sampled.
     pub fn begin(command: CommandId, stage: Stage) -> Option<Self> {
         is_traced(command).then(|| Self::begin_at(command, stage, SystemTime::now()))
     }
 
-    /// The same for one that began earlier.
+    /// Starts a span with the earlier start time `at`, without checking the sample.
     pub fn begin_at(command: CommandId, stage: Stage, at: SystemTime) -> Self {
         Self(Box::new(OpenSpan { command, stage, at, caller: None }))
     }
 
-    /// Tells the collector, and of a request the log lines too. `fault` is for
-    /// what usher failed at, not for a refusal.
+    /// Ends and exports the span, and also logs it if it is a request. Set `failed` for usher's own errors,
+    /// not for refusals.
     pub fn end(mut self, outcome: &'static str, failed: bool) {
         let Some(tracer) = TRACER.get() else { return };
         let (command, stage, caller) = (self.0.command, self.0.stage, self.0.caller.take());
@@ -180,9 +178,9 @@ impl OpenSpan {
     }
 }
 
-/// The span that all others of a command are under, wherever they are made.
+/// The id of a command's root span, which every process derives from the command id.
 fn request_span_id(command: CommandId) -> SpanId {
-    // Zero would be none.
+    // Zero is not a valid span id.
     SpanId::from(command.0.as_u64_pair().0 | 1)
 }
 

@@ -1,19 +1,19 @@
-//! Which commands are followed.
+//! Decides which commands are traced.
 
 use usher_events::ids::CommandId;
 
-/// How much of an id is compared: as much as is random in a trace's id by
-/// W3C's Trace Context, and in a UUID of each version that usher takes.
+/// The number of id bits used for sampling. These are random both in a W3C trace id and in every UUID version
+/// that usher accepts.
 const RANDOM_BITS: u32 = 56;
 
-/// A share of all commands, the same ones in each process.
+/// A deterministic fraction of all commands, identical in every process.
 #[derive(Debug, Clone, Copy)]
 pub(crate) struct Sample {
     threshold: u64,
 }
 
 impl Sample {
-    /// About so many of all: between 0 and 1.
+    /// Samples about `ratio` of all commands, from 0 to 1.
     pub(crate) fn with_ratio(ratio: f64) -> Self {
         let all = 1_u64 << RANDOM_BITS;
         #[allow(
@@ -25,7 +25,7 @@ impl Sample {
         Self { threshold: left_out }
     }
 
-    /// Whether this one is among them. A trace cannot have the id 0.
+    /// Whether `command` is sampled. The nil id never is, because a trace id cannot be 0.
     pub(crate) fn contains(self, command: CommandId) -> bool {
         let random = command.0.as_u64_pair().1 & ((1 << RANDOM_BITS) - 1);
         random >= self.threshold && !command.0.is_nil()
@@ -40,7 +40,7 @@ mod tests {
 
     #[test]
     fn as_many_are_traced_as_the_ratio_says() {
-        // Spread evenly, so that it is known how many.
+        // Evenly spaced ids make the expected count exact.
         let ids =
             (0..10_000_u64).map(|i| CommandId(Uuid::from_u64_pair(7, i * ((1 << RANDOM_BITS) / 10_000))));
         for (ratio, expected) in [(0.0, 0), (0.01, 100), (0.5, 5_000), (1.0, 10_000)] {

@@ -1,5 +1,5 @@
-//! What a plan draws beside its seats. It is for people alone, so what cannot be
-//! read of it is left out, and refuses no plan.
+//! Decorative shapes in a plan. They are only displayed, so an invalid one is dropped instead of failing the
+//! plan.
 
 use serde::de::IgnoredAny;
 use serde::{Deserialize, Deserializer, Serialize};
@@ -7,37 +7,36 @@ use serde::{Deserialize, Deserializer, Serialize};
 use super::{Point, Size};
 use crate::text;
 
-/// Something that is drawn beside the seats, as the plan's editor writes it.
+/// A decorative shape, as exported by the plan editor.
 #[derive(Debug, Clone, PartialEq, Default, Serialize, Deserialize)]
 #[serde(default)]
 pub struct Area {
-    /// Which of the shapes it has: `rectangle`, `circle`, `ellipse`, `polygon` or
-    /// `text`.
+    /// The kind of shape: `rectangle`, `circle`, `ellipse`, `polygon` or `text`.
     pub shape: String,
-    /// Where it stands, relative to its zone.
+    /// The area's position, relative to its zone.
     pub position: Point,
-    /// Turned by so many degrees around its position.
+    /// The rotation around the area's position, in degrees.
     #[serde(deserialize_with = "or_default")]
     pub rotation: f64,
-    /// A CSS colour.
+    /// The fill, as a CSS colour.
     #[serde(deserialize_with = "or_default")]
     pub color: String,
-    /// A CSS colour.
+    /// The border, as a CSS colour.
     #[serde(deserialize_with = "or_default")]
     pub border_color: String,
-    /// Its extent, to the right and downwards.
+    /// A rectangle that extends right and down from the area's position.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub rectangle: Option<Size>,
-    /// Around its position.
+    /// A circle centred on the area's position.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub circle: Option<Circle>,
-    /// Around its position.
+    /// An ellipse centred on the area's position.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub ellipse: Option<Ellipse>,
-    /// Its corners.
+    /// A polygon relative to the area's position.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub polygon: Option<Polygon>,
-    /// What is written there.
+    /// The area's label.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub text: Option<AreaText>,
 }
@@ -45,21 +44,21 @@ pub struct Area {
 /// A circle.
 #[derive(Debug, Clone, Copy, PartialEq, Serialize, Deserialize)]
 pub struct Circle {
-    /// In the drawing's units.
+    /// The radius in drawing units.
     pub radius: f64,
 }
 
 /// An ellipse.
 #[derive(Debug, Clone, Copy, PartialEq, Serialize, Deserialize)]
 pub struct Ellipse {
-    /// Half of its extent.
+    /// The horizontal and vertical radii.
     pub radius: Point,
 }
 
 /// A polygon.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 pub struct Polygon {
-    /// Its corners, relative to its position.
+    /// The vertices, relative to the area's position.
     pub points: Vec<Point>,
 }
 
@@ -67,20 +66,20 @@ pub struct Polygon {
 #[derive(Debug, Clone, PartialEq, Default, Serialize, Deserialize)]
 #[serde(default)]
 pub struct AreaText {
-    /// What it says.
+    /// The text to display.
     pub text: String,
-    /// The text's middle, relative to the area's position.
+    /// The text's centre, relative to the area's position.
     pub position: Point,
     /// A CSS colour.
     #[serde(deserialize_with = "or_default")]
     pub color: String,
-    /// How large it is, if that is said.
+    /// The font size, if specified.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub size: Option<f64>,
 }
 
 impl Area {
-    /// Its middle, relative to its zone.
+    /// The area's centre, relative to its zone.
     pub(super) fn center(&self) -> Point {
         let corners = self.corners();
         let count = corners.len().max(1) as f64;
@@ -88,7 +87,7 @@ impl Area {
         Point { x: sum.x / count, y: sum.y / count }
     }
 
-    /// The corners of what it takes up, relative to its zone.
+    /// The corners of the area's outline, relative to its zone.
     pub fn corners(&self) -> Vec<Point> {
         let around = |x: f64, y: f64| {
             vec![Point { x: -x, y: -y }, Point { x, y: -y }, Point { x, y }, Point { x: -x, y }]
@@ -105,7 +104,8 @@ impl Area {
         beside.into_iter().map(|at| self.rotate_and_translate(at)).collect()
     }
 
-    /// Where a point beside its position is: editors turn an area around that.
+    /// Converts an offset from the area's position to zone coordinates. Editors rotate an area around its
+    /// position.
     fn rotate_and_translate(&self, offset: Point) -> Point {
         let (Point { x, y }, (sin, cos)) = (self.position, self.rotation.to_radians().sin_cos());
         Point { x: x + offset.x * cos - offset.y * sin, y: y + offset.x * sin + offset.y * cos }
@@ -118,7 +118,7 @@ impl Area {
     }
 }
 
-/// Null is as if it were not there.
+/// Deserializes null as the default value.
 fn or_default<'de, D: Deserializer<'de>, T: Default + Deserialize<'de>>(
     deserializer: D,
 ) -> Result<T, D::Error> {
@@ -141,7 +141,7 @@ impl<T> Lenient<T> {
     }
 }
 
-/// Those that can be read.
+/// Deserializes a list of areas and drops the invalid ones.
 pub(super) fn deserialize_valid_areas<'de, D: Deserializer<'de>>(
     deserializer: D,
 ) -> Result<Vec<Area>, D::Error> {
@@ -149,7 +149,7 @@ pub(super) fn deserialize_valid_areas<'de, D: Deserializer<'de>>(
     Ok(areas.into_iter().filter_map(Lenient::into_option).filter(Area::has_valid_text).collect())
 }
 
-/// A text, if it is one that says something.
+/// Deserializes a string, or `None` if the value is blank or invalid.
 pub(super) fn deserialize_optional_text<'de, D: Deserializer<'de>>(
     deserializer: D,
 ) -> Result<Option<String>, D::Error> {
@@ -165,7 +165,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_cannot_be_read_of_a_drawing_refuses_no_plan() {
+    fn invalid_areas_are_dropped_without_rejecting_the_plan() {
         let zone = |areas| serde_json::from_value::<Zone>(json!({"rows": [], "areas": areas})).unwrap().areas;
         let stage = json!({
             "shape": "rectangle", "color": null, "rotation": 0, "position": {"x": 5, "y": 5},
@@ -178,7 +178,7 @@ mod tests {
     }
 
     #[test]
-    fn an_area_that_is_turned_has_its_middle_elsewhere() {
+    fn rotating_an_area_moves_its_center() {
         let area = Area {
             shape: "rectangle".to_owned(),
             rectangle: Some(Size { width: 100.0, height: 20.0 }),

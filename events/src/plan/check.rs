@@ -1,4 +1,4 @@
-//! What is wrong with a plan.
+//! Validation of seating plans.
 
 use std::collections::HashSet;
 use std::fmt::Arguments;
@@ -9,19 +9,18 @@ use crate::ids::SeatId;
 use crate::prices::Prices;
 use crate::text;
 
-/// The most bytes of a plan as JSON: so many, and so many more for each seat.
-/// Twice what editors write, so that plans cost what their seats say; a drawing
-/// beside them may be of many corners.
+/// A plan's JSON may have this many bytes, plus `MAX_BYTES_PER_SEAT` for each seat. The limit is twice what
+/// editors produce, and keeps a plan's cost proportional to its seats. The base allows for complex drawings.
 const BASE_PLAN_BYTES: usize = 256 * 1024;
 const MAX_BYTES_PER_SEAT: usize = 1_000;
 
-/// What is wrong with a plan, and where.
+/// A validation error in a plan, with its location.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 #[error("{path}: {problem}")]
 pub struct PlanError {
-    /// Where, e.g. `zones[0].rows[3].seats[2].seat_guid`.
+    /// The path of the invalid field, e.g. `zones[0].rows[3].seats[2].seat_guid`.
     pub path: String,
-    /// What is wrong there.
+    /// A description of the problem.
     pub problem: String,
 }
 
@@ -30,7 +29,7 @@ impl PlanError {
         Self { path: path.into(), problem: problem.into() }
     }
 
-    /// The same fault, inside the field at `path`.
+    /// Prefixes the error's path with `path`.
     pub fn within(self, path: &str) -> Self {
         Self { path: format!("{path}.{}", self.path), ..self }
     }
@@ -48,10 +47,10 @@ impl Seating {
         })
     }
 
-    /// Texts that people cannot have meant so.
+    /// Finds names and labels that contain control characters.
     fn text_errors(&self) -> Vec<PlanError> {
         let mut errors = Vec::new();
-        // Paths are written only where there is a fault: there are many seats.
+        // Format a path only on error, because a plan can have many seats.
         let mut check = |text: &str, path: Arguments<'_>| {
             errors.extend(
                 text::validation_error(text).map(|problem| PlanError::new(path.to_string(), problem)),
@@ -76,20 +75,19 @@ impl Seating {
 }
 
 impl Plan {
-    /// Checks what types cannot: seats there are, unique, of known categories,
-    /// texts that are some, and details only of seats and categories that
-    /// exist. Names the first fault's path.
+    /// Validates the plan and returns the first error. A plan needs at least one seat, unique seat ids, known
+    /// categories and valid text, and its details may refer only to existing seats and categories.
     pub fn check(&self) -> Result<(), PlanError> {
         self.errors().next().map_or(Ok(()), Err)
     }
 
-    /// All faults that [`Plan::check`] looks for, in the order of the plan.
+    /// All errors that [`Plan::check`] looks for, in plan order.
     pub fn errors(&self) -> impl Iterator<Item = PlanError> {
         let mut seats = HashSet::new();
         let mut categories = HashSet::new();
         let over_limit = self.limit_error();
         let category_errors: Vec<_> = self.category_errors(&mut categories).collect();
-        // Who has too much is not told of each seat.
+        // Skip the per-seat checks if the plan is empty or too large.
         let (text_errors, seat_errors): (Vec<_>, Vec<_>) = match over_limit {
             Some(_) => Default::default(),
             None => (self.seating.text_errors(), self.seat_errors(&mut seats, &categories).collect()),
@@ -179,7 +177,7 @@ impl SeatDetails {
     }
 }
 
-/// Counts what is written.
+/// A writer that only counts bytes.
 struct ByteCounter(usize);
 
 impl io::Write for ByteCounter {
@@ -212,7 +210,7 @@ mod tests {
     }
 
     #[test]
-    fn a_seat_that_is_sold_later_exists_and_is_not_blocked() {
+    fn opens_at_rejects_unknown_and_blocked_seats() {
         let mut plan = plan(hall(serde_json::json!([{"seat_guid": "G7", "category": "Prime"}])));
         plan.details = serde_json::from_value(serde_json::json!({
             "opens_at": {"G7": "2026-03-01T11:00:00Z", "G9": "2026-03-01T11:00:00Z"},
@@ -235,7 +233,7 @@ mod tests {
     }
 
     #[test]
-    fn a_seat_that_is_there_twice_is_named_with_its_path() {
+    fn a_duplicate_seat_is_reported_with_its_path() {
         let seats = serde_json::json!([{"seat_guid": "G7"}, {"seat_guid": "G7"}]);
         let error = plan(hall(seats)).check().unwrap_err();
         assert_eq!(error.path, "zones[0].rows[0].seats[1].seat_guid");
@@ -243,12 +241,12 @@ mod tests {
     }
 
     #[test]
-    fn a_plan_that_is_too_large_is_told_by_how_much() {
+    fn an_oversized_plan_is_rejected_with_its_size_and_limit() {
         let seats = |count| (0..count).map(|i| serde_json::json!({"seat_guid": i.to_string()})).collect();
         assert_eq!(plan(hall(seats(MAX_SEATS))).check(), Ok(()));
         let error = plan(hall(seats(MAX_SEATS + 1))).check().unwrap_err();
         assert_eq!(error.to_string(), "zones: the plan has 100001 seats, but the limit is 100000");
-        // Only the seats' own share of the bytes grows with them.
+        // The byte limit grows by a fixed amount per seat.
         let mut wordy = plan(hall(seats(2)));
         wordy.seating.name = "x".repeat(BASE_PLAN_BYTES + MAX_BYTES_PER_SEAT);
         assert_eq!(wordy.check(), Ok(()));

@@ -1,27 +1,26 @@
-//! Where people look: which seats are in front does not follow from their order in
-//! the file.
+//! Finds the direction that the audience faces, which the order of seats in the file does not reveal.
 
 use serde::{Deserialize, Serialize};
 
 use super::{Plan, Point};
 
-/// On which side of a hall's seats the stage is, in the drawing.
+/// The side of the seats on which the stage is drawn.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Front {
-    /// Above them.
+    /// Above the seats.
     Top,
-    /// Below them.
+    /// Below the seats.
     Bottom,
-    /// To their left.
+    /// Left of the seats.
     Left,
-    /// To their right.
+    /// Right of the seats.
     Right,
-    /// Among them, as in an arena.
+    /// Surrounded by the seats, as in an arena.
     Middle,
 }
 
-/// What plans call what people look at.
+/// Labels that mark a stage, screen or playing field, in several languages.
 const STAGE_WORDS: &[&str] = &[
     "stage",
     "screen",
@@ -62,12 +61,12 @@ const STAGE_WORDS: &[&str] = &[
     "lapangan",
 ];
 
-/// Farther from the seats' middle than this, in halves of their extent, it is on a
-/// side of them.
+/// A stage counts as being on one side if its distance from the seats' centre exceeds this fraction of their
+/// half-extent.
 const SIDE_THRESHOLD: f64 = 0.5;
 
 impl Plan {
-    /// The middle of the stage, the screen or the court, where the plan draws it.
+    /// The centre of the stage, screen or court, if the plan draws one.
     pub fn stage(&self) -> Option<Point> {
         let zones = self.seating.zones.iter();
         let areas = zones.flat_map(|zone| zone.areas.iter().map(move |area| (zone.position, area)));
@@ -76,14 +75,14 @@ impl Plan {
             let text = area.text.as_ref().map(|text| text.text.to_lowercase())?;
             Some((text, Point { x: from.x + x, y: from.y + y }))
         });
-        // "Stage" is the stage, sooner than "To the stage" is.
+        // Prefer an exact label such as "Stage" to one such as "To the stage".
         let named: Vec<_> = labelled.filter(|(text, _)| words(text).any(|word| is_stage(&word))).collect();
         let exactly = named.iter().find(|(text, _)| is_stage(&text.split_whitespace().collect::<String>()));
         exactly.or(named.first()).map(|(_, at)| *at)
     }
 
-    /// Where the front is: as the details say, or where the stage is drawn. None:
-    /// the first row is in front.
+    /// The hall's front, from the plan's details or else from the drawn stage. `None` means that the first
+    /// row is in front.
     pub fn front(&self) -> Option<Front> {
         self.details.front.or_else(|| self.stage().map(|stage| self.side_of(stage)))
     }
@@ -96,7 +95,7 @@ impl Plan {
             })
         });
         let places: Vec<Point> = places.collect();
-        // How far it is from the middle, in halves of the extent.
+        // The offset from the seats' centre, as a fraction of their half-extent.
         let relative_offset = |at: f64, of: fn(&Point) -> f64| {
             let min = places.iter().map(of).fold(f64::INFINITY, f64::min);
             let max = places.iter().map(of).fold(f64::NEG_INFINITY, f64::max);
@@ -117,7 +116,7 @@ fn is_stage(text: &str) -> bool {
     STAGE_WORDS.contains(&text)
 }
 
-/// The words of a text; one that is spaced out, `S T A G E`, is one word.
+/// Splits a text into words. Letter-spaced text such as `S T A G E` is one word.
 fn words(text: &str) -> impl Iterator<Item = String> {
     let words: Vec<&str> =
         text.split(|c: char| !c.is_alphanumeric()).filter(|word| !word.is_empty()).collect();
@@ -133,7 +132,7 @@ mod tests {
 
     use super::*;
 
-    /// Four seats in two rows, and texts with where they stand.
+    /// A plan with four seats in two rows, and text labels at the given positions.
     fn hall(texts: &[(&str, f64, f64)]) -> Plan {
         let seat = |name: &str, x| json!({"seat_guid": name, "position": {"x": x, "y": 0}});
         let areas = texts.iter().map(
@@ -161,14 +160,14 @@ mod tests {
     }
 
     #[test]
-    fn a_way_to_the_stage_is_no_stage_where_there_is_one() {
+    fn an_exact_stage_label_wins_over_one_that_mentions_the_stage() {
         let plan = hall(&[("To the stage", 50.0, 160.0), ("Backstage", 160.0, 50.0), ("Stage", 50.0, -40.0)]);
         assert_eq!(plan.front(), Some(Front::Top));
         assert_eq!(hall(&[("Backstage", 50.0, 160.0), ("Bar", 0.0, 0.0)]).front(), None);
     }
 
     #[test]
-    fn a_plan_without_a_stage_may_say_where_the_front_is() {
+    fn plan_details_set_the_front_if_no_stage_is_drawn() {
         let mut plan = hall(&[]);
         assert_eq!(plan.front(), None);
         plan.details.front = Some(Front::Bottom);

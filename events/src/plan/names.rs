@@ -1,4 +1,4 @@
-//! What people call seats, and what each costs. Two floors may both have a seat A1.
+//! Display labels and prices of seats. A label includes the zone, because two zones may both have a seat A1.
 
 use std::collections::{BTreeMap, HashMap};
 
@@ -42,7 +42,7 @@ pub struct SeatLabel {
 }
 
 impl SeatLabel {
-    /// In one line: `Balcony G7`, `Floor 12-7`, `Floor Table 3 Chair 7`.
+    /// The label as one line of text, e.g. `Balcony G7`, `Floor 12-7` or `Floor Table 3 Chair 7`.
     pub fn text(&self) -> String {
         let seat = match (&self.row_label, &self.seat_label) {
             (None, None) if self.number.is_empty() => self.seat.to_string(),
@@ -59,15 +59,15 @@ impl SeatLabel {
     }
 }
 
-/// What people call the seats of a hall: 12 bytes for each, in the plan's order.
+/// The labels of a hall's seats in plan order, stored in 12 bytes per seat.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 pub struct Names {
     rows: Vec<RowName>,
     categories: Vec<(String, Option<Money>)>,
-    /// Seats' numbers: most rows have the same.
+    /// Interned seat numbers, which most rows share.
     numbers: Vec<String>,
     seats: Vec<SeatName>,
-    /// Of single seats, before their category's.
+    /// Prices of individual seats, which override the category's price.
     prices: BTreeMap<u32, Money>,
 }
 
@@ -79,7 +79,7 @@ struct RowName {
     seat_label: Option<String>,
 }
 
-/// Each where it is in its list.
+/// A seat's label, as indexes into the lists in `Names`.
 #[derive(Debug, Clone, Copy, PartialEq, Serialize, Deserialize)]
 struct SeatName {
     row: u32,
@@ -87,7 +87,7 @@ struct SeatName {
     category: u32,
 }
 
-/// Texts, each once.
+/// Stores each distinct string once and assigns it an index.
 #[derive(Default)]
 struct Interner<'a>(HashMap<&'a str, u32>, Vec<String>);
 
@@ -101,12 +101,12 @@ impl<'a> Interner<'a> {
     }
 }
 
-/// Plans are far smaller than this could say.
+/// Converts an index to `u32`. Plans are far too small to overflow it.
 fn at(index: usize) -> u32 {
     u32::try_from(index).unwrap_or(u32::MAX)
 }
 
-/// `Table 3`, of `Table %s`.
+/// Fills in a label template, e.g. `Table %s` becomes `Table 3`.
 fn fill_template(label: Option<&String>, number: &str) -> Option<String> {
     label.map(|label| label.replace("%s", number))
 }
@@ -123,7 +123,7 @@ impl RowName {
 }
 
 impl Names {
-    /// Those of a plan's seats.
+    /// Collects the labels of a plan's seats.
     pub fn from_plan(plan: &Plan) -> Self {
         let (details, mut numbers, mut categories) =
             (&plan.details, Interner::default(), Interner::default());
@@ -149,7 +149,7 @@ impl Names {
         Self { rows, categories, numbers: numbers.1, seats, prices }
     }
 
-    /// What the plan's nth seat is called, whose id is `seat`.
+    /// The label of the plan's `nth` seat, whose id is `seat`.
     pub fn label(&self, nth: usize, seat: SeatId) -> Option<SeatLabel> {
         let name = self.seats.get(nth)?;
         let (row, number) = (self.rows.get(name.row as usize)?, self.numbers.get(name.number as usize)?);
@@ -175,7 +175,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_seat_is_called_by_its_floor_its_row_and_its_number_as_the_plan_says() {
+    fn seat_labels_take_zone_row_number_and_price_from_the_plan() {
         let seat = |name: &str, number: &str, category: &str| json!({"seat_guid": name, "seat_number": number, "category": category});
         let stalls =
             json!({"row_number": "A", "seats": [seat("s-A-1", "1", "Prime"), seat("s-A-2", "2", "")]});

@@ -2,7 +2,8 @@
 
 use super::{Point, Seat};
 
-/// Sorting must shorten the walk along the row to this share. Around a table, any sorted order is longer.
+/// A row is sorted only if that shortens the path through its seats below this fraction. This leaves seats
+/// around a table unsorted.
 const MAX_SORTED_PATH_RATIO: f64 = 0.8;
 
 fn path_length(places: &[Point]) -> f64 {

@@ -1,4 +1,4 @@
-//! Reads a plan that people made, and names all that is wrong with it at once.
+//! Parses a user-supplied plan and reports all of its errors at once.
 
 use serde::de::DeserializeOwned;
 use serde_json::{Map, Value};
@@ -6,14 +6,13 @@ use serde_json::{Map, Value};
 use super::{Category, Plan, PlanError, Row, Seat, SeatDetails, Seating, Zone};
 
 impl Plan {
-    /// Reads a plan: seating alone, as its editor writes it, or an object with
-    /// `seating` and, beside it, `details`, as plans are added to an opening.
+    /// Parses a plan from either bare seating JSON, as the editor exports it, or an object with `seating` and
+    /// `details`.
     ///
-    /// Fails with every fault that there is, each with its path. Where a part
-    /// cannot be read at all, what is in it is read all the same; what refers
-    /// to it is checked only once everything can be read.
+    /// Returns every error with its path. The children of a malformed part are still parsed. Cross-references
+    /// are checked only after everything parses.
     pub fn read(json: &str) -> Result<Self, Vec<PlanError>> {
-        // Some editors begin a file with a mark of its encoding.
+        // Some editors start the file with a byte order mark.
         let value: Value = serde_json::from_str(json.trim_start_matches('\u{feff}'))
             .map_err(|error| vec![PlanError::new(".", format!("this is not JSON: {error}"))])?;
         let is_wrapped = value.get("seating").is_some();
@@ -37,7 +36,7 @@ impl Plan {
 }
 
 impl PlanError {
-    /// The same fault of a plan whose seating is a field of its own.
+    /// Prefixes the path with `seating`, unless the error is in the details.
     fn within_seating(self) -> Self {
         if self.path.starts_with("details") {
             return self;
@@ -47,7 +46,7 @@ impl PlanError {
     }
 }
 
-/// What cannot be read of the parts of a plan, each part on its own.
+/// Parses each category, zone, row and seat separately and collects the errors.
 fn seating_errors(seating: &Value) -> Vec<PlanError> {
     let mut faults = Vec::new();
     let mut note = |fault: Option<PlanError>| faults.extend(fault);
@@ -67,7 +66,7 @@ fn seating_errors(seating: &Value) -> Vec<PlanError> {
     faults
 }
 
-/// The members of the list `field` of `value`, each with its path.
+/// The items of the array `field` in `value`, each with its path.
 fn items_with_paths<'a>(
     value: &'a Value,
     path: &str,
@@ -78,7 +77,8 @@ fn items_with_paths<'a>(
     members.iter().enumerate().map(move |(i, member)| (format!("{path}[{i}]"), member))
 }
 
-/// What cannot be read of `value` itself, when its `lists` are read apart.
+/// Parses `value` with its `lists` emptied, and returns the error if any. The lists' items are parsed
+/// separately.
 fn shallow_error<T: DeserializeOwned>(value: &Value, path: &str, lists: &[&str]) -> Option<PlanError> {
     let Value::Object(fields) = value else { return deserialize_at::<T>(value, path).err() };
     let empty = |(field, value): (&String, &Value)| {
@@ -126,7 +126,7 @@ mod tests {
     }
 
     #[test]
-    fn every_part_that_cannot_be_read_is_named_with_its_path() {
+    fn every_malformed_part_of_a_plan_is_reported_with_its_path() {
         let mut broken = hall(&[seat("A1"), serde_json::json!({"seat_number": 2}), seat("")]);
         broken["zones"][0]["position"] = serde_json::json!({"x": "left", "y": 0});
         broken["categories"][0]["name"] = Value::Null;
@@ -144,7 +144,7 @@ mod tests {
     }
 
     #[test]
-    fn what_does_not_fit_together_is_named_all_at_once() {
+    fn all_inconsistencies_in_a_plan_are_reported_together() {
         let mut plan = serde_json::json!({"seating": hall(&[seat("A1"), seat("A1")])});
         plan["seating"]["zones"][0]["rows"][0]["seats"][0]["category"] = "Gold".into();
         plan["details"] = serde_json::json!({
@@ -164,7 +164,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_no_plan_at_all_is_told_in_one_line() {
+    fn input_that_is_not_a_plan_yields_a_single_error() {
         for (text, start) in [
             ("", ".: this is not JSON"),
             ("[]", ".: invalid"),
@@ -178,7 +178,7 @@ mod tests {
     }
 
     #[test]
-    fn seating_alone_and_with_details_beside_it_are_both_read() {
+    fn a_plan_parses_with_or_without_details() {
         let alone = Plan::read(&hall(&[seat("A1")]).to_string()).unwrap();
         let is_wrapped = serde_json::json!({
             "seating": hall(&[seat("A1")]), "details": {"blocked": {"A1": "pillar"}},

@@ -1,27 +1,27 @@
-//! The role that analysts sign in with.
+//! Creates the read-only Postgres role for analysts.
 
 use sqlx::postgres::PgPool;
 use sqlx::{AssertSqlSafe, Executor};
 
-/// What a role that usher made says of itself.
+/// The SQL comment that marks a role as created by usher.
 const MANAGED_ROLE_COMMENT: &str = "Made by usher migrate: reads the views of the schema analytics.";
 
-/// Why the role is not there.
+/// Why the analyst role could not be set up.
 #[derive(Debug, thiserror::Error)]
 pub enum AnalystError {
-    /// Not a name for a role: choose another.
+    /// The role name is invalid.
     #[error(
         "`{0}` is not a valid role name: use at most 63 lower-case letters, digits and `_`, starting with \
          a letter"
     )]
     Name(String),
-    /// Somebody else's role has the name: choose another.
+    /// A role with this name exists and was not created by usher.
     #[error(
         "the role `{0}` already exists and was not created by `usher migrate`; it was not changed: choose \
          another name"
     )]
     Taken(String),
-    /// The database refused, or is away.
+    /// Postgres rejected a statement or is unavailable.
     #[error("Postgres: {0}")]
     Postgres(#[from] sqlx::Error),
 }
@@ -31,31 +31,30 @@ fn is_valid_role_name(name: &str) -> bool {
     name.len() <= 63 && name.starts_with(|c: char| c.is_ascii_lowercase()) && name.bytes().all(plain)
 }
 
-/// What makes large objects, which everybody may in a new database.
+/// The functions that create large objects, which every role may call in a new database.
 const LARGE_OBJECT_FUNCTIONS: &str =
     "pg_catalog.lo_creat(integer), pg_catalog.lo_create(oid), pg_catalog.lo_from_bytea(oid, bytea)";
 
-/// What is left for the role to write.
+/// What the analyst role is still able to write after setup.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum AnalystWriteAccess {
-    /// Nothing at all.
+    /// The role cannot write anything.
     Nothing,
-    /// Large objects: only a superuser can forbid them.
+    /// The role can create large objects, which only a superuser can forbid.
     LargeObjects,
 }
 
-/// Makes the role `name`, or brings it up to date: it reads the views of
-/// `analytics` and nothing else, writes nothing, and no statement of it takes
-/// longer than half a minute or keeps a transaction open for longer than one.
-/// It has no password until somebody gives it one, e.g. by `\password` in
-/// psql. Safe to repeat; a role that was not made here is refused, and not
-/// changed. The caller's role needs CREATEROLE, and to own the views.
+/// Creates or updates the read-only role `name`, which can read only the views of `analytics`.
+///
+/// Its statements time out after 30 seconds and its idle transactions after 60. It has no password until one
+/// is set, e.g. with `\password` in psql. Safe to repeat; a role that usher did not create is refused and
+/// left unchanged. The calling role needs CREATEROLE and must own the views.
 pub async fn grant_analyst_access(pool: &PgPool, name: &str) -> Result<AnalystWriteAccess, AnalystError> {
     if !is_valid_role_name(name) {
         return Err(AnalystError::Name(name.to_owned()));
     }
     let mut transaction = pool.begin().await?;
-    // Two at once would both find no role.
+    // Serialise concurrent calls, which would otherwise both try to create the role.
     transaction.execute("SELECT pg_advisory_xact_lock(hashtext('usher analyst'))").await?;
     let existing = "SELECT shobj_description(oid, 'pg_authid') FROM pg_roles WHERE rolname = $1";
     let existing: Option<Option<String>> =
@@ -81,7 +80,7 @@ pub async fn grant_analyst_access(pool: &PgPool, name: &str) -> Result<AnalystWr
         transaction.execute(AssertSqlSafe(revoke)).await?;
     }
     for statement in [
-        // Rights of everybody cannot be taken from one alone.
+        // A privilege granted to PUBLIC cannot be revoked from a single role.
         format!("REVOKE TEMPORARY ON DATABASE {database} FROM PUBLIC"),
         format!("ALTER ROLE {name} SET statement_timeout = '30s'"),
         format!("ALTER ROLE {name} SET idle_in_transaction_session_timeout = '60s'"),
@@ -107,7 +106,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_role_s_name_needs_no_quotes() {
+    fn only_role_names_that_need_no_quoting_are_valid() {
         assert!([crate::ANALYST, "a", "bi_2"].into_iter().all(is_valid_role_name));
         let long = "a".repeat(64);
         assert!(

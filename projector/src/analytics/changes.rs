@@ -1,4 +1,4 @@
-//! What a step of the log says to analysts: rows to add and marks to set.
+//! Derives from a batch of events the rows to insert and update in the analytics tables.
 
 use std::collections::HashMap;
 
@@ -12,8 +12,8 @@ use usher_events::{queue_events, sale_events, setup_events, writer_events};
 use crate::history::FunnelStage;
 use crate::store::{Batch, PositionedEvent};
 
-/// When a place in line first got so far; times are independent of the order
-/// in which they are noted.
+/// When a visitor first reached each stage of the sale. The result does not depend on the order in which
+/// times are merged.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub(super) struct StageTimes {
     pub(super) joined: Option<Timestamp>,
@@ -40,7 +40,7 @@ impl StageTimes {
     }
 }
 
-/// How a hold ended, as the table keeps it.
+/// How a hold ended. The discriminants are stored in the `outcome` column.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum HoldOutcome {
     Released = 1,
@@ -49,7 +49,7 @@ pub(super) enum HoldOutcome {
     BookedLate = 4,
 }
 
-/// A hold that began.
+/// The details of a newly created hold.
 #[derive(Debug, Clone)]
 pub(super) struct HoldStart {
     pub(super) ticket: Ticket,
@@ -57,7 +57,7 @@ pub(super) struct HoldStart {
     pub(super) at: Timestamp,
 }
 
-/// What happened to a hold in a step.
+/// The changes to one hold within a batch.
 #[derive(Debug, Clone, Default)]
 pub(super) struct HoldChanges {
     pub(super) begun: Option<HoldStart>,
@@ -67,7 +67,7 @@ pub(super) struct HoldChanges {
     pub(super) ended: Option<(HoldOutcome, Timestamp)>,
 }
 
-/// Seats of a showing that were booked, given back, or put out of sale.
+/// The numbers of a showing's seats that one event booked, cancelled or blocked.
 #[derive(Debug, Clone)]
 pub(super) struct SaleRow {
     pub(super) opening: OpeningId,
@@ -79,7 +79,7 @@ pub(super) struct SaleRow {
     pub(super) blocked: i32,
 }
 
-/// A count of refusals, of a reason or of a seat.
+/// The number of refusals in one period, for one reason or one seat.
 #[derive(Debug, Clone)]
 pub(super) struct RefusalCount<T> {
     pub(super) opening: OpeningId,
@@ -90,7 +90,7 @@ pub(super) struct RefusalCount<T> {
     pub(super) count: u64,
 }
 
-/// What an operator changed; few, and applied one by one in order.
+/// An operator's change to an opening's setup. These are rare, and applied one at a time in order.
 #[derive(Debug, Clone)]
 pub(super) enum SetupChange {
     Opening { title: String, opens_at: Timestamp },
@@ -100,13 +100,12 @@ pub(super) enum SetupChange {
     Hall { changed: HallChanged, offset: u64 },
 }
 
-/// All that a step says.
+/// All analytics changes derived from one batch.
 #[derive(Debug, Default)]
 pub(super) struct AnalyticsChanges {
     pub(super) setups: Vec<(OpeningId, SetupChange)>,
     pub(super) visitors: HashMap<(OpeningId, Ticket), StageTimes>,
-    /// Places in line that go on under another ticket: under which, in the
-    /// end.
+    /// Maps each queue ticket that was transferred to the ticket that finally holds its place.
     pub(super) moved: HashMap<(OpeningId, Ticket), Ticket>,
     pub(super) holds: HashMap<(OpeningId, HoldId), HoldChanges>,
     pub(super) sales: Vec<SaleRow>,
@@ -114,7 +113,7 @@ pub(super) struct AnalyticsChanges {
     pub(super) conflicts: Vec<RefusalCount<(ShowingId, String)>>,
 }
 
-/// How many, as a column of 32 bits; no plan has so many seats.
+/// Converts a seat count for a 32-bit column. No plan is large enough to saturate it.
 pub(super) fn saturating_i32(count: usize) -> i32 {
     i32::try_from(count).unwrap_or(i32::MAX)
 }
@@ -233,7 +232,7 @@ impl AnalyticsChanges {
     }
 
     pub(super) fn record_stage_times(&mut self, opening: &OpeningId, ticket: Ticket, reached: StageTimes) {
-        // The house is no visitor.
+        // The house's pseudo-ticket does not count as a visitor.
         if ticket != Ticket::HOUSE {
             self.visitors.entry((opening.clone(), ticket)).or_default().merge(reached);
         }

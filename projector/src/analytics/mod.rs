@@ -1,5 +1,5 @@
-//! What analysts ask, in Postgres: the schema `analytics`, a projection of
-//! its own. `migrations/0004_analytics.sql` says what its views mean.
+//! The projection that fills the `analytics` schema in Postgres. `migrations/0004_analytics.sql` documents
+//! its SQL views.
 
 mod analyst;
 mod changes;
@@ -33,7 +33,7 @@ pub struct PostgresAnalytics {
 }
 
 impl PostgresAnalytics {
-    /// The tables in the database of `pool`, which are there.
+    /// Uses the tables in the database of `pool`, which must already be migrated.
     pub fn new(pool: impl Into<Database>) -> Self {
         Self { checkpoints: Checkpoints { pool: pool.into(), projection: "analytics" } }
     }

@@ -1,5 +1,5 @@
-//! What became of visitors and bookings: statuses, refunds, check-ins and withheld seats.
-//! `migrations/0023_outcomes.sql` has the views, and says why this is a projection of its own.
+//! Projects visitor statuses, refunds, check-ins and withheld seats for analysts.
+//! `migrations/0023_outcomes.sql` defines the SQL views and explains why this is a separate projection.
 
 use std::collections::HashMap;
 use std::time::Duration;
@@ -23,14 +23,14 @@ use crate::tables::{REPORTING_INTERVAL, TableWriteError, Tables};
 
 const TABLES: [&str; 5] = ["statuses", "refunds", "check_ins", "halls", "withheld"];
 
-/// The tables in Postgres. Cheap to clone.
+/// The outcome tables of the `analytics` schema. Cheap to clone.
 #[derive(Debug, Clone)]
 pub struct PostgresOutcomes {
     checkpoints: Checkpoints,
 }
 
 impl PostgresOutcomes {
-    /// The tables in the migrated database of `pool`.
+    /// Uses the tables in the database of `pool`, which must already be migrated.
     pub fn new(pool: impl Into<Database>) -> Self {
         Self { checkpoints: Checkpoints { pool: pool.into(), projection: "outcomes" } }
     }
@@ -48,7 +48,8 @@ fn status_label(state: TicketState) -> &'static str {
     }
 }
 
-/// The visitors whose status an event sets. A join needs no row: the view takes no status as `waiting`.
+/// Returns the visitor statuses that an event sets. A join needs no row, because the view treats a missing
+/// status as `waiting`.
 fn status_changes(event: &Event) -> Vec<(Ticket, &'static str)> {
     let all = |tickets: &[Ticket], status| tickets.iter().map(|ticket| (*ticket, status)).collect::<Vec<_>>();
     match event {
@@ -69,7 +70,7 @@ fn status_changes(event: &Event) -> Vec<(Ticket, &'static str)> {
     }
 }
 
-/// The showings that get a plan, and whether their seats start afresh.
+/// Returns the showings to which an event assigns a plan, and whether their seat states are reset.
 fn plan_assignments(event: &Event) -> Vec<(&Showing, bool)> {
     match event {
         Event::OpeningScheduled(event) => event.showings.iter().map(|showing| (showing, true)).collect(),
@@ -79,7 +80,7 @@ fn plan_assignments(event: &Event) -> Vec<(&Showing, bool)> {
     }
 }
 
-/// The columns that all tables share, and a table's own.
+/// A row with the columns that all outcome tables share, plus table-specific columns in `own`.
 #[derive(Serialize)]
 struct OutcomeRow<'a> {
     opening: &'a OpeningId,
@@ -131,7 +132,8 @@ impl<'a> OutcomeRows<'a> {
         }
     }
 
-    /// `vacated` are the seats of the entry before, which in a move is its first half.
+    /// Returns a ledger entry's columns and the list that they belong in. For a seat move, `vacated` holds
+    /// the old seats from the previous entry.
     fn row_for_entry(
         &mut self,
         entry: &Entry<'_>,
@@ -183,7 +185,7 @@ const UNDO_CHECK_INS: &str = "
     WHERE (known.opening, known.booking, known.check_in) = (undone.opening, undone.booking, undone.check_in)
           AND known.at_offset < undone.at_offset AND known.undone_at IS NULL";
 
-/// Guests who are checked in stay so on their new seats.
+/// Transfers check-ins to the new seats when a booking is moved.
 const MOVE_CHECK_INS: &str = "
     UPDATE analytics.check_ins known
     SET seats = ARRAY(SELECT coalesce(moved.taken[array_position(moved.vacated, seat)], seat)
@@ -214,7 +216,7 @@ impl Tables for PostgresOutcomes {
     ) -> Result<(), TableWriteError> {
         let partition = batch.partition.cast_signed();
         if batch.follows.position == 0 {
-            // The checkpoint was reset, so the log is read again.
+            // The log is being replayed from the start, so delete the partition's existing rows.
             for table in TABLES {
                 let delete = format!("DELETE FROM analytics.{table} WHERE partition = $1");
                 sqlx::query(AssertSqlSafe(delete)).bind(partition).execute(&mut *connection).await?;
@@ -222,7 +224,7 @@ impl Tables for PostgresOutcomes {
         }
         let mut rows = OutcomeRows::default();
         batch.events.iter().for_each(|located| rows.add(partition, located));
-        // Inserts come first, since the same batch may change what it adds.
+        // Insert first, because the batch may also update the rows that it adds.
         for (statement, rows) in [
             (SET_STATUSES.to_owned(), rows.status_changes.into_values().collect()),
             (insert_sql("refunds"), rows.refunds),
@@ -236,7 +238,7 @@ impl Tables for PostgresOutcomes {
                 sqlx::query(AssertSqlSafe(statement)).bind(Json(rows)).execute(&mut *connection).await?;
             }
         }
-        // One at a time, since a booking may move twice.
+        // Apply moves one at a time, because a booking may move twice in a batch.
         for moved in rows.moves {
             sqlx::query(MOVE_CHECK_INS).bind(Json(moved)).execute(&mut *connection).await?;
         }

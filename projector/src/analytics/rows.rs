@@ -1,4 +1,4 @@
-//! Facts as rows, written within the step's transaction.
+//! Writes analytics changes to Postgres within the batch's transaction.
 
 use serde_json::json;
 use sqlx::types::Json;
@@ -11,21 +11,21 @@ use super::changes::{AnalyticsChanges, RefusalCount, SetupChange, StageTimes, sa
 use crate::checkpoints::to_bigint;
 use crate::store::Batch;
 
-/// All tables with rows of a partition.
+/// The analytics tables that are cleared when a partition is replayed.
 const TABLES: [&str; 9] =
     ["openings", "plans", "showings", "visitors", "holds", "sales", "refusals", "conflicts", "watermarks"];
 
 type WriteResult = Result<(), sqlx::Error>;
 
-/// How to write the rows of visitors who joined in this step.
+/// How to write the rows of visitors who joined in this batch.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum JoinWriteMode {
-    /// Fails if one of them has a row already.
+    /// A plain insert, which fails if a visitor already has a row.
     Insert,
     Upsert,
 }
 
-/// Keeps the earliest time of each stage.
+/// SQL conflict clause that retains the earliest time at which a visitor reached each stage.
 const MERGE_VISITOR: &str = "
     ON CONFLICT (opening, ticket) DO UPDATE
     SET joined_at = LEAST(known.joined_at, excluded.joined_at),
@@ -42,14 +42,14 @@ pub(super) async fn write(
 ) -> WriteResult {
     let partition = batch.partition;
     if batch.follows.position == 0 {
-        // Sent back to the beginning: what the log says is counted once.
+        // The log is being replayed from the start, so delete existing rows to avoid counting events twice.
         for table in TABLES {
             let delete = format!("DELETE FROM analytics.{table} WHERE partition = $1");
             let delete = sqlx::query(sqlx::AssertSqlSafe(delete)).bind(partition_column(partition));
             delete.execute(&mut *connection).await?;
         }
     }
-    // First: a change of halls counts on from those before it.
+    // Write sales first, because a hall change computes its row from the earlier sales rows.
     insert_sales(connection, partition, &changes).await?;
     let is_showing = |(_, setup): &(OpeningId, SetupChange)| matches!(setup, SetupChange::Showing { .. });
     for setups in changes.setups.chunk_by(|one, next| is_showing(one) && is_showing(next)) {
@@ -76,7 +76,7 @@ fn partition_column(partition: Partition) -> i32 {
     partition.cast_signed()
 }
 
-/// One statement for all: a round trip for each of thousands would outlast the time that a step may take.
+/// Inserts all showings in one statement, because thousands of round trips would exceed the batch timeout.
 async fn add_showings(
     connection: &mut PgConnection,
     partition: Partition,
@@ -138,8 +138,8 @@ async fn apply_setup_change(
         .bind(on_sale),
         // Written by `add_showings`.
         SetupChange::Showing { .. } => return Ok(()),
-        // A showing keeps its first count of seats, and what a hall adds or takes away counts as
-        // unblocked or blocked: so earlier minutes stay as they were.
+        // A showing retains its original seat count. Seats that a new hall adds or removes count as unblocked
+        // or blocked, so that figures for earlier minutes do not change.
         SetupChange::Hall { changed, offset } => sqlx::query(
             "WITH moved AS (
                  UPDATE analytics.showings SET title = $4, starts_at = $5, plan = $6 WHERE opening = $1 AND showing = $3
@@ -179,8 +179,8 @@ async fn apply_setup_change(
     query.execute(connection).await.map(drop)
 }
 
-/// Takes what is known of places that go on under other tickets, to be added
-/// there.
+/// Deletes the rows of transferred queue tickets, and merges their stage times into the new tickets' pending
+/// changes.
 async fn transfer_stage_times(connection: &mut PgConnection, changes: &mut AnalyticsChanges) -> WriteResult {
     if changes.moved.is_empty() {
         return Ok(());
@@ -205,7 +205,7 @@ async fn transfer_stage_times(connection: &mut PgConnection, changes: &mut Analy
             held: time("held_at")?,
             booked: time("booked_at")?,
         };
-        // Counted from 1.
+        // `WITH ORDINALITY` counts from 1.
         let nth = usize::try_from(row.try_get::<i64, _>("nth")? - 1).unwrap_or(usize::MAX);
         if let Some((opening, _, to)) = moved.get(nth) {
             changes.record_stage_times(opening, *to, reached);
@@ -334,7 +334,7 @@ async fn insert_sales(
     query.bind(partition_column(partition)).execute(connection).await.map(drop)
 }
 
-/// The columns that all counts of refusals share.
+/// The column arrays shared by the `refusals` and `conflicts` tables.
 struct RefusalColumns<'a> {
     openings: Vec<&'a str>,
     offsets: Vec<i64>,
@@ -405,7 +405,7 @@ async fn insert_conflicts(
 }
 
 async fn update_watermark(connection: &mut PgConnection, batch: &Batch) -> WriteResult {
-    // The same however the log is cut: a takeover may follow the events of its step.
+    // Include the takeover time, so that the watermark does not depend on how the log is split into batches.
     let takeover = batch.to.takeover.map(|takeover| takeover.at.0);
     let newest = batch.events.iter().map(|located| located.event.at().0).chain(takeover).max();
     let query = sqlx::query(

@@ -1,5 +1,5 @@
-//! What happened to seats and to openings themselves, a row for each: a
-//! projection of its own. `migrations/0009_seat_events.sql` has its views.
+//! Projects one analytics row per seat event and per change to an opening. `migrations/0009_seat_events.sql`
+//! defines the SQL views.
 
 use std::time::Duration;
 
@@ -19,32 +19,31 @@ use crate::progress::EndOffsets;
 use crate::store::{Batch, PositionedEvent, StoreError};
 use crate::tables::{FREQUENT_QUEUE_EVENTS, REPORTING_INTERVAL, TableWriteError, Tables};
 
-/// One insert has at most so many rows: each value is a parameter, of which
-/// there are 65,535.
+/// Each value is a bind parameter, and Postgres allows 65,535 per statement.
 const MAX_ROWS_PER_INSERT: usize = 4_000;
 const TABLES: [&str; 3] = ["seat_events", "plan_seats", "changes"];
 
-/// The tables in Postgres. Cheap to clone.
+/// The seat event tables of the `analytics` schema. Cheap to clone.
 #[derive(Debug, Clone)]
 pub struct PostgresSeatEvents {
     checkpoints: Checkpoints,
 }
 
 impl PostgresSeatEvents {
-    /// The tables in the database of `pool`, which are there.
+    /// Uses the tables in the database of `pool`, which must already be migrated.
     pub fn new(pool: impl Into<Database>) -> Self {
         Self { checkpoints: Checkpoints { pool: pool.into(), projection: "seat_events" } }
     }
 }
 
-/// Something that happened to seats of one showing.
+/// A row of `analytics.seat_events`: one event that affected seats of one showing.
 #[derive(Debug, Clone, Default)]
 struct SeatEvent {
     kind: &'static str,
     hold: Option<Uuid>,
     booking: Option<Uuid>,
     ticket: Option<Ticket>,
-    /// Empty where it is that of the hold.
+    /// Empty if the showing must be looked up from the hold.
     showing: String,
     seats: Value,
     fares: Option<Value>,
@@ -108,7 +107,7 @@ fn seat_events(event: &Event) -> Vec<SeatEvent> {
     entries.iter().copied().chain(blocked).filter_map(|entry| SeatEvent::from_entry(&entry)).collect()
 }
 
-/// What changed of the opening itself: what its event is called, and what it says.
+/// Returns an event's changes to the opening itself, as pairs of type name and JSON body.
 fn opening_changes(event: &Event) -> Vec<(&'static str, Value)> {
     let shown = |showing: &Showing| ("Showing", json!(showing));
     match event {
@@ -138,7 +137,7 @@ fn opening_changes(event: &Event) -> Vec<(&'static str, Value)> {
     }
 }
 
-/// The halls that an event brings.
+/// Returns the plans that an event adds, with their names.
 fn added_plans(event: &Event) -> Vec<(&str, &Plan)> {
     if let Event::OpeningScheduled(event) = event {
         return event.plans.iter().map(|(name, plan)| (name.as_str(), plan)).collect();
@@ -147,7 +146,7 @@ fn added_plans(event: &Event) -> Vec<(&str, &Plan)> {
     vec![(event.name.as_str(), &event.plan)]
 }
 
-/// Each row with where its event stands, and its rank in it.
+/// Returns the rows of each event in `batch`, with the event and the row's index within it.
 fn positioned_rows<T>(batch: &Batch, rows: fn(&Event) -> Vec<T>) -> Vec<(&PositionedEvent, i32, T)> {
     let of = |located: &'_ PositionedEvent| (0..).zip(rows(&located.event)).collect::<Vec<(i32, T)>>();
     let ranked = batch.events.iter().map(|located| (located, of(located)));
@@ -170,7 +169,7 @@ impl Tables for PostgresSeatEvents {
     ) -> Result<(), TableWriteError> {
         let partition = batch.partition.cast_signed();
         if batch.follows.position == 0 {
-            // Sent back to the beginning: what the log says is there once.
+            // The log is being replayed from the start, so delete existing rows to avoid duplicates.
             for table in TABLES {
                 let delete = format!("DELETE FROM analytics.{table} WHERE partition = $1");
                 let delete = sqlx::query(sqlx::AssertSqlSafe(delete)).bind(partition);
@@ -272,8 +271,8 @@ async fn insert_plan_seats(
         .map(drop)
 }
 
-/// The views take a seat as blocked by its last event, or else by its showing's plan. This gives
-/// the showing its new plan, and an event to each seat of which they would be wrong then.
+/// Assigns a showing its new plan. The SQL views derive whether a seat is blocked from its last event or else
+/// from the plan, so this adds a correcting event for each seat that they would get wrong.
 async fn change_hall(
     connection: &mut PgConnection,
     located: &PositionedEvent,

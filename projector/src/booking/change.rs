@@ -1,4 +1,4 @@
-//! What an event changes in a booking view. Views copy and never infer.
+//! Translates events into changes of the booking view. Views copy what events state and infer nothing.
 
 use usher_events::event::{Event, HallChanged};
 use usher_events::ids::{BookingId, HoldId, PaymentReference, PlanName, RefundId, SeatId, ShowingId};
@@ -17,54 +17,54 @@ use crate::store::{Deadline, PositionedEvent, Takeover};
 /// One change of a booking view.
 #[derive(Debug, Clone, PartialEq)]
 pub enum Change {
-    /// A plan is there.
+    /// Adds a seating plan.
     Plan(PlanName, Box<Plan>),
-    /// A showing is there, with all seats of its plan.
+    /// Adds a showing, with all seats of its plan.
     Showing(Showing),
-    /// A showing is called otherwise, or at another time, or called off.
+    /// Updates a showing's details, such as its title, time or cancellation.
     ShowingIs(Showing),
-    /// A showing has another plan, or begins anew.
+    /// Assigns a showing another plan, or resets its seats.
     Hall(HallChanged),
-    /// Seats are something else now.
+    /// Changes the state of some seats.
     Seats {
-        /// Of which showing.
+        /// The showing that the seats belong to.
         showing: ShowingId,
-        /// Which.
+        /// The seats that change.
         seats: Vec<SeatId>,
-        /// What they are now, and by whom.
+        /// The seats' new state, and who caused the change.
         step: SeatHistoryEntry,
     },
-    /// A hold is there.
+    /// Adds a hold.
     Hold(HoldView),
-    /// A hold has changed.
+    /// Updates a hold.
     HoldEdit(HoldId, HoldEdit),
-    /// A booking is there.
+    /// Adds a booking.
     Booking(BookingView),
-    /// A booking has changed.
+    /// Updates a booking.
     BookingEdit(BookingId, BookingEdit),
-    /// Money must go back.
+    /// Adds a refund that is due.
     Refund(Refund),
-    /// It went back.
+    /// Marks a refund as paid.
     RefundPaid(RefundId, Timestamp),
-    /// A payment ended so.
+    /// Records whether a payment resulted in a booking or a refund.
     Settlement(HoldId, PaymentReference, SettlementView),
-    /// An operator did something.
+    /// Records an operator's action.
     Operated(StaffAction),
 }
 
-/// What changes in an existing hold.
+/// A partial update of an existing hold.
 #[derive(Debug, Clone, Default, PartialEq)]
 pub struct HoldEdit {
     pub(super) state: Option<HoldState>,
     pub(super) seats: Option<(Vec<SeatId>, Fares)>,
     pub(super) expires_at: Option<Deadline>,
     pub(super) slow: Option<bool>,
-    /// The newest takeover when it ended. Later ones no longer move its deadline.
+    /// The latest takeover at the time the hold ended. Later takeovers do not extend its deadline.
     pub(super) takeover_at_end: Option<Takeover>,
 }
 
 impl HoldEdit {
-    /// This edit followed by `later`.
+    /// Merges `later` into this edit; its fields take precedence.
     pub(super) fn merge(&mut self, later: Self) {
         *self = Self {
             state: later.state.or(self.state),
@@ -87,7 +87,7 @@ impl HoldEdit {
 }
 
 impl Change {
-    /// What `located` changes, in order.
+    /// Returns the changes that an event makes to the booking view, in order.
     pub fn from_event(located: &PositionedEvent) -> Vec<Self> {
         let mut changes: Vec<Self> =
             StaffAction::from_event(located).map(Self::Operated).into_iter().collect();
@@ -138,7 +138,8 @@ impl Change {
         }
     }
 
-    /// `vacated` are the seats of the entry before.
+    /// Appends the changes for one ledger entry. For a seat move, `vacated` holds the old seats from the
+    /// previous entry.
     fn push_entry_changes(
         located: &PositionedEvent,
         entry: &Entry<'_>,

@@ -1,4 +1,4 @@
-//! How many seats are in each state, kept as seats change.
+//! Per-state seat counts, updated incrementally as seats change.
 
 use serde::{Deserialize, Serialize};
 use usher_events::states::SeatState;
@@ -10,18 +10,18 @@ use super::SeatCounts;
 pub(super) struct SeatStateCounts(pub(super) [u64; 4]);
 
 impl SeatStateCounts {
-    /// A seat that was `before` is `now`.
+    /// Moves one seat from state `before` to state `now`.
     pub(super) fn record_transition(&mut self, before: SeatState, now: SeatState) {
         self.0[before as usize] -= 1;
         self.0[now as usize] += 1;
     }
 
-    /// How many seats are in `state`.
+    /// Returns the number of seats in `state`.
     pub(super) fn get(self, state: SeatState) -> u64 {
         self.0[state as usize]
     }
 
-    /// The states that there are seats in.
+    /// Returns the counts by state, omitting states without seats.
     pub(super) fn to_map(self) -> SeatCounts {
         SeatState::ALL.into_iter().zip(self.0).filter(|(_, count)| *count > 0).collect()
     }

@@ -1,4 +1,4 @@
-//! Which bookings, holds or refunds of an opening are asked for.
+//! Filters for listing an opening's bookings, holds and refunds.
 
 use serde::Deserialize;
 use usher_events::ids::{PaymentReference, SeatId, ShowingId, Ticket};
@@ -7,61 +7,61 @@ use usher_events::states::{BookingState, HoldState};
 
 use super::{BookingView, HoldView, RefundState, RefundView};
 
-/// What all three lists are narrowed by.
+/// Criteria shared by the booking, hold and refund filters.
 #[derive(Debug, Clone, Default)]
 pub struct CommonFilter {
-    /// Of one showing.
+    /// Matches only items of this showing.
     pub showing: Option<ShowingId>,
-    /// Of one visitor, or of the house.
+    /// Matches only items of this queue ticket, which may be the house's.
     pub ticket: Option<Ticket>,
-    /// With this seat.
+    /// Matches only items that include this seat.
     pub seat: Option<SeatId>,
 }
 
-/// Whether the guests of a booking came in.
+/// Filters bookings by how often they were checked in.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "lowercase")]
 pub enum CheckInFilter {
-    /// Never.
+    /// Never checked in.
     No,
-    /// Once or more.
+    /// Checked in at least once.
     Yes,
-    /// More than once.
+    /// Checked in more than once.
     Twice,
 }
 
-/// Which bookings.
+/// Criteria for listing bookings.
 #[derive(Debug, Clone, Default)]
 pub struct BookingFilter {
-    /// Whose, and where.
+    /// Showing, queue ticket and seat criteria.
     pub about: CommonFilter,
-    /// In one state.
+    /// Matches only bookings in this state.
     pub state: Option<BookingState>,
-    /// Paid by this payment.
+    /// Matches only bookings with this payment reference.
     pub payment_reference: Option<PaymentReference>,
-    /// Called so.
+    /// Matches only the booking with this human-readable reference.
     pub reference: Option<BookingReference>,
-    /// By what the doors said.
+    /// Matches bookings by how often they were checked in.
     pub checked_in: Option<CheckInFilter>,
 }
 
-/// Which holds.
+/// Criteria for listing holds.
 #[derive(Debug, Clone, Default)]
 pub struct HoldFilter {
-    /// Whose, and where.
+    /// Showing, queue ticket and seat criteria.
     pub about: CommonFilter,
-    /// In one state.
+    /// Matches only holds in this state.
     pub state: Option<HoldState>,
 }
 
-/// Which refunds.
+/// Criteria for listing refunds.
 #[derive(Debug, Clone, Default)]
 pub struct RefundFilter {
-    /// Whose, and where.
+    /// Showing, queue ticket and seat criteria.
     pub about: CommonFilter,
-    /// In one state.
+    /// Matches only refunds in this state.
     pub state: Option<RefundState>,
-    /// Of this payment.
+    /// Matches only refunds with this payment reference.
     pub payment_reference: Option<PaymentReference>,
 }
 
@@ -78,7 +78,7 @@ impl CommonFilter {
 }
 
 impl BookingFilter {
-    /// How many check-ins a booking may have.
+    /// Returns the range of check-in counts that the filter matches.
     pub(super) fn check_in_range(&self) -> std::ops::RangeInclusive<u32> {
         match self.checked_in {
             None => 0..=u32::MAX,

@@ -1,4 +1,4 @@
-//! The seats of a plan, as each showing there begins.
+//! A plan's seats in their initial states.
 
 use usher_events::ids::SeatId;
 use usher_events::plan::Plan;
@@ -7,8 +7,8 @@ use usher_events::states::SeatState;
 use super::SeatView;
 use super::counts::SeatStateCounts;
 
-/// The seats of a plan by id, each with what it is before anything happens.
-/// A plan never changes, so all showings there share it.
+/// A plan's seats, sorted by id, each with its initial state. Plans are immutable, so all showings with the
+/// plan share this.
 #[derive(Debug)]
 pub(super) struct Hall {
     seats: Box<[(SeatId, SeatState)]>,
@@ -16,7 +16,6 @@ pub(super) struct Hall {
 }
 
 impl Hall {
-    /// The seats of `plan`.
     pub(super) fn from_plan(plan: &Plan) -> Self {
         let blocked = plan.details.initially_blocked();
         let first = |seat| if blocked.contains(seat) { SeatState::Blocked } else { SeatState::Free };
@@ -24,29 +23,30 @@ impl Hall {
         Self::new(seats.collect())
     }
 
-    /// These seats, in any order.
+    /// Builds a hall from seats in any order.
     pub(super) fn new(mut seats: Box<[(SeatId, SeatState)]>) -> Self {
         seats.sort_unstable_by(|a, b| a.0.cmp(&b.0));
         let counts = seats.iter().map(|(_, state)| *state).collect();
         Self { seats, counts }
     }
 
-    /// All seats, by id.
+    /// Returns all seats and their initial states, ordered by id.
     pub(super) fn seats(&self) -> &[(SeatId, SeatState)] {
         &self.seats
     }
 
-    /// How many there are of each kind.
+    /// Returns the number of seats in each initial state.
     pub(super) fn counts(&self) -> SeatStateCounts {
         self.counts
     }
 
-    /// Where `seat` is among the seats; none when it is not there.
+    /// Returns the index of `seat`, or `None` if the hall has no such seat.
     pub(super) fn index_of(&self, seat: &SeatId) -> Option<usize> {
         self.seats.binary_search_by(|(known, _)| known.cmp(seat)).ok()
     }
 
-    /// What each seat is when a showing comes here that keeps the states of `kept`.
+    /// Returns the seat states of a showing that moves to this hall and carries over the states in
+    /// `retained`.
     pub(super) fn states_with(&self, retained: &[SeatView]) -> Vec<SeatState> {
         let mut states: Vec<_> = self.seats.iter().map(|(_, first)| *first).collect();
         for seat in retained {
@@ -57,7 +57,7 @@ impl Hall {
         states
     }
 
-    /// The seats as a new showing has them.
+    /// Returns the seats as they are in a new showing.
     pub(super) fn initial_seat_views(&self) -> Vec<SeatView> {
         let view =
             |(seat, state): &(SeatId, SeatState)| SeatView { seat: seat.clone(), state: *state, version: 0 };

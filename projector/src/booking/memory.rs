@@ -1,4 +1,5 @@
-//! Booking views in memory: the embedded default, and the oracle for Postgres.
+//! In-memory booking views: the default in embedded mode, and the reference against which the Postgres views
+//! are tested.
 
 mod bookings;
 mod lists;
@@ -38,34 +39,33 @@ pub struct MemoryBookings {
 }
 
 impl MemoryBookings {
-    /// Empty views of `partitions` partitions.
+    /// Creates empty views for `partitions` partitions.
     pub fn new(partitions: u32) -> Self {
         Self { store: MemoryStore::new(partitions, None) }
     }
 
-    /// The same with snapshots in `directory`: a view of `log` begins with the
-    /// last one.
+    /// Creates views that store snapshots in `directory` and resume from the latest snapshot of `log`.
     pub fn in_directory(partitions: u32, directory: PathBuf, log: Arc<dyn Log>) -> Self {
         Self { store: MemoryStore::new(partitions, Some(SnapshotStore { directory, log })) }
     }
 
-    /// Takes a snapshot of each partition that has much new since its last one.
+    /// Takes a snapshot of each partition that has changed enough since its last one.
     pub async fn take_due_snapshots(&self) -> Result<(), SpillError> {
         self.store.take_snapshots(SnapshotTrigger::Periodic).await
     }
 
-    /// Takes the last snapshots, for the next start.
+    /// Takes snapshots at shutdown, to speed up the next start.
     pub async fn take_final_snapshots(&self) -> Result<(), SpillError> {
         self.store.take_snapshots(SnapshotTrigger::Shutdown).await
     }
 
-    /// Puts openings on `shelf` that are over and that nobody needed since the
-    /// last time, and lets go of them but for what lists show. Blocks.
+    /// Moves closed openings that were not used since the previous call to `spill_file`, and retains only
+    /// their summaries in memory. Blocks on disk I/O.
     pub fn evict(&self, spill_file: &SpillFile) -> Result<(), SpillError> {
         self.store.evict(spill_file)
     }
 
-    /// How many openings are in memory whole.
+    /// Returns the number of openings that are fully in memory.
     pub fn resident_count(&self) -> usize {
         self.store.resident_count()
     }

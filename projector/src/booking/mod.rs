@@ -1,4 +1,4 @@
-//! Booking views: which seats are whose.
+//! Booking views: the state of seats, holds, bookings and refunds.
 
 mod change;
 mod counts;
@@ -46,11 +46,11 @@ pub use staff_actions::{MAX_STAFF_ACTIONS, StaffAction};
 /// A seat of a showing.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct SeatView {
-    /// Which seat.
+    /// The seat's id.
     pub seat: SeatId,
-    /// What it is.
+    /// The seat's current state.
     pub state: SeatState,
-    /// The showing's version that changed it last.
+    /// The seat map version in which the seat last changed.
     #[serde(skip)]
     pub version: u64,
 }
@@ -58,102 +58,103 @@ pub struct SeatView {
 /// All seats of a showing.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct SeatMap {
-    /// The plan that they are of.
+    /// The plan that the seats belong to.
     pub plan: PlanName,
-    /// Counts the events that changed a seat of the showing.
+    /// The seat map version, which each event that changes a seat of the showing increments.
     pub version: u64,
-    /// The seats, by id.
+    /// The seats, ordered by id.
     pub seats: Vec<SeatView>,
 }
 
 /// The changes of a showing's seats since a version.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct SeatChanges {
-    /// The plan that they are of. With another plan every seat changes.
+    /// The plan that the seats belong to. After a change of plan, every seat counts as changed.
     pub plan: PlanName,
-    /// The version that they lead to.
+    /// The seat map version after these changes.
     pub version: u64,
-    /// Every changed seat as it is now, by id.
+    /// The current state of every changed seat, ordered by id.
     pub seats: Vec<SeatView>,
 }
 
-/// A hold.
+/// A hold, as stored in the booking view.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct HoldView {
-    /// The hold.
+    /// The hold's id.
     pub hold: HoldId,
-    /// Whose.
+    /// The queue ticket of the visitor who owns the hold.
     pub ticket: Ticket,
-    /// Of which showing.
+    /// The showing that the seats belong to.
     pub showing: ShowingId,
-    /// Which seats.
+    /// The held seats.
     pub seats: Vec<SeatId>,
-    /// What it is.
+    /// The hold's current state.
     pub state: HoldState,
-    /// Until when.
+    /// When the hold expires.
     pub expires_at: Deadline,
-    /// The booking that it became.
+    /// The booking created from the hold, if it was confirmed.
     pub booking: Option<BookingId>,
-    /// The plan that its seats are of, where its showing began anew since.
+    /// The plan that the seats belong to, if the showing's seats have been reset since.
     pub former_plan: Option<PlanName>,
     /// Ticket types, and prices that differ from the plan's.
     pub fares: Fares,
-    /// Whether a slow payment keeps it beyond the visit.
+    /// Whether a slow payment extends the hold beyond the end of the visit.
     pub slow: bool,
 }
 
 impl HoldView {
-    /// When it expires, given the partition's newest takeover, or when it would have.
+    /// Returns when the hold expires or would have expired. The partition's latest takeover only extends a
+    /// live hold.
     pub fn deadline(&self, takeover: Option<Takeover>) -> Timestamp {
         self.expires_at.effective_at(takeover.filter(|_| self.state == HoldState::Live))
     }
 
-    /// The deadline of its slow payment, while it waits for one.
+    /// Returns the payment deadline, while the hold is waiting for a slow payment.
     pub fn pay_by(&self, takeover: Option<Takeover>) -> Option<Timestamp> {
         (self.slow && self.state == HoldState::Live).then(|| self.deadline(takeover))
     }
 }
 
-/// Who is expected at a showing, and who came: of the bookings that are not cancelled.
+/// Booking and check-in counts of a showing, excluding cancelled bookings.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct GuestCounts {
-    /// How many bookings.
+    /// The number of bookings.
     pub bookings: u64,
-    /// Their seats.
+    /// The number of booked seats.
     pub seats: u64,
-    /// How many have a seat that is checked in.
+    /// The number of bookings with at least one checked-in seat.
     pub checked_in: u64,
-    /// The seats that are checked in.
+    /// The number of checked-in seats.
     pub seats_in: u64,
-    /// How many have a seat that was checked in more than once.
+    /// The number of bookings with a seat that was checked in more than once.
     pub twice: u64,
-    /// The seats that the house booked.
+    /// The seats that staff booked for the house rather than for a visitor.
     pub of_house: BTreeSet<SeatId>,
 }
 
-/// How a payment of a hold ended.
+/// The outcome of a payment for a hold: a booking or a refund.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct SettlementView {
-    /// The booking id that it was asked under.
+    /// The booking id that the confirmation request used.
     pub booking: BookingId,
-    /// Why the money must go back; none: it is booked.
+    /// Why the payment must be refunded; `None` if the booking succeeded.
     pub refund: Option<RefundReason>,
 }
 
-/// How many seats are in each state; a state that no seat is in is not there.
+/// The number of seats in each state. States without seats are omitted.
 pub type SeatCounts = BTreeMap<SeatState, u64>;
 
-/// Booking views, as queries read them.
+/// Read access to the booking views.
 #[async_trait]
 pub trait BookingReader: Send + Sync + 'static {
-    /// The showings of an opening, in the order they were added.
+    /// Returns an opening's showings, in the order in which they were added.
     async fn showings(
         &self,
         opening: &OpeningId,
         partition: Partition,
     ) -> Result<AsOf<Vec<Showing>>, ViewError>;
 
-    /// A plan.
+    /// Returns a seating plan by name.
     async fn plan(
         &self,
         opening: &OpeningId,
@@ -161,7 +162,7 @@ pub trait BookingReader: Send + Sync + 'static {
         plan: &PlanName,
     ) -> Result<AsOf<Option<Plan>>, ViewError>;
 
-    /// All seats of a showing.
+    /// Returns all seats of a showing.
     async fn seats(
         &self,
         opening: &OpeningId,
@@ -169,8 +170,8 @@ pub trait BookingReader: Send + Sync + 'static {
         showing: &ShowingId,
     ) -> Result<AsOf<Option<SeatMap>>, ViewError>;
 
-    /// The seats that changed after version `since`; none when there is no
-    /// such showing, or it never had that version.
+    /// Returns the seats that changed after version `since`; `None` if the showing does not exist or has not
+    /// reached that version.
     async fn changes(
         &self,
         opening: &OpeningId,
@@ -179,14 +180,14 @@ pub trait BookingReader: Send + Sync + 'static {
         since: u64,
     ) -> Result<AsOf<Option<SeatChanges>>, ViewError>;
 
-    /// How many seats of each showing of an opening are in each state.
+    /// Counts the seats in each state, for every showing of an opening.
     async fn counts(
         &self,
         opening: &OpeningId,
         partition: Partition,
     ) -> Result<AsOf<BTreeMap<ShowingId, SeatCounts>>, ViewError>;
 
-    /// The same of some showings.
+    /// Counts the seats in each state, for the given `showings`.
     async fn counts_of(
         &self,
         opening: &OpeningId,
@@ -194,7 +195,7 @@ pub trait BookingReader: Send + Sync + 'static {
         showings: &[ShowingId],
     ) -> Result<AsOf<BTreeMap<ShowingId, SeatCounts>>, ViewError>;
 
-    /// A hold.
+    /// Returns a hold by id.
     async fn hold(
         &self,
         opening: &OpeningId,
@@ -202,7 +203,7 @@ pub trait BookingReader: Send + Sync + 'static {
         hold: HoldId,
     ) -> Result<AsOf<Option<HoldView>>, ViewError>;
 
-    /// A booking.
+    /// Returns a booking by id.
     async fn booking(
         &self,
         opening: &OpeningId,
@@ -210,7 +211,7 @@ pub trait BookingReader: Send + Sync + 'static {
         booking: BookingId,
     ) -> Result<AsOf<Option<BookingView>>, ViewError>;
 
-    /// The booking that people call so.
+    /// Returns a booking by its human-readable reference.
     async fn booking_called(
         &self,
         opening: &OpeningId,
@@ -218,7 +219,7 @@ pub trait BookingReader: Send + Sync + 'static {
         reference: &BookingReference,
     ) -> Result<AsOf<Option<BookingView>>, ViewError>;
 
-    /// How a payment of a hold ended.
+    /// Returns whether a payment for a hold resulted in a booking or a refund.
     async fn settlement(
         &self,
         opening: &OpeningId,
@@ -227,7 +228,7 @@ pub trait BookingReader: Send + Sync + 'static {
         payment_reference: &PaymentReference,
     ) -> Result<AsOf<Option<SettlementView>>, ViewError>;
 
-    /// Bookings of an opening; none of one that is not there.
+    /// Lists an opening's matching bookings. The page is empty for an unknown opening.
     async fn bookings(
         &self,
         opening: &OpeningId,
@@ -236,7 +237,7 @@ pub trait BookingReader: Send + Sync + 'static {
         paging: Paging<BookingId>,
     ) -> Result<AsOf<Page<BookingView>>, ViewError>;
 
-    /// Holds of an opening, likewise.
+    /// Lists an opening's matching holds. The page is empty for an unknown opening.
     async fn holds(
         &self,
         opening: &OpeningId,
@@ -245,7 +246,7 @@ pub trait BookingReader: Send + Sync + 'static {
         paging: Paging<HoldId>,
     ) -> Result<AsOf<Page<HoldView>>, ViewError>;
 
-    /// Refunds of an opening, likewise.
+    /// Lists an opening's matching refunds. The page is empty for an unknown opening.
     async fn refunds(
         &self,
         opening: &OpeningId,
@@ -254,7 +255,7 @@ pub trait BookingReader: Send + Sync + 'static {
         paging: Paging<RefundId>,
     ) -> Result<AsOf<Page<RefundView>>, ViewError>;
 
-    /// The guests of each showing that has any.
+    /// Returns booking and check-in counts for each showing that has bookings.
     async fn guests(
         &self,
         opening: &OpeningId,
@@ -269,8 +270,8 @@ pub trait BookingReader: Send + Sync + 'static {
         showing: &ShowingId,
     ) -> Result<AsOf<Fares>, ViewError>;
 
-    /// What happened to a seat since its showing last began anew, in order: the newest
-    /// [`SEAT_STEPS_TOLD`].
+    /// Returns a seat's latest [`MAX_SEAT_HISTORY_ENTRIES`] state changes since its showing's seats were last
+    /// reset, oldest first.
     async fn seat_steps(
         &self,
         opening: &OpeningId,
@@ -279,7 +280,7 @@ pub trait BookingReader: Send + Sync + 'static {
         seat: &SeatId,
     ) -> Result<AsOf<Vec<SeatHistoryEntry>>, ViewError>;
 
-    /// Which plan a showing has now.
+    /// Returns the name of a showing's current plan.
     async fn plan_of(
         &self,
         opening: &OpeningId,
@@ -287,13 +288,13 @@ pub trait BookingReader: Send + Sync + 'static {
         showing: &ShowingId,
     ) -> Result<AsOf<Option<PlanName>>, ViewError>;
 
-    /// What operators did, newest first, at most [`STAFF_ACTIONS_SHOWN`].
+    /// Returns operators' actions on an opening, newest first, at most [`MAX_STAFF_ACTIONS`].
     async fn operated(
         &self,
         opening: &OpeningId,
         partition: Partition,
     ) -> Result<AsOf<Vec<StaffAction>>, ViewError>;
 
-    /// How far the view of `partition` is.
+    /// Returns the view's checkpoint for `partition`.
     async fn reached(&self, partition: Partition) -> Result<Checkpoint, ViewError>;
 }

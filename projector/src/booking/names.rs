@@ -1,4 +1,4 @@
-//! What people call seats, for whoever answers or tells of them.
+//! Looks up human-readable seat labels for API responses and webhooks.
 
 use std::collections::{BTreeMap, HashMap};
 use std::sync::Arc;
@@ -12,17 +12,17 @@ use usher_log::partition::partition_of;
 use super::{BookingReader, HoldView};
 use crate::store::{AsOf, ViewError};
 
-/// How many seats the halls may have whose names are kept.
+/// The maximum total number of seats in the cached halls.
 const MAX_CACHED_SEATS: usize = 1_000_000;
 
-/// What a plan says of each of its seats.
+/// A plan's seat labels and prices, indexed by seat id.
 #[derive(Debug)]
 pub struct NamedHall {
     names: Names,
     index: HashMap<SeatId, usize>,
     /// How many seats each category has.
     pub categories: BTreeMap<String, u64>,
-    /// Kinds, and seats that are not sold at first.
+    /// The plan's seat details, such as seat kinds and initially blocked seats.
     pub details: SeatDetails,
 }
 
@@ -35,22 +35,22 @@ impl NamedHall {
         Self { names: Names::from_plan(&plan), index, categories, details: plan.details }
     }
 
-    /// All seats, in no order.
+    /// Returns all seat ids, in arbitrary order.
     pub fn seats(&self) -> impl Iterator<Item = &SeatId> {
         self.index.keys()
     }
 
-    /// What a seat is called, if it is here.
+    /// Returns a seat's label, if the hall has that seat.
     pub fn label(&self, seat: &SeatId) -> Option<SeatLabel> {
         self.names.label(*self.index.get(seat)?, seat.clone())
     }
 
-    /// The same of several, in their order.
+    /// Returns the labels of `seats` in the given order, omitting unknown seats.
     pub fn labels(&self, seats: &[SeatId]) -> Vec<SeatLabel> {
         seats.iter().filter_map(|seat| self.label(seat)).collect()
     }
 
-    /// A seat with the standard price that `showing` has now.
+    /// Returns the seat label with the standard price that currently applies in `showing`.
     pub fn with_current_price(&self, showing: &Showing, place: SeatLabel) -> SeatLabel {
         showing.prices.with_standard_price(&self.details.prices(), place)
     }
@@ -61,14 +61,14 @@ impl NamedHall {
     }
 }
 
-/// A plan keeps its seats: what was read once stays true. Which plan a showing has does not.
+/// Halls cached by plan. A plan's seats are immutable and safe to cache, but a showing can change its plan.
 #[derive(Debug, Default)]
 struct NamedHallCache {
     halls: HashMap<(OpeningId, PlanName), Arc<NamedHall>>,
     seats: usize,
 }
 
-/// Tells what people call seats, by the booking views.
+/// Looks up seat labels in the booking views, and caches them per plan.
 pub struct SeatNames {
     bookings: Arc<dyn BookingReader>,
     partitions: u32,
@@ -76,21 +76,21 @@ pub struct SeatNames {
 }
 
 impl SeatNames {
-    /// By `bookings` of a log with so many partitions.
+    /// Reads from `bookings`, the views of a log with `partitions` partitions.
     pub fn new(bookings: Arc<dyn BookingReader>, partitions: u32) -> Self {
         Self { bookings, partitions, cache: Mutex::default() }
     }
 
-    /// Drops the cached halls: in another log a plan's name may mean another hall.
+    /// Drops the cached halls, because in a restored log a plan's name may refer to a different hall.
     pub async fn clear_cache(&self) {
         *self.cache.lock().await = NamedHallCache::default();
     }
 
-    /// What `seats` of a showing are called, in this order; none as long as the
-    /// views do not know the showing.
+    /// Returns the labels of a showing's `seats` in the given order; `None` if the views do not have the
+    /// showing yet.
     ///
     /// # Errors
-    /// The views cannot be read now.
+    /// The views are unavailable.
     pub async fn labels(
         &self,
         opening: &OpeningId,
@@ -100,7 +100,7 @@ impl SeatNames {
         Ok(self.hall_of(opening, showing).await?.map(|hall| hall.map(|hall| hall.labels(seats))))
     }
 
-    /// A hold; none as long as the views do not know it.
+    /// Returns a hold; `None` if the views do not have it yet.
     pub(crate) async fn hold(
         &self,
         opening: &OpeningId,
@@ -109,7 +109,7 @@ impl SeatNames {
         self.bookings.hold(opening, partition_of(opening, self.partitions), hold).await
     }
 
-    /// The hall that a showing has now; none as long as the views do not know the showing.
+    /// Returns a showing's current hall; `None` if the views do not have the showing yet.
     pub(crate) async fn hall_of(
         &self,
         opening: &OpeningId,
@@ -123,13 +123,13 @@ impl SeatNames {
         Ok(plan.map(|_| hall))
     }
 
-    /// The hall of a plan that the views have named.
+    /// Returns the hall of a plan whose name came from the views.
     ///
     /// # Errors
-    /// The views cannot be read now, or have lost the plan since.
+    /// The views are unavailable, or no longer contain the plan.
     pub async fn hall(&self, opening: &OpeningId, plan: &PlanName) -> Result<Arc<NamedHall>, ViewError> {
         let key = (opening.clone(), plan.clone());
-        // One reads a hall for all who ask meanwhile.
+        // Hold the lock while loading, so that concurrent callers share one read of the plan.
         let mut cache = self.cache.lock().await;
         if let Some(hall) = cache.halls.get(&key) {
             return Ok(Arc::clone(hall));

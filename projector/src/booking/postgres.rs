@@ -24,7 +24,7 @@ pub struct PostgresBookings {
 }
 
 impl PostgresBookings {
-    /// Views in the database of `pool`, whose tables are there.
+    /// Uses the views in the database of `pool`, which must already be migrated.
     pub fn new(pool: impl Into<Database>) -> Self {
         Self {
             checkpoints: Checkpoints { pool: pool.into(), projection: "booking" },

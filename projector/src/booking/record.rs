@@ -1,4 +1,4 @@
-//! A booking in a view, and how it changes. Every store applies the same edits.
+//! The booking view's record of a booking, and the edits that every store applies to it.
 
 use serde::{Deserialize, Serialize};
 use usher_events::ids::{BookingId, CheckInId, HoldId, PaymentReference, SeatId, ShowingId, Ticket};
@@ -6,48 +6,48 @@ use usher_events::prices::Fares;
 use usher_events::states::BookingState;
 use usher_events::time::Timestamp;
 
-/// A booking.
+/// A booking, as stored in the booking view.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct BookingView {
-    /// The booking.
+    /// The booking's id.
     pub booking: BookingId,
-    /// Whose.
+    /// The queue ticket of the visitor who booked.
     pub ticket: Ticket,
-    /// The hold that became it.
+    /// The hold from which the booking was confirmed.
     pub hold: HoldId,
-    /// Of which showing.
+    /// The showing that the seats belong to.
     pub showing: ShowingId,
     /// The seats that are still booked.
     pub seats: Vec<SeatId>,
-    /// What it is.
+    /// Whether the booking is active or cancelled.
     pub state: BookingState,
-    /// The merchant's payment.
+    /// The merchant's reference for the payment.
     pub payment_reference: PaymentReference,
-    /// What people read out; none for bookings older than references.
+    /// The human-readable booking reference; `None` for bookings made before references existed.
     pub reference: Option<String>,
-    /// Whether the payment came after the hold's end.
+    /// Whether the payment arrived after the hold had ended.
     pub late: bool,
-    /// When; none in tables that are older than this field.
+    /// When the booking was confirmed; `None` in rows written before this field existed.
     pub booked_at: Option<Timestamp>,
-    /// When its guests came in, in the order in which the doors told it.
+    /// The booking's check-ins, in the order in which they were reported.
     pub check_ins: Vec<CheckIn>,
     /// Ticket types, and amounts that differ from the plan's prices.
     pub fares: Fares,
-    /// What it was called before its code was replaced.
+    /// The references that the booking had before its door code was replaced.
     pub former_references: Vec<String>,
 }
 
-/// Guests of a booking came in.
+/// A check-in of a booking's guests at a door.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct CheckIn {
-    /// When.
+    /// When the guests were checked in.
     pub at: Timestamp,
-    /// Where.
+    /// The name of the door.
     pub door: String,
-    /// Its id; none in tables that are older than this field.
+    /// The check-in's id; `None` in rows written before this field existed.
     #[serde(default)]
     pub check_in: Option<CheckInId>,
-    /// Whose; empty for the whole booking.
+    /// The seats that were checked in; empty means the whole booking.
     #[serde(default)]
     pub seats: Vec<SeatId>,
 }
@@ -55,15 +55,15 @@ pub struct CheckIn {
 /// A change of an existing booking.
 #[derive(Debug, Clone, PartialEq)]
 pub enum BookingEdit {
-    /// It has these seats now; with none it is cancelled.
+    /// Replaces the booking's seats and fares. An empty seat list cancels the booking.
     Seats(Vec<SeatId>, Fares),
-    /// The guest of each first seat sits in the second now.
+    /// Transfers check-ins from each pair's old seat to its new seat.
     Moved(Vec<(SeatId, SeatId)>),
-    /// Guests came in.
+    /// Adds a check-in.
     CheckIn(CheckIn),
-    /// Staff undid that.
+    /// Removes a check-in that staff undid.
     UndoCheckIn(CheckIn),
-    /// It has a new reference.
+    /// Replaces the booking's reference.
     Reference(String),
 }
 
@@ -105,12 +105,13 @@ impl BookingView {
             .count()
     }
 
-    /// How many of its seats are checked in.
+    /// Returns the number of the booking's seats that are checked in.
     pub fn checked_in_seats(&self) -> usize {
         self.seats.iter().filter(|seat| self.check_in_count(seat) > 0).count()
     }
 
-    /// How often the most used seat was checked in. For a cancelled booking, that includes its former seats.
+    /// Returns the highest number of check-ins of any one seat. For a cancelled booking, its former seats
+    /// count.
     pub fn max_check_ins(&self) -> usize {
         let whole = self.check_ins.iter().filter(|existing| existing.seats.is_empty()).count();
         let listed = self.check_ins.iter().flat_map(|existing| &existing.seats);

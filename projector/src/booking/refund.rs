@@ -1,4 +1,4 @@
-//! Money that must go back: a payment that became no booking, or seats that were cancelled.
+//! Refunds, which are due when a payment could not be booked or seats were cancelled.
 
 use serde::{Deserialize, Serialize};
 use usher_events::event::RefundReason;
@@ -7,14 +7,14 @@ use usher_events::ledger::{Cause, Entry};
 use usher_events::prices::Fares;
 use usher_events::time::Timestamp;
 
-/// What the log says of a refund. The rest is its hold's or its booking's.
+/// A refund as recorded in the log. Its other details come from its hold or booking.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Refund {
     pub(super) refund: RefundId,
     pub(super) payment_reference: PaymentReference,
-    /// The hold that was paid for in vain, and why.
+    /// For a payment that could not be booked, the hold and the reason.
     pub(super) unbooked: Option<(HoldId, RefundReason)>,
-    /// The seats that were cancelled or paid for; none: the hold's.
+    /// The seats that were cancelled or paid for; `None` means the hold's seats.
     pub(super) seats: Option<Vec<SeatId>>,
     pub(super) fares: Fares,
     pub(super) due_at: Timestamp,
@@ -22,7 +22,7 @@ pub struct Refund {
 }
 
 impl Refund {
-    /// The one that is due because of `entry`.
+    /// Returns the refund that `entry` makes due, if any.
     pub(super) fn from_entry(entry: &Entry<'_>, due_at: Timestamp) -> Option<Self> {
         let unbooked =
             if let Cause::Unbooked(reason) = entry.cause { entry.hold.zip(Some(reason)) } else { None };
@@ -34,45 +34,45 @@ impl Refund {
     }
 }
 
-/// Whether the money went back.
+/// Whether a refund has been paid.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "lowercase")]
 pub enum RefundState {
-    /// Nobody said so yet.
+    /// The refund has not been marked as paid.
     Due,
-    /// Staff or the shop said so.
+    /// Staff or the shop marked the refund as paid.
     Paid,
 }
 
-/// A refund.
+/// A refund, combined with details from its hold and booking.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct RefundView {
-    /// The refund.
+    /// The refund's id.
     pub refund: RefundId,
-    /// Why the payment became no booking; none: it did, and was cancelled.
+    /// Why the payment could not be booked; `None` for a cancellation.
     pub reason: Option<RefundReason>,
-    /// What people read out of the booking that was cancelled.
+    /// The human-readable reference of the cancelled booking.
     pub reference: Option<String>,
-    /// Whose.
+    /// The queue ticket of the visitor who paid.
     pub ticket: Ticket,
-    /// The merchant's payment.
+    /// The merchant's reference for the payment.
     pub payment_reference: PaymentReference,
-    /// Of which showing.
+    /// The showing that the seats belong to.
     pub showing: ShowingId,
-    /// Those that were cancelled or paid for.
+    /// The seats that were cancelled or paid for.
     pub seats: Vec<SeatId>,
-    /// What was paid for them.
+    /// The ticket types and amounts paid for the seats.
     pub fares: Fares,
-    /// As of its hold.
+    /// The plan that the seats belong to, if the showing's seats have been reset since.
     pub former_plan: Option<PlanName>,
-    /// Since when; none in tables that are older than this field.
+    /// When the refund became due; `None` in rows written before this field existed.
     pub due_at: Option<Timestamp>,
-    /// When it was marked as paid back.
+    /// When the refund was marked as paid.
     pub paid_at: Option<Timestamp>,
 }
 
 impl RefundView {
-    /// Whether the money went back.
+    /// Returns whether the refund is due or paid.
     pub fn state(&self) -> RefundState {
         if self.paid_at.is_some() { RefundState::Paid } else { RefundState::Due }
     }

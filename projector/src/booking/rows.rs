@@ -1,4 +1,4 @@
-//! The changes of many events, gathered as rows to write at once.
+//! Collects the changes of a batch of events as rows, for bulk writes.
 
 use std::collections::{BTreeMap, HashMap};
 
@@ -17,8 +17,8 @@ use super::{
 };
 use crate::store::PositionedEvent;
 
-/// A showing's seats: how often its version rises, and each seat's last state
-/// with the rise that changed it.
+/// A batch's changes to one showing's seats: the number of version increments, and each seat's final state
+/// with the increment that set it.
 #[derive(Debug, Clone, Default, PartialEq)]
 pub(super) struct SeatRows {
     pub(super) version_increments: u64,
@@ -30,18 +30,18 @@ pub(super) struct SeatRows {
 pub(super) struct SeatHistoryRow {
     pub(super) opening: OpeningId,
     pub(super) showing: ShowingId,
-    /// Where its event stands, and its rank there.
+    /// The event's offset, and the change's index within the event.
     pub(super) position: (Offset, i32),
     pub(super) seats: Vec<SeatId>,
     pub(super) step: SeatHistoryEntry,
 }
 
-/// All rows of a batch. Within it, only the last state of each row is kept.
+/// The rows that a batch writes. Only the final state of each row is retained.
 #[derive(Debug, Default)]
 pub(super) struct BookingRows {
     pub(super) plans: Vec<(OpeningId, PlanName, Box<Plan>)>,
     pub(super) showings: Vec<(OpeningId, Showing)>,
-    /// Showings that are in the table already, as they are now.
+    /// New values for showings that are already in the table.
     pub(super) showing_patches: BTreeMap<(OpeningId, ShowingId), Showing>,
     pub(super) seats: BTreeMap<(OpeningId, ShowingId), SeatRows>,
     pub(super) holds: HashMap<(OpeningId, HoldId), HoldView>,
@@ -53,13 +53,13 @@ pub(super) struct BookingRows {
     pub(super) seat_history: Vec<SeatHistoryRow>,
     pub(super) refunds: Vec<(OpeningId, Refund)>,
     pub(super) refunds_paid: Vec<(OpeningId, RefundId, Timestamp)>,
-    /// Comes after all others.
+    /// A hall change, which is applied after all other rows.
     pub(super) hall_change: Option<(OpeningId, HallChanged)>,
 }
 
 impl BookingRows {
-    /// The rows that `events` change, in order. Seats before and after a change of halls are not
-    /// the same ones, so each such change ends a part.
+    /// Groups the rows that `events` change, in order. Each hall change ends a group, because it replaces the
+    /// showing's seats.
     pub(super) fn from_events(events: &[PositionedEvent]) -> Vec<Self> {
         let (mut parts, mut rows) = (Vec::new(), Self::default());
         for located in events {

@@ -1,4 +1,4 @@
-//! What happened to seats, and by whom: a seat's history.
+//! A seat's history of state changes and who caused them.
 
 use serde::{Deserialize, Serialize};
 use usher_events::event::Event;
@@ -7,34 +7,34 @@ use usher_events::ledger::{Cause, Entry};
 use usher_events::states::SeatState;
 use usher_events::time::Timestamp;
 
-/// So much is told of a seat: the newest.
+/// The maximum number of history entries returned for a seat; the newest are returned.
 pub const MAX_SEAT_HISTORY_ENTRIES: usize = 100;
 
-/// Seats became something else.
+/// One state change in the history of one or more seats.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct SeatHistoryEntry {
-    /// When.
+    /// When the seats changed.
     pub at: Timestamp,
     /// The event's type.
     pub what: String,
-    /// What they are from then on.
+    /// The seats' new state.
     pub state: SeatState,
-    /// Who took them, or gave them up.
+    /// The queue ticket of the visitor who took or released the seats.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub ticket: Option<Ticket>,
-    /// The booking that it was about.
+    /// The affected booking, if any.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub booking: Option<BookingId>,
-    /// The name of the staff's key that did it.
+    /// The key name of the operator who caused the change.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub by: Option<String>,
-    /// Why they were blocked; else the reason that staff gave for the act.
+    /// The reason for blocking the seats, or otherwise the reason that the operator gave.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub reason: Option<String>,
 }
 
 impl SeatHistoryEntry {
-    /// The step that an entry of `event` is, if it changes seats.
+    /// Converts a ledger entry of `event`, if it changes the state of seats.
     pub(super) fn from_entry(entry: &Entry<'_>, event: &Event) -> Option<Self> {
         let reason = match entry.cause {
             Cause::Blocked(reason) | Cause::MovedFrom { blocked: Some(reason) } => Some(reason),

@@ -1,4 +1,4 @@
-//! What operators did in an opening, by the log.
+//! Operators' actions on an opening, derived from the log.
 
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
@@ -11,32 +11,32 @@ use usher_events::{queue_events, sale_events, writer_events};
 
 use crate::store::PositionedEvent;
 
-/// How many acts of an opening are shown, the newest.
+/// The maximum number of operator actions returned for an opening; the newest are returned.
 pub const MAX_STAFF_ACTIONS: usize = 200;
 
-/// One act of an operator.
+/// One action by an operator.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct StaffAction {
-    /// When.
+    /// When the operator acted.
     pub at: Timestamp,
     /// The name of the operator's key.
     pub by: String,
     /// The event's type.
     pub what: String,
-    /// What a person would ask next, e.g. the new capacity; may be empty.
+    /// A human-readable summary, e.g. the new capacity; may be empty.
     pub detail: String,
 }
 
 impl StaffAction {
-    /// The act that `located` is; none when no operator caused it.
+    /// Converts an event to an action; `None` if no operator caused it.
     pub(super) fn from_event(located: &PositionedEvent) -> Option<Self> {
         let (by, reason) = located.operator_and_reason()?;
         let event = &located.event;
-        // They stand with their bookings: one full hall would leave room for nothing else here.
+        // Check-ins are listed with their bookings. Here, one full hall's would displace all other actions.
         if matches!(**event, Event::CheckedIn(_)) {
             return None;
         }
-        // What was done, and why.
+        // Join the event's description and the operator's reason.
         let parts = [describe_event(event), reason.to_owned()].into_iter().filter(|parts| !parts.is_empty());
         let detail = parts.collect::<Vec<_>>().join(": ");
         Some(Self { at: event.at(), by: by.to_owned(), what: event.kind().to_owned(), detail })
@@ -107,7 +107,7 @@ fn describe_ledger_entry(entry: &Entry<'_>) -> String {
     }
     let (showing, seats) = (text(entry.showing), format_seat_list(entry.seats));
     match entry.cause {
-        // It follows a cancellation.
+        // This entry follows a cancellation's text, hence the leading comma.
         Cause::Blocked(reason) => format!(", {showing}: {seats} ({reason})"),
         Cause::Unblocked => format!("{showing}: {seats}"),
         Cause::MovedFrom { blocked: None } => format!("{showing}: {seats} → "),
@@ -119,7 +119,7 @@ fn describe_ledger_entry(entry: &Entry<'_>) -> String {
     }
 }
 
-/// The first seats of a list, and how many more there are.
+/// Formats the first seats of a list, followed by the number omitted.
 fn format_seat_list(seats: &[SeatId]) -> String {
     const MAX_LISTED_SEATS: usize = 12;
     let first = seats.iter().take(MAX_LISTED_SEATS).map(SeatId::as_str).collect::<Vec<_>>().join(" ");
@@ -127,11 +127,11 @@ fn format_seat_list(seats: &[SeatId]) -> String {
     if more > 0 { format!("{first} and {more} more") } else { first }
 }
 
-/// Each rule that changed with what it is now, e.g. `capacity 300`.
+/// Formats each changed policy field with its new value, e.g. `capacity 300`.
 fn describe_policy_change(event: &PolicyChanged) -> String {
     let rules = serde_json::to_value(&event.policy).unwrap_or_default();
     let described = event.changed.iter().map(|rule| match rules.get(rule) {
-        // A rule that is not written is as it is by default.
+        // Fields that have their default value are not serialised.
         None => format!("{rule} by default"),
         Some(Value::Null) => format!("{rule} none"),
         Some(Value::String(value)) => format!("{rule} {value}"),
@@ -147,7 +147,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_change_of_the_rules_names_those_that_changed_and_no_others() {
+    fn policy_change_description_lists_only_the_changed_fields() {
         let described = |policy: Policy, changed: &[&str]| {
             let changed = changed.iter().map(ToString::to_string).collect();
             describe_event(&PolicyChanged { at: Timestamp(0), policy, changed }.into())

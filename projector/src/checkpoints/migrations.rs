@@ -26,7 +26,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_migration_has_the_version_description_and_checksum_that_sqlx_gives_its_file() {
+    fn embedded_migrations_match_those_that_sqlx_reads_from_disk() {
         let key = |it: &Migration| (it.version, it.description.to_string(), it.checksum.to_vec(), it.no_tx);
         let files = resolve_blocking(concat!(env!("CARGO_MANIFEST_DIR"), "/../migrations").as_ref()).unwrap();
         assert_eq!(files.len(), FILES.files().count());

@@ -15,9 +15,9 @@ use crate::pool::{CancellableConnection, timeout_error, with_statement_timeout};
 use crate::repair::{Generation, Rebuild};
 use crate::store::{Batch, Checkpoint, StoreError};
 
-/// Deleting years of history takes longer than an ordinary statement may.
+/// Timeout for clearing a view. Deleting years of history takes longer than the normal statement timeout.
 const CLEAR_TIMEOUT: Duration = Duration::from_mins(15);
-/// The same for a view without a checkpoint, which normally has no rows.
+/// Timeout for clearing a view without a checkpoint, which normally has no rows.
 const CLEAR_EMPTY_TIMEOUT: Duration = Duration::from_secs(35);
 
 /// Each projection's tables whose primary key starts with `opening`.
@@ -109,7 +109,8 @@ impl Checkpoints {
     ) -> Result<(), sqlx::Error> {
         let timeout = sqlx::query("SELECT set_config('statement_timeout', $1, true)");
         timeout.bind(CLEAR_TIMEOUT.as_millis().to_string()).execute(&mut *connection).await?;
-        // Partitions that only the other log had lose their rows here, so their checkpoints must go too.
+        // Partitions that existed only in the previous log lose their rows below, so delete their checkpoints
+        // too.
         let surplus = sqlx::query("DELETE FROM places WHERE projection = $1 AND partition >= $2");
         surplus.bind(self.projection).bind(partition_column(partitions)).execute(&mut *connection).await?;
         let own = TABLES_BY_OPENING.iter().find(|(projection, _)| *projection == self.projection);

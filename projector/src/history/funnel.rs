@@ -1,5 +1,5 @@
-//! How an opening went, as the analysts' first views count it. Over Postgres it is read from
-//! their tables; `serve` has none, and keeps a tally beside the line.
+//! An opening's funnel statistics, counted as in the analytics views. With Postgres they are read from the
+//! analytics tables; `usher serve` counts them in the queue view instead.
 
 use std::collections::BTreeMap;
 
@@ -12,27 +12,27 @@ use usher_events::{queue_events, sale_events, setup_events, writer_events};
 
 use crate::memory_store::cow_map::CowMap;
 
-/// How far a place in line got.
+/// The furthest stage of the sale that a visitor reached.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "lowercase")]
 pub enum FunnelStage {
-    /// Into the lobby or the line.
+    /// Joined the lobby or the queue.
     Joined,
-    /// Its turn came.
+    /// Was admitted to the seat window.
     Admitted,
-    /// Into the seat window.
+    /// Entered the seat window.
     Entered,
-    /// It held seats.
+    /// Held seats.
     Held,
-    /// It booked, cancelled later or not.
+    /// Booked, even if the booking was cancelled later.
     Booked,
 }
 
 impl FunnelStage {
-    /// All, in order.
+    /// All stages, in funnel order.
     pub const ALL: [Self; 5] = [Self::Joined, Self::Admitted, Self::Entered, Self::Held, Self::Booked];
 
-    /// The stage that a ledger entry proves.
+    /// Returns the stage that a ledger entry shows the visitor to have reached.
     pub(crate) fn from_entry(entry: &Entry<'_>) -> Option<Self> {
         match entry.cause {
             Cause::Held => Some(Self::Held),
@@ -42,27 +42,27 @@ impl FunnelStage {
     }
 }
 
-/// How an opening went so far.
+/// An opening's funnel, refusal and sales statistics.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct OpeningFunnel {
-    /// How many places reached each of [`Stage::ALL`].
+    /// The number of visitors who reached each of [`FunnelStage::ALL`].
     pub funnel: [u64; 5],
-    /// Refused commands by reason.
+    /// The number of refused commands, by reason.
     pub refusals: BTreeMap<String, u64>,
-    /// Seats that were booked and cancelled, by showing and the beginning of a minute.
+    /// The numbers of seats booked and cancelled, by showing and start of minute.
     pub minutes: BTreeMap<(ShowingId, Timestamp), (u64, u64)>,
 }
 
-/// The course of an opening in memory.
+/// Counts an opening's funnel statistics in memory.
 #[derive(Debug, Clone, Default, Serialize, Deserialize)]
 pub(crate) struct FunnelTracker {
     pub(crate) course: OpeningFunnel,
-    /// Of those who were admitted: the crowd that only waits costs nothing.
+    /// Only admitted visitors have an entry, so that those who merely wait use no memory.
     stages: CowMap<Ticket, FunnelStage>,
 }
 
 impl FunnelTracker {
-    /// How far a ticket got that is there.
+    /// Returns the furthest stage of a ticket that is known to exist.
     pub(crate) fn stage(&self, ticket: &Ticket) -> FunnelStage {
         self.stages.get(ticket).copied().unwrap_or(FunnelStage::Joined)
     }

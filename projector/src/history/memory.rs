@@ -1,5 +1,5 @@
-//! The visitors' history beside a log that can be read anywhere: the views in
-//! memory know where the log tells of whom, and the log has the rest.
+//! Visitors' histories for a log with cheap random access: the in-memory queue view stores each visitor's
+//! event offsets, and the events are read from the log.
 
 use std::sync::Arc;
 
@@ -16,11 +16,11 @@ use crate::page::{Page, Paging};
 use crate::queue::memory::MemoryQueues;
 use crate::store::{AsOf, ViewError};
 
-/// The visitors' history, by a log and the queue views of it.
+/// Reads visitors' histories from a log, using its queue views as the index.
 pub struct LogBackedHistory {
-    /// Where it is told of whom.
+    /// The views that store each visitor's event offsets.
     pub queues: MemoryQueues,
-    /// What is told.
+    /// The log that contains the events.
     pub log: Arc<dyn Log>,
 }
 
@@ -29,7 +29,7 @@ fn view_error(reason: impl ToString) -> ViewError {
 }
 
 impl LogBackedHistory {
-    /// The record at `offset`, which is there.
+    /// Reads the record at `offset`, which must exist.
     async fn read_record(&self, partition: Partition, offset: Offset) -> Result<StoredRecord, ReadError> {
         let records = self.log.read(partition, offset).next().await?;
         let found = records.into_iter().find(|stored| stored.offset == offset);

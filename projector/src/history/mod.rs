@@ -1,4 +1,4 @@
-//! What happened to each visitor, by the log: why they are where they are.
+//! Each visitor's history, derived from the log, which explains their current state.
 
 mod funnel;
 pub mod memory;
@@ -26,57 +26,57 @@ pub use crate::deprecated::history::*;
 pub(crate) use funnel::FunnelTracker;
 pub use funnel::{FunnelStage, OpeningFunnel};
 
-/// So much is told of a visitor: the newest.
+/// The maximum number of history entries returned for a visitor; the newest are returned.
 pub const MAX_HISTORY_ENTRIES: usize = 200;
 
-/// Something that happened to a ticket, or to all who wait.
+/// An event that affected one queue ticket, or all waiting visitors.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct HistoryEntry {
-    /// Where the event stands.
+    /// The event's offset in the log.
     pub offset: Offset,
-    /// When.
+    /// When the event happened.
     pub at: Timestamp,
     /// The event's type.
     pub what: String,
-    /// What the event says of this ticket.
+    /// The parts of the event that concern this ticket.
     pub details: HistoryDetails,
 }
 
 /// Some seats of a showing.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Seats {
-    /// Which showing.
+    /// The showing that the seats belong to.
     pub showing: ShowingId,
-    /// Which seats.
+    /// The ids of the seats.
     pub seats: Vec<SeatId>,
 }
 
-/// What an event says of one ticket.
+/// The parts of an event that concern one queue ticket.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
 pub struct HistoryDetails {
-    /// What the ticket is then, where the event's type leaves it open.
+    /// The ticket's new state, if the event type alone does not determine it.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub state: Option<TicketState>,
-    /// The number that it has.
+    /// The ticket's queue number.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub number: Option<u32>,
-    /// Until when to come in, to leave, or to pay.
+    /// The deadline to enter, to leave or to pay.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub until: Option<Timestamp>,
-    /// The seats that it is about.
+    /// The seats that the event concerns.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub seats: Vec<Seats>,
-    /// What people read out of the booking.
+    /// The human-readable booking reference.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub reference: Option<String>,
-    /// Why money must go back.
+    /// Why the payment must be refunded.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub refund: Option<RefundReason>,
-    /// Where the guests came in.
+    /// The door at which the guests were checked in.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub door: Option<String>,
-    /// Why an operator removed it.
+    /// Why an operator removed the ticket.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub reason: Option<String>,
 }
@@ -90,7 +90,7 @@ impl HistoryDetails {
         Self { until: Some(until), ..Self::default() }
     }
 
-    /// Adds what a ledger entry says.
+    /// Merges in the details of a ledger entry.
     fn add(&mut self, entry: &Entry<'_>) {
         let seats = if entry.cause == Cause::MovedTo { entry.remaining } else { entry.seats };
         if let Some(showing) = entry.showing.filter(|_| !seats.is_empty() && !entry.is_first_half()) {
@@ -106,7 +106,7 @@ impl HistoryDetails {
     }
 }
 
-/// Calls `each` with what an event says of each ticket that it is about; each once.
+/// Calls `visit_ticket` once for each queue ticket that an event concerns, with that ticket's details.
 pub(crate) fn for_each_ticket_detail(event: &Event, mut visit_ticket: impl FnMut(&Ticket, HistoryDetails)) {
     let mut ledger_details = BTreeMap::<Ticket, HistoryDetails>::new();
     for entry in ledger::entries(event, None) {
@@ -187,11 +187,11 @@ pub(crate) fn for_each_ticket_detail(event: &Event, mut visit_ticket: impl FnMut
     }
 }
 
-/// Who tells what happened to visitors.
+/// Read access to visitors' histories and opening funnels.
 #[async_trait]
 pub trait HistoryReader: Send + Sync + 'static {
-    /// What happened to a ticket and, since it came, to all who wait, in order: the
-    /// newest [`TOLD`]. Nothing when there is no such ticket.
+    /// Returns a ticket's latest [`MAX_HISTORY_ENTRIES`] events, oldest first, including those that affected
+    /// all waiting visitors since it joined. Empty for an unknown ticket.
     async fn of(
         &self,
         opening: &OpeningId,
@@ -199,7 +199,7 @@ pub trait HistoryReader: Send + Sync + 'static {
         ticket: &Ticket,
     ) -> Result<AsOf<Vec<HistoryEntry>>, ViewError>;
 
-    /// The places in an opening's line, each under its last ticket and with how far it got.
+    /// Lists an opening's visitors by their latest ticket, each with the furthest stage reached.
     async fn visitors(
         &self,
         opening: &OpeningId,
@@ -208,7 +208,7 @@ pub trait HistoryReader: Send + Sync + 'static {
         paging: Paging<Ticket>,
     ) -> Result<AsOf<Page<(Ticket, FunnelStage)>>, ViewError>;
 
-    /// How an opening went so far.
+    /// Returns an opening's funnel, refusal and sales statistics so far.
     async fn course(
         &self,
         opening: &OpeningId,

@@ -1,4 +1,4 @@
-//! The visitors' history in Postgres: a projection of its own.
+//! The projection that stores visitors' histories in Postgres.
 
 use std::time::Duration;
 
@@ -23,8 +23,7 @@ use crate::view_queries::{
     decode_json, decode_page, decode_rows, decode_ticket, fetch_rows, paged, with_checkpoint,
 };
 
-/// What happens to all who wait has rows under the house's ticket, which waits
-/// nowhere.
+/// Events that affect all waiting visitors are stored under the house's ticket, which never queues.
 const ALL_VISITORS_TICKET: Ticket = Ticket::HOUSE;
 
 /// The visitors' history in Postgres. Cheap to clone.
@@ -34,14 +33,14 @@ pub struct PostgresHistory {
 }
 
 impl PostgresHistory {
-    /// The history in the database of `pool`, whose tables are there.
+    /// Uses the tables in the database of `pool`, which must already be migrated.
     pub fn new(pool: impl Into<Database>) -> Self {
         Self { checkpoints: Checkpoints { pool: pool.into(), projection: "history" } }
     }
 }
 
 fn history_entry_from_row(row: &PgRow) -> Result<HistoryEntry, sqlx::Error> {
-    // None in rows of earlier versions.
+    // Rows written by earlier releases have no details.
     let details: Option<&str> = row.try_get("details")?;
     let details = details.map_or(Ok(HistoryDetails::default()), serde_json::from_str);
     Ok(HistoryEntry {
@@ -133,7 +132,7 @@ impl HistoryReader for PostgresHistory {
     }
 }
 
-/// Columns of new rows.
+/// Column arrays for a bulk insert into `ticket_history`.
 #[derive(Default)]
 struct HistoryColumns<'a> {
     openings: Vec<&'a str>,

@@ -1,4 +1,4 @@
-//! Applying a step, as far as it goes at once.
+//! Applies a batch to an in-memory view, in runs of events that need no preparation.
 
 use usher_log::Partition;
 use usher_log::record::Offset;
@@ -6,19 +6,19 @@ use usher_log::record::Offset;
 use super::{MemoryStore, OpeningView, PartitionState};
 use crate::store::{Batch, PositionedEvent, StoreError};
 
-/// Where the view stands before the event at `at` of the batch.
+/// Returns the view's position before the batch's event at index `at`.
 fn position_at(batch: &Batch, at: usize) -> Offset {
     let next = batch.events.get(at).filter(|_| at > 0);
     next.map_or(batch.follows, |next| next.before).position
 }
 
 impl<P: OpeningView> MemoryStore<P> {
-    /// Has all that the event at `at` changes in memory. Refuses a batch that
-    /// does not go on there where the view stands.
+    /// Reloads the opening that the event at index `at` changes. Refuses a batch that does not continue from
+    /// the view's position.
     pub(crate) async fn prepare_event(&self, batch: &Batch, at: usize) -> Result<(), StoreError> {
         self.require_position(batch.partition, position_at(batch, at))?;
         if let Some(located) = batch.events.get(at) {
-            // One that cannot be read back has the view begin anew.
+            // A failed reload resets the partition, so the projection must read its checkpoint again.
             self.ensure_resident(&located.opening, batch.partition).await.map_err(|_| StoreError::Refused)?;
         }
         Ok(())
@@ -31,8 +31,8 @@ impl<P: OpeningView> MemoryStore<P> {
         })
     }
 
-    /// Applies the events from `from` on, up to the next one that something has
-    /// to be done for first; where to go on.
+    /// Applies events from index `from` until one needs preparation or a reload, and returns the index at
+    /// which to continue.
     pub(crate) fn apply_until_blocked(
         &self,
         batch: &Batch,

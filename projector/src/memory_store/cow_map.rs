@@ -1,5 +1,4 @@
-//! A map whose copies share what is the same in them: one is taken at once,
-//! and what changes afterwards is copied in small pieces.
+//! A copy-on-write map. Cloning is cheap, and later changes copy only small chunks.
 
 use std::fmt::{self, Debug};
 use std::hash::{BuildHasher, Hash};
@@ -13,20 +12,19 @@ use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
 /// The index of a map with up to this many pairs has one shard.
 const MAX_UNSHARDED_LEN: usize = 1_024;
-/// A larger one has this many, each of which is copied or grown in some microseconds.
+/// Number of index shards in a large map, so that copying or growing one takes only microseconds.
 const INDEX_SHARDS: usize = 256;
-/// Pairs per chunk.
 const PAIRS_PER_CHUNK: usize = 256;
 
-/// A map in pieces. The pairs are in a dense list, because a hash table is up to half empty, and so that inserting
-/// after a copy was taken duplicates only the index.
+/// A chunked copy-on-write map. The pairs are in a dense list, because a hash table is up to half empty, and
+/// so that an insert after a clone duplicates only the index.
 #[derive(Clone)]
 pub(crate) struct CowMap<K, V> {
-    /// All but the last are full.
+    /// The key-value pairs. Every chunk but the last is full.
     chunks: Vec<Arc<Vec<(K, V)>>>,
-    /// Each pair's position in the chunks.
+    /// The hash index, which stores each pair's position in the chunks.
     shards: Vec<Arc<HashTable<u32>>>,
-    /// Names come from strangers, who do not know it.
+    /// Randomly seeded, because keys come from untrusted clients.
     hasher: DefaultHashBuilder,
 }
 
@@ -55,18 +53,18 @@ impl<K, V> CowMap<K, V> {
         self.chunks().flatten().map(|(key, value)| (key, value))
     }
 
-    /// All pairs, a few hundred at a time.
+    /// Iterates over all pairs in slices of a few hundred.
     pub(crate) fn chunks(&self) -> impl ExactSizeIterator<Item = &[(K, V)]> {
         self.chunks.iter().map(|chunk| chunk.as_slice())
     }
 }
 
 impl<K: Clone + Eq + Hash, V: Clone> CowMap<K, V> {
-    /// With room for so many.
+    /// Creates a map whose index has room for `capacity` pairs.
     pub(crate) fn with_capacity(capacity: usize) -> Self {
         let mut map = Self::default();
         if capacity > MAX_UNSHARDED_LEN {
-            // Some shards get more than others.
+            // Add headroom, because keys are not spread evenly over the shards.
             let each = capacity / INDEX_SHARDS + capacity / INDEX_SHARDS / 8;
             map.shards = (0..INDEX_SHARDS).map(|_| Arc::new(HashTable::with_capacity(each))).collect();
         }
@@ -132,7 +130,7 @@ impl<K: Clone + Eq + Hash, V: Clone> CowMap<K, V> {
         self.add_to_index(len as u32);
     }
 
-    /// The last pair fills the gap.
+    /// Removes `key` and moves the last pair into its slot.
     pub(crate) fn remove(&mut self, key: &K) {
         let Some(gap) = self.position(key) else { return };
         let last = self.len() as u32 - 1;
@@ -214,7 +212,7 @@ mod tests {
         #![proptest_config(ProptestConfig { cases: 64, failure_persistence: None, ..ProptestConfig::default() })]
 
         #[test]
-        fn a_copy_stays_as_it_was_whatever_happens_to_the_map(
+        fn a_clone_is_unaffected_by_later_changes_to_the_map(
             before in prop::collection::vec((0u16..4_000, any::<u8>()), 0..3_000),
             after in prop::collection::vec((0u16..4_000, any::<Option<u8>>()), 0..500),
         ) {

@@ -1,4 +1,4 @@
-//! Openings that are over rest, when nobody needs them.
+//! Evicts closed, unused openings from memory.
 
 use std::path::{Path, PathBuf};
 use std::time::Duration;
@@ -15,12 +15,12 @@ use crate::queue::memory::MemoryQueues;
 /// Differs from the module path because operators' log filters match on it.
 const LOG_TARGET: &str = "usher_projector::lanes::rest";
 
-/// How often to look which openings were not needed.
+/// How often unused openings are evicted.
 const EVICTION_INTERVAL: Duration = Duration::from_secs(60);
 
 impl<P: OpeningView> MemoryStore<P> {
-    /// Puts those openings on `shelf` that are over and were not needed since
-    /// the last look. Blocks; who asks or writes does not wait.
+    /// Evicts to `spill_file` the closed openings that were not used since the previous pass. Blocks on disk
+    /// I/O, but holds no lock during it.
     pub(crate) fn evict(&self, spill_file: &SpillFile) -> Result<(), SpillError> {
         for state in self.partitions.iter() {
             let found: Vec<_> = {
@@ -39,7 +39,7 @@ impl<P: OpeningView> MemoryStore<P> {
                 if let Some(stored) = state.openings.get_mut(&opening) {
                     stored.evict(&view, handle);
                 }
-                // What is large is let go of when nobody waits for it.
+                // Release the lock first, so that freeing a large view blocks no reader.
                 drop(state);
             }
         }
@@ -47,9 +47,8 @@ impl<P: OpeningView> MemoryStore<P> {
     }
 }
 
-/// Looks after views in memory until told to stop: openings that are over rest
-/// in a file in `directory`, and snapshots are taken where much is new. Where
-/// nothing can be written, all stays in memory.
+/// Maintains in-memory views until `stop` is cancelled: evicts closed openings to a file in `directory`, and
+/// takes snapshots when due. If the disk cannot be written, everything stays in memory.
 pub async fn run_maintenance(
     queues: MemoryQueues,
     bookings: MemoryBookings,
@@ -101,7 +100,7 @@ async fn evict(
     evicting.await.map_err(std::io::Error::other)?
 }
 
-/// Takes the last snapshots of views that nobody changes any more.
+/// Takes snapshots at shutdown, after the projections have stopped.
 pub async fn take_final_snapshots(queues: &MemoryQueues, bookings: &MemoryBookings) {
     let (queues, bookings) = tokio::join!(queues.take_final_snapshots(), bookings.take_final_snapshots());
     if let Err(fault) = queues.and(bookings) {

@@ -1,7 +1,7 @@
-//! Views in memory: what they keep of each opening, by partition.
+//! Storage for in-memory views, by partition and opening.
 //!
-//! An opening that is over leaves memory when nobody needs it, but for
-//! the little that lists show. Who asks for more has it read back.
+//! A closed opening that is not in use is evicted to disk, leaving only the summary that lists need. It is
+//! reloaded on demand.
 
 mod batches;
 pub(crate) mod cow_map;
@@ -37,33 +37,33 @@ use crate::store::{AsOf, Checkpoint, StoreError, ViewError};
 /// Differs from the module path because operators' log filters match on it.
 const LOG_TARGET: &str = "usher_projector::lanes";
 
-/// What a view keeps of one opening. Copies share what is large.
+/// A view's state for one opening. Clones are cheap because they share large data.
 pub(crate) trait OpeningView:
     Debug + Clone + Serialize + DeserializeOwned + Send + Sync + 'static
 {
-    /// Whose part this is, e.g. `queue view`.
+    /// The view's name in error messages, e.g. `queue view`.
     const VIEW: &'static str;
-    /// The same as its projection is called.
+    /// The projection's name, e.g. `queue`.
     const NAME: &'static str;
-    /// What stays in memory when the rest does not.
+    /// The data that stays in memory when the opening is evicted.
     type Summary: Debug + Clone + Serialize + DeserializeOwned + Send + Sync + 'static;
-    /// What openings have in common; it is not written with each of them.
+    /// Data shared between openings, which is serialised separately from them.
     type Shared: Debug + Default + Send + Sync + 'static;
 
-    /// What lists show of it.
+    /// Returns the summary that lists need.
     fn summary(&self) -> &Self::Summary;
 
-    /// Puts it on a shelf.
+    /// Writes the view to a spill file.
     fn spill(&self, spill_file: &SpillFile, _: &Self::Shared) -> Result<SpillHandle, SpillError> {
         spill_file.put(self)
     }
 
-    /// Reads it back.
+    /// Reads the view back from a spill file.
     fn reload(handle: &SpillHandle, _: &Self::Shared) -> Result<Self, SpillError> {
         handle.get()
     }
 
-    /// Puts what these openings have in common into a snapshot, by its keys.
+    /// Writes the data that these openings share into a snapshot, and returns its locations by key.
     fn write_shared<'a>(
         _: impl Iterator<Item = &'a Self::Summary>,
         _: &Self::Shared,
@@ -72,7 +72,7 @@ pub(crate) trait OpeningView:
         Ok(Vec::new())
     }
 
-    /// Notes where a snapshot has it.
+    /// Records where a snapshot stores the shared data.
     fn register_shared(_: &Self::Shared, _: Vec<(Hash, usher_shelf::Extent)>, _: &SpillFile) {}
 }
 
@@ -82,9 +82,9 @@ pub(crate) struct PartitionState<P: OpeningView> {
     pub(crate) checkpoint: Checkpoint,
     pub(crate) halt_state: HaltState,
     openings: HashMap<OpeningId, OpeningSlot<P>>,
-    /// Those that are on or to come.
+    /// The openings that have been scheduled and not yet closed.
     current: BTreeSet<OpeningId>,
-    /// Where a view stood that is made anew: before, it has no answers.
+    /// During a rebuild, the position that the view must reach before it serves reads again.
     rebuild_until: Offset,
     last_snapshot: LastSnapshot,
 }
@@ -103,8 +103,7 @@ impl<P: OpeningView> Default for PartitionState<P> {
 }
 
 impl<P: OpeningView> PartitionState<P> {
-    /// What is kept of an opening, to change it; none when there is no such
-    /// opening, or it has to be woken first.
+    /// Returns an opening's view for modification; `None` if the opening is unknown or evicted.
     pub(crate) fn view_mut(&mut self, opening: &OpeningId) -> Option<&mut P> {
         self.openings.get_mut(opening)?.view_mut()
     }
@@ -113,7 +112,7 @@ impl<P: OpeningView> PartitionState<P> {
         self.openings.insert(opening, OpeningSlot::new(view));
     }
 
-    /// The same of a view that needs to know nothing of an opening before.
+    /// Like `view_mut`, but creates a default view for an unknown opening.
     pub(crate) fn view_mut_or_default(&mut self, opening: &OpeningId) -> Option<&mut P>
     where
         P: Default,
@@ -124,12 +123,12 @@ impl<P: OpeningView> PartitionState<P> {
         self.view_mut(opening)
     }
 
-    /// Whether an opening has to be woken before it changes.
+    /// Whether an opening is evicted and must be reloaded before it can change.
     pub(crate) fn is_evicted(&self, opening: &OpeningId) -> bool {
         self.openings.get(opening).is_some_and(|stored| stored.view().is_none())
     }
 
-    /// Notes whether an opening is on or to come after `event`.
+    /// Updates the set of scheduled, unclosed openings after `event`.
     pub(crate) fn update_current(&mut self, opening: &OpeningId, event: &Event) {
         match is_current_after(event) {
             Some(true) => drop(self.current.insert(opening.clone())),
@@ -148,7 +147,7 @@ impl<P: OpeningView> PartitionState<P> {
 pub(crate) struct MemoryStore<P: OpeningView> {
     partitions: Arc<Vec<RwLock<PartitionState<P>>>>,
     pub(crate) shared: Arc<P::Shared>,
-    /// One opening after the other is read back, however many are asked for.
+    /// Ensures that only one opening is reloaded at a time, however many are requested.
     reload_lock: Arc<tokio::sync::Mutex<()>>,
     snapshots: Option<SnapshotStore>,
 }
@@ -169,7 +168,7 @@ fn view_error<P: OpeningView>(reason: impl ToString) -> ViewError {
 }
 
 impl<P: OpeningView> MemoryStore<P> {
-    /// Empty ones, which begin with their snapshots, where there are some.
+    /// Creates empty partitions, which later resume from `snapshots` if there are any.
     pub(crate) fn new(partitions: u32, snapshots: Option<SnapshotStore>) -> Self {
         let partitions = (0..partitions).map(|_| RwLock::default()).collect();
         Self {
@@ -202,12 +201,12 @@ impl<P: OpeningView> MemoryStore<P> {
         write(&mut state.write())
     }
 
-    /// How far `partition` is.
+    /// Returns the checkpoint of `partition`.
     pub(crate) fn checkpoint(&self, partition: Partition) -> Result<Checkpoint, ViewError> {
         self.read(partition, |state| state.checkpoint)
     }
 
-    /// The openings of `partition` that are on or to come, in order.
+    /// Returns the openings of `partition` that have not closed, ordered by id.
     pub(crate) fn current(&self, partition: Partition) -> Result<AsOf<Vec<OpeningId>>, ViewError> {
         self.read(partition, |state| {
             state.require_complete()?;
@@ -215,7 +214,7 @@ impl<P: OpeningView> MemoryStore<P> {
         })?
     }
 
-    /// All openings, in order.
+    /// Returns all openings, ordered by id.
     pub(crate) fn openings(&self) -> Result<Vec<OpeningId>, ViewError> {
         let mut openings = Vec::new();
         for state in self.partitions.iter() {
@@ -227,13 +226,13 @@ impl<P: OpeningView> MemoryStore<P> {
         Ok(openings)
     }
 
-    /// How many openings are in memory whole.
+    /// Returns the number of openings that are fully in memory.
     pub(crate) fn resident_count(&self) -> usize {
         let partitions = self.partitions.iter().map(|state| state.read());
         partitions.map(|state| state.openings.values().filter(|stored| stored.view().is_some()).count()).sum()
     }
 
-    /// Where an opening is, for who does not know.
+    /// Searches all partitions for an opening.
     pub(crate) fn find_partition(&self, opening: &OpeningId) -> Option<Partition> {
         let has = |partition: &Partition| {
             self.read(*partition, |state| state.openings.contains_key(opening)).unwrap_or(false)
@@ -241,13 +240,13 @@ impl<P: OpeningView> MemoryStore<P> {
         (0u32..).take(self.partitions.len()).find(has)
     }
 
-    /// An opening as it is now, to look at for long; none when it is not in
-    /// memory.
+    /// Returns a shared copy of an opening's view that can be read without holding the lock; `None` if it is
+    /// not in memory.
     pub(crate) fn resident_view(&self, opening: &OpeningId, partition: Partition) -> Option<Arc<P>> {
         self.read(partition, |state| state.openings.get(opening).and_then(OpeningSlot::view).cloned()).ok()?
     }
 
-    /// Reads what lists show of an opening.
+    /// Reads an opening's summary, without reloading an evicted opening.
     pub(crate) fn read_summary<T>(
         &self,
         opening: &OpeningId,
@@ -260,7 +259,7 @@ impl<P: OpeningView> MemoryStore<P> {
         })?
     }
 
-    /// Reads all of an opening.
+    /// Reads an opening's full view, reloading it first if it is evicted.
     pub(crate) async fn read_opening<T>(
         &self,
         opening: &OpeningId,
@@ -273,14 +272,14 @@ impl<P: OpeningView> MemoryStore<P> {
             state.require_complete()?;
             let stored = state.openings.get(opening);
             let view = stored.and_then(OpeningSlot::view_and_mark_used);
-            // Who is that slow finds it resting again.
+            // Retry if the opening was evicted again right after it was reloaded.
             if stored.is_some() == view.is_some() {
                 return Ok(state.as_of(read(view.map(Arc::as_ref))));
             }
         }
     }
 
-    /// Has an opening in memory again, if it rests.
+    /// Reloads an opening if it is evicted.
     pub(crate) async fn ensure_resident(
         &self,
         opening: &OpeningId,
@@ -291,7 +290,7 @@ impl<P: OpeningView> MemoryStore<P> {
         }
         let reload_guard = Arc::clone(&self.reload_lock).lock_owned().await;
         let (store, opening) = (self.clone(), opening.clone());
-        // Whoever asked may go: what is begun is of use to the next one.
+        // The reload continues even if this caller is cancelled, so that the next caller benefits.
         let reading = tokio::task::spawn_blocking(move || {
             let _turn = reload_guard;
             store.reload_opening(&opening, partition)
@@ -317,8 +316,7 @@ impl<P: OpeningView> MemoryStore<P> {
         Ok(())
     }
 
-    /// Something of a partition was in a file, and cannot be read: its projection
-    /// finds it empty, and reads the log again.
+    /// Empties a partition whose spilled data cannot be read, so that its projection replays the log.
     fn reset_partition(&self, partition: Partition, fault: &SpillError) -> Result<(), ViewError> {
         warn!(
             target: LOG_TARGET, view = P::VIEW, partition, %fault,
@@ -332,8 +330,7 @@ impl<P: OpeningView> MemoryStore<P> {
 }
 
 impl<P: OpeningView> PartitionState<P> {
-    /// Refuses while the view is made anew: what is missing would seem never to
-    /// have been.
+    /// Fails while the view is being rebuilt, because missing data would look as if it never existed.
     fn require_complete(&self) -> Result<(), ViewError> {
         let is_complete = self.checkpoint.position >= self.rebuild_until;
         if is_complete { Ok(()) } else { Err(view_error::<P>("it is being rebuilt from the log")) }

@@ -1,6 +1,5 @@
-//! What a partition of a view came to, in a file, so that a start reads only
-//! what the log has after it. Only a cache: whatever is wrong with one, the log
-//! is read from its start.
+//! Snapshots of a view's partition, so that startup replays only the rest of the log. They are only a cache:
+//! if one is unusable, the log is replayed from its start.
 
 use std::io::ErrorKind;
 use std::path::{Path, PathBuf};
@@ -23,17 +22,16 @@ use crate::store::{Checkpoint, StoreError};
 /// Differs from the module path because operators' log filters match on it.
 const LOG_TARGET: &str = "usher_projector::lanes::snapshot";
 
-/// Goes up when the views make something else of a log, or write it otherwise:
-/// what another number made is not used.
+/// Snapshot version. Increment it when the views' logic or serialised layout changes; snapshots of other
+/// versions are ignored.
 pub const VERSION: u32 = 6;
 
-/// While the process runs, fewer new records than these are worth no snapshot:
-/// a start reads them in some tenths of a second.
+/// A periodic snapshot needs at least this many new records. Startup replays fewer in a fraction of a second.
 const MIN_NEW_RECORDS: u64 = 100_000;
-/// Reading a record of the log takes about as long as writing so many bytes.
+/// Replaying one log record takes about as long as writing this many snapshot bytes.
 const BYTES_PER_RECORD: u64 = 10_000;
 
-/// Where views in memory have their snapshots, and the log that they are of.
+/// The directory of the in-memory views' snapshots, and the log that they derive from.
 #[derive(Clone)]
 pub(crate) struct SnapshotStore {
     pub(crate) directory: PathBuf,
@@ -46,24 +44,24 @@ impl std::fmt::Debug for SnapshotStore {
     }
 }
 
-/// The last snapshot of a partition.
+/// The position and size of a partition's latest snapshot.
 #[derive(Debug, Clone, Copy, Default)]
 pub(super) struct LastSnapshot {
     position: Offset,
     bytes: u64,
 }
 
-/// When a snapshot is taken.
+/// Why a snapshot is being taken.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum SnapshotTrigger {
-    /// Others use the processor and the disk, too.
+    /// The process is running, so the snapshot competes for CPU and disk.
     Periodic,
-    /// The process ends.
+    /// The process is shutting down.
     Shutdown,
 }
 
 impl LastSnapshot {
-    /// Whether a start from `position` is so much faster that it is worth it.
+    /// Whether a new snapshot at `position` would save enough replay time to justify writing it.
     fn is_outdated(self, position: Offset, trigger: SnapshotTrigger) -> bool {
         let new = position.saturating_sub(self.position);
         let enough = if trigger == SnapshotTrigger::Periodic { MIN_NEW_RECORDS } else { 1 };
@@ -71,15 +69,15 @@ impl LastSnapshot {
     }
 }
 
-/// What a start reads of a snapshot.
+/// The part of a snapshot that is read at startup.
 #[derive(Debug, Serialize, Deserialize)]
 struct SnapshotIndex<B> {
     checkpoint: Checkpoint,
-    /// The record before that checkpoint, to know the log by.
+    /// The fencing token of the record before the checkpoint, which identifies the log.
     last: FencingToken,
     stops: HaltState,
     openings: Vec<SnapshotEntry<B>>,
-    /// What the openings have in common.
+    /// Locations of the data that the openings share.
     common: Vec<(Hash, usher_shelf::Extent)>,
 }
 
@@ -91,14 +89,14 @@ struct SnapshotEntry<B> {
     at: usher_shelf::Extent,
 }
 
-/// A partition as it was at a position.
+/// A point-in-time copy of a partition, from which a snapshot is written.
 struct CapturedPartition<P: OpeningView> {
     checkpoint: Checkpoint,
     stops: HaltState,
     openings: Vec<(OpeningId, bool, CapturedOpening<P>)>,
 }
 
-/// An opening as it was: shared with the view, until something happens to it.
+/// A point-in-time copy of an opening. It shares memory with the live view until that changes.
 enum CapturedOpening<P: OpeningView> {
     Resident(Arc<P>),
     Spilled(P::Summary, SpillHandle),
@@ -143,8 +141,7 @@ impl SnapshotStore {
         self.directory.join(format!("{}-{partition}.snapshot", P::NAME))
     }
 
-    /// What is known of the record before `position`; none where the log has no
-    /// such record.
+    /// Returns the fencing token of the record before `position`; `None` if the log has no such record.
     async fn token_before(
         &self,
         partition: Partition,
@@ -159,7 +156,7 @@ impl SnapshotStore {
     }
 }
 
-/// Who was killed while it wrote a snapshot left what it had of it.
+/// Deletes temporary files left by a process that was killed while writing `snapshot`.
 fn remove_unfinished(snapshot: &Path) -> std::io::Result<()> {
     let Some(directory) = snapshot.parent() else { return Ok(()) };
     for entry in std::fs::read_dir(directory)? {
@@ -180,7 +177,7 @@ fn version<P: OpeningView>() -> String {
 }
 
 impl<P: OpeningView> MemoryStore<P> {
-    /// Takes a snapshot of each partition that is worth it.
+    /// Takes a snapshot of each partition for which one is due.
     pub(crate) async fn take_snapshots(&self, trigger: SnapshotTrigger) -> Result<(), SpillError> {
         let Some(snapshots) = &self.snapshots else { return Ok(()) };
         for (partition, state) in (0u32..).zip(self.partitions.iter()) {
@@ -191,7 +188,7 @@ impl<P: OpeningView> MemoryStore<P> {
                 is_due.then(|| CapturedPartition::capture(&state))
             };
             let Some(captured) = captured else { continue };
-            // Who cannot read the log now takes one later.
+            // If the log cannot be read now, a later pass takes the snapshot.
             let Ok(Some(last)) = snapshots.token_before(partition, captured.checkpoint.position).await else {
                 continue;
             };
@@ -221,11 +218,10 @@ impl<P: OpeningView> MemoryStore<P> {
         Ok(())
     }
 
-    /// Has a partition that has nothing yet begin with its snapshot, if that is
-    /// of this log.
+    /// Loads an empty partition from its snapshot, if the snapshot belongs to this log.
     pub(crate) async fn resume(&self, partition: Partition) -> Result<(), StoreError> {
         let Some(snapshots) = &self.snapshots else { return Ok(()) };
-        // One that is made anew had something that could not be read.
+        // A partition that is being rebuilt had unreadable data, so it must not load the snapshot again.
         if self.write(partition, |state| Ok(state.checkpoint.position > 0 || state.rebuild_until > 0))? {
             return Ok(());
         }
@@ -274,10 +270,10 @@ impl<P: OpeningView> MemoryStore<P> {
             *begun = state;
             Ok(())
         })?;
-        // They are needed at once. Those that are over wait until somebody asks.
+        // Load unclosed openings now. Closed ones are loaded on demand.
         for opening in current {
             if self.ensure_resident(&opening, partition).await.is_err() {
-                // The view begins anew.
+                // The failed reload has reset the partition, which will replay the log.
                 break;
             }
         }

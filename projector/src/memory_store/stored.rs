@@ -1,4 +1,4 @@
-//! An opening in a view: in memory, or on a shelf.
+//! One opening's view, which is either in memory or evicted to a spill file.
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU32, Ordering};
@@ -7,20 +7,20 @@ use usher_shelf::SpillHandle;
 
 use super::OpeningView;
 
-/// So many looks after it was needed an opening may rest.
+/// Number of eviction passes that an opening survives after it was last used.
 const GRACE_PASSES: u32 = 1;
-/// And so many after it was read back, so that nobody keeps this process busy
-/// by asking: an hour, with a look each minute.
+/// Number of eviction passes that an opening survives after a reload, so that requests cannot force constant
+/// reloading. At one pass a minute, this is an hour.
 const GRACE_PASSES_AFTER_RELOAD: u32 = 60;
 
-/// What there is of an opening.
+/// An opening's view: resident in memory, or evicted with only its summary.
 #[derive(Debug)]
 pub(super) enum OpeningSlot<P: OpeningView> {
     Resident {
         view: Arc<P>,
-        /// Where it is, too, if nothing happened since it was read from there.
+        /// The location of a copy on disk, if the view has not changed since it was reloaded.
         spilled: Option<SpillHandle>,
-        /// How many looks it stays for.
+        /// Number of eviction passes that the view will still survive.
         passes_left: AtomicU32,
     },
     Evicted {
@@ -48,7 +48,7 @@ impl<P: OpeningView> OpeningSlot<P> {
         }
     }
 
-    /// The same as [`Self::part`], by somebody who may ask again.
+    /// Returns the resident view and postpones its eviction.
     pub(super) fn view_and_mark_used(&self) -> Option<&Arc<P>> {
         if let Self::Resident { passes_left, .. } = self {
             passes_left.fetch_max(GRACE_PASSES, Ordering::Relaxed);
@@ -63,7 +63,7 @@ impl<P: OpeningView> OpeningSlot<P> {
         Some(Arc::make_mut(part))
     }
 
-    /// Where it rests.
+    /// Returns the view's location on disk, if it is evicted.
     pub(super) fn evicted_handle(&self) -> Option<SpillHandle> {
         match self {
             Self::Resident { .. } => None,
@@ -71,7 +71,7 @@ impl<P: OpeningView> OpeningSlot<P> {
         }
     }
 
-    /// Where all of it is, if it is in a file as it is now.
+    /// Returns the location of a copy on disk that matches the view's current state.
     pub(super) fn up_to_date_handle(&self) -> Option<&SpillHandle> {
         match self {
             Self::Resident { spilled: shelved, .. } => shelved.as_ref(),
@@ -79,7 +79,7 @@ impl<P: OpeningView> OpeningSlot<P> {
         }
     }
 
-    /// It was read back from there.
+    /// Makes an evicted view resident again, if `from` is still its location on disk.
     pub(super) fn restore(&mut self, part: P, from: &SpillHandle) {
         if self.evicted_handle().is_some_and(|shelved| shelved.extent() == from.extent()) {
             let (part, shelved) = (Arc::new(part), Some(from.clone()));
@@ -91,8 +91,8 @@ impl<P: OpeningView> OpeningSlot<P> {
         }
     }
 
-    /// Looks whether it was needed since the last look; if not, what may rest,
-    /// and where that is already.
+    /// Counts one eviction pass. If the view is due for eviction, returns it with the location of any
+    /// existing copy on disk.
     pub(super) fn eviction_candidate(&self) -> Option<(Arc<P>, Option<SpillHandle>)> {
         let Self::Resident { view: part, spilled: shelved, passes_left } = self else { return None };
         let less = |passes_left: u32| passes_left.checked_sub(1);
@@ -100,7 +100,8 @@ impl<P: OpeningView> OpeningSlot<P> {
         (!needed).then(|| (Arc::clone(part), shelved.clone()))
     }
 
-    /// Replaces the value with its copy on disk, unless it has changed or been used since `put` was written.
+    /// Replaces the view with its copy on disk, unless it has changed or been used since `written_view` was
+    /// written.
     pub(super) fn evict(&mut self, written_view: &Arc<P>, handle: SpillHandle) {
         let Self::Resident { view: part, passes_left, .. } = self else { return };
         if Arc::ptr_eq(part, written_view) && *passes_left.get_mut() == 0 {

@@ -13,11 +13,11 @@ use crate::pool::with_statement_timeout;
 use crate::queue::redis::RedisQueues;
 use crate::store::ViewError;
 
-/// Of projections that run elsewhere, by what they keep in Redis and Postgres.
+/// Reads the progress of projections in other processes from Redis and Postgres.
 pub struct StoredProgress {
-    /// The queue views.
+    /// The queue views in Redis.
     pub queues: RedisQueues,
-    /// The database of all others.
+    /// The database of all other views.
     pub pool: Database,
 }
 

@@ -6,7 +6,7 @@ use super::{Interruption, Projection, STORE_POLL_INTERVAL};
 use crate::store::Checkpoint;
 
 impl Projection {
-    /// Returns when the projection should apply its next step.
+    /// Waits until the projection should apply its next batch.
     pub(super) async fn wait_while_deferred(&self, checkpoint: &Checkpoint) -> Result<(), Interruption> {
         if !self.store.is_deferrable() || !self.tracker.should_defer() {
             return Ok(());

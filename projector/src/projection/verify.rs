@@ -10,14 +10,14 @@ use crate::lineage::{checkpoint_matches_log, find_divergence, is_truncated_at};
 use crate::repair::{POLL_INTERVAL, Rebuild, Repair, Rewind};
 use crate::store::Checkpoint;
 
-/// Readers get this long to see the mark before data disappears under them.
+/// Delay between marking a view as rebuilding and clearing it, so that readers see the mark first.
 const REBUILD_NOTICE_DELAY: Duration = POLL_INTERVAL.saturating_mul(4);
 
 const REBUILDING_MESSAGE: &str = "the view was built from another log and is being rebuilt";
 
 impl Projection {
-    /// Makes the store belong to the log. During a rebuild, returns the position
-    /// from which the view may be served again.
+    /// Repairs the store if it was built from another log. During a rebuild, returns the position from which
+    /// the view may be served again.
     pub(super) async fn verify(&self) -> Result<Option<Offset>, Interruption> {
         let rebuild_until = match self.store.repair() {
             Repair::NotNeeded => return Ok(None),
@@ -68,7 +68,8 @@ impl Projection {
         Ok(outbox.rewind(self.partition, self.partitions, stale, to).await?)
     }
 
-    /// A log that is replaced under a running reader looks like void records: checks which it is.
+    /// Distinguishes void (fenced-off) records from a log that was replaced under a running reader, which
+    /// looks the same.
     pub(super) async fn verify_continuity(
         &self,
         at: Checkpoint,
@@ -83,7 +84,8 @@ impl Projection {
         if belongs.ok_or(Interruption::Cancelled)?? { Ok(()) } else { Err(Interruption::CheckpointMismatch) }
     }
 
-    /// Reports a running rebuild, or ends it at `until`. Returns whether it has ended.
+    /// Reports a rebuild's progress, and completes it once the checkpoint reaches `until`. Returns whether it
+    /// is complete.
     pub(super) async fn finish_rebuild(&self, at: Checkpoint, until: Offset) -> Result<bool, Interruption> {
         if at.position < until {
             self.report_halt(&format_args!("{REBUILDING_MESSAGE}: {} records to go", until - at.position));

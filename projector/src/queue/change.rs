@@ -1,4 +1,4 @@
-//! What an event changes in a queue view. Views copy and never infer.
+//! Translates events into changes of the queue view. Views copy what events state and infer nothing.
 
 use usher_events::event::{self, BeaconValue, Event, LobbyClosed, OpeningScheduled, TicketState};
 use usher_events::ids::{Hash, Ticket};
@@ -11,104 +11,104 @@ use usher_events::{sale_events, writer_events};
 use super::{DrawView, HallChangeScope, OpeningStatus, add_to_bucket, bucket_start};
 use crate::store::{Deadline, PositionedEvent};
 
-/// A ticket's new state.
+/// A change to one queue ticket.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct TicketChange {
-    /// Which ticket.
+    /// The ticket that changes.
     pub ticket: Ticket,
-    /// Its state from now on; `Waiting` of a ticket without a number is `Lobby`.
+    /// The new state. `Waiting` becomes `Lobby` for a ticket without a number.
     pub state: TicketState,
-    /// Its number, where this event gives it one; else it keeps what it has.
+    /// The queue number, if the event assigns one; `None` leaves it unchanged.
     pub number: Option<u32>,
-    /// Until when to enter or to leave, where this event says so; else it
-    /// keeps what it has, or gets that of the place it takes over.
+    /// The deadline to enter or leave, if the event sets one. Otherwise it is unchanged, or inherited from
+    /// `moved_from`.
     pub deadline: Option<Deadline>,
-    /// Whether the ticket may be new; else it is there already.
+    /// Whether the ticket may be new. If not, it must already exist.
     pub joins: bool,
-    /// Whose place it takes over.
+    /// The ticket whose place is transferred to this one.
     pub moved_from: Option<Ticket>,
 }
 
-/// What changes in an opening's status.
+/// A change to an opening's status.
 #[derive(Debug, Clone, PartialEq)]
 pub enum StatusPatch {
-    /// The opening came to be.
+    /// Creates the opening with this initial status.
     Scheduled(Box<OpeningStatus>),
-    /// Title and times.
+    /// Changes the opening's title, poster and times.
     Rescheduled {
-        /// What people read.
+        /// The opening's display title.
         title: String,
-        /// The same in other languages.
+        /// Translations of the title.
         titles: Titles,
-        /// The URL of its poster.
+        /// The URL of the opening's poster.
         poster: Option<String>,
-        /// When it opens.
+        /// When the opening opens.
         opens_at: Timestamp,
-        /// When it drains by itself.
+        /// When the opening starts draining automatically.
         drains_at: Option<Timestamp>,
-        /// When it closes.
+        /// When the opening closes.
         closes_at: Timestamp,
     },
-    /// The rules.
+    /// Replaces the policy.
     Policy(Box<Policy>),
-    /// The operator's word.
+    /// Sets or clears the operator's message to visitors.
     Message(Option<String>),
-    /// The state.
+    /// Sets the opening's lifecycle state.
     State(OpeningState),
-    /// Open, and admitting from this time on.
+    /// Opens or resumes the opening, which admits visitors from this time.
     Admits(Timestamp),
-    /// Admissions.
+    /// Visitors were admitted.
     Admitted {
-        /// The greatest number so far.
+        /// The highest number admitted so far.
         serving_number: u32,
-        /// The bucket they fall into.
+        /// The start of the rate bucket in which to count the admissions.
         bucket: i64,
-        /// How many.
+        /// The number of visitors admitted.
         count: u32,
     },
-    /// A join.
+    /// A visitor joined.
     Joined {
-        /// The bucket it falls into.
+        /// The start of the rate bucket in which to count the join.
         bucket: i64,
     },
     /// A visitor entered the seat window.
     Entered,
-    /// So many admissions were missed.
+    /// This number of admissions expired unused.
     Missed(u32),
 }
 
-/// What one event changes in a queue view.
+/// The change that one event makes to a queue view.
 #[derive(Debug, Clone, PartialEq)]
 pub enum QueueChange {
-    /// Tickets, status and what is noted of the halls; small.
+    /// An ordinary change, which does not affect the whole lobby.
     Small {
-        /// Tickets, in order.
+        /// Changes to tickets, in order.
         tickets: Vec<TicketChange>,
-        /// The status.
+        /// The change to the opening's status, if any.
         status: Option<StatusPatch>,
-        /// What changed in the halls.
+        /// The showings and seats that the event changed.
         halls: Vec<HallChangeScope>,
     },
-    /// The cohort is everybody who is in the lobby.
+    /// Closes the lobby; the tickets in it form the draw's cohort.
     LobbyClosed {
-        /// The root over it.
+        /// The root hash of the cohort.
         cohort_root: Hash,
-        /// How many they are.
+        /// The number of tickets in the cohort.
         count: u32,
     },
-    /// The whole cohort gets its numbers, by the one function that draws.
+    /// Assigns queue numbers to the whole cohort, using the same draw function as the writer.
     DrawHeld {
-        /// The seed.
+        /// The revealed seed of the draw.
         seed: Hash,
-        /// The beacon's value.
+        /// The randomness beacon's value, if the draw used one.
         beacon: Option<BeaconValue>,
-        /// The root over the drawn order.
+        /// The root hash of the drawn order.
         order_root: Hash,
     },
 }
 
 impl QueueChange {
-    /// What `located` changes; none when that is nothing.
+    /// Returns the change that an event makes to the queue view, if any.
     pub fn from_event(located: &PositionedEvent) -> Option<Self> {
         let hall_changes = HallChangeScope::from_event(located);
         match Self::without_hall_changes(located) {
@@ -122,7 +122,7 @@ impl QueueChange {
         }
     }
 
-    /// What `located` changes in the line.
+    /// Returns an event's change to tickets and status, ignoring showings and seats.
     fn without_hall_changes(located: &PositionedEvent) -> Option<Self> {
         let offset = located.offset;
         let small = |tickets, status| Some(Self::Small { tickets, status, halls: Vec::new() });
@@ -205,7 +205,7 @@ impl QueueChange {
             | Event::TicketsRemoved(event::TicketsRemoved { visits, .. }) => {
                 tickets(visits.iter().map(|visit| ticket_change(visit.ticket, visit.state)).collect())
             }
-            // The house stands in no line.
+            // The house's ticket is never in the queue.
             Event::SeatsHeld(event::SeatsHeld { ticket: Ticket::HOUSE, .. })
             | Event::HoldExtended(event::HoldExtended { ticket: Ticket::HOUSE, .. }) => None,
             Event::SeatsHeld(event) => {
@@ -250,7 +250,7 @@ pub(super) enum StepError {
 }
 
 impl OpeningStatus {
-    /// Applies a change, or says why it cannot be.
+    /// Applies a patch, or returns why it is invalid.
     pub(super) fn patch(&mut self, patch: StatusPatch) -> Result<(), StepError> {
         match patch {
             StatusPatch::Scheduled(_) => return Err(StepError::AlreadyScheduled),

@@ -1,8 +1,7 @@
-//! What changed in an opening's halls, noted beside its line.
+//! Tracks in the queue view when an opening's showings and seats last changed.
 //!
-//! Which seat is whose is in the booking view. The notes say when something
-//! there became old: who watches hundreds of showings reads again only those
-//! whose seats changed, and for a join nothing at all.
+//! Seat states are in the booking view. These positions show when cached reads of it are stale, so a reader
+//! that watches hundreds of showings reloads only those whose seats changed, and nothing after a join.
 
 use std::collections::BTreeMap;
 
@@ -13,30 +12,30 @@ use usher_log::record::Offset;
 
 use crate::store::PositionedEvent;
 
-/// Where in the log an opening's halls changed: how something was at that
-/// position or later is how it is.
+/// The log positions at which an opening's showings and seats last changed. Data read at or after such a
+/// position is up to date.
 #[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
 pub struct HallChanges {
-    /// After the newest showing came, or became something else. None: nobody noted it, and anything may
-    /// have changed at any time.
+    /// The position after the last addition or change of a showing. `None` means unknown, so anything may
+    /// have changed.
     pub listed: Option<Offset>,
-    /// After the newest change of a showing's seats.
+    /// For each showing, the position after the last change of its seats.
     pub seats: BTreeMap<ShowingId, Offset>,
 }
 
-/// What an event touches in the halls.
+/// The part of an opening's showings that an event changes.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
 pub enum HallChangeScope {
     /// The list of showings.
     List,
-    /// Seats of a showing.
+    /// The seats of one showing.
     Seats(ShowingId),
 }
 
 impl HallChangeScope {
-    /// What `located` touches, each once.
+    /// Returns the parts that an event changes, without duplicates.
     pub(super) fn from_event(located: &PositionedEvent) -> Vec<Self> {
-        // These bring whole halls, which nobody needs to look through here.
+        // These events can carry whole halls, so their seats are not enumerated.
         let changes_list = |event: &Event| {
             matches!(
                 event,
@@ -59,7 +58,7 @@ impl HallChangeScope {
 }
 
 impl HallChanges {
-    /// Notes what a step touched that leads to position `to`.
+    /// Records that `scope` changed in an event that ends at position `to`.
     pub(super) fn record(&mut self, scope: HallChangeScope, to: Offset) {
         match scope {
             HallChangeScope::List => self.listed = Some(to),
@@ -67,7 +66,7 @@ impl HallChanges {
         }
     }
 
-    /// The same without what did not change after `since`.
+    /// Returns a copy without the showings whose seats have not changed after `since`.
     pub(super) fn changed_after(&self, since: Offset) -> Self {
         let seats = self.seats.iter().filter(|(_, at)| **at > since);
         let seats = seats.map(|(showing, at)| (showing.clone(), *at)).collect();

@@ -1,4 +1,5 @@
-//! Queue views in memory: the embedded default, and the oracle for the others.
+//! In-memory queue views: the default in embedded mode, and the reference against which the Redis views are
+//! tested.
 
 mod history_index;
 mod packed;
@@ -25,7 +26,7 @@ use crate::store::{
     AsOf, Batch, Checkpoint, Halt, OperatorAction, PositionedEvent, Skip, Store, StoreError, ViewError,
 };
 
-/// Tickets of a draw that are numbered before readers have their turn again.
+/// Number of drawn tickets that are numbered before the write lock is released for readers.
 const NUMBERS_PER_LOCK: usize = 1_024;
 
 /// Queue views in memory. Cheap to clone.
@@ -35,39 +36,38 @@ pub struct MemoryQueues {
 }
 
 impl MemoryQueues {
-    /// Empty views of `partitions` partitions.
+    /// Creates empty views for `partitions` partitions.
     pub fn new(partitions: u32) -> Self {
         Self { store: MemoryStore::new(partitions, None) }
     }
 
-    /// The same with snapshots in `directory`: a view of `log` begins with the
-    /// last one.
+    /// Creates views that store snapshots in `directory` and resume from the latest snapshot of `log`.
     pub fn in_directory(partitions: u32, directory: PathBuf, log: Arc<dyn Log>) -> Self {
         Self { store: MemoryStore::new(partitions, Some(SnapshotStore { directory, log })) }
     }
 
-    /// Takes a snapshot of each partition that has much new since its last one.
+    /// Takes a snapshot of each partition that has changed enough since its last one.
     pub async fn take_due_snapshots(&self) -> Result<(), SpillError> {
         self.store.take_snapshots(SnapshotTrigger::Periodic).await
     }
 
-    /// Takes the last snapshots, for the next start.
+    /// Takes snapshots at shutdown, to speed up the next start.
     pub async fn take_final_snapshots(&self) -> Result<(), SpillError> {
         self.store.take_snapshots(SnapshotTrigger::Shutdown).await
     }
 
-    /// Puts openings on `shelf` that are over and that nobody needed since the
-    /// last time, and lets go of them but for what lists show. Blocks.
+    /// Moves closed openings that were not used since the previous call to `spill_file`, and retains only
+    /// their summaries in memory. Blocks on disk I/O.
     pub fn evict(&self, spill_file: &SpillFile) -> Result<(), SpillError> {
         self.store.evict(spill_file)
     }
 
-    /// How many openings are in memory whole.
+    /// Returns the number of openings that are fully in memory.
     pub fn resident_count(&self) -> usize {
         self.store.resident_count()
     }
 
-    /// Reads an opening's queue, wherever it is.
+    /// Reads an opening's queue, searching all partitions for it.
     async fn read_queue<T: Default>(
         &self,
         opening: &OpeningId,
@@ -103,8 +103,8 @@ impl PartitionState<Queue> {
 }
 
 impl MemoryQueues {
-    /// Where the log tells of a ticket and, since it came, of all who wait, in order:
-    /// the newest [`TOLD`].
+    /// Returns the offsets of a ticket's latest history events, oldest first, including those that affected
+    /// all waiting visitors since it joined.
     pub(crate) async fn history_offsets(
         &self,
         opening: &OpeningId,
@@ -117,7 +117,7 @@ impl MemoryQueues {
         self.store.read_opening(opening, partition, offsets).await
     }
 
-    /// A page of the places in line. A copy is looked through, so that the view goes on meanwhile.
+    /// Returns a page of an opening's visitors. Scans a copy, so that the projection is not blocked.
     pub(crate) async fn visitors(
         &self,
         opening: &OpeningId,
@@ -136,7 +136,7 @@ impl MemoryQueues {
         found.map_err(|error| ViewError { view: "queue view", reason: error.to_string() })
     }
 
-    /// How an opening went so far.
+    /// Returns an opening's funnel statistics.
     pub(crate) async fn funnel(
         &self,
         opening: &OpeningId,
@@ -146,8 +146,8 @@ impl MemoryQueues {
         self.store.read_opening(opening, partition, |queue| queue.map(funnel).unwrap_or_default()).await
     }
 
-    /// What a large event leads to, computed while readers go on: a million
-    /// tickets take a second. Nobody else writes here meanwhile.
+    /// Computes the result of a lobby close or draw without blocking readers, since a million tickets take a
+    /// second. Nothing else writes to the partition meanwhile.
     async fn prepare(
         &self,
         partition: Partition,
@@ -182,7 +182,7 @@ impl MemoryQueues {
         Ok(prepared.unwrap_or(PreparedDraw::NotNeeded))
     }
 
-    /// Notes the drawn numbers, a few at a time; those of who does not wait.
+    /// Assigns the drawn numbers in chunks, and returns the numbers of visitors who are no longer waiting.
     fn assign_drawn_numbers(
         &self,
         partition: Partition,
@@ -306,7 +306,7 @@ impl QueueReader for MemoryQueues {
         partition: Partition,
         skip: u32,
     ) -> Result<Option<u32>, ViewError> {
-        // Before the draw nobody is in line.
+        // No ticket has a position before the draw.
         let drawn = |queue: &&Queue| queue.brief.status.draw.seed.is_some();
         let nth = |queue: Option<&Queue>| queue.filter(drawn).and_then(|queue| queue.present.nth(skip));
         Ok(self.store.read_opening(opening, partition, nth).await?.value)

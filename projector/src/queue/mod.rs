@@ -1,4 +1,4 @@
-//! Queue views: who is where in line.
+//! Queue views: each opening's status and each ticket's state and position.
 
 mod change;
 mod halls;
@@ -26,128 +26,124 @@ pub use crate::deprecated::queue::*;
 pub use change::{QueueChange, StatusPatch, TicketChange};
 pub use halls::{HallChangeScope, HallChanges};
 
-/// Joins and admissions are counted in buckets of event time so long, in
-/// milliseconds.
+/// Length of the event-time buckets in which joins and admissions are counted, in milliseconds.
 pub const BUCKET_MS: i64 = 10_000;
-/// How many buckets are kept: five minutes.
+/// Number of rate buckets that are retained, covering five minutes.
 pub const BUCKETS: usize = 30;
 
-/// What is published of the draw; what does not exist yet is none.
+/// The published data of the draw. Fields are `None` until they are known.
 #[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
 pub struct DrawView {
     /// SHA-256 of the seed.
     pub seed_commitment: Hash,
-    /// Which draw key.
+    /// The id of the key from which the seed is derived.
     pub draw_key_id: String,
-    /// The beacon by name.
+    /// The public randomness beacon that the draw uses, if any.
     pub beacon: Option<Beacon>,
-    /// The root over the cohort.
+    /// The root hash of the cohort, i.e. the tickets in the lobby when it closed.
     pub cohort_root: Option<Hash>,
-    /// How many are in the cohort.
+    /// The number of tickets in the draw.
     pub count: Option<u32>,
-    /// The seed.
+    /// The seed, revealed when the draw is held.
     pub seed: Option<Hash>,
-    /// The beacon's value.
+    /// The beacon's value that the draw used.
     pub beacon_value: Option<BeaconValue>,
-    /// The root over the drawn order.
+    /// The root hash of the drawn order.
     pub order_root: Option<Hash>,
 }
 
-/// What happened to an opening's visitors since it was scheduled.
+/// Cumulative visitor counts since an opening was scheduled.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize)]
 pub struct VisitorTotals {
-    /// Who joined; taking a place over is no other join.
+    /// The number of joins. A place transferred to another ticket is not counted again.
     pub joined: u32,
-    /// Admissions: who missed one and is admitted again counts twice.
+    /// The number of admissions. A visitor who is admitted again after missing one counts twice.
     pub admitted: u32,
-    /// Who entered the seat window.
+    /// The number of entries into the seat window.
     pub entered: u32,
-    /// Admissions that were missed.
+    /// The number of admissions that expired unused.
     pub missed: u32,
 }
 
-/// An opening as everybody sees it.
+/// An opening's public status.
 #[derive(Debug, Clone, PartialEq, Default, Serialize, Deserialize)]
 pub struct OpeningStatus {
-    /// What people read.
+    /// The opening's display title.
     pub title: String,
-    /// The same in other languages.
+    /// Translations of the title.
     pub titles: Titles,
-    /// The URL of its poster.
+    /// The URL of the opening's poster.
     pub poster: Option<String>,
-    /// Where it stands.
+    /// The opening's lifecycle state.
     pub state: OpeningState,
-    /// When it opens.
+    /// When the opening opens.
     pub opens_at: Timestamp,
-    /// When it drains by itself.
+    /// When the opening starts draining automatically.
     pub drains_at: Option<Timestamp>,
-    /// When it closes.
+    /// When the opening closes.
     pub closes_at: Timestamp,
-    /// The rules.
+    /// The opening's current policy.
     pub policy: Policy,
-    /// The operator's word to everybody.
+    /// The operator's message to all visitors.
     pub message: Option<String>,
     /// The greatest number admitted so far.
     pub serving_number: u32,
-    /// When it was opened, or resumed after its last pause.
+    /// When the opening was opened, or resumed after its last pause.
     pub admits_since: Timestamp,
-    /// The draw.
+    /// The published data of the draw.
     pub draw: DrawView,
     /// How many tickets are in each state; states without any are left out.
     pub counts: BTreeMap<TicketState, u32>,
-    /// What happened since it was scheduled.
+    /// Cumulative visitor counts.
     pub totals: VisitorTotals,
-    /// Joins by the start of their bucket, of the five minutes before the
-    /// newest one.
+    /// Join counts keyed by bucket start, for the five minutes up to the newest bucket.
     pub inflow: BTreeMap<i64, u32>,
-    /// Admissions by the start of their bucket, of the five minutes before
-    /// the newest one.
+    /// Admission counts keyed by bucket start, for the five minutes up to the newest bucket.
     pub outflow: BTreeMap<i64, u32>,
 }
 
 impl OpeningStatus {
-    /// How many tickets are in `state`.
+    /// Returns the number of tickets in `state`.
     pub fn count(&self, state: TicketState) -> u32 {
         self.counts.get(&state).copied().unwrap_or(0)
     }
 }
 
-/// A ticket as everybody may see it.
+/// A queue ticket's public state.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct TicketView {
-    /// Where it stands.
+    /// The ticket's current state.
     pub state: TicketState,
-    /// Its number; none in the lobby.
+    /// The ticket's queue number; `None` in the lobby.
     pub number: Option<u32>,
-    /// How many present visitors are ahead; only while waiting or away, with
-    /// a number.
+    /// The number of present visitors ahead. Only set for a numbered ticket that is waiting or away.
     pub ahead: Option<u32>,
-    /// Until when to enter, or to leave.
+    /// The deadline to enter or to leave the seat window.
     pub deadline: Option<Deadline>,
-    /// Whose place it took over.
+    /// The ticket whose place was transferred to this one.
     pub moved_from: Option<Ticket>,
-    /// Who took its place over.
+    /// The ticket to which this one's place was transferred.
     pub moved_to: Option<Ticket>,
 }
 
-/// Queue views, as queries read them.
+/// Read access to the queue views.
 #[async_trait]
 pub trait QueueReader: Send + Sync + 'static {
-    /// All openings.
+    /// Returns the ids of all openings.
     async fn openings(&self) -> Result<Vec<OpeningId>, ViewError>;
 
-    /// The openings of `partition` that are on or to come, in order. Those that
-    /// ever were cost nothing here.
+    /// Returns the openings of `partition` that have not closed, ordered by id. The cost does not grow with
+    /// closed openings.
     async fn current(&self, partition: Partition) -> Result<AsOf<Vec<OpeningId>>, ViewError>;
 
-    /// An opening's status; none when there is no such opening by then.
+    /// Returns an opening's status; `None` if the view does not have the opening yet.
     async fn status(
         &self,
         opening: &OpeningId,
         partition: Partition,
     ) -> Result<AsOf<Option<OpeningStatus>>, ViewError>;
 
-    /// What changed in an opening's halls after `since`.
+    /// Returns the positions at which an opening's showings and seats changed after `since`.
     async fn hall_changes(
         &self,
         opening: &OpeningId,
@@ -155,7 +151,7 @@ pub trait QueueReader: Send + Sync + 'static {
         since: Offset,
     ) -> Result<AsOf<HallChanges>, ViewError>;
 
-    /// A ticket.
+    /// Returns a queue ticket's state and position.
     async fn ticket(
         &self,
         opening: &OpeningId,
@@ -163,8 +159,8 @@ pub trait QueueReader: Send + Sync + 'static {
         ticket: &Ticket,
     ) -> Result<AsOf<Option<TicketView>>, ViewError>;
 
-    /// The number of the present visitor whom `skip` others in line precede;
-    /// none when there are not so many.
+    /// Returns the queue number of the present visitor who has `skip` others ahead; `None` if the queue is
+    /// shorter.
     async fn nth_waiting(
         &self,
         opening: &OpeningId,
@@ -172,17 +168,17 @@ pub trait QueueReader: Send + Sync + 'static {
         skip: u32,
     ) -> Result<Option<u32>, ViewError>;
 
-    /// The cohort in ascending order; empty before the lobby closed.
+    /// Returns the tickets in the draw, in ascending order; empty until the lobby closes.
     async fn cohort(&self, opening: &OpeningId) -> Result<Arc<[Ticket]>, ViewError>;
 
-    /// The cohort in drawn order; empty before the draw.
+    /// Returns the tickets in drawn order; empty until the draw.
     async fn order(&self, opening: &OpeningId) -> Result<Arc<[Ticket]>, ViewError>;
 
-    /// How far the view of `partition` is.
+    /// Returns the view's checkpoint for `partition`.
     async fn reached(&self, partition: Partition) -> Result<Checkpoint, ViewError>;
 }
 
-/// Counts into a bucket; a new one lets those be forgotten that are too old.
+/// Adds `count` to a rate bucket. Creating a bucket drops those that have expired.
 fn add_to_bucket(buckets: &mut BTreeMap<i64, u32>, bucket: i64, count: u32) {
     if let Some(existing) = buckets.get_mut(&bucket) {
         *existing += count;
@@ -193,15 +189,15 @@ fn add_to_bucket(buckets: &mut BTreeMap<i64, u32>, bucket: i64, count: u32) {
     buckets.retain(|start, _| *start > newest - BUCKET_MS * BUCKETS as i64);
 }
 
-/// Whether an opening is on or to come after `event`; none where that is as it
-/// was.
+/// Returns `Some(true)` if `event` schedules an opening, `Some(false)` if it closes one, and otherwise
+/// `None`.
 pub(crate) fn is_current_after(event: &Event) -> Option<bool> {
     let (begins, ends) =
         (matches!(event, Event::OpeningScheduled(_)), matches!(event, Event::OpeningClosed(_)));
     (begins || ends).then_some(begins)
 }
 
-/// Who waits without a number is in the lobby, and who gets one there waits.
+/// Maps `Waiting` without a queue number to `Lobby`, and `Lobby` with a number to `Waiting`.
 fn normalise_state(state: TicketState, number: u32) -> TicketState {
     match (state, number) {
         (TicketState::Waiting, 0) => TicketState::Lobby,

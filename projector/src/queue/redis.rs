@@ -1,12 +1,12 @@
 //! Queue views in Redis.
 //!
-//! Every opening's keys share a hash tag, and each change of an opening names
-//! the position that it follows, in the same script. A partition's checkpoint lags
-//! behind its openings': what is read again then changes nothing.
+//! All keys of an opening share a hash tag, and the script that changes an opening first checks the position
+//! that the change follows. A partition's checkpoint lags behind its openings' positions, so events that are
+//! replayed change nothing.
 //!
-//! With the checkpoint, the position of each changed opening is kept. A server
-//! that lost an opening's newest steps but not its partition's checkpoint, or the
-//! other way round, is so found out, and those steps are read again.
+//! The position of each changed opening is also stored with the checkpoint. This detects a server that lost
+//! an opening's latest changes but not the partition's checkpoint, or the reverse, and those events are then
+//! replayed.
 
 mod archive;
 mod checkpoint;
@@ -51,13 +51,13 @@ use connection::Connection;
 pub use notices::{listen, publish};
 use tickets::TicketReadBatcher;
 
-/// How views are written down, as a part of every key: another layout begins
-/// anew from the log, instead of taking what it finds for its own.
+/// Version of the storage layout, included in every key. A release with another layout rebuilds from the log
+/// instead of misreading existing data.
 const LAYOUT_VERSION: u32 = 4;
-/// How many openings of a batch are under way at once.
+/// Maximum number of a batch's openings that are updated concurrently.
 const MAX_CONCURRENT_OPENINGS: usize = 32;
 
-/// The scripts; each is sent once and then known by its hash.
+/// The Lua scripts. Each is sent to Redis once and then invoked by its hash.
 #[derive(Debug)]
 struct Scripts {
     step: Script,
@@ -75,25 +75,25 @@ struct Scripts {
     archive: Script,
 }
 
-/// The keys of one opening.
+/// The Redis keys of one opening.
 #[derive(Debug)]
 struct OpeningKeys {
     status: String,
     tickets: String,
-    /// The numbers in line that nobody waits with: who joins costs nothing here.
+    /// The queue numbers whose visitors are not waiting. Tracking these makes a join free.
     absent: String,
-    /// Who came without a number, by place; until the draw.
+    /// Tickets that joined without a number, by lobby index; used until the draw.
     lobby: String,
-    /// Their states by place, where they changed; until the draw.
+    /// The states of lobby tickets that have changed, by lobby index; used until the draw.
     lobby_states: String,
-    /// Their drawn numbers by place.
+    /// The drawn numbers of lobby tickets, by lobby index.
     numbers: String,
     moved_from: String,
     moved_to: String,
     inflow: String,
     outflow: String,
-    /// Showings by the position after the newest change of their seats; '':
-    /// after the newest one came.
+    /// Maps each showing to the position after its last seat change, and the empty string to the position
+    /// after the last change of the showing list.
     halls: String,
     cohort: String,
     order: String,
@@ -108,7 +108,7 @@ impl OpeningKeys {
         [tickets, absent, lobby, lobby_states, numbers, moved_from, moved_to, cohort, order]
     }
 
-    /// All keys, the status first.
+    /// Returns all keys, starting with the status key.
     fn all(&self) -> Vec<&str> {
         [&*self.status, &self.inflow, &self.outflow, &self.halls]
             .into_iter()
@@ -123,7 +123,7 @@ pub struct RedisQueues {
     connection: Connection,
     prefix: Arc<str>,
     scripts: Arc<Scripts>,
-    /// The position of each opening, as this process last knew it.
+    /// Each opening's position, as last seen by this process.
     positions: Arc<Mutex<HashMap<Partition, HashMap<OpeningId, Offset>>>>,
     ticket_reads: Arc<TicketReadBatcher>,
     archive: Option<Archive>,
@@ -135,23 +135,23 @@ impl std::fmt::Debug for RedisQueues {
     }
 }
 
-/// What is shown to a server, beside its address.
+/// Redis credentials that are configured separately from the URL.
 #[derive(Default)]
 pub struct RedisCredentials<'a> {
-    /// Who we are, if the address does not say it.
+    /// The user name; if empty, the URL's is used.
     pub username: &'a str,
-    /// What shows it, if the address does not.
+    /// The password; if empty, the URL's is used.
     pub password: &'a str,
-    /// Our own certificate with its chain, and its key, in PEM.
+    /// The client certificate chain and its private key, in PEM.
     pub identity: Option<(&'a str, &'a str)>,
 }
 
-/// A client for the server at `url`.
+/// Creates a client for the server at `url`.
 pub fn client(url: &str) -> Result<Client, RedisError> {
     client_with(url, &RedisCredentials::default())
 }
 
-/// The same, with a login.
+/// Creates a client for the server at `url`, with separately configured credentials.
 pub fn client_with(url: &str, login: &RedisCredentials<'_>) -> Result<Client, RedisError> {
     let info = url.into_connection_info()?;
     let mut settings = info.redis_settings().clone();
@@ -190,9 +190,8 @@ fn poison_error(located: &PositionedEvent, reason: impl std::fmt::Display) -> St
 }
 
 impl RedisQueues {
-    /// Views in the server of `client`, under keys that begin with `prefix`.
-    /// Connects when it is needed, and again when the connection is lost or leads
-    /// to a server that is of no use.
+    /// Stores views under keys that begin with `prefix`. Connects lazily, and reconnects when the connection
+    /// is lost or the server is unusable.
     pub fn new(client: impl Into<Rotating<Client>>, prefix: &str) -> Result<Self, RedisError> {
         let connection = Connection::new(client.into())?;
         let scripts = Scripts {
@@ -229,8 +228,8 @@ impl RedisQueues {
         })
     }
 
-    /// By which policy the server throws away what it was given when memory is
-    /// short, if it may. It spares keys without a time to live by all others.
+    /// Returns the server's `maxmemory-policy` if it is an `allkeys-*` policy, which could evict view data.
+    /// Other policies spare keys without a TTL.
     pub async fn unsafe_eviction_policy(&self) -> Result<Option<String>, StoreError> {
         let mut command = ::redis::cmd("INFO");
         let info: String =
@@ -239,14 +238,14 @@ impl RedisQueues {
         Ok(policy.filter(|policy| policy.starts_with("allkeys-")).map(str::to_owned))
     }
 
-    /// How many servers share the keys.
+    /// Returns the number of shards in the cluster, or 1 for a standalone server.
     pub async fn shard_count(&self) -> Result<u32, StoreError> {
         let mut command = ::redis::cmd("CLUSTER");
         let info: Result<String, RedisError> =
             command.arg("INFO").query_async(&mut self.connection.clone()).await;
         let size = match &info {
             Ok(info) => info.lines().find_map(|line| line.strip_prefix("cluster_size:")),
-            // So says a server that is in no cluster.
+            // A server without cluster mode rejects the command.
             Err(error) if error.kind() == ErrorKind::Server(ServerErrorKind::ResponseError) => Some("1"),
             Err(_) => None,
         };
@@ -283,13 +282,12 @@ impl RedisQueues {
         cached.entry(partition).or_default().extend(positions);
     }
 
-    /// Nothing that was known of a partition's openings may be so any more.
+    /// Discards the cached positions of a partition's openings, which may be stale.
     fn clear_cached_positions(&self, partition: Partition) {
         self.positions.lock().remove(&partition);
     }
 
-    /// Applies the events of one opening from its position on; its position
-    /// after them.
+    /// Applies one opening's events from its current position, and returns its new position.
     async fn apply_opening(
         &self,
         partition: Partition,
@@ -300,7 +298,7 @@ impl RedisQueues {
         loop {
             match self.apply_from(opening, &events, position).await? {
                 ApplyOutcome::Applied(position) => return Ok((opening.clone(), position)),
-                // Another projector was here: what it applied is applied.
+                // Another projector has already applied some events, so continue after them.
                 ApplyOutcome::PositionMismatch(stored) if stored > position => position = stored,
                 ApplyOutcome::PositionMismatch(_) => return Err(StoreError::Refused),
             }
@@ -308,17 +306,17 @@ impl RedisQueues {
     }
 }
 
-/// What became of a step.
+/// The result of running a script that changes an opening.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum ApplyOutcome {
-    /// It is applied; the opening's position now.
+    /// The change was applied; holds the opening's new position.
     Applied(Offset),
-    /// It is not: this position is stored.
+    /// The change was not applied; holds the position that Redis has stored.
     PositionMismatch(Offset),
 }
 
 impl ApplyOutcome {
-    /// A script's answer to a step of `located` that leads to `to`.
+    /// Parses a script's response to an event whose resulting position is `to`.
     fn from_response(response: &str, located: &PositionedEvent, to: Offset) -> Result<Self, StoreError> {
         match response {
             "OK" => Ok(Self::Applied(to)),

@@ -1,4 +1,4 @@
-//! An outbox as a whole: it moves with a copy of the log.
+//! The full contents of an outbox, for copying it together with the log.
 
 use std::collections::BTreeMap;
 
@@ -11,32 +11,32 @@ use usher_log::record::Offset;
 use super::message::Message;
 use crate::store::Checkpoint;
 
-/// All that an outbox has.
+/// Everything that an outbox stores.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct OutboxContents {
-    /// Since when each receiver is told.
+    /// When each receiver was first registered. Earlier events are not sent to it.
     pub receivers: BTreeMap<String, Timestamp>,
-    /// How far the log was read for it.
+    /// How far the outbox's projection has read each partition.
     pub checkpoints: BTreeMap<Partition, Checkpoint>,
-    /// What was not delivered.
+    /// Pending messages and dead letters.
     pub messages: Vec<UndeliveredMessage>,
 }
 
-/// A message that waits, or a dead letter.
+/// A pending message or a dead letter.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct UndeliveredMessage {
-    /// Who is told.
+    /// The name of the receiver.
     pub receiver: String,
-    /// Of which opening.
+    /// The opening that the message is about.
     pub opening: OpeningId,
-    /// The message.
+    /// The message and its delivery state.
     pub message: Message,
-    /// Whether it is sent only when it is redriven.
+    /// Whether the message is a dead letter, which is only sent again when redriven.
     pub dead: bool,
 }
 
 impl OutboxContents {
-    /// Follows the records of a log that moved: `moved` says where to.
+    /// Rewrites all offsets after the log was copied. `moved` maps an old offset to the new one.
     pub fn remap_offsets(
         &mut self,
         partition_of: impl Fn(&OpeningId) -> Partition,

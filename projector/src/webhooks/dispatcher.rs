@@ -1,4 +1,4 @@
-//! Takes what waits for a receiver from the outbox to it, in order per opening.
+//! Delivers a receiver's pending messages from the outbox, in order per opening.
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -27,34 +27,33 @@ use crate::booking::SeatNames;
 /// Differs from the module path because operators' log filters match on it.
 const LOG_TARGET: &str = "usher_projector::webhooks::courier";
 
-/// How often to look whether there is something to send.
+/// How often the outbox is polled for messages to send.
 const POLL_INTERVAL: Duration = Duration::from_millis(200);
-/// The most messages of one line before others have their turn.
+/// Maximum number of messages sent from one delivery queue before other queues get a turn.
 const MAX_MESSAGES_PER_LEASE: usize = 128;
-/// The most of an answer that is read, for the sake of its connection.
+/// Maximum number of response bytes that are drained so that the connection can be reused.
 const MAX_RESPONSE_BYTES: usize = 64 * 1024;
-/// A lease is longer than an attempt by this.
+/// How much longer a lease lasts than the timeout of one attempt.
 const LEASE_MARGIN: Duration = Duration::from_secs(30);
-/// The most of a fault that is kept.
+/// Maximum length of a stored error message.
 const MAX_ERROR_CHARS: usize = 300;
 
-/// How messages are sent.
+/// Timeouts, concurrency and retry limits for webhook delivery.
 #[derive(Debug, Clone, Copy)]
 pub struct RetryPolicy {
-    /// How long an attempt may take.
+    /// Timeout for one delivery attempt.
     pub timeout: Duration,
-    /// How many lines of a receiver are told at once.
+    /// The maximum number of openings whose messages are delivered to one receiver concurrently.
     pub lines: usize,
-    /// How long to wait after a failure: at first, at most; twice as long
-    /// after each, with jitter.
+    /// Initial and maximum delay after a failure. The delay doubles after each failure, with jitter.
     pub back_off: (Duration, Duration),
-    /// A message that the receiver refuses so often is a dead letter.
+    /// A message becomes a dead letter after the receiver has rejected it this many times.
     pub refusals: u32,
-    /// A message that waits for so long, when an attempt fails, is one too.
+    /// A message also becomes a dead letter if an attempt fails after it has been pending this long.
     pub give_up_after: Duration,
-    /// How old a message may be that waits for what people call its seats.
+    /// How long a message may wait for the booking view to supply its seat labels.
     pub names_within: Duration,
-    /// Whether a receiver that answers 410 is sent nothing more.
+    /// Whether to suspend delivery to a receiver that responds with 410 Gone.
     pub stop_when_gone: bool,
 }
 
@@ -72,27 +71,27 @@ impl Default for RetryPolicy {
     }
 }
 
-/// Tells one receiver.
+/// Delivers webhooks to one receiver.
 pub struct Dispatcher {
     outbox: Arc<dyn Outbox>,
     receivers: Arc<Vec<Receiver>>,
-    /// Which of them.
+    /// The index of this dispatcher's receiver in `receivers`.
     receiver_index: usize,
     policy: RetryPolicy,
-    /// Who knows what people call seats.
+    /// Adds seat labels and amounts to messages.
     enricher: Option<MessageEnricher>,
     client: Client<HttpsConnector<HttpConnector>, Full<Bytes>>,
-    /// Whether the last attempt failed, so that an outage is told once.
+    /// Whether the last attempt failed, so that an outage is logged only once.
     is_failing: AtomicBool,
-    /// Whether the receiver has said that it is gone for good.
+    /// Whether the receiver has responded with 410 Gone.
     is_gone: AtomicBool,
 }
 
-/// Why an attempt failed, and when to try again at the earliest.
+/// Why a delivery attempt failed, and the minimum delay before a retry.
 struct DeliveryError {
     failure: DeliveryFailure,
     not_before: Duration,
-    /// It answered 410: it is gone for good.
+    /// Whether the receiver responded with 410 Gone.
     gone: bool,
 }
 
@@ -102,7 +101,7 @@ impl DeliveryError {
         Self { failure, not_before: Duration::ZERO, gone: false }
     }
 
-    /// What an answer means that does not say that the message was taken.
+    /// Classifies a response whose status is not a success.
     fn from_status(status: StatusCode, not_before: Duration) -> Self {
         use StatusCode as S;
         let is_transient = matches!(status, S::REQUEST_TIMEOUT | S::TOO_EARLY | S::TOO_MANY_REQUESTS);
@@ -113,10 +112,10 @@ impl DeliveryError {
 }
 
 impl Dispatcher {
-    /// A courier for each of `receivers`.
+    /// Creates a dispatcher for each of `receivers`.
     ///
     /// # Errors
-    /// The cryptography of TLS cannot be used.
+    /// TLS cannot be initialised.
     pub fn for_all(
         outbox: &Arc<dyn Outbox>,
         receivers: &Arc<Vec<Receiver>>,
@@ -137,7 +136,7 @@ impl Dispatcher {
         Ok((0..receivers.len()).map(dispatcher).collect())
     }
 
-    /// The same, with what people call the seats that it tells of.
+    /// Makes the dispatcher add seat labels and amounts to its messages.
     #[must_use]
     pub fn with_seat_names(self, names: &Arc<SeatNames>) -> Self {
         Self { enricher: Some(MessageEnricher::new(names)), ..self }
@@ -151,15 +150,14 @@ impl Dispatcher {
         self.policy.timeout + LEASE_MARGIN
     }
 
-    /// Sends what waits, and what will, until told to stop; an attempt under
-    /// way is finished first.
+    /// Delivers messages until `stop` is cancelled. Attempts in progress are finished first.
     pub async fn run(self, stop: CancellationToken) {
         let dispatcher = Arc::new(self);
         let mut deliveries = JoinSet::new();
         let mut is_outbox_down = false;
         while !stop.is_cancelled() {
             if dispatcher.policy.stop_when_gone && dispatcher.is_gone.load(Ordering::Relaxed) {
-                // What waits stays, for whoever comes in its place.
+                // Pending messages stay in the outbox for a reconfigured receiver.
                 stop.cancelled().await;
                 break;
             }
@@ -184,11 +182,11 @@ impl Dispatcher {
         deliveries.join_all().await;
     }
 
-    /// Tells a line's next messages.
+    /// Delivers the next messages of a leased queue.
     async fn deliver_queue(self: Arc<Self>, queue: DeliveryQueue, stop: CancellationToken) {
         match self.try_deliver_queue(&queue, &stop).await {
             Ok(()) | Err(OutboxError::Lost) => {}
-            // What was sent and not kept is sent again when the lease is over.
+            // A delivery that could not be recorded is repeated when the lease expires.
             Err(error) => {
                 warn!(
                     target: LOG_TARGET, receiver = queue.receiver, opening = %queue.opening, %error,
@@ -270,19 +268,19 @@ impl Dispatcher {
         let status = response.status();
         let after = response.headers().get(header::RETRY_AFTER).and_then(|after| after.to_str().ok());
         let not_before = after.and_then(parse_retry_after).unwrap_or_default().min(self.policy.back_off.1);
-        // Its status has said all; a connection whose answer was read serves again.
+        // Only the status matters, but draining the body lets the connection be reused.
         drop(Limited::new(response.into_body(), MAX_RESPONSE_BYTES).collect().await);
         if status.is_success() { Ok(()) } else { Err(DeliveryError::from_status(status, not_before)) }
     }
 
-    /// Whether a message is not sent again.
+    /// Whether a message has used up its retries.
     fn should_dead_letter(&self, message: &Message, fault: &DeliveryError) -> bool {
         let waited = Timestamp::now().0.saturating_sub(message.since.0);
         let refused = fault.failure.refused && message.refusals + 1 >= self.policy.refusals;
         refused || u128::try_from(waited).is_ok_and(|waited| waited >= self.policy.give_up_after.as_millis())
     }
 
-    /// When to send a message again that was sent in vain.
+    /// Returns the delay before a failed message is sent again.
     fn retry_delay(&self, message: &Message, fault: &DeliveryError) -> Duration {
         let (first, max) = self.policy.back_off;
         let backoff = Backoff::new(first, max).with_jitter(0.75, 1.25);
@@ -302,7 +300,7 @@ impl Dispatcher {
         }
     }
 
-    /// The receiver says that it is gone for good.
+    /// Logs and reports that the receiver responded with 410 Gone.
     fn record_gone(&self, queue: &DeliveryQueue) {
         metrics::gauge!("usher_webhooks_gone", "receiver" => self.receiver().name.clone()).set(1.0);
         if !self.is_gone.swap(true, Ordering::Relaxed) {
@@ -328,14 +326,14 @@ impl Dispatcher {
     }
 }
 
-/// What `Retry-After` says: seconds, or a date.
+/// Parses a `Retry-After` value, given in seconds or as a date.
 fn parse_retry_after(after: &str) -> Option<Duration> {
     let after = after.trim();
     let until = |at: SystemTime| at.duration_since(SystemTime::now()).unwrap_or_default();
     after.parse().map(Duration::from_secs).ok().or_else(|| httpdate::parse_http_date(after).ok().map(until))
 }
 
-/// An error with what caused it, in a line.
+/// Formats an error and its sources on one line, truncated.
 fn error_chain(error: &dyn std::error::Error) -> String {
     let mut text = error.to_string();
     let mut cause = error.source();

@@ -1,4 +1,4 @@
-//! The outbox in one file, for one process: redb underneath.
+//! The outbox for single-process mode, stored in one redb file.
 
 mod backup;
 
@@ -27,26 +27,26 @@ use crate::halt_state::HaltState;
 use crate::repair::Repair;
 use crate::store::{Batch, Checkpoint, Halt, OperatorAction, PositionedEvent, Skip, Store, StoreError};
 
-/// partition -> its checkpoint, as JSON.
+/// Maps a partition to its checkpoint, as JSON.
 const CHECKPOINTS: TableDefinition<'_, u32, &[u8]> = TableDefinition::new("places");
-/// receiver -> since when it is known, in milliseconds since the epoch.
+/// Maps a receiver to its registration time, in milliseconds since the epoch.
 const RECEIVERS: TableDefinition<'_, &str, i64> = TableDefinition::new("receivers");
-/// (receiver, opening, offset, part) -> the message, as JSON.
+/// Maps (receiver, opening, offset, part) to the message, as JSON.
 const MESSAGES: TableDefinition<'_, (&str, &str, u64, u32), &[u8]> = TableDefinition::new("messages");
-/// How often a checkpoint is kept that tells nobody anything.
+/// How often a checkpoint is persisted while its batches produce no messages.
 const IDLE_CHECKPOINT_INTERVAL: Duration = Duration::from_secs(1);
-/// How much of the file may be kept in memory.
+/// Size of redb's page cache.
 const CACHE_BYTES: usize = 4 * 1024 * 1024;
 
-/// A message as it is kept.
+/// A message as stored in the file.
 #[derive(Serialize, Deserialize)]
 struct StoredMessage {
     message: Message,
     dead: bool,
 }
 
-/// What is known of a line beside its messages; a restart forgets it, and
-/// sends what waits at once.
+/// The lease, retry time and counts of a delivery queue. Not persisted, so pending messages are sent at once
+/// after a restart.
 #[derive(Debug)]
 struct QueueLease {
     due_at: Instant,
@@ -57,14 +57,14 @@ struct QueueLease {
 }
 
 impl QueueLease {
-    /// Whether a courier may have it now. One whose lease is over could not
-    /// keep what became of a message.
+    /// Whether a dispatcher may lease the queue now. An expired lease means that its holder failed to record
+    /// a delivery's result.
     fn is_due(&self, now: Instant) -> bool {
         let is_free = self.lease.is_none() || self.leased_until <= now;
         self.waiting > 0 && is_free && self.due_at <= now
     }
 
-    /// The next one in line does not wait any more, and the lease goes on.
+    /// Removes the first message from the pending count, and extends the lease.
     fn advance(&mut self, lease: Duration) {
         self.waiting = self.waiting.saturating_sub(1);
         self.leased_until = Instant::now() + lease;
@@ -78,7 +78,7 @@ impl Default for QueueLease {
     }
 }
 
-/// How far a partition was read, and when that was kept on the disk.
+/// A partition's latest checkpoint, and when one was last persisted.
 #[derive(Debug, Clone, Copy)]
 struct CachedCheckpoint {
     to: Checkpoint,
@@ -93,7 +93,7 @@ struct OutboxState {
     halts: HashMap<Partition, HaltState>,
 }
 
-/// The outbox in one file. Cheap to clone.
+/// An outbox stored in one file. Cheap to clone.
 #[derive(Debug, Clone)]
 pub struct EmbeddedOutbox {
     database: Arc<Database>,
@@ -120,7 +120,7 @@ fn from_json<T: DeserializeOwned>(bytes: &[u8]) -> Result<T, OutboxError> {
     serde_json::from_slice(bytes).map_err(|error| OutboxError::Unavailable(error.to_string()))
 }
 
-/// What a line's messages have before their order.
+/// Builds a message's key, which sorts by receiver, opening and order.
 fn message_key<'a>(
     receiver: &'a str,
     opening: &'a OpeningId,
@@ -129,7 +129,7 @@ fn message_key<'a>(
     (receiver, opening.as_str(), order.offset, order.part)
 }
 
-/// Copies of the log read the outbox while its process goes on.
+/// Configures redb so that backups can read the outbox while this process is running.
 fn database_builder() -> Builder {
     let mut builder = Database::builder();
     builder.set_cache_size(CACHE_BYTES).set_concurrency_mode(ConcurrencyMode::SingleWriter);
@@ -140,8 +140,7 @@ const MIN_ORDER: MessageOrder = MessageOrder { offset: 0, part: 0 };
 const MAX_ORDER: MessageOrder = MessageOrder { offset: u64::MAX, part: u32::MAX };
 
 impl EmbeddedOutbox {
-    /// Opens the outbox in `file`, or makes it, for what these receivers are
-    /// to be told.
+    /// Opens or creates the outbox in `file`, for the given receivers.
     ///
     /// # Errors
     /// The file cannot be opened, or is damaged.
@@ -171,7 +170,7 @@ impl EmbeddedOutbox {
         self.state.lock()
     }
 
-    /// Does something that may wait for the disk.
+    /// Runs disk I/O on a blocking thread.
     async fn blocking<T: Send + 'static>(
         &self,
         work: impl FnOnce(&Self) -> Result<T, OutboxError> + Send + 'static,
@@ -191,7 +190,7 @@ impl EmbeddedOutbox {
         checkpoint.map_or(Ok(Checkpoint::default()), |checkpoint| from_json(checkpoint.value()))
     }
 
-    /// Moves a checkpoint, with what its step tells.
+    /// Advances a checkpoint and stores the batch's messages in one transaction.
     fn commit_batch(
         &self,
         partition: Partition,
@@ -206,7 +205,7 @@ impl EmbeddedOutbox {
             && let Some(read) = self.state().checkpoints.get_mut(&partition)
             && read.persisted_at.elapsed() < IDLE_CHECKPOINT_INTERVAL
         {
-            // Lost with the process, it is read again: nobody is told of it.
+            // Skip the disk write. After a crash these records are read again, and they produce no messages.
             read.to = to;
             return Ok(());
         }
@@ -231,8 +230,7 @@ impl EmbeddedOutbox {
         Ok(())
     }
 
-    /// Changes the messages of a line that is leased, durably, and then what
-    /// is known of it.
+    /// Durably changes the messages of a leased queue, and then updates its in-memory state.
     async fn update_leased_queue(
         &self,
         queue: &DeliveryQueue,
@@ -245,7 +243,7 @@ impl EmbeddedOutbox {
             let leased = |state: &OutboxState| {
                 state.queues.get(&key).and_then(|entry| entry.lease) == Some(queue.lease)
             };
-            // Checked inside the transaction, because a rewind ends leases.
+            // Check the lease inside the transaction, because a rewind ends leases.
             let transaction = outbox.database.begin_write().map_err(outbox_error)?;
             if !leased(&outbox.state()) {
                 return Err(OutboxError::Lost);
@@ -260,7 +258,7 @@ impl EmbeddedOutbox {
         .await
     }
 
-    /// A line's messages, dead or not, in order, at most `most`.
+    /// Returns at most `limit` of a queue's dead letters or pending messages, in order.
     fn messages(
         &self,
         receiver: &str,
@@ -296,7 +294,7 @@ impl EmbeddedOutbox {
     }
 }
 
-/// Keeps a failure with its message.
+/// Returns a transaction step that stores a failed attempt with its message.
 fn record_failure(
     queue: &DeliveryQueue,
     message: &Message,

@@ -1,5 +1,5 @@
-//! The labels and prices of the seats that a message tells of, and the amounts. A message is written with seat ids
-//! and fares alone, as the log has them; the rest comes from the plan when it is sent.
+//! Adds seat labels, prices and amounts to messages. A stored message has only the seat ids and fares from
+//! the log; the rest is looked up in the plan when it is sent.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -16,25 +16,25 @@ use super::message::Message;
 use crate::booking::{HoldView, NamedHall, SeatNames};
 use crate::store::{AsOf, ViewError};
 
-/// Where messages have seats.
+/// The fields of a message's data that list seats.
 const SEAT_FIELDS: [&str; 4] = ["seats", "freed", "remaining", "left"];
-/// Where a stored message has its fares. Receivers get them in `places`.
+/// The field in which a stored message has its fares. Receivers get them in `places` instead.
 pub(super) const FARES_FIELD: &str = "fares";
 
-/// How long to leave the views alone when they do not know yet.
+/// Delay before querying the views again when they have not caught up with a message.
 pub(super) const VIEW_RETRY_DELAY: Duration = Duration::from_millis(20);
-/// How long a message without money waits for views that know its showing, and are only behind.
+/// How long a message without a refund waits for lagging views that already have its showing.
 const MAX_LAG_WAIT: Duration = Duration::from_secs(5);
 
 /// Completes messages from the booking view.
 #[derive(Clone)]
 pub(super) struct MessageEnricher {
     names: Arc<SeatNames>,
-    /// After a restart the views need time to catch up, however old a message is.
+    /// When the process started. After a restart the views need time to catch up, however old a message is.
     started_at: Timestamp,
 }
 
-/// The hall that a message's seats are in, and its hold if the message does not say enough.
+/// The hall that a message's seats are in, and its hold if the message lacks the details.
 type SeatContext = Option<(Arc<NamedHall>, Option<HoldView>)>;
 
 fn field<T: DeserializeOwned>(data: &Value, name: &str) -> Option<T> {
@@ -46,8 +46,8 @@ impl MessageEnricher {
         Self { names: Arc::clone(names), started_at: Timestamp::now() }
     }
 
-    /// The message's body with `places` and `amount`; none: they are not known yet, ask again. The views may be
-    /// behind, or be rebuilt: after `patience` a message goes with what they know, or without.
+    /// Returns the message's body with `places` and `amount`, or `None` if the caller should retry because
+    /// the views are lagging or being rebuilt. After `max_wait`, the message is sent with whatever they have.
     pub(super) async fn enriched_body(
         &self,
         opening: &OpeningId,
@@ -65,7 +65,7 @@ impl MessageEnricher {
         let body = serde_json::from_str::<Value>(&message.body).ok().filter(|_| is_about_seats);
         let Some(mut body) = body else { return Some(message.body.clone()) };
         let found = self.context(opening, message.kind, &body["data"]).await.ok();
-        // A view that is behind the message may still have the showing in another hall.
+        // A view that has not reached the message's event may still have the showing's previous hall.
         let is_caught_up = found.as_ref().is_some_and(|found| found.position > message.order.offset);
         let context = found.and_then(|found| found.value);
         let is_refund = !body["data"]["refund"].is_null();
@@ -80,7 +80,7 @@ impl MessageEnricher {
         let data = &mut body["data"];
         let fares = field(data, FARES_FIELD).unwrap_or_default();
         data.as_object_mut().map(|fields| fields.remove(FARES_FIELD));
-        // An amount from a view that is behind could be wrong.
+        // Omit a refund's amount if the view is lagging, because it could be wrong.
         if let Some((hall, hold)) = context.filter(|_| is_caught_up || !is_refund) {
             add_places_and_amount(data, message.kind, &hall, hold, fares);
         }

@@ -1,50 +1,50 @@
-//! What webhooks tell of.
+//! The types of webhooks.
 
 use serde::{Deserialize, Serialize};
 
-/// What a webhook tells of; its name is the CloudEvent's `type`.
+/// The type of a webhook. Its name is the CloudEvent's `type`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub enum WebhookKind {
-    /// A visitor holds seats, or holds others instead.
+    /// A visitor held seats, or swapped them for others.
     #[serde(rename = "seats.held")]
     SeatsHeld,
     /// A hold has a new deadline.
     #[serde(rename = "hold.extended")]
     HoldExtended,
-    /// A visitor gave a hold back, or left.
+    /// A visitor released a hold, or left.
     #[serde(rename = "hold.released")]
     HoldReleased,
-    /// A hold ran out.
+    /// A hold expired.
     #[serde(rename = "hold.expired")]
     HoldExpired,
-    /// A hold was paid for.
+    /// A hold was paid for and became a booking.
     #[serde(rename = "booking.confirmed")]
     BookingConfirmed,
-    /// A booking was cancelled, or seats of it.
+    /// Some or all seats of a booking were cancelled.
     #[serde(rename = "booking.cancelled")]
     BookingCancelled,
-    /// A payment must go back.
+    /// A payment could not be booked and must be refunded.
     #[serde(rename = "refund.due")]
     RefundDue,
-    /// A showing was corrected, postponed, called off, or given another plan.
+    /// A showing was edited, postponed, cancelled or given another plan.
     #[serde(rename = "showing.changed")]
     ShowingChanged,
-    /// A booking has other seats.
+    /// A booking was moved to other seats.
     #[serde(rename = "booking.moved")]
     BookingMoved,
-    /// Money has gone back, and must not go back again.
+    /// A refund was marked as paid, and must not be paid again.
     #[serde(rename = "refund.paid")]
     RefundPaid,
     /// A booking has a new reference and door code.
     #[serde(rename = "booking.code_replaced")]
     CodeReplaced,
-    /// It is the turn of a visitor on the waitlist.
+    /// A visitor on the waitlist was admitted.
     #[serde(rename = "visitor.admitted")]
     VisitorAdmitted,
 }
 
 impl WebhookKind {
-    /// The CloudEvent's `type`.
+    /// Returns the CloudEvent's `type`.
     pub fn name(self) -> &'static str {
         match self {
             Self::SeatsHeld => "seats.held",

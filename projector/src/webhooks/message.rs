@@ -1,4 +1,4 @@
-//! What is told of an event: CloudEvents, in their structured JSON form.
+//! Builds webhook messages from events, as CloudEvents in structured JSON form.
 
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
@@ -15,38 +15,37 @@ use super::kind::WebhookKind;
 use super::receiver::Receiver;
 use crate::store::PositionedEvent;
 
-/// Where a message stands among those of its opening.
+/// A message's position among the messages of its opening.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct MessageOrder {
     /// The event's offset in the opening's partition.
     pub offset: Offset,
-    /// Which of the event's messages, from 0.
+    /// The message's index among those of the same event, from 0.
     pub part: u32,
 }
 
-/// Something that one receiver is to be told.
+/// A webhook message for one receiver, with its delivery state.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Message {
-    /// Where it stands.
+    /// The message's position among those of its opening.
     pub order: MessageOrder,
-    /// The CloudEvent's `id`, and the webhook's: the same for all receivers,
-    /// and each time that it is sent.
+    /// The CloudEvent's `id` and the `webhook-id` header. It is the same for all receivers and all attempts.
     pub id: String,
-    /// What it tells of.
+    /// The webhook's type.
     pub kind: WebhookKind,
-    /// What is sent.
+    /// The JSON request body.
     pub body: String,
-    /// Since when it waits: when it happened, or when it was redriven.
+    /// When the message became pending: the event's time, or the time of the last redrive.
     pub since: Timestamp,
-    /// How often it was sent in vain.
+    /// The number of failed delivery attempts.
     pub attempts: u32,
-    /// How often the receiver had answered that it does not want it.
+    /// The number of attempts that the receiver rejected with a client error.
     pub refusals: u32,
     /// Why the last attempt failed.
     pub fault: Option<String>,
 }
 
-/// A message with whom it is for.
+/// A message with its receiver and opening.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) struct AddressedMessage {
     pub(crate) receiver: String,
@@ -54,8 +53,8 @@ pub(crate) struct AddressedMessage {
     pub(crate) message: Message,
 }
 
-/// What `receivers` are to be told of `events`, in order; `is_known` says
-/// whether a receiver was there when an event happened.
+/// Returns the messages that `events` produce for `receivers`, in order. `was_registered` tests whether a
+/// receiver existed when an event happened.
 pub(crate) fn address_messages(
     receivers: &[Receiver],
     events: &[PositionedEvent],
@@ -98,7 +97,7 @@ fn cloud_event(
         "subject": subject,
         "time": at.to_rfc3339(),
         "datacontenttype": "application/json",
-        // CloudEvents' extension for order: greater strings are later.
+        // The CloudEvents `sequence` extension: later messages compare greater as strings.
         "sequence": format!("{offset:020}.{part:04}"),
         "data": data,
     });
@@ -106,16 +105,14 @@ fn cloud_event(
     Message { order, id, kind, body, since: at, attempts: 0, refusals: 0, fault: None }
 }
 
-/// Tells a message from the one at the same place of another log: whoever begins
-/// anew has the same places and openings again. Holds and bookings are named by
-/// random ids.
+/// Distinguishes a message from the one at the same offset of another log, because a fresh log reuses offsets
+/// and opening ids. Hold and booking ids are random, so the subject differs.
 fn id_suffix(subject: &str, at: Timestamp) -> String {
     let digest = Sha256::new_with_prefix(subject).chain_update(at.0.to_be_bytes()).finalize();
     digest[..4].iter().map(|byte| format!("{byte:02x}")).collect()
 }
 
-/// Kind, subject and data of everything that an event says of holds, bookings, showings and
-/// the waitlist.
+/// Returns the type, subject and data of each webhook that an event produces.
 fn webhook_payloads(event: &Event) -> Vec<(WebhookKind, String, Value)> {
     if let Event::ShowingChanged(ShowingChanged { showing, .. })
     | Event::HallChanged(HallChanged { showing, .. }) = event
@@ -156,7 +153,7 @@ fn webhook_payloads(event: &Event) -> Vec<(WebhookKind, String, Value)> {
     entries.iter().filter_map(|entry| entry_payload(entry, vacated)).collect()
 }
 
-/// `vacated` are the seats that a swap or a move gave up.
+/// Returns the webhook for a ledger entry, if any. `vacated` holds the seats that a swap or move gave up.
 fn entry_payload(entry: &Entry<'_>, vacated: &[SeatId]) -> Option<(WebhookKind, String, Value)> {
     let Entry { seats, remaining, reference, refund, .. } = entry;
     let (kind, mut data) = match entry.cause {

@@ -1,10 +1,9 @@
-//! Telling merchants what happened to holds and bookings: webhooks, driven by
-//! the log. docs/webhooks.md says what receivers may rely on.
+//! Webhooks that notify merchants of changes to holds and bookings, driven by the log. docs/webhooks.md
+//! states the guarantees to receivers.
 //!
-//! A projection of its own writes what is to be told into an [`Outbox`], in
-//! the same step as its checkpoint; a [`Dispatcher`] for each receiver takes it from
-//! there, in order per opening, until the receiver has taken it or it is a
-//! dead letter. An outbox is no view: what was told is not in the log.
+//! A projection writes messages to an [`Outbox`], atomically with its checkpoint. One [`Dispatcher`] per
+//! receiver delivers them in order per opening, until the receiver accepts them or they become dead letters.
+//! An outbox cannot be rebuilt like a view, because deliveries are not recorded in the log.
 
 mod contents;
 mod dispatcher;
@@ -33,5 +32,4 @@ pub use outbox::{
 pub use postgres::PostgresOutbox;
 pub use receiver::{Receiver, ReceiverConfig, ReceiverConfigError, generate_secret};
 
-/// The projection's name.
 const PROJECTION_NAME: &str = "webhooks";

@@ -1,9 +1,8 @@
 //! Undelivered messages whose events are not in the log after a restore.
 //!
-//! They become dead letters: a shop must not be told of a booking that no longer
-//! exists, but an operator needs them to reconcile payments. Their offsets will be
-//! used by new events, so they get another [`Order`]: after the other messages of
-//! their receiver and opening, and before every future one.
+//! They become dead letters: a shop must not be notified of a booking that no longer exists, but an operator
+//! needs them to reconcile payments. New events will reuse their offsets, so they get a new [`MessageOrder`]:
+//! after the other messages of their receiver and opening, and before every future one.
 
 use std::collections::{HashMap, HashSet};
 
@@ -13,7 +12,7 @@ use super::contents::{OutboxContents, UndeliveredMessage};
 use super::message::MessageOrder;
 use crate::store::Checkpoint;
 
-/// Orphans have parts from here on. No event has that many messages.
+/// Orphaned messages get part numbers from this value upwards. No event has that many messages.
 const FIRST_ORPHAN_PART: u32 = 1 << 30;
 
 fn append_orphans(
@@ -37,7 +36,7 @@ fn append_orphans(
     messages
 }
 
-/// A partition's messages after its checkpoint went back to `position`.
+/// Returns a partition's messages after its checkpoint was rewound to `position`.
 pub(super) fn messages_after_rewind(
     messages: Vec<UndeliveredMessage>,
     position: Offset,
@@ -47,10 +46,10 @@ pub(super) fn messages_after_rewind(
     append_orphans(retained, orphans)
 }
 
-/// An outbox after `backup` was restored over `existing`.
+/// Returns an outbox's contents after `backup` is restored over `existing`.
 ///
-/// A message that a newer backup lacks has been delivered. One that an older
-/// backup lacks came later, and is kept.
+/// A message that a newer backup lacks has been delivered. One that an older backup lacks was created later,
+/// and is retained as an orphan.
 pub(super) fn contents_after_restore(existing: OutboxContents, backup: &OutboxContents) -> OutboxContents {
     let age =
         |checkpoint: &Checkpoint| (checkpoint.takeover.map(|takeover| takeover.at), checkpoint.position);

@@ -1,4 +1,4 @@
-//! What waits to be told: the port, and what its adapters share.
+//! The [`Outbox`] trait for pending webhooks, and the types that its implementations share.
 
 use std::time::Duration;
 
@@ -9,64 +9,63 @@ use uuid::Uuid;
 use super::message::Message;
 use crate::store::Store;
 
-/// What one receiver is to be told of one opening, in order; leased to one
-/// courier at a time.
+/// The ordered messages for one receiver about one opening. Leased to one dispatcher at a time.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct DeliveryQueue {
-    /// Who.
+    /// The name of the receiver.
     pub receiver: String,
-    /// Of which opening.
+    /// The opening that the messages are about.
     pub opening: OpeningId,
-    /// Who has the lease knows it.
+    /// The lease token, known only to the lease's holder.
     pub lease: Uuid,
 }
 
-/// An attempt that failed.
+/// A failed delivery attempt.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct DeliveryFailure {
-    /// Why.
+    /// The error message.
     pub fault: String,
-    /// Whether the receiver answered that it does not want the message.
+    /// Whether the receiver rejected the message with a client error.
     pub refused: bool,
 }
 
-/// How a line is, for operators.
+/// The status of a delivery queue, for operators.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct DeliveryQueueStatus {
-    /// Who is told.
+    /// The name of the receiver.
     pub receiver: String,
-    /// How many messages wait.
+    /// The number of pending messages.
     pub waiting: u64,
-    /// The one that is told next.
+    /// The next message to be sent.
     pub next: Option<Message>,
-    /// Those that are told no more unless they are redriven, the first
-    /// [`LineState::DEAD_LISTED`] in order.
+    /// The first [`DeliveryQueueStatus::MAX_LISTED_DEAD_LETTERS`] dead letters, in order. They are only sent
+    /// again when redriven.
     pub dead: Vec<Message>,
-    /// How many those are in all.
+    /// The total number of dead letters.
     pub dead_count: u64,
 }
 
 impl DeliveryQueueStatus {
-    /// How many dead letters are listed.
+    /// The maximum number of dead letters that are listed.
     pub const MAX_LISTED_DEAD_LETTERS: usize = 100;
 }
 
-/// Why an outbox did not do it.
+/// Why an outbox operation failed.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum OutboxError {
-    /// Another courier has the line now: leave it alone.
+    /// The lease has passed to another dispatcher; the caller should stop using the queue.
     #[error("another dispatcher is delivering to this receiver")]
     Lost,
-    /// It cannot be reached now: try again.
+    /// The outbox is temporarily unreachable; the caller should retry.
     #[error("the outbox cannot be reached: {0}")]
     Unavailable(String),
 }
 
-/// How long an outbox may take for one answer: longer than Postgres gives a
-/// statement, so that only one that is gone without a word is given up.
+/// Timeout for one outbox operation. It exceeds the Postgres statement timeout, so it only catches a server
+/// that has silently disappeared.
 const OUTBOX_TIMEOUT: Duration = Duration::from_secs(35);
 
-/// Waits for an outbox, but not for ever.
+/// Awaits an outbox operation, and fails if it takes longer than 35 seconds.
 pub async fn with_outbox_timeout<T>(
     operation: impl Future<Output = Result<T, OutboxError>>,
 ) -> Result<T, OutboxError> {
@@ -74,17 +73,17 @@ pub async fn with_outbox_timeout<T>(
     tokio::time::timeout(OUTBOX_TIMEOUT, operation).await.unwrap_or_else(timed_out)
 }
 
-/// What waits to be told. As a [`Store`], the projection that fills it.
+/// Stores pending webhooks. Its [`Store`] implementation is the projection that fills it.
 ///
-/// An event is told to the receivers that were known when it happened: a
-/// receiver is told nothing that is older than its first start.
+/// An event is sent only to the receivers that were registered when it happened, so a new receiver gets
+/// nothing from before its first start.
 #[async_trait]
 pub trait Outbox: Store {
-    /// Makes receivers known, from now on.
+    /// Registers receivers. New ones get the events from now on.
     async fn know(&self, receivers: &[String]) -> Result<(), OutboxError>;
 
-    /// Leases at most `most` lines of a receiver for so long, in which
-    /// messages wait that may be sent now; those that wait longest first.
+    /// Leases, for the duration `lease`, at most `limit` of a receiver's queues that have messages due,
+    /// longest waiting first.
     async fn take(
         &self,
         receiver: &str,
@@ -92,11 +91,10 @@ pub trait Outbox: Store {
         lease: Duration,
     ) -> Result<Vec<DeliveryQueue>, OutboxError>;
 
-    /// The first messages of a line, at most `most`, in order.
+    /// Returns at most `limit` of a queue's pending messages, in order.
     async fn next(&self, queue: &DeliveryQueue, limit: usize) -> Result<Vec<Message>, OutboxError>;
 
-    /// Forgets a message that the receiver has taken, and goes on with the
-    /// lease for so long.
+    /// Deletes a message that the receiver accepted, and extends the lease by `lease`.
     async fn delivered(
         &self,
         queue: &DeliveryQueue,
@@ -104,8 +102,7 @@ pub trait Outbox: Store {
         lease: Duration,
     ) -> Result<(), OutboxError>;
 
-    /// Keeps that an attempt failed, and gives the line back: its messages
-    /// may be sent again in so long.
+    /// Records a failed attempt and releases the queue, which becomes due again after `retry_delay`.
     async fn failed(
         &self,
         queue: &DeliveryQueue,
@@ -114,8 +111,7 @@ pub trait Outbox: Store {
         retry_delay: Duration,
     ) -> Result<(), OutboxError>;
 
-    /// Makes a dead letter of a message, after a last failure, and goes on
-    /// with the lease for so long.
+    /// Turns a message into a dead letter after its final failure, and extends the lease by `lease`.
     async fn bury(
         &self,
         queue: &DeliveryQueue,
@@ -124,13 +120,13 @@ pub trait Outbox: Store {
         lease: Duration,
     ) -> Result<(), OutboxError>;
 
-    /// Gives a line back: its messages may be sent at once.
+    /// Releases a queue's lease. Its messages are due immediately.
     async fn give_back(&self, queue: &DeliveryQueue) -> Result<(), OutboxError>;
 
-    /// How the lines of an opening are, in the receivers' order.
+    /// Returns the status of an opening's delivery queues, in the order of the receivers.
     async fn lines(&self, opening: &OpeningId) -> Result<Vec<DeliveryQueueStatus>, OutboxError>;
 
-    /// Sends the dead letters of a line again, in their order and before what
-    /// waits; how many.
+    /// Makes a queue's dead letters pending again, in their original order and ahead of other messages.
+    /// Returns their number.
     async fn redrive(&self, receiver: &str, opening: &OpeningId) -> Result<u64, OutboxError>;
 }

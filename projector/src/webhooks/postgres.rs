@@ -1,4 +1,4 @@
-//! The outbox in Postgres, for any number of couriers.
+//! The outbox in Postgres, which any number of dispatchers can share.
 
 mod backup;
 
@@ -32,7 +32,7 @@ use crate::tables::{FREQUENT_QUEUE_EVENTS, TableWriteError, Tables};
 pub struct PostgresOutbox {
     checkpoints: Checkpoints,
     receivers: Arc<Vec<Receiver>>,
-    /// Since when each receiver is known.
+    /// When each receiver was first registered.
     registered_since: Arc<RwLock<HashMap<String, Timestamp>>>,
 }
 
@@ -44,7 +44,7 @@ fn seconds(duration: Duration) -> f64 {
     duration.as_secs_f64()
 }
 
-/// A value as its JSON name, and back.
+/// Returns the string that a value serialises to in JSON.
 fn to_json_name(value: &impl Serialize) -> Result<String, serde_json::Error> {
     Ok(serde_json::to_value(value)?.as_str().unwrap_or_default().to_owned())
 }
@@ -71,8 +71,7 @@ fn message_from_row(row: &PgRow) -> Result<Message, sqlx::Error> {
 }
 
 impl PostgresOutbox {
-    /// The outbox in the database of `pool`, whose tables are there, for what
-    /// these receivers are to be told.
+    /// Uses the outbox in the already migrated database of `pool`, for the given receivers.
     pub fn new(pool: impl Into<Database>, receivers: Arc<Vec<Receiver>>) -> Self {
         Self {
             checkpoints: Checkpoints { pool: pool.into(), projection: PROJECTION_NAME },
@@ -81,7 +80,7 @@ impl PostgresOutbox {
         }
     }
 
-    /// Locks a line for whoever has its lease.
+    /// Begins a transaction that locks the queue. Fails if the caller has lost the lease.
     async fn lock_queue(&self, queue: &DeliveryQueue) -> Result<Transaction<'static, Postgres>, OutboxError> {
         let mut transaction = self.checkpoints.pool.begin().await.map_err(outbox_error)?;
         let lock = sqlx::query(
@@ -92,7 +91,7 @@ impl PostgresOutbox {
         locked.map(|_| transaction).ok_or(OutboxError::Lost)
     }
 
-    /// Keeps a failure with its message.
+    /// Stores a failed attempt with its message.
     async fn record_failure(
         transaction: &mut PgConnection,
         queue: &DeliveryQueue,
@@ -206,8 +205,8 @@ impl Tables for PostgresOutbox {
              SELECT DISTINCT * FROM UNNEST($1::text[], $2::text[]) ON CONFLICT DO NOTHING",
         );
         lines.bind(&receivers).bind(&openings).execute(&mut *connection).await?;
-        // Views that are made again, with this projection's checkpoint among them,
-        // do not tell anybody anything again.
+        // `written_to` prevents resending when the views, including this projection's checkpoint, are
+        // rebuilt.
         let insert = sqlx::query(
             "INSERT INTO usher_webhooks.messages (receiver, opening, at_offset, part, id, kind, body, since)
              SELECT told.* FROM UNNEST($1::text[], $2::text[], $3::bigint[], $4::int[],
@@ -344,7 +343,7 @@ impl Outbox for PostgresOutbox {
         let counts: Result<HashMap<_, _>, _> = rows.iter().map(counts).collect();
         let counts = counts.map_err(outbox_error)?;
         let mut names: Vec<String> = self.receivers.iter().map(|receiver| receiver.name.clone()).collect();
-        // Roles that send nothing need not be given the receivers, with their secrets.
+        // Roles that send no webhooks need not be configured with the receivers and their secrets.
         if names.is_empty() {
             let registered = sqlx::query_scalar("SELECT name FROM usher_webhooks.receivers ORDER BY name");
             names = registered.fetch_all(&self.checkpoints.pool).await.map_err(outbox_error)?;

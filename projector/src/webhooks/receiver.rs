@@ -1,4 +1,4 @@
-//! Who is told, where, and how they know that it is us.
+//! Webhook receivers: their configuration, filters and message signatures.
 
 use std::fmt;
 
@@ -15,53 +15,51 @@ use usher_events::time::Timestamp;
 use super::kind::WebhookKind;
 use super::message::Message;
 
-/// The most secrets that a receiver has: one, and while it is replaced the
-/// one before.
+/// The maximum number of secrets per receiver. It normally has one, and more during a rotation.
 const MAX_SECRETS: usize = 4;
-/// How long a secret is, in bytes, says the Standard Webhooks specification.
+/// The length of a secret in bytes, as the Standard Webhooks specification requires.
 const SECRET_BYTES: std::ops::RangeInclusive<usize> = 24..=64;
-/// What precedes a secret.
 const SECRET_PREFIX: &str = "whsec_";
 
-/// A receiver as it is configured.
+/// The configuration of a webhook receiver.
 #[derive(Debug, Clone, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct ReceiverConfig {
-    /// What operators call it. What waits for a receiver waits under its name.
+    /// The receiver's name, under which its pending messages are stored.
     pub name: String,
-    /// Where it is told: `https`, or `http` on this machine.
+    /// The delivery URL: `https`, or `http` to a loopback address.
     pub url: String,
-    /// What messages are signed with, each like `whsec_...`: with all of them,
-    /// so that a secret can be replaced.
+    /// The signing secrets, each like `whsec_...`. Messages are signed with all of them, so that secrets can
+    /// be rotated.
     pub secrets: Vec<SecretString>,
-    /// Only of openings whose ids begin so; empty: of all.
+    /// Only openings whose id starts with one of these prefixes are reported; empty means all.
     #[serde(default)]
     pub prefixes: Vec<String>,
-    /// Only of these; empty: of everything.
+    /// Only these webhook types are sent; empty means all.
     #[serde(default)]
     pub types: Vec<WebhookKind>,
 }
 
-/// Why a receiver cannot be used as it is configured.
+/// Why a receiver's configuration is invalid.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum ReceiverConfigError {
-    /// A name is needed to know what waits for whom.
+    /// The name is empty, too long or contains invalid characters.
     #[error("a receiver's name must be 1 to 64 characters of A-Z, a-z, 0-9, `.`, `_` and `-`, not `{0}`")]
     Name(String),
-    /// Two have one name.
+    /// Two receivers have the same name.
     #[error("duplicate receiver `{0}`")]
     Twice(String),
-    /// It is no address, or bytes would leave the machine in clear.
+    /// The URL is invalid, or would send unencrypted data to another machine.
     #[error("the receiver `{0}` needs a url with https (or http to 127.0.0.1, [::1] or localhost)")]
     Url(String),
-    /// It has none, or too many, or one of another form.
+    /// There are no secrets, too many, or a malformed one.
     #[error(
         "the receiver `{0}` needs 1 to 4 secrets like whsec_..., of 24 to 64 bytes (`usher key webhook` makes one)"
     )]
     Secrets(String),
 }
 
-/// Who is told. Cheap to share, not to clone.
+/// A validated webhook receiver. Share it by reference, since it cannot be cloned.
 pub struct Receiver {
     pub(crate) name: String,
     pub(crate) url: Uri,
@@ -76,14 +74,14 @@ impl fmt::Debug for Receiver {
     }
 }
 
-/// Whether bytes to `url` are encrypted, or stay on this machine.
+/// Whether `url` uses HTTPS, or HTTP to a loopback address.
 fn is_secure_url(url: &Uri) -> bool {
     let is_loopback = matches!(url.host(), Some("127.0.0.1" | "[::1]" | "localhost"));
     url.host().is_some_and(|host| !host.is_empty())
         && matches!((url.scheme_str(), is_loopback), (Some("https"), _) | (Some("http"), true))
 }
 
-/// A new secret.
+/// Generates a random signing secret.
 pub fn generate_secret() -> SecretString {
     let bytes: [u8; 32] = rand::random();
     SecretString::from(format!("{SECRET_PREFIX}{}", STANDARD.encode(bytes)))
@@ -95,7 +93,7 @@ fn signer(secret: &SecretString) -> Option<Webhook> {
 }
 
 impl Receiver {
-    /// The receivers as they are configured.
+    /// Validates the configurations and creates their receivers.
     pub fn from_configs(configs: Vec<ReceiverConfig>) -> Result<Vec<Self>, ReceiverConfigError> {
         let mut all: Vec<Self> = Vec::with_capacity(configs.len());
         for config in configs {
@@ -126,25 +124,25 @@ impl Receiver {
         }
     }
 
-    /// From now on it is told with the secrets of `other`.
+    /// Replaces this receiver's signing secrets with those of `other`.
     pub fn replace_secrets(&self, other: Self) {
         let signers = other.signers.into_inner();
         *self.signers.write() = signers;
     }
 
-    /// What operators call it.
+    /// Returns the receiver's configured name.
     pub fn name(&self) -> &str {
         &self.name
     }
 
-    /// Whether it is to be told of this.
+    /// Whether the receiver's filters match this opening and webhook type.
     pub(crate) fn is_subscribed(&self, opening: &OpeningId, kind: WebhookKind) -> bool {
         let within = |prefix: &String| opening.as_str().starts_with(prefix.as_str());
         (self.prefixes.is_empty() || self.prefixes.iter().any(within))
             && (self.kinds.is_empty() || self.kinds.contains(&kind))
     }
 
-    /// The signatures of a message that is sent now, with each secret.
+    /// Signs a message with each secret, and returns the signatures separated by spaces.
     pub(crate) fn sign(
         &self,
         message: &Message,
@@ -176,7 +174,7 @@ mod tests {
         }
     }
 
-    /// A message as the test vector of the Standard Webhooks libraries has it.
+    /// Returns the message from the Standard Webhooks libraries' test vector.
     fn test_vector_message() -> Message {
         Message {
             order: MessageOrder { offset: 0, part: 0 },
@@ -191,14 +189,14 @@ mod tests {
     }
 
     #[test]
-    fn a_signature_is_the_one_of_the_specification() {
+    fn signature_matches_the_standard_webhooks_test_vector() {
         let receiver = Receiver::new(config()).unwrap();
         let signature = receiver.sign(&test_vector_message(), Timestamp(1_614_265_330_999)).unwrap();
         assert_eq!(signature, "v1,g0hM9SsE+OTPJTGt/tmIKtSyZlE3uFJELVlNIOLJ1OE=");
     }
 
     #[test]
-    fn while_a_secret_is_replaced_both_sign() {
+    fn both_secrets_sign_during_a_rotation() {
         let other = format!("whsec_{}", "A".repeat(32));
         let receiver =
             Receiver::new(ReceiverConfig { secrets: vec![other.into(), SECRET.into()], ..config() }).unwrap();
@@ -209,7 +207,7 @@ mod tests {
     }
 
     #[test]
-    fn bytes_that_leave_the_machine_are_encrypted() {
+    fn plain_http_is_accepted_only_for_loopback_urls() {
         let with = |url: &str| Receiver::new(ReceiverConfig { url: url.into(), ..config() });
         for url in ["https://shop.example/hooks", "http://127.0.0.1:9000/", "http://[::1]:9000/x"] {
             assert!(with(url).is_ok(), "{url}");
@@ -222,7 +220,7 @@ mod tests {
     }
 
     #[test]
-    fn a_receiver_needs_a_name_of_its_own_and_secrets_of_the_right_form() {
+    fn invalid_or_duplicate_names_and_malformed_secrets_are_rejected() {
         let with = |secrets: &[&str]| {
             let secrets = secrets.iter().map(|secret| SecretString::from(*secret)).collect();
             Receiver::new(ReceiverConfig { secrets, ..config() }).map(drop)
@@ -241,7 +239,7 @@ mod tests {
     }
 
     #[test]
-    fn a_receiver_is_told_of_its_openings_and_of_what_it_wants() {
+    fn receiver_is_subscribed_only_to_its_prefixes_and_types() {
         let receiver = Receiver::new(ReceiverConfig {
             prefixes: vec!["film-".into()],
             types: vec![WebhookKind::RefundDue],
@@ -257,7 +255,7 @@ mod tests {
     }
 
     #[test]
-    fn secrets_do_not_show_when_a_receiver_is_printed() {
+    fn debug_output_does_not_contain_secrets() {
         let shown = format!("{:?} {:?}", config(), Receiver::new(config()).unwrap());
         assert!(!shown.contains("MfKQ"), "{shown}");
     }

@@ -1,7 +1,7 @@
-//! Views against the log: whatever the store, the same log gives the same
-//! answers, however often projectors are killed, doubled, or sent back.
+//! Tests that the same log produces the same query results in every store, however often projectors are
+//! killed, duplicated or rewound.
 //!
-//! Redis and Postgres are real ones: run through `compose/stack run`.
+//! They need real Redis and Postgres servers: run them through `compose/stack run`.
 
 #![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic)]
 

@@ -1,4 +1,4 @@
-//! The list of openings: whole, only those that are on or to come, or by pages.
+//! The list of openings, optionally filtered to unclosed ones and paginated.
 
 use std::collections::{BTreeMap, HashSet};
 use std::sync::Arc;
@@ -21,16 +21,15 @@ use crate::status::{CachedStatus, StatusDocument, is_rehearsal};
 use crate::views::after::AfterParam;
 use crate::views::cache::{CACHE_TTL, CacheSlot, Cached, Freshness};
 
-/// The most openings on a page.
 const MAX_PAGE_SIZE: usize = 100;
-/// How many lists are kept: strangers choose what they ask for.
+/// Bounds the cache, because anonymous callers choose the queries.
 const MAX_CACHED_LISTS: usize = 16;
-/// How many openings are read at once.
+/// Maximum number of openings' statuses that are read concurrently.
 const MAX_CONCURRENT_READS: usize = 16;
-/// Lists are made once a second, however much happens in their openings.
+/// A list is rebuilt at most once a second, however often its openings change.
 const LIST_FRESHNESS: Freshness = Freshness { at_least: 0, max_staleness: CACHE_TTL };
 
-/// Which openings are asked for, and how.
+/// Query parameters of the list of openings.
 #[derive(Debug, Clone, PartialEq, Eq, Default, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct ListQuery {
@@ -58,7 +57,7 @@ pub(crate) struct OpeningsDocument<'a> {
     as_of: AsOf,
 }
 
-/// A list with what it is true of.
+/// A serialised list of openings, and the log positions that it reflects.
 #[derive(Debug)]
 pub(crate) struct PreparedList {
     pub(crate) ready: PreparedResponse,
@@ -71,15 +70,15 @@ impl PreparedList {
     }
 }
 
-/// Openings by their names, in order.
+/// A sorted list of opening ids.
 #[derive(Debug)]
 pub(crate) struct OpeningIds {
     openings: Vec<OpeningId>,
-    /// By partition, how far the view was that told them, where it says so.
+    /// The view's position in each partition when the ids were read, where known.
     positions: BTreeMap<Partition, Offset>,
 }
 
-/// The lists that were asked for lately, and the names that they are made of.
+/// Caches recently requested lists of openings, and the ids that they are built from.
 #[derive(Debug, Default)]
 pub(crate) struct OpeningListCache {
     recent: Mutex<Vec<(ListQuery, Arc<CacheSlot<PreparedList>>)>>,
@@ -88,8 +87,7 @@ pub(crate) struct OpeningListCache {
 }
 
 impl OpeningListCache {
-    /// The slot of what is asked for; the one that was not asked for the
-    /// longest makes room.
+    /// Returns the cache slot for a query, evicting the least recently used one if necessary.
     fn slot(&self, query: &ListQuery) -> Arc<CacheSlot<PreparedList>> {
         let mut cached = self.recent.lock();
         let existing = cached.iter().position(|(existing, _)| existing == query).map(|at| cached.remove(at));
@@ -102,7 +100,7 @@ impl OpeningListCache {
 }
 
 impl ListQuery {
-    /// What is wanted, apart from when; and since when.
+    /// Validates the query and separates `after` from the rest, which is the cache key.
     fn split_off_after(mut self) -> Result<(Self, AfterParam), Problem> {
         let after = AfterParam::new(self.after.take());
         if self.limit.is_some_and(|limit| !(1..=MAX_PAGE_SIZE).contains(&limit)) {
@@ -117,7 +115,7 @@ impl ListQuery {
 }
 
 impl QueryState {
-    /// All openings that there ever were.
+    /// Returns the ids of all openings, including closed ones.
     async fn all_opening_ids(&self, freshness: Freshness) -> Result<Arc<Cached<OpeningIds>>, Problem> {
         let read = |_| async {
             let openings = self.queues.openings().await.map_err(view_unavailable)?;
@@ -126,7 +124,7 @@ impl QueryState {
         self.lists.all.get(freshness, read).await
     }
 
-    /// The openings that are on or to come.
+    /// Returns the ids of the openings that have not closed.
     async fn current_opening_ids(&self, freshness: Freshness) -> Result<Arc<Cached<OpeningIds>>, Problem> {
         let read = |_| async {
             let partitions = 0..self.config.partitions;
@@ -141,8 +139,7 @@ impl QueryState {
         self.lists.current.get(freshness, read).await
     }
 
-    /// The openings of a list by their names, and what is known of how far
-    /// their partitions are.
+    /// Returns the opening ids that match the `closed` filter, and the known positions of their partitions.
     async fn opening_ids(
         &self,
         closed: Option<bool>,
@@ -170,7 +167,7 @@ impl QueryState {
         freshness: Freshness,
     ) -> Result<PreparedList, Problem> {
         let (mut ids, mut positions) = self.opening_ids(query.closed, freshness).await?;
-        // Those that their ids give away take no room on a page.
+        // Drop rehearsals that are recognisable by id before paginating, so that they take no room on a page.
         ids.retain(|name| query.rehearsals || !is_rehearsal(name, ""));
         if let Some(cursor) = &query.cursor {
             ids.drain(..ids.partition_point(|name| name <= cursor));
@@ -189,7 +186,8 @@ impl QueryState {
         for (partition, cached) in &statuses {
             let position = positions.entry(*partition).or_insert(cached.position);
             *position = cached.position.min(*position);
-            // What has just come or closed may be among the others' names.
+            // An opening that was just scheduled or closed may be in the wrong id list, so check its status
+            // too.
             let is_wanted =
                 |status: &&CachedStatus| query.closed.is_none_or(|closed| closed == status.is_closed());
             let Some(status) = cached.value.as_ref().filter(is_wanted) else { continue };
@@ -206,7 +204,7 @@ impl QueryState {
         Ok(PreparedList { ready, as_of: document.as_of })
     }
 
-    /// The list that is asked for, one for all who ask for the same.
+    /// Returns the list for a query, from a cache shared by all callers.
     pub(crate) async fn cached_list(&self, query: ListQuery) -> Result<Arc<Cached<PreparedList>>, Problem> {
         let (query, after) = query.split_off_after()?;
         for partition in 0..self.config.partitions {

@@ -1,4 +1,4 @@
-//! An opening's rules, all of them: what operators change.
+//! The route that returns an opening's full policy to operators.
 
 use axum::extract::State;
 use axum::http::HeaderMap;
@@ -22,7 +22,7 @@ pub(crate) fn routes() -> OpenApiRouter<QueryState> {
     OpenApiRouter::new().routes(routes!(policy))
 }
 
-/// A policy, with the rules that are as by default. `Policy` describes them.
+/// A policy that also serialises fields with default values. `Policy` documents the fields.
 #[derive(Serialize)]
 struct FullPolicy {
     capacity: u32,
@@ -67,7 +67,7 @@ struct PolicyDocument {
 
 impl From<&Policy> for FullPolicy {
     fn from(policy: &Policy) -> Self {
-        // Every field by name: a new rule is shown, or this does not compile.
+        // Destructure exhaustively, so that a new policy field fails to compile until it is added here.
         let Policy {
             capacity,
             admissions_per_minute,

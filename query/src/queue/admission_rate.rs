@@ -1,33 +1,29 @@
-//! How fast a line moves, and when a visitor's turn may come.
+//! Measures the admission rate and estimates when a visitor will be admitted.
 //!
-//! Measured are the admissions of the last five minutes, or since the last
-//! pause or idle time, in buckets of ten seconds of event time. The first bucket with an
-//! admission only starts the measurement, since it began somewhere within; the
-//! last one is not over yet. With `k` whole buckets between, of mean `m`, somebody behind `n - 1`
-//! present visitors is expected to be admitted after `n / m` buckets.
+//! The measurement covers the admissions of the last five minutes, or since the last pause or idle period, in
+//! ten-second buckets of event time. The first bucket with an admission and the current bucket are
+//! incomplete, and are excluded. With `k` whole buckets of mean `m`, a visitor behind `n - 1` present
+//! visitors is expected to be admitted after `n / m` buckets.
 //!
-//! The bounds come from how much the buckets vary. Let `v` be the variance of
-//! one bucket's admissions. After `x` buckets, `m x` were admitted, give or
-//! take `z sqrt(v x + v x^2 / k)`: the first part is what those buckets will
-//! vary themselves, the second that `m` is known from `k` buckets only. The
-//! turn comes when that many are `n`, so both bounds are the roots of
+//! The bounds come from the variance `v` of one bucket's admissions. After `x` buckets, `m x` visitors have
+//! been admitted, plus or minus `z sqrt(v x + v x^2 / k)`. The first term is the future buckets' own
+//! variation, and the second the uncertainty of estimating `m` from only `k` buckets. The visitor is admitted
+//! when that count reaches `n`, so the bounds are the roots of
 //!
 //! ```text
 //! (n - m x)^2 = z^2 v (x + x^2 / k)
 //! ```
 //!
-//! with `z` = 1.64: nine of ten turns lie between. Where the buckets vary so
-//! much that there is no later root, the closing of the opening is the bound.
-//! An even flow has `v` = 0 and no spread at all. Bursts that are longer than
-//! a bucket would seem too even, so `v` is the greatest that is seen in blocks
-//! of 1, 2, 4 and 8 buckets. Less than a minute tells little of its own
-//! variation: then `v` is at least `m`, as if each came by chance.
+//! with `z` = 1.64, which covers nine in ten admissions. If the variance is so high that there is no later
+//! root, the opening's closing time is the late bound. A constant rate has `v` = 0 and no spread. Bursts
+//! longer than a bucket would look too even, so `v` is the largest variance seen in blocks of 1, 2, 4 and 8
+//! buckets. Less than a minute of data says little about its variance, so `v` is then at least `m`, as for a
+//! Poisson process.
 //!
-//! Once the seats are sold out visits are shorter, since there is nothing to pay. Where
-//! the capacity limits a line, and people are called in all the same, it moves faster
-//! from then on: in rehearsals by half, and how much by is nobody's to know before. So
-//! the part of the wait that lies beyond is expected to be so much shorter, and the early
-//! bound allows for three times the pace.
+//! Once the seats are sold out, visits are shorter because nobody pays. If capacity limits the queue and
+//! admissions continue, the queue then moves faster: by half in rehearsals, though the factor cannot be known
+//! in advance. So the part of the wait after selling out is shortened by that factor, and the early bound
+//! allows for three times the rate.
 
 use serde::Serialize;
 use usher_events::event::TicketState;
@@ -37,16 +33,16 @@ use usher_events::time::{Timestamp, rfc3339};
 use usher_projector::queue::{BUCKET_MS, BUCKETS, OpeningStatus};
 use utoipa::ToSchema;
 
-/// Nine of ten turns are within the bounds.
+/// The z-score for which nine in ten admissions fall within the bounds.
 const Z_SCORE: f64 = 1.64;
-/// Fewer buckets tell little of their own variation.
+/// With fewer buckets, the measured variance is unreliable and the mean is its lower limit.
 const MIN_BUCKETS_FOR_VARIANCE: usize = 6;
-/// The sizes of the blocks in which variation is looked for, in buckets.
+/// The block sizes, in buckets, over which variance is measured.
 const VARIANCE_BLOCK_SIZES: [usize; 4] = [1, 2, 4, 8];
-/// How much faster a line moves once seats are sold out, and how much at most.
+/// The factor by which the queue is expected to speed up once seats are sold out.
 const SOLD_OUT_SPEEDUP: f64 = 1.5;
 const MAX_SOLD_OUT_SPEEDUP: f64 = 3.0;
-/// The farthest that is told, in milliseconds: a week.
+/// Estimates are capped at a week.
 const MAX_ETA_MS: f64 = 604_800_000.0;
 #[allow(clippy::cast_precision_loss, reason = "ten thousand")]
 const BUCKET_S: f64 = BUCKET_MS as f64 / 1_000.0;
@@ -68,45 +64,45 @@ pub(crate) struct Eta {
     late: Timestamp,
 }
 
-/// Admissions a second.
+/// An admission rate with its bounds, in admissions per second.
 #[derive(Debug, Clone, Copy, PartialEq)]
 pub(crate) struct RateBounds {
     pub(crate) expected: f64,
     pub(crate) slowest: f64,
-    /// None: nothing limits it.
+    /// `None` if the rate has no upper limit.
     pub(crate) fastest: Option<f64>,
 }
 
-/// How fast a line moves.
+/// An opening's admission rate, from which wait times are estimated.
 #[derive(Debug, Clone, Copy, PartialEq)]
 pub(crate) struct AdmissionRate {
     closes_at: Timestamp,
-    /// The most admissions of one bucket that the rules allow.
+    /// The maximum admissions per bucket that the policy allows.
     max_per_bucket: f64,
     simulate_admissions: RateSource,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq)]
 enum RateSource {
-    /// By the admissions of the last minutes.
+    /// Measured from the admissions of the last few minutes.
     MeasuredRate(MeasuredRate),
-    /// By the rules: nothing is measured yet.
+    /// Derived from the policy, because nothing has been measured yet.
     Policy(RateBounds),
 }
 
-/// Whole buckets of admissions.
+/// Admission statistics over complete buckets.
 #[derive(Debug, Clone, Copy, PartialEq)]
 struct MeasuredRate {
     buckets: u32,
     admitted: u32,
-    /// Of one bucket.
+    /// Mean admissions per bucket.
     mean: f64,
-    /// Of one bucket.
+    /// Variance of the admissions per bucket.
     variance: f64,
 }
 
 impl AdmissionRate {
-    /// How fast the line of an opening moves; none while nobody is admitted.
+    /// Computes an opening's admission rate; `None` unless it is open or draining.
     pub(crate) fn from_status(status: &OpeningStatus, now: Timestamp) -> Option<Self> {
         if !matches!(status.state, OpeningState::Open | OpeningState::Draining) {
             return None;
@@ -121,9 +117,8 @@ impl AdmissionRate {
         })
     }
 
-    /// When the turn of a visitor comes who has `ahead` present visitors
-    /// before them. `enough_for`: after how many more visitors the seats are sold out,
-    /// where people are called in all the same.
+    /// Estimates the admission time of a visitor with `ahead` present visitors ahead.
+    /// `visitors_until_sold_out` is set if admissions continue after the seats sell out.
     pub(crate) fn eta(&self, ahead: u32, visitors_until_sold_out: Option<f64>, now: Timestamp) -> Eta {
         let n = f64::from(ahead) + 1.0;
         let (expected, early, late) = match &self.simulate_admissions {
@@ -147,7 +142,7 @@ impl AdmissionRate {
         Eta { expected, early: after(early), late: after(late).min(self.closes_at.max(expected)) }
     }
 
-    /// What estimates are made of: `measured` or `policy`.
+    /// Returns the basis of the estimates: `measured` or `policy`.
     pub(crate) fn basis(&self) -> &'static str {
         match self.simulate_admissions {
             RateSource::MeasuredRate(_) => "measured",
@@ -155,18 +150,18 @@ impl AdmissionRate {
         }
     }
 
-    /// How long was measured, in seconds.
+    /// Returns the length of the measurement in seconds.
     pub(crate) fn measured_s(&self) -> u32 {
         let bucket_s = u32::try_from(BUCKET_MS / 1_000).unwrap_or_default();
         self.measured().map_or(0, |measured| measured.buckets * bucket_s)
     }
 
-    /// How many were admitted in that time.
+    /// Returns the number of admissions during the measurement.
     pub(crate) fn admitted(&self) -> u32 {
         self.measured().map_or(0, |measured| measured.admitted)
     }
 
-    /// Admissions a second, over a long time.
+    /// Returns the long-run admission rate and its bounds.
     pub(crate) fn rate_bounds(&self) -> RateBounds {
         match &self.simulate_admissions {
             RateSource::Policy(speed) => *speed,
@@ -212,7 +207,7 @@ impl MeasuredRate {
         Some(Self { buckets, admitted, mean, variance })
     }
 
-    /// In how many seconds the `n`th is admitted: expected, early, late.
+    /// Returns the expected, earliest and latest seconds until the `n`th admission.
     fn wait_seconds(&self, n: f64) -> (f64, f64, f64) {
         let Self { mean, variance, .. } = *self;
         // The roots of a x^2 - b x + n^2 = 0.
@@ -226,21 +221,21 @@ impl MeasuredRate {
     }
 }
 
-/// The start of the last bucket from `from` to `end` that had no admission because nobody was waiting, if a queue
-/// has formed since. Such time says nothing about how fast that queue moves.
+/// Returns the start of the last bucket between `from` and `end` that had no admission because nobody was
+/// waiting, if a queue has formed since. Idle time says nothing about how fast that queue moves.
 fn last_idle_bucket(status: &OpeningStatus, from: i64, end: i64) -> Option<i64> {
     let waiting = u64::from(status.count(TicketState::Waiting));
     let starts = (from / BUCKET_MS..end / BUCKET_MS).rev().map(|bucket| bucket * BUCKET_MS);
     starts.filter(|start| !status.outflow.contains_key(start)).find(|start| {
         let [joined, admitted] = [&status.inflow, &status.outflow]
             .map(|flow| flow.range(start + BUCKET_MS..=end).map(|(_, count)| u64::from(*count)).sum::<u64>());
-        // Later joins account for everybody who was admitted since or still waits.
+        // The queue was empty then if later joins account for everyone admitted since or still waiting.
         joined > 0 && joined >= admitted + waiting
     })
 }
 
-/// The variance of a bucket, as it shows in whole blocks of `size` buckets,
-/// counted from the newest; none when there are too few.
+/// Estimates the per-bucket variance from whole blocks of `size` buckets, counted from the newest; `None`
+/// with fewer than three blocks.
 fn variance(counts: &[u32], size: usize) -> Option<f64> {
     let blocks: Vec<f64> =
         counts.rchunks_exact(size).map(|block| f64::from(block.iter().sum::<u32>())).collect();
@@ -254,8 +249,8 @@ fn variance(counts: &[u32], size: usize) -> Option<f64> {
     Some(squares / (count - 1.0) / size)
 }
 
-/// What the rules allow: admissions at the rate that is set, if one is, and
-/// as fast as full visits free the capacity at least.
+/// Derives a rate from the policy: its rate limit if set, and at least the rate at which full-length visits
+/// free up capacity.
 fn rate_from_policy(policy: &Policy) -> RateBounds {
     let turnover = f64::from(policy.capacity) / f64::from(policy.stay_for_s.max(1));
     let limit = policy.admissions_per_minute.map(|per_minute| f64::from(per_minute) / 60.0);
@@ -268,21 +263,21 @@ mod tests {
     use super::*;
 
     const HOUR_MS: i64 = 3_600_000;
-    /// When the simulated visitor looks: in the middle of a bucket.
+    /// The time of the simulated request, in the middle of a bucket.
     const NOW: i64 = HOUR_MS + 3_700;
 
-    /// Random enough, and the same each time.
+    /// A deterministic pseudo-random generator.
     struct SeededRng(u64);
 
     impl SeededRng {
-        /// From 0 to 1.
+        /// Returns a value from 0 to 1.
         fn next_fraction(&mut self) -> f64 {
             self.0 = self.0.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
             (self.0 >> 33) as f64 / (1u64 << 31) as f64
         }
     }
 
-    /// An open opening with the admissions at these times before now.
+    /// Returns an open opening's status with admissions at the given times.
     fn status_with_admissions(admissions: &[i64]) -> OpeningStatus {
         let mut status = OpeningStatus {
             state: OpeningState::Open,
@@ -296,7 +291,7 @@ mod tests {
         status
     }
 
-    /// The estimate of who has 399 ahead, and when their turn really came.
+    /// Returns the estimate for a visitor with 399 ahead, and their actual admission time.
     fn estimate_and_actual(admissions: &[i64]) -> (Eta, Timestamp) {
         let eta = AdmissionRate::from_status(&status_with_admissions(admissions), Timestamp(NOW))
             .unwrap()
@@ -305,7 +300,7 @@ mod tests {
         (eta, Timestamp(*turn))
     }
 
-    /// Two hours of admissions, with these gaps between.
+    /// Generates two hours of admission times, separated by `gap_ms`.
     fn simulate_admissions(mut gap_ms: impl FnMut() -> f64) -> Vec<i64> {
         let mut at = 0.0;
         let next = || {
@@ -315,8 +310,7 @@ mod tests {
         std::iter::from_fn(next).take_while(|at| *at < 2 * HOUR_MS).collect()
     }
 
-    /// Of so many flows, how many turns were within the bounds, and how wide
-    /// the bounds were on average, in seconds.
+    /// Returns how many of 200 simulations fell within the bounds, and the bounds' mean width in seconds.
     fn bounds_coverage(flow_of: impl Fn(&mut SeededRng) -> Vec<i64>) -> (u32, i64) {
         let (mut within, mut width_s) = (0, 0);
         for seed in 0..200 {
@@ -329,14 +323,14 @@ mod tests {
     }
 
     #[test]
-    fn a_constant_outflow_is_told_to_the_bucket() {
+    fn constant_admission_rate_gives_an_exact_estimate() {
         let (eta, turn) = estimate_and_actual(&simulate_admissions(|| 250.0));
         assert!(eta.expected.ms_since(turn).abs() < 500, "{eta:?} {turn}");
         assert_eq!((eta.early, eta.late), (eta.expected, eta.expected));
     }
 
     #[test]
-    fn what_comes_by_chance_is_told_within_bounds_that_hold() {
+    fn random_admissions_fall_within_the_estimated_bounds() {
         let (within, width_s) =
             bounds_coverage(|rng| simulate_admissions(|| -250.0 * rng.next_fraction().max(1e-9).ln()));
         assert!(within >= 170, "{within} of 200");
@@ -344,8 +338,8 @@ mod tests {
     }
 
     #[test]
-    fn bursts_give_wider_bounds_that_hold() {
-        // Half a minute at eight a second, then about half a minute of none.
+    fn bursty_admissions_give_wider_bounds_that_still_hold() {
+        // About half a minute at eight admissions a second, then about half a minute without any.
         let bursts = |rng: &mut SeededRng| {
             let (mut left, mut count) = (rng.next_fraction() * 240.0, 0.0);
             simulate_admissions(|| {
@@ -363,8 +357,8 @@ mod tests {
     }
 
     #[test]
-    fn the_first_rush_and_the_bucket_that_is_not_over_do_not_count() {
-        // 200 at once as it opens, then one every two seconds.
+    fn estimate_ignores_the_initial_burst_and_the_incomplete_bucket() {
+        // 200 admissions at once when the opening opens, then one every two seconds.
         let opened = NOW - 95_000;
         let admissions: Vec<i64> =
             (0..200).map(|_| opened).chain((0..2_000).map(|i| opened + 2_000 * i)).collect();
@@ -373,7 +367,7 @@ mod tests {
     }
 
     #[test]
-    fn a_pause_is_not_taken_for_a_slow_line() {
+    fn paused_time_does_not_lower_the_measured_rate() {
         let resumed = NOW - 45_000;
         let admissions: Vec<i64> = simulate_admissions(|| 250.0)
             .into_iter()
@@ -387,13 +381,13 @@ mod tests {
         };
         status.admits_since = Timestamp(resumed);
         assert!((99_000..101_000).contains(&estimate(&status)), "{}", estimate(&status));
-        // Nothing is measured yet: the rules tell.
+        // Right after resuming nothing is measured, so the estimate comes from the policy.
         status.admits_since = Timestamp(NOW);
         assert_eq!(AdmissionRate::from_status(&status, Timestamp(NOW)).unwrap().basis(), "policy");
     }
 
     #[test]
-    fn time_with_an_empty_queue_is_not_taken_for_a_slow_line_but_a_stall_is() {
+    fn idle_time_does_not_lower_the_measured_rate_but_a_stall_does() {
         let back = HOUR_MS - 30_000;
         let admissions: Vec<i64> = simulate_admissions(|| 250.0)
             .into_iter()
@@ -413,7 +407,7 @@ mod tests {
     }
 
     #[test]
-    fn where_it_varies_too_much_the_closing_is_the_bound() {
+    fn high_variance_makes_the_closing_time_the_late_bound() {
         let mut status = status_with_admissions(&[]);
         status.closes_at = Timestamp(NOW + 1_000_000);
         for (start, count) in [(250_000, 1), (200_000, 1), (30_000, 400)] {
@@ -426,7 +420,7 @@ mod tests {
     }
 
     #[test]
-    fn without_a_measurement_the_rules_tell() {
+    fn estimate_uses_the_policy_until_a_rate_is_measured() {
         let mut status = status_with_admissions(&[]);
         status.policy.admissions_per_minute = Some(60);
         (status.policy.capacity, status.policy.stay_for_s) = (60, 120);
@@ -443,7 +437,7 @@ mod tests {
     }
 
     #[test]
-    fn what_lies_beyond_the_last_seat_goes_faster_unless_the_rules_forbid_it() {
+    fn wait_after_selling_out_is_shorter_unless_the_rate_limit_applies() {
         let mut status = status_with_admissions(&simulate_admissions(|| 250.0));
         let estimate = |status: &OpeningStatus, visitors_until_sold_out| {
             let eta = AdmissionRate::from_status(status, Timestamp(NOW)).unwrap().eta(
@@ -460,7 +454,7 @@ mod tests {
     }
 
     #[test]
-    fn nobody_knows_while_nobody_is_admitted() {
+    fn there_is_no_estimate_unless_the_opening_is_admitting() {
         for state in
             [OpeningState::Scheduled, OpeningState::Drawing, OpeningState::Paused, OpeningState::Closed]
         {

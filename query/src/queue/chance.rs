@@ -1,27 +1,27 @@
-//! How likely a seat is left when somebody's turn comes, by what those before took.
+//! Estimates the probability that a seat is left when a visitor is admitted, from what earlier visitors took.
 //!
-//! So far `v` visitors came in and took `m` seats each, in the middle. Nobody may have
-//! more than `most`, so what one takes varies by `m (most - m)` at most. The `n` who
-//! are still ahead take `n m`, give or take
+//! So far `v` visitors entered and took `m` seats each on average. Nobody may take more than `max`, so the
+//! variance per visitor is at most `m (max - m)`. The `n` visitors still ahead will take `n m` seats, with a
+//! standard deviation of
 //!
 //! ```text
-//! sqrt(m (most - m) (n + n^2 / v))
+//! sqrt(m (max - m) (n + n^2 / v))
 //! ```
 //!
-//! The first part is how they will differ themselves, the second that `m` is known from
-//! `v` visitors only. The chance is that they leave one of the seats that are free now.
-//! `usher rehearse` compares it with what became of it.
+//! The first term is their own variation, and the second the uncertainty of estimating `m` from only `v`
+//! visitors. The result is the probability that they leave at least one of the currently free seats.
+//! `usher rehearse` compares it with the actual outcomes.
 
-/// Fewer visitors tell nothing.
+/// With fewer visitors than this, no estimate is given.
 pub(crate) const MIN_SAMPLE_VISITORS: u32 = 10;
 
-/// For how many more visitors the free seats are enough; none while nothing is known.
+/// Estimates how many more visitors the free seats will serve; `None` without enough data.
 #[allow(clippy::cast_precision_loss, reason = "seats of one opening")]
 pub(crate) fn visitors_until_sold_out(free: u64, taken: u64, entered: u32) -> Option<f64> {
     (entered >= MIN_SAMPLE_VISITORS && taken > 0).then(|| free as f64 * f64::from(entered) / taken as f64)
 }
 
-/// From 0 to 1, in tenths; none while nothing is known.
+/// Returns the probability of a free seat from 0 to 1, rounded to tenths; `None` without enough data.
 #[allow(clippy::cast_precision_loss, reason = "seats of one opening")]
 pub(crate) fn seat_probability(
     ahead: u32,
@@ -37,13 +37,13 @@ pub(crate) fn seat_probability(
     let (n, entered, max_seats) = (f64::from(ahead), f64::from(entered), f64::from(max_seats));
     let seats_per_visitor = (taken as f64 / entered).min(max_seats);
     let spread = (seats_per_visitor * (max_seats - seats_per_visitor) * (n + n * n / entered)).sqrt();
-    // Half a seat is neither free nor taken.
+    // Subtract half a seat as a continuity correction.
     let left = free as f64 - n * seats_per_visitor - 0.5;
     let chance = if spread > 0.0 { normal_cdf(left / spread) } else { f64::from(left > 0.0) };
     Some((chance * 10.0).round() / 10.0)
 }
 
-/// How much of a normal distribution lies below `z`, to a hundredth.
+/// Approximates the standard normal distribution function at `z`, to within 0.01.
 fn normal_cdf(z: f64) -> f64 {
     1.0 / (1.0 + (-1.702 * z).exp())
 }
@@ -53,7 +53,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn who_is_near_has_a_seat_and_who_is_far_has_none() {
+    fn seat_probability_falls_from_one_to_zero_with_queue_position() {
         assert_eq!(seat_probability(5, 500, 40, 20, 4), Some(1.0));
         assert_eq!(seat_probability(900, 500, 400, 200, 4), Some(0.0));
         assert_eq!(seat_probability(250, 500, 400, 200, 4), Some(0.5));
@@ -66,7 +66,7 @@ mod tests {
     }
 
     #[test]
-    fn of_those_who_are_told_six_in_ten_about_six_find_a_seat() {
+    fn predicted_probability_matches_simulated_outcomes() {
         let mut state = 7_u64;
         let mut roll = move |below: u32| {
             state = state.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
@@ -74,7 +74,7 @@ mod tests {
         };
         let mut found = vec![(0_u32, 0_u32); 11];
         for _ in 0..4_000 {
-            // Each buys four seats or none.
+            // Each simulated visitor buys four seats or none.
             let (buys, entered, tenths) = (1 + roll(9), 20 + roll(200), 1 + roll(39));
             let mut take = || if roll(10) < buys { 4_u64 } else { 0 };
             let taken: u64 = (0..entered).map(|_| take()).sum();

@@ -1,4 +1,4 @@
-//! The draw as it is published: the data, the cohort, and proofs.
+//! Routes that publish the draw: its data, its cohort and inclusion proofs.
 
 mod cohorts;
 mod tree;
@@ -33,9 +33,9 @@ use crate::views::cache::Freshness;
 pub(crate) use cohorts::CohortCache;
 use cohorts::{Cohort, DrawRoots, InclusionProof};
 
-/// The most takeovers of a place that a proof follows back.
+/// Maximum number of ticket transfers that a proof follows back.
 const MAX_TRANSFERS_FOLLOWED: usize = 1_000;
-/// Tickets of the cohort that are sent at once.
+/// Number of tickets per chunk of a cohort download.
 const TICKETS_PER_CHUNK: usize = 2_048;
 
 pub(crate) fn routes() -> OpenApiRouter<QueryState> {
@@ -102,7 +102,7 @@ impl<'a> BeaconDocument<'a> {
     }
 }
 
-/// None while the lobby is open.
+/// Returns the draw's Merkle roots; `None` while the lobby is open.
 fn roots(view: &DrawView) -> Option<DrawRoots> {
     view.cohort_root.map(|root| (root, view.order_root))
 }
@@ -200,7 +200,7 @@ async fn cohort(
     Ok(response)
 }
 
-/// Tickets as they are, some at a time: a million of them are 32 MB.
+/// Streams tickets as raw bytes in chunks, since a million of them are 32 MB.
 fn stream_tickets(tickets: Arc<[Ticket]>) -> Response {
     let bytes = tickets.len() * 32;
     let chunks = (0..tickets.len()).step_by(TICKETS_PER_CHUNK).map(move |first| {
@@ -287,7 +287,7 @@ async fn proof(
 }
 
 impl QueryState {
-    /// The one copy of a cohort that all downloads and proofs share.
+    /// Returns the cached cohort that all downloads and proofs share.
     async fn cohort(&self, opening: &OpeningId, roots: DrawRoots) -> Result<Arc<Cohort>, Problem> {
         let read = || {
             let (queues, opening) = (Arc::clone(&self.queues), opening.clone());
@@ -304,8 +304,8 @@ impl QueryState {
         self.cohorts.get(opening, roots, read).await
     }
 
-    /// The ticket of the cohort whose place `ticket` has: itself, or one
-    /// whose place it took over.
+    /// Returns the cohort ticket whose place `ticket` holds: itself, or one from which the place was
+    /// transferred.
     async fn find_cohort_ticket(
         &self,
         opening: &OpeningId,

@@ -1,4 +1,4 @@
-//! What happened to a visitor: why they are where they are.
+//! The route for a visitor's history, which explains their current state.
 
 use std::collections::BTreeMap;
 
@@ -24,7 +24,7 @@ use crate::state::{QueryState, view_unavailable};
 use crate::views::after::{AfterParam, RequiredViews};
 use crate::views::cache::Freshness;
 
-/// Of so many tickets whose places went from one to the next all is told.
+/// Maximum number of tickets in a chain of transfers whose events a history includes.
 const MAX_LINKED_TICKETS: usize = 8;
 
 pub(crate) fn routes() -> OpenApiRouter<QueryState> {
@@ -145,7 +145,7 @@ async fn history(
     let drawn = status.and_then(|status| status.draw.seed.and(status.draw.count));
 
     let (mut entries, mut position) = (BTreeMap::new(), Offset::MAX);
-    // Whose place it took over is the same person.
+    // Include the tickets from which the place was transferred, since they belong to the same person.
     let (mut current, mut earlier) = (ticket, view.moved_from);
     for _ in 0..MAX_LINKED_TICKETS {
         let found = state
@@ -172,7 +172,7 @@ async fn history(
 
 fn entry_document(entry: HistoryEntry, partition: Partition, drawn: Option<u32>) -> HistoryEntryDocument {
     let HistoryEntry { offset, at, what, details } = entry;
-    // The draw gives all numbers at once, and lists none.
+    // The draw event does not list the numbers that it assigns, so use the ticket's.
     let number = if what == "DrawHeld" { drawn } else { details.number };
     HistoryEntryDocument {
         at,

@@ -1,4 +1,4 @@
-//! Where a ticket stands. Public; never names holds or bookings.
+//! The route for a queue ticket's state and position. It is public, so it never reveals holds or bookings.
 
 use axum::extract::State;
 use axum::response::Response;
@@ -70,11 +70,10 @@ struct TicketDocument<'a> {
     as_of: AsOf,
 }
 
-/// The longest that a waiting visitor goes without their exact position.
+/// The longest time that a waiting visitor goes without their exact position.
 const MAX_POLL_INTERVAL_MS: u32 = 300_000;
 
-/// When the owner of a ticket asks again: a million in line ask 3,600 times a
-/// second.
+/// Returns when a ticket's owner should poll again. A queue of a million makes about 3,600 requests a second.
 fn poll_interval_ms(view: &TicketView) -> u32 {
     match view.state {
         TicketState::Waiting => {
@@ -114,7 +113,7 @@ async fn ticket(
     let (eta, chance) = match view.ahead {
         Some(ahead) if view.state == TicketState::Waiting => {
             let queue_status = state.queue_status(&opening, partition, Freshness::at_least(0)).await?;
-            // A position waits for nothing that is known of seats.
+            // Use only an already cached status, so that a position never waits for the booking view.
             let cached = state.statuses.peek(&opening, &());
             let status = cached.as_ref().and_then(|cached| cached.value.as_ref());
             let rate =

@@ -1,4 +1,4 @@
-//! Holds and bookings: for their visitor, the merchant and the operator.
+//! Routes that return a hold or booking to its visitor, the merchant or an operator.
 
 use std::fmt;
 
@@ -136,7 +136,7 @@ struct BookingDocument {
     as_of: AsOf,
 }
 
-/// A booking's id, or what people call it.
+/// A booking's id or its human-readable reference.
 #[derive(Debug)]
 enum BookingKey {
     Id(BookingId),
@@ -163,7 +163,7 @@ impl Visitor<'_> for BookingKeyVisitor {
     }
 }
 
-// A fault that the visitor tells names the parameter.
+// Implemented by hand, because an error raised by the serde visitor names the path parameter.
 impl<'de> Deserialize<'de> for BookingKey {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
         deserializer.deserialize_str(BookingKeyVisitor)

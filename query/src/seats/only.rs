@@ -1,4 +1,4 @@
-//! The query parameter `only`, with which a page reads the showings that it displays.
+//! The `only` query parameter, with which a page fetches just the showings that it displays.
 
 use std::collections::BTreeSet;
 
@@ -44,7 +44,7 @@ impl TryFrom<String> for ShowingFilter {
     }
 }
 
-/// The query parameters of routes with figures by showing.
+/// The query parameters of routes that return figures per showing.
 #[derive(Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct ShowingFilterQuery {

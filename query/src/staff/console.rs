@@ -1,5 +1,4 @@
-//! What operators see beside what everybody sees: who did what, and how far
-//! the views are.
+//! Operator-only routes: the calling key, staff actions and the views' lag.
 
 use std::collections::BTreeMap;
 
@@ -26,7 +25,7 @@ pub(crate) fn routes() -> OpenApiRouter<QueryState> {
     OpenApiRouter::new().routes(routes!(console_key)).routes(routes!(staff_actions)).routes(routes!(view_lag))
 }
 
-/// Query parameters where there are none.
+/// Query parameters of a route that accepts none.
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
 struct NoParams {}

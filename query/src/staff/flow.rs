@@ -1,4 +1,4 @@
-//! How an opening's visitors flow: what operators see over time.
+//! The route for an opening's join and admission rates over time.
 
 use axum::extract::State;
 use axum::http::HeaderMap;
@@ -23,8 +23,8 @@ use crate::status::CachedStatus;
 use crate::views::after::{AfterParam, RequiredViews};
 use crate::views::cache::Freshness;
 
-/// Whose turn is expected in about so long is watched: soon enough to be
-/// compared, and late enough to be a guess.
+/// The sample visitor's expected wait, in seconds: short enough to verify soon, and long enough to test the
+/// estimate.
 const SAMPLE_WAIT_S: f64 = 60.0;
 
 pub(crate) fn routes() -> OpenApiRouter<QueryState> {
@@ -139,7 +139,7 @@ fn buckets(status: &OpeningStatus, now: Timestamp) -> Vec<BucketDocument> {
 }
 
 impl QueryState {
-    /// Somebody who waits, with what they are told now.
+    /// Picks a waiting visitor as a sample, with their current wait estimate.
     async fn sample_visitor(
         &self,
         opening: &OpeningId,

@@ -1,5 +1,5 @@
-//! An opening's lists for its staff: by pages, or whole as a file for a spreadsheet. Each list
-//! says how a page of it is read and what its columns are; all else is here.
+//! An opening's lists for staff, returned in pages or as one spreadsheet file. Each list defines how to read
+//! a page and its columns; this module does the rest.
 
 pub(crate) mod bookings;
 pub(crate) mod holds;
@@ -32,22 +32,21 @@ use crate::staff::spreadsheet::{self, DecimalSeparator};
 use crate::state::{QueryState, view_unavailable};
 use crate::views::after::{AfterParam, RequiredViews};
 
-/// The most rows on a page.
 const MAX_PAGE_SIZE: usize = 1_000;
-/// So many rows of a file are read at once: views in memory look through all for each reading.
+/// Rows read per query during an export. It is large because in-memory views scan all rows for each query.
 const EXPORT_PAGE_SIZE: usize = 5_000;
 
-/// A page as it was read.
+/// The result of reading one page of a list.
 pub(crate) type PageResult<Row> = Result<store::AsOf<Page<Row>>, ViewError>;
-/// What a column of a file is called, and what it says of a row.
+/// An export column's heading, and the function that formats its cell.
 type Column<Row> = (&'static str, fn(&Row, DecimalSeparator) -> String);
 
-/// A list, by its filters.
+/// A staff list, implemented by the type that holds its filters.
 pub(crate) trait StaffList: DeserializeOwned + Send + Sync + 'static {
-    /// What rows are ordered by.
+    /// The key by which rows are ordered.
     type Id: DeserializeOwned + Copy + Send + Sync + 'static;
     type Row: Send + 'static;
-    /// What its file is called.
+    /// The name of the list's export file, without an extension.
     const NAME: &'static str;
     const VIEWS: RequiredViews = RequiredViews::Booking;
     const COLUMNS: &'static [Column<Self::Row>];
@@ -91,10 +90,11 @@ struct ListParams {
 
 const LIST_PARAMS: [&str; 5] = ["limit", "cursor", "format", "decimal", "after"];
 
-/// What is asked of a list.
+/// A list request: the list's filters and the common parameters.
 struct ListRequest<L: StaffList>(L, ListParams);
 
-// Read apart: flattened, serde would neither refuse an unknown parameter nor name a wrong one.
+// Parse the two parts separately. With `flatten`, serde would neither reject an unknown parameter nor name an
+// invalid one.
 impl<L: StaffList> FromRequestParts<QueryState> for ListRequest<L> {
     type Rejection = Problem;
 
@@ -155,7 +155,7 @@ impl<L: StaffList> ListRequest<L> {
     }
 }
 
-/// The first row of a list, if it has one.
+/// Returns the first row of a list, if any.
 pub(crate) async fn first_row<L: StaffList>(
     list: L,
     state: &QueryState,
@@ -168,8 +168,8 @@ fn next_cursor<L: StaffList>(page: &Page<L::Row>, limit: usize) -> Option<L::Id>
     page.rows.last().filter(|_| page.rows.len() == limit).map(L::id)
 }
 
-/// All rows, page by page as they are read. A fault on the way breaks the answer off, so that
-/// nobody takes a part for the whole.
+/// Streams all rows as CSV, page by page. An error aborts the response, so that a partial file is not
+/// mistaken for a complete one.
 fn csv_response<L: StaffList>(
     list: L,
     state: QueryState,

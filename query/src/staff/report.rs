@@ -1,4 +1,4 @@
-//! How an opening went, in the figures of the analysts' views.
+//! The route for an opening's report, with the same figures as the analytics views.
 
 use std::cmp::Reverse;
 

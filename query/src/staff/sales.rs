@@ -1,5 +1,5 @@
-//! What is sold of each showing and category. Consoles ask all evening: it is made once a second
-//! for all of them, and only showings whose seats changed are counted again.
+//! Sales per showing and category. Consoles poll this throughout a sale, so it is computed at most once a
+//! second for all of them, and only showings whose seats changed are recounted.
 
 mod figures;
 
@@ -69,7 +69,7 @@ pub(crate) struct Sales {
 }
 
 impl Sales {
-    /// The same total, with some of the showings.
+    /// Returns the same totals with only the selected showings.
     pub(crate) fn filtered(&self, only: &ShowingFilter) -> Self {
         let showings = self.showings.iter().filter(|sales| only.includes(&sales.showing)).cloned().collect();
         Self { total: self.total.clone(), showings, as_of: self.as_of.clone() }
@@ -106,7 +106,7 @@ async fn sales(
 }
 
 impl QueryState {
-    /// What is sold in an opening, which must be there.
+    /// Returns an opening's sales, or 404 if it does not exist.
     pub(crate) async fn sales(
         &self,
         opening: &OpeningId,
@@ -117,8 +117,8 @@ impl QueryState {
         if queue_status.value.status.is_none() {
             return Err(self.not_found_as_of("opening", partition, queue_status.position));
         }
-        // The first count of thousands of showings takes seconds. It goes on if the caller gives up, or
-        // each retry would start from nothing.
+        // The first count of thousands of showings takes seconds. Run it in a task that outlives the request;
+        // otherwise each retry would start over.
         let (state, opening) = (self.clone(), opening.clone());
         let counting = tokio::spawn(async move {
             let read = |previous| state.read_sales(&opening, partition, previous);
@@ -133,7 +133,7 @@ impl QueryState {
         partition: Partition,
         previous: Option<Arc<Cached<Sales>>>,
     ) -> Result<(Sales, Offset), Problem> {
-        // What is read after this is true of its position at least.
+        // Read the showings first: all later reads are at least as recent as their position.
         let listed = self.bookings.showings(opening, partition).await.map_err(view_unavailable)?;
         let guests = self.bookings.guests(opening, partition).await.map_err(view_unavailable)?.value;
         let hall_changes =
@@ -185,7 +185,7 @@ impl QueryState {
         let changes =
             found.value.ok_or_else(|| self.not_found_as_of("showing", partition, found.position))?;
         let hall = self.names.hall(opening, &changes.plan).await.map_err(view_unavailable)?;
-        // Views in memory never wait: visitors' questions come between the halls of a season.
+        // In-memory views never yield, so let visitors' requests run between showings.
         tokio::task::yield_now().await;
         let fares = match changes.seats.iter().any(|seat| seat.state == SeatState::Booked) {
             true => {

@@ -1,4 +1,4 @@
-//! One seat, for staff: what it is, whose, and what happened to it.
+//! The staff route for one seat: its state, owner and history.
 
 use axum::extract::State;
 use axum::http::HeaderMap;

@@ -1,16 +1,15 @@
-//! Rows that spreadsheet programs open by a double click, in whatever language they are:
-//! UTF-16 with tabs between the cells. Of UTF-8 some take the letters wrong, and between
-//! commas and semicolons each country has its own opinion.
+//! CSV that spreadsheet programs open correctly in any locale: UTF-16 with tabs between cells. Some programs
+//! misread UTF-8, and locales disagree on commas versus semicolons.
 
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 use usher_events::plan::Money;
 use usher_events::time::Timestamp;
 
-/// What such a file begins with.
+/// The UTF-16LE byte order mark with which a file starts.
 pub(crate) const UTF16_BOM: [u8; 2] = [0xff, 0xfe];
 
-/// One row. Users' text stays text: what would be computed gets an apostrophe in front.
+/// Encodes one row. Text that would be evaluated as a formula is prefixed with an apostrophe.
 pub(crate) fn encode_row(cells: impl IntoIterator<Item = impl AsRef<str>>) -> Vec<u8> {
     let cell = |text: &str| {
         let is_formula = text.starts_with(['=', '+', '-', '@', '\t', '\r']);
@@ -22,7 +21,7 @@ pub(crate) fn encode_row(cells: impl IntoIterator<Item = impl AsRef<str>>) -> Ve
     text.encode_utf16().flat_map(u16::to_le_bytes).collect()
 }
 
-/// What stands before the cents. A German Excel takes `19.50` for text, and `1.10` for a date.
+/// The decimal separator for amounts. A German Excel reads `19.50` as text and `1.10` as a date.
 #[derive(Debug, Clone, Copy, Deserialize)]
 #[serde(rename_all = "lowercase")]
 pub(crate) enum DecimalSeparator {
@@ -30,7 +29,7 @@ pub(crate) enum DecimalSeparator {
     Comma,
 }
 
-/// An amount as a number to compute with: euros, not cents.
+/// Formats an amount as a plain number in major units, e.g. euros rather than cents.
 pub(crate) fn format_amount(money: &Money, decimal: DecimalSeparator) -> String {
     let text = money.to_string();
     let number = text.split(' ').next().unwrap_or_default();
@@ -40,7 +39,7 @@ pub(crate) fn format_amount(money: &Money, decimal: DecimalSeparator) -> String 
     }
 }
 
-/// A value as JSON calls it; null is an empty cell.
+/// Formats a value as its JSON text without quotes; null is an empty cell.
 pub(crate) fn cell(value: &impl Serialize) -> String {
     match serde_json::to_value(value).unwrap_or_default() {
         Value::Null => String::new(),
@@ -58,7 +57,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn users_text_is_no_formula_and_stays_in_its_cell() {
+    fn formulas_quotes_and_line_breaks_in_cells_are_escaped() {
         let bytes = encode_row(["=1+1", "좌석 \"A\"", "G7\nG8", "x"]);
         let units: Vec<u16> = bytes.chunks(2).map(|pair| u16::from_le_bytes([pair[0], pair[1]])).collect();
         let text = String::from_utf16(&units).unwrap();

@@ -22,15 +22,15 @@ use crate::status::halls::ShowingList;
 use crate::views::breaker;
 use crate::views::cache::{CACHE_TTL, Cached, Freshness};
 
-/// The response, and what the next one can reuse.
+/// The seats left in each showing, with counts that the next refresh can reuse.
 #[derive(Debug)]
 pub(crate) struct Availability {
     showings: Arc<ShowingList>,
-    /// In the order of the showings.
+    /// The seats left in each showing, in the order of `showings`.
     seats_left: Vec<u64>,
     as_of: AsOf,
     unfiltered: OnceLock<PreparedResponse>,
-    /// The counts that took a seat map to find.
+    /// The counts that required reading a seat map, to exclude house seats.
     counts_without_house_seats: BTreeMap<ShowingId, SeatsLeft>,
 }
 
@@ -61,7 +61,7 @@ impl Availability {
 }
 
 impl QueryState {
-    /// Computed at most once a second, however many seats change.
+    /// Returns the seats left in each showing, recomputed at most once a second however many seats change.
     pub(crate) async fn availability(
         &self,
         opening: &OpeningId,
@@ -118,7 +118,8 @@ impl QueryState {
         ))
     }
 
-    /// The booking view counts unreleased house seats as free. None if the showing has none.
+    /// Counts a showing's free seats without unreleased house seats, which the booking view counts as free.
+    /// Returns `None` if the showing has no such seats.
     async fn count_without_house_seats(
         &self,
         opening: &OpeningId,
@@ -136,7 +137,7 @@ impl QueryState {
             self.seats(opening, partition, &showing.showing, Freshness::at_least(position)).await?;
         let seats = seat_map.value.iter().flat_map(|seat_map| &seat_map.map.seats);
         let left = seats.filter(|seat| seat.state == SeatState::Free && !is_house(&seat.seat)).count() as u64;
-        // The map may be newer than `showing.released`.
+        // Use the older position, because the seat map may be newer than `showing.released`.
         Ok(Some(SeatsLeft { left, position: seat_map.position.min(position) }))
     }
 }

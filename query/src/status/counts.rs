@@ -8,7 +8,7 @@ use usher_events::ids::ShowingId;
 use usher_events::states::SeatState;
 use usher_projector::booking::SeatCounts;
 
-/// Seats by state, in the order of [`SeatState::ALL`].
+/// Seat counts in the order of [`SeatState::ALL`].
 type CountsByState = [u64; 4];
 
 #[derive(Debug, Clone)]
@@ -25,7 +25,7 @@ impl OpeningSeatCounts {
             .updated_with(all)
     }
 
-    /// The same with newer counts of some showings.
+    /// Returns the counts with those of the `changed` showings replaced.
     pub(crate) fn updated_with(mut self, changed: &BTreeMap<ShowingId, SeatCounts>) -> Self {
         for (showing, counts) in changed {
             let Some(at) = self.index.get(showing) else { continue };
@@ -38,12 +38,12 @@ impl OpeningSeatCounts {
         self
     }
 
-    /// How many seats are in `state`, over all showings.
+    /// Returns the number of seats in `state`, over all showings.
     pub(crate) fn total(&self, state: SeatState) -> u64 {
         self.total[state as usize]
     }
 
-    /// How many seats of a showing are free.
+    /// Returns the number of free seats in a showing.
     pub(crate) fn free_in(&self, showing: &ShowingId) -> u64 {
         self.index.get(showing).map_or(0, |at| self.showings[*at][SeatState::Free as usize])
     }

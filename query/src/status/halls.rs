@@ -1,6 +1,5 @@
-//! What a status says of the halls: how many seats are what, and which showings
-//! there are. Both are read again only after something of them changed, as the
-//! queue view notes it: a join costs nothing here.
+//! The seat counts and showings in a status. They are read from the booking view again only when the queue
+//! view records a change to them, so joins cause no reads.
 
 use std::collections::{BTreeSet, HashMap};
 use std::sync::Arc;
@@ -26,11 +25,11 @@ use crate::state::{QueryState, view_unavailable};
 use crate::status::counts::OpeningSeatCounts;
 use crate::views::cache::{Cached, Freshness};
 
-/// The booking view is asked so often whatever is noted: notes may be missing
-/// while their projection stands still.
+/// The booking view is read at least this often, because recorded changes may be missing while the queue
+/// projection is stalled.
 pub(crate) const FORCED_REFRESH_INTERVAL: Duration = Duration::from_secs(10);
 
-/// Counts a question to the booking view that others share the answer of.
+/// Increments the metric for reads of the booking view whose result is shared between requests.
 pub(crate) fn count_booking_view_read(query_kind: &'static str) {
     metrics::counter!("usher_booking_view_reads_total", "of" => query_kind).increment(1);
 }
@@ -86,17 +85,17 @@ pub(crate) struct ShowingDocument {
     prices: Prices,
 }
 
-/// An opening's showings as they are sent.
+/// An opening's showings, with their serialised form.
 #[derive(Debug)]
 pub(crate) struct ShowingList {
     pub(crate) all: Vec<Showing>,
     pub(crate) list: Box<RawValue>,
-    /// The same wherever the list is the same.
+    /// A hash of the serialised list, so it is the same on every instance.
     pub(crate) version: String,
 }
 
 impl ShowingList {
-    /// Some showings as they are sent.
+    /// Serialises the given showings as a JSON list.
     pub(crate) fn serialise<'a>(
         showings: impl Iterator<Item = &'a Showing>,
     ) -> Result<Box<RawValue>, Problem> {
@@ -131,7 +130,7 @@ impl ShowingList {
     }
 }
 
-/// Something of the booking view, with the position that it is true of.
+/// A value from the booking view, with the log position at which it is known to be valid.
 #[derive(Debug, Clone)]
 pub(crate) struct Versioned<T> {
     pub(crate) value: T,
@@ -144,7 +143,7 @@ impl<T: Clone> Versioned<T> {
         self.read_at.elapsed() < FORCED_REFRESH_INTERVAL
     }
 
-    /// The same as of `position`, if nothing changed up to there.
+    /// Returns the value as valid at `position`, if it was read recently and has not changed since.
     fn if_unchanged(
         &self,
         is_unchanged_since: impl FnOnce(Offset) -> bool,
@@ -154,8 +153,8 @@ impl<T: Clone> Versioned<T> {
         is_valid.then(|| Self { position: self.position.max(position), ..self.clone() })
     }
 
-    /// What was found, unless more was known: the booking view may be behind.
-    /// So the position never goes back.
+    /// Returns the newer of the value just read and the previous one. The booking view may lag, and the
+    /// position must never go backwards.
     fn newest_of(
         found: AsOf<T>,
         is_unchanged_since: impl FnOnce(Offset) -> bool,
@@ -168,7 +167,7 @@ impl<T: Clone> Versioned<T> {
     }
 }
 
-/// What is known of an opening's halls.
+/// An opening's seat counts and showings, as last read from the booking view.
 #[derive(Debug, Clone)]
 pub(crate) struct HallSummary {
     pub(crate) counts: Versioned<Arc<OpeningSeatCounts>>,
@@ -181,37 +180,38 @@ impl HallSummary {
         self.counts.position.min(self.showings.position)
     }
 
-    /// How many seats are in `state`, over all showings.
+    /// Returns the number of seats in `state`, over all showings.
     pub(crate) fn count(&self, state: SeatState) -> u64 {
         self.counts.value.total(state)
     }
 
-    /// How many seats are free, over the showings that are not cancelled.
+    /// Returns the number of free seats in showings that are not cancelled.
     pub(crate) fn free(&self) -> u64 {
         let cancelled = self.showings.value.all.iter().filter(|showing| showing.cancelled);
         self.count(SeatState::Free) - cancelled.map(|showing| self.free_in(&showing.showing)).sum::<u64>()
     }
 
-    /// How many seats of a showing are free.
+    /// Returns the number of free seats in a showing.
     pub(crate) fn free_in(&self, showing: &ShowingId) -> u64 {
         self.counts.value.free_in(showing)
     }
 }
 
-/// What was noted of changes in an opening's halls.
+/// The positions at which an opening's showings and seats last changed, according to the queue view.
 #[derive(Debug, Default)]
 pub(crate) struct HallChangeLog {
-    /// Whether changes are noted now.
+    /// Whether the queue view currently tracks these changes.
     is_tracked: bool,
-    /// Up to here anything may have changed.
+    /// The position of the last change to the list of showings. Anything read earlier may be stale.
     list_changed_at: Offset,
-    /// Shared with later notes. Whoever still has these may find a change early, which only causes a read.
+    /// Shared with later copies. A holder of an older copy may see a change early, which only causes an extra
+    /// read.
     seats: Arc<RwLock<SeatChangePositions>>,
-    /// After the newest change of any seat.
+    /// The position after the latest change of any seat.
     seats_changed_at: Offset,
 }
 
-/// The position after the newest change of each showing's seats.
+/// The position after the latest change of each showing's seats.
 #[derive(Debug, Default)]
 struct SeatChangePositions {
     by_showing: HashMap<ShowingId, Offset>,
@@ -228,13 +228,13 @@ impl SeatChangePositions {
 }
 
 impl HallChangeLog {
-    /// With what is noted since.
+    /// Returns a copy that also includes the changes in `since`.
     fn merged_with(&self, since: HallChanges) -> Self {
         let newest = since.seats.values().copied().max().unwrap_or(0);
         let mut changes = self.seats.write();
         since.seats.into_iter().for_each(|(showing, at)| changes.record(showing, at));
         let seats = Arc::clone(&self.seats);
-        // A view that is made anew says an earlier position than it did before.
+        // A view that is being rebuilt reports earlier positions than before, so take the maximum.
         let from = self.list_changed_at.max(since.listed.unwrap_or(0));
         Self {
             is_tracked: since.listed.is_some(),
@@ -244,17 +244,17 @@ impl HallChangeLog {
         }
     }
 
-    /// Whether the list of showings is as it was at `position`.
+    /// Whether the list of showings is unchanged since `position`.
     fn is_list_unchanged_since(&self, position: Offset) -> bool {
         self.is_tracked && self.list_changed_at <= position
     }
 
-    /// Whether all seats are as they were at `position`.
+    /// Whether all seats are unchanged since `position`.
     fn are_counts_unchanged_since(&self, position: Offset) -> bool {
         self.is_list_unchanged_since(position) && self.seats_changed_at <= position
     }
 
-    /// Whether the seats of `showing` are as they were at `position`.
+    /// Whether the seats of `showing` are unchanged since `position`.
     pub(crate) fn are_seats_unchanged_since(&self, showing: &ShowingId, position: Offset) -> bool {
         self.is_list_unchanged_since(position)
             && self.seats.read().by_showing.get(showing).is_none_or(|at| *at <= position)
@@ -269,7 +269,7 @@ impl HallChangeLog {
 }
 
 impl QueryState {
-    /// What is noted of an opening's halls, true of `wanted`.
+    /// Returns an opening's hall change log with the requested freshness.
     pub(crate) async fn hall_change_log(
         &self,
         opening: &OpeningId,
@@ -284,14 +284,14 @@ impl QueryState {
                 Some(cached) => cached.value.merged_with(found.value),
                 None => HallChangeLog::default().merged_with(found.value),
             };
-            // What the log says does not become untrue where a view begins anew.
+            // Never lower the position: changes already seen remain valid while the view is rebuilt.
             Ok((change_log, found.position.max(since)))
         };
         self.hall_changes.get(opening, (), freshness, read).await
     }
 
-    /// What a status says of the halls, true of `at_least` where nothing changed
-    /// since it was `known`.
+    /// Returns an opening's seat counts and showings, reusing `previous` as far as nothing has changed up to
+    /// `at_least`.
     pub(crate) async fn hall_summary(
         &self,
         opening: &OpeningId,
@@ -321,7 +321,8 @@ impl QueryState {
         Ok(HallSummary { counts, showings })
     }
 
-    /// The seat counts. While the list of showings stays the same, only those that changed are read.
+    /// Returns the seat counts. While the list of showings is unchanged, only showings whose seats changed
+    /// are read.
     async fn seat_counts(
         &self,
         opening: &OpeningId,
@@ -348,7 +349,7 @@ impl QueryState {
         let found = self.bookings.counts_of(opening, partition, &changed).await.map_err(view_unavailable)?;
         let mut found =
             found.map(|changed| Arc::new(OpeningSeatCounts::clone(&base.value).updated_with(&changed)));
-        // The other showings are known only as far as the notes go.
+        // The other showings' counts are valid only up to the change log's position.
         found.position = found.position.min(position);
         Ok(Versioned {
             read_at: base.read_at,
@@ -366,7 +367,7 @@ mod tests {
         HallChanges { listed, seats }
     }
 
-    /// Whether the seats of `evening`, all seats, and the list are as at `position`.
+    /// Returns whether the seats of `evening`, all seats, and the list are each unchanged since `position`.
     fn unchanged_since(change_log: &HallChangeLog, position: Offset) -> [bool; 3] {
         let evening = ShowingId::new("evening").unwrap();
         [
@@ -377,7 +378,7 @@ mod tests {
     }
 
     #[test]
-    fn what_was_read_before_a_change_is_old_and_the_rest_is_not() {
+    fn only_data_read_before_a_relevant_change_is_stale() {
         let change_log = HallChangeLog::default().merged_with(changes(Some(3), &[("evening", 5)]));
         assert_eq!(unchanged_since(&change_log, 2), [false, false, false]);
         assert_eq!(unchanged_since(&change_log, 4), [false, false, true]);
@@ -389,13 +390,13 @@ mod tests {
     }
 
     #[test]
-    fn where_nobody_notes_anything_may_have_changed() {
+    fn everything_is_stale_while_hall_changes_are_not_tracked() {
         assert_eq!(
             unchanged_since(&HallChangeLog::default().merged_with(changes(None, &[])), Offset::MAX),
             [false, false, false]
         );
         let tracked = HallChangeLog::default().merged_with(changes(Some(7), &[]));
-        // A view that is made anew: for a while it notes nothing, then it began earlier.
+        // A view that is being rebuilt first tracks nothing, and then reports an earlier position.
         let lost = tracked.merged_with(changes(None, &[]));
         assert_eq!(unchanged_since(&lost, Offset::MAX), [false, false, false]);
         let again = lost.merged_with(changes(Some(2), &[]));
@@ -406,7 +407,7 @@ mod tests {
     }
 
     #[test]
-    fn a_view_that_is_behind_does_not_take_back_what_is_known() {
+    fn read_from_a_lagging_view_does_not_replace_a_newer_cached_value() {
         let found = |position| AsOf { position, takeover: None, value: position };
         let previous = Versioned::newest_of(found(4), |at| at >= 4, 9, None);
         assert_eq!((previous.value, previous.position), (4, 9), "nothing changed from 4 to 9");

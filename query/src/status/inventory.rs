@@ -15,12 +15,12 @@ use crate::views::after::RequiredViews;
 /// Seat counts and showings.
 #[derive(Debug, Clone, Default)]
 pub(super) struct Inventory {
-    /// None if this instance has never been able to read them.
+    /// `None` if this instance has never been able to read the seat counts and showings.
     pub(super) halls: Option<HallSummary>,
     pub(super) sold_out: bool,
     only_reserved: OnlyReservedCache,
-    /// The queue's position at the last failed read. The booking view lags after
-    /// an outage, so it counts as stale until it gets there.
+    /// The queue view's position at the last failed read. The booking view lags after an outage, so it counts
+    /// as stale until it reaches this position.
     stale_until: Option<Offset>,
 }
 
@@ -29,8 +29,8 @@ impl Inventory {
         self.stale_until.is_some()
     }
 
-    /// The position of a status whose queue is at `queue`. Stale seats do not hold
-    /// it back: clients pass it as `?after=` to see their turn.
+    /// Returns the `as_of` position of a status whose queue view is at `queue`. Stale seats do not hold it
+    /// back, because clients pass it as `?after=` to see their admission.
     pub(super) fn status_position(&self, queue: Offset) -> Offset {
         self.halls.as_ref().filter(|_| !self.is_stale()).map_or(queue, |halls| halls.position().min(queue))
     }
@@ -71,7 +71,7 @@ impl QueryState {
         partition: Partition,
         position: Offset,
     ) -> Result<(), Problem> {
-        // Seats from another log are wrong, not stale.
+        // Fail during a rebuild, because seats from another log are wrong rather than merely stale.
         self.rebuilds.check(partition, RequiredViews::Booking.projections())?;
         self.require_filled(partition, RequiredViews::Queue).await?;
         if position == 0 {

@@ -28,7 +28,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_interval_grows_with_the_crowd_up_to_40_seconds_by_default() {
+    fn poll_interval_grows_with_queue_length_up_to_40_seconds_by_default() {
         let intervals = [0, 10_000, 100_000, 1_000_000].map(|waiting| poll_after_ms(waiting, 120));
         assert_eq!(intervals, [2_000, 3_000, 12_000, 40_000]);
         assert_eq!(poll_after_ms(1_000_000, 3_600), 48_000);
@@ -39,7 +39,8 @@ mod tests {
         for enter_within_s in 5..=3_600 {
             let gap_ms = f64::from(poll_after_ms(u32::MAX, enter_within_s)) * (1.0 + POLL_JITTER);
             assert!(gap_ms <= f64::from(poll_within_ms(enter_within_s)));
-            // A CDN keeps a status for a second, and then serves it once more, for up to four, while it revalidates.
+            // A CDN caches a status for a second, and then serves it for up to four more while it
+            // revalidates.
             let cdn_ms = if enter_within_s < 20 { 0.0 } else { 1_000.0 + gap_ms.min(4_000.0) };
             let (cached_here_ms, requests_ms) = (1_000.0, 500.0);
             let learns_ms = gap_ms + cdn_ms + cached_here_ms + requests_ms;

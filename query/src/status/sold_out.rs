@@ -1,5 +1,5 @@
-//! Whether anything is left for who comes next, by the rules that the writer calls
-//! people in by: who waits should know it, and who thinks of joining.
+//! Determines whether an opening is sold out, by the same rules that the writer uses for admissions, so that
+//! waiting and prospective visitors can be told.
 
 use std::collections::{BTreeMap, HashMap};
 use std::sync::Arc;
@@ -18,7 +18,7 @@ use crate::state::{QueryState, view_unavailable};
 use crate::status::halls::{HallSummary, count_booking_view_read};
 use crate::views::cache::{Cached, Freshness};
 
-/// The seats of a plan that are not for everybody. A plan never changes.
+/// A plan's house, wheelchair and companion seats. Plans are immutable, so this can be cached.
 pub(crate) type ReservedSeats = Arc<BTreeMap<SeatId, SeatKind>>;
 
 fn reserved_seats_of(plan: &Plan) -> ReservedSeats {
@@ -26,7 +26,7 @@ fn reserved_seats_of(plan: &Plan) -> ReservedSeats {
     Arc::new(kinds.map(|(seat, kind)| (seat.clone(), *kind)).collect())
 }
 
-/// Whether a seat of this kind is kept from whoever comes.
+/// Whether a seat of this kind is currently unavailable to ordinary visitors.
 fn is_reserved(kind: SeatKind, policy: &Policy, showing: &Showing, now: Timestamp) -> bool {
     let until = policy.wheelchair_until(showing.starts_at);
     match kind {
@@ -37,12 +37,12 @@ fn is_reserved(kind: SeatKind, policy: &Policy, showing: &Showing, now: Timestam
     }
 }
 
-/// Showings whose free seats are all reserved. Finding that out takes a seat map, and a
-/// sold-out chain has thousands of them, so each status passes this on to the next.
+/// Caches the showings whose free seats are all reserved. Determining that takes a seat map, and a sold-out
+/// cinema chain has thousands of showings, so each status passes this cache on to the next.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct OnlyReservedCache(Arc<Mutex<HashMap<ShowingId, (Offset, ReservationInputs)>>>);
 
-/// What that finding depends on, besides the seat map.
+/// The inputs, besides the seat map, that decide whether a showing's free seats are all reserved.
 #[derive(Debug, PartialEq, Eq)]
 struct ReservationInputs {
     free: u64,
@@ -56,8 +56,7 @@ impl OnlyReservedCache {
 }
 
 impl QueryState {
-    /// Whether nobody who comes in now would find a seat. Where none are sold here, it
-    /// is never so.
+    /// Whether a visitor entering now would find no seat. An opening without showings is never sold out.
     pub(crate) async fn is_sold_out(
         &self,
         opening: &OpeningId,
@@ -93,7 +92,7 @@ impl QueryState {
                 !showing.released.contains(seat)
                     && reserved.get(seat).is_some_and(|kind| is_reserved(*kind, policy, showing, now))
             };
-            // Most often there are more free seats than any that are kept.
+            // Usually there are more free seats than reserved ones, so the seat map is not needed.
             if free > reserved.keys().filter(|seat| is_seat_reserved(seat)).count() as u64 {
                 return Ok(false);
             }
@@ -107,7 +106,7 @@ impl QueryState {
         Ok(!showings.is_empty())
     }
 
-    /// Those of a plan, read once.
+    /// Returns a plan's reserved seats, which are read only once.
     pub(crate) async fn reserved_seats(
         &self,
         opening: &OpeningId,

@@ -1,5 +1,5 @@
-//! The task that tells everyone who watches an opening what changed: it reads
-//! the views once, however many listen and whatever each of them looks at.
+//! The task that pushes an opening's changes to all subscribers. It reads the views once, however many
+//! subscribers and topics there are.
 
 use std::cmp::Ordering;
 use std::sync::{Arc, Weak};
@@ -19,14 +19,14 @@ use crate::state::{QueryServices, QueryState, not_found_as_of};
 use crate::views::after::RequiredViews;
 use crate::views::cache::Freshness;
 
-/// A status is told so often at most.
+/// Minimum time between two status events.
 const MIN_STATUS_INTERVAL: Duration = Duration::from_secs(1);
-/// The views are looked at so often at most, and changes of seats told.
+/// Minimum time between two reads of the views, and thus between seat events.
 const MIN_READ_INTERVAL: Duration = Duration::from_millis(100);
-/// How often to look when no notice comes.
+/// How often the views are polled when no change notification arrives.
 const POLL_INTERVAL: Duration = Duration::from_secs(1);
 
-/// Something to look at, and from when on.
+/// Whether a check is pending, and the earliest time at which it may run.
 struct ThrottledCheck {
     is_pending: bool,
     not_before: Instant,
@@ -37,27 +37,27 @@ impl ThrottledCheck {
         Self { is_pending: false, not_before: Instant::now() + wait }
     }
 
-    /// When to look; later than `at` is early enough where nothing is due.
+    /// Returns when to wake up for this check, or `at` if it is not pending.
     fn wake_time(&self, at: Instant) -> Instant {
         if self.is_pending { self.not_before } else { at }
     }
 
-    /// Whether to look now.
+    /// Whether the check is pending and may run now.
     fn is_due(&self) -> bool {
         self.is_pending && Instant::now() >= self.not_before
     }
 }
 
-/// Tells what changes in one opening.
+/// Publishes one opening's changes to its event streams.
 pub(super) struct Broadcaster {
     pub(super) opening: OpeningId,
     pub(super) partition: Partition,
-    /// Notified when something may have changed.
+    /// Notified when the opening may have changed.
     pub(super) changed: Arc<Notify>,
 }
 
 impl QueryState {
-    /// What is told of `topic` first, if there are such an opening and showing.
+    /// Reads the initial state of a stream for `topic`. Returns 404 if the opening or showing does not exist.
     pub(super) async fn initial_state(
         &self,
         opening: &OpeningId,
@@ -92,7 +92,7 @@ impl QueryState {
 }
 
 impl Broadcaster {
-    /// Tells what changes until nobody listens any more.
+    /// Publishes changes until the opening has no subscribers left.
     pub(super) async fn run(self, services: Weak<QueryServices>) {
         let initial = services
             .upgrade()
@@ -149,8 +149,8 @@ impl Broadcaster {
         true
     }
 
-    /// Tells the status where it says something else; whether it did. A view
-    /// that cannot be read is looked at again soon.
+    /// Publishes the status to each stream whose last one differs, and returns whether any was sent. After a
+    /// read error, the next poll retries.
     async fn publish_status(&self, state: &QueryState) -> bool {
         let cached = state.status(&self.opening, self.partition, Freshness::latest(0)).await;
         let Ok(cached) = cached else { return false };
@@ -173,8 +173,7 @@ impl Broadcaster {
         published
     }
 
-    /// Tells what changed in the seats of the showings that are watched. Only
-    /// those are read of which a change is noted.
+    /// Publishes seat changes for the subscribed showings, reading only those with a recorded change.
     async fn publish_seats(&self, state: &QueryState) {
         let streams = state.updates.streams(&self.opening);
         let watched =
@@ -194,7 +193,7 @@ impl Broadcaster {
             if stream.are_seats_current(is_unchanged_since) {
                 continue;
             }
-            // What cannot be read now is looked at again soon, and so are the others.
+            // After a read error, leave this and the remaining showings for the next poll.
             if self.publish_showing_seats(state, topic, showing, stream).await.is_err() {
                 return;
             }
@@ -227,7 +226,7 @@ impl Broadcaster {
         Ok(())
     }
 
-    /// The views went back: they are rebuilt.
+    /// Restarts a stream after a rebuild has moved the views backwards.
     async fn reset_stream(&self, state: &QueryState, topic: &Topic, stream: &EventStream) -> bool {
         let first = state.initial_state(&self.opening, self.partition, topic).await;
         first.map(|first| stream.restart(first)).is_ok()

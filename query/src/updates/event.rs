@@ -1,4 +1,4 @@
-//! Events as they are sent, and the ids by which a stream is resumed.
+//! The wire format of server-sent events, and the ids by which a stream is resumed.
 
 use std::fmt;
 use std::str::FromStr;
@@ -6,9 +6,8 @@ use std::str::FromStr;
 use bytes::Bytes;
 use usher_log::record::Offset;
 
-/// How far a client is: the position that its status is true of and, where it
-/// watches a showing, the version of its seats. Both follow from the log, so
-/// that any instance understands what another one sent.
+/// A client's progress: the log position of its status and, if it watches a showing, its seat map version.
+/// Both derive from the log, so any instance can resume another's stream.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) struct EventId {
     pub(super) position: Offset,
@@ -24,7 +23,7 @@ impl fmt::Display for EventId {
     }
 }
 
-/// A text that is no id of ours.
+/// The error for text that is not a valid event id.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) struct InvalidEventId;
 
@@ -42,7 +41,7 @@ impl FromStr for EventId {
     }
 }
 
-/// An event. `data` is JSON, which has no line breaks of its own.
+/// Encodes one event frame. `data` must be JSON without line breaks.
 pub(super) fn encode_event(id: EventId, name: &str, data: &[u8]) -> Bytes {
     let mut frame = format!("id: {id}\nevent: {name}\ndata: ").into_bytes();
     frame.extend_from_slice(data);
@@ -55,7 +54,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn an_id_reads_as_it_was_written_and_others_are_none() {
+    fn event_ids_round_trip_and_malformed_ones_are_rejected() {
         for id in [EventId { position: 1_042, version: None }, EventId { position: 7, version: Some(0) }] {
             assert_eq!(id.to_string().parse(), Ok(id));
         }

@@ -1,4 +1,4 @@
-//! All streams, by the opening that they tell of.
+//! The registry of event streams, by opening.
 
 use std::collections::HashMap;
 use std::sync::Arc;
@@ -11,33 +11,32 @@ use usher_http::problem::Problem;
 
 use super::stream::{EventStream, LastEvent, Subscription};
 
-/// What a stream tells of an opening: its status, whole or compact, and with a
-/// showing its seats.
+/// What a stream carries: an opening's full or compact status, and optionally one showing's seats.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub(super) struct Topic {
     pub(super) showing: Option<ShowingId>,
     pub(super) compact: bool,
 }
 
-/// An opening that somebody watches: one teller for all of its streams.
+/// The streams of one opening, which share one broadcaster task.
 #[derive(Debug, Default)]
 struct OpeningStreams {
     changed: Arc<Notify>,
     streams: HashMap<Topic, Arc<EventStream>>,
 }
 
-/// All streams.
+/// The registry of all event streams of this instance.
 #[derive(Debug)]
 pub(crate) struct StreamHub {
     watched: Mutex<HashMap<OpeningId, OpeningStreams>>,
-    /// One stream is begun at a time.
+    /// Ensures that only one stream is created at a time.
     pub(super) creation_lock: tokio::sync::Mutex<()>,
     permits: Arc<Semaphore>,
-    /// Ends all streams.
+    /// Cancelled at shutdown to end all streams.
     pub(super) stop: CancellationToken,
 }
 
-/// One connection's permit to be open.
+/// Counts one open connection against the limit until dropped.
 #[derive(Debug)]
 pub(super) struct ConnectionPermit(#[allow(dead_code, reason = "held")] OwnedSemaphorePermit);
 
@@ -48,13 +47,13 @@ impl Drop for ConnectionPermit {
 }
 
 impl StreamHub {
-    /// Streams for so many connections at most, which end with `stop`.
+    /// Creates a hub for at most `connections` connections, whose streams end when `stop` is cancelled.
     pub(crate) fn new(connections: usize, stop: CancellationToken) -> Self {
         let permits = Arc::new(Semaphore::new(connections));
         Self { watched: Mutex::default(), creation_lock: tokio::sync::Mutex::default(), permits, stop }
     }
 
-    /// A permit for one more connection.
+    /// Acquires a permit for one more connection, or returns 503.
     pub(super) fn permit(&self) -> Result<ConnectionPermit, Problem> {
         let permit = Arc::clone(&self.permits).try_acquire_owned().map_err(|_| {
             Problem::unavailable("too-many-listeners", "too many subscribers; poll instead")
@@ -64,14 +63,14 @@ impl StreamHub {
         Ok(ConnectionPermit(permit))
     }
 
-    /// Something of `opening` changed.
+    /// Wakes the broadcaster of `opening`, if it has one.
     pub(crate) fn notify_changed(&self, opening: &OpeningId) {
         if let Some(watched) = self.watched.lock().get(opening) {
             watched.changed.notify_one();
         }
     }
 
-    /// Listens to the stream of `topic`, if there is one.
+    /// Subscribes to the stream of `topic`, if it exists.
     pub(super) fn subscribe(
         &self,
         opening: &OpeningId,
@@ -81,8 +80,8 @@ impl StreamHub {
         Some(self.watched.lock().get(opening)?.streams.get(topic)?.subscribe(last_event))
     }
 
-    /// Adds a stream. Where nobody tells of the opening yet, somebody must:
-    /// whenever this is notified.
+    /// Adds a stream. For an opening's first stream, returns the change signal with which the caller must
+    /// start a broadcaster.
     pub(super) fn add(
         &self,
         opening: &OpeningId,
@@ -96,16 +95,15 @@ impl StreamHub {
         is_new.then(|| Arc::clone(&watched.changed))
     }
 
-    /// The streams of `opening`.
+    /// Returns the streams of `opening`.
     pub(super) fn streams(&self, opening: &OpeningId) -> Vec<(Topic, Arc<EventStream>)> {
         let watched = self.watched.lock();
         let streams = watched.get(opening).into_iter().flat_map(|watched| &watched.streams);
         streams.map(|(topic, stream)| (topic.clone(), Arc::clone(stream))).collect()
     }
 
-    /// Shows who hears nothing else that the connection is well, and lets those
-    /// streams of `opening` go that nobody listens to any more; whether others
-    /// are left. Whoever comes later begins new ones.
+    /// Sends keep-alives on idle streams of `opening`, and removes streams without recent subscribers.
+    /// Returns whether any remain; later subscribers create new ones.
     pub(super) fn heartbeat_and_prune(&self, opening: &OpeningId) -> bool {
         let mut all = self.watched.lock();
         let Some(watched) = all.get_mut(opening) else { return false };

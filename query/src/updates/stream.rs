@@ -1,5 +1,4 @@
-//! What everyone who watches the same is sent, and the newest part of it kept
-//! for those who lost their connection.
+//! One topic's event stream, with a buffer of recent events for clients that reconnect.
 
 use std::collections::VecDeque;
 use std::time::Duration;
@@ -13,76 +12,74 @@ use usher_log::record::Offset;
 use super::event::{EventId, encode_event};
 use crate::status::halls::FORCED_REFRESH_INTERVAL;
 
-/// The most events that a reader may be behind before it is dropped.
+/// A subscriber that lags by more events than this is disconnected.
 const MAX_SUBSCRIBER_LAG: usize = 64;
-/// The most events that are kept, and the most bytes of them.
+/// The maximum number of events in the replay buffer.
 const MAX_RETAINED_EVENTS: usize = 256;
 const MAX_RETAINED_BYTES: usize = 1 << 20;
 
-/// Who listens hears something so often at least. That is when a hidden page
-/// sends the heartbeat that is due: at the front of the line after 10 s, and
-/// after 30 s of silence it is away.
+/// Subscribers get an event at least this often. A hidden page sends its due heartbeat when one arrives; at
+/// the front of the queue a heartbeat is due after 10 s, and a visitor is away after 30 s without one.
 const KEEPALIVE_INTERVAL: Duration = Duration::from_secs(15);
-/// A stream that nobody listens to is kept so long for those who come back.
+/// A stream without subscribers is retained this long for clients that reconnect.
 const IDLE_STREAM_TTL: Duration = Duration::from_secs(30);
 
-/// A status to be told.
+/// A status to publish on a stream.
 #[derive(Debug)]
 pub(super) struct StatusUpdate {
     pub(super) position: Offset,
-    /// A hash of what it says.
+    /// A hash of the status, excluding its time and position.
     pub(super) content_hash: u64,
     pub(super) document: Bytes,
 }
 
-/// Where a showing's seats are.
+/// A showing's current seat map version, from which later changes follow.
 #[derive(Debug)]
 pub(super) struct SeatBaseline {
     pub(super) version: u64,
-    /// How far the view was that told it.
+    /// The view's position when the version was read.
     pub(super) position: Offset,
-    /// What says so.
+    /// A serialised `seats` document with this version and no changes.
     pub(super) document: Bytes,
 }
 
-/// What a stream begins with: a status and, where it tells of seats, where they
-/// are.
+/// The state with which a stream starts: a status and, if it carries seats, their version.
 #[derive(Debug)]
 pub(super) struct InitialState {
     pub(super) status: StatusUpdate,
     pub(super) seats: Option<SeatBaseline>,
 }
 
-/// What a client had seen when it came.
+/// The last event that a connecting client received, according to its `Last-Event-ID`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum LastEvent {
-    /// Nothing: it is new.
+    /// The client is new and sent no id.
     Absent,
-    /// Everything up to this id.
+    /// The client received everything up to this id.
     Id(EventId),
-    /// Something that is not understood here.
+    /// The client sent an id that cannot be parsed.
     Invalid,
 }
 
-/// Where a client begins: what it is sent first, and what follows.
+/// The frames that a new subscriber is sent first, and the receiver for later ones.
 #[derive(Debug)]
 pub(super) struct Subscription {
     pub(super) initial_labels: Vec<Bytes>,
     pub(super) events: broadcast::Receiver<Bytes>,
 }
 
-/// One stream of events.
+/// The event stream of one topic, shared by all its subscribers.
 #[derive(Debug)]
 pub(super) struct EventStream {
     recent: Mutex<ReplayBuffer>,
     events: broadcast::Sender<Bytes>,
 }
 
-/// An event that was sent.
+/// A sent event, retained for clients that reconnect.
 #[derive(Debug)]
 struct RetainedEvent {
     id: EventId,
-    /// For changes of seats: the version that they follow.
+    /// For a seat event, the version that it follows; `None` for a status.
     since: Option<u64>,
     frame: Bytes,
 }
@@ -92,11 +89,11 @@ struct ReplayBuffer {
     latest_id: EventId,
     events: VecDeque<RetainedEvent>,
     bytes: usize,
-    /// For who is new to the seats: which version they are at.
+    /// The frame that gives a new subscriber the current seat map version.
     baseline_frame: Option<Bytes>,
-    /// What the newest status says, by its hash.
+    /// The content hash of the latest status.
     status_hash: u64,
-    /// Up to which position the seats are known, and when they were looked at.
+    /// The position up to which the seats were checked for changes, and when.
     seats_checked: (Offset, Instant),
     sent_at: Instant,
     subscribed_at: Instant,
@@ -110,30 +107,29 @@ impl EventStream {
         }
     }
 
-    /// How far it is.
+    /// Returns the id of the latest event.
     pub(super) fn latest_id(&self) -> EventId {
         self.recent.lock().latest_id
     }
 
-    /// Whether the newest status says this already.
+    /// Whether the latest status has this content hash.
     pub(super) fn has_status(&self, content: u64) -> bool {
         self.recent.lock().status_hash == content
     }
 
-    /// Whether the seats need not be looked at: they are as they were at the
-    /// position up to which they are known.
+    /// Whether the seats need no new read, because they were checked recently and have not changed since.
     pub(super) fn are_seats_current(&self, is_unchanged_since: impl FnOnce(Offset) -> bool) -> bool {
         let (position, checked_at) = self.recent.lock().seats_checked;
         checked_at.elapsed() < FORCED_REFRESH_INTERVAL && is_unchanged_since(position)
     }
 
-    /// The seats are at the same version still.
+    /// Records that the seats are still at the same version as of `position`.
     pub(super) fn mark_seats_checked(&self, position: Offset) {
         self.recent.lock().seats_checked = (position, Instant::now());
     }
 
-    /// Shows that the connection is well where nothing else was told for long.
-    /// An event, as it also wakes a hidden page, whose own timers browsers hold up.
+    /// Sends a keep-alive if the stream has been idle. It is an event rather than a comment, so that it also
+    /// wakes a hidden page, whose timers browsers throttle.
     pub(super) fn send_keepalive_if_idle(&self) {
         let mut recent = self.recent.lock();
         if recent.sent_at.elapsed() >= KEEPALIVE_INTERVAL {
@@ -142,7 +138,7 @@ impl EventStream {
         }
     }
 
-    /// Whether somebody listens, or did lately.
+    /// Whether the stream has subscribers, or had one recently.
     pub(super) fn has_recent_subscribers(&self) -> bool {
         let mut recent = self.recent.lock();
         if self.events.receiver_count() > 0 {
@@ -151,8 +147,8 @@ impl EventStream {
         recent.subscribed_at.elapsed() < IDLE_STREAM_TTL
     }
 
-    /// Listens from what was `seen` on: nothing is missed and nothing comes
-    /// twice between what is sent first and what follows.
+    /// Subscribes after `last_event`. No event is missed or duplicated between the initial frames and the
+    /// live ones.
     pub(super) fn subscribe(&self, last_event: LastEvent) -> Subscription {
         let recent = self.recent.lock();
         let first = match last_event {
@@ -163,13 +159,13 @@ impl EventStream {
         Subscription { initial_labels: first, events: self.events.subscribe() }
     }
 
-    /// Tells a status.
+    /// Sends a status to all subscribers.
     pub(super) fn publish_status(&self, status: StatusUpdate) {
         let mut recent = self.recent.lock();
         recent.latest_id.position = status.position;
         recent.status_hash = status.content_hash;
         let id = recent.latest_id;
-        // Who comes later needs the newest one only.
+        // Later subscribers need only the latest status.
         recent.remove_where(|retained| retained.since.is_none());
         self.publish(
             &mut recent,
@@ -177,7 +173,7 @@ impl EventStream {
         );
     }
 
-    /// Tells changes of seats that lead from the version before to `seats_at`.
+    /// Sends the seat changes that lead from the previous version to `baseline`.
     pub(super) fn publish_seats(&self, changes: &[u8], baseline: SeatBaseline) {
         let mut recent = self.recent.lock();
         let since = recent.latest_id.version.replace(baseline.version);
@@ -187,14 +183,15 @@ impl EventStream {
         self.publish(&mut recent, RetainedEvent { id, since, frame: encode_event(id, "seats", changes) });
     }
 
-    /// Begins anew: the views went back, and what was told may not be so.
+    /// Restarts the stream with a `reset` event, because the views went backwards and earlier events may be
+    /// wrong.
     pub(super) fn restart(&self, first: InitialState) {
         let mut recent = self.recent.lock();
         *recent = ReplayBuffer { subscribed_at: recent.subscribed_at, ..ReplayBuffer::new(first) };
         recent.reset_frames().into_iter().for_each(|frame| drop(self.events.send(frame)));
     }
 
-    /// Nobody listening is fine.
+    /// Sends an event and retains it. Having no subscribers is not an error.
     fn publish(&self, recent: &mut ReplayBuffer, retained: RetainedEvent) {
         recent.sent_at = Instant::now();
         drop(self.events.send(retained.frame.clone()));
@@ -230,7 +227,7 @@ impl ReplayBuffer {
         while self.events.len() > MAX_RETAINED_EVENTS
             || (self.bytes > MAX_RETAINED_BYTES && self.events.len() > 1)
         {
-            // The status stays, as everyone begins with it.
+            // Never drop the status, which every new subscriber needs.
             let Some(oldest) = self.events.iter().position(|retained| retained.since.is_some()) else {
                 return;
             };
@@ -243,20 +240,20 @@ impl ReplayBuffer {
         self.bytes = self.events.iter().map(|retained| retained.frame.len()).sum();
     }
 
-    /// For who knows nothing: the newest status, and where the seats are.
+    /// Returns the frames for a new client: the latest status and the seat map version.
     fn initial_frames(&self) -> Vec<Bytes> {
         let status =
             self.events.iter().filter(|retained| retained.since.is_none()).map(|retained| &retained.frame);
         status.chain(&self.baseline_frame).cloned().collect()
     }
 
-    /// For who knows something else: to ask again for all, and the same.
+    /// Returns the frames for a client that cannot resume: `reset`, followed by those for a new client.
     fn reset_frames(&self) -> Vec<Bytes> {
         let reset = encode_event(self.latest_id, "reset", b"{}");
         std::iter::once(reset).chain(self.initial_frames()).collect()
     }
 
-    /// What follows `id`, if all of it is kept.
+    /// Returns the events after `id`, or `None` if some are no longer retained.
     fn frames_after(&self, id: EventId) -> Option<Vec<Bytes>> {
         if id.position > self.latest_id.position {
             return None;
@@ -316,16 +313,17 @@ mod tests {
     }
 
     #[test]
-    fn who_is_new_gets_the_newest_status_and_where_the_seats_are() {
+    fn new_subscriber_gets_the_latest_status_and_seat_version() {
         assert_eq!(initial_labels(&stream(), LastEvent::Absent), ["status 12-5", "seats 12-6"]);
     }
 
     #[test]
-    fn who_comes_back_gets_what_they_missed_and_nothing_twice() {
+    fn resuming_subscriber_gets_exactly_the_missed_events() {
         let stream = stream();
         for (last_event, missed) in [
             (id(10, 3), vec!["seats 10-5", "status 12-5", "seats 12-6"]),
-            // Between two versions: what led across holds, as seats are told as they are.
+            // A version between two events gets the event that spans it, which is safe because events carry
+            // absolute seat states.
             (id(10, 4), vec!["seats 10-5", "status 12-5", "seats 12-6"]),
             (id(10, 5), vec!["status 12-5", "seats 12-6"]),
             (id(12, 5), vec!["seats 12-6"]),
@@ -336,7 +334,7 @@ mod tests {
     }
 
     #[test]
-    fn who_missed_more_than_is_kept_or_knows_something_else_is_reset() {
+    fn subscriber_with_an_expired_or_unknown_id_is_reset() {
         let stream = stream();
         let reset = ["reset 12-6", "status 12-5", "seats 12-6"];
         for last_event in [id(10, 2), id(13, 6), id(12, 7), EventId { position: 12, version: None }] {
@@ -351,7 +349,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_kept_is_bounded_in_bytes() {
+    fn replay_buffer_is_bounded_in_bytes() {
         let stream = stream();
         let large = vec![b' '; MAX_RETAINED_BYTES / 4];
         for version in 7..20 {
@@ -363,7 +361,7 @@ mod tests {
     }
 
     #[test]
-    fn a_stream_of_the_status_alone_only_needs_the_newest() {
+    fn status_only_stream_resumes_with_just_the_latest_status() {
         let at = |position| EventId { position, version: None };
         let stream = EventStream::new(InitialState { status: status(10), seats: None });
         stream.publish_status(status(12));
@@ -373,7 +371,7 @@ mod tests {
     }
 
     #[test]
-    fn views_that_went_back_reset_who_listens() {
+    fn restarting_a_stream_resets_its_subscribers() {
         let stream = stream();
         let mut listening = stream.subscribe(LastEvent::Id(id(12, 6)));
         stream.restart(InitialState { status: status(4), seats: Some(seats(1)) });

@@ -1,4 +1,5 @@
-//! `?after=`: waiting, within bounds, until a view has what the caller saw.
+//! Read-your-writes with `?after=`: waits, with limits, until a view reaches the position that the caller has
+//! seen.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -15,17 +16,17 @@ use usher_projector::store::{self, ViewChange, ViewError};
 
 use crate::state::{QueryState, view_unavailable};
 
-/// How often to look when no notice comes.
+/// How often a view's position is polled when no change notification arrives.
 pub(crate) const POLL_INTERVAL: Duration = Duration::from_millis(100);
 
-/// The query parameters of most routes.
+/// The `after` query parameter, which is the only one that most routes accept.
 #[derive(Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct AfterParam {
     after: Option<AsOf>,
 }
 
-/// Which views an answer is read from.
+/// The views from which a response is read.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum RequiredViews {
     Queue,
@@ -34,7 +35,7 @@ pub(crate) enum RequiredViews {
 }
 
 impl RequiredViews {
-    /// The names of their projections.
+    /// Returns the names of the views' projections.
     pub(crate) fn projections(self) -> &'static [&'static str] {
         match self {
             Self::Queue => &["queue"],
@@ -45,23 +46,23 @@ impl RequiredViews {
 }
 
 impl AfterParam {
-    /// What an answer must be true of.
+    /// Wraps the `as_of` token that a response must have reached.
     pub(crate) fn new(after: Option<AsOf>) -> Self {
         Self { after }
     }
 
-    /// What the caller saw, if anything.
+    /// Returns the requested position of each partition, if any.
     pub(crate) fn positions(&self) -> &[(Partition, Offset)] {
         self.after.as_ref().map_or(&[], AsOf::positions)
     }
 
-    /// What the caller saw of `partition`; 0, which every view has, if nothing.
+    /// Returns the requested position in `partition`, or 0, which every view has reached.
     pub(crate) fn position(&self, partition: Partition) -> Offset {
         self.after.as_ref().map_or(0, |after| after.position(partition))
     }
 
-    /// Waits until the views have what the caller saw; the opening's
-    /// partition and the position to answer of, at least.
+    /// Waits until the views reach the requested position. Returns the opening's partition and the minimum
+    /// position for the response.
     pub(crate) async fn wait(
         &self,
         state: &QueryState,
@@ -79,14 +80,14 @@ impl AfterParam {
     }
 }
 
-/// The view is behind what the caller saw.
+/// Returns the 503 problem for a view that has not reached the requested position.
 pub(crate) fn view_behind(partition: Partition, position: Offset) -> Problem {
     Problem::unavailable("view-behind", "the view has not reached that position yet")
         .with("after", AsOf::one(partition, position))
 }
 
 impl QueryState {
-    /// Waits until the views of `partition` have everything before `position`.
+    /// Waits until the views of `partition` have applied everything before `position`.
     pub(crate) async fn wait_for(
         &self,
         partition: Partition,
@@ -96,7 +97,7 @@ impl QueryState {
         if position == 0 {
             return Ok(());
         }
-        // Listening first: a change between looking and listening is not missed.
+        // Subscribe before checking, so that a change in between is not missed.
         let mut changes = self.announcer.listen();
         if self.has_reached(partition, position, views, Instant::now()).await? {
             return Ok(());
@@ -109,7 +110,7 @@ impl QueryState {
             let notified = tokio::time::timeout_at(poll_at, wait_for_notification(&mut changes, partition))
                 .await
                 .is_ok();
-            // Without a notice, what another looked up in the meantime will do.
+            // Without a notification, a position that another request has just read is recent enough.
             let since = if notified { Instant::now() } else { poll_at - POLL_INTERVAL };
             if self.has_reached(partition, position, views, since).await? {
                 return Ok(());
@@ -120,7 +121,7 @@ impl QueryState {
         }
     }
 
-    /// What `read` finds as soon as that is true of `at_least`: for views that send no notices.
+    /// Repeats `read` until its result has reached `at_least`. For views that send no change notifications.
     pub(crate) async fn poll_until_position<T, F>(
         &self,
         partition: Partition,
@@ -141,13 +142,13 @@ impl QueryState {
             if Instant::now() >= deadline {
                 return Err(view_behind(partition, at_least));
             }
-            // Backs off: a deferred view is behind for minutes, and each attempt is a whole query.
+            // Back off, because a deferred view lags for minutes and each attempt is a full query.
             let pause = POLL_INTERVAL.max(started_at.elapsed() / 2);
             tokio::time::sleep_until(deadline.min(Instant::now() + pause)).await;
         }
     }
 
-    /// Whether the views are so far, by what was looked up after `since`.
+    /// Whether the views have reached `position`, reusing any position read after `since`.
     async fn has_reached(
         &self,
         partition: Partition,
@@ -173,8 +174,8 @@ impl QueryState {
     }
 }
 
-/// Returns when something of `partition` changed, or may have: after notices
-/// were missed, looking again is right.
+/// Waits for a change in `partition`. Also returns after missed notifications, since one may have been
+/// relevant.
 async fn wait_for_notification(changes: &mut Receiver<Arc<ViewChange>>, partition: Partition) {
     while changes.recv().await.is_ok_and(|changed| changed.partition != partition) {}
 }

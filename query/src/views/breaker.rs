@@ -65,7 +65,7 @@ pub(crate) fn booking_view_unavailable() -> Problem {
     Problem::unavailable("view-unavailable", "the booking view cannot be read now")
 }
 
-/// Probes the booking view for as long as there are queries to answer.
+/// Probes the booking view until the query state is dropped.
 pub(crate) async fn run_probes(services: Weak<QueryServices>) {
     while let Some(services) = services.upgrade() {
         probe_once(&services).await;

@@ -1,5 +1,5 @@
-//! What everyone asks, kept for a moment: one reader of the view at a time,
-//! refreshed when the projector says that it changed.
+//! A short-lived cache for reads that many requests share. Only one request at a time reads the view, and
+//! entries are invalidated when the projector reports a change.
 
 use std::collections::HashMap;
 use std::future::Future;
@@ -17,51 +17,50 @@ use tokio::time::Instant;
 use usher_events::ids::OpeningId;
 use usher_log::record::Offset;
 
-/// Old enough to be read again without a notice.
+/// An entry is read again after this long, even without a change notification.
 pub(crate) const CACHE_TTL: Duration = Duration::from_secs(1);
-/// A change is shown at most so late: under load one read serves many changes.
+/// An entry may be served for this long despite changes, so that under load one read covers many of them.
 pub(crate) const COALESCE_WINDOW: Duration = Duration::from_millis(50);
-/// The most answers that are kept.
+/// The maximum number of entries in one cache.
 const MAX_ENTRIES: usize = 4_096;
 
-/// A kept answer.
+/// A cached value with the log position that it reflects.
 #[derive(Debug)]
 pub(crate) struct Cached<V> {
-    /// The answer.
     pub(crate) value: V,
-    /// The position that it is true of.
+    /// The view's position when the value was read.
     pub(crate) position: Offset,
     read_at: Instant,
-    /// How many changes had been told before it was read.
+    /// The slot's number of invalidations before the value was read.
     change_count: u64,
 }
 
-/// What an answer must be.
+/// How fresh a cached value must be.
 #[derive(Debug, Clone, Copy)]
 pub(crate) struct Freshness {
-    /// True of this position, at least.
+    /// The minimum log position that the value must reflect.
     pub(crate) at_least: Offset,
-    /// How long a change that was told may not be in it.
+    /// How long after it was read a value may be served despite change notifications.
     pub(crate) max_staleness: Duration,
 }
 
 impl Freshness {
-    /// True of this position at least, and shared under load.
+    /// Requires this position, and tolerates changes within the coalescing window.
     pub(crate) fn at_least(at_least: Offset) -> Self {
         Self { at_least, max_staleness: COALESCE_WINDOW }
     }
 
-    /// The same with every change that was told.
+    /// Requires this position and every change notified so far.
     pub(crate) fn latest(at_least: Offset) -> Self {
         Self { at_least, max_staleness: Duration::ZERO }
     }
 }
 
-/// One answer.
+/// The cache slot for one value.
 #[derive(Debug)]
 pub(crate) struct CacheSlot<V> {
     entry: RwLock<Option<Arc<Cached<V>>>>,
-    /// How many changes were told.
+    /// The number of invalidations so far.
     change_count: AtomicU64,
     read_lock: tokio::sync::Mutex<()>,
 }
@@ -74,7 +73,7 @@ impl<V> Default for CacheSlot<V> {
 }
 
 impl<V> CacheSlot<V> {
-    /// What it is of changed.
+    /// Marks the cached value as stale.
     pub(crate) fn invalidate(&self) {
         self.change_count.fetch_add(1, Ordering::Relaxed);
     }
@@ -83,7 +82,7 @@ impl<V> CacheSlot<V> {
         self.entry.read().clone()
     }
 
-    /// The kept answer, if it is good enough.
+    /// Returns the cached value if it is fresh enough.
     fn fresh_entry(&self, freshness: Freshness) -> Option<Arc<Cached<V>>> {
         let cached = self.entry()?;
         let age = cached.read_at.elapsed();
@@ -92,8 +91,8 @@ impl<V> CacheSlot<V> {
         (fresh && cached.position >= freshness.at_least).then_some(cached)
     }
 
-    /// The answer; read by `read`, which one caller does for all who wait and
-    /// which gets the answer that was kept.
+    /// Returns the value, calling `read` with the previous one if that is stale. One caller reads for all who
+    /// are waiting.
     pub(crate) async fn get<E, F>(
         &self,
         freshness: Freshness,
@@ -111,7 +110,7 @@ impl<V> CacheSlot<V> {
             if let Some(cached) = self.fresh_entry(freshness) {
                 return Ok(cached);
             }
-            // Before the read: a change during it makes the answer old at once.
+            // Take the count before reading, so that a change during the read makes the value stale at once.
             let (change_count, read_at) = (self.change_count.load(Ordering::Relaxed), Instant::now());
             let (value, position) = read(self.entry()).await?;
             let cached = Arc::new(Cached { value, position, read_at, change_count });
@@ -121,16 +120,16 @@ impl<V> CacheSlot<V> {
         .await
     }
 
-    /// Whether somebody asked for it lately.
+    /// Whether the slot was read recently, or its first read is pending.
     fn is_used(&self) -> bool {
         self.entry().is_none_or(|cached| cached.read_at.elapsed() < CACHE_TTL)
     }
 }
 
-/// What is kept of one opening.
+/// The cache slots of one opening.
 type OpeningSlots<K, V> = HashMap<K, Arc<CacheSlot<V>>>;
 
-/// Answers by opening and key.
+/// Cached values by opening and key.
 #[derive(Debug)]
 pub(crate) struct Cache<K, V> {
     slots: RwLock<HashMap<OpeningId, OpeningSlots<K, V>>>,
@@ -143,18 +142,18 @@ impl<K, V> Default for Cache<K, V> {
 }
 
 impl<K: Hash + Eq + Clone, V> Cache<K, V> {
-    /// Something of `opening` changed.
+    /// Marks all cached values of `opening` as stale.
     pub(crate) fn invalidate(&self, opening: &OpeningId) {
         let slots = self.slots.read();
         slots.get(opening).into_iter().flat_map(HashMap::values).for_each(|slot| slot.invalidate());
     }
 
-    /// Drops everything of some openings, so that no later read builds on it.
+    /// Removes all entries of the selected openings, so that no later read builds on them.
     pub(crate) fn remove_openings(&self, is_stale: impl Fn(&OpeningId) -> bool) {
         self.slots.write().retain(|opening, _| !is_stale(opening));
     }
 
-    /// The answer at `key`; see [`Slot::get`].
+    /// Returns the value for `key`; see [`CacheSlot::get`].
     pub(crate) async fn get<E, F>(
         &self,
         opening: &OpeningId,
@@ -168,7 +167,7 @@ impl<K: Hash + Eq + Clone, V> Cache<K, V> {
         self.slot(opening, key).get(freshness, read).await
     }
 
-    /// What is kept at `key`, however old: nothing is read.
+    /// Returns the cached value for `key` however old it is, without reading the view.
     pub(crate) fn peek(&self, opening: &OpeningId, key: &K) -> Option<Arc<Cached<V>>> {
         let slots = self.slots.read();
         slots.get(opening)?.get(key)?.entry()
@@ -181,7 +180,7 @@ impl<K: Hash + Eq + Clone, V> Cache<K, V> {
         }
         drop(slots);
         let mut slots = self.slots.write();
-        // Strangers choose openings and showings: what is kept stays bounded.
+        // Anonymous callers choose the openings and showings, so the cache must stay bounded.
         if slots.values().map(HashMap::len).sum::<usize>() >= MAX_ENTRIES {
             evict_unused(&mut slots);
         }
@@ -189,7 +188,7 @@ impl<K: Hash + Eq + Clone, V> Cache<K, V> {
     }
 }
 
-/// Forgets what nobody asks for any more; everything when that is not enough.
+/// Removes unused entries, or all entries if that frees too little.
 fn evict_unused<K: Hash + Eq, V>(slots: &mut HashMap<OpeningId, OpeningSlots<K, V>>) {
     slots.values_mut().for_each(|slots| slots.retain(|_, slot| slot.is_used()));
     slots.retain(|_, slots| !slots.is_empty());
@@ -216,7 +215,7 @@ mod tests {
     }
 
     #[tokio::test(start_paused = true)]
-    async fn many_who_ask_at_once_are_served_by_one_read() {
+    async fn concurrent_requests_share_one_read() {
         let (cache, reads) = (Cache::default(), AtomicU64::new(0));
         let values =
             futures::future::join_all((0..100).map(|_| read(&cache, &reads, Freshness::at_least(0)))).await;
@@ -224,14 +223,14 @@ mod tests {
     }
 
     #[tokio::test(start_paused = true)]
-    async fn who_asks_for_a_later_position_gets_a_new_read() {
+    async fn request_for_a_later_position_triggers_a_new_read() {
         let (cache, reads) = (Cache::default(), AtomicU64::new(0));
         assert_eq!(read(&cache, &reads, Freshness::at_least(0)).await, 1);
         assert_eq!(read(&cache, &reads, Freshness::at_least(2)).await, 2);
     }
 
     #[tokio::test(start_paused = true)]
-    async fn a_change_is_seen_after_it_settled_and_at_once_by_who_wants_the_newest() {
+    async fn change_is_visible_after_the_coalescing_window_or_at_once_with_latest() {
         let (cache, reads) = (Cache::default(), AtomicU64::new(0));
         assert_eq!(read(&cache, &reads, Freshness::at_least(0)).await, 1);
         cache.invalidate(&opening());
@@ -249,7 +248,7 @@ mod tests {
     }
 
     #[tokio::test(start_paused = true)]
-    async fn a_read_that_failed_or_was_given_up_is_tried_again() {
+    async fn failed_or_cancelled_read_is_retried() {
         let slot = CacheSlot::default();
         slot.get(Freshness::at_least(0), |_| async { Ok::<_, ()>((1, 1)) }).await.unwrap();
         slot.invalidate();
@@ -264,7 +263,7 @@ mod tests {
     }
 
     #[tokio::test(start_paused = true)]
-    async fn strangers_who_ask_for_everything_do_not_make_it_grow() {
+    async fn cache_stays_bounded_with_many_distinct_keys() {
         let cache = Cache::<u32, u64>::default();
         for key in 0..10_000 {
             cache

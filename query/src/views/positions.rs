@@ -1,4 +1,4 @@
-//! How far the views are: one reads it for all who wait for the same.
+//! Caches the views' positions, so that one read serves all waiting requests.
 
 use std::future::Future;
 
@@ -7,14 +7,14 @@ use tokio::time::Instant;
 use usher_log::Partition;
 use usher_log::record::Offset;
 
-/// How far one view of one partition was, and when that was looked up.
+/// A view's position in one partition, and when it was read.
 #[derive(Debug, Clone, Copy)]
 struct CachedPosition {
     position: Offset,
     read_at: Instant,
 }
 
-/// How far one view is, by partition.
+/// The cached positions of one view, by partition.
 #[derive(Debug)]
 pub(crate) struct PositionCache(Vec<Mutex<Option<CachedPosition>>>);
 
@@ -23,15 +23,15 @@ impl PositionCache {
         Self((0..partitions).map(|_| Mutex::new(None)).collect())
     }
 
-    /// Drops the cached position of a view that went back.
+    /// Drops the cached position of a view that has moved backwards.
     pub(crate) async fn invalidate(&self, partition: Partition) {
         if let Some(cached) = self.0.get(partition as usize) {
             *cached.lock().await = None;
         }
     }
 
-    /// How far `partition` is: what is known, if it is `at_least` so far or
-    /// was looked up after `since`; else as `read` tells.
+    /// Returns the position of `partition`: the cached one if it has reached `at_least` or was read after
+    /// `since`, and otherwise the result of `read`.
     pub(crate) async fn get_position<E, F>(
         &self,
         partition: Partition,
@@ -76,14 +76,14 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn who_came_before_a_look_shares_it() {
+    async fn concurrent_waiters_share_one_position_read() {
         let (positions, reads, since) = (PositionCache::new(1), AtomicU64::new(0), Instant::now());
         let all = (0..100).map(|_| get_position(&positions, &reads, 9, since));
         assert!(futures::future::join_all(all).await.into_iter().all(|position| position == 1));
     }
 
     #[tokio::test]
-    async fn what_is_far_enough_is_not_looked_up_again_and_what_is_not_is() {
+    async fn position_is_read_again_only_if_the_cached_one_is_too_low() {
         let (positions, reads) = (PositionCache::new(1), AtomicU64::new(0));
         assert_eq!(get_position(&positions, &reads, 1, Instant::now()).await, 1);
         assert_eq!(get_position(&positions, &reads, 1, Instant::now()).await, 1);

@@ -1,5 +1,5 @@
-//! Views that are filled again, after their store lost them: what they say is of
-//! long ago, and whoever is not in them yet may well have a place or seats.
+//! Refuses reads from views that are being refilled after their store lost its data. Such views are far in
+//! the past, and a visitor missing from them may well have a place or seats.
 
 use std::sync::{Arc, Weak};
 use std::time::Duration;
@@ -14,26 +14,26 @@ use usher_projector::progress::Progress;
 use crate::state::QueryServices;
 use crate::views::after::RequiredViews;
 
-/// How often to look how far the views are, and how often while one is filled.
+/// How often the views' positions are polled while none is being refilled.
 const POLL_INTERVAL: Duration = Duration::from_secs(1);
 const REFILL_POLL_INTERVAL: Duration = Duration::from_millis(100);
-/// Answers that are kept, and looks that are under way, are no older than this.
+/// Cached responses and reads in progress are never older than this.
 const MAX_READ_AGE: Duration = Duration::from_secs(3);
-/// Who is refused has the view looked at again, unless somebody just did.
+/// Shortest interval between position checks after a 503.
 const MIN_RECHECK_INTERVAL: Duration = Duration::from_millis(20);
-/// How long such a look may take.
+/// Timeout for reading the views' positions.
 const PROGRESS_TIMEOUT: Duration = Duration::from_secs(1);
-/// A view that has something and stands still for so long is not being filled:
-/// its projection stopped, which operators are told of elsewhere.
+/// A non-empty view that makes no progress for this long is not being refilled. Its projection has halted,
+/// which is reported to operators elsewhere.
 const STALL_THRESHOLD: Duration = Duration::from_secs(30);
 
-/// How far one view of one partition is, and was.
+/// The current and highest observed position of one view of one partition.
 #[derive(Debug, Clone, Copy)]
 struct ViewProgress {
     position: Offset,
-    /// What it had already; at the first look, all that the log had.
+    /// The position that the view must reach: its highest so far, or initially the log's end.
     high_water_mark: Offset,
-    /// The same some seconds ago, and since when.
+    /// The high-water mark from a few seconds ago, and when it was recorded.
     earlier_mark: (Offset, Instant),
     moved_at: Instant,
 }
@@ -43,7 +43,7 @@ impl ViewProgress {
         self.position >= self.high_water_mark
     }
 
-    /// Takes note of a look; the log ended at `end` a moment ago.
+    /// Records an observed position, given the log's recent `end` offset.
     fn observe(&mut self, position: Offset, end: Offset, now: Instant) {
         if position != self.position {
             self.moved_at = now;
@@ -52,7 +52,7 @@ impl ViewProgress {
         if now.duration_since(self.earlier_mark.1) >= MAX_READ_AGE {
             self.earlier_mark = (self.high_water_mark, now);
         }
-        // A log that ends earlier is another one.
+        // Cap the mark at the log's end, because a shorter log has replaced the previous one.
         self.high_water_mark =
             if is_stalled { position } else { self.high_water_mark.max(position).min(end.max(position)) };
         self.earlier_mark.0 = self.earlier_mark.0.min(self.high_water_mark);
@@ -60,7 +60,7 @@ impl ViewProgress {
     }
 }
 
-/// How far the views of one partition are.
+/// The progress of one partition's queue and booking views.
 #[derive(Debug, Default, Clone, Copy)]
 struct PartitionProgress {
     queue: Option<ViewProgress>,
@@ -68,15 +68,15 @@ struct PartitionProgress {
     observed_at: Option<Instant>,
 }
 
-/// One partition, as of the last look.
+/// One partition's last observed progress.
 #[derive(Debug, Default)]
 struct PartitionSlot {
     progress: Mutex<PartitionProgress>,
-    /// One looks for all who wait.
+    /// Lets one request read the progress for all that are waiting.
     refresh_lock: tokio::sync::Mutex<()>,
 }
 
-/// How far all views are.
+/// Tracks whether each partition's views are being refilled.
 #[derive(Debug)]
 pub(crate) struct RebuildGuard(Vec<PartitionSlot>);
 
@@ -89,7 +89,7 @@ impl RebuildGuard {
         self.0.get(partition as usize)
     }
 
-    /// Refuses an answer from a view that is being filled, or was never looked at.
+    /// Returns 503 if a view is being refilled, or its position has not been read yet.
     fn check(&self, partition: Partition, views: RequiredViews) -> Result<(), Problem> {
         let Some(slot) = self.slot(partition) else { return Ok(()) };
         let known = *slot.progress.lock();
@@ -102,19 +102,19 @@ impl RebuildGuard {
         }
     }
 
-    /// The same for an answer that something is not there as of `position`: the
-    /// view may have been lost since the last look.
+    /// Returns 503 instead of a 404 at `position` if the view had been further before, since it may have been
+    /// lost after the last poll.
     pub(crate) fn check_not_found(&self, partition: Partition, position: Offset) -> Result<(), Problem> {
         let Some(slot) = self.slot(partition) else { return Ok(()) };
         let PartitionProgress { queue, booking, .. } = *slot.progress.lock();
-        // Nothing at all is too little for whoever had something, however short ago.
+        // An empty view has certainly lost data if it had any, however recently.
         let mark =
             |view: ViewProgress| if position == 0 { view.high_water_mark } else { view.earlier_mark.0 };
         let mark = queue.into_iter().chain(booking).map(mark).min().unwrap_or(0);
         if position < mark { Err(view_filling(position, mark)) } else { Ok(()) }
     }
 
-    /// Takes note of how far the views of `partition` are; whether they are filled.
+    /// Records the positions of the views of `partition`, and returns whether they are filled.
     fn observe(&self, partition: Partition, progress: &[Progress], now: Instant) -> bool {
         let Some(slot) = self.slot(partition) else { return true };
         let mut known = slot.progress.lock();
@@ -145,7 +145,7 @@ fn view_filling(position: Offset, mark: Offset) -> Problem {
 }
 
 impl QueryServices {
-    /// Refuses an answer from views of `partition` that are being filled.
+    /// Returns 503 if the required views of `partition` are being refilled or rebuilt.
     pub(crate) async fn require_filled(
         &self,
         partition: Partition,
@@ -162,8 +162,8 @@ impl QueryServices {
         self.rebuild_guard.check(partition, views)
     }
 
-    /// Looks how far the views of `partition` are; whether they are filled. That a
-    /// store is away is told by whoever reads it, and holds up nobody else.
+    /// Reads the positions of the views of `partition`, and returns whether they are filled. An unavailable
+    /// store is reported by the requests that read it, and does not block others.
     async fn refresh_progress(&self, partition: Partition) -> bool {
         let progress = match self.breaker.is_open() {
             true => self.progress.queue_progress(partition),
@@ -175,7 +175,7 @@ impl QueryServices {
     }
 }
 
-/// Looks how far the views are, as long as there are queries to answer.
+/// Polls the views' positions until the query state is dropped.
 pub(crate) async fn poll_progress(services: Weak<QueryServices>) {
     while let Some(services) = services.upgrade() {
         let mut is_filled = true;
@@ -195,8 +195,8 @@ mod tests {
 
     use super::*;
 
-    /// What is answered after each look: at these positions of the queue view,
-    /// when the log ends there, so many seconds after the first one.
+    /// Returns whether the queue view is served after each observation of (position, log end, elapsed
+    /// seconds).
     fn is_served_after_each<const N: usize>(observations: [(Offset, Offset, u64); N]) -> [bool; N] {
         let (rebuild_guard, started) = (RebuildGuard::new(1), Instant::now());
         observations.map(|(position, end, after_s)| {
@@ -208,14 +208,14 @@ mod tests {
     }
 
     #[test]
-    fn a_view_answers_again_when_it_has_what_it_had() {
+    fn emptied_view_is_served_again_once_it_reaches_its_previous_position() {
         let observations =
             [(900, 900, 0), (1_000, 1_001, 1), (0, 1_010, 2), (999, 1_020, 3), (1_000, 1_030, 4)];
         assert_eq!(is_served_after_each(observations), [true, true, false, false, true]);
     }
 
     #[test]
-    fn a_view_that_is_new_answers_when_it_has_what_the_log_had_at_the_first_look() {
+    fn new_view_is_served_once_it_reaches_the_first_observed_log_end() {
         assert_eq!(is_served_after_each([(0, 500, 0), (400, 600, 1), (500, 700, 2)]), [false, false, true]);
         assert_eq!(
             is_served_after_each([(0, 0, 0), (0, 5, 1), (3, 9, 2)]),
@@ -225,7 +225,7 @@ mod tests {
     }
 
     #[test]
-    fn a_view_whose_projection_stopped_answers_as_of_then() {
+    fn stalled_view_is_served_after_30_seconds_unless_it_is_empty() {
         assert_eq!(
             is_served_after_each([(400, 500, 0), (400, 600, 29), (400, 700, 30)]),
             [false, false, true]
@@ -238,12 +238,12 @@ mod tests {
     }
 
     #[test]
-    fn another_log_is_not_measured_by_the_one_before() {
+    fn shorter_replacement_log_lowers_the_required_position() {
         assert_eq!(is_served_after_each([(900, 900, 0), (0, 20, 1), (20, 20, 2)]), [true, false, true]);
     }
 
     #[test]
-    fn who_cannot_be_asked_how_far_the_views_are_keeps_no_answer_back() {
+    fn views_are_served_when_their_progress_cannot_be_read() {
         let rebuild_guard = RebuildGuard::new(1);
         assert!(rebuild_guard.check(0, RequiredViews::Both).is_err(), "nobody looked yet");
         rebuild_guard.observe(0, &[], Instant::now());

@@ -20,7 +20,7 @@ use crate::views::after::RequiredViews;
 #[derive(Debug)]
 pub(crate) struct RebuildTracker {
     running: RwLock<BTreeSet<(&'static str, Partition)>>,
-    /// By partition: how often its caches were dropped.
+    /// The number of times that each partition's caches were dropped.
     epochs: Vec<AtomicU64>,
 }
 
@@ -29,7 +29,7 @@ impl RebuildTracker {
         Self { running: RwLock::default(), epochs: (0..partitions).map(|_| AtomicU64::new(0)).collect() }
     }
 
-    /// 503 while one of `views` is being rebuilt.
+    /// Returns 503 while one of `views` is being rebuilt.
     pub(crate) fn check(&self, partition: Partition, views: &[&'static str]) -> Result<(), Problem> {
         let running = self.running.read();
         let Some(view) = views.iter().find(|view| running.contains(&(**view, partition))) else {
@@ -39,7 +39,7 @@ impl RebuildTracker {
         Err(Problem::unavailable("view-filling", detail))
     }
 
-    /// Changes when earlier answers about `partition` become invalid.
+    /// Returns a counter that changes whenever earlier responses about `partition` become invalid.
     pub(crate) fn epoch(&self, partition: Partition) -> u64 {
         self.epochs.get(partition as usize).map_or(0, |epoch| epoch.load(Ordering::Acquire))
     }
@@ -74,7 +74,7 @@ impl QueryState {
         self.queue_positions.invalidate(partition).await;
         self.booking_positions.invalidate(partition).await;
         self.names.clear_cache().await;
-        // Sources first, so that no cache is refilled from a stale one.
+        // Clear source caches first, so that no cache is refilled from a stale one.
         self.reserved.remove_openings(is_stale);
         self.queue_statuses.remove_openings(is_stale);
         self.hall_changes.remove_openings(is_stale);

@@ -1,4 +1,4 @@
-//! `?after=`: answers that have what the caller saw, or say that they have not.
+//! `?after=`: responses reach the requested position, or report that the view lags.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -18,13 +18,13 @@ fn next_position(as_of: &str) -> String {
 }
 
 #[tokio::test]
-async fn who_saw_more_than_the_view_has_waits_for_it() {
+async fn request_with_a_later_position_waits_for_the_view() {
     let world = Arc::new(TestApp::new());
     let as_of = world.apply_events("premiere", [opening_scheduled().into()]).await;
     let path = format!("{PREMIERE_PATH}/tickets/{ANN}?after={}", next_position(&as_of));
     let (server, call) = (Arc::clone(&world), get(path.clone()));
     let pending = tokio::spawn(async move { server.send(&call).await });
-    // It listens: the announcement will be its own.
+    // Wait until the request has subscribed, so that it receives the next notification.
     WAIT.until("a listener", async || world.announcer.listeners() > 1).await;
     assert!(!pending.is_finished());
     world.apply_events("premiere", [joined(ANN, None)]).await;
@@ -32,7 +32,7 @@ async fn who_saw_more_than_the_view_has_waits_for_it() {
 }
 
 #[tokio::test]
-async fn a_view_that_is_behind_is_503_after_a_while() {
+async fn lagging_view_returns_503_after_the_timeout() {
     let config = QueryConfig { after_timeout: Duration::from_millis(50), ..config() };
     let world = TestApp::with_config(config);
     let as_of = world.apply_events("premiere", events_until_hold(ANN)).await;
@@ -59,7 +59,7 @@ async fn a_view_that_is_behind_is_503_after_a_while() {
 }
 
 #[tokio::test]
-async fn an_answer_from_both_views_waits_for_the_later_one() {
+async fn response_from_both_views_waits_for_the_slower_one() {
     let config = QueryConfig { after_timeout: Duration::from_millis(50), ..config() };
     let world = TestApp::with_config(config);
     world.apply_events("premiere", [opening_scheduled().into()]).await;
@@ -77,7 +77,7 @@ async fn an_answer_from_both_views_waits_for_the_later_one() {
 }
 
 #[tokio::test]
-async fn what_was_seen_of_other_partitions_is_not_waited_for() {
+async fn positions_of_other_partitions_are_ignored() {
     let world = TestApp::with_events([opening_scheduled().into()]).await;
     let other = (partition("premiere") + 1) % 4;
     let path = format!("{PREMIERE_PATH}?after={other}.99_{}.1", partition("premiere"));
@@ -85,7 +85,7 @@ async fn what_was_seen_of_other_partitions_is_not_waited_for() {
 }
 
 #[tokio::test]
-async fn one_more_than_may_wait_is_503_at_once() {
+async fn request_beyond_the_waiter_limit_gets_503_immediately() {
     let world = Arc::new(TestApp::with_config(QueryConfig { after_waiters: 2, ..config() }));
     let as_of = world.apply_events("premiere", [opening_scheduled().into()]).await;
     let call = get(format!("{PREMIERE_PATH}/draw?after={}", next_position(&as_of)));
@@ -105,10 +105,10 @@ async fn one_more_than_may_wait_is_503_at_once() {
     }
 }
 
-/// Redis was emptied, or the database is new. Whoever waits would be told that
-/// they have no place, and whoever holds seats to get in line.
+/// Simulates an emptied Redis or a new database. Without the 503, waiting visitors would be told that they
+/// have no place, and holders of seats to join the queue.
 #[tokio::test]
-async fn a_view_that_is_filled_again_says_so_instead_of_answering_from_the_past() {
+async fn view_being_refilled_returns_503_instead_of_stale_data() {
     let world = TestApp::without_views("premiere", 3);
     let paths =
         [PREMIERE_PATH.to_owned(), format!("{PREMIERE_PATH}/tickets/{ANN}"), "/v1/openings".to_owned()];

@@ -1,11 +1,11 @@
-//! Whatever cannot be understood is a problem that names it.
+//! Malformed input returns a problem that names the offending parameter.
 
 use crate::fixtures::*;
 use crate::requests::{OPERATOR_KEY, get};
 use crate::test_app::{PREMIERE_PATH, TestApp};
 
 #[tokio::test]
-async fn a_parameter_that_cannot_be_is_400_and_named() {
+async fn malformed_parameter_returns_400_naming_the_parameter() {
     let world = TestApp::with_events(events_until_hold(ANN)).await;
     let (hold, booking) = (hold_id(1), booking_id(1));
     for (path, field) in [
@@ -81,7 +81,7 @@ async fn a_parameter_that_cannot_be_is_400_and_named() {
 }
 
 #[tokio::test]
-async fn a_parameter_that_comes_twice_is_400() {
+async fn duplicate_parameter_returns_400() {
     let world = TestApp::with_events(events_until_hold(ANN)).await;
     for path in [
         format!("{PREMIERE_PATH}?after=0.1&after=0.2"),
@@ -93,7 +93,7 @@ async fn a_parameter_that_comes_twice_is_400() {
 }
 
 #[tokio::test]
-async fn a_position_beyond_all_partitions_names_nothing_that_is_waited_for() {
+async fn after_token_for_a_nonexistent_partition_is_ignored() {
     let world = TestApp::with_events(events_until_hold(ANN)).await;
     world.send(&get(format!("{PREMIERE_PATH}?after=4294967295.1"))).await.expect(200);
 }

@@ -1,4 +1,4 @@
-//! What everyone may keep: tags, 304, and how long.
+//! HTTP caching: ETags, 304 responses and `Cache-Control`.
 
 use usher_events::event::*;
 use usher_testing::until;
@@ -10,7 +10,7 @@ use crate::test_app::{PREMIERE_PATH, TestApp};
 const PUBLIC_CACHE_CONTROL: &str = "public, max-age=1, stale-while-revalidate=4";
 
 #[tokio::test]
-async fn a_status_is_the_same_bytes_for_everyone_and_304_for_who_has_them() {
+async fn status_is_byte_identical_and_returns_304_for_a_matching_etag() {
     let world = TestApp::with_events(events_until_hold(ANN)).await;
     let first = world.send(&get(PREMIERE_PATH)).await;
     let again = world.send(&get(PREMIERE_PATH)).await;
@@ -34,7 +34,7 @@ async fn a_status_is_the_same_bytes_for_everyone_and_304_for_who_has_them() {
 }
 
 #[tokio::test]
-async fn another_moment_is_no_other_status() {
+async fn status_etag_does_not_change_with_server_time() {
     let world = TestApp::with_events(events_until_hold(ANN)).await;
     for path in [PREMIERE_PATH, "/v1/openings"] {
         let first = world.send(&get(path)).await;
@@ -45,7 +45,7 @@ async fn another_moment_is_no_other_status() {
 }
 
 #[tokio::test]
-async fn a_changed_status_has_another_tag() {
+async fn changed_status_has_a_new_etag() {
     let world = TestApp::with_events(events_until_hold(ANN)).await;
     let tag = world.send(&get(PREMIERE_PATH)).await.header("etag").to_owned();
     let as_of = world.apply_events("premiere", [joined(BEN, Some(2))]).await;
@@ -54,7 +54,7 @@ async fn a_changed_status_has_another_tag() {
 }
 
 #[tokio::test]
-async fn seats_halls_and_draws_are_304_until_they_themselves_change() {
+async fn seats_plans_and_draws_return_304_despite_unrelated_events() {
     let world = TestApp::with_events(events_until_hold(ANN)).await;
     let paths =
         ["showings/evening/seats", "plans/hall-1", "draw"].map(|path| format!("{PREMIERE_PATH}/{path}"));
@@ -76,7 +76,7 @@ async fn seats_halls_and_draws_are_304_until_they_themselves_change() {
 }
 
 #[tokio::test]
-async fn a_cohort_is_kept_for_long_as_it_never_changes() {
+async fn cohort_is_cacheable_as_immutable() {
     let world =
         TestApp::with_events([opening_scheduled().into(), joined(ANN, None), lobby_closed(&[ANN])]).await;
     let path = format!("{PREMIERE_PATH}/draw/cohort");
@@ -87,7 +87,7 @@ async fn a_cohort_is_kept_for_long_as_it_never_changes() {
 }
 
 #[tokio::test]
-async fn what_concerns_one_visitor_and_what_failed_is_never_kept() {
+async fn ticket_and_error_responses_are_not_cacheable() {
     let mut events = events_until_hold(ANN);
     events.push(OpeningPaused { at: at(99) }.into());
     let world = TestApp::with_events(events).await;

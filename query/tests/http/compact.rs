@@ -1,4 +1,4 @@
-//! A status that stays small however many showings there are, and what it costs.
+//! The compact status, which stays small however many showings there are, and the reads that it causes.
 
 use metrics_exporter_prometheus::PrometheusBuilder;
 use serde_json::{Value, json};
@@ -21,7 +21,7 @@ fn late_showing_added() -> Event {
     ShowingAdded { at: at(95), showing }.into()
 }
 
-/// What the listener is told first.
+/// Subscribes, consumes the initial events, and returns the first status.
 async fn subscribe(world: &TestApp, call: &TestRequest) -> (SseClient, Value) {
     let mut listener = world.subscribe(call).await;
     let status = listener.expect("status").await.data;
@@ -32,7 +32,7 @@ async fn subscribe(world: &TestApp, call: &TestRequest) -> (SseClient, Value) {
 }
 
 #[tokio::test]
-async fn a_compact_status_names_the_list_of_showings_and_is_the_same_in_all_else() {
+async fn compact_status_replaces_showings_with_their_version_and_is_otherwise_equal() {
     let world = TestApp::with_events(events_until_hold(ANN)).await;
     let mut whole = world.send(&get(PREMIERE_PATH)).await.expect(200);
     let mut compact = world.send(&get(format!("{PREMIERE_PATH}?compact=true"))).await.expect(200);
@@ -46,7 +46,7 @@ async fn a_compact_status_names_the_list_of_showings_and_is_the_same_in_all_else
 }
 
 #[tokio::test]
-async fn a_new_showing_makes_another_list_and_a_join_does_not() {
+async fn showings_version_changes_with_a_new_showing_but_not_a_join() {
     let world = TestApp::with_events(events_until_hold(ANN)).await;
     let version = async |as_of: &str| {
         let status = world.get_after(&format!("{PREMIERE_PATH}?compact=true"), as_of).await;
@@ -67,7 +67,7 @@ async fn the_showings_of_an_unknown_opening_are_404() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn everyone_hears_the_status_in_the_form_that_they_asked_for() {
+async fn each_subscriber_receives_the_status_in_the_requested_form() {
     let world = TestApp::with_events(events_until_hold(ANN)).await;
     let (mut old, first) = subscribe(&world, &get(format!("{PREMIERE_PATH}/updates?showing=evening"))).await;
     let (mut new, compact) = subscribe(&world, &showing_updates_request("evening")).await;
@@ -78,7 +78,7 @@ async fn everyone_hears_the_status_in_the_form_that_they_asked_for() {
     assert_ne!(new.expect("status").await.data["showings_version"], compact["showings_version"]);
 }
 
-/// How often the booking view was asked, by what for.
+/// Parses the number of booking view reads by kind from rendered metrics.
 fn booking_view_reads(metrics_text: &str) -> Vec<(String, u64)> {
     let lines =
         metrics_text.lines().filter_map(|line| line.strip_prefix("usher_booking_view_reads_total{of=\""));
@@ -92,7 +92,7 @@ fn booking_view_reads(metrics_text: &str) -> Vec<(String, u64)> {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_join_reads_nothing_of_the_seats_and_a_hold_those_of_its_showing_alone() {
+async fn join_causes_no_booking_view_read_and_a_hold_reads_only_its_showing() {
     let recorder = PrometheusBuilder::new().build_recorder();
     let (metrics, _local) = (recorder.handle(), metrics::set_default_local_recorder(&recorder));
     let world = TestApp::with_events(events_until_hold(ANN)).await;
@@ -146,7 +146,7 @@ async fn a_status_lists_up_to_500_showings_and_is_compact_with_more() {
 }
 
 #[tokio::test]
-async fn only_narrows_the_showings_and_leaves_the_total() {
+async fn only_parameter_filters_showings_but_not_totals() {
     let world = TestApp::with_events(events_until_hold(ANN)).await;
     let read = async |path: &str| {
         world.send(&get(format!("{PREMIERE_PATH}/{path}")).with_bearer(OPERATOR_KEY)).await
@@ -163,7 +163,7 @@ async fn only_narrows_the_showings_and_leaves_the_total() {
 }
 
 #[tokio::test]
-async fn the_seats_of_a_status_add_up_the_showings_that_changed_and_those_that_did_not() {
+async fn status_seat_counts_include_both_changed_and_unchanged_showings() {
     let world = TestApp::with_events(events_until_hold(ANN)).await;
     let before = world.send(&get(PREMIERE_PATH)).await.expect(200)["seats"].clone();
     let as_of = world.apply_events("premiere", [hold_released(ANN, hold_id(1), &["A1", "A2"])]).await;

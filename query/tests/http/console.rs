@@ -1,4 +1,4 @@
-//! What operators see beside what everybody sees.
+//! The operator-only routes.
 
 use serde_json::json;
 use usher_events::event::*;
@@ -9,7 +9,7 @@ use crate::requests::{MERCHANT_KEY, OPERATOR_KEY, PLAYS_OPERATOR_KEY, get, visit
 use crate::test_app::{PREMIERE_PATH, TestApp};
 
 #[tokio::test]
-async fn a_key_is_told_whose_it_is_and_what_it_may() {
+async fn console_route_returns_the_keys_name_and_permissions() {
     let world = TestApp::new();
     let may = ["see", "guests", "sell", "check-in", "manage"];
     let expected = json!({"name": "theatre", "role": "operator", "may": may, "prefixes": ["play-"]});
@@ -19,7 +19,7 @@ async fn a_key_is_told_whose_it_is_and_what_it_may() {
 }
 
 #[tokio::test]
-async fn who_did_what_is_for_operators_of_the_opening_only() {
+async fn staff_actions_are_visible_only_to_the_openings_operators() {
     let world = TestApp::new();
     let message = MessageChanged { at: at(5), message: Some("Soon".to_owned()) };
     let as_of = world
@@ -40,7 +40,7 @@ async fn who_did_what_is_for_operators_of_the_opening_only() {
 }
 
 #[tokio::test]
-async fn each_view_is_as_far_behind_as_the_log_has_more() {
+async fn each_views_lag_is_measured_against_the_end_of_the_log() {
     let world = TestApp::with_events([opening_scheduled().into()]).await;
     world.apply_to_queue_view("premiere", &[joined(ANN, None), joined(BEN, None)]).await;
     world.grow_log("premiere", 5);
@@ -53,7 +53,7 @@ async fn each_view_is_as_far_behind_as_the_log_has_more() {
 }
 
 #[tokio::test]
-async fn the_flow_has_who_ever_joined_was_admitted_entered_and_missed() {
+async fn flow_reports_total_joins_admissions_entries_and_misses() {
     let entered = VisitorEntered { at: at(71), ticket: ANN, leave_by: at(600) };
     let missed = AdmissionsExpired { at: at(95), away: vec![BEN], spent: Vec::new() };
     let returned = VisitorsReturned { at: at(96), tickets: vec![BEN] };
@@ -78,7 +78,7 @@ async fn the_flow_has_who_ever_joined_was_admitted_entered_and_missed() {
 }
 
 #[tokio::test]
-async fn the_flow_shows_the_last_minutes_to_who_comes_in_the_middle() {
+async fn flow_buckets_cover_only_the_last_five_minutes() {
     let ago = |seconds: i64| Timestamp(Timestamp::now().0 - seconds * 1_000);
     let join = |ticket, seconds| VisitorJoined {
         at: ago(seconds),
@@ -97,10 +97,10 @@ async fn the_flow_shows_the_last_minutes_to_who_comes_in_the_middle() {
 }
 
 #[tokio::test]
-async fn somebody_in_line_is_watched_with_the_estimate_that_they_are_told() {
+async fn flow_includes_a_sample_visitors_estimate_unless_paused() {
     let world = TestApp::with_events(three_waiting_visitors()).await;
     let flow = world.send(&get(format!("{PREMIERE_PATH}/flow")).with_bearer(OPERATOR_KEY)).await.expect(200);
-    // One a second is the limit, so that the last of three is next within a minute.
+    // At one admission a second, even the last of three is admitted within a minute, so is the sample.
     let watched = &flow["watched"];
     assert_eq!((&watched["number"], &watched["ahead"]), (&json!(3), &json!(2)));
     assert!(watched["eta"]["expected"].is_string(), "{watched}");
@@ -113,7 +113,7 @@ async fn somebody_in_line_is_watched_with_the_estimate_that_they_are_told() {
 }
 
 #[tokio::test]
-async fn every_rule_is_told_also_those_that_are_as_by_default() {
+async fn policy_route_includes_fields_with_default_values() {
     let world = TestApp::with_events([opening_scheduled().into()]).await;
     let path = format!("{PREMIERE_PATH}/policy");
     let policy = world.send(&get(&path).with_bearer(OPERATOR_KEY)).await.expect(200)["policy"].clone();
@@ -123,7 +123,7 @@ async fn every_rule_is_told_also_those_that_are_as_by_default() {
     world.send(&get(&path)).await.problem(401, "unauthorized");
 }
 
-/// Three in line, of whom nobody is admitted yet.
+/// Returns events that leave three visitors waiting and none admitted.
 fn three_waiting_visitors() -> Vec<Event> {
     open_queue_with([(ANN, 1), (BEN, 2), (CAT, 3)].map(|(ticket, number)| joined(ticket, Some(number))))
 }

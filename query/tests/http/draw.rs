@@ -1,4 +1,4 @@
-//! The draw as it is published, checked by code of this file's own.
+//! Verifies the published draw with an independent implementation.
 
 use std::sync::atomic::Ordering;
 
@@ -19,7 +19,7 @@ fn parse_hash(hex: &Value) -> [u8; 32] {
     hex.as_str().unwrap().parse::<Hash>().unwrap().0
 }
 
-/// RFC 9162, section 2.1.3.2: the root that a proof leads to.
+/// Computes the root that an inclusion proof leads to, per RFC 9162, section 2.1.3.2.
 fn root_from_proof(ticket: &[u8; 32], inclusion: &Value, count: u64) -> [u8; 32] {
     let (mut at, mut last) = (inclusion["index"].as_u64().unwrap(), count - 1);
     let mut root = sha256(&[&[0], ticket]);
@@ -53,7 +53,7 @@ async fn world_with_lobby(tickets: &[Ticket]) -> TestApp {
 }
 
 #[tokio::test]
-async fn what_does_not_exist_yet_is_null() {
+async fn draw_fields_are_null_until_they_are_known() {
     let world = world_with_lobby(&sample_cohort(3)).await;
     let draw = world.send(&get(format!("{PREMIERE_PATH}/draw"))).await.expect(200);
     let commitment = Hash(sha256(&[&SEED.0]));
@@ -68,7 +68,7 @@ async fn what_does_not_exist_yet_is_null() {
 }
 
 #[tokio::test]
-async fn a_draw_is_checked_from_what_is_published_alone() {
+async fn draw_can_be_verified_from_published_data_alone() {
     let tickets = sample_cohort(37);
     let world = world_with_lobby(&tickets).await;
     let as_of = world.apply_events("premiere", [lobby_closed(&tickets), drawn(&tickets).1]).await;
@@ -112,7 +112,7 @@ async fn downloads_and_proofs_share_one_read_of_the_cohort() {
 }
 
 #[tokio::test]
-async fn between_the_closing_and_the_draw_there_is_one_proof() {
+async fn only_the_cohort_proof_exists_between_lobby_close_and_draw() {
     let tickets = sample_cohort(5);
     let world = world_with_lobby(&tickets).await;
     let closed = world.apply_events("premiere", [lobby_closed(&tickets)]).await;
@@ -126,7 +126,7 @@ async fn between_the_closing_and_the_draw_there_is_one_proof() {
 }
 
 #[tokio::test]
-async fn where_nobody_came_before_it_opened_the_draw_is_empty_and_proves_nobody() {
+async fn empty_lobby_gives_an_empty_draw_without_proofs() {
     let world = TestApp::with_events([opening_scheduled().into()]).await;
     let proof = format!("{PREMIERE_PATH}/tickets/{ANN}/proof");
     let empty_root = Hash(sha256(&[]));
@@ -139,13 +139,13 @@ async fn where_nobody_came_before_it_opened_the_draw_is_empty_and_proves_nobody(
         assert_eq!((published.status, published.bytes.len()), (200, 0));
         world.send(&get(&proof)).await.problem(404, "not-found");
     }
-    // Who comes later is in line, and was not drawn.
+    // A visitor who joins later is in the queue but not in the draw.
     let as_of = world.apply_events("premiere", [joined(ANN, Some(1))]).await;
     world.send(&get(format!("{proof}?after={as_of}"))).await.problem(404, "not-found");
 }
 
 #[tokio::test]
-async fn a_place_that_moved_is_proven_by_the_ticket_that_was_drawn() {
+async fn proof_for_a_transferred_place_uses_the_originally_drawn_ticket() {
     let tickets = sample_cohort(4);
     let world = world_with_lobby(&tickets).await;
     let moved = |from, to| -> Event {
@@ -172,12 +172,12 @@ async fn a_place_that_moved_is_proven_by_the_ticket_that_was_drawn() {
     let number =
         world.send(&get(format!("{PREMIERE_PATH}/tickets/{BEN}"))).await.expect(200)["number"].as_u64();
     assert_eq!(number, proof["order"]["index"].as_u64().map(|index| index + 1));
-    // Who came after the draw was never in the cohort.
+    // A visitor who joined after the draw was never in the cohort.
     world.send(&get(format!("{PREMIERE_PATH}/tickets/{CAT}/proof"))).await.problem(404, "not-found");
 }
 
 #[tokio::test]
-async fn a_named_beacon_is_shown_with_what_it_came_out_as() {
+async fn beacon_is_shown_with_its_value_after_the_draw() {
     let beacon = Beacon { source: "drand-quicknet".to_owned(), round: 7, round_at: at(70) };
     let event = OpeningScheduled { beacon: Some(beacon), ..opening_scheduled() };
     let world = TestApp::with_events([event.into(), joined(ANN, None), lobby_closed(&[ANN])]).await;

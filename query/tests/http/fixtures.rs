@@ -1,4 +1,4 @@
-//! Short names for what happened.
+//! Helpers that build test events.
 
 use std::collections::BTreeMap;
 
@@ -10,7 +10,7 @@ use usher_events::policy::Policy;
 use usher_events::time::Timestamp;
 pub(crate) use usher_testing::events::*;
 
-/// Two rows of four seats; B4 is not sold.
+/// Two rows of four seats; B4 is blocked.
 pub(crate) fn hall() -> Plan {
     let row = |row: &str| {
         let seat = |i| serde_json::json!({"seat_guid": format!("{row}{i}"), "seat_number": format!("{i}"), "category": "Prime"});
@@ -61,7 +61,7 @@ pub(crate) fn opening_scheduled() -> OpeningScheduled {
     }
 }
 
-/// Scheduled, and drawn with an empty lobby: who joins now has a number.
+/// Prepends the events that open an opening with an empty lobby, so that joins in `events` get numbers.
 pub(crate) fn open_queue_with(events: impl IntoIterator<Item = Event>) -> Vec<Event> {
     let prefix =
         [opening_scheduled().into(), lobby_closed(&[]), drawn(&[]).1, OpeningOpened { at: at(62) }.into()];
@@ -86,7 +86,7 @@ pub(crate) fn hold_released(ticket: Ticket, hold: HoldId, names: &[&str]) -> Eve
     HoldReleased { at: at(95), ticket, released }.into()
 }
 
-/// What people call the booking.
+/// The human-readable reference of the test booking.
 pub(crate) const BOOKING_REFERENCE: &str = "4K9-MQA4";
 
 pub(crate) fn booking_confirmed(ticket: Ticket, hold: HoldId, names: &[&str]) -> Event {
@@ -106,7 +106,7 @@ pub(crate) fn booking_confirmed(ticket: Ticket, hold: HoldId, names: &[&str]) ->
     .into()
 }
 
-/// `ticket` is inside, with a hold of A1 and A2.
+/// Returns the events after which `ticket` is inside and holds A1 and A2.
 pub(crate) fn events_until_hold(ticket: Ticket) -> Vec<Event> {
     open_queue_with([
         joined(ticket, Some(1)),

@@ -1,4 +1,4 @@
-//! What happened to a visitor, and who may know.
+//! Visitors' histories and who may read them.
 
 use serde_json::{Value, json};
 use usher_events::event::*;
@@ -12,13 +12,13 @@ fn history_path(ticket: Ticket) -> String {
     format!("{PREMIERE_PATH}/tickets/{ticket}/history")
 }
 
-/// What happened, by the events' names.
+/// Returns the event types in a history response.
 fn event_types(history: &Value) -> Vec<&str> {
     history["events"].as_array().unwrap().iter().map(|event| event["event"].as_str().unwrap()).collect()
 }
 
 #[tokio::test]
-async fn a_visitor_reads_what_happened_from_the_lobby_to_the_booking() {
+async fn history_lists_a_visitors_events_from_lobby_to_booking() {
     let (secret, ann) = visitor('a');
     let cohort = {
         let mut cohort = [ann, BEN];
@@ -68,7 +68,7 @@ async fn a_visitor_reads_what_happened_from_the_lobby_to_the_booking() {
 }
 
 #[tokio::test]
-async fn what_happened_to_others_is_not_told() {
+async fn history_excludes_other_visitors_events() {
     let (secret, ann) = visitor('a');
     let events = [joined(BEN, Some(1)), joined(ann, Some(2)), visitor_admitted(BEN, 1, at(70)), entered(BEN)];
     let world = TestApp::with_events(open_queue_with(events)).await;
@@ -79,7 +79,7 @@ async fn what_happened_to_others_is_not_told() {
 }
 
 #[tokio::test]
-async fn who_took_a_place_over_reads_all_of_it() {
+async fn history_includes_events_from_before_a_ticket_transfer() {
     let (secret, ann) = visitor('a');
     let (state, subject) = (TicketState::Waiting, Hash([7; 32]));
     let moved = TicketMoved { at: at(70), from: BEN, to: ann, number: Some(1), state, subject };
@@ -95,7 +95,7 @@ async fn who_took_a_place_over_reads_all_of_it() {
 }
 
 #[tokio::test]
-async fn it_is_for_the_visitor_and_for_staff() {
+async fn history_is_readable_only_by_its_visitor_and_staff() {
     let (secret, ann) = visitor('a');
     let world = TestApp::with_events(events_until_hold(ann)).await;
     for reader in [&*secret, MERCHANT_KEY, OPERATOR_KEY] {

@@ -18,7 +18,7 @@ fn booking_request(opening: &str) -> TestRequest {
     get(format!("/v1/openings/{opening}/bookings/{}", booking_id(1)))
 }
 
-/// What seats are called in the hall of `happenings`.
+/// Returns the expected labels of seats in the test hall.
 fn expected_places(seats: &[&str]) -> serde_json::Value {
     let place = |seat: &&str| {
         let price = json!({"amount": 19_000, "currency": "KRW"});
@@ -28,7 +28,7 @@ fn expected_places(seats: &[&str]) -> serde_json::Value {
 }
 
 #[tokio::test]
-async fn a_hold_is_told_as_it_is_now() {
+async fn hold_route_returns_the_current_state() {
     let (secret, ticket) = visitor('a');
     let world = TestApp::with_events(events_until_hold(ticket)).await;
     let expected = json!({
@@ -45,7 +45,7 @@ async fn a_hold_is_told_as_it_is_now() {
 }
 
 #[tokio::test]
-async fn a_booking_is_told_as_it_is_now() {
+async fn booking_route_returns_the_current_state() {
     let (secret, ticket) = visitor('a');
     let world = TestApp::with_events(events_until_hold(ticket)).await;
     world.apply_events("premiere", [booking_confirmed(ticket, hold_id(1), &["A1", "A2"])]).await;
@@ -60,7 +60,7 @@ async fn a_booking_is_told_as_it_is_now() {
 }
 
 #[tokio::test]
-async fn a_booking_is_found_by_what_people_read_out() {
+async fn booking_is_found_by_its_reference_in_any_spelling() {
     let (secret, ticket) = visitor('a');
     let world = TestApp::with_events(events_until_hold(ticket)).await;
     world.apply_events("premiere", [booking_confirmed(ticket, hold_id(1), &["A1", "A2"])]).await;
@@ -78,7 +78,7 @@ async fn a_booking_is_found_by_what_people_read_out() {
 }
 
 #[tokio::test]
-async fn staff_and_the_shop_see_who_sits_where_by_pages_and_nobody_else_does() {
+async fn booking_list_is_paginated_and_only_for_staff_and_the_merchant() {
     let (secret, ticket) = visitor('a');
     let world = TestApp::with_events(events_until_hold(ticket)).await;
     world.apply_events("premiere", [booking_confirmed(ticket, hold_id(1), &["A1", "A2"])]).await;
@@ -112,7 +112,7 @@ async fn staff_and_the_shop_see_who_sits_where_by_pages_and_nobody_else_does() {
 }
 
 #[tokio::test]
-async fn a_reference_that_was_misheard_is_said_to_be_wrong() {
+async fn mistyped_booking_reference_returns_400_with_the_reason() {
     let world = TestApp::with_events(events_until_hold(visitor('a').1)).await;
     for (written, expected_detail) in [
         ("4K9-MQA6", "a wrong character"),
@@ -127,7 +127,7 @@ async fn a_reference_that_was_misheard_is_said_to_be_wrong() {
 }
 
 #[tokio::test]
-async fn their_visitor_the_merchant_and_the_operator_read_them_and_to_all_others_they_are_not_there() {
+async fn holds_and_bookings_are_404_except_for_their_visitor_merchant_and_operator() {
     let ((own, ticket), (foreign, _)) = (visitor('a'), visitor('b'));
     let world = TestApp::new();
     for opening in ["premiere", "play-1"] {
@@ -159,7 +159,7 @@ async fn their_visitor_the_merchant_and_the_operator_read_them_and_to_all_others
                 let problem = world.send(&request.clone().with_bearer(other)).await.problem(404, "not-found");
                 assert_eq!(problem, anonymous_problem, "{other}");
             }
-            // The same as of one that never was.
+            // The problem is identical to that for an id that does not exist.
             let path = request.path.rsplit_once('/').unwrap().0;
             let missing = get(format!("{path}/{}", hold_id(99))).with_bearer(&own);
             assert_eq!(world.send(&missing).await.problem(404, "not-found"), anonymous_problem);
@@ -168,7 +168,7 @@ async fn their_visitor_the_merchant_and_the_operator_read_them_and_to_all_others
 }
 
 #[tokio::test]
-async fn credentials_that_nobody_knows_are_401_whether_there_is_such_a_hold_or_not() {
+async fn unknown_credentials_return_401_whether_or_not_the_hold_exists() {
     let world = TestApp::with_events(events_until_hold(ANN)).await;
     for n in [1, 2] {
         let call = get(format!("{PREMIERE_PATH}/holds/{}", hold_id(n))).with_bearer("nobody");

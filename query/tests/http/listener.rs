@@ -1,4 +1,4 @@
-//! One who listens to server-sent events.
+//! A test client for server-sent events.
 
 use std::time::Duration;
 
@@ -6,7 +6,7 @@ use axum::body::Body;
 use http_body_util::BodyExt;
 use serde_json::Value;
 
-/// An event as it came.
+/// A parsed server-sent event.
 #[derive(Debug, Clone, PartialEq)]
 pub(crate) struct ReceivedEvent {
     pub(crate) name: String,
@@ -14,12 +14,12 @@ pub(crate) struct ReceivedEvent {
     pub(crate) data: Value,
 }
 
-/// A connection that is read as its owner likes.
+/// An event stream that the test reads at its own pace.
 pub(crate) struct SseClient {
     body: Body,
-    /// How long to wait before coming back.
+    /// The reconnection delay from the latest `retry` frame.
     pub(crate) retry_ms: Option<u64>,
-    /// Signs of life that came.
+    /// The number of keep-alive events received.
     pub(crate) keepalives: usize,
 }
 
@@ -28,9 +28,9 @@ impl SseClient {
         Self { body, retry_ms: None, keepalives: 0 }
     }
 
-    /// What is told next; none: the connection ended.
+    /// Returns the next event, or `None` if the connection has ended.
     pub(crate) async fn next(&mut self) -> Option<ReceivedEvent> {
-        // Longer than a silent stream is: with a paused clock it costs nothing.
+        // The timeout exceeds any idle period of a stream, and costs nothing with a paused clock.
         let event = tokio::time::timeout(Duration::from_secs(100), self.read_event()).await;
         event.expect("nothing is told")
     }
@@ -55,7 +55,7 @@ impl SseClient {
         }
     }
 
-    /// The next event, which has this name.
+    /// Returns the next event, asserting that it has this name.
     #[track_caller]
     pub(crate) fn expect(&mut self, name: &str) -> impl Future<Output = ReceivedEvent> {
         let from = std::panic::Location::caller();

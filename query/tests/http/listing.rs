@@ -1,4 +1,4 @@
-//! The list of openings, as far as somebody wants it.
+//! Filtering and pagination of the list of openings.
 
 use serde_json::{Value, json};
 use usher_events::event::*;
@@ -20,7 +20,7 @@ fn opening_ids(listed: &Value) -> Vec<&str> {
         .collect()
 }
 
-/// One in which these are on, and `old-1` to `old-3` are closed.
+/// Creates the given unclosed openings, plus the closed `old-1` to `old-3`.
 async fn world_with_openings(unclosed: &[&str]) -> (TestApp, String) {
     let world = TestApp::new();
     let mut as_of = Vec::new();
@@ -34,7 +34,7 @@ async fn world_with_openings(unclosed: &[&str]) -> (TestApp, String) {
 }
 
 #[tokio::test]
-async fn those_that_are_on_those_that_are_closed_and_all_can_be_asked_for() {
+async fn closed_parameter_selects_unclosed_closed_or_all_openings() {
     let (world, as_of) = world_with_openings(&["premiere", "encore"]).await;
     let unclosed = world.get_after("/v1/openings?closed=false", &as_of).await;
     assert_eq!(opening_ids(&unclosed), ["encore", "premiere"]);
@@ -52,7 +52,7 @@ async fn those_that_are_on_those_that_are_closed_and_all_can_be_asked_for() {
 }
 
 #[tokio::test]
-async fn a_list_may_be_compact() {
+async fn compact_list_omits_showings() {
     let (world, as_of) = world_with_openings(&["premiere"]).await;
     let listed = world.get_after("/v1/openings?closed=false&compact=true", &as_of).await;
     let opening = &listed["openings"][0];
@@ -60,11 +60,11 @@ async fn a_list_may_be_compact() {
 }
 
 #[tokio::test]
-async fn pages_go_on_where_the_last_one_ended_whatever_comes_and_closes_meanwhile() {
+async fn cursor_is_stable_when_openings_are_added_or_closed_between_pages() {
     let (world, as_of) = world_with_openings(&["b", "d", "f", "h"]).await;
     let first = world.get_after("/v1/openings?closed=false&limit=2", &as_of).await;
     assert_eq!((opening_ids(&first), &first["next"]), (vec!["b", "d"], &json!("d")));
-    // The one that the next page begins behind closes, and others come on both sides.
+    // The cursor's opening closes, and new ones are added before and after it.
     let mut as_of = vec![world.apply_events("d", [opening_closed()]).await];
     for name in ["a", "c", "e"] {
         as_of.push(world.apply_events(name, [opening_scheduled().into()]).await);
@@ -78,14 +78,14 @@ async fn pages_go_on_where_the_last_one_ended_whatever_comes_and_closes_meanwhil
 }
 
 #[tokio::test]
-async fn a_page_that_is_just_full_may_be_the_last() {
+async fn exactly_full_last_page_has_no_next_cursor() {
     let (world, as_of) = world_with_openings(&["a", "b"]).await;
     let page = world.get_after("/v1/openings?closed=false&limit=2", &as_of).await;
     assert_eq!((opening_ids(&page), &page["next"]), (vec!["a", "b"], &json!(null)));
 }
 
 #[tokio::test]
-async fn no_page_is_empty_or_has_more_than_a_hundred() {
+async fn limit_must_be_between_1_and_100() {
     let (world, _) = world_with_openings(&[]).await;
     for limit in [0, 101, 1_000_000] {
         let response = world.send(&get(format!("/v1/openings?limit={limit}"))).await;
@@ -97,7 +97,7 @@ async fn no_page_is_empty_or_has_more_than_a_hundred() {
 }
 
 #[tokio::test]
-async fn a_rehearsal_says_that_it_is_one_and_is_listed_only_for_who_asks() {
+async fn rehearsals_are_flagged_and_listed_only_on_request() {
     let (world, as_of) = world_with_openings(&["premiere", "rehearsal-1"]).await;
     let mut by_title = opening_scheduled();
     by_title.title = "A rehearsal".to_owned();

@@ -1,7 +1,6 @@
-//! The HTTP of queries over the views in memory, fed by events.
+//! Tests the query HTTP API over in-memory views that are fed with events.
 //!
-//! Every answer is compared with what the OpenAPI document says of its route,
-//! wherever it is asked for.
+//! Every response is also validated against its route in the OpenAPI document.
 
 #![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic)]
 

@@ -1,12 +1,11 @@
-//! The OpenAPI document itself. What it says of answers is compared with them
-//! wherever they are asked for.
+//! Tests the OpenAPI document itself. The other tests validate each response against it.
 
 use std::collections::BTreeSet;
 
 use crate::test_app::TestApp;
 
 #[tokio::test]
-async fn every_query_of_the_interface_has_its_route() {
+async fn openapi_lists_exactly_the_expected_get_routes() {
     let world = TestApp::new();
     let routes = world.spec.operations();
     assert!(routes.iter().all(|(_, method, _)| *method == "get"), "queries change nothing");
@@ -42,7 +41,7 @@ async fn every_query_of_the_interface_has_its_route() {
 }
 
 #[tokio::test]
-async fn every_route_shows_what_it_answers_and_what_problems_look_like() {
+async fn every_route_documents_its_response_and_problem_schemas() {
     let world = TestApp::new();
     for (path, _, operation) in world.spec.operations() {
         for (status, response) in operation["responses"].as_object().unwrap() {
@@ -64,10 +63,10 @@ async fn every_route_shows_what_it_answers_and_what_problems_look_like() {
 }
 
 #[tokio::test]
-async fn every_answer_has_an_example() {
+async fn every_required_response_field_has_an_example() {
     let world = TestApp::new();
     let schemas = world.spec.document()["components"]["schemas"].as_object().unwrap();
-    // What is made of others has its own fields in one of its parts.
+    // A schema composed with `allOf` has its own fields in one of its parts.
     let parts = schemas.iter().flat_map(|(name, schema)| {
         let parts = schema["allOf"].as_array().map_or(std::slice::from_ref(schema), Vec::as_slice);
         parts.iter().filter(|part| part.get("$ref").is_none()).map(move |part| (name, part))

@@ -10,7 +10,7 @@ use crate::requests::get;
 use crate::test_app::{PREMIERE_PATH, TestApp, partition};
 
 #[tokio::test]
-async fn a_status_tells_the_state_the_line_the_seats_and_what_it_is_true_of() {
+async fn status_reports_state_queue_counts_seats_and_as_of() {
     let world = TestApp::new();
     let as_of = world.apply_events("premiere", events_until_hold(ANN)).await;
     let message = MessageChanged { at: at(91), message: Some("Ten minutes".to_owned()) };
@@ -50,7 +50,7 @@ async fn a_status_tells_the_state_the_line_the_seats_and_what_it_is_true_of() {
 }
 
 #[tokio::test]
-async fn an_opening_is_sold_out_when_only_places_are_free_that_not_everybody_may_have() {
+async fn opening_is_sold_out_when_only_reserved_seats_are_free() {
     let showings = opening_scheduled().showings.into_iter().take(1).collect();
     let policy = Policy { wheelchair_until_s: Some(60), ..Policy::default() };
     let names = ["A2", "A3", "A4", "B1", "B2", "B3"];
@@ -66,7 +66,7 @@ async fn an_opening_is_sold_out_when_only_places_are_free_that_not_everybody_may
 }
 
 #[tokio::test]
-async fn an_unknown_opening_is_404_as_of_what_is_known() {
+async fn unknown_opening_returns_404_with_as_of() {
     let world = TestApp::with_events(events_until_hold(ANN)).await;
     let problem = world.send(&get("/v1/openings/encore")).await.problem(404, "not-found");
     assert!(
@@ -76,7 +76,7 @@ async fn an_unknown_opening_is_404_as_of_what_is_known() {
 }
 
 #[tokio::test]
-async fn an_opening_that_was_asked_for_before_it_was_there_is_found_afterwards() {
+async fn cached_404_does_not_hide_an_opening_scheduled_later() {
     let world = TestApp::new();
     world.send(&get(PREMIERE_PATH)).await.problem(404, "not-found");
     let as_of = world.apply_events("premiere", [opening_scheduled().into()]).await;
@@ -84,7 +84,7 @@ async fn an_opening_that_was_asked_for_before_it_was_there_is_found_afterwards()
 }
 
 #[tokio::test]
-async fn a_status_is_true_of_the_view_that_is_behind_where_that_says_something_else() {
+async fn status_as_of_follows_the_lagging_booking_view_only_if_seats_changed() {
     let inside = || open_queue_with([joined(ANN, Some(1)), visitor_admitted(ANN, 1, at(70)), entered(ANN)]);
     let as_of = async |event: Event| {
         let world = TestApp::with_events(inside()).await;
@@ -92,13 +92,13 @@ async fn a_status_is_true_of_the_view_that_is_behind_where_that_says_something_e
         world.send(&get(PREMIERE_PATH)).await.expect(200)["as_of"].clone()
     };
     let at = |position| json!(format!("{}.{position}", partition("premiere")));
-    // Nobody needs the view of seats to know that a join changes none.
+    // A join changes no seats, so the status need not wait for the booking view.
     assert_eq!(as_of(joined(BEN, Some(2))).await, at(8));
     assert_eq!(as_of(held(ANN, hold_id(1), &["A1"])).await, at(7));
 }
 
 #[tokio::test]
-async fn the_deeper_the_line_the_later_one_asks_again() {
+async fn poll_interval_grows_with_queue_length() {
     let world = TestApp::new();
     let many = (1..=3_000u32).map(|number| {
         let mut ticket = [9; 32];
@@ -112,7 +112,7 @@ async fn the_deeper_the_line_the_later_one_asks_again() {
 }
 
 #[tokio::test]
-async fn an_estimate_is_of_the_rules_until_admissions_are_measured_and_none_while_nobody_is_admitted() {
+async fn estimate_uses_the_policy_then_measurements_and_is_null_while_paused() {
     let world = TestApp::new();
     let as_of = world.apply_events("premiere", open_queue_with([joined(ANN, Some(1))])).await;
     let estimate = world.get_after(PREMIERE_PATH, &as_of).await["estimate"].clone();

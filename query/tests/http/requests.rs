@@ -1,4 +1,4 @@
-//! Requests as a client makes them, and what comes back.
+//! Test requests and responses.
 
 use axum::body::Body;
 use axum::http::{HeaderMap, Request, header};
@@ -10,19 +10,19 @@ use usher_http::auth::decode_secret;
 pub(crate) const OPERATOR_KEY: &str = "an-operator-key-of-at-least-32-characters";
 pub(crate) const MERCHANT_KEY: &str = "a-merchant-key-of-at-least-32-characters";
 pub(crate) const DOOR_KEY: &str = "a-key-for-a-door-of-at-least-32-characters";
-/// Manages openings whose ids begin with `play-` only.
+/// An operator key restricted to openings whose ids begin with `play-`.
 pub(crate) const PLAYS_OPERATOR_KEY: &str = "an-operator-key-that-is-for-plays-only";
-/// Gives commands, and reads nothing that is not public.
+/// An operator key that can send commands, but can read only public data.
 pub(crate) const WRITE_ONLY_KEY: &str = "an-operator-key-that-only-gives-commands";
 
-/// The secret that is made of `letter`, and its ticket.
+/// Returns a visitor secret made of `letter`, and its ticket.
 pub(crate) fn visitor(letter: char) -> (String, Ticket) {
     let text = format!("{}A", letter.to_string().repeat(42));
     let ticket = Ticket::from_secret(&decode_secret(&text).unwrap());
     (text, ticket)
 }
 
-/// A request to be sent.
+/// A GET request to send to the test server.
 #[derive(Debug, Clone)]
 pub(crate) struct TestRequest {
     pub(crate) path: String,
@@ -51,25 +51,25 @@ impl TestRequest {
     }
 }
 
-/// What came back.
+/// A response from the test server.
 #[derive(Debug, Clone, PartialEq)]
 pub(crate) struct TestResponse {
     pub(crate) status: u16,
     pub(crate) headers: HeaderMap,
     pub(crate) bytes: Bytes,
-    /// Null when it is not JSON.
+    /// The parsed body, or null if it is not JSON.
     pub(crate) body: Value,
 }
 
 impl TestResponse {
-    /// The body, if the status is this one.
+    /// Asserts the status and returns the body.
     #[track_caller]
     pub(crate) fn expect(self, status: u16) -> Value {
         assert_eq!(self.status, status, "{}", self.body);
         self.body
     }
 
-    /// The problem document, if it is of this kind.
+    /// Asserts the status and problem type, and returns the problem document.
     #[track_caller]
     pub(crate) fn problem(self, status: u16, kind: &str) -> Value {
         let body = self.expect(status);

@@ -1,4 +1,4 @@
-//! The seat map of a showing, its changes, and the halls.
+//! A showing's seat map, its changes, and seating plans.
 
 use serde_json::{Value, json};
 
@@ -36,7 +36,7 @@ async fn a_map_has_every_seat_with_its_state() {
 }
 
 #[tokio::test]
-async fn the_changes_since_a_version_lead_from_that_map_to_this() {
+async fn applying_changes_since_a_version_gives_the_current_map() {
     let world = TestApp::new();
     let mut as_of = world.apply_events("premiere", events_until_hold(ANN)).await;
     let first = world.get_after(SEATS_PATH, &as_of).await;
@@ -79,7 +79,7 @@ async fn a_compact_map_has_a_letter_for_each_seat_in_the_order_of_their_ids() {
 }
 
 #[tokio::test]
-async fn each_form_of_a_map_has_a_tag_of_its_own() {
+async fn full_and_compact_maps_have_different_etags() {
     let world = TestApp::with_events(events_until_hold(ANN)).await;
     let compact = format!("{SEATS_PATH}?compact=true");
     let (whole, short) = (world.send(&get(SEATS_PATH)).await, world.send(&get(&compact)).await);
@@ -89,7 +89,7 @@ async fn each_form_of_a_map_has_a_tag_of_its_own() {
 }
 
 #[tokio::test]
-async fn changes_have_one_form() {
+async fn since_cannot_be_combined_with_compact() {
     let world = TestApp::with_events(events_until_hold(ANN)).await;
     let problem =
         world.send(&get(format!("{SEATS_PATH}?since=0&compact=true"))).await.problem(422, "invalid");
@@ -98,7 +98,7 @@ async fn changes_have_one_form() {
 }
 
 #[tokio::test]
-async fn a_version_that_never_was_and_a_showing_that_is_not_there_are_404() {
+async fn unknown_version_or_showing_returns_404() {
     let world = TestApp::with_events(events_until_hold(ANN)).await;
     for path in [
         format!("{SEATS_PATH}?since=2"),
@@ -112,7 +112,7 @@ async fn a_version_that_never_was_and_a_showing_that_is_not_there_are_404() {
 }
 
 #[tokio::test]
-async fn a_hall_is_answered_as_it_was_drawn() {
+async fn plan_is_returned_as_it_was_added() {
     let world = TestApp::with_events([opening_scheduled().into()]).await;
     let hall = world.send(&get(format!("{PREMIERE_PATH}/plans/hall-1"))).await.expect(200);
     assert_eq!(hall["plan"], "hall-1");

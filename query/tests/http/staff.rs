@@ -1,4 +1,4 @@
-//! What staff read: lists, a seat, sales and the report, also after a hall changed.
+//! The staff routes for lists, seats, sales and the report, including after a hall change.
 
 use std::collections::BTreeSet;
 
@@ -16,7 +16,7 @@ async fn get_as_operator(world: &TestApp, path: &str) -> Value {
     world.send(&get(format!("{PREMIERE_PATH}/{path}")).with_bearer(OPERATOR_KEY)).await.expect(200)
 }
 
-/// The lines of a file.
+/// Downloads a CSV export and returns its lines.
 async fn csv_lines(world: &TestApp, path: &str) -> Vec<String> {
     let bytes = world.send(&get(format!("{PREMIERE_PATH}/{path}")).with_bearer(OPERATOR_KEY)).await.bytes;
     let units: Vec<u16> = bytes.chunks(2).map(|pair| u16::from_le_bytes([pair[0], pair[1]])).collect();
@@ -24,7 +24,7 @@ async fn csv_lines(world: &TestApp, path: &str) -> Vec<String> {
     text.strip_prefix('\u{feff}').unwrap().lines().map(ToOwned::to_owned).collect()
 }
 
-/// The named fields of each row.
+/// Selects the named fields from each row.
 fn select_fields(rows: &Value, names: &[&str]) -> Value {
     let of = |row: &Value| names.iter().map(|name| row[name].clone()).collect::<Value>();
     rows.as_array().unwrap().iter().map(of).collect()
@@ -53,8 +53,8 @@ fn refund_due(reason: RefundReason) -> Event {
     .into()
 }
 
-/// Ann paid twice for A1 and A2, gave A1 back, was moved to A3, and came in at two doors. The house
-/// booked B1 for somebody who stayed away, and holds B2. Ben only waited.
+/// Ann paid twice for A1 and A2, cancelled A1, was moved to A3, and checked in at two doors. The house booked
+/// B1 for a no-show, and holds B2. Ben only waited.
 async fn world_after_sale() -> TestApp {
     let world = TestApp::with_events(events_until_hold(ANN)).await;
     let by_reason = [("not-inside".to_owned(), 1), ("seats-taken".to_owned(), 7)].into();
@@ -126,7 +126,7 @@ async fn world_after_sale() -> TestApp {
 }
 
 #[tokio::test]
-async fn a_booking_is_found_by_whatever_the_caller_knows_of_it() {
+async fn booking_is_found_by_seat_reference_payment_check_in_or_ticket() {
     let world = world_after_sale().await;
     let by_ticket = format!("ticket={ANN}");
     for filter in ["seat=A3", "reference=4k9mqa4", "payment_reference=pay-1", "checked_in=twice", &by_ticket]
@@ -155,7 +155,7 @@ async fn a_booking_is_found_by_whatever_the_caller_knows_of_it() {
 }
 
 #[tokio::test]
-async fn refunds_say_how_much_must_go_back_and_why_by_pages_and_in_a_file() {
+async fn refund_list_gives_amounts_and_reasons_in_pages_and_as_csv() {
     let (world, columns) = (world_after_sale().await, ["state", "reason", "seats", "amount"]);
     let first = get_as_operator(&world, "refunds?limit=1").await;
     assert_eq!(first["total"], 2);
@@ -173,7 +173,7 @@ async fn refunds_say_how_much_must_go_back_and_why_by_pages_and_in_a_file() {
 }
 
 #[tokio::test]
-async fn a_file_has_everybody_once_however_many_pages_that_takes() {
+async fn csv_export_spanning_several_pages_lists_each_visitor_once() {
     let join = |n: u32| joined(Ticket(std::array::from_fn(|at| n.to_le_bytes()[at % 4])), Some(n));
     let world = TestApp::with_events(open_queue_with((1..=5_003).map(join))).await;
     let lines = csv_lines(&world, "visitors?format=csv").await;
@@ -182,7 +182,7 @@ async fn a_file_has_everybody_once_however_many_pages_that_takes() {
 }
 
 #[tokio::test]
-async fn a_seat_tells_whose_it_is_or_why_it_is_blocked_and_who_did_that() {
+async fn seat_route_returns_the_owner_block_reason_and_history() {
     let world = world_after_sale().await;
     let seat = async |seat: &str| get_as_operator(&world, &format!("showings/evening/seats/{seat}")).await;
     let broken = seat("A2").await;
@@ -201,7 +201,7 @@ async fn a_seat_tells_whose_it_is_or_why_it_is_blocked_and_who_did_that() {
 }
 
 #[tokio::test]
-async fn the_report_counts_what_visitors_bought_apart_from_what_the_house_booked() {
+async fn report_counts_visitor_sales_separately_from_house_bookings() {
     let world = world_after_sale().await;
     let report = get_as_operator(&world, "report").await;
     let total = json!({
@@ -230,7 +230,7 @@ async fn the_report_counts_what_visitors_bought_apart_from_what_the_house_booked
 }
 
 #[tokio::test]
-async fn a_door_reads_who_is_expected_and_nothing_else() {
+async fn door_key_can_read_only_the_booking_list() {
     let world = world_after_sale().await;
     for path in ["bookings", "refunds", "holds", "visitors", "sales", "report", "showings/evening/seats/A1"] {
         let call = get(format!("{PREMIERE_PATH}/{path}"));
@@ -241,13 +241,13 @@ async fn a_door_reads_who_is_expected_and_nothing_else() {
 }
 
 #[tokio::test]
-async fn nothing_that_was_read_of_a_hall_is_told_of_the_next_and_old_holds_keep_their_prices() {
+async fn hall_change_invalidates_caches_and_old_holds_keep_their_prices() {
     let world = TestApp::with_events(events_until_hold(ANN)).await;
     let (map, first_hold) = ("showings/evening/seats?compact=true", format!("holds/{}", hold_id(1)));
     for path in [map, "sales", "showings", &first_hold] {
         get_as_operator(&world, path).await;
     }
-    // One row, all of it the house's, for euros.
+    // The new plan has one row of house seats, priced in euros.
     let (mut plan, name) = (hall(), PlanName::new("studio").unwrap());
     plan.seating.zones[0].rows.pop();
     plan.details.blocked.clear();

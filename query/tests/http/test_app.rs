@@ -1,4 +1,4 @@
-//! Views, the events that feed them, and the routes over them.
+//! The test application: in-memory views, the events that feed them, and the routes over them.
 
 use std::sync::atomic::AtomicUsize;
 use std::sync::{Arc, Mutex};
@@ -40,27 +40,27 @@ use crate::requests::{
 };
 
 pub(crate) const PARTITIONS: u32 = 4;
-/// The opening of most tests.
+/// The path of the opening that most tests use.
 pub(crate) const PREMIERE_PATH: &str = "/v1/openings/premiere";
 
-/// Both views, the routes over them, and how far the log is.
+/// The query routes over in-memory queue and booking views, with a simulated log.
 pub(crate) struct TestApp {
     pub(crate) router: Router,
     pub(crate) spec: ApiSpec,
     pub(crate) announcer: Announcer,
-    /// Told when the instance ends.
+    /// Cancelled to simulate the instance's shutdown.
     pub(crate) stop: CancellationToken,
     pub(crate) cohort_reads: Arc<AtomicUsize>,
     log: SimulatedNode,
-    /// What the queue view has, as records.
+    /// The queue view's events as log records, from which histories are read.
     history_log: SimulatedNode,
     queues: MemoryQueues,
     bookings: MemoryBookings,
-    /// By partition: the place of the queue view, and of the booking view.
+    /// For each partition, the checkpoints of the queue view and the booking view.
     checkpoints: Mutex<Vec<[Checkpoint; 2]>>,
 }
 
-/// The settings of most tests.
+/// The settings that most tests use.
 pub(crate) fn config() -> QueryConfig {
     QueryConfig {
         partitions: PARTITIONS,
@@ -79,7 +79,7 @@ impl TestApp {
         Self::with_log(SimulatedLog::new(PARTITIONS).node(0), config)
     }
 
-    /// One whose views are new beside a log that has so many records of the opening.
+    /// Creates empty views next to a log that already has `records` records of the opening.
     pub(crate) fn without_views(opening: &str, records: usize) -> Self {
         let log = SimulatedLog::new(PARTITIONS).node(0);
         append_empty_records(&log, opening, records);
@@ -114,14 +114,14 @@ impl TestApp {
         Self { router, spec, announcer, stop, cohort_reads, log, history_log, queues, bookings, checkpoints }
     }
 
-    /// One in which this happened to the premiere.
+    /// Creates an application in which `events` have been applied to the opening `premiere`.
     pub(crate) async fn with_events(events: impl IntoIterator<Item = Event>) -> Self {
         let app = Self::new();
         app.apply_events("premiere", events).await;
         app
     }
 
-    /// What happened, in both views; the `as_of` of what has seen it.
+    /// Applies events to both views, and returns the resulting `as_of` token.
     pub(crate) async fn apply_events(
         &self,
         opening: &str,
@@ -132,7 +132,7 @@ impl TestApp {
         self.project(&self.queues, 0, opening, &events, None).await
     }
 
-    /// The same, and the key of this name caused it.
+    /// Applies events to both views, attributed to the operator key named `operator`.
     pub(crate) async fn apply_operator_events(
         &self,
         operator: &str,
@@ -143,23 +143,22 @@ impl TestApp {
         self.project(&self.queues, 0, opening, events, Some(operator)).await
     }
 
-    /// The same, but the view of seats is behind.
+    /// Applies events to the queue view only, so that the booking view lags.
     pub(crate) async fn apply_to_queue_view(&self, opening: &str, events: &[Event]) -> String {
         self.project(&self.queues, 0, opening, events, None).await
     }
 
-    /// The view of seats has this now.
+    /// Applies events to the booking view only.
     pub(crate) async fn apply_to_booking_view(&self, opening: &str, events: &[Event]) -> String {
         self.project(&self.bookings, 1, opening, events, None).await
     }
 
-    /// The log of the opening's partition has so many records more, which no
-    /// view has yet.
+    /// Appends records to the opening's partition without applying them to any view.
     pub(crate) fn grow_log(&self, opening: &str, records: usize) {
         append_empty_records(&self.log, opening, records);
     }
 
-    /// A writer took the opening's partition over.
+    /// Simulates a new writer taking over the opening's partition.
     pub(crate) fn record_takeover(&self, opening: &str, at: Timestamp) {
         let (partition, mut checkpoints) = (partition(opening), self.checkpoints.lock().unwrap());
         for checkpoint in &mut checkpoints[partition as usize] {
@@ -203,7 +202,7 @@ impl TestApp {
         AsOf::one(partition, position).to_string()
     }
 
-    /// Sends a request, and compares the answer with the description.
+    /// Sends a request, and validates the response against the OpenAPI document.
     pub(crate) async fn send(&self, request: &TestRequest) -> TestResponse {
         let response = self.router.clone().oneshot(request.request()).await.unwrap();
         let (head, body) = response.into_parts();
@@ -214,7 +213,7 @@ impl TestApp {
         test_response
     }
 
-    /// Listens to what changes.
+    /// Opens a stream of server-sent events.
     pub(crate) async fn subscribe(&self, request: &TestRequest) -> SseClient {
         let response = self.router.clone().oneshot(request.request()).await.unwrap();
         let (head, body) = response.into_parts();
@@ -238,7 +237,7 @@ impl TestApp {
         self.spec.check(&observed).unwrap_or_else(|error| panic!("{error}"));
     }
 
-    /// The answer to a question after which the view has `after`.
+    /// Sends a GET with `?after=`, and returns the body of its 200 response.
     pub(crate) async fn get_after(&self, path: &str, after: &str) -> Json {
         let separator = if path.contains('?') { '&' } else { '?' };
         self.send(&crate::requests::get(format!("{path}{separator}after={after}"))).await.expect(200)

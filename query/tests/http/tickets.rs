@@ -1,4 +1,4 @@
-//! Where a ticket stands.
+//! The route for a queue ticket's state and position.
 
 use serde_json::json;
 use usher_events::event::*;
@@ -14,7 +14,7 @@ fn ticket_path(ticket: Ticket) -> String {
 }
 
 #[tokio::test]
-async fn who_is_in_the_lobby_has_no_number_and_no_position() {
+async fn lobby_ticket_has_no_number_or_position() {
     let world = TestApp::with_events([opening_scheduled().into(), joined(ANN, None)]).await;
     let ticket = world.send(&get(ticket_path(ANN))).await.expect(200);
     for (name, value) in [
@@ -31,7 +31,7 @@ async fn who_is_in_the_lobby_has_no_number_and_no_position() {
 }
 
 #[tokio::test]
-async fn who_waits_has_the_exact_position_and_an_estimate() {
+async fn waiting_ticket_has_an_exact_position_and_an_estimate() {
     let away = VisitorsWentAway { at: at(70), tickets: vec![ANN] };
     let events = [joined(ANN, Some(1)), joined(BEN, Some(2)), joined(CAT, Some(3)), away.into()];
     let world = TestApp::with_events(open_queue_with(events)).await;
@@ -43,7 +43,7 @@ async fn who_waits_has_the_exact_position_and_an_estimate() {
     assert!((2_000..30_000).contains(&expected.ms_since(before)), "two admissions at one a second");
     let late = Timestamp::parse_rfc3339(ticket["eta"]["late"].as_str().unwrap()).unwrap();
     assert!(late > expected, "four visits of ten minutes at once are slower");
-    // Away, the place is kept but nobody is waited for.
+    // An away visitor keeps their position, but gets no estimate.
     let ticket = world.send(&get(ticket_path(ANN))).await.expect(200);
     assert_eq!(
         (&ticket["state"], &ticket["position"], &ticket["eta"]),
@@ -52,7 +52,7 @@ async fn who_waits_has_the_exact_position_and_an_estimate() {
 }
 
 #[tokio::test]
-async fn the_exact_position_is_asked_for_seldom_far_back_in_the_line() {
+async fn ticket_poll_interval_grows_with_its_position() {
     let ticket = |number: u32| {
         let mut ticket = [9; 32];
         ticket[..4].copy_from_slice(&number.to_be_bytes());
@@ -67,7 +67,7 @@ async fn the_exact_position_is_asked_for_seldom_far_back_in_the_line() {
 }
 
 #[tokio::test]
-async fn who_was_taken_over_is_told_by_whom() {
+async fn transferred_ticket_names_its_successor() {
     let (state, subject) = (TicketState::Waiting, Hash([7; 32]));
     let moved = TicketMoved { at: at(70), from: ANN, to: BEN, number: Some(1), state, subject };
     let world = TestApp::with_events(open_queue_with([joined(ANN, Some(1)), moved.into()])).await;
@@ -77,7 +77,7 @@ async fn who_was_taken_over_is_told_by_whom() {
 }
 
 #[tokio::test]
-async fn a_paused_opening_estimates_nothing() {
+async fn ticket_has_no_estimate_while_the_opening_is_paused() {
     let world =
         TestApp::with_events(open_queue_with([joined(ANN, Some(1)), OpeningPaused { at: at(70) }.into()]))
             .await;
@@ -85,7 +85,7 @@ async fn a_paused_opening_estimates_nothing() {
 }
 
 #[tokio::test]
-async fn who_is_admitted_or_inside_is_told_until_when_and_others_are_not() {
+async fn only_admitted_and_inside_tickets_have_a_deadline() {
     let world =
         TestApp::with_events(open_queue_with([joined(ANN, Some(1)), visitor_admitted(ANN, 1, at(70))])).await;
     let ticket = world.send(&get(ticket_path(ANN))).await.expect(200);
@@ -102,7 +102,7 @@ async fn who_is_admitted_or_inside_is_told_until_when_and_others_are_not() {
 }
 
 #[tokio::test]
-async fn a_takeover_moves_earlier_deadlines() {
+async fn writer_takeover_extends_earlier_deadlines() {
     let world =
         TestApp::with_events(open_queue_with([joined(ANN, Some(1)), visitor_admitted(ANN, 1, at(70))])).await;
     world.record_takeover("premiere", at(85));
@@ -112,7 +112,7 @@ async fn a_takeover_moves_earlier_deadlines() {
 }
 
 #[tokio::test]
-async fn a_ticket_never_names_holds_or_bookings() {
+async fn ticket_response_never_reveals_holds_or_bookings() {
     let world = TestApp::with_events(events_until_hold(ANN)).await;
     let response = world.send(&get(ticket_path(ANN))).await;
     let text = String::from_utf8(response.bytes.to_vec()).unwrap();
@@ -121,7 +121,7 @@ async fn a_ticket_never_names_holds_or_bookings() {
 }
 
 #[tokio::test]
-async fn an_unknown_ticket_is_404_as_of_what_is_known() {
+async fn unknown_ticket_returns_404_with_as_of() {
     let world = TestApp::with_events(events_until_hold(ANN)).await;
     let problem = world.send(&get(ticket_path(BEN))).await.problem(404, "not-found");
     assert_eq!(problem["as_of"], format!("{}.8", partition("premiere")));

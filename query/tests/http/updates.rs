@@ -1,5 +1,4 @@
-//! What changes, told to many at once. The clock is paused: waiting costs
-//! nothing, and how long it was is exact.
+//! Server-sent events. The clock is paused, so waiting is free and elapsed times are exact.
 
 use std::time::Duration;
 
@@ -25,7 +24,7 @@ fn seat_changes(data: &Value) -> Vec<(&str, &str)> {
     seats.iter().map(|seat| (seat["seat"].as_str().unwrap(), seat["state"].as_str().unwrap())).collect()
 }
 
-/// Ann gives her seats back, and takes them again, so many times.
+/// Ann releases her seats and holds them again, `times` times.
 async fn release_and_rehold(world: &TestApp, times: u128) {
     for n in 0..times {
         world.apply_events("premiere", [hold_released(ANN, hold_id(n + 1), &["A1", "A2"])]).await;
@@ -33,13 +32,12 @@ async fn release_and_rehold(world: &TestApp, times: u128) {
     }
 }
 
-/// Lets `seconds` pass.
 async fn advance_seconds(seconds: u64) {
     tokio::time::sleep(Duration::from_secs(seconds)).await;
 }
 
 #[tokio::test(start_paused = true)]
-async fn who_comes_gets_the_status_at_once_and_again_when_it_changes() {
+async fn subscriber_gets_the_status_on_connect_and_on_each_change() {
     let world = TestApp::with_events(events_until_hold(ANN)).await;
     let mut listener = world.subscribe(&status_updates_request()).await;
     let first = listener.expect("status").await;
@@ -52,7 +50,7 @@ async fn who_comes_gets_the_status_at_once_and_again_when_it_changes() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn everyone_is_told_the_same_bytes_as_the_status_query_tells() {
+async fn streamed_status_matches_the_status_route() {
     let world = TestApp::with_events(events_until_hold(ANN)).await;
     let (mut one, mut other) =
         (world.subscribe(&status_updates_request()).await, world.subscribe(&status_updates_request()).await);
@@ -64,7 +62,7 @@ async fn everyone_is_told_the_same_bytes_as_the_status_query_tells() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_status_is_told_once_a_second_however_much_happens() {
+async fn status_is_sent_at_most_once_a_second() {
     let world = TestApp::with_events(events_until_hold(ANN)).await;
     let mut listener = world.subscribe(&status_updates_request()).await;
     listener.expect("status").await;
@@ -90,7 +88,7 @@ async fn a_status_is_told_once_a_second_however_much_happens() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn what_changes_nothing_is_not_told_and_the_connection_is_shown_to_be_well() {
+async fn unchanged_opening_sends_only_keepalives() {
     let world = TestApp::with_events(events_until_hold(ANN)).await;
     let mut listener = world.subscribe(&status_updates_request()).await;
     listener.expect("status").await;
@@ -103,7 +101,7 @@ async fn what_changes_nothing_is_not_told_and_the_connection_is_shown_to_be_well
 }
 
 #[tokio::test(start_paused = true)]
-async fn with_a_showing_the_changes_of_its_seats_are_told_from_the_version_on_that_it_begins_with() {
+async fn showing_stream_sends_a_base_version_and_then_seat_changes() {
     let world = TestApp::with_events(events_until_hold(ANN)).await;
     let mut listener = world.subscribe(&evening_updates_request()).await;
     listener.expect("status").await;
@@ -122,12 +120,12 @@ async fn with_a_showing_the_changes_of_its_seats_are_told_from_the_version_on_th
     );
     assert_eq!(seat_changes(&changes.data), [("A1", "free"), ("A2", "free"), ("B1", "held")]);
     assert_eq!(changes.data["showing"], "evening");
-    // The status counts seats, too; the id of each tells both.
+    // The status also changes, since it counts seats. Each event id has both the position and the version.
     assert_eq!(listener.expect("status").await.id, "10-3");
 }
 
 #[tokio::test(start_paused = true)]
-async fn who_comes_back_is_told_what_they_missed_and_no_more() {
+async fn reconnecting_subscriber_gets_exactly_the_missed_events() {
     let world = TestApp::with_events(events_until_hold(ANN)).await;
     let mut listener = world.subscribe(&evening_updates_request()).await;
     listener.expect("status").await;
@@ -145,7 +143,7 @@ async fn who_comes_back_is_told_what_they_missed_and_no_more() {
     assert_eq!(seat_changes(&second.data), [("A1", "booked"), ("A2", "booked")]);
     let status = resumed.expect("status").await;
     assert_eq!(status.data["seats"]["booked"], 2);
-    // The same as who had stayed, and all there is.
+    // The replayed events match those of a subscriber who stayed connected, and none remain.
     let stayed: Vec<_> =
         [other.next().await, other.next().await, other.next().await, other.next().await].into();
     assert_eq!(stayed[2].as_ref().unwrap(), &first);
@@ -155,7 +153,7 @@ async fn who_comes_back_is_told_what_they_missed_and_no_more() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn who_missed_more_than_is_kept_is_told_to_ask_again() {
+async fn subscriber_who_missed_more_than_is_retained_gets_a_reset() {
     let world = TestApp::with_events(events_until_hold(ANN)).await;
     let mut listener = world.subscribe(&evening_updates_request()).await;
     listener.expect("status").await;
@@ -170,7 +168,7 @@ async fn who_missed_more_than_is_kept_is_told_to_ask_again() {
     assert_eq!((&begin.data["version"], &begin.data["since"]), (&json!(301), &json!(301)));
 }
 
-/// Two changes that are told apart.
+/// Releases and holds seats a second apart, so that each change is its own event.
 async fn release_and_rehold_slowly(world: &TestApp, n: u128) {
     world.apply_events("premiere", [hold_released(ANN, hold_id(n + 1), &["A1", "A2"])]).await;
     advance_seconds(1).await;
@@ -179,7 +177,7 @@ async fn release_and_rehold_slowly(world: &TestApp, n: u128) {
 }
 
 #[tokio::test(start_paused = true)]
-async fn an_id_that_says_nothing_here_is_a_reset() {
+async fn invalid_or_future_last_event_id_causes_a_reset() {
     let world = TestApp::with_events(events_until_hold(ANN)).await;
     for (call, id) in [
         (status_updates_request(), "yesterday"),
@@ -195,7 +193,7 @@ async fn an_id_that_says_nothing_here_is_a_reset() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn another_instance_goes_on_where_the_first_one_was() {
+async fn stream_can_be_resumed_on_another_instance() {
     let (one, other) = (
         TestApp::with_events(events_until_hold(ANN)).await,
         TestApp::with_events(events_until_hold(ANN)).await,
@@ -209,7 +207,7 @@ async fn another_instance_goes_on_where_the_first_one_was() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_slow_reader_is_dropped_and_the_others_are_told_everything() {
+async fn slow_subscriber_is_disconnected_while_others_get_every_event() {
     let world = TestApp::with_events(events_until_hold(ANN)).await;
     let (mut slow, mut quick) = (
         world.subscribe(&evening_updates_request()).await,
@@ -233,7 +231,7 @@ async fn a_slow_reader_is_dropped_and_the_others_are_told_everything() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn one_more_than_may_listen_is_503_until_another_leaves() {
+async fn subscriber_beyond_the_limit_gets_503_until_another_disconnects() {
     let world = TestApp::with_config(QueryConfig { updates_connections: 2, ..config() });
     world.apply_events("premiere", events_until_hold(ANN)).await;
     let (one, _other) =
@@ -246,7 +244,7 @@ async fn one_more_than_may_listen_is_503_until_another_leaves() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn what_is_not_there_is_404_and_takes_no_place() {
+async fn unknown_opening_or_showing_returns_404_and_frees_its_connection_slot() {
     let world = TestApp::with_config(QueryConfig { updates_connections: 1, ..config() });
     world.apply_events("premiere", events_until_hold(ANN)).await;
     for path in ["/v1/openings/encore/updates", "/v1/openings/premiere/updates?showing=midnight"] {
@@ -256,7 +254,7 @@ async fn what_is_not_there_is_404_and_takes_no_place() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn hundreds_are_told_by_one_look_at_the_view() {
+async fn one_seat_change_reaches_hundreds_of_subscribers() {
     let world = TestApp::with_events(events_until_hold(ANN)).await;
     let mut listeners = Vec::new();
     for _ in 0..500 {
@@ -271,7 +269,7 @@ async fn hundreds_are_told_by_one_look_at_the_view() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn when_the_instance_ends_so_do_all_connections_and_each_is_told_another_time_to_come_back() {
+async fn shutdown_closes_all_streams_with_randomised_retry_delays() {
     let world = TestApp::with_events(events_until_hold(ANN)).await;
     let mut listeners = Vec::new();
     for _ in 0..10 {
@@ -294,7 +292,7 @@ async fn when_the_instance_ends_so_do_all_connections_and_each_is_told_another_t
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_stream_that_nobody_listens_to_ends_and_begins_anew_for_who_comes_later() {
+async fn stream_without_subscribers_is_dropped_and_recreated_on_demand() {
     let world = TestApp::with_events(events_until_hold(ANN)).await;
     world.subscribe(&evening_updates_request()).await.expect("status").await;
     advance_seconds(60).await;

@@ -1,4 +1,5 @@
-//! Which partitions a `command` instance owns: membership of the owners' group, and the handover at shutdown.
+//! Manages which partitions a `command` instance owns: membership of the owners' consumer group, and the
+//! handover at shutdown.
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU32, AtomicUsize};
@@ -22,7 +23,7 @@ use crate::roles::{servers, topic, versions};
 /// Differs from the module path because operators' log filters match on it.
 const LOG_TARGET: &str = "usher::roles::command::owning";
 
-/// How long others may take to own what this instance owned.
+/// How long to wait for other instances to take over this instance's partitions.
 const HANDOVER_TIMEOUT: Duration = Duration::from_secs(10);
 /// An instance has caught up when it reaches the log's end within this time of looking it up. A takeover has to
 /// read what is missing, and the partition's commands wait meanwhile.
@@ -32,12 +33,12 @@ const PROGRESS_CHECK_INTERVAL: Duration = Duration::from_millis(20);
 /// How long the first takeover waits to learn which event formats the other members read.
 const MEMBERS_TIMEOUT: Duration = Duration::from_secs(1);
 
-/// What it takes to own partitions.
+/// The task that acquires and hands over partitions, with its dependencies.
 pub(super) struct OwnershipTask {
     pub(super) kafka: KafkaConfig,
     pub(super) log: Arc<KafkaLog>,
     pub(super) writers: Arc<WriterThreads>,
-    /// The newest that is written.
+    /// The newest event format that the writers may use.
     pub(super) format: Arc<AtomicU32>,
     pub(super) max_record_bytes: Arc<AtomicUsize>,
     pub(super) readiness: Readiness,
@@ -45,8 +46,8 @@ pub(super) struct OwnershipTask {
 }
 
 impl OwnershipTask {
-    /// Waits for the topic, then owns what the group suggests. Told to `stop`, it
-    /// has others own it, and says when nothing keeps this instance any more.
+    /// Spawns the task: it waits for the topic and then owns the partitions that the group assigns. When
+    /// `stop` is cancelled it hands them over, and then cancels `handed_over`.
     pub(super) fn spawn(
         self,
         stop: CancellationToken,
@@ -54,7 +55,7 @@ impl OwnershipTask {
     ) -> JoinHandle<Result<(), RoleError>> {
         tokio::spawn(async move {
             let owned = self.run(&stop).await;
-            // What must not be served must not seem to be: the role ends.
+            // If ownership fails, stop the whole role, so that it does not appear to be serving.
             stop.cancel();
             handed_over.cancel();
             owned
@@ -168,8 +169,8 @@ impl OwnershipTask {
         }
     }
 
-    /// Leaves the group, and decides on until others own the partitions, so that
-    /// nobody is refused meanwhile.
+    /// Leaves the group and keeps deciding until other instances own the partitions, so that no command is
+    /// refused meanwhile.
     async fn hand_over(&self, group: OwnerGroup) {
         self.writers.retire();
         group.leave();
@@ -188,12 +189,13 @@ impl OwnershipTask {
                 warn!(target: LOG_TARGET, partitions = ?writers.owned_partitions(), "these partitions have no new owner yet");
             }
         }
-        // It may wait for a broker.
+        // Drop the group's client on a blocking thread, because that may wait for a broker.
         tokio::task::spawn_blocking(move || drop(group));
     }
 
-    /// Follows the group's assignment. While the log is in danger, this instance gives up all partitions at once, so
-    /// that no timer decides anything either, and refuses commands instead of letting them wait for an owner.
+    /// Applies the group's assignment. While the log could lose records, this instance gives up all
+    /// partitions at once, so that not even timers decide anything, and refuses commands instead of letting
+    /// them wait for an owner.
     fn assign(&self, partitions: &[u32], is_at_risk: bool) {
         if is_at_risk {
             self.gate.close("log-endangered", "refusing commands, because new records could be lost");

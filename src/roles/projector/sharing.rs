@@ -62,7 +62,7 @@ pub(super) struct PartitionSharing<'a> {
     log: Arc<dyn Log>,
     stores: Vec<Arc<dyn Store>>,
     partitions: Option<BTreeSet<Partition>>,
-    /// Stops the task that records where the log ends.
+    /// Stops the task that records the log's end offsets when dropped.
     recording_ends: Option<DropGuard>,
     warned_of_denial: bool,
 }
@@ -85,7 +85,8 @@ impl<'a> PartitionSharing<'a> {
         }
     }
 
-    /// Takes part in `group`. Cancelling it leaves the group and keeps the partitions.
+    /// Participates in the consumer `group`. Cancelling this future leaves the group but keeps projecting the
+    /// partitions.
     pub(super) async fn run(&mut self, group: &str) {
         loop {
             self.assign_all();
@@ -106,7 +107,7 @@ impl<'a> PartitionSharing<'a> {
     async fn follow_assignments(&mut self, mut member: WorkGroup, group: &str) {
         let mut unassigned_since = Some(Instant::now());
         while unassigned_since.is_none_or(|since| since.elapsed() < REJOIN_AFTER) {
-            // The store may be unreachable from this instance only.
+            // Leave the group when stalled, because the store may be unreachable from this instance only.
             if self.is_stalled() {
                 warn!(
                     group,
@@ -152,7 +153,8 @@ impl<'a> PartitionSharing<'a> {
         self.projections.assign(&partitions);
         #[allow(clippy::cast_precision_loss, reason = "a gauge")]
         metrics::gauge!("usher_projector_partitions").set(partitions.len() as f64);
-        // The ends of all partitions are one write, so one instance does it for all.
+        // All partitions' end offsets are stored in one write, so the instance with partition 0 does it for
+        // all.
         if !partitions.contains(&0) {
             self.recording_ends = None;
         } else if self.recording_ends.is_none() {

@@ -1,5 +1,5 @@
-//! Whose the data directory is: other accounts of the machine have no business
-//! with its keys, and none with what visitors do.
+//! Restricts the data directory's permissions, so that other users of the machine cannot read its keys or
+//! visitors' data.
 
 use std::fs::{self, Permissions};
 use std::io;
@@ -12,22 +12,22 @@ use tracing::{info, warn};
 /// Differs from the module path because operators' log filters match on it.
 const LOG_TARGET: &str = "usher::roles::serve::privacy";
 
-/// What everybody may do, and what others than the owner may.
+/// The permission bits for everyone, and those for anyone but the owner.
 const WORLD_BITS: u32 = 0o007;
 const GROUP_AND_WORLD_BITS: u32 = 0o077;
-/// A place for everybody's files, like /tmp.
+/// The sticky bit, which marks a shared directory such as /tmp.
 const STICKY_BIT: u32 = 0o1000;
 
-/// Makes `dir` where it is not, and closes it where it is. What this process
-/// makes from now on is its account's alone.
+/// Creates `dir` if necessary and restricts its permissions. Also sets the umask, so that files created later
+/// are private to this user.
 pub(super) fn create_private_dir(dir: &Path) -> io::Result<()> {
     rustix::process::umask(Mode::from_raw_mode(GROUP_AND_WORLD_BITS));
     fs::create_dir_all(dir)?;
     restrict_directory(dir)
 }
 
-/// Closes what every account may read, as an older usher left it. Rights that
-/// only a group has were given on purpose, e.g. for backups, and stay.
+/// Restricts usher's world-accessible files in `dir`, as older versions left them. Permissions granted only
+/// to a group were given on purpose, e.g. for backups, and are preserved.
 fn restrict_directory(dir: &Path) -> io::Result<()> {
     let mut has_only_usher_files = true;
     for entry in fs::read_dir(dir)? {
@@ -38,7 +38,7 @@ fn restrict_directory(dir: &Path) -> io::Result<()> {
             has_only_usher_files = false;
         }
     }
-    // With other things in it, it is for somebody else to close.
+    // Leave the directory itself unchanged if it also contains files that are not usher's.
     if has_only_usher_files { restrict_path(dir) } else { Ok(()) }
 }
 
@@ -61,7 +61,7 @@ fn restrict_path(path: &Path) -> io::Result<()> {
 mod tests {
     use super::*;
 
-    /// A directory with these entries, and their rights; `.` is itself.
+    /// Creates a directory with these entries and modes; `.` is the directory itself.
     fn directory(entries: &[(&str, u32)]) -> tempfile::TempDir {
         let dir = tempfile::tempdir().unwrap();
         for (name, mode) in entries {
@@ -85,7 +85,7 @@ mod tests {
     }
 
     #[test]
-    fn what_every_account_could_read_is_usher_s_alone() {
+    fn world_readable_files_are_restricted_to_the_owner() {
         assert_restricted_modes(
             &[("log.usher", 0o644), ("draw.key", 0o600), (".", 0o755)],
             &[0o600, 0o600, 0o700],
@@ -94,7 +94,7 @@ mod tests {
     }
 
     #[test]
-    fn what_a_group_was_given_on_purpose_it_keeps() {
+    fn group_only_permissions_are_preserved() {
         assert_restricted_modes(
             &[("log.usher", 0o640), ("webhooks.redb", 0o644), (".", 0o750)],
             &[0o640, 0o600, 0o750],
@@ -102,7 +102,7 @@ mod tests {
     }
 
     #[test]
-    fn a_directory_that_is_not_only_usher_s_stays_open_and_so_do_other_files() {
+    fn a_shared_directory_and_its_other_files_are_left_unchanged() {
         assert_restricted_modes(
             &[("log.usher", 0o644), ("notes", 0o644), (".", 0o755)],
             &[0o600, 0o644, 0o755],

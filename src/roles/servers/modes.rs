@@ -1,5 +1,5 @@
-//! Modes of Redis and Postgres in which they answer, but do not do what usher
-//! needs. An operator is told which, and what to do.
+//! Detects Redis and Postgres configurations in which they respond but do not behave as usher needs, and
+//! tells the operator how to fix them.
 
 use std::time::Duration;
 
@@ -11,15 +11,15 @@ use usher_projector::queue::redis::RedisQueues;
 use usher_reach::database::Database;
 use usher_runtime::RoleError;
 
-/// How often the servers are asked.
+/// The interval between checks of the servers' configuration.
 const CHECK_INTERVAL: Duration = Duration::from_secs(10);
 
 const TRANSACTION_POOLER_MESSAGE: &str = "Postgres is behind a pooler in transaction mode, where one client could execute \
      another's statements: use session pooling (PgBouncer: `pool_mode = session`, and a restart), or \
      connect to Postgres directly";
 
-/// Says, from now on, when Redis runs in a mode that harms views. The process
-/// stays ready: what can be served still is.
+/// Reports to `readiness` while Redis evicts keys or is sharded, which harms the views. The process stays
+/// ready and serves what it can.
 pub(crate) fn watch_redis(queues: RedisQueues, readiness: Readiness, stop: CancellationToken) {
     let policy_queues = queues.clone();
     let policy = move || {
@@ -34,8 +34,8 @@ pub(crate) fn watch_redis(queues: RedisQueues, readiness: Readiness, stop: Cance
     watch("redis-shards", Readiness::set_degraded, readiness, stop, shards);
 }
 
-/// Says, from now on, when a pooler gives each transaction another session. The
-/// process is not ready then: a statement may run that another client prepared.
+/// Reports to `readiness` while a pooler gives each transaction a different session. The process is then
+/// unready, because it could execute a statement that another client prepared.
 pub(crate) fn watch_pooler(database: Database, readiness: Readiness, stop: CancellationToken) {
     let sessions = move || {
         let database = database.clone();
@@ -49,12 +49,12 @@ pub(crate) fn watch_pooler(database: Database, readiness: Readiness, stop: Cance
     watch("postgres-pooler", set_unready, readiness, stop, sessions);
 }
 
-/// Refuses a pooler that gives each transaction another session: a lock that is
-/// taken over it may stay for good.
+/// Fails if a pooler gives each transaction a different session, because a lock taken through it might never
+/// be released.
 pub(crate) async fn refuse_shared_sessions(database: &Database) -> Result<(), RoleError> {
     match shares_sessions(database).await {
         Ok(true) => Err(RoleError::Other(TRANSACTION_POOLER_MESSAGE.to_owned())),
-        // What keeps us from asking is told better by what comes next.
+        // Ignore a failed check, because the next query reports the cause more clearly.
         Ok(false) | Err(_) => Ok(()),
     }
 }
@@ -73,9 +73,8 @@ fn sharding_message(shards: u32) -> String {
     )
 }
 
-/// Asks for what is wrong with `part`, again and again. What cannot be told is as
-/// it was: whether a server is there is looked at elsewhere, and not everybody
-/// may ask it this.
+/// Periodically runs `check` and reports its result for `part`. A failed check leaves the status unchanged,
+/// because reachability is monitored elsewhere and the user may lack permission for the check.
 fn watch<F, E>(
     part: &'static str,
     report: fn(&Readiness, &'static str, String),

@@ -38,11 +38,11 @@ use super::NoParams;
 const PAUSE_FACTOR: u32 = 3;
 /// Well below the minute of silence after which proxies give up.
 const MAX_PAUSE: Duration = Duration::from_secs(5);
-/// A client that stops reading loses its turn after this.
+/// An extract is aborted if its client stops reading for this long.
 const SEND_TIMEOUT: Duration = Duration::from_secs(60);
 const MAX_DURATION: Duration = Duration::from_secs(3_600);
 
-/// What a role that reads the log brings to this route.
+/// The log and receipt keys from which a role makes extracts.
 #[derive(Clone)]
 pub(in crate::roles) struct ExtractLog {
     pub(in crate::roles) log: Arc<dyn Log>,
@@ -123,7 +123,8 @@ async fn download_extract(
 
     let (sender, mut receiver) = mpsc::channel(1);
     let runtime = Handle::current();
-    // Reading the embedded log blocks, and hashing must stay off the workers that answer visitors.
+    // Use a blocking thread, because reading the embedded log blocks and hashing must not delay the workers
+    // that serve visitors.
     tokio::task::spawn_blocking(move || {
         runtime.block_on(async {
             let last = tokio::select! {
@@ -135,7 +136,8 @@ async fn download_extract(
             if let Err(problem) = &last {
                 warn!(%opening, ?problem, "the extract was not completed");
             }
-            // A client that has the whole file may ask for the next one at once.
+            // Release the lock before the last chunk, because a client with the whole file may request the
+            // next one immediately.
             drop(extract_lock);
             drop(stop.run_until_cancelled(sender.send_timeout(last, SEND_TIMEOUT)).await);
         })

@@ -22,7 +22,7 @@ use super::{NoParams, read_json_body};
 
 const MAX_PREFIXES: usize = 20;
 const MAX_ACTIVE: usize = 500;
-/// Revoked keys are never forgotten, so they need a bound too.
+/// The maximum number of keys ever created. Revoked keys are retained, so they count too.
 const MAX_CREATED: usize = 10_000;
 
 pub(super) fn routes(registrar: Arc<Registrar>) -> OpenApiRouter {
@@ -91,7 +91,7 @@ fn keys_document(register: &KeyRegister, keys: &Keys) -> KeysDocument {
 
 fn create(register: &mut KeyRegister, key: KeyConfig, keys: &Keys, by: &KeyConfig) -> Result<(), Problem> {
     ensure_valid(register, by)?;
-    // The log knows staff by these names alone.
+    // Names must be unique, because the log identifies staff only by key name.
     if all_keys(register, keys).any(|(known, _)| known.name == key.name) {
         return Err(Problem::new(StatusCode::CONFLICT, "name-taken", "Key name already used"));
     }
@@ -196,7 +196,7 @@ async fn create_key(
     let config = KeyConfig { prefixes: prefixes.iter().map(ToString::to_string).collect(), ..config };
     Keys::new(vec![config.clone()]).map_err(|error| Problem::invalid("name", error.to_string()))?;
     state.change(|register| create(register, config, &state.keys, &by)).await?;
-    // The key works and cannot be shown again, so the request succeeds either way.
+    // The key already works and cannot be shown again, so the request succeeds even if logging it fails.
     if let Err(error) = state.flush().await {
         warn!(name, %error, "the new key will be logged later");
     }

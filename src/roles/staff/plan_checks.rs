@@ -1,4 +1,4 @@
-//! `usher plan check` for whoever has only a browser.
+//! `usher plan check` as an HTTP route, for the console.
 
 use std::sync::Arc;
 
@@ -22,7 +22,7 @@ use super::{NoParams, read_json_body};
 #[derive(Clone)]
 struct PlanChecksState {
     keys: Keys,
-    /// One at a time: a large plan takes memory that a sale may need.
+    /// Allows one check at a time, because a large plan takes memory that a sale may need.
     check_lock: Arc<Mutex<()>>,
 }
 

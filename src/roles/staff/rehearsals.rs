@@ -1,6 +1,6 @@
-//! `usher rehearse` for whoever has only a browser. It is played by processes of
-//! their own, which know no setting of this one and yield to it. One request
-//! tells all of it, so no other has to find the same instance.
+//! Runs `usher rehearse` over HTTP, for operators who only have a browser. The rehearsal runs in separate
+//! low-priority processes that inherit none of this instance's settings. One response streams all of its
+//! output, so no later request has to reach the same instance.
 
 use std::convert::Infallible;
 use std::io;
@@ -35,17 +35,17 @@ use super::{NoParams, read_json_body};
 const MAX_VISITORS: u32 = 5_000;
 const MAX_SEATS: u32 = 100_000;
 const MAX_SECONDS: u32 = 600;
-/// How long setting up and judging may take, beside the play.
+/// Time allowed for setup and the final audit, in addition to the rehearsal's own time limit.
 const SETUP_AND_AUDIT_TIMEOUT: Duration = Duration::from_secs(240);
-/// After so long a silence an empty line is sent, or proxies give up.
+/// An empty line is sent after this long without output, so that proxies keep the connection open.
 const KEEPALIVE_INTERVAL: Duration = Duration::from_secs(10);
-/// Where a sale wants the same core, the rehearsal gets a tenth of it.
+/// Process niceness. A rehearsal that competes with a real sale for a core gets a tenth of it.
 const NICENESS: i32 = 10;
 
 #[derive(Clone)]
 struct RehearsalState {
     keys: Keys,
-    /// The only place to write in a container.
+    /// The data directory, which is the only writable path in a container.
     data_dir: PathBuf,
     run_lock: Arc<Mutex<()>>,
     stop: CancellationToken,
@@ -123,7 +123,8 @@ async fn rehearse(
             () = stop.cancelled() => failed("this instance is stopping"),
             () = sender.closed() => String::new(),
         };
-        // Who has the verdict may begin the next one.
+        // Release the lock before sending the result, so that the client can start the next rehearsal at
+        // once.
         rehearsal.kill_and_wait().await;
         drop(turn);
         drop(sender.send_timeout(last, KEEPALIVE_INTERVAL).await);
@@ -144,7 +145,7 @@ fn require_in_range(field: &str, value: u32, min: u32, max: u32) -> Result<u32, 
     fitting.ok_or_else(|| Problem::invalid(field, format!("expected {min} to {max}")))
 }
 
-/// `usher rehearse` and the usher that it starts, as one group of processes.
+/// The process group of `usher rehearse` and the usher server that it starts.
 struct RehearsalProcess {
     child: Child,
     _files: TempDir,
@@ -155,7 +156,8 @@ impl RehearsalProcess {
         let name = "usher-rehearsal-";
         let files = TempDir::with_prefix(name).or_else(|_| TempDir::with_prefix_in(name, data))?;
         std::fs::write(files.path().join("draft.json"), draft)?;
-        // All have come, and could have had their turn, well before the curtain.
+        // Choose the arrival period and admission rate so that every visitor can be admitted well before the
+        // time limit.
         let (over, rate) = ((seconds / 6).min(visitors / 100).max(4), (visitors * 180 / seconds).max(600));
         let figures = [("visitors", visitors), ("at-most-s", seconds), ("over", over), ("rate", rate)];
         let child = Command::new(std::env::current_exe()?)
@@ -172,7 +174,7 @@ impl RehearsalProcess {
             .spawn()?;
         let rehearsal = Self { child, _files: files };
         if let Some(group) = rehearsal.process_group() {
-            // Where memory runs out, the system shall end these and not the sale.
+            // Make the out-of-memory killer choose the rehearsal's processes rather than the real server.
             let marked = std::fs::write(format!("/proc/{}/oom_score_adj", group.as_raw_nonzero()), "1000");
             let lowered = setpriority_pgrp(Some(group), NICENESS);
             debug!(?marked, ?lowered, "lowering the rehearsal's priority");
@@ -180,12 +182,12 @@ impl RehearsalProcess {
         Ok(rehearsal)
     }
 
-    /// None once it was waited for, when the number may be another's.
+    /// Returns `None` once the child has been reaped, because its process id may have been reused.
     fn process_group(&self) -> Option<Pid> {
         Pid::from_raw(self.child.id()?.try_into().ok()?)
     }
 
-    /// Tells its progress; the line that ends it.
+    /// Forwards progress lines to `sender` and returns the final `report` or `failed` line.
     async fn forward_progress(&mut self, sender: &mpsc::Sender<String>) -> Option<String> {
         let mut lines = BufReader::new(self.child.stdout.take()?).lines();
         loop {
@@ -196,7 +198,7 @@ impl RehearsalProcess {
             if line.starts_with(r#"{"report":"#) || line.starts_with(r#"{"failed":"#) {
                 return Some(line);
             }
-            // A slow reader misses some, and holds nothing up.
+            // Drop progress lines for a slow client rather than block the rehearsal.
             drop(sender.try_send(line));
         }
     }

@@ -1,5 +1,5 @@
-//! How this instance fares, for a console without Prometheus. The figures are
-//! read from the metrics, so they are the dashboards', and cost a request nothing.
+//! Health figures of this instance, for a console without Prometheus. They are read from the metrics, so they
+//! match the dashboards and add no cost to requests.
 
 use std::collections::{BTreeMap, VecDeque};
 use std::net::IpAddr;
@@ -27,25 +27,25 @@ use super::{NoParams, StaffRoutes};
 use crate::roles::health::DEFERRED_PART;
 
 const SAMPLE_INTERVAL: Duration = Duration::from_secs(2);
-/// Half a minute of them.
+/// Number of samples that span 30 seconds.
 const WINDOW_SAMPLES: usize = 16;
-/// How long the database may take to tell the time.
+/// Timeout for reading the database's clock.
 const CLOCK_QUERY_TIMEOUT: Duration = Duration::from_millis(500);
 
-/// What was counted since the start.
+/// Cumulative request counts since the process started.
 #[derive(Debug, Default)]
 struct RequestSample {
-    /// When, since the start.
+    /// Time of the sample, relative to the process's start.
     at: Duration,
     requests: u64,
     errors: u64,
-    /// How many requests took at most so long.
+    /// Number of requests at or below each latency bound.
     latency_buckets: BTreeMap<Duration, u64>,
     behind_proxy: Option<(IpAddr, u64)>,
 }
 
 impl RequestSample {
-    /// The requests to the interface: health checks and files say nothing of a sale.
+    /// Counts only API requests, because health checks and static files do not reflect the sale's load.
     fn from_metrics(metrics: &str) -> Self {
         let mut count = Self::default();
         let buckets = metrics.lines().filter_map(|line| {
@@ -168,7 +168,8 @@ pub(super) fn routes(staff: &StaffRoutes, layers: &ServerLayers, stop: &Cancella
     OpenApiRouter::new().routes(routes!(vitals, vitals_of_commands)).with_state(state)
 }
 
-/// A slow answer is no wrong clock: only a time outside of question and answer is.
+/// Measures how far the database's time lies outside the interval between request and response, so that
+/// latency is not mistaken for clock skew.
 async fn clock_skew_ms(store: &KeyStore) -> Option<i64> {
     let sent_at_ms = Timestamp::now().0;
     let database_ms = tokio::time::timeout(CLOCK_QUERY_TIMEOUT, store.clock_ms()).await.ok()??;
@@ -219,7 +220,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn figures_are_of_the_interfaces_recent_requests_and_old_trouble_is_forgotten() {
+    fn traffic_counts_only_api_requests_since_the_earlier_sample() {
         let recorder = PrometheusBuilder::new().set_buckets(&[0.01, 0.25, 5.0]).unwrap().build_recorder();
         let answer = |times, route: &'static str, status: &'static str, seconds: f64| {
             let labels = [("route", route), ("status", status)];

@@ -244,7 +244,7 @@ const WEBHOOK_KINDS: [WebhookKind; 12] = [
     WebhookKind::VisitorAdmitted,
 ];
 
-/// The summary of a type, and the schema of its `data`. A new type also belongs in [`KINDS`].
+/// Returns a webhook type's summary and the schema of its `data`. Also add a new type to [`WEBHOOK_KINDS`].
 fn summary_and_data(kind: WebhookKind, components: &mut Components) -> (&'static str, Ref) {
     match kind {
         WebhookKind::SeatsHeld => ("Seats were held or swapped", register::<SeatsHeldData>(components)),

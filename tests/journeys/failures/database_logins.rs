@@ -8,7 +8,7 @@ use usher_reach::database::{self, Database};
 use usher_testing::{stack_env, until};
 
 #[tokio::test]
-async fn a_login_outlives_the_caller_who_gave_up_and_fills_the_pool() {
+async fn login_completes_and_joins_the_pool_after_its_caller_is_cancelled() {
     let url = stack_env("USHER_POSTGRES__URL");
     let direct = database::connect_options(&url, "", "").unwrap();
     let postgres = format!("{}:{}", direct.get_host(), direct.get_port());
@@ -24,7 +24,7 @@ async fn a_login_outlives_the_caller_who_gave_up_and_fills_the_pool() {
     };
     assert_eq!(database.num_idle(), 0);
 
-    // Only this connection is ever passed on.
+    // The proxy forwards only this one connection.
     let mut server = TcpStream::connect(postgres).await.unwrap();
     tokio::spawn(async move { tokio::io::copy_bidirectional(&mut client, &mut server).await });
     until("the abandoned login is in the pool", async || database.num_idle() == 1).await;

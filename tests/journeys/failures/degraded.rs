@@ -13,7 +13,7 @@ use crate::support::servers::Deployment;
 
 const TIMEOUT: Duration = Duration::from_secs(120);
 
-/// An updates stream that also watches seats, as the fans' page does.
+/// An updates stream that also watches seats, as the visitors' page does.
 struct UpdatesStream(reqwest::Response);
 
 impl UpdatesStream {
@@ -40,7 +40,7 @@ impl UpdatesStream {
     }
 }
 
-/// Polls the status until it is as `wanted`. No request may fail on the way.
+/// Polls the status until it meets `condition`. Every request must succeed.
 async fn wait_for_status(client: &ApiClient, condition: impl Fn(&Value) -> bool) -> Value {
     let check = async || {
         let status = client.query("", "").await;
@@ -69,7 +69,7 @@ async fn assert_waiting_room_survives_outage(
     assert_eq!((&status["seats"]["free"], status.get("seats_unknown")), (&json!(40), None));
     assert_eq!(warm.query("/showings", "").await.body["showings"][0]["showing"], "evening");
 
-    // These two have never seen the database.
+    // The restarted projector and the new query instance have never reached the database.
     roles.projector.kill_and_restart();
     let query = Process::start(&["query"], &deployment.environment);
     query.ready().await;
@@ -126,7 +126,7 @@ async fn the_waiting_room_works_while_postgres_hangs() {
         proxy.stall_on(None);
         proxy.close_stalled();
     };
-    // Every message of the protocol has a zero byte in its length.
+    // Every Postgres protocol message has a zero byte in its length, so this stalls all traffic.
     assert_waiting_room_survives_outage(&deployment, || proxy.stall_on(Some("\0")), recover).await;
 }
 

@@ -1,4 +1,4 @@
-//! Servers that are away, at the start or later: said clearly, and healed.
+//! Servers that are down at startup or later: the roles report it clearly and recover.
 
 use std::sync::OnceLock;
 use std::time::{Duration, Instant};
@@ -15,7 +15,7 @@ use crate::support::roles::RoleProcesses;
 use crate::support::servers::{Deployment, SharedFixture};
 use crate::support::shop::WebhookReceiver;
 
-/// How long a role may take to notice.
+/// How long a role may take to detect an outage or a recovery.
 const DETECTION_TIMEOUT: Duration = Duration::from_secs(120);
 
 /// The servers that these tests stop, one test at a time.
@@ -29,7 +29,7 @@ fn ensure_running(shared: &OnceLock<Stack>) -> &Stack {
     stack
 }
 
-/// Waits until the process says of `part` what is `wanted`.
+/// Waits until the process's readiness reports `part` as healthy or unhealthy, as given.
 pub(crate) async fn wait_for_component_health(process: &Process, part: &str, healthy: bool) {
     let check = async || {
         let ready = process.readiness().await;
@@ -40,7 +40,7 @@ pub(crate) async fn wait_for_component_health(process: &Process, part: &str, hea
     Wait::up_to(DETECTION_TIMEOUT).every_ms(100).until(&format!("{part} to be well: {healthy}"), check).await;
 }
 
-/// Waits until the process says that something is wrong with `part`; what.
+/// Waits until the process's readiness reports an error for `part`, and returns it.
 pub(crate) async fn wait_for_component_error(process: &Process, part: &str) -> String {
     let check = async || {
         let ready = process.readiness().await;
@@ -50,7 +50,7 @@ pub(crate) async fn wait_for_component_error(process: &Process, part: &str) -> S
 }
 
 #[tokio::test]
-async fn servers_that_go_away_are_named_and_waited_for() {
+async fn roles_report_each_server_outage_and_recover_after_it() {
     let shared = STACK.handle();
     let _stack_guard = STACK_LOCK.lock().await;
     let _permit = machine::light_permit().await;
@@ -99,7 +99,7 @@ async fn servers_that_go_away_are_named_and_waited_for() {
         }
         assert!(started.elapsed() < DETECTION_TIMEOUT, "{response:?}: {}", roles.projector.log());
     }
-    // Each outage is told where it is seen, not by each partition or caller.
+    // Each outage is logged once per process, not by every partition or request.
     for (process, part) in
         [(&roles.query, "redis"), (&roles.query, "postgres"), (&roles.commands[0], "kafka")]
     {
@@ -107,7 +107,7 @@ async fn servers_that_go_away_are_named_and_waited_for() {
         let count_lines =
             |what: &str| log.lines().filter(|line| line.contains(what) && line.contains(part)).count();
         let (away, reached) = (count_lines("cannot be reached; retrying"), count_lines("is reachable part"));
-        // A loaded machine may be slow to answer once more.
+        // On a loaded machine, a slow response may be logged as an extra outage.
         assert!((1..=3).contains(&away) && (2..=4).contains(&reached), "{part}: {log}");
     }
     for process in roles.commands.iter().chain([&roles.projector, &roles.query]) {
@@ -148,7 +148,7 @@ async fn roles_that_start_before_their_servers_wait_for_them() {
 }
 
 #[tokio::test]
-async fn queue_views_do_not_wait_for_the_database_that_webhooks_need() {
+async fn queue_view_is_projected_while_the_webhook_database_is_down() {
     let _permit = machine::light_permit().await;
     let (stack, shop) = (Stack::postgres(), WebhookReceiver::start().await);
     let mut deployment = Deployment::on_servers(&stack.addresses()).await;
@@ -160,7 +160,7 @@ async fn queue_views_do_not_wait_for_the_database_that_webhooks_need() {
     command.ready().await;
     let client = redis::client(deployment.setting("USHER_REDIS__URL")).unwrap();
     let views = RedisQueues::new(client, deployment.setting("USHER_REDIS__PREFIX")).unwrap();
-    // Each partition has its owner's takeover.
+    // Every partition starts with its owner's takeover record, so its position must advance.
     let projected = async || views.reached(0).await.unwrap().position > 0;
     Wait::up_to(DETECTION_TIMEOUT).until("the first projected record", projected).await;
     wait_for_component_health(&projector, "postgres", false).await;

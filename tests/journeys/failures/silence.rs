@@ -1,5 +1,4 @@
-//! Servers that are gone without a word: connections stay open, and nothing
-//! comes any more.
+//! Servers that stall silently: connections stay open but carry no more data.
 
 use std::time::Instant;
 
@@ -11,11 +10,10 @@ use crate::support::machine;
 use crate::support::roles::RoleProcesses;
 use crate::support::servers::Deployment;
 
-/// The views in Postgres.
 const POSTGRES_VIEW_COUNT: usize = 5;
 
-/// Roles whose database falls silent when a view commits a visitor's joining;
-/// where that stands.
+/// Starts roles whose database connections stall when the views commit a join. Also returns that join's
+/// partition and position.
 async fn roles_with_stalled_database(
     deployment: &Deployment,
     proxy: &TcpProxy,
@@ -36,7 +34,7 @@ async fn roles_with_stalled_database(
 }
 
 #[tokio::test]
-async fn a_step_over_a_database_that_fell_silent_is_given_up_and_tried_again() {
+async fn batch_on_a_stalled_database_connection_times_out_and_is_retried() {
     let _permit = machine::light_permit().await;
     let mut deployment = Deployment::new().await;
     let database = PgPool::connect(deployment.setting("USHER_POSTGRES__URL")).await.unwrap();
@@ -54,18 +52,18 @@ async fn a_step_over_a_database_that_fell_silent_is_given_up_and_tried_again() {
 }
 
 #[tokio::test]
-async fn a_projector_ends_when_it_is_told_to_whatever_its_database_does() {
+async fn projector_exits_on_sigterm_while_its_database_is_stalled() {
     let _permit = machine::light_permit().await;
     let mut deployment = Deployment::new().await;
     let proxy = deployment.route_through_proxy("USHER_POSTGRES__URL");
     let (mut roles, _) = roles_with_stalled_database(&deployment, &proxy).await;
     roles.projector.signal("TERM");
-    // The database never answers, so a projector that waited for it would not end.
+    // The database never responds, so a projector that waited for it would not exit.
     assert_eq!(roles.projector.exited().await, Some(0), "{}", roles.projector.log());
 }
 
 #[tokio::test]
-async fn views_that_stand_still_are_named_with_how_far_they_are_behind() {
+async fn stalled_views_are_reported_with_their_lag() {
     let _permit = machine::light_permit().await;
     let mut deployment = Deployment::new().await;
     let proxy = deployment.route_through_proxy("USHER_POSTGRES__URL");
@@ -90,11 +88,11 @@ async fn views_that_stand_still_are_named_with_how_far_they_are_behind() {
 }
 
 #[tokio::test]
-async fn a_projector_is_not_ready_over_empty_views_before_they_have_the_log() {
+async fn projector_with_empty_views_is_not_ready_until_they_catch_up() {
     let _permit = machine::light_permit().await;
     let mut deployment = Deployment::new().await;
     let proxy = deployment.route_through_proxy("USHER_POSTGRES__URL");
-    // Each view of each partition keeps a silent connection, and the health check needs another.
+    // Each view of each partition holds a stalled connection, and the health check needs another.
     deployment.configure(&[("USHER_POSTGRES__MAX_CONNECTIONS", "24".to_owned())]);
     succeeds(&["migrate"], &deployment.environment).await;
     let command = Process::start(&["command"], &deployment.environment);

@@ -1,4 +1,4 @@
-//! Three brokers, and the leader is killed.
+//! Writes continue when the leader of three Kafka brokers is killed.
 
 use std::time::{Duration, Instant};
 
@@ -12,7 +12,7 @@ use crate::support::machine;
 use crate::support::roles::{PARTITIONS, RoleProcesses};
 use crate::support::servers::Deployment;
 
-/// Which broker leads the opening's partition.
+/// Returns the id of the broker that leads the opening's partition.
 fn partition_leader(deployment: &Deployment, opening: &str) -> i32 {
     let partition = partition_of(&OpeningId::new(opening).unwrap(), PARTITIONS);
     let client: BaseConsumer =
@@ -42,7 +42,7 @@ async fn writes_go_on_when_the_leader_of_three_brokers_is_killed() {
     stack.call(&["kill-broker", &leader.to_string()]);
     let fresh_client = roles.api_client("journey");
     let joined = Visitor::new().join(&fresh_client).await;
-    // Only who had to ask again may hear that it was done already.
+    // A 200 (already joined) is acceptable only if the request was retried.
     let was_retried = fresh_client.stats().unanswered > 0 || !fresh_client.stats().unavailable.is_empty();
     assert!(joined.status == 201 || joined.status == 200 && was_retried, "{joined:?}");
     let gap = killed.elapsed();

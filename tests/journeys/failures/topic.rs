@@ -1,4 +1,4 @@
-//! A topic that somebody changes, or deletes from, while the roles run.
+//! A Kafka topic whose settings are changed, or whose records are deleted, while the roles run.
 
 use std::collections::BTreeMap;
 
@@ -16,7 +16,7 @@ use crate::support::machine;
 use crate::support::roles::{PARTITIONS, RoleProcesses};
 use crate::support::servers::Deployment;
 
-/// Who administers the brokers.
+/// A Kafka admin client for the deployment's topic.
 pub(crate) struct TopicAdmin<'a> {
     client: AdminClient<DefaultClientContext>,
     topic: &'a str,
@@ -28,7 +28,7 @@ impl<'a> TopicAdmin<'a> {
         Self { client, topic: &deployment.topic }
     }
 
-    /// What is set for the topic.
+    /// Returns the settings that are overridden for the topic.
     async fn settings(&self) -> BTreeMap<String, String> {
         let topic = ResourceSpecifier::Topic(self.topic);
         let described = self.client.describe_configs([&topic], &AdminOptions::new()).await.unwrap();
@@ -37,7 +37,7 @@ impl<'a> TopicAdmin<'a> {
         own.map(|entry| (entry.name, entry.value.unwrap())).collect()
     }
 
-    /// Sets `changes` beside what is set already.
+    /// Applies `changes` and keeps the topic's other settings.
     pub(crate) async fn set(&self, changes: &[(&str, &str)]) {
         let settings = self.settings().await;
         let existing = settings.iter().map(|(name, value)| (name.as_str(), value.as_str()));
@@ -61,7 +61,7 @@ impl<'a> TopicAdmin<'a> {
     }
 }
 
-/// A join that is not repeated.
+/// Sends one join request, without retries.
 async fn join_once(client: &ApiClient) -> ApiResponse {
     let path = format!("/tickets/{}", Visitor::new().ticket);
     let response = client.once(&client.commands[0], Method::PUT, &path, "", Some(json!({}))).await;
@@ -69,7 +69,7 @@ async fn join_once(client: &ApiClient) -> ApiResponse {
 }
 
 #[tokio::test]
-async fn while_brokers_may_delete_the_log_no_command_is_taken_and_mending_it_is_enough() {
+async fn commands_are_refused_while_topic_retention_is_finite_until_repaired() {
     let _permit = machine::light_permit().await;
     let mut deployment = Deployment::new().await;
     // A command that waited for an owner instead of being refused would outlast the client's timeout.
@@ -107,7 +107,7 @@ async fn while_brokers_may_delete_the_log_no_command_is_taken_and_mending_it_is_
 }
 
 #[tokio::test]
-async fn a_log_whose_beginning_was_deleted_is_told_from_a_new_one() {
+async fn deleted_log_prefix_is_reported_and_blocks_commands_and_startup() {
     let _permit = machine::light_permit().await;
     let deployment = Deployment::new().await;
     let (roles, admin) = (RoleProcesses::start(&deployment, 1).await, TopicAdmin::new(&deployment));

@@ -1,4 +1,4 @@
-//! The documented way past a record that cannot be applied.
+//! The documented procedure for skipping a record that cannot be applied.
 
 use std::sync::Arc;
 
@@ -38,7 +38,7 @@ async fn append_bad_hold(deployment: &Deployment, visitor: &Visitor) -> u64 {
 }
 
 #[tokio::test]
-async fn the_sale_goes_on_once_a_bad_record_is_passed_over_and_skipped() {
+async fn sale_continues_after_the_writer_and_projection_skip_a_bad_record() {
     let _permit = machine::light_permit().await;
     let (deployment, visitor) = (Deployment::new().await, Visitor::new());
     let mut site = OperatorShell::for_deployment(&deployment);

@@ -15,7 +15,7 @@ async fn vitals_status(instance: &Process, key: &str) -> u16 {
     request.bearer_auth(key).send().await.unwrap().status().as_u16()
 }
 
-/// Revokes the operator key of the settings, and returns its successor.
+/// Revokes the configured operator key, and returns a newly created one.
 async fn replace_operator_key(instance: &Process) -> String {
     let (client, keys) = (reqwest::Client::new(), format!("{}/v1/keys", instance.url()));
     let create =
@@ -30,7 +30,7 @@ async fn replace_operator_key(instance: &Process) -> String {
 }
 
 #[tokio::test]
-async fn a_revocation_survives_an_unreachable_and_a_new_database() {
+async fn key_revocation_survives_an_unreachable_or_replaced_database() {
     let _permit = machine::heavy_permit().await;
     let mut site = OperatorShell::for_deployment(&Deployment::new().await);
     site.run("usher migrate");
@@ -65,7 +65,7 @@ async fn a_revocation_survives_an_unreachable_and_a_new_database() {
 }
 
 #[tokio::test]
-async fn a_revocation_survives_a_lost_or_outdated_key_file() {
+async fn key_revocation_survives_a_lost_or_outdated_key_file() {
     let _permit = machine::light_permit().await;
     let mut site = OperatorShell::with_operator();
     let usher = site.serve().await;
@@ -113,7 +113,7 @@ async fn a_lost_subject_key_refuses_claims_until_it_is_restored() {
     assert_eq!(join(&site.serve().await).await.status, 201);
     site.run("grep -q TicketMoved data/log.usher");
 
-    // Once destroyed on purpose, it stays destroyed.
+    // A subject key that was deliberately destroyed must stay destroyed after a restore.
     site.run("usher subjects destroy --opening claims");
     site.serve().await.stop().await;
     site.run("rm -r data/subjects data/keys.json");
@@ -146,7 +146,7 @@ async fn a_lost_draw_key_is_reported_by_every_copy_and_survives_in_incremental_b
 async fn a_receipt_key_verifies_through_changes_of_settings_until_it_is_removed() {
     let _permit = machine::light_permit().await;
     let mut site = OperatorShell::with_operator();
-    // The generated key, then two configured ones that share an id.
+    // Sell with the generated key, and then with two configured keys that share an id.
     for letter in ["a", "b"] {
         let usher = site.serve().await;
         site.sell(&usher).await;

@@ -1,4 +1,4 @@
-//! Logs that move: to other servers in the middle of an evening, to a backup, and back.
+//! Copying a log to Kafka during a sale, and to and from a backup.
 
 use std::fs;
 use std::path::Path;
@@ -14,7 +14,7 @@ use crate::support::shop::WebhookReceiver;
 
 type Environment = Vec<(String, String)>;
 
-/// Runs `usher log copy` to its end; what it said, and whether it was content.
+/// Runs `usher log copy`. Returns its output and whether it succeeded.
 async fn copy(environment: &Environment, from: &str, to: &str, more: &[&str]) -> (String, bool) {
     let words = [&["log", "copy", "--from", from, "--to", to], more].concat();
     let mut copying = Process::start(&words, environment);
@@ -33,7 +33,7 @@ fn setting(name: &str, value: impl ToString) -> (String, String) {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn an_evening_that_begins_on_one_machine_goes_on_on_several() {
+async fn an_opening_continues_after_migrating_from_serve_to_kafka() {
     let _permit = machine::light_permit().await;
     let (shop, dir) = (WebhookReceiver::start().await, tempfile::tempdir().unwrap());
     shop.refuse();
@@ -51,7 +51,7 @@ async fn an_evening_that_begins_on_one_machine_goes_on_on_several() {
     let old_client = |opening: &str| ApiClient::new(vec![one.url()], one.url(), opening);
     let recorded = record_scenario(old_client).await;
     copy_successfully(&deployment.environment, &data, "kafka").await;
-    // Meanwhile somebody chooses a seat, and pays when the house has moved.
+    // A visitor holds a seat before the migration and pays after it.
     let (visitor, hold, second) = (Visitor::new(), Uuid::new_v4(), old_client("second"));
     second.schedule(10, 5).await;
     visitor.join(&second).await;
@@ -76,7 +76,7 @@ async fn an_evening_that_begins_on_one_machine_goes_on_on_several() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn a_backup_brings_back_an_evening_whose_disk_is_lost() {
+async fn a_backup_restores_an_opening_after_disk_loss() {
     let _permit = machine::light_permit().await;
     let (shop, dir) = (WebhookReceiver::start().await, tempfile::tempdir().unwrap());
     shop.refuse();
@@ -96,7 +96,7 @@ async fn a_backup_brings_back_an_evening_whose_disk_is_lost() {
     let at = |usher: &Process, opening: &str| ApiClient::new(vec![usher.url()], usher.url(), opening);
     copy_successfully(&environment(&data), &data, &backup).await;
     let recorded = record_scenario(|opening| at(&usher, opening)).await;
-    // The same command again copies the rest.
+    // Running the same command again copies only the new records.
     let output = copy_successfully(&environment(&data), &data, &backup).await;
     assert!(output.contains("records copied and verified"), "{output}");
     usher.kill();
@@ -110,7 +110,7 @@ async fn a_backup_brings_back_an_evening_whose_disk_is_lost() {
 }
 
 #[tokio::test]
-async fn what_cannot_be_copied_is_left_as_it_is_and_said() {
+async fn an_impossible_log_copy_fails_with_one_line_and_creates_no_files() {
     let _permit = machine::light_permit().await;
     let dir = tempfile::tempdir().unwrap();
     let [data, other] = ["data", "other"].map(|name| dir.path().join(name).display().to_string());

@@ -1,4 +1,4 @@
-//! A region that is lost in the middle of an evening, and the one that takes its place.
+//! Failover to a second region after the first is lost during a sale.
 
 use std::time::{Duration, Instant};
 
@@ -16,7 +16,7 @@ const MAX_DATA_LOSS: Duration = Duration::from_secs(5);
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 #[ignore = "a trial with two stacks of servers"]
-async fn a_second_region_goes_on_with_all_but_the_last_seconds_of_the_first() {
+async fn failover_to_a_second_region_loses_only_the_last_seconds() {
     let _permit = machine::exclusive_permit().await;
     let regions = [Stack::up(1), Stack::up(1)];
     let [first, mut second] = [
@@ -27,7 +27,7 @@ async fn a_second_region_goes_on_with_all_but_the_last_seconds_of_the_first() {
     second.topic.clone_from(&first.topic);
     let dir = tempfile::tempdir().unwrap();
     let copy = dir.path().join("log.usher").display().to_string();
-    // As infra/modules/log-copy has it: the log alone.
+    // Like infra/modules/log-copy, the copy has no access to Postgres or Redis.
     let log_of = |deployment: &Deployment| -> Vec<_> {
         let beside = |name: &str| name.starts_with("USHER_POSTGRES") || name.starts_with("USHER_REDIS");
         deployment.environment.iter().filter(|(name, _)| !beside(name)).cloned().collect()

@@ -10,7 +10,7 @@ use usher_testing::{ApiClient, OPERATOR_KEY, Process, binary};
 use crate::setup::smoke::{SmokeTarget, SmokeTest};
 use crate::support::servers::Deployment;
 
-/// The shell blocks under a heading, which must have exactly `N`.
+/// The shell code blocks under a heading of a documentation page. There must be exactly `N`.
 pub(super) fn shell_blocks<const N: usize>(page: &str, heading: &str) -> [String; N] {
     let page = fs::read_to_string(Path::new(env!("CARGO_MANIFEST_DIR")).join(page)).unwrap();
     let (_, rest) = page.split_once(&format!("# {heading}\n")).expect(heading);
@@ -20,7 +20,7 @@ pub(super) fn shell_blocks<const N: usize>(page: &str, heading: &str) -> [String
     blocks.collect::<Vec<_>>().try_into().expect(heading)
 }
 
-/// `serve`, or the three roles.
+/// A running `serve` process, or the three role processes.
 pub(super) struct RunningUsher {
     processes: Vec<Process>,
     log: String,
@@ -49,7 +49,7 @@ pub(super) struct OperatorShell {
 }
 
 impl OperatorShell {
-    /// Default settings, plus a shop.
+    /// A shell with default settings and a test shop.
     pub(super) fn new() -> Self {
         let (dir, smoke) = (tempfile::tempdir().unwrap(), SmokeTest::new());
         Self {
@@ -67,7 +67,7 @@ impl OperatorShell {
         site
     }
 
-    /// The settings that the roles require.
+    /// A shell with the settings that the roles need for a deployment.
     pub(super) fn for_deployment(deployment: &Deployment) -> Self {
         let mut site = Self::new();
         site.settings.extend(deployment.environment.iter().cloned());

@@ -1,8 +1,8 @@
-//! What a released build stored opens with this one, and goes on.
+//! Checks that data stored by released builds opens and keeps working with this build.
 //!
-//! `tests/released/COMMIT/` has what that commit's binary left: `serve`'s folder,
-//! a full and an incremental backup of it, an extract, and of the roles the topic's
-//! records and the database. To add one, have its binary write it, and commit the folder:
+//! `tests/released/COMMIT/` holds what that commit's binary wrote: `serve`'s data directory, a full and an
+//! incremental backup, an extract, and the roles' topic and database. To add a release, generate its folder
+//! as follows and commit it:
 //!
 //! ```text
 //! USHER_RELEASED=COMMIT=path/to/usher compose/stack run -- cargo test --test journeys released::
@@ -27,23 +27,23 @@ use crate::support::servers::Deployment;
 use crate::support::shop::WebhookReceiver;
 use crate::support::{machine, raw_topic};
 
-/// The shop's public key, and a claim of hers until the year 2100.
+/// The shop's public key. It signed the claim below, which is valid until 2100.
 const JWKS: &str = r#"{"keys":[{"kty":"OKP","crv":"Ed25519","kid":"a","alg":"EdDSA","x":"iojj3XQJ8ZX9UtstPLpdcspnCb8dlBIb83SIAbQPb1w"}]}"#;
 pub(crate) const CLAIM_OF_ANN: &str = "eyJhbGciOiJFZERTQSIsInR5cCI6IkpXVCIsImtpZCI6ImEifQ.eyJpc3MiOiJzaG9wIiwiYXVkIjoiY2xhaW1zIiwic3ViIjoiYW5uIiwiZXhwIjo0MTAyNDQ0ODAwfQ.TQcNPejTBwxxdSMgUBDoQRSwmc7S8CQZx-50JylhlgEDYSB40_OKclUc1L0hP5DF7twhUIGF2rwChI_ZxP2YBQ";
 /// Restored in this order, they hold the same log as the data directory.
 pub(crate) const BACKUPS: [&str; 2] = ["full.usher", "incremental.usher"];
-/// How long drawing a lobby and sending what waited may take.
+/// The timeout for the draw and for pending webhook deliveries.
 const TIMEOUT: Duration = Duration::from_secs(60);
 
-/// What the old build answered, and what waited for it.
+/// The old build's responses and its pending work.
 #[derive(Serialize, Deserialize)]
 pub(crate) struct RecordedState {
-    /// By path behind the openings' ids.
+    /// Query responses, by path below `/v1/openings/`.
     answers: Vec<(String, Value)>,
-    /// Whose claim has a place.
+    /// The ticket of Ann, who joined with an entry claim.
     ann: String,
     lobby: Vec<String>,
-    /// Webhooks that nobody had taken: type and subject.
+    /// Undelivered webhooks, as (type, subject).
     waiting: Vec<(String, String)>,
     /// None for releases of log format 1.
     staff: Option<staff::RecordedStaff>,
@@ -55,7 +55,7 @@ pub(crate) fn released_dir() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/released")
 }
 
-/// The commit and the binary that is to write what it stores, if one is.
+/// The folder and binary of the release to record, if `USHER_RELEASED` is set.
 fn release_to_record() -> Option<(PathBuf, String)> {
     let recorded = std::env::var("USHER_RELEASED").ok()?;
     let (commit, binary) = recorded.split_once('=').expect("USHER_RELEASED is COMMIT=path/to/usher");
@@ -99,7 +99,8 @@ async fn schedule_far_future(doors: &ApiClient, join: &str) {
     assert_eq!(scheduled.status, 201, "{scheduled:?}");
 }
 
-/// Somebody books and pays, somebody waits with a claim, and five are in a lobby.
+/// Creates a paid booking, a visitor who joined with a claim, and five visitors in a lobby, and records the
+/// responses.
 pub(crate) async fn record_scenario(at: impl Fn(&str) -> ApiClient) -> RecordedState {
     let (evening, claims, lobby) = (at("evening"), at("claims"), at("lobby"));
     evening.schedule(40, 10).await;
@@ -148,7 +149,7 @@ pub(crate) async fn record_scenario(at: impl Fn(&str) -> ApiClient) -> RecordedS
     }
 }
 
-/// Whether all that was told then is told now; more may be.
+/// Whether `now` contains everything in `then`, ignoring `as_of`. Extra fields are allowed.
 fn is_json_subset(then: &Value, now: &Value) -> bool {
     match (then, now) {
         (Value::Object(then), Value::Object(now)) => then.iter().all(|(name, then)| {
@@ -161,8 +162,8 @@ fn is_json_subset(then: &Value, now: &Value) -> bool {
     }
 }
 
-/// All is as it was, and goes on: the place of a claim's person moves with them,
-/// the lobby is drawn with the key that was kept, and the shop is told.
+/// Asserts that the recorded responses still hold and that work continues: a claim transfers its place, the
+/// lobby is drawn with the stored key, and pending webhooks are delivered.
 pub(crate) async fn assert_scenario_continues(
     recorded: &RecordedState,
     at: impl Fn(&str) -> ApiClient,
@@ -220,7 +221,7 @@ fn serve_settings(data: &Path, scratch: &Path, shop: &WebhookReceiver) -> Vec<(S
     settings
 }
 
-/// Has a released binary write a data directory and its backups into `folder`.
+/// Runs a released binary to write a data directory and its backups into `folder`.
 async fn write_serve(folder: &Path, binary: &str) {
     let (shop, dir) = (WebhookReceiver::start().await, tempfile::tempdir().unwrap());
     let data = dir.path().join("data");
@@ -277,7 +278,7 @@ pub(crate) async fn check_serve(folder: &Path, data: &Path) {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn the_folder_of_a_released_serve_opens_whole_and_goes_on() {
+async fn data_directories_of_earlier_releases_open_intact_and_keep_working() {
     let _permit = machine::light_permit().await;
     if let Some((folder, binary)) = release_to_record() {
         write_serve(&folder, &binary).await;
@@ -292,7 +293,7 @@ async fn the_folder_of_a_released_serve_opens_whole_and_goes_on() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn the_topic_and_the_database_of_released_roles_open_whole_and_go_on() {
+async fn topics_and_databases_of_earlier_releases_open_intact_and_keep_working() {
     let _permit = machine::light_permit().await;
     let dir = tempfile::tempdir().unwrap();
     let deployment = async || {
@@ -352,7 +353,7 @@ async fn the_topic_and_the_database_of_released_roles_open_whole_and_go_on() {
         let roles = start(binary(), &deployment).await;
         let recorded = read_recorded(&folder, "roles.json");
         let at = |opening: &str| ApiClient::new(vec![roles[0].url()], roles[2].url(), opening);
-        // Views in Redis are made anew.
+        // Wait for the Redis views to be rebuilt.
         at("evening").caught_up(recorded.answers[0].1["as_of"].as_str().unwrap()).await;
         at("claims").caught_up(recorded.answers[3].1["as_of"].as_str().unwrap()).await;
         assert_scenario_continues(&recorded, at, &shop).await;

@@ -1,5 +1,4 @@
-//! Trials, which take too long for each change: `.ci/trials` runs them before
-//! a release.
+//! Tests that are too slow to run on every change. `.ci/trials` runs them before a release.
 
 use std::time::Duration;
 
@@ -8,7 +7,7 @@ use crate::support::machine;
 use crate::support::roles::RoleProcesses;
 use crate::support::servers::Deployment;
 
-/// So often every process is replaced.
+/// The number of times that every process is replaced.
 const ROUNDS: usize = 10;
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]

@@ -1,5 +1,5 @@
-//! An upgrade, and going back, one instance after the other while people buy.
-//! The older binaries are built by `.ci/released`, which `.ci/trials` calls.
+//! Rolling upgrades and rollbacks during a sale. `.ci/released`, which `.ci/trials` calls, builds the older
+//! binaries.
 
 use std::collections::BTreeSet;
 use std::time::Duration;
@@ -16,10 +16,10 @@ use crate::support::roles::RoleProcesses;
 use crate::support::sale::{Sale, fill_lobbies, opening_per_partition, owners};
 use crate::support::servers::Deployment;
 
-/// Within this something is acknowledged again and again.
+/// The timeout for the load to get its next batch of commands acknowledged.
 const PROGRESS_TIMEOUT: Duration = Duration::from_secs(60);
 
-/// Begins to pay for a hold, which a9d1706 does not know; the answer's status and problem.
+/// Starts a payment for a hold, which a9d1706 does not support. Returns the status and problem type.
 async fn try_start_payment(doors: &ApiClient) -> (u16, String) {
     let (visitor, hold) = (Visitor::new(), Uuid::new_v4());
     visitor.join(doors).await;
@@ -36,11 +36,11 @@ async fn try_start_payment(doors: &ApiClient) -> (u16, String) {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 #[ignore = "a trial with the binary of a9d1706"]
-async fn commands_of_a9d1706_are_replaced_and_come_back_one_by_one_while_people_buy() {
+async fn command_instances_upgrade_from_a9d1706_and_roll_back_during_a_sale() {
     let old = std::env::var("USHER_OLDER").expect("USHER_OLDER is what `.ci/released a9d1706` built");
     let _permit = machine::exclusive_permit().await;
     let deployment = Deployment::new().await;
-    // As docs/formats.md says: the tables and the views first, while all else is old.
+    // Following docs/formats.md, upgrade the tables and projector first, while everything else is old.
     let mut roles = RoleProcesses::start(&deployment, 0).await;
     let start = |role: &str| Process::start_other(&old, &[role], &deployment.environment);
     roles.commands = vec![start("command"), start("command")];
@@ -86,7 +86,7 @@ async fn commands_of_a9d1706_are_replaced_and_come_back_one_by_one_while_people_
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 #[ignore = "a trial with the binary of a9d1706"]
-async fn what_a9d1706_cannot_read_is_refused_by_name_until_it_is_gone() {
+async fn newer_events_are_refused_while_an_a9d1706_instance_is_running() {
     let old = std::env::var("USHER_OLDER").expect("USHER_OLDER is what `.ci/released a9d1706` built");
     let _permit = machine::exclusive_permit().await;
     let deployment = Deployment::new().await;
@@ -96,7 +96,7 @@ async fn what_a9d1706_cannot_read_is_refused_by_name_until_it_is_gone() {
     wait_for_component_error(&roles.commands[0], "versions").await;
     let doors = roles.api_client("journey");
     doors.schedule(3_000, 200).await;
-    // Who owns the partition may be the older one, which has no such route.
+    // The older instance may own the partition, and it has no such route.
     let (status, problem) = try_start_payment(&doors).await;
     assert!(
         matches!((status, &*problem), (503, "urn:usher:problem:older-instances") | (404, _)),
@@ -185,7 +185,7 @@ async fn a_deployment_of_3b93b69_is_upgraded_and_rolled_back_while_both_versions
                     == expected
             })
             .await;
-            // One purchase is under way, and the next two reach both instances with every command.
+            // One purchase is already in progress. The next two send every kind of command to both instances.
             sale.wait_for_bookings(3).await;
             for ((doors, visitor), owner) in lobbies.iter().zip(owners(&roles, &deployment).await) {
                 for instance in &roles.commands {

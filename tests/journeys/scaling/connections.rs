@@ -1,4 +1,4 @@
-//! More who want a connection than there are files to open.
+//! Behaviour when connections exceed the open file limit.
 
 use std::time::Duration;
 
@@ -10,10 +10,9 @@ use usher_testing::{ApiClient, OPERATOR_KEY, Process, Visitor, until};
 
 use crate::support::machine;
 
-/// How long anybody waits for anything.
 const TIMEOUT: Duration = Duration::from_secs(120);
 
-/// `serve` with an opening, started with limits of open files.
+/// Starts `serve` under the given `ulimit` command, and schedules an opening.
 async fn serve_with_file_limits(dir: &tempfile::TempDir, limits: &str) -> (Process, ApiClient) {
     let settings = [
         ("USHER_DATA__DIR", dir.path().display().to_string()),
@@ -30,8 +29,7 @@ async fn serve_with_file_limits(dir: &tempfile::TempDir, limits: &str) -> (Proce
     (usher, doors)
 }
 
-/// Opens a page that listens, and reads until `wanted` or the end of what is
-/// sent.
+/// Opens the updates event stream, and reads until `wanted` appears or the stream ends.
 async fn open_event_stream(usher: &Process, wanted: &str) -> (TcpStream, String) {
     let opened = async {
         let address = usher.url().replace("http://", "");
@@ -50,13 +48,13 @@ async fn open_event_stream(usher: &Process, wanted: &str) -> (TcpStream, String)
     tokio::time::timeout(TIMEOUT, opened).await.expect("every page is answered")
 }
 
-/// Whether a health check is answered.
+/// Whether the liveness check succeeds.
 async fn is_live(usher: &Process) -> bool {
     let response = reqwest::get(format!("{}/health/live", usher.url())).await;
     response.is_ok_and(|response| response.status() == 200)
 }
 
-/// Asks for the health and joins, each over a connection of its own.
+/// Asserts that a health check and a join each succeed over a new connection.
 async fn assert_new_connections_work(usher: &Process, doors: &ApiClient) {
     assert!(is_live(usher).await);
     let fresh_client = ApiClient::new(doors.commands.clone(), doors.query.clone(), &doors.opening);
@@ -65,13 +63,13 @@ async fn assert_new_connections_work(usher: &Process, doors: &ApiClient) {
     assert_eq!(joined.unwrap().status, 201);
 }
 
-/// Waits until `usher` has logged so.
+/// Waits until `usher` has logged `line`.
 async fn wait_for_log_line(usher: &Process, line: &str) {
     until(line, async || usher.log().contains(line)).await;
 }
 
 #[tokio::test]
-async fn more_pages_listen_than_the_soft_limit_of_open_files_had_room_for() {
+async fn event_streams_can_exceed_the_soft_open_file_limit() {
     let _permit = machine::light_permit().await;
     let dir = tempfile::tempdir().unwrap();
     let (mut usher, doors) = serve_with_file_limits(&dir, "ulimit -Sn 128").await;
@@ -87,7 +85,7 @@ async fn more_pages_listen_than_the_soft_limit_of_open_files_had_room_for() {
 }
 
 #[tokio::test]
-async fn whom_the_limit_of_open_files_leaves_no_room_is_refused_at_once_and_others_are_served() {
+async fn excess_connections_are_refused_immediately_while_others_are_served() {
     let _permit = machine::light_permit().await;
     let dir = tempfile::tempdir().unwrap();
     let (mut usher, doors) = serve_with_file_limits(&dir, "ulimit -n 300").await;
@@ -103,7 +101,7 @@ async fn whom_the_limit_of_open_files_leaves_no_room_is_refused_at_once_and_othe
         refused += 1;
     }
     assert!(pages.len() > 50 && refused > 50, "{} listen, {refused} do not", pages.len());
-    // Who says nothing takes the last places; then they are refused unheard.
+    // Idle connections take the remaining slots. Further ones are closed before they send a request.
     let address = usher.url().replace("http://", "");
     let mut silent = Vec::new();
     for _ in 0..300 {
@@ -113,7 +111,7 @@ async fn whom_the_limit_of_open_files_leaves_no_room_is_refused_at_once_and_othe
     // Short, because an idle connection is eventually closed as well.
     let ended = tokio::time::timeout(Duration::from_secs(20), last.read_to_end(&mut Vec::new())).await;
     ended.expect("it is refused at once").unwrap();
-    // Those before it had a moment to say something short.
+    // The earlier idle connections get a brief grace period to send a request, so poll until they are closed.
     until("the liveness check", async || is_live(&usher).await).await;
     assert_new_connections_work(&usher, &doors).await;
     let readiness: Value = usher.readiness().await.unwrap();

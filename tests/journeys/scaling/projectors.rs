@@ -43,7 +43,7 @@ async fn openings(roles: &RoleProcesses) -> Vec<ApiClient> {
     openings
 }
 
-/// A new join reaches every view of each opening, and `/views` says so.
+/// Asserts that a new join reaches every view of each opening, according to `/views`.
 async fn assert_joins_are_projected(openings: &[ApiClient]) {
     for doors in openings {
         let as_of = Visitor::new().join(doors).await.as_of();
@@ -142,7 +142,7 @@ fn connections(process: &Process, broker: &str) -> BTreeSet<String> {
 async fn a_projector_needs_under_fifty_threads_and_ten_connections() {
     let _permit = machine::light_permit().await;
     let mut deployment = Deployment::new().await;
-    // The runtime has a worker per core, however large the machine.
+    // Fix the worker count, because the runtime otherwise starts one per core.
     deployment
         .configure(&[("USHER_LOG__PARTITIONS", "16".to_owned()), ("TOKIO_WORKER_THREADS", "4".to_owned())]);
     let roles = RoleProcesses::start(&deployment, 1).await;

@@ -1,5 +1,4 @@
-//! A rolling restart: all processes are replaced, one after the other, behind a
-//! load balancer that looks at their readiness, while people buy.
+//! A rolling restart of every process during a sale, behind a load balancer that checks readiness.
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -14,15 +13,15 @@ use crate::support::proxy::Proxy;
 use crate::support::roles::RoleProcesses;
 use crate::support::servers::Deployment;
 
-/// Within this something is acknowledged again and again.
+/// The timeout for the load to get its next batch of commands acknowledged.
 const PROGRESS_TIMEOUT: Duration = Duration::from_secs(60);
 
-/// `GET` to the second ones, everything else to the first.
+/// A Caddy configuration that routes `GET` and `HEAD` to `queries`, and everything else to `commands`.
 fn caddyfile(commands: &[&Process], queries: &[&Process]) -> String {
     let to = |processes: &[&Process]| {
         let addresses: Vec<String> = processes.iter().map(|process| process.url()).collect();
-        // A delay of three seconds is time for five looks. Never `round_robin`: its requests
-        // count with one counter, so that some of them find only whoever is away.
+        // The three-second shutdown delay allows five health checks. Avoid `round_robin`: its requests share
+        // one counter, so some would try only the instance that is down.
         format!(
             "{} {{\n\t\thealth_uri /health/ready\n\t\thealth_interval 500ms\n\t\thealth_timeout 2s\n\t\tlb_policy least_conn\n\t}}",
             addresses.join(" ")
@@ -35,7 +34,7 @@ fn caddyfile(commands: &[&Process], queries: &[&Process]) -> String {
     )
 }
 
-/// How many requests of the interface a process has answered.
+/// The number of API requests that a process has served.
 async fn api_request_count(process: &Process) -> u64 {
     let metrics = reqwest::get(format!("{}/metrics", process.url())).await.unwrap().text().await.unwrap();
     let counts = metrics.lines().filter(|line| {
@@ -44,7 +43,7 @@ async fn api_request_count(process: &Process) -> u64 {
     counts.map(|line| line.rsplit(' ').next().unwrap().parse::<u64>().unwrap()).sum()
 }
 
-/// Replaces a process, and waits until the load balancer sends somebody there.
+/// Restarts a process and, if it serves requests, waits until the load balancer routes to it.
 async fn replace(process: &mut Process, serves_requests: bool) {
     process.stop_and_restart().await;
     process.ready().await;
@@ -52,7 +51,7 @@ async fn replace(process: &mut Process, serves_requests: bool) {
         .await;
 }
 
-/// Somebody who waits, and asks for their place again and again.
+/// Simulates a waiting visitor who keeps polling their ticket.
 async fn poll_ticket(doors: ApiClient, stop: Arc<AtomicBool>) {
     let visitor = Visitor::new();
     let joined = visitor.join(&doors).await;
@@ -104,7 +103,7 @@ async fn a_rolling_restart_of_all_roles_fails_no_request_and_loses_nobodys_place
     roles.assert_nothing_lost(&doors, &acknowledged).await;
     let failed: Vec<_> = seen.by_status.keys().filter(|status| **status >= 500 && **status != 503).collect();
     assert!(failed.is_empty() && seen.unanswered == 0, "{seen:?}");
-    // Not even the load balancer found nobody to ask.
+    // Every 503 came from usher, so the load balancer always had an upstream.
     assert!(seen.unavailable.keys().all(|problem| problem.starts_with("urn:usher:problem:")), "{seen:?}");
     println!(
         "6 processes were replaced: {} requests, {:?} told to come again, the longest took {:.1?}; {} acknowledged, \

@@ -12,7 +12,8 @@ use crate::support::servers::Deployment;
 /// What an instance logs when it reads the first record of a partition: see [`start`].
 const REPLAY_LOG_LINE: &str = "skipped a record listed in `writer.pass_over`";
 
-/// Runs a subcommand on an empty disk. Skipping the first takeovers changes nothing, but shows who reads them.
+/// Runs a subcommand on an empty disk. It is configured to skip each partition's first takeover, which is
+/// harmless but logs a line if the record is read.
 fn start(deployment: &Deployment, subcommand: &str) -> (Process, TempDir) {
     let (mut deployment, disk) = (deployment.clone(), TempDir::new().unwrap());
     let first: Vec<String> = (0..PARTITIONS).map(|partition| format!("{partition}@0")).collect();

@@ -1,4 +1,4 @@
-//! A process that is told to end, behind a load balancer that does not know yet.
+//! Graceful shutdown while a load balancer still sends requests.
 
 use std::time::Duration;
 
@@ -7,10 +7,10 @@ use usher_testing::{ApiClient, OPERATOR_KEY, Process, Visitor, Wait};
 
 use crate::support::machine;
 
-/// Two of these within it are one.
+/// Two SIGTERMs within this interval count as one.
 const DUPLICATE_SIGNAL_WINDOW: Duration = Duration::from_secs(1);
 
-/// A `serve` that load balancers have so many seconds to notice the end of.
+/// Starts `serve` with a shutdown delay of `delay_s` seconds.
 async fn serve_with_shutdown_delay(dir: &tempfile::TempDir, delay_s: &str) -> Process {
     let settings = [
         ("USHER_DATA__DIR", dir.path().display().to_string()),
@@ -23,7 +23,7 @@ async fn serve_with_shutdown_delay(dir: &tempfile::TempDir, delay_s: &str) -> Pr
     usher
 }
 
-/// Waits until it says that it stops.
+/// Waits until the readiness check reports that the process is stopping.
 async fn wait_until_stopping(usher: &Process) {
     let stopping =
         async || usher.readiness().await.expect("it still answers")["parts"]["serving"] == "stopping";
@@ -31,13 +31,13 @@ async fn wait_until_stopping(usher: &Process) {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn who_still_comes_after_a_sigterm_is_served_and_two_at_once_are_one() {
+async fn serves_during_shutdown_delay_and_ignores_a_duplicate_sigterm() {
     let _permit = machine::light_permit().await;
     let dir = tempfile::tempdir().unwrap();
     let mut usher = serve_with_shutdown_delay(&dir, "600").await;
     let doors = ApiClient::new(vec![usher.url()], usher.url(), "late");
     doors.schedule(40, 10).await;
-    // As `timeout` and whoever signals a process group do.
+    // `timeout`, and signals to a process group, deliver SIGTERM twice.
     usher.signal("TERM");
     usher.signal("TERM");
     wait_until_stopping(&usher).await;
@@ -47,13 +47,13 @@ async fn who_still_comes_after_a_sigterm_is_served_and_two_at_once_are_one() {
     assert_eq!(Visitor::new().join(&doors).await.status, 201);
     tokio::time::sleep(DUPLICATE_SIGNAL_WINDOW).await;
     assert!(usher.is_running(), "{}", usher.log());
-    // Somebody is impatient.
+    // A later SIGTERM forces an immediate exit.
     usher.signal("TERM");
     assert_eq!(usher.exited().await, Some(143), "{}", usher.log());
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn the_end_comes_by_itself_and_at_once_after_ctrl_c() {
+async fn exits_after_the_delay_on_sigterm_and_immediately_on_sigint() {
     let _permit = machine::light_permit().await;
     for (signal, delay_s) in [("TERM", "1"), ("INT", "600")] {
         let dir = tempfile::tempdir().unwrap();
@@ -64,7 +64,7 @@ async fn the_end_comes_by_itself_and_at_once_after_ctrl_c() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn a_process_whose_log_lines_go_nowhere_serves_and_ends_all_the_same() {
+async fn serves_and_exits_cleanly_when_stderr_is_unwritable() {
     let _permit = machine::light_permit().await;
     let dir = tempfile::tempdir().unwrap();
     let settings =

@@ -1,4 +1,4 @@
-//! Keys that are replaced while usher runs, by the files that the settings name.
+//! Rotating keys at runtime through the secret files named in the settings.
 
 use std::path::Path;
 use std::time::{Duration, Instant};
@@ -12,31 +12,31 @@ use uuid::Uuid;
 
 use crate::support::machine;
 
-/// How long a new key may take to be taken.
+/// How long a new key may take to come into effect.
 const ROTATION_TIMEOUT: Duration = Duration::from_secs(120);
 const NEW_OPERATOR_KEY: &str = "a-new-key-a-new-key-a-new-key-a-new-key";
 
-/// Puts it there as a whole, as those do who renew secrets.
+/// Replaces a secret file atomically, as secret managers do.
 fn write_secret(directory: &Path, name: &str, content: &str) {
     let new = directory.join("new");
     std::fs::write(&new, content).unwrap();
     std::fs::rename(new, directory.join(name)).unwrap();
 }
 
-/// A ring of passes' keys with these ids.
+/// A key ring for signing passes, with the given key ids.
 fn pass_key_ring(ids: &[&str]) -> String {
     let secret = |id: &str| BASE64_URL_SAFE_NO_PAD.encode(id.repeat(32));
     json!(ids.iter().map(|id| json!({"id": id, "secret": secret(id)})).collect::<Vec<_>>()).to_string()
 }
 
-/// Whose key signed a pass.
+/// The id of the key that signed a pass.
 fn signer(pass: &str) -> Value {
     let header = BASE64_URL_SAFE_NO_PAD.decode(pass.split('.').next().unwrap()).unwrap();
     serde_json::from_slice::<Value>(&header).unwrap()["kid"].clone()
 }
 
 #[tokio::test]
-async fn a_key_is_replaced_while_usher_runs_and_the_old_one_is_good_as_long_as_it_is_in_the_ring() {
+async fn keys_rotate_at_runtime_and_old_ones_work_while_in_the_key_ring() {
     let _permit = machine::light_permit().await;
     let secrets = tempfile::tempdir().unwrap();
     write_secret(secrets.path(), "operator", OPERATOR_KEY);

@@ -1,4 +1,4 @@
-//! Brokers that somebody else administers: ACLs, and a limit on message size.
+//! Running on managed Kafka, with ACLs and a message size limit.
 
 use std::path::Path;
 use std::process::Command;
@@ -174,7 +174,7 @@ async fn a_plan_over_the_topics_limit_gets_413_and_changes_nothing() {
     assert!(refused.body["detail"].as_str().unwrap().contains("max.message.bytes"), "{refused:?}");
     assert_eq!(add_plan(&doors, "arena", 1).await.status, 201, "the name is still free");
 
-    // The limit is followed while the roles run, down and up again.
+    // The running roles pick up the limit when it is lowered and when it is raised again.
     configure_topic(&stack, &deployment.topic, "max.message.bytes=1000000");
     assert!(
         wait_for_component_error(&roles.commands[0], "topic").await.contains("expected at least 4194304")
@@ -187,7 +187,7 @@ async fn a_plan_over_the_topics_limit_gets_413_and_changes_nothing() {
     assert_eq!(takeovers().await, before, "no tenure has ended");
 }
 
-/// A timer's event has a bounded number of members, and none is larger than a seat id.
+/// A timer's event lists a bounded number of items, and none is larger than a seat id.
 #[test]
 fn the_largest_timer_event_fits_the_smallest_topic() {
     let longest = (1..10_000).map_while(|length| SeatId::new(&"🎫".repeat(length)).ok()).last().unwrap();

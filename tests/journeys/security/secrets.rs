@@ -1,5 +1,5 @@
-//! Secrets that are renewed while people join: each server's password is
-//! changed first, and a moment later what AWS Secrets Manager has of it.
+//! Password rotation under load. Each server's password changes first, and its entry in AWS Secrets Manager a
+//! moment later.
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, AtomicU32, Ordering};
@@ -15,10 +15,9 @@ use crate::support::machine;
 use crate::support::roles::RoleProcesses;
 use crate::support::servers::Deployment;
 
-/// How long anything may take.
 const TIMEOUT: Duration = Duration::from_secs(60);
 
-/// Secrets Manager, as moto plays it on this machine.
+/// A local mock of AWS Secrets Manager, run by moto.
 struct MockSecretsManager {
     process: Process,
 }
@@ -29,13 +28,13 @@ impl MockSecretsManager {
         command.args(["moto", &port.to_string()]);
         let process = Process::spawn(command, port);
         let serves = async || reqwest::get(format!("{}/moto-api/", process.url())).await.is_ok();
-        // The first time it is downloaded, while others load the machine.
+        // The first run downloads moto, possibly while other tests load the machine.
         Wait::up_to(10 * TIMEOUT).every_ms(100).until("moto to start", serves).await;
         Self { process }
     }
 
     async fn call(&self, action: &str, body: Value) {
-        // What is signed is not looked at, but for the region and the service.
+        // moto reads only the region and service from the signature.
         let account = "AWS4-HMAC-SHA256 Credential=test/20260101/eu-central-1/secretsmanager/aws4_request, \
                        SignedHeaders=host, Signature=none";
         let response = reqwest::Client::new()
@@ -58,7 +57,7 @@ impl MockSecretsManager {
         self.call("PutSecretValue", json!({"SecretId": name, "SecretString": secret.to_string()})).await;
     }
 
-    /// What usher is told, so that nothing is asked but this.
+    /// The environment that makes usher contact only this mock.
     fn environment(&self) -> Vec<(&'static str, String)> {
         vec![
             ("AWS_EC2_METADATA_DISABLED", "true".to_owned()),
@@ -70,7 +69,7 @@ impl MockSecretsManager {
     }
 }
 
-/// Three servers that want passwords.
+/// Kafka, Redis and Postgres servers that require passwords.
 struct Servers<'a> {
     brokers: &'a Brokers,
     redis: RedisServer,
@@ -86,7 +85,7 @@ impl<'a> Servers<'a> {
         Self { brokers, redis: RedisServer::start(), database, postgres }
     }
 
-    /// Kafka: who is connected has to log in again within three seconds.
+    /// Changes the Kafka password. Connected clients must log in again within three seconds.
     fn set_kafka_password(&self, password: &str) {
         let password = format!("SCRAM-SHA-256=[password={password}]");
         let tool = ["kafka", "kafka.admin.ConfigCommand", "--alter", "--entity-type", "users"];
@@ -95,14 +94,14 @@ impl<'a> Servers<'a> {
             .call(&[&tool[..], &["--entity-name", "rotated", "--add-config", &password]].concat());
     }
 
-    /// Redis: who is connected is thrown out.
+    /// Changes the Redis password and disconnects its clients.
     fn set_redis_password(&self, password: &str) {
         let password = format!(">{password}");
         self.redis.execute(&["ACL", "SETUSER", "usher", "reset", "on", &password, "~*", "&*", "+@all"]);
         self.redis.execute(&["CLIENT", "KILL", "USER", "usher"]);
     }
 
-    /// Postgres: who is connected and does nothing just now is thrown out.
+    /// Changes the Postgres password and disconnects idle clients.
     async fn set_postgres_password(&self, password: &str) {
         let change = format!("ALTER ROLE app PASSWORD '{password}'");
         self.database.execute(AssertSqlSafe(change)).await.unwrap();
@@ -112,7 +111,7 @@ impl<'a> Servers<'a> {
     }
 }
 
-/// Asks for the opening again and again; how many were told to come again.
+/// Polls the query API, and counts all requests and those that get a 503.
 struct QueryPoller {
     stop: Arc<AtomicBool>,
     counts: [Arc<AtomicU32>; 2],
@@ -148,7 +147,7 @@ impl QueryPoller {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn passwords_are_renewed_while_people_join_and_nobody_is_lost() {
+async fn rotating_server_passwords_under_load_loses_no_acknowledged_command() {
     let shared = BROKERS.handle();
     let _permit = machine::heavy_permit().await;
     let brokers = shared.get_or_init(Brokers::up);
@@ -173,7 +172,7 @@ async fn passwords_are_renewed_while_people_join_and_nobody_is_lost() {
         ("USHER_REDIS__PASSWORD", part("redis")),
         ("USHER_POSTGRES__USERNAME", "app".to_owned()),
         ("USHER_POSTGRES__PASSWORD", part("postgres")),
-        // Only who is refused notices in time.
+        // With this long interval, only a rejected login triggers a refresh in time.
         ("USHER_SECRETS__RENEW_EVERY_S", "3600".to_owned()),
     ]);
     let roles = RoleProcesses::start(&deployment, 2).await;
@@ -188,7 +187,7 @@ async fn passwords_are_renewed_while_people_join_and_nobody_is_lost() {
         servers.set_postgres_password(&format!("postgres-{n}")).await;
         tokio::time::sleep(Duration::from_secs(1)).await;
         aws.put("usher/servers", &secret(n)).await;
-        // All connections have to log in again within this.
+        // Every connection must log in again within this time.
         tokio::time::sleep(Duration::from_secs(5)).await;
         load.wait_for_progress(100, TIMEOUT).await;
     }
@@ -207,7 +206,7 @@ async fn passwords_are_renewed_while_people_join_and_nobody_is_lost() {
 }
 
 #[tokio::test]
-async fn without_secrets_manager_the_known_secret_serves_on_and_no_role_starts() {
+async fn a_secrets_manager_outage_keeps_cached_secrets_but_blocks_new_starts() {
     let _permit = machine::light_permit().await;
     let aws = MockSecretsManager::start(free_port()).await;
     aws.create("usher/operator", &json!("an-operator-key-of-at-least-32-characters")).await;

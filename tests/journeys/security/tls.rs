@@ -1,5 +1,4 @@
-//! Servers that speak TLS and want to know who calls, each by every way that it
-//! has.
+//! TLS and every supported authentication method, for Kafka, Redis and Postgres.
 
 use std::fs;
 use std::process::Command;
@@ -14,15 +13,15 @@ use crate::support::machine;
 use crate::support::roles::{RoleProcesses, assert_full_purchase_flow};
 use crate::support::servers::{Deployment, SharedFixture};
 
-/// How long a fault may take to be told.
+/// How long a connection problem may take to appear in the readiness check.
 const DIAGNOSIS_TIMEOUT: Duration = Duration::from_secs(120);
-/// Signs that addresses, shells and SQL read otherwise.
+/// Contains characters that are special in URLs, shells and SQL.
 const PASSWORD: &str = r#"p@ss:/?#[ ]%25&='"\é"#;
 
-/// One broker for all tests that log in.
+/// One broker shared by all authentication tests.
 pub(crate) static BROKERS: SharedFixture<Brokers> = SharedFixture::new();
 
-/// The listeners of one broker.
+/// One broker with a listener for each authentication method.
 pub(crate) struct Brokers {
     pub(crate) stack: Stack,
     authority: CertificateAuthority,
@@ -79,7 +78,7 @@ impl Brokers {
         Self { stack, authority, provider, ports, rotation_port }
     }
 
-    /// What usher is told to come by each way.
+    /// usher's settings for each authentication method.
     fn login_settings(&self) -> Vec<Settings> {
         let [tls, mutual, password, scram, token] = self.ports.map(|port| {
             vec![
@@ -116,14 +115,14 @@ impl Brokers {
     }
 }
 
-/// A place whose roles are told `settings` too.
+/// A deployment with additional `settings`.
 async fn deployment_with(stack: &Stack, settings: &Settings) -> Deployment {
     let mut deployment = Deployment::on_servers(&stack.addresses()).await;
     deployment.configure(settings);
     deployment
 }
 
-/// Starts a command instance that logs in with `settings`, and has it acknowledge a join.
+/// Starts a command instance that logs in with `settings`, and asserts that a join succeeds.
 async fn start_and_join(brokers: &Brokers, settings: &Settings) -> (Process, ApiClient) {
     let deployment = deployment_with(&brokers.stack, settings).await;
     let mut migrate = Process::start(&["migrate"], &deployment.environment);
@@ -137,7 +136,7 @@ async fn start_and_join(brokers: &Brokers, settings: &Settings) -> (Process, Api
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn every_way_to_log_in_with_brokers_leads_to_an_acknowledged_join() {
+async fn a_join_succeeds_with_every_kafka_authentication_method() {
     let shared = BROKERS.handle();
     let _permit = machine::light_permit().await;
     let brokers = shared.get_or_init(Brokers::up);
@@ -155,7 +154,7 @@ async fn every_way_to_log_in_with_brokers_leads_to_an_acknowledged_join() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn brokers_that_want_something_else_are_told_of_in_plain_words() {
+async fn wrong_kafka_security_settings_are_explained_in_the_readiness_check() {
     let shared = BROKERS.handle();
     let _permit = machine::light_permit().await;
     let brokers = shared.get_or_init(Brokers::up);
@@ -195,7 +194,7 @@ async fn brokers_that_want_something_else_are_told_of_in_plain_words() {
     }
 }
 
-/// A Redis that speaks TLS with those who have a certificate and a password.
+/// A Redis server that requires TLS, a client certificate and a password.
 fn secured_redis(authority: &CertificateAuthority, port: u16) -> Process {
     let password = Sha256::digest(PASSWORD).iter().map(|byte| format!("{byte:02x}")).collect::<String>();
     let mut command = Command::new("redis-server");
@@ -208,8 +207,8 @@ fn secured_redis(authority: &CertificateAuthority, port: u16) -> Process {
     Process::spawn(command, port)
 }
 
-/// Has Postgres speak TLS, and only so with the role `usher_secured`, who needs
-/// a certificate and a password.
+/// Enables TLS in Postgres, and creates the role `usher_secured`, which requires TLS, a client certificate
+/// and a password.
 async fn secure_postgres(url: &str, authority: &CertificateAuthority) {
     let server = sqlx::PgPool::connect(url).await.unwrap();
     let data: String = server.fetch_one("SHOW data_directory").await.unwrap().get(0);
@@ -239,7 +238,7 @@ async fn secure_postgres(url: &str, authority: &CertificateAuthority) {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn a_visit_goes_from_the_lobby_to_the_booking_over_servers_that_all_speak_tls() {
+async fn a_full_purchase_works_with_tls_to_kafka_redis_and_postgres() {
     let shared = BROKERS.handle();
     let _permit = machine::light_permit().await;
     let brokers = shared.get_or_init(Brokers::up);
@@ -256,7 +255,7 @@ async fn a_visit_goes_from_the_lobby_to_the_booking_over_servers_that_all_speak_
     let (certificate, key) = (authority.file("usher.pem"), authority.file("usher.key"));
     let url = format!("postgres://{database}?sslmode=verify-full&sslcert={certificate}&sslkey={key}");
     deployment.configure(&[
-        // Whom Redis and Postgres are trusted by.
+        // The CA that signed the Redis and Postgres certificates.
         ("SSL_CERT_FILE", authority.file("authority.pem")),
         ("USHER_POSTGRES__URL", url),
         ("USHER_POSTGRES__USERNAME", "usher_secured".to_owned()),

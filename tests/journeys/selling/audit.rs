@@ -1,4 +1,4 @@
-//! What a log proves, while usher goes on and afterwards.
+//! Tests of `usher audit` on live and finished logs.
 
 use std::path::Path;
 use std::process::Command;
@@ -14,7 +14,7 @@ use crate::support::machine;
 use crate::support::roles::RoleProcesses;
 use crate::support::servers::Deployment;
 
-/// `usher audit`, as anyone runs it: its exit code, and what it said.
+/// Runs `usher audit`. Returns its exit code and output.
 async fn audit(log: &Path, words: &str) -> (i32, String) {
     let (log, words) = (log.to_owned(), words.to_owned());
     let run = move || {
@@ -26,7 +26,7 @@ async fn audit(log: &Path, words: &str) -> (i32, String) {
     (output.status.code().unwrap(), printed)
 }
 
-/// Two buy a seat each, and a third one is let in and finds none.
+/// Two visitors buy a seat each, and a third is admitted but finds none.
 async fn run_small_sale(doors: &ApiClient) -> [Visitor; 3] {
     doors.schedule(2, 10).await;
     let visitors = [(); 3].map(|()| Visitor::new());
@@ -45,7 +45,7 @@ async fn run_small_sale(doors: &ApiClient) -> [Visitor; 3] {
 }
 
 #[tokio::test]
-async fn an_evening_is_judged_and_explained_while_usher_goes_on() {
+async fn audit_checks_and_explains_an_opening_while_usher_is_running() {
     let _permit = machine::light_permit().await;
     let dir = tempfile::tempdir().unwrap();
     let mut usher = Process::start(&["serve"], &environment(&dir));
@@ -69,7 +69,7 @@ async fn an_evening_is_judged_and_explained_while_usher_goes_on() {
     let (code, printed) = audit(dir.path(), "why --opening another --seat S1").await;
     assert!(code == 2 && printed.contains("has no records of opening `another`"), "{printed}");
 
-    // More happens; up to the same position the page is the same.
+    // After more events, a report with the same `--as-of` position is identical.
     let page = |name: &str| dir.path().join(name);
     let report = |name| format!("report --opening audited --html {}", page(name).display());
     let (code, printed) = audit(dir.path(), &format!("{} --json -", report("first.html"))).await;
@@ -87,7 +87,7 @@ async fn an_evening_is_judged_and_explained_while_usher_goes_on() {
     drop(second);
 }
 
-/// The receipt of a visitor's place, as their page keeps it.
+/// Fetches the receipt for a visitor's place in the queue, as the waiting room page does.
 async fn receipt(doors: &ApiClient, visitor: &Visitor) -> String {
     let path = format!("/tickets/{}/receipt", visitor.ticket);
     let response = doors.command(Method::POST, &path, &visitor.secret, Some(json!({}))).await;
@@ -96,7 +96,7 @@ async fn receipt(doors: &ApiClient, visitor: &Visitor) -> String {
 }
 
 #[tokio::test]
-async fn receipts_and_checkpoints_show_whether_the_log_is_still_the_same() {
+async fn receipts_and_checkpoints_detect_a_tampered_log() {
     let _permit = machine::light_permit().await;
     let dir = tempfile::tempdir().unwrap();
     let mut usher = Process::start(&["serve"], &environment(&dir));
@@ -134,7 +134,7 @@ async fn receipts_and_checkpoints_show_whether_the_log_is_still_the_same() {
 }
 
 #[tokio::test]
-async fn a_projector_leaves_tables_for_analysts_and_staff_and_visitors_read_what_happened() {
+async fn visitors_read_their_own_history_and_a_projector_exports_tables() {
     let _permit = machine::light_permit().await;
     let mut deployment = Deployment::new().await;
     let tables = tempfile::tempdir().unwrap();
@@ -158,7 +158,7 @@ async fn a_projector_leaves_tables_for_analysts_and_staff_and_visitors_read_what
     roles.projector.stop().await;
 }
 
-/// The log of an evening, in which the second one got the first one's seat.
+/// Copies a log, altering it so that the second visitor holds the first one's seat.
 fn write_tampered_log(from: &Path, to: &Path) {
     let mut frames = Frames::open(from).unwrap();
     let log = EmbeddedLog::open_partial(to, 4).unwrap();
@@ -175,7 +175,7 @@ fn write_tampered_log(from: &Path, to: &Path) {
 }
 
 #[tokio::test]
-async fn whoever_watches_is_told_at_once_that_a_rule_was_broken() {
+async fn audit_watch_reports_a_rule_violation_in_metrics_logs_and_exit_code() {
     let _permit = machine::light_permit().await;
     let dir = tempfile::tempdir().unwrap();
     let mut usher = Process::start(&["serve"], &environment(&dir));

@@ -1,5 +1,4 @@
-//! A draw in one process, and everybody's number recomputed from what is
-//! published of it.
+//! Runs a draw in one process, and recomputes every number from the published data.
 
 use std::process::Command;
 
@@ -21,8 +20,7 @@ fn environment(dir: &tempfile::TempDir) -> Vec<(String, String)> {
     settings.map(|(name, value)| (name.to_owned(), value)).to_vec()
 }
 
-/// `usher verify-draw`, as anyone runs it: whether it was content, and what
-/// it said.
+/// Runs `usher verify-draw`. Returns whether it succeeded, and its output.
 async fn verify(arguments: Vec<String>) -> (bool, String) {
     let run = move || Command::new(binary()).arg("verify-draw").args(arguments).output().unwrap();
     let output = tokio::task::spawn_blocking(run).await.unwrap();
@@ -31,7 +29,7 @@ async fn verify(arguments: Vec<String>) -> (bool, String) {
 }
 
 #[tokio::test]
-async fn a_draw_recomputes_from_what_is_published_and_a_changed_one_does_not() {
+async fn verify_draw_accepts_the_published_draw_and_rejects_a_forged_one() {
     let _permit = machine::light_permit().await;
     let dir = tempfile::tempdir().unwrap();
     let mut usher = Process::start(&["serve"], &environment(&dir));
@@ -50,7 +48,7 @@ async fn a_draw_recomputes_from_what_is_published_and_a_changed_one_does_not() {
     assert!(!succeeded, "nothing is drawn yet: {printed}");
     doors.open_now().await;
 
-    // Whoever is first in line may enter as soon as it is drawn.
+    // This visitor joins only after the draw.
     let late = Visitor::new();
     let drawn = async || !doors.query("/draw", "").await.body["order_root"].is_null();
     Wait::DEFAULT.every_ms(20).until("the draw", drawn).await;

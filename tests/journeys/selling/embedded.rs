@@ -1,4 +1,4 @@
-//! One process, no servers.
+//! Tests of `usher serve`, which runs in one process without external servers.
 
 use std::fs::Permissions;
 use std::os::unix::fs::PermissionsExt;
@@ -16,7 +16,7 @@ use uuid::Uuid;
 use crate::support::crowd::VisitorLoad;
 use crate::support::{log, machine};
 
-/// One process with its log in `dir`.
+/// The settings for a single process with its log in `dir`.
 pub(crate) fn environment(dir: &tempfile::TempDir) -> Vec<(String, String)> {
     let settings = [
         ("USHER_DATA__DIR", dir.path().display().to_string()),
@@ -27,7 +27,7 @@ pub(crate) fn environment(dir: &tempfile::TempDir) -> Vec<(String, String)> {
 }
 
 #[tokio::test]
-async fn from_the_lobby_to_the_booking_in_one_process() {
+async fn a_full_purchase_works_in_a_single_process() {
     let _permit = machine::light_permit().await;
     let dir = tempfile::tempdir().unwrap();
     let mut usher = Process::start(&["serve", "--sample"], &environment(&dir));
@@ -72,7 +72,7 @@ async fn nothing_acknowledged_is_lost_when_the_process_is_killed_ten_times() {
     println!("killed 10 times: {} acknowledged, none lost", acknowledged.len());
 }
 
-/// What others than the owner may do with anything in `path`, and with itself.
+/// Lists the files and directories at or below `path` that group or others can access.
 fn paths_accessible_to_others(path: &Path) -> Vec<String> {
     let metadata = std::fs::metadata(path).unwrap();
     let mode = metadata.permissions().mode() & 0o777;
@@ -88,7 +88,7 @@ fn paths_accessible_to_others(path: &Path) -> Vec<String> {
 }
 
 #[tokio::test]
-async fn what_one_process_writes_no_other_account_can_read_whoever_made_its_directory() {
+async fn data_files_are_private_even_in_a_previously_readable_directory() {
     let _permit = machine::light_permit().await;
     let dir = tempfile::tempdir().unwrap();
     let data = dir.path().join("data");
@@ -107,7 +107,7 @@ async fn what_one_process_writes_no_other_account_can_read_whoever_made_its_dire
         }
         assert_eq!(paths_accessible_to_others(&data), [""; 0], "{}", usher.log());
         usher.stop().await;
-        // As an older usher left it under the usual umask.
+        // Simulate the permissions that an older usher left under the default umask.
         for (path, mode) in [("", 0o755), ("log.usher", 0o644), ("webhooks.redb", 0o644)] {
             std::fs::set_permissions(data.join(path), Permissions::from_mode(mode)).unwrap();
         }
@@ -115,7 +115,7 @@ async fn what_one_process_writes_no_other_account_can_read_whoever_made_its_dire
 }
 
 #[tokio::test]
-async fn a_directory_serves_one_process_and_the_second_says_so() {
+async fn a_second_process_on_the_same_data_directory_exits_with_an_error() {
     let _permit = machine::light_permit().await;
     let dir = tempfile::tempdir().unwrap();
     let first = Process::start(&["serve"], &environment(&dir));
@@ -130,7 +130,7 @@ async fn a_directory_serves_one_process_and_the_second_says_so() {
     assert_eq!(unknown.status, 422, "the first one still answers: {unknown:?}");
 }
 
-/// An opening that is drawn in a year.
+/// The request body for an opening that opens in a year.
 fn far_future_opening() -> Value {
     let in_days = |days: i64| {
         let at = jiff::Timestamp::now() + jiff::SignedDuration::from_hours(24 * days);
@@ -139,8 +139,8 @@ fn far_future_opening() -> Value {
     json!({"title": "A journey", "opens_at": in_days(365), "closes_at": in_days(366)})
 }
 
-/// A directory with an opening that was scheduled before draw keys were
-/// configured, and the environment with some.
+/// A data directory with an opening scheduled under the generated draw key, and an environment that now
+/// configures draw keys.
 async fn with_draw_keys_added_later() -> (tempfile::TempDir, Vec<(String, String)>) {
     let dir = tempfile::tempdir().unwrap();
     let mut environment = environment(&dir);
@@ -155,7 +155,7 @@ async fn with_draw_keys_added_later() -> (tempfile::TempDir, Vec<(String, String
 }
 
 #[tokio::test]
-async fn draw_keys_that_are_configured_after_a_first_run_leave_its_openings_theirs() {
+async fn existing_openings_keep_their_draw_key_when_keys_are_configured_later() {
     let _permit = machine::light_permit().await;
     let (_dir, environment) = with_draw_keys_added_later().await;
     let usher = Process::start(&["serve"], &environment);
@@ -166,7 +166,7 @@ async fn draw_keys_that_are_configured_after_a_first_run_leave_its_openings_thei
 }
 
 #[tokio::test]
-async fn a_partition_that_cannot_be_owned_is_named_and_closes_no_others() {
+async fn a_partition_with_a_missing_draw_key_is_reported_and_others_keep_working() {
     let _permit = machine::light_permit().await;
     let (dir, environment) = with_draw_keys_added_later().await;
     std::fs::remove_file(dir.path().join("draw.key")).unwrap();
@@ -185,10 +185,10 @@ async fn a_partition_that_cannot_be_owned_is_named_and_closes_no_others() {
 }
 
 #[tokio::test]
-async fn a_process_whose_disk_is_full_says_so_once_and_ends_and_another_goes_on() {
+async fn a_full_disk_logs_one_error_and_exits_without_losing_acknowledged_data() {
     let _permit = machine::light_permit().await;
     let dir = tempfile::tempdir().unwrap();
-    // No file may grow beyond this, in KiB: the log's fails as on a full disk.
+    // Limit the file size, in KiB, so that log writes fail as on a full disk.
     let limited = ["bash", "-c", "trap '' XFSZ; ulimit -f 4096; exec \"$0\" \"$@\""];
     let mut usher = Process::start_via(&limited, &["serve"], &environment(&dir));
     usher.ready().await;
@@ -217,10 +217,10 @@ async fn a_process_whose_disk_is_full_says_so_once_and_ends_and_another_goes_on(
     }
 }
 
-/// The visitor looked at two seats, went to the shop, and took two others in
-/// another window; the shop says only that the hold is paid.
+/// A visitor starts paying for one selection and swaps seats in another tab. The shop reports only that the
+/// hold is paid.
 #[tokio::test]
-async fn who_books_a_swapped_hold_without_naming_its_seats_is_warned_of() {
+async fn booking_a_swapped_hold_without_listing_its_seats_logs_a_warning() {
     let _permit = machine::light_permit().await;
     let dir = tempfile::tempdir().unwrap();
     let merchant = "merchant-key-merchant-key-merchant-key";

@@ -39,7 +39,7 @@ struct Api {
 }
 
 impl Api {
-    /// Sends a `route` like `PUT /holds/1`, and retries as the API asks.
+    /// Sends a `route` like `PUT /holds/1`, retrying after a 503.
     async fn send(&self, key: &str, route: &str, body: Value) -> (u16, Value) {
         let (method, path) = route.split_once(' ').unwrap();
         let base = if method == "GET" { &self.query } else { &self.command };
@@ -83,7 +83,7 @@ async fn sql_views(url: &str, opening: &str, as_of: &str) -> Vec<Vec<Value>> {
     tables
 }
 
-/// Plays the histories of `seeds` at once, and compares the sources of each.
+/// Runs the random histories for `seeds` concurrently, and compares all data sources for each.
 async fn assert_sources_agree(
     command: &Process,
     query: &Process,
@@ -164,20 +164,20 @@ async fn check_on_postgres(seeds: &[u64]) {
 }
 
 #[tokio::test]
-async fn every_source_of_serve_agrees_on_seats_and_money() {
+async fn all_reports_agree_on_seats_and_money_in_a_single_process() {
     let _permit = machine::light_permit().await;
     check_on_serve(&[0, 1, 2, 3]).await;
 }
 
 #[tokio::test]
-async fn every_source_over_postgres_agrees_on_seats_and_money() {
+async fn all_reports_agree_on_seats_and_money_with_postgres() {
     let _permit = machine::light_permit().await;
     check_on_postgres(&[4, 5, 6, 7]).await;
 }
 
 #[tokio::test]
 #[ignore = "a trial: more histories"]
-async fn every_source_agrees_after_many_histories() {
+async fn all_reports_agree_after_many_random_histories() {
     let _permit = machine::exclusive_permit().await;
     check_on_postgres(&Vec::from_iter(100..124)).await;
 }

@@ -1,5 +1,5 @@
-//! Whole openings, rehearsed: the line of the documentation, and one whose owner
-//! is killed in the middle.
+//! End-to-end tests of `usher rehearse`: the documented command, and runs in which the partition's owner is
+//! killed.
 
 use std::collections::BTreeMap;
 use std::time::Duration;
@@ -16,7 +16,7 @@ use crate::support::{log, machine};
 
 const MERCHANT_KEY: &str = "merchant-key-merchant-key-merchant-key";
 const OPENING: &str = "rehearsal-of-a-journey";
-/// When waiting gives up. It allows for the largest rehearsal on a busy machine.
+/// A timeout that allows for the largest rehearsal on a busy machine.
 const TIMEOUT: Duration = Duration::from_secs(900);
 
 fn report(dir: &tempfile::TempDir) -> Value {
@@ -32,7 +32,7 @@ fn outcome(report: &Value) -> String {
     )
 }
 
-/// Every rule held, and there was something to break.
+/// Asserts that every rule held, and that the run had enough activity to be meaningful.
 fn assert_all_rules_held(report: &Value, visitors: u64) {
     let verdict = &report["verdict"];
     assert_eq!(verdict["held"], true, "{verdict:#}");
@@ -46,7 +46,7 @@ fn assert_all_rules_held(report: &Value, visitors: u64) {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn the_documented_rehearsal_brings_its_own_usher_and_every_rule_holds() {
+async fn the_documented_rehearsal_starts_its_own_usher_and_passes() {
     let _permit = machine::heavy_permit().await;
     let dir = tempfile::tempdir().unwrap();
     let lines = shell_blocks("docs/rehearsal.md", "A rehearsal on this machine").remove(0);
@@ -68,8 +68,8 @@ async fn the_documented_rehearsal_brings_its_own_usher_and_every_rule_holds() {
     }
 }
 
-/// Plays an opening over the servers, with the owner killed when so many were
-/// inside; its report, and how many were by then.
+/// Rehearses against separate roles, and kills the partition's owner after `killed_at` visitors have entered.
+/// Returns the report and the entry count at the kill.
 async fn rehearse_and_kill_owner(
     deployment: &Deployment,
     roles: &mut RoleProcesses,
@@ -102,7 +102,7 @@ async fn deployment_with_merchant() -> Deployment {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn a_rehearsal_whose_owner_is_killed_in_the_middle_loses_nobody() {
+async fn a_rehearsal_loses_no_visitor_when_the_partition_owner_is_killed() {
     let _permit = machine::heavy_permit().await;
     let deployment = deployment_with_merchant().await;
     let mut roles = RoleProcesses::start(&deployment, 2).await;
@@ -114,7 +114,7 @@ async fn a_rehearsal_whose_owner_is_killed_in_the_middle_loses_nobody() {
     assert!(after > killed, "others entered after the owner was killed: {after} and {killed}");
 }
 
-/// What each seat is, by the log.
+/// Each seat's final state, according to the log.
 fn seat_states_from_log(events: &[Event]) -> BTreeMap<String, &'static str> {
     let mut seats = BTreeMap::new();
     let mut set = |ids: &[SeatId], state| {
@@ -165,7 +165,7 @@ async fn ten_thousand_visitors_share_a_thousand_seats_and_none_is_sold_twice_or_
     run_contended_sale(10_000, 1_000).await;
 }
 
-/// While the owner of their partition is killed in the middle of it.
+/// Runs a sale with more visitors than seats, and kills the partition's owner midway.
 async fn run_contended_sale(visitors: u64, seats: u64) {
     let _permit = machine::exclusive_permit().await;
     let deployment = deployment_with_merchant().await;
@@ -211,7 +211,7 @@ async fn run_contended_sale(visitors: u64, seats: u64) {
 }
 
 #[tokio::test]
-async fn without_a_log_to_read_there_is_no_verdict_and_without_a_key_no_rehearsal() {
+async fn a_rehearsal_needs_the_log_for_a_verdict_and_an_operator_key_to_start() {
     let _permit = machine::light_permit().await;
     let dir = tempfile::tempdir().unwrap();
     let key = ("USHER_AUTH__OPERATOR_KEY".to_owned(), OPERATOR_KEY.to_owned());
@@ -230,7 +230,7 @@ async fn without_a_log_to_read_there_is_no_verdict_and_without_a_key_no_rehearsa
     assert!(refused.log().contains("USHER_AUTH__OPERATOR_KEY"), "{}", refused.log());
 }
 
-/// Waits until so many visitors have been inside; how many have.
+/// Waits until at least `min_entered` visitors have entered the seat window, and returns the count.
 async fn wait_for_entries(doors: &ApiClient, rehearsal: &mut Process, min_entered: u64) -> u64 {
     let check = async || {
         let status = doors.query("", "").await.body;

@@ -10,7 +10,7 @@ use crate::support::machine;
 use crate::support::roles::{RoleProcesses, assert_full_purchase_flow};
 use crate::support::servers::Deployment;
 
-/// Of the two visitors of each journey both entered, and one booked.
+/// In each of the four openings, both visitors entered and one booked.
 async fn assert_analytics_funnel(deployment: &Deployment) {
     let pool = sqlx::PgPool::connect(deployment.setting("USHER_POSTGRES__URL")).await.unwrap();
     let funnel = "SELECT joined, admitted, entered, held, booked FROM analytics.funnel_v1 ORDER BY opening";
@@ -22,7 +22,7 @@ async fn assert_analytics_funnel(deployment: &Deployment) {
     pool.close().await;
 }
 
-/// With another number they would look for an opening in another's partition.
+/// With a different partition count, `query` would look for openings in the wrong partition.
 async fn assert_query_rejects_wrong_partition_count(deployment: &Deployment) {
     let mut environment = deployment.environment.clone();
     environment.push(("USHER_LOG__PARTITIONS".to_owned(), "5".to_owned()));
@@ -32,7 +32,7 @@ async fn assert_query_rejects_wrong_partition_count(deployment: &Deployment) {
     assert!(query.log().contains(expected_error), "{}", query.log());
 }
 
-/// `GET` goes to `query` behind a proxy, and so does who reads about the interface.
+/// A proxy routes every `GET` to `query`, so its OpenAPI document must also describe the command routes.
 async fn assert_query_documents_all_routes(roles: &RoleProcesses) {
     let described = async |process: &Process| {
         let document: serde_json::Value =
@@ -49,7 +49,7 @@ async fn assert_query_documents_all_routes(roles: &RoleProcesses) {
 }
 
 #[tokio::test]
-async fn from_the_lobby_to_the_booking_over_the_servers() {
+async fn visitor_gets_from_lobby_to_booking_on_separate_roles() {
     let _permit = machine::light_permit().await;
     let deployment = Deployment::new().await;
     let mut roles = RoleProcesses::start(&deployment, 2).await;
@@ -57,7 +57,7 @@ async fn from_the_lobby_to_the_booking_over_the_servers() {
         assert_operational_endpoints(role).await;
     }
     assert_query_documents_all_routes(&roles).await;
-    // Whichever instance is asked first, the owner decides.
+    // Whichever instance receives a command, the partition's owner decides it.
     for (opening, first) in [("journey-a", 0), ("journey-b", 1), ("journey-c", 0), ("journey-d", 1)] {
         let mut client = roles.api_client(opening);
         client.commands.rotate_left(first);
@@ -112,7 +112,7 @@ async fn nothing_acknowledged_is_lost_when_the_owner_is_killed_ten_times() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 #[ignore = "a trial: a long pause under load"]
-async fn a_zombie_acknowledges_nothing_that_is_not_in_the_log() {
+async fn paused_former_owner_acknowledges_nothing_that_is_not_in_the_log() {
     let _permit = machine::exclusive_permit().await;
     let deployment = Deployment::new().await;
     let roles = RoleProcesses::start(&deployment, 2).await;
@@ -130,7 +130,7 @@ async fn a_zombie_acknowledges_nothing_that_is_not_in_the_log() {
     let gap = stopped.elapsed();
     tokio::time::sleep_until((stopped + Duration::from_secs(20)).into()).await;
     roles.commands[owner].signal("CONT");
-    // Everybody asks the zombie first now.
+    // New requests go to the resumed former owner first.
     let mut at_zombie = client.clone();
     at_zombie.commands.rotate_left(owner);
     let more = VisitorLoad::start(&at_zombie, 8, 3_000);

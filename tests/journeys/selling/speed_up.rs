@@ -11,13 +11,13 @@ use crate::support::machine;
 
 const CAPACITY: u32 = 200;
 const REAL_VISITORS: usize = 600;
-/// Enough that the fans are minutes from their turn.
+/// Enough scripted visitors that the real ones are minutes from admission.
 const SCRIPTED_VISITORS: usize = 1_500;
 const CONNECTIONS: usize = 32;
 /// Half of the opening's `enter_within_s`.
 const ADMISSION_TIMEOUT: Duration = Duration::from_secs(30);
 
-/// Returns the visitors in the order of their numbers.
+/// Joins `count` visitors, and returns them in the order of their numbers.
 async fn join_visitors(client: &ApiClient, count: usize) -> Vec<Visitor> {
     let join =
         async |visitor: Visitor| (visitor.join(client).await.body["number"].as_u64().unwrap(), visitor);
@@ -27,7 +27,7 @@ async fn join_visitors(client: &ApiClient, count: usize) -> Vec<Visitor> {
     joined.into_iter().map(|(_, visitor)| visitor).collect()
 }
 
-/// As the pages of release 0.3.0 send it.
+/// Sends a heartbeat in the form that the pages of release 0.3.0 use.
 async fn heartbeat(client: &ApiClient, fan: &Visitor) -> Value {
     let path = format!("/tickets/{}/presence?quiet=true", fan.ticket);
     let response = client.command(Method::POST, &path, &fan.secret, None).await;
@@ -36,7 +36,7 @@ async fn heartbeat(client: &ApiClient, fan: &Visitor) -> Value {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn after_a_script_is_removed_and_usher_restarts_every_fan_gets_a_turn_at_once_and_in_order() {
+async fn after_bot_removal_and_restart_visitors_are_admitted_promptly_in_order() {
     let _permit = machine::heavy_permit().await;
     let data = tempfile::tempdir().unwrap();
     let settings =
@@ -49,7 +49,7 @@ async fn after_a_script_is_removed_and_usher_restarts_every_fan_gets_a_turn_at_o
     let policy = client.patch("/policy", OPERATOR_KEY, json!({"max_per_source": 10_000})).await;
     assert_eq!(policy.status, 200, "{policy:?}");
     let script = client.behind_proxy("203.0.113.7");
-    // Its first visitor's entry shows that the draw is over, so later joins are numbered at once.
+    // Once the script's first visitor has entered, the draw is over and later joins are numbered at once.
     let first = Visitor::new();
     first.join(&script).await;
     first.enter(&script).await;
@@ -79,7 +79,7 @@ async fn after_a_script_is_removed_and_usher_restarts_every_fan_gets_a_turn_at_o
         };
         stream::iter(wave).for_each_concurrent(CONNECTIONS, visit).await;
     }
-    // A page that is given `quiet` stops polling, and would have slept through its turn.
+    // A page that receives `quiet` stops polling, and would have missed its admission.
     assert_eq!(responses.iter().find(|response| response.get("quiet").is_some()), None);
 
     // The audit checks the order, and that each admission filled every free slot.

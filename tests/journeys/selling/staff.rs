@@ -1,4 +1,4 @@
-//! What staff do beside the commands of an opening: keys, files, rehearsals, vitals.
+//! Staff features other than an opening's commands: keys, file imports, rehearsals and vitals.
 
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
@@ -14,7 +14,7 @@ use crate::support::shop::WebhookReceiver;
 
 const NO_BODY: &Value = &Value::Null;
 
-/// Sends a `route` like `GET keys`.
+/// Sends a request to a `route` written like `GET keys`.
 async fn send(instance: &Process, key: &str, route: &str, body: &Value) -> reqwest::Response {
     let (method, path) = route.split_once(' ').unwrap();
     let request =
@@ -65,7 +65,7 @@ fn draft(title: &str) -> Value {
 }
 
 #[tokio::test]
-async fn every_command_is_refused_to_the_roles_whose_work_it_is_not() {
+async fn each_key_role_gets_403_for_commands_outside_its_permissions() {
     let _permit = machine::light_permit().await;
     let dir = tempfile::tempdir().unwrap();
     let usher = start_serve(&dir).await;
@@ -102,7 +102,7 @@ async fn every_command_is_refused_to_the_roles_whose_work_it_is_not() {
 }
 
 #[tokio::test]
-async fn a_key_acts_under_its_name_until_it_is_withdrawn_and_no_backup_brings_it_back() {
+async fn key_actions_are_attributed_and_revocation_survives_a_log_copy() {
     let _permit = machine::light_permit().await;
     let (dir, copy) = (tempfile::tempdir().unwrap(), tempfile::tempdir().unwrap());
     let usher = start_serve(&dir).await;
@@ -130,13 +130,13 @@ async fn a_key_acts_under_its_name_until_it_is_withdrawn_and_no_backup_brings_it
 }
 
 #[tokio::test]
-async fn behind_a_balancer_keys_webhooks_and_vitals_are_where_their_methods_lead() {
+async fn keys_webhooks_and_vitals_work_on_the_role_that_each_method_is_routed_to() {
     let _permit = machine::light_permit().await;
     let (mut deployment, shop) = (Deployment::new().await, WebhookReceiver::start().await);
     deployment.configure(&[("USHER_LIMITS__JOINS_PER_ADDRESS_PER_MINUTE", "1".to_owned())]);
     let RoleProcesses { commands, projector, query, .. } = &RoleProcesses::start(&deployment, 1).await;
     let command = &commands[0];
-    // It alone knows the receiver, with its secret.
+    // Only this extra projector is configured with the webhook receiver and its secret.
     deployment.environment.push(shop.setting());
     let _webhook_projector = Process::start(&["projector"], &deployment.environment);
 
@@ -164,7 +164,7 @@ async fn behind_a_balancer_keys_webhooks_and_vitals_are_where_their_methods_lead
 }
 
 #[tokio::test]
-async fn files_from_windows_become_settings_and_a_plan_that_an_opening_takes() {
+async fn utf16_settings_plan_and_price_files_are_accepted() {
     let _permit = machine::light_permit().await;
     let to_utf16 =
         |text: &str| format!("\u{feff}{text}").encode_utf16().flat_map(u16::to_le_bytes).collect::<Vec<u8>>();
@@ -186,7 +186,7 @@ async fn files_from_windows_become_settings_and_a_plan_that_an_opening_takes() {
 }
 
 #[tokio::test]
-async fn drafts_are_rehearsed_one_at_a_time_and_leave_nothing_behind() {
+async fn rehearsals_run_one_at_a_time_and_leave_no_openings_or_files() {
     let _permit = machine::light_permit().await;
     let (dir, scratch) = (tempfile::tempdir().unwrap(), tempfile::tempdir().unwrap());
     let mut settings = environment(&dir);
@@ -223,7 +223,7 @@ async fn drafts_are_rehearsed_one_at_a_time_and_leave_nothing_behind() {
 }
 
 #[tokio::test]
-async fn nonsense_from_staff_is_a_problem_with_a_name() {
+async fn invalid_staff_requests_return_the_expected_problem_types() {
     let _permit = machine::light_permit().await;
     let dir = tempfile::tempdir().unwrap();
     let usher = start_serve(&dir).await;

@@ -1,5 +1,4 @@
-//! Server-sent events over the servers: told by one process of what another
-//! one projected.
+//! Server-sent events on separate roles: the query process streams what the projector process applied.
 
 use std::time::Duration;
 
@@ -11,19 +10,17 @@ use crate::support::machine;
 use crate::support::roles::RoleProcesses;
 use crate::support::servers::Deployment;
 
-/// How long an event may take.
 const EVENT_TIMEOUT: Duration = Duration::from_secs(60);
 
-/// One who listens.
+/// A client for server-sent events.
 struct SseClient {
     response: reqwest::Response,
     buffer: String,
-    /// The id of the last event.
     last_event_id: String,
 }
 
 impl SseClient {
-    /// One who asks for what a page needs.
+    /// Subscribes with the parameters that the visitors' page uses.
     async fn new(client: &ApiClient, last_event_id: Option<&str>) -> Self {
         Self::with_query(client, "showing=evening&compact=true", last_event_id).await
     }
@@ -39,7 +36,7 @@ impl SseClient {
         Self { response, buffer: String::new(), last_event_id: String::new() }
     }
 
-    /// The name and the data of the next event.
+    /// Returns the name and data of the next event.
     async fn next(&mut self) -> (String, Value) {
         loop {
             while let Some((event, rest)) = self.buffer.split_once("\n\n") {
@@ -56,8 +53,8 @@ impl SseClient {
         }
     }
 
-    /// The data of the first event of this name that is as wanted; no reset
-    /// comes before it, unless that is what is wanted.
+    /// Returns the data of the first event named `event_name` that meets `condition`. Fails on an earlier
+    /// `reset`.
     async fn wait_for_event(&mut self, event_name: &str, condition: impl Fn(&Value) -> bool) -> Value {
         let waiting = async {
             loop {
@@ -79,7 +76,7 @@ fn has_seat_in_state(state: &str) -> impl Fn(&Value) -> bool {
 }
 
 #[tokio::test]
-async fn changes_are_told_over_the_servers_and_gone_on_with_by_an_instance_that_began_anew() {
+async fn updates_stream_across_roles_and_resume_after_a_query_restart() {
     let _permit = machine::light_permit().await;
     let deployment = Deployment::new().await;
     let mut roles = RoleProcesses::start(&deployment, 1).await;
@@ -92,7 +89,7 @@ async fn changes_are_told_over_the_servers_and_gone_on_with_by_an_instance_that_
         first["showings"].as_array().is_some_and(Vec::is_empty) && first["showings_version"].is_string(),
         "{first}"
     );
-    // A client from before there were compact ones.
+    // A client that predates compact statuses.
     let mut older = SseClient::with_query(&client, "showing=evening", None).await;
     listener.wait_for_event("seats", |seats| seats["version"] == 0).await;
 

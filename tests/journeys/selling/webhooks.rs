@@ -1,5 +1,4 @@
-//! Webhooks from the real binary: nothing that happened is left out, whoever
-//! is killed and whatever the shop answers.
+//! Webhooks from the real binary: none is lost, whichever process is killed and however the shop responds.
 
 use std::sync::atomic::Ordering;
 use std::time::Duration;
@@ -14,8 +13,7 @@ use crate::support::servers::Deployment;
 use crate::support::shop::{WebhookReceiver, expected_webhooks};
 use crate::support::{log, machine};
 
-/// How long the last webhooks may take: a lease of a courier that was killed
-/// is over by then.
+/// How long the last webhooks may take. A killed dispatcher's lease has expired by then.
 const DELIVERY_TIMEOUT: Duration = Duration::from_secs(90);
 
 async fn send_with_key(method: reqwest::Method, url: &str, key: &str) -> (u16, serde_json::Value) {
@@ -24,7 +22,7 @@ async fn send_with_key(method: reqwest::Method, url: &str, key: &str) -> (u16, s
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn a_shop_is_told_everything_in_order_by_a_process_that_is_killed() {
+async fn all_webhooks_arrive_in_order_when_serve_is_killed_repeatedly() {
     let _permit = machine::heavy_permit().await;
     let (dir, shop) = (tempfile::tempdir().unwrap(), WebhookReceiver::start().await);
     let settings = [
@@ -47,7 +45,8 @@ async fn a_shop_is_told_everything_in_order_by_a_process_that_is_killed() {
     usher.ready().await;
     load.stop().await;
     shop.response_status.store(200, Ordering::Relaxed);
-    // All that was told is in the log: it is told when it can be read there.
+    // Webhooks are created only from records in the log, so wait for the outbox to drain and then compare
+    // with the log.
     let url = format!("{}/v1/openings/journey/webhooks", usher.url());
     let delivered = async || {
         let (status, queues) = send_with_key(reqwest::Method::GET, &url, OPERATOR_KEY).await;
@@ -63,7 +62,7 @@ async fn a_shop_is_told_everything_in_order_by_a_process_that_is_killed() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn a_shop_is_told_everything_in_order_by_projectors_that_are_killed() {
+async fn all_webhooks_arrive_in_order_when_projectors_are_killed_repeatedly() {
     let _permit = machine::heavy_permit().await;
     let (mut deployment, shop) = (Deployment::new().await, WebhookReceiver::start().await);
     deployment.environment.push(shop.setting());
@@ -87,7 +86,7 @@ async fn a_shop_is_told_everything_in_order_by_projectors_that_are_killed() {
 }
 
 #[tokio::test]
-async fn an_operator_sees_a_dead_letter_and_has_it_sent_again() {
+async fn operator_can_list_and_redrive_dead_letters() {
     let _permit = machine::light_permit().await;
     let (mut deployment, shop) = (Deployment::new().await, WebhookReceiver::start().await);
     deployment.environment.extend([shop.setting(), ("USHER_WEBHOOKS__REFUSALS".to_owned(), "1".to_owned())]);

@@ -1,5 +1,4 @@
-//! What `compose/compose.yaml` starts, run natively: its roles with the
-//! environment that it states, behind its proxy.
+//! Runs the roles of `compose/compose.yaml` natively, with the environment and proxy that it defines.
 
 use std::path::Path;
 
@@ -16,15 +15,15 @@ fn read_compose_file(name: &str) -> String {
     std::fs::read_to_string(Path::new(env!("CARGO_MANIFEST_DIR")).join("compose").join(name)).unwrap()
 }
 
-/// The services, by their names.
+/// Returns the services of `compose.yaml`, by name.
 fn compose_services() -> Value {
     let mut file: Value = serde_norway::from_str(&read_compose_file("compose.yaml")).unwrap();
     file.apply_merge().unwrap();
     file["services"].clone()
 }
 
-/// The settings of a service. The servers are those of the tests, and a place of
-/// its own in them; all else is as the file says.
+/// Returns a service's environment as the file defines it, except that it uses the test's own Kafka, Redis
+/// and Postgres.
 fn service_environment(service: &Value, deployment: &Deployment, data: &Path) -> Vec<(String, String)> {
     assert_eq!(service["image"], "usher");
     let stated = service["environment"].as_mapping().unwrap().iter();
@@ -50,7 +49,7 @@ fn service_environment(service: &Value, deployment: &Deployment, data: &Path) ->
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn its_roles_sell_the_sample_and_pass_the_smoke_test_behind_its_proxy() {
+async fn compose_roles_sell_the_sample_and_pass_the_smoke_test_behind_the_proxy() {
     let _permit = machine::light_permit().await;
     let (services, deployment, data) =
         (compose_services(), Deployment::new().await, tempfile::tempdir().unwrap());
@@ -75,7 +74,7 @@ async fn its_roles_sell_the_sample_and_pass_the_smoke_test_behind_its_proxy() {
     let status =
         async |path: &str| reqwest::get(format!("{}{path}", proxy.url())).await.unwrap().status().as_u16();
     assert_eq!(status("/openings/concert").await, 200);
-    // The command adds it when it decides everything.
+    // The command role schedules the sample opening once it owns all partitions.
     until("the sample opening", async || status("/v1/openings/concert").await == 200).await;
     assert_eq!([status("/metrics").await, status("/health/ready").await], [404, 404]);
     let (url, saved) = (&proxy.url(), data.path().join("smoke.json"));

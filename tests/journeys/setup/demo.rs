@@ -23,7 +23,7 @@ impl Demo {
         Self(Process::start_other("env", &arguments, &[settings, &[binary]].concat()))
     }
 
-    /// Waits for the summary, and returns the value behind `label`.
+    /// Waits for the demo's summary, and returns the value after `label`.
     async fn printed_value(&mut self, label: &str) -> String {
         let started = async || {
             let started = self.0.log().contains("Ctrl-C stops");
@@ -34,7 +34,7 @@ impl Demo {
         self.0.log().lines().find_map(|line| line.trim().strip_prefix(label)).unwrap().trim().to_owned()
     }
 
-    /// The ids of the roles' and the servers' processes.
+    /// Returns the process ids of the roles and servers.
     async fn process_ids(&mut self) -> Vec<String> {
         let servers = readme::run_shell(
             &format!(". {}; $USHER_STACK status", self.printed_value("settings").await),
@@ -56,7 +56,7 @@ impl Demo {
 }
 
 impl Drop for Demo {
-    /// `Process` would send SIGKILL, which leaves the servers running.
+    /// Sends SIGTERM, because `Process` would send SIGKILL and leave the servers running.
     fn drop(&mut self) {
         if self.0.is_running() {
             self.0.signal("TERM");
@@ -69,7 +69,7 @@ impl Drop for Demo {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn it_sells_the_sample_passes_the_smoke_test_and_cleans_up_on_ctrl_c() {
+async fn demo_sells_the_sample_passes_the_smoke_test_and_cleans_up_on_ctrl_c() {
     let _permit = machine::light_permit().await;
     let (smoke, port) = (SmokeTest::new(), free_port());
     let mut demo = Demo::start(port, &[smoke.receiver_setting()]);
@@ -98,7 +98,7 @@ async fn it_sells_the_sample_passes_the_smoke_test_and_cleans_up_on_ctrl_c() {
 }
 
 #[tokio::test]
-async fn a_role_that_dies_is_named_and_everything_else_is_stopped() {
+async fn demo_reports_a_crashed_role_and_stops_everything_else() {
     let _permit = machine::light_permit().await;
     let port = free_port();
     let mut demo = Demo::start(port, &[]);
@@ -110,7 +110,7 @@ async fn a_role_that_dies_is_named_and_everything_else_is_stopped() {
 }
 
 #[tokio::test]
-async fn a_port_in_use_is_named_before_anything_starts() {
+async fn demo_reports_a_port_in_use_before_starting_anything() {
     let taken = TcpListener::bind("127.0.0.1:0").unwrap();
     let port = taken.local_addr().unwrap().port();
     let mut demo = Demo::start(port, &[]);

@@ -1,4 +1,4 @@
-//! Redis and Postgres in modes that harm what usher keeps in them.
+//! Redis and Postgres configurations that would damage usher's data.
 
 use std::time::{Duration, Instant};
 
@@ -9,11 +9,11 @@ use crate::support::machine;
 use crate::support::roles::RoleProcesses;
 use crate::support::servers::Deployment;
 
-/// How long a small view may take to be filled again.
+/// How long refilling a small view may take.
 const REFILL_TIMEOUT: Duration = Duration::from_secs(120);
 
 #[tokio::test]
-async fn a_redis_that_may_delete_keys_is_named_with_the_remedy_until_it_does_not() {
+async fn redis_eviction_policy_is_reported_with_a_remedy_until_it_is_fixed() {
     let _permit = machine::light_permit().await;
     let (mut deployment, redis) = (Deployment::new().await, RedisServer::start());
     redis.execute(&["CONFIG", "SET", "maxmemory-policy", "allkeys-lru"]);
@@ -32,7 +32,7 @@ async fn a_redis_that_may_delete_keys_is_named_with_the_remedy_until_it_does_not
 }
 
 #[tokio::test]
-async fn a_redis_of_several_shards_is_named_with_the_remedy() {
+async fn sharded_redis_cluster_is_reported_with_a_remedy() {
     let _permit = machine::light_permit().await;
     let (mut deployment, shards) = (Deployment::new().await, RedisServer::start_shards());
     deployment.configure(&[("USHER_REDIS__URL", format!("redis://{}", shards[0].address))]);
@@ -47,7 +47,7 @@ async fn a_redis_of_several_shards_is_named_with_the_remedy() {
 }
 
 #[tokio::test]
-async fn a_pooler_of_transactions_is_refused_at_the_start_and_named_later_until_it_pools_sessions() {
+async fn transaction_pooler_fails_migration_and_makes_running_roles_unready() {
     let _permit = machine::light_permit().await;
     let (mut deployment, mut pooler) = (Deployment::new().await, PgBouncer::start("transaction"));
     let database = deployment.setting("USHER_POSTGRES__URL").rsplit_once('/').unwrap().1.to_owned();
@@ -76,7 +76,7 @@ async fn a_pooler_of_transactions_is_refused_at_the_start_and_named_later_until_
 }
 
 #[tokio::test]
-async fn who_asks_an_emptied_redis_is_told_to_come_again_and_never_that_they_have_no_place() {
+async fn ticket_read_returns_503_and_never_404_while_an_emptied_redis_is_refilled() {
     let _permit = machine::light_permit().await;
     let (mut deployment, redis) = (Deployment::new().await, RedisServer::start());
     deployment.configure(&[("USHER_REDIS__URL", format!("redis://{}", redis.address))]);
@@ -95,7 +95,7 @@ async fn who_asks_an_emptied_redis_is_told_to_come_again_and_never_that_they_hav
         count.fetch_one(&database).await.unwrap() > 0
     };
     Wait::up_to(REFILL_TIMEOUT).until("the log's end to be stored", stored).await;
-    // Who has just begun to answer knows what there was, too.
+    // A freshly started query instance must also know how far the view had been.
     roles.query.stop_and_restart().await;
     roles.query.ready().await;
     let path = format!("/tickets/{}", visitor.ticket);

@@ -1,4 +1,4 @@
-//! What an operator sees: a start that fails says why, a stop is in good order.
+//! Startup and shutdown as an operator sees them: a failed start explains why, and shutdown is graceful.
 
 use std::collections::BTreeSet;
 use std::io::{Read, Write};
@@ -9,12 +9,12 @@ use usher_testing::{OPERATOR_KEY, Process, Wait, binary, isolated_command};
 
 use crate::support::machine;
 
-/// When polling and reading give up.
+/// Timeout for polling and socket reads.
 const WAIT_TIMEOUT: Duration = Duration::from_secs(120);
 
-/// What every role answers to operators.
+/// Asserts that a role serves its health, metrics and API documentation endpoints.
 pub(crate) async fn assert_operational_endpoints(process: &Process) {
-    // While instances share out partitions anew, one may be unready again.
+    // An instance may become unready again while partitions are rebalanced.
     process.ready().await;
     for path in ["/health/live", "/metrics", "/openapi.json", "/docs"] {
         let response = reqwest::get(format!("{}{path}", process.url())).await.unwrap();
@@ -48,7 +48,7 @@ fn start_serve(dir: &tempfile::TempDir) -> Process {
     Process::start(&["serve"], &settings.map(|(name, value)| (name.to_owned(), value)))
 }
 
-/// A connection that has sent this much of a request.
+/// Opens a connection and sends `request`, which may be incomplete.
 fn open_request(process: &Process, request: &str) -> TcpStream {
     let mut stream = TcpStream::connect(process.url().trim_start_matches("http://")).unwrap();
     stream.write_all(request.as_bytes()).unwrap();
@@ -57,13 +57,13 @@ fn open_request(process: &Process, request: &str) -> TcpStream {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn a_stop_answers_what_is_under_way_and_takes_nothing_new() {
+async fn shutdown_finishes_in_flight_requests_and_refuses_new_connections() {
     let _permit = machine::light_permit().await;
     let dir = tempfile::tempdir().unwrap();
     let mut usher = start_serve(&dir);
     usher.ready().await;
     assert_operational_endpoints(&usher).await;
-    // It waits for what never comes, and is then told so.
+    // This request waits for a position that is never reached, and then gets 503.
     let blocked_request =
         "GET /v1/openings/concert?after=0.1000000_1.1000000 HTTP/1.1\r\nhost: usher\r\n\r\n";
     let mut in_flight = open_request(&usher, blocked_request);
@@ -82,7 +82,7 @@ async fn a_stop_answers_what_is_under_way_and_takes_nothing_new() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn a_stuck_client_does_not_hold_a_stop_up() {
+async fn stuck_client_does_not_block_shutdown() {
     let _permit = machine::light_permit().await;
     let dir = tempfile::tempdir().unwrap();
     let mut usher = start_serve(&dir);
@@ -94,7 +94,7 @@ async fn a_stuck_client_does_not_hold_a_stop_up() {
     assert_eq!(usher.exited().await, Some(0));
 }
 
-/// Starts a role that cannot start; what it says.
+/// Starts a role that must fail to start, and returns its stderr.
 fn stderr_of_failed_start(arguments: &[&str], environment: &[(&str, &str)]) -> String {
     let output =
         isolated_command(binary()).args(arguments).envs(environment.iter().copied()).output().unwrap();
@@ -102,18 +102,18 @@ fn stderr_of_failed_start(arguments: &[&str], environment: &[(&str, &str)]) -> S
     String::from_utf8(output.stderr).unwrap()
 }
 
-/// The arguments, the environment, and what is said of them.
+/// The arguments, the environment, and the expected error text.
 type StartupFailureCase<'a> = (&'a [&'a str], &'a [(&'a str, &'a str)], &'a str);
 
 #[test]
-fn a_start_that_fails_says_why_in_one_line() {
+fn failed_startup_prints_the_reason_in_one_line() {
     let taken = TcpListener::bind("127.0.0.1:0").unwrap();
     let taken = taken.local_addr().unwrap().to_string();
     let draw = format!("[{{id = \"a\", secret = \"{}\"}}]", "k".repeat(40));
     let pass = format!("[{{id = \"a\", secret = \"{}A\"}}]", "p".repeat(42));
     let everywhere: [(&str, &str); 4] = [
         ("USHER_HTTP__LISTEN", "0.0.0.0:0"),
-        // No broker tells which of its addresses others reach.
+        // Without a broker address, usher cannot work out which of its own addresses to advertise.
         ("USHER_KAFKA__BROKERS", ","),
         ("USHER_DRAW__KEYS", &draw),
         ("USHER_PASS__KEYS", &pass),

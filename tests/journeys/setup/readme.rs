@@ -1,4 +1,4 @@
-//! The documentation's lines, run as they are written.
+//! Runs the documentation's shell commands exactly as written.
 
 use std::process::{Command, Stdio};
 
@@ -6,7 +6,7 @@ use usher_testing::Process;
 
 use crate::support::machine;
 
-/// The shell lines between the fences of a section of `page`.
+/// Returns the fenced shell blocks in a section of `page`.
 pub(crate) fn shell_blocks(page: &str, section: &str) -> Vec<String> {
     let file = std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join(page);
     let page = std::fs::read_to_string(file).expect("the page is there");
@@ -17,7 +17,7 @@ pub(crate) fn shell_blocks(page: &str, section: &str) -> Vec<String> {
     text.split("```sh\n").skip(1).map(|part| fenced(part).expect("every fence is closed")).collect()
 }
 
-/// Runs shell lines; what they printed.
+/// Runs a shell script, and returns its stdout.
 pub(crate) fn run_shell(lines: &str, environment: &[(&str, &str)]) -> String {
     let child = Command::new("bash")
         .args(["-euo", "pipefail", "-c", lines])
@@ -30,7 +30,7 @@ pub(crate) fn run_shell(lines: &str, environment: &[(&str, &str)]) -> String {
     stdout.into_owned()
 }
 
-/// The journey to two seats, against other addresses than the page's.
+/// Runs the documented walkthrough from lobby to booking against the given addresses.
 pub(crate) fn run_documented_walkthrough(commands: &str, queries: &str) -> String {
     let lines = shell_blocks("docs/http.md", "From the lobby to two seats").join("\n");
     let written = "COMMANDS=http://127.0.0.1:8080 QUERIES=http://127.0.0.1:8080";
@@ -39,7 +39,7 @@ pub(crate) fn run_documented_walkthrough(commands: &str, queries: &str) -> Strin
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn its_journey_ends_with_seats_g7_and_g8_in_one_process() {
+async fn documented_walkthrough_books_seats_g7_and_g8_on_serve() {
     let _permit = machine::light_permit().await;
     let dir = tempfile::tempdir().unwrap();
     let settings = [("USHER_DATA__DIR".to_owned(), dir.path().display().to_string())];

@@ -15,9 +15,9 @@ const WEBHOOK_SECRET: &str = "whsec_c21va2UtdGVzdC13ZWJob29rLXNlY3JldA==";
 pub(crate) struct SmokeTarget<'a> {
     pub(crate) queries: &'a str,
     pub(crate) commands: &'a str,
-    /// As `usher audit --log` takes it.
+    /// The log's location, as `usher audit --log` takes it.
     pub(crate) log: &'a str,
-    /// Its settings, including both API keys.
+    /// The deployment's settings, including both API keys.
     pub(crate) environment: &'a [(String, String)],
 }
 
@@ -38,7 +38,7 @@ impl SmokeTest {
         ("USHER_WEBHOOKS__RECEIVERS".to_owned(), receivers)
     }
 
-    /// The webhook receiver and a merchant key.
+    /// Returns the settings for the webhook receiver and a merchant key.
     pub(crate) fn settings(&self) -> [(String, String); 2] {
         [self.receiver_setting(), ("USHER_AUTH__MERCHANT_KEY".to_owned(), MERCHANT_KEY.to_owned())]
     }

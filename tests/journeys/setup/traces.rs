@@ -1,4 +1,4 @@
-//! Commands that are followed, as a collector of traces gets them.
+//! Tests of the command traces that usher exports to an OTLP collector.
 
 use std::collections::BTreeSet;
 use std::sync::{Arc, Mutex};
@@ -21,7 +21,7 @@ use crate::support::machine;
 use crate::support::roles::{PARTITIONS, RoleProcesses};
 use crate::support::servers::Deployment;
 
-/// Listens to OTLP over HTTP, and keeps each step with whose it is.
+/// A mock OTLP/HTTP collector that stores each span with its service name.
 struct Collector {
     spans: Mutex<Vec<(String, Span)>>,
     endpoint: String,
@@ -41,7 +41,7 @@ async fn receive_spans(
         let spans = resource_spans.scope_spans.into_iter().flat_map(|scope| scope.spans);
         collector.spans.lock().unwrap().extend(spans.map(|span| (name.clone(), span)));
     }
-    // An empty answer: all was taken.
+    // In OTLP, an empty response body means that all spans were accepted.
     (StatusCode::OK, [(header::CONTENT_TYPE, "application/x-protobuf")])
 }
 
@@ -56,7 +56,7 @@ impl Collector {
         collector
     }
 
-    /// The steps of one trace, as soon as there are so many.
+    /// Waits until `trace` has at least `count` spans, and returns them.
     async fn wait_for_spans(&self, trace: &[u8], count: usize) -> Vec<(String, Span)> {
         until("the spans", async || {
             let steps = self.spans.lock().unwrap().clone();
@@ -68,7 +68,7 @@ impl Collector {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_join_is_followed_from_its_request_through_the_writer_to_each_view() {
+async fn a_join_is_traced_from_the_request_through_the_writer_to_each_view() {
     let _permit = machine::light_permit().await;
     let collector = Collector::start().await;
     let mut deployment = Deployment::new().await;
@@ -109,7 +109,7 @@ async fn a_join_is_followed_from_its_request_through_the_writer_to_each_view() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_command_with_an_api_key_joins_its_callers_trace_and_a_visitors_does_not() {
+async fn traceparent_is_honoured_with_an_api_key_and_ignored_for_visitors() {
     let _permit = machine::light_permit().await;
     let collector = Collector::start().await;
     let mut deployment = Deployment::new().await;
@@ -141,10 +141,10 @@ async fn a_command_with_an_api_key_joins_its_callers_trace_and_a_visitors_does_n
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_collector_that_is_away_holds_up_nobody() {
+async fn an_unreachable_trace_collector_does_not_block_commands_or_shutdown() {
     let _permit = machine::light_permit().await;
     let mut deployment = Deployment::new().await;
-    // Bound but not listening, so that no other test gets the port.
+    // The port is bound but not listening, so connections fail and no other test can take it.
     let reserved = tokio::net::TcpSocket::new_v4().unwrap();
     reserved.bind(([127, 0, 0, 1], 0).into()).unwrap();
     let dead_address = reserved.local_addr().unwrap();

@@ -1,5 +1,4 @@
-//! An authority of a test's own: certificates for servers and clients on this
-//! machine, and tokens of an identity provider.
+//! A certificate authority and an OAuth identity provider for tests.
 
 use std::fs;
 use std::path::Path;
@@ -19,7 +18,7 @@ use rcgen::{
 };
 use serde_json::json;
 
-/// Signs certificates, and keeps them in a folder.
+/// Issues test certificates and stores them in a temporary directory.
 pub(crate) struct CertificateAuthority {
     dir: tempfile::TempDir,
     issuer: Issuer<'static, KeyPair>,
@@ -38,13 +37,13 @@ impl CertificateAuthority {
         Self { dir, issuer: Issuer::new(ca_params, key) }
     }
 
-    /// One of its files: `authority.pem`, and of what it signed `NAME.pem`,
-    /// `NAME.key` and both in `NAME.both.pem`.
+    /// Returns the path of a file in the authority's directory: `authority.pem` or, for an issued
+    /// certificate, `NAME.pem`, `NAME.key` or `NAME.both.pem` (key and certificate).
     pub(crate) fn file(&self, name: &str) -> String {
         self.dir.path().join(name).display().to_string()
     }
 
-    /// Signs a certificate for `name`, at the addresses of `hosts`.
+    /// Issues a certificate with the common name `name` that is valid for `hosts`.
     pub(crate) fn sign(&self, name: &str, hosts: &[&str]) {
         let hosts: Vec<String> = hosts.iter().map(|&host| host.to_owned()).collect();
         let mut params = CertificateParams::new(hosts).unwrap();
@@ -59,16 +58,17 @@ impl CertificateAuthority {
     }
 }
 
-/// Gives tokens to one client, by its secret.
+/// A mock OAuth server that issues tokens to one client, authenticated by its secret.
 pub(crate) struct IdentityProvider {
     pub(crate) address: String,
 }
 
-/// The client that [`Provider`] knows; both have to be encoded on their way.
+/// The client id and secret that [`IdentityProvider`] accepts. Both contain characters that need URL
+/// encoding.
 pub(crate) const CLIENT_CREDENTIALS: (&str, &str) = ("usher:client", "a secret/with%signs");
 
 impl IdentityProvider {
-    /// Serves from its own thread, because it outlives the runtime of the test that opens it.
+    /// Starts the provider on its own thread, because it outlives the runtime of the test that starts it.
     pub(crate) fn start() -> Self {
         let key = KeyPair::generate_for(&PKCS_ECDSA_P256_SHA256).unwrap();
         let point = key.public_key_raw();
@@ -109,7 +109,7 @@ fn issue_token(headers: &HeaderMap, signing: &EncodingKey) -> Response {
     axum::Json(json!({"access_token": token, "token_type": "Bearer", "expires_in": 20})).into_response()
 }
 
-/// Lets the server `user` read `file`, where it does not run as we do.
+/// Makes `user` the owner of `file` when the tests run as root, because the server then runs as that user.
 pub(crate) fn chown_if_root(file: &Path, user: &str) {
     if rustix::process::geteuid().is_root() {
         let status = std::process::Command::new("chown").arg(format!("{user}:")).arg(file).status();

@@ -1,5 +1,5 @@
-//! Visitors over HTTP: they join, enter, hold and book, and repeat what got
-//! no definite answer with the same id.
+//! Simulated visitors that join, enter, hold and book over HTTP. They retry a command with the same id until
+//! its outcome is known.
 
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use std::sync::{Arc, Mutex};
@@ -10,7 +10,7 @@ use usher_events::ids::Ticket;
 use usher_testing::{ApiClient, Visitor, Wait};
 use uuid::Uuid;
 
-/// Something that was acknowledged.
+/// A visitor command that usher acknowledged, and which therefore must not be lost.
 #[derive(Debug, Clone)]
 pub(crate) enum AcknowledgedCommand {
     Joined(Ticket),
@@ -18,7 +18,7 @@ pub(crate) enum AcknowledgedCommand {
     Booked { booking: Uuid, seat: String },
 }
 
-/// Visitors that come and come, until they are told to stop.
+/// A continuous stream of simulated visitors that runs until it is stopped.
 pub(crate) struct VisitorLoad {
     stop: Arc<AtomicBool>,
     acknowledged: Arc<Mutex<Vec<AcknowledgedCommand>>>,
@@ -27,8 +27,7 @@ pub(crate) struct VisitorLoad {
 }
 
 impl VisitorLoad {
-    /// Starts `workers` that each play one visitor after the other over
-    /// `seats` seats.
+    /// Starts `workers` tasks. Each runs one visitor after another, choosing randomly among `seats` seats.
     pub(crate) fn start(api: &ApiClient, workers: usize, seats: usize) -> Self {
         let stop = Arc::new(AtomicBool::new(false));
         let (acknowledged, count) = (Arc::new(Mutex::new(Vec::new())), Arc::new(AtomicU64::new(0)));
@@ -49,7 +48,7 @@ impl VisitorLoad {
         Self { stop, acknowledged, count, workers }
     }
 
-    /// Waits until `more` further things were acknowledged; how long it took.
+    /// Waits until `more` further commands are acknowledged, and returns the time that took.
     pub(crate) async fn wait_for_progress(&self, more: u64, timeout: Duration) -> Duration {
         let (started, from) = (Instant::now(), self.count.load(Ordering::Relaxed));
         let done = async || self.count.load(Ordering::Relaxed) >= from + more;
@@ -57,7 +56,7 @@ impl VisitorLoad {
         started.elapsed()
     }
 
-    /// Nobody answers these visitors any more; all that was acknowledged.
+    /// Aborts the visitors without waiting for responses, and returns all acknowledged commands.
     pub(crate) async fn abort(self) -> Vec<AcknowledgedCommand> {
         for worker in self.workers {
             worker.abort();
@@ -66,7 +65,7 @@ impl VisitorLoad {
         Arc::try_unwrap(self.acknowledged).unwrap().into_inner().unwrap()
     }
 
-    /// Ends the visits under way; all that was acknowledged.
+    /// Lets the current visitors finish, and returns all acknowledged commands.
     pub(crate) async fn stop(self) -> Vec<AcknowledgedCommand> {
         self.stop.store(true, Ordering::Relaxed);
         for worker in self.workers {
@@ -76,7 +75,7 @@ impl VisitorLoad {
     }
 }
 
-/// One visitor, from the queue to the booking.
+/// Runs one visitor from joining to booking. The visitor leaves after three attempts on unavailable seats.
 async fn run_visitor(api: &ApiClient, seats: usize, record: &impl Fn(AcknowledgedCommand)) {
     let visitor = Visitor::new();
     let joined = visitor.join(api).await;

@@ -1,4 +1,4 @@
-//! The log, read back and checked against what was acknowledged.
+//! Reads the log back and checks it against the acknowledged commands.
 
 use std::collections::{HashMap, HashSet};
 use std::sync::Arc;
@@ -11,7 +11,7 @@ use usher_log::tenure::{Cursor, Verdict};
 
 use crate::support::crowd::AcknowledgedCommand;
 
-/// All records of `log`, partition by partition.
+/// Reads all records of `log`, grouped by partition.
 pub(crate) async fn read_all(log: &dyn Log, partitions: u32) -> Vec<Vec<StoredRecord>> {
     let mut all = Vec::new();
     for partition in 0..partitions {
@@ -26,7 +26,7 @@ pub(crate) async fn read_all(log: &dyn Log, partitions: u32) -> Vec<Vec<StoredRe
     all
 }
 
-/// The events of the valid records.
+/// Returns the events of all records that fencing does not void.
 pub(crate) fn valid_events(partitions: &[Vec<StoredRecord>]) -> Vec<Event> {
     let mut events = Vec::new();
     for records in partitions {
@@ -40,13 +40,13 @@ pub(crate) fn valid_events(partitions: &[Vec<StoredRecord>]) -> Vec<Event> {
     events
 }
 
-/// Everything acknowledged is in the log, and no seat is sold twice.
+/// Asserts that every acknowledged command is in the log and that no seat is sold twice.
 pub(crate) fn assert_nothing_lost(events: &[Event], acknowledged: &[AcknowledgedCommand]) {
     let lost = lost_commands(events, acknowledged);
     assert!(lost.is_empty(), "{lost:?} are lost");
 }
 
-/// What was acknowledged and is not in the log. No seat is sold twice there.
+/// Returns the acknowledged commands that are missing from the log. Panics if a seat is sold twice.
 pub(crate) fn lost_commands<'a>(
     events: &[Event],
     acknowledged: &'a [AcknowledgedCommand],

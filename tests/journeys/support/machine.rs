@@ -1,13 +1,14 @@
-//! How much of the machine a journey needs: most of them wait most of the
-//! time, and run beside each other.
+//! Limits how many end-to-end tests run at once, according to their CPU use. Most of them mainly wait and can
+//! run concurrently.
 
 use std::sync::{Mutex, MutexGuard, PoisonError};
 
 use tokio::sync::Notify;
 
-/// So many journeys that mostly wait have room at once.
+/// Maximum number of concurrent tests that mainly wait.
 const MAX_LIGHT_TESTS: usize = 6;
-/// And so many beside them that load the machine: two at once starve each other on two cores.
+/// Maximum number of concurrent CPU-heavy tests, in addition to the light ones. Two would starve each other
+/// on two cores.
 const MAX_HEAVY_TESTS: usize = 1;
 
 #[derive(Clone, Copy, PartialEq)]
@@ -17,7 +18,7 @@ enum CpuDemand {
     Exclusive,
 }
 
-/// What those need who are in the room.
+/// The CPU demand of each test that holds a permit.
 static RUNNING_TESTS: Mutex<Vec<CpuDemand>> = Mutex::new(Vec::new());
 static PERMIT_RELEASED: Notify = Notify::const_new();
 
@@ -25,7 +26,7 @@ fn running_tests() -> MutexGuard<'static, Vec<CpuDemand>> {
     RUNNING_TESTS.lock().unwrap_or_else(PoisonError::into_inner)
 }
 
-/// A journey's room, until it ends.
+/// Permission for a test to run, released on drop.
 pub(crate) struct Permit(CpuDemand);
 
 impl Drop for Permit {
@@ -47,7 +48,8 @@ fn can_start(running: &[CpuDemand], demand: CpuDemand) -> bool {
     }
 }
 
-/// Nobody waits behind somebody who needs more: who fits goes in.
+/// Waits for a permit. The order is not FIFO: a test that fits starts even if a more demanding one is
+/// waiting.
 async fn acquire(demand: CpuDemand) -> Permit {
     loop {
         let released = PERMIT_RELEASED.notified();
@@ -62,17 +64,17 @@ async fn acquire(demand: CpuDemand) -> Permit {
     }
 }
 
-/// For a journey that mostly waits.
+/// Acquires a permit for a test that mainly waits.
 pub(crate) async fn light_permit() -> Permit {
     acquire(CpuDemand::Light).await
 }
 
-/// For one that keeps the processors busy for much of its time.
+/// Acquires a permit for a test that keeps the CPUs busy for much of its run.
 pub(crate) async fn heavy_permit() -> Permit {
     acquire(CpuDemand::Heavy).await
 }
 
-/// For one that needs all that there is. Only trials may use it: it serialises the run.
+/// Acquires the whole machine. This serialises the test run, so only the long-running trial tests may use it.
 pub(crate) async fn exclusive_permit() -> Permit {
     acquire(CpuDemand::Exclusive).await
 }

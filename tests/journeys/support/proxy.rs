@@ -1,17 +1,17 @@
-//! Caddy in front of the processes, as in docs/operations.md.
+//! Runs Caddy as a reverse proxy in front of usher, as described in docs/operations.md.
 
 use std::process::Command;
 
 use usher_testing::{Process, Wait, free_port};
 
-/// A running proxy.
+/// A running Caddy process, killed on drop.
 pub(crate) struct Proxy {
     process: Process,
     _home: tempfile::TempDir,
 }
 
 impl Proxy {
-    /// Starts one with this Caddyfile, where `:8080` stands for its own address.
+    /// Starts Caddy with `caddyfile`, replacing its `:8080` address with a free local port.
     pub(crate) async fn start(caddyfile: &str) -> Self {
         let (home, port) = (tempfile::tempdir().unwrap(), free_port());
         let config = home.path().join("Caddyfile");

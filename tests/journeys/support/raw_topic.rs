@@ -1,4 +1,4 @@
-//! A topic's records as Kafka has them, byte for byte.
+//! Saves a Kafka topic's records to a file and restores them, byte for byte.
 
 use std::fs;
 use std::path::Path;
@@ -17,13 +17,13 @@ use crate::support::servers::Deployment;
 
 const KAFKA_TIMEOUT: Duration = Duration::from_secs(120);
 
-/// A record; one a line.
+/// A Kafka record, stored as one line of JSON.
 #[derive(Serialize, Deserialize)]
 struct RawRecord {
     partition: i32,
     key: Option<String>,
     value: String,
-    /// Hexadecimal, by name.
+    /// Header names with their hex-encoded values.
     headers: Vec<(String, String)>,
 }
 
@@ -36,7 +36,7 @@ fn config(deployment: &Deployment) -> ClientConfig {
     config
 }
 
-/// Writes the records of the place's log into `file`.
+/// Writes the records of the deployment's log to `file`.
 pub(crate) fn save(deployment: &Deployment, file: &Path) {
     let consumer: BaseConsumer = config(deployment).create().unwrap();
     let mut lines = String::new();
@@ -62,7 +62,7 @@ pub(crate) fn save(deployment: &Deployment, file: &Path) {
     fs::write(file, lines).unwrap();
 }
 
-/// The next record. A poll also ends with what is none.
+/// Returns the next record. Polls in a loop, because a poll can return early without a record.
 fn next_message(consumer: &BaseConsumer) -> BorrowedMessage<'_> {
     let begun = Instant::now();
     loop {
@@ -73,7 +73,7 @@ fn next_message(consumer: &BaseConsumer) -> BorrowedMessage<'_> {
     }
 }
 
-/// Makes the place's topics, and appends the records of `file` to its log.
+/// Creates the deployment's topics and appends the records in `file` to its log.
 pub(crate) async fn restore(deployment: &Deployment, file: &Path) {
     succeeds(&["migrate"], &environment_without_postgres(deployment)).await;
     let producer: ThreadedProducer<DefaultProducerContext> = config(deployment).create().unwrap();
@@ -94,7 +94,7 @@ pub(crate) async fn restore(deployment: &Deployment, file: &Path) {
     producer.flush(KAFKA_TIMEOUT).unwrap();
 }
 
-/// The database is there already.
+/// Omits the Postgres URL, so that `migrate` leaves the existing database alone.
 fn environment_without_postgres(deployment: &Deployment) -> Vec<(String, String)> {
     deployment.environment.iter().filter(|(name, _)| name != "USHER_POSTGRES__URL").cloned().collect()
 }

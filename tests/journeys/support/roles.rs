@@ -1,4 +1,4 @@
-//! The roles as processes of their own, over Kafka, Redis and Postgres.
+//! Runs each role as a separate process, with Kafka, Redis and Postgres.
 
 use reqwest::Method;
 use usher_events::event::Event;
@@ -13,10 +13,10 @@ use crate::support::crowd::AcknowledgedCommand;
 use crate::support::log;
 use crate::support::servers::Deployment;
 
-/// How many partitions the journeys' logs have.
+/// Number of log partitions in the end-to-end tests.
 pub(crate) const PARTITIONS: u32 = 4;
 
-/// Two commands, a projector and a query, ready.
+/// Running `command` instances, a projector and a `query` instance.
 pub(crate) struct RoleProcesses {
     pub(crate) commands: Vec<Process>,
     pub(crate) projector: Process,
@@ -29,7 +29,7 @@ impl RoleProcesses {
         Self::start_binary(binary(), deployment, commands).await
     }
 
-    /// The same with another binary.
+    /// Migrates, starts the roles from `binary`, and waits until they are ready.
     pub(crate) async fn start_binary(binary: &str, deployment: &Deployment, commands: usize) -> Self {
         let mut migrate = Process::start_other(binary, &["migrate"], &deployment.environment);
         assert_eq!(migrate.exited().await, Some(0), "{}", migrate.log());
@@ -51,7 +51,7 @@ impl RoleProcesses {
         ApiClient::new(self.commands.iter().map(Process::url).collect(), self.query.url(), opening)
     }
 
-    /// Which instance's takeover is the newest in the opening's partition.
+    /// Returns the index of the `command` instance that last took over the opening's partition.
     pub(crate) async fn owner(&self, opening: &str) -> usize {
         let partition = partition_of(&OpeningId::new(opening).unwrap(), PARTITIONS);
         let end = self.log.end(partition).await.unwrap();
@@ -67,7 +67,7 @@ impl RoleProcesses {
         owner.expect("somebody owns the partition")
     }
 
-    /// Everything acknowledged is in the log and in both views.
+    /// Asserts that every acknowledged command is in the log and in the queue or booking view.
     pub(crate) async fn assert_nothing_lost(&self, api: &ApiClient, acknowledged: &[AcknowledgedCommand]) {
         let events = log::valid_events(&log::read_all(&self.log, PARTITIONS).await);
         log::assert_nothing_lost(&events, acknowledged);
@@ -95,7 +95,7 @@ impl RoleProcesses {
     }
 }
 
-/// One visitor from the lobby to the booking, every answer looked at.
+/// Takes one visitor from the lobby to a booking, and checks every response.
 pub(crate) async fn assert_full_purchase_flow(api: &ApiClient) {
     let scheduled = api.schedule_in(LONG_LOBBY_S, 40, 10).await;
     assert_eq!(scheduled.body["state"], "scheduled");

@@ -1,5 +1,5 @@
-//! A sale in every partition, behind a load balancer whose instances come and go. Its visitors send
-//! every kind of visitor command, and measure how long each takes, including retries.
+//! Runs a sale in every partition, behind a simulated load balancer whose instances change. Its visitors send
+//! every kind of visitor command, and measure the latency of each, including retries.
 
 use std::collections::BTreeMap;
 use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
@@ -21,7 +21,7 @@ use crate::support::log;
 use crate::support::roles::RoleProcesses;
 use crate::support::servers::Deployment;
 
-/// When waiting for a response or a purchase gives up.
+/// How long to wait for a response or a purchase before the test fails.
 const WAIT_TIMEOUT: Duration = Duration::from_secs(120);
 /// The pause between a visitor's steps.
 const THINK_TIME: Duration = Duration::from_millis(250);
@@ -60,7 +60,7 @@ pub(crate) async fn fill_lobbies(
     join_all(opening_per_partition(roles, deployment, "lobby").into_iter().map(fill)).await
 }
 
-/// The newest takeover of each partition.
+/// Returns the newest takeover event of each partition.
 pub(crate) async fn owners(roles: &RoleProcesses, deployment: &Deployment) -> Vec<WriterClaimed> {
     let partitions = log::read_all(&roles.log, deployment.partitions()).await;
     let newest = |records| {
@@ -73,15 +73,15 @@ pub(crate) async fn owners(roles: &RoleProcesses, deployment: &Deployment) -> Ve
     partitions.iter().map(newest).collect()
 }
 
-/// What the visitors experienced.
+/// The acknowledgements, receipts, latency and retries that a sale's visitors observed.
 #[derive(Default)]
 pub(crate) struct SaleOutcome {
-    /// By partition.
+    /// Acknowledged commands by partition.
     acknowledged: BTreeMap<usize, Vec<AcknowledgedCommand>>,
     receipts: Vec<String>,
     /// The longest time from a command's first attempt to its definite response, and the command.
     pub(crate) slowest: (Duration, String),
-    /// Attempts that had to be repeated, by cause.
+    /// Number of retried requests by cause.
     pub(crate) retries: BTreeMap<String, u64>,
 }
 
@@ -116,7 +116,7 @@ impl Sale {
         sale
     }
 
-    /// From now on, requests go to these instances.
+    /// Sends all further requests to `instances`.
     pub(crate) fn route_to<'a>(&self, instances: impl IntoIterator<Item = &'a Process>) {
         *self.shared.instances.lock().unwrap() = instances.into_iter().map(Process::url).collect();
     }
@@ -166,7 +166,7 @@ impl Sale {
     }
 }
 
-/// Plays one visitor after the other in one opening.
+/// Runs one visitor after another in one opening.
 struct Buyer {
     partition: usize,
     doors: ApiClient,
@@ -184,7 +184,7 @@ impl Buyer {
         }
     }
 
-    /// The steps go to consecutive instances, starting with number `first`.
+    /// Makes one purchase. Its requests go to consecutive instances, starting at index `first`.
     async fn buy(&self, first: usize, seat: String) {
         let (visitor, hold, booking) = (Visitor::new(), Uuid::new_v4(), Uuid::new_v4());
         let send = async |step: usize, method: Method, path: &str, body: Value| {
@@ -216,8 +216,8 @@ impl Buyer {
         record(AcknowledgedCommand::Booked { booking, seat });
     }
 
-    /// Sends a command that must succeed. Like a page, it retries after a 503 or a lost response, and
-    /// honours `Retry-After`.
+    /// Sends a command that must succeed. Like usher's web pages, it retries after a 503 or a lost response,
+    /// and honours `Retry-After`.
     async fn send(
         &self,
         instance: usize,

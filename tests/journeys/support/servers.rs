@@ -1,11 +1,12 @@
-//! The servers of the stack, and a place of one's own in them.
+//! Access to the test servers (Kafka, Redis and Postgres), with isolated topics, keys and databases for each
+//! test.
 
 use std::sync::{Arc, Mutex, OnceLock, Weak};
 
 use usher_testing::{ADDRESS_VARIABLES, OPERATOR_KEY, TcpProxy, create_database, stack_env};
 use uuid::Uuid;
 
-/// What a journey's processes are told.
+/// The environment variables and Kafka topic of one test's usher processes.
 #[derive(Debug, Clone)]
 pub(crate) struct Deployment {
     pub(crate) environment: Vec<(String, String)>,
@@ -14,12 +15,12 @@ pub(crate) struct Deployment {
 }
 
 impl Deployment {
-    /// Topics, keys and a database that nobody else uses, on the stack's servers.
+    /// Creates a deployment with unique topics, Redis prefix and database on the shared test servers.
     pub(crate) async fn new() -> Self {
         Self::on_servers(&ADDRESS_VARIABLES.map(stack_env)).await
     }
 
-    /// The same on the servers of a stack of one's own.
+    /// Creates an isolated deployment on the servers at the given addresses.
     pub(crate) async fn on_servers([brokers, redis, postgres]: &[String; 3]) -> Self {
         let unique = Uuid::new_v4().simple().to_string();
         let database = create_database(postgres, &format!("journey_{unique}")).await;
@@ -54,7 +55,7 @@ impl Deployment {
         self.setting("USHER_LOG__PARTITIONS").parse().unwrap()
     }
 
-    /// Tells the processes this too, or instead.
+    /// Sets environment variables for the processes, replacing existing values.
     pub(crate) fn configure(&mut self, settings: &[(&str, String)]) {
         for (name, value) in settings {
             self.environment.retain(|(key, _)| key != name);
@@ -62,14 +63,13 @@ impl Deployment {
         }
     }
 
-    /// What the processes are told under `name`.
+    /// Returns the value of the processes' environment variable `name`.
     pub(crate) fn setting(&self, name: &str) -> &str {
         let entry = self.environment.iter().find(|(key, _)| key == name);
         &entry.unwrap_or_else(|| panic!("{name} is not told")).1
     }
 
-    /// Has the processes take a way that can fall silent to the server whose
-    /// address they are told under `name`.
+    /// Routes connections to the server in the variable `name` through a TCP proxy that the test can silence.
     pub(crate) fn route_through_proxy(&mut self, name: &str) -> TcpProxy {
         let entry = self.environment.iter_mut().find(|(key, _)| key == name);
         let (_, url) = entry.unwrap_or_else(|| panic!("{name} is not told"));
@@ -90,7 +90,8 @@ impl<T> SharedFixture<T> {
         Self(Mutex::new(Weak::new()))
     }
 
-    /// Call this before waiting for a room, so that the fixture survives the wait.
+    /// Returns a handle to the fixture. Call this before waiting for a test permit, so that the fixture
+    /// survives the wait.
     pub(crate) fn handle(&self) -> Arc<OnceLock<T>> {
         let mut current = self.0.lock().unwrap();
         let handle = current.upgrade().unwrap_or_default();

@@ -1,4 +1,4 @@
-//! A merchant's shop, as webhooks reach it.
+//! A mock merchant shop that receives webhooks.
 
 use std::collections::HashSet;
 use std::sync::atomic::{AtomicU16, Ordering};
@@ -17,7 +17,7 @@ use usher_testing::Wait;
 
 const SIGNING_SECRET: &str = "whsec_MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw";
 
-/// Listens to webhooks, and answers each as it is told to.
+/// Verifies and records webhooks, and responds with a configurable status.
 pub(crate) struct WebhookReceiver {
     pub(crate) response_status: AtomicU16,
     received: Mutex<Vec<Value>>,
@@ -48,24 +48,24 @@ impl WebhookReceiver {
         receiver
     }
 
-    /// It takes nothing for now.
+    /// Makes the receiver respond to webhooks with 503.
     pub(crate) fn refuse(&self) {
         self.response_status.store(503, Ordering::Relaxed);
     }
 
-    /// It takes what comes.
+    /// Makes the receiver accept webhooks with 200.
     pub(crate) fn accept(&self) {
         self.response_status.store(200, Ordering::Relaxed);
     }
 
-    /// The setting that has it told.
+    /// Returns the environment variable that makes usher send webhooks to this receiver.
     pub(crate) fn setting(&self) -> (String, String) {
         let receiver =
             format!("[{{name = \"shop\", url = \"{}\", secrets = [\"{SIGNING_SECRET}\"]}}]", self.url);
         ("USHER_WEBHOOKS__RECEIVERS".to_owned(), receiver)
     }
 
-    /// What it took of an opening, each once: type and subject.
+    /// Returns the type and subject of each accepted webhook for `opening`, without duplicates.
     pub(crate) fn received(&self, opening: &str) -> Vec<(String, String)> {
         let (mut seen, mut received) = (HashSet::new(), Vec::new());
         for event in &*self.received.lock().unwrap() {
@@ -77,7 +77,7 @@ impl WebhookReceiver {
         received
     }
 
-    /// The type and data of what it took of an opening, each once.
+    /// Returns the type and data of each accepted webhook for `opening`, without duplicates.
     pub(crate) fn payloads(&self, opening: &str) -> Vec<(String, Value)> {
         let (mut seen, received) = (HashSet::new(), self.received.lock().unwrap());
         let of_opening = received
@@ -86,7 +86,7 @@ impl WebhookReceiver {
         of_opening.map(|event| (event["type"].as_str().unwrap().to_owned(), event["data"].clone())).collect()
     }
 
-    /// Waits until it took exactly `expected` of an opening, in this order.
+    /// Waits for the webhooks of `opening` and asserts that they equal `expected`, in order.
     pub(crate) async fn assert_receives(
         &self,
         opening: &str,
@@ -102,7 +102,7 @@ impl WebhookReceiver {
     }
 }
 
-/// What is to be told of holds and bookings that visitors of a load make.
+/// Returns the type and subject of the webhooks that the holds and bookings in `events` should cause.
 pub(crate) fn expected_webhooks(events: &[Event]) -> Vec<(String, String)> {
     let webhooks = events.iter().filter_map(|event| match event {
         Event::SeatsHeld(event) => Some(("seats.held", format!("holds/{}", event.hold))),

@@ -1,4 +1,4 @@
-//! `usher audit check`: every rule, from the log alone.
+//! `usher audit check`: checks every rule, using only the log.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::PathBuf;
@@ -21,9 +21,9 @@ use super::reading::{self, ReadResult};
 use super::views::{ViewComparison, ViewSnapshot};
 use super::{AuditError, EXIT_VIOLATION, LogOptions, evidence};
 
-/// So much of what broke is told for each rule.
+/// Maximum number of example violations printed per rule.
 const MAX_EXAMPLES: usize = 5;
-/// How long the log may take to have what is shown.
+/// How long to wait for the log to reach the position that the views report.
 const LOG_CATCH_UP_TIMEOUT: Duration = Duration::from_secs(10);
 
 #[derive(Debug, Args)]
@@ -44,7 +44,7 @@ pub struct Options {
     json: Option<PathBuf>,
 }
 
-/// What was found.
+/// The results of `usher audit check`, which are also its JSON output.
 #[derive(Debug, Serialize)]
 struct CheckFindings {
     held: bool,
@@ -53,19 +53,19 @@ struct CheckFindings {
     openings: usize,
     records: u64,
     void: u64,
-    /// Records that belong to the checked openings.
+    /// Number of records that belong to the checked openings.
     events: u64,
     totals: AuditTotals,
     rules: Vec<RuleFinding>,
     /// Showings that share an external id. Only a double booking fails the check.
     duplicates: Vec<DuplicateShowings>,
-    /// What people are shown, if that was asked for.
+    /// The comparison of the views with the log, if `--views` was given.
     #[serde(skip_serializing_if = "Option::is_none")]
     screens: Option<ViewComparison>,
     #[serde(flatten)]
     compared: evidence::EvidenceResults,
     evidence: Evidence,
-    /// Admissions that stopped early, as only releases before 0.4.0 may.
+    /// Number of admissions that stopped early, which only releases before 0.4.0 were allowed to do.
     short_admissions: u64,
 }
 
@@ -138,7 +138,7 @@ pub(super) async fn run(config: &Config, options: Options) -> Result<ExitCode, A
     Ok(if found.held { ExitCode::SUCCESS } else { EXIT_VIOLATION.into() })
 }
 
-/// Reads the log, and what is shown of it; then what the log got meanwhile.
+/// Reads the log, fetches the views, reads on to the views' position, and compares the two.
 async fn compared(
     config: &Config,
     source: &LogOptions,
@@ -190,7 +190,7 @@ fn duplicate_text(
     text
 }
 
-/// One check's line, with the first few of its failures.
+/// Formats the result of one check, with its first few failures.
 fn result_line(says: &str, failures: u64, examples: &[String]) -> String {
     let mut text = match failures {
         0 => format!("  held    {says}\n"),

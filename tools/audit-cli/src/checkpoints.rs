@@ -1,9 +1,8 @@
-//! Checkpoints: where the chains of all openings stand, signed and published, so that a
-//! log that is rewritten later is found out.
+//! Checkpoints: the signed and published chain heads of all openings, which expose a log that is rewritten
+//! later.
 //!
-//! Each head is a leaf of a Merkle tree (RFC 6962), which only grows. A checkpoint signs
-//! the tree's root, in the form that witnesses of transparency logs know
-//! (c2sp.org/tlog-checkpoint).
+//! Each head is a leaf of an append-only Merkle tree (RFC 6962). A checkpoint signs the tree's root, in the
+//! format that transparency log witnesses accept (c2sp.org/tlog-checkpoint).
 
 #[cfg(test)]
 mod tests;
@@ -29,19 +28,18 @@ use usher_reach::fetch::Fetcher;
 
 use crate::witness_key::WitnessKey;
 
-/// All heads that were published, one a line: the leaves of the tree.
+/// The file of all published heads, one per line. They are the leaves of the Merkle tree.
 const HEADS_FILE: &str = "heads.jsonl";
-/// The newest checkpoint.
+/// The file that holds the newest checkpoint.
 const CHECKPOINT_FILE: &str = "checkpoint";
-/// What checks its signature, and those of earlier ones: a key a line.
+/// The file of public keys that verify current and earlier checkpoints, one per line.
 const KEYS_FILE: &str = "keys";
 
-/// How long a witness may take.
+/// How long to wait for a witness's response.
 const WITNESS_TIMEOUT: Duration = Duration::from_secs(10);
-/// The most of its answer that is read.
 const MAX_WITNESS_RESPONSE_BYTES: usize = 64 * 1024;
 
-/// Why checkpoints cannot be published or read.
+/// An error in publishing or reading checkpoints.
 #[derive(Debug, thiserror::Error)]
 pub(super) enum CheckpointError {
     #[error("{0}: {1}")]
@@ -58,7 +56,7 @@ pub(super) enum CheckpointError {
     Witness(String, String),
 }
 
-/// The hashes of a tree, which it never changes.
+/// The stored hashes of an append-only Merkle tree.
 #[derive(Debug, Default)]
 struct MerkleTree {
     leaves: u64,
@@ -85,34 +83,34 @@ impl MerkleTree {
 /// A checkpoint that the log's key signed, and that matches the published heads.
 #[derive(Debug)]
 pub(super) struct VerifiedCheckpoint {
-    /// The log's name.
+    /// The name of the log that the checkpoint is for.
     pub(super) origin: String,
-    /// How many heads it covers.
+    /// Number of heads that the checkpoint covers.
     pub(super) size: usize,
-    /// The names of the given witnesses that cosigned it.
+    /// The names of the given witnesses that cosigned the checkpoint.
     pub(super) witnesses: Vec<String>,
-    /// The names on signatures whose keys were not given.
+    /// The signer names of signatures that could not be verified, because their keys were not given.
     pub(super) unverified: Vec<String>,
 }
 
-/// What was published in a folder.
+/// The chain heads published in a directory, and their Merkle tree.
 #[derive(Debug, Default)]
 pub(super) struct PublishedTree {
     pub(super) heads: Vec<ChainHead>,
     tree: MerkleTree,
-    /// How much of the file with heads is whole.
+    /// The length of the heads file up to its last complete line.
     complete_bytes: u64,
 }
 
 impl PublishedTree {
-    /// All that is in `folder`, whose checkpoint must be of these heads.
+    /// Reads the published heads in `folder`. A missing file means that there are none.
     pub(super) fn read(folder: &Path) -> Result<Self, CheckpointError> {
         let (file, mut published) = (folder.join(HEADS_FILE), Self::default());
         let text = match fs::read_to_string(&file) {
             Err(error) if error.kind() == ErrorKind::NotFound => return Ok(published),
             text => text.map_err(|error| CheckpointError::File(file.clone(), error))?,
         };
-        // Who was killed while it wrote a line had signed none of it.
+        // Ignore an incomplete last line: a publisher that was killed while writing it had not signed it.
         for (at, line) in (1..).zip(text.split_inclusive('\n').filter(|line| line.ends_with('\n'))) {
             let leaf = line.trim_end();
             let head = serde_json::from_str(leaf)
@@ -137,8 +135,8 @@ impl PublishedTree {
         self.verify_note(file, &text, keys, witnesses)
     }
 
-    /// Refuses a checkpoint that is not of these heads, that none of `keys` signed, or that has a forged
-    /// signature of one of the `witnesses`.
+    /// Verifies a checkpoint. Fails if it does not match these heads, if none of `keys` signed it, or if it
+    /// has a forged signature of one of the `witnesses`.
     pub(super) fn verify_note(
         &self,
         file: &Path,
@@ -181,7 +179,7 @@ impl PublishedTree {
         })
     }
 
-    /// The checkpoint in `folder` and every other one that somebody kept beside it.
+    /// Lists the checkpoint file in `folder` and any saved copies placed next to it.
     pub(super) fn checkpoint_files(folder: &Path) -> Result<Vec<PathBuf>, CheckpointError> {
         let failed = |error| CheckpointError::File(folder.to_owned(), error);
         let mut found = Vec::new();
@@ -196,36 +194,37 @@ impl PublishedTree {
         if found.is_empty() { Err(CheckpointError::NoCheckpoint(folder.to_owned())) } else { Ok(found) }
     }
 
-    /// The keys that stand beside the checkpoints.
+    /// Reads the public keys that are published with the checkpoints.
     pub(super) fn read_keys(folder: &Path) -> Result<String, CheckpointError> {
         let file = folder.join(KEYS_FILE);
         fs::read_to_string(&file).map_err(|error| CheckpointError::File(file, error))
     }
 }
 
-/// Publishes checkpoints of the log that is judged.
+/// Signs and publishes checkpoints of the audited log.
 pub(super) struct CheckpointPublisher {
     folder: PathBuf,
     origin: String,
     signer: StandardSigner,
     published: PublishedTree,
-    /// The record of each opening that was published last.
+    /// The sequence number of each opening's last published head.
     last_published_seq: BTreeMap<OpeningId, u64>,
     witness: Option<Witness>,
-    /// Whether the witness has yet to sign the last checkpoint.
+    /// Whether the witness has yet to cosign the last checkpoint.
     is_unwitnessed: bool,
 }
 
-/// Who signs checkpoints beside us, if they go on from those before.
+/// A third party that cosigns a checkpoint if it is consistent with the earlier ones.
 struct Witness {
     url: String,
     fetcher: Fetcher,
-    /// How many heads it knows.
+    /// The tree size of the last checkpoint that the witness cosigned.
     known_size: u64,
 }
 
 impl CheckpointPublisher {
-    /// Goes on in `folder`, where others can read. `name` says whose log it is.
+    /// Starts or resumes publishing in `folder`, which others can read. `name` identifies the log in
+    /// checkpoints.
     pub(super) fn new(
         folder: PathBuf,
         name: &str,
@@ -263,7 +262,8 @@ impl CheckpointPublisher {
         let witness =
             witness.map(|url| Ok(Witness { url, fetcher: Fetcher::new()?, known_size: 0 })).transpose();
         let witness = witness.map_err(|error: rustls::Error| signing_error(&error.to_string()))?;
-        // The witness may be new, or may have been down at the last checkpoint.
+        // Resend the last checkpoint, because the witness may be new or may have been down when it was
+        // published.
         let is_unwitnessed = witness.is_some() && !newest.is_empty();
         Ok(Self {
             folder,
@@ -276,12 +276,12 @@ impl CheckpointPublisher {
         })
     }
 
-    /// What was published before.
+    /// Returns all heads published so far.
     pub(super) fn heads(&self) -> impl Iterator<Item = ChainHead> {
         self.published.heads.iter().cloned()
     }
 
-    /// Publishes where the chains stand that went on; whether any did.
+    /// Publishes the heads of the chains that have advanced. Returns whether a checkpoint was published.
     pub(super) async fn publish(
         &mut self,
         heads: impl Iterator<Item = ChainHead>,
@@ -318,7 +318,7 @@ impl CheckpointPublisher {
         }
         let mut file =
             OpenOptions::new().create(true).write(true).truncate(false).open(&path).map_err(failed)?;
-        // Half a line may be left of the last time.
+        // Truncate any incomplete line that an interrupted write left behind.
         file.set_len(self.published.complete_bytes).map_err(failed)?;
         std::io::Seek::seek(&mut file, std::io::SeekFrom::End(0)).map_err(failed)?;
         file.write_all(lines.as_bytes()).and_then(|()| file.sync_all()).map_err(failed)?;
@@ -342,7 +342,7 @@ impl CheckpointPublisher {
         Ok(note)
     }
 
-    /// Whoever reads it has the last one or this one.
+    /// Replaces the checkpoint file atomically, so that readers see either the old or the new checkpoint.
     fn write_checkpoint(&self, note: &Note) -> Result<(), CheckpointError> {
         let (new, path) = (self.folder.join(".checkpoint"), self.folder.join(CHECKPOINT_FILE));
         let write = || {
@@ -356,8 +356,8 @@ impl CheckpointPublisher {
 }
 
 impl Witness {
-    /// The note with the witness's signature, which it gives if the tree goes on from
-    /// what it knows (c2sp.org/tlog-witness).
+    /// Asks the witness to cosign the note, and returns it with the cosignature. The witness agrees if the
+    /// tree extends the one it knows (c2sp.org/tlog-witness).
     async fn cosign(&mut self, tree: &MerkleTree, note: Note) -> Result<Note, CheckpointError> {
         let failed = |why: String| CheckpointError::Witness(self.url.clone(), why);
         for _ in 0..2 {
@@ -382,7 +382,7 @@ impl Witness {
                     return Note::from_bytes(&signed)
                         .map_err(|_| failed("its response is not a signature".to_owned()));
                 }
-                // It says how many heads it knows.
+                // A 409 response states the tree size that the witness knows. Retry from that size.
                 StatusCode::CONFLICT => match response_text.trim().parse() {
                     Ok(size) if size <= tree.leaves && size != self.known_size => self.known_size = size,
                     _ => {

@@ -1,4 +1,4 @@
-//! Compares a log with what outsiders kept of it: published checkpoints, and visitors' receipts.
+//! Compares a log with evidence held by third parties: published checkpoints, and visitors' receipts.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
@@ -36,7 +36,7 @@ pub(super) struct Options {
     /// those stored with the log.
     #[arg(long, value_name = "FILE", requires = "receipts")]
     keys: Option<PathBuf>,
-    /// Whether only the openings that the evidence covers are of interest.
+    /// Whether only the openings that the evidence covers need to be read.
     #[arg(skip)]
     is_focused: bool,
 }
@@ -47,20 +47,20 @@ impl Options {
     }
 }
 
-/// The checkpoints in a directory.
+/// The result of verifying the checkpoints in a directory.
 #[derive(Debug, Default, Serialize)]
 pub(super) struct CheckedCheckpoints {
     pub(super) heads: usize,
     pub(super) checkpoints: usize,
-    /// The log's names in them, which witnesses keep apart.
+    /// The log names in the checkpoints. A witness tracks each name separately.
     pub(super) origins: BTreeSet<String>,
     /// Witnesses whose cosignatures were verified.
     pub(super) witnesses: BTreeSet<String>,
-    /// Names on signatures whose keys were not given.
+    /// The signer names of signatures that could not be verified, because their keys were not given.
     pub(super) unverified: BTreeSet<String>,
-    /// Checkpoints that do not match the heads, or lack a valid signature.
+    /// Errors for checkpoints that do not match the heads, or lack a valid signature.
     pub(super) differences: Vec<String>,
-    /// How many of the first heads the log's key and all given witnesses signed.
+    /// Number of leading heads that the log's key and all given witnesses signed.
     #[serde(skip)]
     signed: usize,
 }
@@ -69,7 +69,8 @@ impl CheckedCheckpoints {
     fn read(folder: &Path, witnesses: &[WitnessKey]) -> Result<(Self, Vec<ChainHead>), AuditError> {
         let files = PublishedTree::checkpoint_files(folder).map_err(AuditError::bad_request)?;
         let keys = PublishedTree::read_keys(folder).map_err(AuditError::bad_request)?;
-        // `watch` writes heads before the checkpoint that covers them, so they are read after it.
+        // Read the checkpoints before the heads, because `watch` writes heads before the checkpoint that
+        // covers them.
         let notes: Vec<_> = files.iter().map(|file| (file, std::fs::read(file))).collect();
         let published = PublishedTree::read(folder).map_err(AuditError::bad_request)?;
         let mut found = Self { heads: published.heads.len(), checkpoints: files.len(), ..Self::default() };
@@ -99,11 +100,11 @@ impl CheckedCheckpoints {
     }
 }
 
-/// The receipts in a file.
+/// The result of checking the receipts in a file.
 #[derive(Debug, Default, Serialize)]
 pub(super) struct CheckedReceipts {
     pub(super) receipts: usize,
-    /// Receipts of other openings, or of positions after `--as-of`.
+    /// Number of receipts skipped because they are for other openings, or for positions after `--as-of`.
     pub(super) skipped: usize,
     pub(super) differences: Vec<String>,
 }
@@ -124,7 +125,7 @@ impl EvidenceResults {
     }
 }
 
-/// Reads and checks the log, and compares it with the evidence. Evidence that covers none of it is refused.
+/// Reads and checks the log, and compares it with the evidence. Fails if the evidence covers no record.
 pub(super) async fn read(
     config: &Config,
     source: &LogOptions,
@@ -167,7 +168,7 @@ pub(super) async fn read(
         let records = covered.entry(head.opening).or_default();
         *records = head.seq.max(*records);
     }
-    // A single opening needs only its partition.
+    // If the evidence covers a single opening, read only that opening's partition.
     let only = only.or_else(|| covered.keys().next().filter(|_| options.is_focused && covered.len() == 1));
     let mut opened = LogReader::new(config, source, only)?;
     heads.into_iter().for_each(|head| opened.add_published_head(head));

@@ -1,4 +1,4 @@
-//! `usher audit extract`: one opening in a file that can be handed to an auditor.
+//! `usher audit extract`: writes one opening to a file that can be given to an auditor.
 
 use std::io::Write;
 use std::path::{Path, PathBuf};
@@ -28,7 +28,7 @@ pub struct Options {
 
 pub(super) async fn run(config: &Config, options: Options) -> Result<ExitCode, AuditError> {
     let Options { source, opening, to } = options;
-    // Logs and backups have the same extension.
+    // Overwrite only extracts, because logs and backups have the same file extension.
     if to.exists() && !extract::is_extract(&to) {
         let file = to.display();
         return Err(AuditError::Asked(format!("{file} exists and is not an extract: choose another --to")));
@@ -59,7 +59,7 @@ pub(super) async fn run(config: &Config, options: Options) -> Result<ExitCode, A
     Ok(terminal::print(&text))
 }
 
-/// The file gets its name only once it is complete.
+/// Writes the extract to a temporary file, and renames it to `to` once it is complete.
 async fn write_extract(
     mut extraction: ExtractWriter,
     reader: &mut LogReader,

@@ -35,7 +35,8 @@ pub(super) async fn run(config: &Config, Options { source, json }: Options) -> R
         .await
         .map_err(AuditError::log)?;
     let mut changes: Vec<_> = register.changes().collect();
-    // An earlier release drops the name when it rewrites a revocation. The named one sorts last.
+    // Keep one revocation per key. An earlier release drops the key's name when it rewrites a revocation, and
+    // the named one sorts last.
     let mut revoked = BTreeSet::new();
     changes.reverse();
     changes.retain(

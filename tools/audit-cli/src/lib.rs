@@ -1,4 +1,8 @@
-//! `usher audit`: what a log proves, and why things went as they did.
+//! The `usher audit` and `usher verify-draw` commands, which verify a log or a draw and explain a sale's
+//! outcomes.
+//!
+//! This crate handles options, reading the log and output; the checks are in `usher-audit`. Start with
+//! [`run`], which dispatches each subcommand to its module.
 
 #![cfg_attr(test, allow(clippy::unwrap_used, clippy::expect_used, clippy::panic))]
 
@@ -34,11 +38,11 @@ use usher_events::ids::OpeningId;
 use usher_http::as_of::AsOf;
 use usher_text::terminal;
 
-/// A rule was broken.
+/// Exit code when a rule was violated.
 const EXIT_VIOLATION: u8 = 1;
-/// It could not be done as it was asked for.
+/// Exit code when the command could not run as requested.
 const EXIT_BAD_REQUEST: u8 = 2;
-/// The log could not be read.
+/// Exit code when the log could not be read.
 const EXIT_LOG_UNREADABLE: u8 = 3;
 
 /// Audit subcommands.
@@ -101,7 +105,7 @@ pub struct OpeningOptions {
 }
 
 impl OpeningOptions {
-    /// What a log has of an opening before a position, told in UTC.
+    /// Creates options for reading an opening's records before the position `as_of`, with times in UTC.
     pub fn before(log: Location, as_of: AsOf, opening: OpeningId) -> Self {
         let source = LogOptions { log: Some(log), as_of: Some(as_of) };
         Self { source, opening, time_zone: TimeFormatter::default() }
@@ -123,10 +127,10 @@ impl From<Lang> for Language {
     }
 }
 
-/// Why there is no answer.
+/// An error that ends an audit command.
 #[derive(Debug)]
 pub enum AuditError {
-    /// What was asked for cannot be.
+    /// The command cannot run as requested.
     Asked(String),
     /// The log cannot be read.
     Log(String),
@@ -142,7 +146,7 @@ impl AuditError {
     }
 }
 
-/// Answers; the exit code says how it ended.
+/// Runs an audit subcommand and returns its exit code.
 pub async fn run(config: Config, command: AuditCommand) -> ExitCode {
     exit_code(match command {
         AuditCommand::Check(options) => check::run(&config, options).await,
@@ -156,7 +160,7 @@ pub async fn run(config: Config, command: AuditCommand) -> ExitCode {
     })
 }
 
-/// The exit code of what was done, or why it was not.
+/// Converts a command's result to an exit code, printing the error if there is one.
 pub fn exit_code(result: Result<ExitCode, AuditError>) -> ExitCode {
     let (code, message) = match result {
         Ok(code) => return code,
@@ -167,13 +171,13 @@ pub fn exit_code(result: Result<ExitCode, AuditError>) -> ExitCode {
     code.into()
 }
 
-/// What happened in one opening.
+/// Reads the log and returns the history of one opening.
 pub async fn read_history(config: &Config, options: &OpeningOptions) -> Result<History, AuditError> {
     reading::history(config, options).await.map(|(history, _)| history)
 }
 
-/// Writes what was found to `file` as JSON, if that is wanted; true where it went to
-/// standard output, and no text shall.
+/// Writes `value` as JSON to `file`, if one is given. Returns true if it went to standard output, in which
+/// case the caller must print no text.
 fn write_json(value: &impl Serialize, file: Option<&Path>) -> Result<bool, AuditError> {
     let Some(file) = file else { return Ok(false) };
     let json = serde_json::to_string_pretty(value).map_err(AuditError::bad_request)? + "\n";

@@ -1,4 +1,4 @@
-//! A log, read once from its beginning, with who waits told how far it is.
+//! Reads and validates a log from its beginning, with a progress bar.
 
 use std::collections::BTreeMap;
 use std::io::IsTerminal;
@@ -20,21 +20,21 @@ use usher_log::record::{Offset, StoredRecord};
 
 use super::{AuditError, LogOptions, OpeningOptions};
 
-/// After so many records whoever waits is told.
+/// Number of records between updates of the progress bar.
 const PROGRESS_INTERVAL_RECORDS: u64 = 4_096;
 
-/// How much is read before it is checked, and roughly what a record takes besides its event.
+/// How many bytes of records are read before they are validated as a batch.
 const BATCH_BYTES: usize = 8 * 1024 * 1024;
 const RECORD_OVERHEAD_BYTES: usize = 256;
 
-/// What was read.
+/// The result of reading and validating a log.
 pub(super) struct ReadResult {
     pub(super) validator: LogValidator,
-    /// Where it was read.
+    /// The log's location, for messages.
     pub(super) location: String,
-    /// Up to where, for each partition.
+    /// The offset reached in each partition.
     pub(super) positions: Vec<(Partition, Offset)>,
-    /// Whether the file ends within a record.
+    /// Whether the file ends in the middle of a record.
     pub(super) is_truncated: bool,
 }
 
@@ -53,7 +53,7 @@ pub(super) fn extract_at(config: &Config, source: &LogOptions) -> Result<Option<
         .map_err(AuditError::log)
 }
 
-/// A log that is read, with who judges it.
+/// Reads a log in batches and passes them to a validator.
 pub(super) struct LogReader {
     pub(super) validator: LogValidator,
     pub(super) location: String,
@@ -62,15 +62,17 @@ pub(super) struct LogReader {
     pub(super) partitions: u32,
     pub(super) excluded_records: Vec<(Partition, Offset)>,
     only_opening: Option<OpeningId>,
-    /// Where the log ends, if it is an extract.
+    /// The extract's trailer, which says where it ends, if the log is an extract.
     extract_trailer: Option<Trailer>,
     reading: RecordReader,
-    /// The end of the log, or the error, that came after the last batch.
+    /// The end of the log (`Ok`) or a read error that followed the last batch, to be returned by the next
+    /// call.
     interruption: Option<Result<(), AuditError>>,
 }
 
 impl LogReader {
-    /// The whole log, or the partition of one opening. An extract is read for its own opening.
+    /// Opens the whole log, or only the partition of the opening `only`. An extract is read for its own
+    /// opening.
     pub(super) fn new(
         config: &Config,
         source: &LogOptions,
@@ -79,7 +81,7 @@ impl LogReader {
         Self::for_partition(config, source, only, None)
     }
 
-    /// The same, limited to one partition if that is given.
+    /// Like `new`, but reads only the partition `within` if that is given.
     pub(super) fn for_partition(
         config: &Config,
         source: &LogOptions,
@@ -106,7 +108,8 @@ impl LogReader {
                     warn!(position, "the organiser excluded this record (writer.pass_over): ask them why");
                     pass_over.push((header.partition(), offset));
                 }
-                // This also makes the judge ignore what was published of other openings.
+                // Restricting to the extract's opening also makes the validator ignore published heads of
+                // other openings.
                 (header.partitions, Some(&header.opening))
             }
         };
@@ -133,13 +136,14 @@ impl LogReader {
         })
     }
 
-    /// The records themselves, for a caller that does not judge them.
+    /// Returns the raw record source, for a caller that does not validate the records.
     pub(super) fn source(&mut self) -> &mut dyn usher_log::copy::Source {
         self.reading.source()
     }
 
-    /// A receipt issued after an extract was made has a later position, if only because of other
-    /// openings. The extract still proves it as long as it has every record that the receipt covers.
+    /// Adds a published head for the log to match. A receipt issued after an extract was made has a later
+    /// position, if only because of other openings. The extract still proves it as long as it has every
+    /// record that the receipt covers.
     pub(super) fn add_published_head(&mut self, mut head: ChainHead) {
         if let Some(trailer) = self.extract_trailer.as_ref().filter(|trailer| head.seq <= trailer.seq) {
             head.position = head.position.min(trailer.end);
@@ -147,7 +151,7 @@ impl LogReader {
         self.validator.add_published_head(head);
     }
 
-    /// Judges the next records, up to `as_of`; false when there are no more now.
+    /// Validates the next batch of records, up to `as_of`. Returns false if there are currently no more.
     pub(super) async fn validate_next_batch(
         &mut self,
         as_of: Option<&AsOf>,
@@ -178,7 +182,8 @@ impl LogReader {
         Ok(true)
     }
 
-    /// Enough records for other threads to decode them ahead of the rules. A file's appends are mostly small.
+    /// Reads enough records for worker threads to decode them in parallel. A file's individual appends are
+    /// mostly too small.
     async fn read_ahead(&mut self, as_of: Option<&AsOf>) -> BTreeMap<Partition, Vec<StoredRecord>> {
         let (mut batches, mut size) = (BTreeMap::<_, Vec<_>>::new(), 0);
         while size < BATCH_BYTES {
@@ -209,7 +214,7 @@ impl LogReader {
         self.positions.iter().any(|(of, end)| *of == partition && reaches(*end, position))
     }
 
-    /// What was read, when no more is wanted.
+    /// Stops reading and returns the result.
     pub(super) fn finish(self) -> Result<ReadResult, AuditError> {
         let Self { validator: judge, location: place, positions, mut reading, .. } = self;
         let is_cut = match &mut reading {
@@ -219,12 +224,12 @@ impl LogReader {
         Ok(ReadResult { validator: judge, location: place, positions, is_truncated: is_cut })
     }
 
-    /// Whether the log may be there again after a fault: Kafka, and no file.
+    /// Returns whether a read error may be temporary, which is so for Kafka but not for files.
     pub(super) fn is_retryable(&self) -> bool {
         matches!(self.reading, RecordReader::Log(_))
     }
 
-    /// How much was read, of how much.
+    /// Returns the amount read so far and the total.
     pub(super) fn progress(&mut self) -> (u64, u64) {
         self.reading.source().so_far()
     }
@@ -256,12 +261,13 @@ pub(super) async fn read(
     reader.finish()
 }
 
-/// A position may be behind the last record, where Kafka made one of its own.
+/// Returns whether reading up to `end` covers `position`. It may be one further, where Kafka wrote a control
+/// record.
 fn reaches(end: Offset, position: Offset) -> bool {
     end + 1 >= position
 }
 
-/// Notes what a record says.
+/// Applies a validated record to `history`.
 pub(super) fn apply_to_history(history: &mut History, class: &RecordClass<'_>) {
     match class {
         RecordClass::Counted(valid_record) => history.apply(valid_record),
@@ -270,7 +276,7 @@ pub(super) fn apply_to_history(history: &mut History, class: &RecordClass<'_>) {
     }
 }
 
-/// What happened in one opening.
+/// Reads the log and builds the history of one opening.
 pub(super) async fn history(
     config: &Config,
     of: &OpeningOptions,
@@ -287,7 +293,7 @@ pub(super) fn no_records(place: &str, opening: &OpeningId) -> AuditError {
     AuditError::Asked(format!("{place} has no records of opening `{opening}`"))
 }
 
-/// A bar for who waits at a terminal.
+/// A progress bar that is shown only if standard error is a terminal.
 struct ProgressDisplay(Option<ProgressBar>);
 
 impl ProgressDisplay {

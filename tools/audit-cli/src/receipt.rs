@@ -1,4 +1,4 @@
-//! `usher audit receipt`: whether the log matches visitors' receipts.
+//! `usher audit receipt`: checks that the log matches visitors' receipts.
 
 use std::path::PathBuf;
 use std::process::ExitCode;
@@ -31,7 +31,7 @@ pub struct Options {
     keys: Option<PathBuf>,
 }
 
-/// The keys of receipts: as configured, or the one that `serve` keeps beside its log.
+/// Returns the private receipt keys: the configured ones, or the one that `serve` stores next to its log.
 pub(super) fn local_receipt_keys(
     config: &Config,
     source: &LogOptions,
@@ -44,13 +44,13 @@ pub(super) fn local_receipt_keys(
     key_rings::signing_key_pairs(&config.receipt.keys, generated).map_err(AuditError::bad_request)
 }
 
-/// The public halves of the receipt keys in the settings, the key register and the data directory.
+/// Returns the public receipt keys from the settings, the key register and the data directory.
 pub(super) async fn public_keys(config: &Config, source: &LogOptions) -> Result<Vec<PublicKey>, AuditError> {
     let location = reading::log_location(config, source);
     let mut register = logs::logged_keys(config, &location, u64::MAX).await.map_err(AuditError::log)?;
     match log_copy::stored_register(config, &location).await {
         Ok(stored) => register.add(stored.changes()),
-        // An auditor may have access to the log only.
+        // This is not fatal, because an auditor may have access to the log only.
         Err(error) => tracing::warn!(%error, "using only the keys in the settings and the log"),
     }
     for (id, secret) in local_receipt_keys(config, source)? {
@@ -60,7 +60,7 @@ pub(super) async fn public_keys(config: &Config, source: &LogOptions) -> Result<
     Ok(register.verification_keys(KeyPurpose::Receipts))
 }
 
-/// The same as a key ring, which must not be empty.
+/// Returns the public receipt keys as a key ring. Fails if there are none.
 pub(super) async fn receipt_key_ring(
     config: &Config,
     source: &LogOptions,

@@ -1,4 +1,4 @@
-//! Visitors' receipts, each compared with the log at its position.
+//! Compares each visitor's receipt with the log at the receipt's position.
 
 use std::collections::{BTreeMap, HashSet};
 use std::path::Path;
@@ -28,9 +28,9 @@ pub(super) struct ReceiptChecker {
 #[derive(Default)]
 struct OpeningReceipts {
     history: History,
-    /// In the order of the log.
+    /// The opening's receipts, sorted by log position.
     receipts: Vec<(ChainHead, Receipt)>,
-    /// For those that the log has reached: how each differs from it.
+    /// For each receipt that the log has reached, how it differs from the log, if at all.
     differences: Vec<Option<String>>,
 }
 
@@ -53,7 +53,7 @@ impl ReceiptChecker {
                 .map_err(AuditError::bad_request)?,
         };
         let (text, mut loaded) = (text_file::read(file).map_err(AuditError::Asked)?, Self::default());
-        // A repeated receipt is no further evidence.
+        // Skip duplicate receipts, which add no evidence.
         let mut lines = HashSet::new();
         for (line, text) in (1..).zip(text.lines().map(str::trim)) {
             if text.is_empty() || !lines.insert(text) {
@@ -95,7 +95,8 @@ impl ReceiptChecker {
         }
     }
 
-    /// After the log's last record. A broken chain before a receipt outweighs any other difference.
+    /// Returns the results. Call this after the log's last record. A broken hash chain before a receipt is
+    /// reported instead of any other difference.
     pub(super) fn finish(self, checker: &RuleChecker) -> CheckedReceipts {
         let changes: Vec<_> =
             checker.violations().iter().filter(|it| it.broken.rule() == Rule::Unchanged).collect();
@@ -116,7 +117,7 @@ impl ReceiptChecker {
 }
 
 impl OpeningReceipts {
-    /// Compares the receipts up to `position`, when the history has exactly the records before it.
+    /// Compares the receipts up to `position`. The history must contain exactly the records before it.
     fn compare_up_to(&mut self, position: Offset) {
         let due =
             self.receipts[self.differences.len()..].iter().take_while(|(head, _)| head.position <= position);
@@ -135,7 +136,7 @@ fn difference(receipt: &Receipt, history: &History) -> Option<String> {
             format_count(visitor.number)
         ));
     }
-    // A ticket whose place went to another device has left.
+    // A ticket whose place was transferred to another device counts as having left.
     let state = if visitor.ticket == receipt.ticket { visitor.state } else { TicketState::Left };
     (state != receipt.state)
         .then(|| format!("the receipt says `{}`, the log `{}`", api_name(&receipt.state), api_name(&state)))

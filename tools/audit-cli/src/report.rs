@@ -1,4 +1,4 @@
-//! `usher audit report`: one page to hand over.
+//! `usher audit report`: writes an opening's audit report as a single HTML page or as JSON.
 
 use std::path::PathBuf;
 use std::process::ExitCode;

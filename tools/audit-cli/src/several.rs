@@ -1,4 +1,4 @@
-//! Several openings of a log, read one partition at a time so that the whole log is never in memory.
+//! Reads several openings of a log, one partition at a time, so that the whole log is never in memory.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -46,7 +46,7 @@ impl MultiOpeningOptions {
     ) -> Result<(), AuditError> {
         let first = LogReader::new(config, &self.source, None)?;
         let (place, partitions) = (first.location.clone(), first.partitions);
-        // An extract has only one.
+        // Determine the available partitions, because an extract has only one.
         let available = Vec::from_iter(first.positions.iter().map(|(partition, _)| *partition));
         drop(first);
         let mut is_empty = true;

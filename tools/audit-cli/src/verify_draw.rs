@@ -1,4 +1,4 @@
-//! `usher verify-draw`: reads what was published of a draw, and has it checked.
+//! `usher verify-draw`: loads a draw's published documents and verifies them.
 
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
@@ -10,11 +10,11 @@ use usher_audit::draw::{self, CheckResult, Draw, Proof, PublishedDraw};
 use usher_reach::fetch::{FetchError, Fetcher};
 use usher_text::{terminal, text_file};
 
-/// The largest cohort that is read: four million tickets of 32 bytes.
+/// Maximum size of a fetched document: a cohort of four million tickets of 32 bytes.
 const MAX_DOCUMENT_BYTES: usize = 128 * 1024 * 1024;
-/// What was published, or kept, cannot be read.
+/// Exit code when a published or saved document cannot be read.
 const EXIT_UNREADABLE: u8 = 2;
-/// How long one document may take.
+/// How long to wait for one document.
 const FETCH_TIMEOUT: Duration = Duration::from_secs(120);
 
 /// Source of the published draw data: a URL or files.
@@ -42,8 +42,8 @@ pub struct VerifyDraw {
 }
 
 impl VerifyDraw {
-    /// Makes every check and prints what it found, one a line. Ends with 1 when one
-    /// fails, and with 2 when there is something that cannot be read.
+    /// Runs every check and prints one line for each. Exits with 1 if a check fails, and with 2 if a document
+    /// cannot be read.
     pub fn run(&self) -> ExitCode {
         let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build();
         let read = match runtime {
@@ -86,7 +86,7 @@ impl VerifyDraw {
         Ok(DrawDocuments { draw: parse_json(draw, "the draw")?, cohort, proofs, saved })
     }
 
-    /// A document from its file, or from the opening's address.
+    /// Loads a document from `file` if given, or else from `path` under the opening's URL.
     async fn load_document(
         &self,
         fetcher: &Fetcher,
@@ -120,7 +120,7 @@ enum InputError {
     Json(String, serde_json::Error),
 }
 
-/// What was published, and what was kept of it earlier.
+/// A draw's published documents, and the copies of the draw that were saved earlier.
 struct DrawDocuments {
     draw: Draw,
     cohort: Vec<u8>,
@@ -162,7 +162,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn files_are_checked_like_an_address_and_a_fault_fails_the_command() {
+    fn verifies_a_draw_from_files_and_exits_nonzero_on_failure() {
         let dir = tempfile::tempdir().unwrap();
         let (seed, cohort) = (Hash([7; 32]), [1, 2, 3].map(|ticket| Ticket([ticket; 32])));
         let root = merkle_root(&cohort);
@@ -191,7 +191,7 @@ mod tests {
         assert_eq!(verify(draw(json!(seed)), None), ExitCode::SUCCESS);
         assert_eq!(verify(draw(json!(Hash([8; 32]))), None), ExitCode::FAILURE);
         assert_eq!(verify(draw(json!("no hash")), None), EXIT_UNREADABLE.into());
-        // As it was in the lobby, kept by a browser on Windows.
+        // A copy saved while the lobby was open, with the byte order mark that a browser on Windows adds.
         let lobby = |commitment| {
             let early =
                 json!({"seed_commitment": commitment, "seed": null, "beacon": null, "cohort_root": null});

@@ -1,4 +1,4 @@
-//! Whether people are shown what the log says.
+//! Compares what usher's query API returns with the log.
 
 use std::collections::BTreeMap;
 use std::time::Duration;
@@ -18,10 +18,10 @@ use super::AuditError;
 
 const MAX_RESPONSE_BYTES: usize = 64 * 1024 * 1024;
 const REQUEST_TIMEOUT: Duration = Duration::from_secs(30);
-/// So many tickets are asked for, evenly over the line.
+/// Maximum number of tickets to fetch, sampled evenly across the queue.
 const MAX_SAMPLED_TICKETS: usize = 200;
 
-/// What was compared, and what differs.
+/// The numbers of seats and tickets compared, and the differences found.
 #[derive(Debug, Default, Serialize)]
 pub(super) struct ViewComparison {
     pub(super) seats: usize,
@@ -55,7 +55,7 @@ struct TicketResponse {
     as_of: AsOf,
 }
 
-/// What an usher shows of an opening. Each answer is true of a position of its own.
+/// The query API's responses for one opening. Each response is as of its own log position.
 pub(super) struct ViewSnapshot {
     fetcher: Fetcher,
     opening: String,
@@ -65,7 +65,7 @@ pub(super) struct ViewSnapshot {
 }
 
 impl ViewSnapshot {
-    /// Asks for the line and all seats of the opening at `url`.
+    /// Fetches the opening's status, all seat maps and a sample of tickets from the usher at `url`.
     pub(super) async fn fetch(url: &str, opening: &str, history: &History) -> Result<Self, AuditError> {
         let fetcher = Fetcher::new().map_err(AuditError::bad_request)?;
         let opening = format!("{}/v1/openings/{opening}", url.trim_end_matches('/'));
@@ -88,13 +88,13 @@ impl ViewSnapshot {
         Ok(())
     }
 
-    /// The newest position that something is shown of.
+    /// Returns the highest log position among the responses.
     pub(super) fn newest_position(&self, partition: Partition) -> Offset {
         let all = self.maps.iter().map(|map| &map.as_of).chain(self.tickets.iter().map(|(_, it)| &it.as_of));
         all.chain([&self.status.as_of]).map(|as_of| as_of.position(partition)).max().unwrap_or(0)
     }
 
-    /// Compares each answer with what was so at its position.
+    /// Compares each response with the log's state at that response's position.
     pub(super) fn compare(&self, history: &History) -> ViewComparison {
         let mut compared = ViewComparison::default();
         let mut add_difference = |what: String| compared.differences.push(what);
@@ -109,7 +109,8 @@ impl ViewSnapshot {
             }
         }
         for (state, (shown, logged)) in queue_counts {
-            // Who went on with another ticket left one behind.
+            // Skip the `left` count: the views also count the old ticket of a transferred place, and the
+            // history does not.
             if shown != logged && state != api_name(&TicketState::Left) {
                 add_difference(format!("{shown} are shown as {state}, and {logged} are"));
             }

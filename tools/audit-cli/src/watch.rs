@@ -1,4 +1,4 @@
-//! `usher audit watch`: every rule, judged while people buy.
+//! `usher audit watch`: checks every rule continuously during a sale.
 
 use std::collections::BTreeMap;
 use std::os::unix::fs::MetadataExt;
@@ -25,11 +25,11 @@ use super::checkpoints::CheckpointPublisher;
 use super::reading::{self, LogReader};
 use super::{AuditError, EXIT_VIOLATION, LogOptions, receipt};
 
-/// Whoever is at the log's end looks so often whether there is more.
+/// How often to poll for new records at the end of the log.
 const POLL_INTERVAL: Duration = Duration::from_millis(500);
-/// After the log could not be read.
+/// How long to wait before retrying after the log could not be read.
 const RETRY_DELAY: Duration = Duration::from_secs(5);
-/// So much of what broke is told in words; all is counted.
+/// Maximum number of violations that are logged individually. All are counted in the metrics.
 const MAX_LOGGED_VIOLATIONS: u64 = 100;
 
 #[derive(Debug, Args)]
@@ -48,12 +48,12 @@ pub struct Options {
     witness: Option<String>,
 }
 
-/// Checkpoints at a pace.
+/// Publishes checkpoints at a fixed interval.
 struct PublishSchedule {
     publisher: CheckpointPublisher,
     interval: Duration,
     next_at: Instant,
-    /// Whether the last one could not be published.
+    /// Whether the last attempt to publish failed.
     failed: bool,
 }
 
@@ -76,7 +76,7 @@ impl PublishSchedule {
         }))
     }
 
-    /// Publishes where the log stands, once all of it is read, if it is time.
+    /// Publishes a checkpoint if the interval has passed. Call this only when the whole log has been read.
     async fn publish_if_due(&mut self, validator: &LogValidator) {
         if Instant::now() < self.next_at {
             return;
@@ -92,7 +92,7 @@ impl PublishSchedule {
     }
 }
 
-/// Watches until told to stop. Ends with 1 if a rule broke.
+/// Watches the log until shutdown. Exits with 1 if a rule was violated.
 pub(super) async fn run(config: &Config, options: Options) -> Result<ExitCode, AuditError> {
     let source = &options.source;
     let shutdown =
@@ -123,16 +123,16 @@ pub(super) async fn run(config: &Config, options: Options) -> Result<ExitCode, A
     Ok(if follower.has_violations { EXIT_VIOLATION.into() } else { ExitCode::SUCCESS })
 }
 
-/// The log that is being followed.
+/// Follows a log, validating new records as they arrive.
 struct LogFollower<'a> {
     config: &'a Config,
     source: &'a LogOptions,
     reader: LogReader,
     /// The inode and path of the log's file, unless it is in Kafka.
     file: Option<(u64, PathBuf)>,
-    /// How many reads in a row found nothing new.
+    /// Number of consecutive reads that found no new records.
     idle_reads: u32,
-    /// Violations that were reported, by rule.
+    /// Number of violations already reported, by rule.
     reported: BTreeMap<Rule, u64>,
     has_violations: bool,
 }
@@ -163,17 +163,17 @@ impl<'a> LogFollower<'a> {
         })
     }
 
-    /// Whether the log is now shorter than what was read, or is another file.
+    /// Returns whether the log has become shorter than what was read, or its file was replaced.
     fn is_replaced(&mut self) -> bool {
         let (read, all) = self.reader.progress();
         match &self.file {
             Some((inode, file)) => file.metadata().is_ok_and(|now| now.ino() != *inode || now.len() < read),
-            // Kafka's end offsets are fetched anew only by the second idle read.
+            // Wait for the second idle read, because only that one refreshes Kafka's end offsets.
             None => self.idle_reads > 1 && all < read,
         }
     }
 
-    /// Checks the next records; false if there are none.
+    /// Validates the next records. Returns false if there are none.
     async fn advance(&mut self) -> Result<bool, AuditError> {
         if self.is_replaced() {
             warn!("the log was replaced or shortened; checking it again against what was read before");
@@ -183,7 +183,7 @@ impl<'a> LogFollower<'a> {
         let has_more = self.reader.validate_next_batch(None, &mut |_| {}).await?;
         self.idle_reads = if has_more { 0 } else { self.idle_reads.saturating_add(1) };
         if !has_more {
-            // Every head is older than the start of this read, so one that was not reached is missing.
+            // Every published head predates this read, so one that was not reached is missing from the log.
             self.reader.validator.finish();
         }
         self.has_violations |= self.reader.validator.referee.violation_count() > 0;
@@ -194,7 +194,7 @@ impl<'a> LogFollower<'a> {
     }
 }
 
-/// Goes on for as long as records can be judged.
+/// Validates new records until an unrecoverable error occurs.
 async fn watch(
     follower: &mut LogFollower<'_>,
     publishing: &mut Option<PublishSchedule>,
@@ -212,7 +212,7 @@ async fn watch(
                 tokio::time::sleep(RETRY_DELAY).await;
                 continue;
             }
-            // What comes after it cannot be judged.
+            // The records after this error cannot be validated, so stop.
             Err(failure) => return Err(failure),
         };
         if std::mem::take(&mut is_unreadable) {
@@ -228,7 +228,7 @@ async fn watch(
     }
 }
 
-/// Says what broke since the last time.
+/// Logs and counts the violations found since the last call.
 fn report_new_violations(opened: &LogReader, known: &mut BTreeMap<Rule, u64>) {
     let checker = &opened.validator.referee;
     let before: u64 = known.values().sum();

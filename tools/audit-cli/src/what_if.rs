@@ -1,4 +1,4 @@
-//! `usher audit what-if`: how to choose the next evening's rules.
+//! `usher audit what-if`: simulates an opening under different rules, to help choose those of the next sale.
 
 use std::path::PathBuf;
 use std::process::ExitCode;
@@ -33,7 +33,8 @@ pub struct Options {
     json: Option<PathBuf>,
 }
 
-/// The evening as it was, as the model plays it again, and under the other rules.
+/// The actual outcome, the simulated outcome under the same rules, and the simulated outcome under the new
+/// rules.
 #[derive(Debug, Serialize)]
 struct OutcomeComparison {
     was: SaleOutcome,
@@ -62,7 +63,7 @@ pub(super) async fn run(config: &Config, options: Options) -> Result<ExitCode, A
     Ok(ExitCode::SUCCESS)
 }
 
-/// What is compared, and how it is told.
+/// A row of the comparison table: its label, and a function that formats its value.
 type TableRow<'a> = (&'a str, &'a dyn Fn(&SaleOutcome) -> String);
 
 fn comparison_table(compared: &OutcomeComparison) -> String {

@@ -1,4 +1,4 @@
-//! `usher audit why`: a ticket's, a seat's or a payment's story.
+//! `usher audit why`: explains what happened to a ticket, a seat or a payment.
 
 use std::process::ExitCode;
 

@@ -1,4 +1,4 @@
-//! A log in Kafka, with the database beside it.
+//! Access to a log in Kafka and to its deployment's database.
 
 use std::collections::BTreeMap;
 use std::path::Path;
@@ -15,13 +15,13 @@ use usher_runtime::{RoleError, connect, other_error};
 
 use crate::log_copy::Home;
 
-/// A record may wait so long for its acknowledgement: nobody waits for a copy.
+/// How long to wait for Kafka to acknowledge a record. It is long because no visitor waits for a copy.
 const MESSAGE_TIMEOUT: Duration = Duration::from_secs(120);
 /// How long a partition may be without a leader, as it is in a topic that was just created.
 const LEADER_TIMEOUT: Duration = Duration::from_secs(15);
 const RETRY_INTERVAL: Duration = Duration::from_millis(200);
 
-/// Servers of a deployment.
+/// The Kafka and Postgres connections of a deployment.
 pub struct Cluster {
     kafka: KafkaConfig,
     pool: Option<Database>,
@@ -30,7 +30,8 @@ pub struct Cluster {
 
 impl Cluster {
     pub(crate) fn of(config: &Config, file: Option<&Path>) -> Result<Self, RoleError> {
-        // What the environment says is about this side.
+        // Load the file without environment overrides, which describe the local deployment and not the other
+        // one.
         let other = file.map(Config::load_without_environment).transpose()?;
         let config = other.as_ref().unwrap_or(config);
         let kafka = KafkaConfig { message_timeout: MESSAGE_TIMEOUT, ..connect::kafka(config)? };
@@ -43,7 +44,7 @@ impl Cluster {
         self.database_url.expose_secret() == other.database_url.expose_secret()
     }
 
-    /// Where each partition ends.
+    /// Returns the end offset of each partition.
     pub(crate) async fn ends(&self) -> Result<BTreeMap<Partition, Offset>, RoleError> {
         let (log, mut ends) = (self.log()?, BTreeMap::new());
         let deadline = Instant::now() + LEADER_TIMEOUT;

@@ -1,7 +1,7 @@
 //! Extracts: one opening's records with the public receipt keys, in a file for auditors.
 //!
-//! Of the partition's other records an extract keeps only what fencing needs: takeovers, and the
-//! tenure and rank of the rest, as runs. Its reader puts placeholders in their place, so an audit
+//! Of the partition's other records, an extract keeps only what fencing needs: takeovers, and the tenure and
+//! counter `n` of the rest, run-length encoded. The reader substitutes placeholders for them, so an audit
 //! sees the same positions and void records as in the log. `docs/log.md` specifies the format.
 
 mod reader;
@@ -24,9 +24,10 @@ pub use self::reader::{Extract, ExtractSource, ReadError};
 pub use self::writer::{Chunk, ExtractWriter, WriteError};
 pub use crate::deprecated::extract::*;
 
-/// Differs from a log's title, so that no release takes an extract for a backup.
+/// The first bytes of an extract. They differ from a log file's, so that no release mistakes an extract for a
+/// backup.
 const MAGIC: &[u8; 16] = b"usher extract 1\n";
-/// The part of the title that every version has.
+/// The prefix of the magic bytes that all format versions share.
 const MAGIC_PREFIX: &[u8] = b"usher extract ";
 
 const HEADER_TAG: u8 = b'H';
@@ -34,12 +35,13 @@ const RECORD_TAG: u8 = b'R';
 const OMITTED_TAG: u8 = b'O';
 const TRAILER_TAG: u8 = b'T';
 
-/// A record's value, and room for its header and key.
+/// Maximum size of an item: a record's value, plus room for its header and key.
 const MAX_ITEM_BYTES: usize = MAX_RECORD_BYTES + 256 * 1024;
-/// Keeps the time to read an extract proportional to its size.
+/// Maximum number of omitted records in one run. It keeps the time to read an extract proportional to its
+/// size.
 const MAX_RUN_RECORDS: u64 = 65_536;
 
-/// The first item.
+/// The first item of an extract, which identifies its opening and holds the public receipt keys.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 pub struct Header {
     pub opening: OpeningId,
@@ -71,7 +73,7 @@ impl Header {
     }
 }
 
-/// The last item, which only the checksum follows.
+/// The last item of an extract, followed only by the checksum.
 #[derive(Debug, Clone, Default, Serialize, Deserialize)]
 pub struct Trailer {
     /// The offset after the last record of the partition that the extract accounts for.
@@ -82,7 +84,7 @@ pub struct Trailer {
     pub pass_over: Vec<Offset>,
 }
 
-/// Omitted records with consecutive offsets and ranks in one tenure.
+/// A run of omitted records with consecutive offsets and consecutive `n` in one tenure.
 #[derive(Debug, Clone, Copy, Default)]
 struct OmittedRun {
     offset: Offset,
@@ -91,12 +93,12 @@ struct OmittedRun {
     count: u64,
 }
 
-/// Whether `path` is an extract, intact or not. Whoever opens it next reports why it cannot be read.
+/// Returns whether `path` starts like an extract. It may still be damaged, which opening it reports.
 pub fn is_extract(path: &Path) -> bool {
     read_magic(path).is_ok_and(|magic| magic.starts_with(MAGIC_PREFIX))
 }
 
-/// Why `path` cannot be restored or served.
+/// Returns the error message for an extract that was given where a log or a backup is needed.
 pub fn not_a_log_message(path: &Path) -> String {
     format!(
         "{} is an extract for auditors, not a log or a backup: it has one opening and no private keys. Only \
@@ -105,7 +107,7 @@ pub fn not_a_log_message(path: &Path) -> String {
     )
 }
 
-/// As much of the title as the file has.
+/// Reads the file's magic bytes, or fewer if the file is shorter.
 fn read_magic(path: &Path) -> io::Result<Vec<u8>> {
     let mut magic = Vec::new();
     File::open(path)?.take(MAGIC.len() as u64).read_to_end(&mut magic)?;

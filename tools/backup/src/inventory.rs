@@ -12,7 +12,8 @@ pub const OPERATOR_HASH: &str = "operator.sha256";
 /// How a piece of state is read and restored.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum StateKind {
-    /// A text file that `serve` generates. The roles have its content in their settings.
+    /// A key file that `serve` generates. When the roles run separately, the key is in their settings
+    /// instead.
     GeneratedKey,
     KeyRegister,
     SubjectKeys,
@@ -23,9 +24,9 @@ pub enum StateKind {
 #[derive(Debug)]
 pub struct StateItem {
     pub kind: StateKind,
-    /// Its name in the data directory of `serve`.
+    /// The item's file name in the data directory of `serve`.
     pub file: &'static str,
-    /// Where the roles have it.
+    /// The Postgres tables that store the item when the roles run separately.
     pub tables: &'static [&'static str],
 }
 
@@ -52,10 +53,10 @@ pub const STATE: &[StateItem] = &[
     },
 ];
 
-/// What `serve` can recreate.
+/// Files that `serve` can recreate, and that a backup therefore omits.
 const CACHE_FILES: [&str; 3] = ["log.index", "snapshots", usher_keys::LOCK_FILE];
 
-/// Every name that usher uses in a data directory.
+/// Returns every file name that usher uses in a data directory.
 pub fn files() -> impl Iterator<Item = &'static str> {
     STATE.iter().map(|item| item.file).chain([LOG]).chain(CACHE_FILES)
 }

@@ -1,5 +1,7 @@
-//! Backup and restore: where logs are, the state that they cannot rebuild, verified copies of both, and
-//! extracts for auditors.
+//! Backup and restore for usher, and extracts of single openings for auditors.
+//!
+//! Start with [`log_copy`], which implements `usher log copy`. [`inventory`] lists the state that the log
+//! cannot rebuild, [`logs`] locates and opens logs, and [`extract`] defines the extract format.
 
 #![cfg_attr(test, allow(clippy::unwrap_used, clippy::expect_used, clippy::panic))]
 

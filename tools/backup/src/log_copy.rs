@@ -34,7 +34,7 @@ use crate::logs::{Location, LogStorage, RecordReader};
 
 const FOLLOW_INTERVAL: Duration = Duration::from_secs(1);
 
-/// What is done with logs.
+/// Log subcommands.
 #[derive(Debug, Subcommand)]
 pub enum LogCommand {
     /// Back up, restore or move a log with its keys and undelivered webhooks, and verify the
@@ -67,7 +67,7 @@ pub struct CopyOptions {
     state_only: bool,
 }
 
-/// Does what is asked for.
+/// Runs a `usher log` subcommand.
 pub async fn run_command(
     config: Config,
     command: LogCommand,
@@ -89,7 +89,8 @@ pub async fn run_command(
     session.finish().map_err(other_error)
 }
 
-/// The key register that is stored with the log at `place`. An extract has only the public receipt keys.
+/// Returns the key register that is stored with the log at `location`. An extract has only the public receipt
+/// keys.
 pub async fn stored_register(config: &Config, location: &Location) -> Result<KeyRegister, Error> {
     if let Some(extract) = LogStorage::from_location(config, location)?.extract()? {
         let mut register = KeyRegister::default();
@@ -111,7 +112,7 @@ struct CopySession {
 }
 
 impl CopySession {
-    /// Copies what the source has now, and verifies it.
+    /// Copies the source's current contents, and verifies the copy.
     async fn start(config: &Config, options: &CopyOptions) -> Result<Self, Error> {
         if options.since.is_some() && !matches!(options.to, Location::File(_)) {
             return Err(Error::SinceNeedsFile);
@@ -120,9 +121,10 @@ impl CopySession {
             return Err(Error::SamePlace);
         }
         let mut plan = CopyPlan::new(config, options).await?;
-        // Copies contain keys.
+        // Make new files readable only by their owner, because copies contain keys.
         rustix::process::umask(Mode::from_raw_mode(0o077));
-        // A new file gets its name once it is verified, so that nobody mistakes a part for the whole.
+        // A new file has the extension `.partial` until it is verified, so that an incomplete copy is not
+        // mistaken for a backup.
         let (is_new, partitions, mut rename) = (plan.to.is_new(), plan.manifest.partitions, None);
         let target = match &mut plan.to.origin {
             LogStorage::Cluster(cluster) => Target::Log(cluster.log()?),
@@ -179,7 +181,7 @@ impl CopySession {
     async fn follow(&mut self, stop: &CancellationToken) -> Result<(), Error> {
         let mut reading = RecordReader::new(&self.plan.from.origin, self.plan.ends.clone())?;
         loop {
-            // One more round after the signal picks up the last second.
+            // After the stop signal, copy once more to pick up the last second's records.
             let is_last = stop.run_until_cancelled(tokio::time::sleep(FOLLOW_INTERVAL)).await.is_none();
             let (from, mut state) = (&self.plan.from, BackupState::default());
             from.read_state(&mut state, |kind| kind == StateKind::Outbox).await?;
@@ -207,7 +209,7 @@ impl CopySession {
         }
     }
 
-    /// Cuts off a backup's preallocated space, so that losing any byte of it shows.
+    /// Trims a backup's preallocated space, so that any truncation is detectable.
     fn finish(self) -> Result<(), Error> {
         match (&self.plan.to.origin, &self.target) {
             (LogStorage::File(path, None), Target::File(log)) => log.trim().map_err(Error::io(path)),
@@ -216,14 +218,14 @@ impl CopySession {
     }
 }
 
-/// Empties what an interrupted copy left, unless that copy is still running.
+/// Truncates the partial file of an interrupted copy. Fails if that copy is still running.
 fn discard_leftover(path: &std::path::Path) -> std::io::Result<()> {
     let file = fs::File::options().append(true).create(true).open(path)?;
     file.try_lock().map_err(|_| std::io::Error::other("another copy is writing it"))?;
     file.set_len(0)
 }
 
-/// Reads the destination afresh, and compares it with what the source was counted to have.
+/// Rereads the destination and compares it with the tally of the source.
 async fn verify(CopyPlan { to, before, expected, .. }: &CopyPlan) -> Result<(), Error> {
     let mut actual = before.clone();
     actual.read(to.reader_after(before)?.source()).await?;

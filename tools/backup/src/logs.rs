@@ -1,4 +1,4 @@
-//! Where logs are, and how each is read: `serve`'s directory, a file, or Kafka.
+//! Locates and opens logs: in the data directory of `serve`, in a file, or in Kafka.
 
 use std::convert::Infallible;
 use std::fmt;
@@ -19,10 +19,10 @@ use crate::cluster::Cluster;
 pub use crate::deprecated::logs::*;
 use crate::extract::{Extract, ExtractSource};
 
-/// Where a log is.
+/// The location of a log, as given on the command line.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Location {
-    /// With the settings in a file, if not with those of this command.
+    /// Kafka, with the settings in the given file, or else with this command's settings.
     Kafka(Option<PathBuf>),
     Directory(PathBuf),
     File(PathBuf),
@@ -53,10 +53,10 @@ impl fmt::Display for Location {
     }
 }
 
-/// Where records come from, with what is beside them.
+/// The storage that holds a log and its accompanying state.
 pub enum LogStorage {
     Cluster(Cluster),
-    /// A log's file, with its data directory if it is in one.
+    /// A log file, and its data directory if it is in one.
     File(PathBuf, Option<PathBuf>),
 }
 
@@ -69,7 +69,7 @@ impl LogStorage {
         })
     }
 
-    /// The verified extract, if this is one.
+    /// Opens and verifies the file as an extract. Returns `None` if this is not an extract.
     pub fn extract(&self) -> Result<Option<Extract>, RoleError> {
         match self {
             Self::File(file, _) => Extract::open(file).map_err(other_error),
@@ -77,7 +77,7 @@ impl LogStorage {
         }
     }
 
-    /// How many partitions the log has: its first record says so.
+    /// Returns the log's partition count. For a log file, its first record states it.
     pub fn partitions(&self, config: &Config) -> Result<u32, RoleError> {
         if let Some(extract) = self.extract()? {
             return Ok(extract.header.partitions);
@@ -111,7 +111,7 @@ pub enum RecordReader {
 }
 
 impl RecordReader {
-    /// From these offsets on, where each partition is read for itself.
+    /// Opens a reader. In Kafka it starts at the offsets `from`; a file is always read from its beginning.
     pub fn new(
         origin: &LogStorage,
         from: impl IntoIterator<Item = (Partition, Offset)>,
@@ -134,7 +134,7 @@ impl RecordReader {
     }
 }
 
-/// The key changes that the log at `place` records before `position`. An extract has none.
+/// Returns the key changes that the log at `location` records before `position`. An extract has none.
 pub async fn logged_keys(
     config: &Config,
     location: &Location,
@@ -144,7 +144,7 @@ pub async fn logged_keys(
     if origin.extract()?.is_some() {
         return Ok(KeyRegister::default());
     }
-    // This also waits for the leaders of a topic that `migrate` has just created.
+    // Fetching the end offsets also waits for the leaders of a topic that `migrate` has just created.
     if let LogStorage::Cluster(cluster) = &origin
         && cluster.ends().await?.get(&KeysChanged::PARTITION) == Some(&0)
     {
@@ -166,7 +166,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_place_is_a_directory_a_file_or_kafka() {
+    fn parses_a_log_location_as_directory_file_or_kafka() {
         let location = |text: &str| text.parse::<Location>().unwrap();
         assert_eq!(location("data"), Location::Directory("data".into()));
         assert_eq!(location("/backup/2026.12.20"), Location::Directory("/backup/2026.12.20".into()));

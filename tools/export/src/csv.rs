@@ -1,5 +1,5 @@
-//! CSV as spreadsheets read it: UTF-8 with a mark in front, by which Excel knows
-//! it, and nothing that it would take for a formula.
+//! Writes CSV for spreadsheets: UTF-8 with a byte order mark, which Excel needs to detect the encoding, and
+//! with text escaped so that it is never run as a formula.
 
 use std::io::Write;
 
@@ -9,7 +9,7 @@ use crate::files::{TableWriter, WriteResult};
 
 const UTF8_BOM: &[u8] = b"\xef\xbb\xbf";
 
-/// With these a cell begins that is computed.
+/// Returns whether a spreadsheet would treat `text` as a formula.
 fn is_formula(text: &str) -> bool {
     text.starts_with(['=', '+', '-', '@', '\t', '\r'])
 }
@@ -58,7 +58,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn users_text_is_no_formula_and_stays_in_its_cell() {
+    fn csv_quotes_user_text_and_neutralises_formulas() {
         let row = |text: &str, number: i64| vec![Cell::from(text), Cell::from(number)];
         let rows = [row("=1+1", -5), row("좌석 \"A\", 1\n", 7), row("-3", 0)];
         let columns = vec![("seat", ColumnType::Text), ("count", ColumnType::Whole)];

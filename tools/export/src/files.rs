@@ -1,4 +1,4 @@
-//! The files of one export. They get their names only when all of them are complete.
+//! The output files of one export. They have temporary names until all of them are complete.
 
 use std::collections::BTreeMap;
 use std::error::Error;
@@ -21,7 +21,7 @@ pub(super) trait TableWriter: Send {
     /// Adds the rows of one opening.
     fn append(&mut self, rows: &mut dyn Iterator<Item = Row>) -> WriteResult;
 
-    /// Completes the file, which has what the log says before `as_of`.
+    /// Completes the file. `as_of` is the log position up to which its data is complete.
     fn finish(self: Box<Self>, as_of: &str) -> WriteResult;
 }
 
@@ -49,7 +49,7 @@ pub(super) struct ExportFiles<'a> {
     options: &'a Options,
     parts: Vec<PartialFile>,
     writers: Vec<Box<dyn TableWriter>>,
-    /// By partition.
+    /// The log position that the export has reached in each partition.
     positions: BTreeMap<u32, u64>,
 }
 
@@ -99,7 +99,7 @@ impl<'a> ExportFiles<'a> {
         })
     }
 
-    /// Puts the files in place, and lists them.
+    /// Completes the files and gives them their final names. Returns a list of them with their row counts.
     pub(super) fn finish(mut self) -> Result<String, AuditError> {
         let as_of = AsOf::several(std::mem::take(&mut self.positions).into_iter().collect()).to_string();
         for (writer, part) in self.writers.drain(..).zip(&self.parts) {
@@ -118,7 +118,7 @@ impl<'a> ExportFiles<'a> {
 impl Drop for ExportFiles<'_> {
     fn drop(&mut self) {
         for part in &self.parts {
-            // The failure that led here is the one to report.
+            // Ignore cleanup errors, so that the original failure is the one reported.
             drop(std::fs::remove_file(&part.temporary));
         }
     }

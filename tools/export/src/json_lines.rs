@@ -1,4 +1,4 @@
-//! A JSON object a line.
+//! Writes tables as JSON Lines, with one object per row.
 
 use std::io::Write;
 

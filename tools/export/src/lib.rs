@@ -1,4 +1,7 @@
-//! `usher export`: openings as tables, from any log.
+//! `usher export`: writes openings from any log as CSV, JSON Lines, Parquet or xlsx tables.
+//!
+//! The tables are built by `usher_audit::tables`. Start with [`run`]; each file format has its own module,
+//! and [`schedule`] runs exports periodically.
 
 #![cfg_attr(test, allow(clippy::unwrap_used, clippy::expect_used, clippy::panic))]
 
@@ -34,7 +37,7 @@ pub struct Options {
     out: PathBuf,
 }
 
-/// Writes all tables, and says which.
+/// Writes all tables, and prints a summary of the files.
 pub async fn run(config: &Config, options: Options) -> Result<ExitCode, AuditError> {
     write_tables(config, &options).await.map(|summary| terminal::print(&summary))
 }

@@ -1,4 +1,4 @@
-//! Parquet: typed and compressed columns, some thousand rows at a time.
+//! Writes tables as Parquet, with typed and compressed columns, one row group at a time.
 
 use std::io::Write;
 use std::sync::Arc;
@@ -16,7 +16,7 @@ use usher_audit::tables::{Cell, ColumnType, Row, Table};
 
 use crate::files::{TableWriter, WriteResult};
 
-/// So many rows are in memory at once.
+/// Maximum number of rows in a row group, all of which are in memory at once.
 const ROW_GROUP_ROWS: usize = 50_000;
 
 fn column_schema(name: &str, kind: ColumnType) -> Result<Type, ParquetError> {
@@ -46,7 +46,7 @@ fn column_schema(name: &str, kind: ColumnType) -> Result<Type, ParquetError> {
     }
 }
 
-/// The values of a column that are there, and for each row whether it has one.
+/// Returns a column's non-null values, and each row's definition level (1 if it has a value).
 fn values_and_levels<T>(cells: &[Cell], extract: impl Fn(&Cell) -> Option<T>) -> (Vec<T>, Vec<i16>) {
     let all = cells.iter().map(extract);
     let mut levels = Vec::with_capacity(cells.len());
@@ -93,7 +93,7 @@ fn write_column(
                 (Vec::new(), Vec::new(), Vec::new());
             for cell in cells {
                 let Cell::List(all) = cell else { continue };
-                // An empty list has a place without a value.
+                // An empty list takes one entry with definition level 0 and no value.
                 definition_levels.extend(std::iter::repeat_n(i16::from(!all.is_empty()), all.len().max(1)));
                 repetition_levels.extend((0..all.len().max(1)).map(|nth| i16::from(nth > 0)));
                 values.extend(all.iter().map(|text| ByteArray::from(text.as_str())));

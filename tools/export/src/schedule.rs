@@ -1,4 +1,4 @@
-//! Exports on a schedule: the tables of all openings in which something happened.
+//! Periodically exports the tables of every opening that has new records.
 
 use std::collections::BTreeMap;
 use std::path::Path;
@@ -20,18 +20,19 @@ use super::Options;
 use super::files::file_name;
 pub use crate::deprecated::schedule::*;
 
-/// Up to where each opening was exported, beside their folders.
+/// The file in the export directory that records the log position up to which each opening was exported.
 const POSITIONS_FILE: &str = "exported.json";
 
 #[derive(Debug, Default, Serialize, Deserialize)]
 struct ExportedPositions(BTreeMap<OpeningId, AsOf>);
 
-/// Exports at the configured pace, until told to stop. What fails is tried again the
-/// next time; the views wait for nothing of it.
+/// Exports at the configured interval until `stop` is cancelled. A failed export is retried on the next run,
+/// and never delays the views.
 pub async fn run_periodically(config: Arc<Config>, stop: CancellationToken) {
     let every = Duration::from_secs(config.export.every_h * 3_600);
     let file = Path::new(&config.export.dir).join(POSITIONS_FILE);
-    // A projector that starts again in the middle of an evening has other work.
+    // Resume the schedule instead of exporting at once, because a projector that restarts during a sale has
+    // more urgent work.
     let since_last =
         std::fs::metadata(&file).and_then(|file| file.modified()).ok().and_then(|at| at.elapsed().ok());
     let first = since_last.map_or(Duration::ZERO, |since_last| every.saturating_sub(since_last));
@@ -49,7 +50,7 @@ pub async fn run_periodically(config: Arc<Config>, stop: CancellationToken) {
     }
 }
 
-/// Writes the tables of each opening that went on since the last time; how many did.
+/// Exports each opening that has changed since the last run, and returns how many there were.
 async fn export_changed(config: &Config) -> Result<usize, AuditError> {
     let folder = Path::new(&config.export.dir);
     std::fs::create_dir_all(folder).map_err(AuditError::bad_request)?;
@@ -68,12 +69,13 @@ async fn export_changed(config: &Config) -> Result<usize, AuditError> {
         save_positions(&file, &exported)?;
         count += 1;
     }
-    // That it was looked, too.
+    // Save even if nothing changed, because the file's modification time records the last run.
     save_positions(&file, &exported)?;
     Ok(count)
 }
 
-/// Whether a folder has some tables but not all, as after an upgrade. One that was emptied stays empty.
+/// Returns whether a folder has some tables but not all, as after an upgrade. A folder that was emptied is
+/// not refilled.
 fn lacks_tables(folder: &Path, format: ExportFormat) -> bool {
     let exist: Vec<bool> = TableSource::default()
         .tables()
@@ -87,7 +89,7 @@ fn save_positions(file: &Path, exported: &ExportedPositions) -> Result<(), Audit
     std::fs::write(file, json).map_err(AuditError::bad_request)
 }
 
-/// Where the last record of each opening ends.
+/// Returns the log position after each opening's last record.
 async fn opening_end_positions(config: &Config) -> Result<BTreeMap<OpeningId, AsOf>, AuditError> {
     let origin = LogStorage::from_location(config, &Location::Kafka(None)).map_err(AuditError::log)?;
     let partitions = origin.partitions(config).map_err(AuditError::log)?;
@@ -112,7 +114,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn only_a_folder_from_before_an_upgrade_lacks_tables() {
+    fn only_a_folder_with_some_but_not_all_tables_needs_a_new_export() {
         let (folder, format) = (tempfile::tempdir().unwrap(), ExportFormat::Csv);
         let create =
             |table: Table<'_>| std::fs::write(folder.path().join(file_name(table.name, format)), "").unwrap();

@@ -1,4 +1,4 @@
-//! A workbook, in which text is text: a seat `12-22` is no day in December.
+//! Writes tables as xlsx workbooks. Cells are typed, so that a seat such as `12-22` is not read as a date.
 
 use std::io::Write;
 
@@ -8,7 +8,7 @@ use usher_audit::tables::{Cell, ColumnType, Row, Table};
 
 use crate::files::{TableWriter, WriteResult};
 
-/// The most rows of a sheet, including its header.
+/// Maximum number of rows in a sheet, including its header.
 const MAX_SHEET_ROWS: u32 = 1_048_576;
 
 pub(super) struct XlsxWriter<W> {
@@ -17,7 +17,7 @@ pub(super) struct XlsxWriter<W> {
     clock: TimeFormatter,
     book: Workbook,
     sheets: usize,
-    /// In the last sheet.
+    /// The index of the next row in the last sheet.
     next_row: u32,
     out: W,
 }
@@ -33,7 +33,7 @@ impl<W> XlsxWriter<W> {
     fn add_sheet(&mut self) -> WriteResult {
         (self.sheets, self.next_row) = (self.sheets + 1, 1);
         let suffix = if self.sheets == 1 { String::new() } else { format!(" ({})", self.sheets) };
-        // Rows go to a temporary file as they come.
+        // In constant memory mode, rows are streamed to a temporary file.
         let sheet = self.book.add_worksheet_with_constant_memory()?;
         sheet.set_name(format!("{}{suffix}", self.name))?.set_freeze_panes(1, 0)?;
         let bold = Format::new().set_bold();
@@ -91,7 +91,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_full_sheet_is_continued_on_the_next_even_with_a_date_that_spreadsheets_lack() {
+    fn rows_overflow_to_a_new_sheet_and_dates_before_1900_do_not_fail() {
         let mut rows = [0, -3_000_000_000_000].map(|at| vec![Cell::Time(Timestamp(at))]).into_iter();
         let table = Table {
             name: "some",

@@ -23,7 +23,7 @@ macro_rules! causes {
                 }
             }
 
-            /// The message. Each `{}` stands for the next value.
+            /// Returns the message template. Each `{}` is replaced by the next value.
             fn template(self) -> &'static str {
                 match self {
                     $($(Self::$cause => $template,)*)*
@@ -154,7 +154,7 @@ impl Cause {
         self.template().split("{}").zip(values).flat_map(<[&str; 2]>::from).collect()
     }
 
-    /// The cause and values of a plan's error, which `usher-events` gives only as a message.
+    /// Recovers the cause and the values of a plan error, which `usher-events` provides only as a message.
     pub(crate) fn from_plan_message(message: &str) -> (Self, Vec<&str>) {
         let mut causes = CAUSES.iter().filter(|cause| cause.kind() == ImportErrorKind::Plan);
         causes

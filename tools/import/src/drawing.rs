@@ -1,20 +1,20 @@
-//! The seats of a plan as they are drawn.
+//! Seat data shared by the text and SVG drawings of a hall.
 
 use std::collections::BTreeMap;
 
 use usher_events::plan::{Money, OpensAt, Plan, Row, Seat, SeatKind, Zone};
 use usher_events::time::Timestamp;
 
-/// A seat, and what is special about it.
+/// A seat with its absolute position, kind, restrictions and price.
 #[derive(Debug)]
 pub(super) struct DrawnSeat<'a> {
     pub(super) seat: &'a Seat,
-    /// In the drawing's units.
+    /// The horizontal position, in the plan's units.
     pub(super) x: f64,
     pub(super) y: f64,
     pub(super) kind: Option<SeatKind>,
     pub(super) blocked: Option<&'a str>,
-    /// From when on it is sold, if not at once.
+    /// When the seat goes on sale, if not immediately.
     pub(super) opens_at: Option<Timestamp>,
     pub(super) price: Option<&'a Money>,
 }
@@ -35,7 +35,7 @@ impl<'a> DrawnSeat<'a> {
     }
 }
 
-/// A kind as people read it.
+/// Returns the display name of a seat kind.
 pub(super) fn kind_name(kind: SeatKind) -> &'static str {
     match kind {
         SeatKind::Wheelchair => "wheelchair place",
@@ -45,7 +45,7 @@ pub(super) fn kind_name(kind: SeatKind) -> &'static str {
     }
 }
 
-/// The places of categories in the plan's list.
+/// Returns each category's index in the plan, by name.
 pub(super) fn category_indexes(plan: &Plan) -> BTreeMap<&str, usize> {
     plan.seating.categories.iter().enumerate().map(|(i, category)| (category.name.as_str(), i)).collect()
 }

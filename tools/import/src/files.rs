@@ -1,4 +1,4 @@
-//! What is understood of a plan's file and a table of its prices.
+//! Reads a seating plan file and an optional price table, and reports the result or the errors.
 
 use std::collections::BTreeSet;
 use std::fmt;
@@ -14,9 +14,9 @@ use super::prices::{self, AmountReading, PriceHints, PriceLine, TableMapping};
 use super::sheet::{self, DecodedFile, Sheet};
 pub use crate::deprecated::files::*;
 
-/// The most faults that are told: nobody mends more by hand.
+/// Maximum number of errors reported. Nobody would fix more by hand.
 pub(super) const MAX_ERRORS: usize = 1_000;
-/// Longer values are cut short in messages.
+/// Values in error messages are truncated to this many characters.
 const MAX_VALUE_CHARS: usize = 200;
 
 /// The parsed plan and prices, and any errors.
@@ -32,7 +32,7 @@ pub struct ImportResult {
     pub(super) prices: Vec<PriceLine>,
     /// Line numbers of the price table's titles, totals and footnotes.
     pub(super) ignored_lines: Vec<usize>,
-    /// What was not used of a hall that was read from a table.
+    /// The lines and columns that were ignored, if the hall was read from a table.
     pub(super) ignored_in_hall: IgnoredParts,
     /// Categories with seats that have no price.
     pub(super) unpriced: BTreeSet<String>,
@@ -135,7 +135,8 @@ pub(super) struct ImportError {
 }
 
 impl ImportError {
-    /// A fault of the price table, unless it arises while the plan is read.
+    /// Creates an error attributed to the price table. Errors that arise while reading the plan are
+    /// reassigned by the caller.
     pub(super) fn new(cause: Cause, values: &[&dyn fmt::Display]) -> Self {
         let values = Box::from_iter(values.iter().map(|value| format!("{value:.MAX_VALUE_CHARS$}")));
         Self {
@@ -151,7 +152,7 @@ impl ImportError {
         }
     }
 
-    /// The same fault, which choosing one of the `candidates` resolves.
+    /// Adds the `candidates` from which the user can choose to resolve the error.
     pub(super) fn with_candidates(mut self, candidates: Vec<MappingCandidate>) -> Self {
         let named: Vec<_> = candidates.iter().map(|one| format!("{} (`{}`)", one.value, one.label)).collect();
         if !named.is_empty() {
@@ -183,12 +184,12 @@ impl fmt::Display for ImportError {
 }
 
 impl ImportResult {
-    /// Reads both files as they were saved.
+    /// Reads a plan file and an optional price table from their raw bytes.
     pub fn from_files(plan: Vec<u8>, table: Option<&[u8]>, hints: &PriceHints) -> Self {
         Self::with_mapping(plan, table, hints, &TableMapping::default())
     }
 
-    /// The same, with the tables' sheets, columns and unit chosen.
+    /// Reads both files, with the sheets, columns and unit that `mapping` selects.
     pub fn with_mapping(
         plan: Vec<u8>,
         table: Option<&[u8]>,
@@ -228,7 +229,7 @@ impl ImportResult {
 }
 
 fn read_plan(bytes: &[u8], mapping: &HallMapping) -> Result<(Plan, IgnoredParts), Vec<ImportError>> {
-    // Byte order marks and UTF-16's zeros may precede the first character.
+    // Skip byte order marks and UTF-16's zero bytes before the first character.
     let first = bytes.iter().position(u8::is_ascii_graphic).map_or(&[][..], |at| &bytes[at..]);
     let has_seats = || bytes.array_windows().any(|text| text == b"\"seat_guid\":");
     if (first.starts_with(b"{") && !first.starts_with(b"{\\rtf"))

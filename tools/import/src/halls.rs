@@ -1,4 +1,5 @@
-//! Makes a plan from a table: a list with a row for each seat, or a grid that looks like the hall.
+//! Builds a seating plan from a table: either a list with one row per seat, or a grid that is laid out like
+//! the hall.
 
 mod columns;
 mod flags;
@@ -19,13 +20,13 @@ use crate::cause::Cause;
 use crate::files::{ImportError, MAX_ERRORS};
 use crate::sheet::Sheet;
 
-/// A grid has one for each seat of a row.
+/// Maximum number of table columns. A grid needs one for each seat of a row.
 const MAX_COLUMNS: usize = 1_000;
 const MAX_LABEL_CHARS: usize = 40;
-/// Ticket types and price tables need a category.
+/// The category of seats that have none, because ticket types and price tables need a category.
 const DEFAULT_CATEGORY: &str = "Standard";
 
-/// How to read a hall's table, where that is not evident.
+/// Options for reading a hall from a table, for cases that cannot be detected automatically.
 #[derive(Debug, Clone, Default, clap::Args)]
 pub struct HallMapping {
     /// Name of a hall that is read from a table. Defaults to the file's name.
@@ -50,14 +51,14 @@ pub(crate) struct IgnoredParts {
     pub(crate) columns: Vec<String>,
 }
 
-/// A seat as the table gives it.
+/// One seat as read from the table.
 #[derive(Debug, Default)]
 struct SeatEntry {
     line: usize,
     section: String,
     row: String,
     number: String,
-    /// Empty if the table has no ids.
+    /// The seat id, or an empty string if the table has no ids.
     id: String,
     category: String,
     kind: Option<SeatKind>,
@@ -65,7 +66,7 @@ struct SeatEntry {
     position: Option<Point>,
 }
 
-/// What was read of a table.
+/// The seats and errors found in a table.
 #[derive(Default)]
 struct ParsedSeats {
     entries: Vec<SeatEntry>,
@@ -83,7 +84,8 @@ impl ParsedSeats {
         }
     }
 
-    /// Seats that could not be read would make their neighbours look out of place, so their faults come first.
+    /// Adds `misfits` as errors unless there are parse errors, because unreadable seats would make their
+    /// neighbours look out of place.
     fn add_misfit_errors(&mut self, misfits: Vec<ImportError>) {
         if self.errors.is_empty() {
             self.errors.extend(misfits.into_iter().take(MAX_ERRORS));
@@ -140,7 +142,7 @@ fn find_seats(sheet: &Sheet, mapping: &HallMapping) -> Result<ParsedSeats, Impor
     list::read(&rows, &SeatListColumns::detect(&rows, &mapping.plan_columns)?)
 }
 
-/// `prime` and `Prime.` are one category, spelt as in its first row. The same goes for sections and rows.
+/// Merges spellings of a category, section or row, such as `prime` and `Prime.`, into the first one used.
 fn unify_spelling(entries: &mut [SeatEntry]) {
     let mut spellings: [HashMap<String, String>; 3] = Default::default();
     for entry in entries {
@@ -160,7 +162,7 @@ fn unify_spelling(entries: &mut [SeatEntry]) {
     }
 }
 
-/// Each seat's id: `A7`, `12-7`, or `Balcony-A7` in a hall with several sections. Rejects duplicates.
+/// Returns each seat's id: `A7`, `12-7`, or `Balcony-A7` in a hall with several sections. Rejects duplicates.
 fn assign_seat_ids(entries: &[SeatEntry]) -> Result<Vec<SeatId>, Vec<ImportError>> {
     let has_sections = entries.iter().any(|entry| entry.section != entries[0].section);
     let (mut labels, mut given, mut positions) = (HashMap::new(), HashMap::new(), HashMap::new());
@@ -194,15 +196,15 @@ fn assign_seat_ids(entries: &[SeatEntry]) -> Result<Vec<SeatId>, Vec<ImportError
     if faults.is_empty() { Ok(ids) } else { Err(faults) }
 }
 
-/// A whole number without leading zeros. Some programs export `7` as `7.0`.
+/// Parses a whole number, also accepting `7.0` and `7,00`, which some programs export for `7`.
 fn parse_whole_number(text: &str) -> Option<u32> {
     let whole = text.split_once(['.', ',']).filter(|(_, rest)| matches!(*rest, "0" | "00"));
     let digits = whole.map_or(text, |(whole, _)| whole);
     digits.parse().ok().filter(|_| !digits.starts_with('+'))
 }
 
-/// A row's name or a seat's number, without the Korean `counter` that the pages add themselves.
-/// None for ranges, lists and dates.
+/// Parses a row name or a seat number, removing the Korean suffix `counter`, which usher's pages add
+/// themselves. Returns `None` for ranges, lists and dates.
 fn parse_label(text: &str, counter: char) -> Option<String> {
     let text = text.strip_suffix(counter).unwrap_or(text).trim_end();
     let is_name = (1..=MAX_LABEL_CHARS).contains(&text.chars().count())
@@ -211,14 +213,15 @@ fn parse_label(text: &str, counter: char) -> Option<String> {
     parse_whole_number(text).map(|number| number.to_string()).or_else(|| is_name.then(|| text.to_owned()))
 }
 
-/// A seat's number: `7`, `7a` or `W1`, or letters. Words such as `NaN` and `전체` are not.
+/// Parses a seat number such as `7`, `7a` or `W1`, or one or two letters. Words such as `NaN` and `전체` are
+/// rejected.
 fn parse_seat_number(text: &str) -> Option<String> {
     let has_digit = text.contains(|c: char| c.is_ascii_digit());
     let is_letters = |number: &str| number.chars().count() <= if number.is_ascii() { 2 } else { 1 };
     parse_label(text, '번').filter(|number| !number.contains(' ') && (has_digit || is_letters(number)))
 }
 
-/// The row and number of `A7`, `A-7`, `A 7` and `A열 7번`. `12-7` has them only if `numbered_rows` are expected.
+/// Splits `A7`, `A-7`, `A 7` or `A열 7번` into row and number. `12-7` is split only if `numbered_rows` is set.
 fn split_label(text: &str, numbered_rows: bool) -> Option<(String, String)> {
     let text = text.strip_suffix('번').unwrap_or(text);
     let before = text.trim_end_matches(|c: char| c.is_ascii_digit());

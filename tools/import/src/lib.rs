@@ -1,4 +1,8 @@
-//! `usher plan check`: what is wrong with a plan, and how its hall looks.
+//! Imports seating plans and price tables from JSON, CSV and xlsx, and implements `usher plan check`, which
+//! validates a plan and draws its hall.
+//!
+//! Start with [`files`], which reads a plan and its price table and is also used by the HTTP API. [`prices`]
+//! parses price tables.
 
 #![cfg_attr(test, allow(clippy::unwrap_used, clippy::expect_used, clippy::panic))]
 
@@ -26,7 +30,7 @@ use self::files::{ImportError, ImportResult, InputFile};
 use self::prices::{PriceHints, TableMapping};
 use self::sheet::MB;
 
-/// More than the JSON of the largest valid plan.
+/// Maximum input file size. It exceeds the JSON of the largest valid plan.
 const MAX_FILE_MB: usize = 128;
 
 /// Validate and preview seating plans.
@@ -170,7 +174,7 @@ fn read_file(file: &Path) -> Result<Vec<u8>, CheckError> {
     }
 }
 
-/// The fault's message, with a flag in place of the request field that it ends in.
+/// Returns the error's message, with a command-line flag in place of the request field that it ends in.
 fn message_with_flags(error: &ImportError) -> String {
     let mut message = error.to_string();
     if matches!(error.cause, Cause::NoCurrency | Cause::AmbiguousAmount)
@@ -230,7 +234,7 @@ mod tests {
     }
 
     #[test]
-    fn a_broken_plan_is_told_with_all_its_faults() {
+    fn an_invalid_plan_is_reported_with_all_its_errors() {
         let broken = r#"{"name": "x", "zones": [{"rows": [{"seats": [{"seat_guid": ""}, {}]}]}]}"#;
         let output = check_plan(temp_file_with(broken).path(), None, &PricingOptions::default())
             .unwrap_err()
@@ -241,7 +245,7 @@ mod tests {
     }
 
     #[test]
-    fn a_good_plan_is_drawn_in_text_and_as_a_picture() {
+    fn a_valid_plan_is_drawn_as_text_and_as_svg() {
         let plan = serde_json::to_string(&sample_plan()).unwrap();
         let picture = tempfile::NamedTempFile::new().unwrap();
         let drawn =
@@ -319,7 +323,7 @@ mod tests {
     }
 
     #[test]
-    fn a_file_that_is_not_there_is_told_by_name() {
+    fn the_error_for_a_missing_file_names_the_file() {
         assert!(
             check_plan(Path::new("no-such-plan.json"), None, &PricingOptions::default())
                 .unwrap_err()

@@ -1,4 +1,5 @@
-//! Finds details that a plan would lose, because its reader ignores unknown fields.
+//! Finds seat details in the wrong place of a plan's JSON. They would be lost silently, because the parser
+//! ignores unknown fields.
 
 use std::collections::BTreeMap;
 
@@ -18,7 +19,8 @@ struct WrappedPlan {
     seating: Fields,
 }
 
-/// Empty for text that is no JSON object, which the plan's reader reports.
+/// Returns an error for each misplaced field. Text that is not a JSON object gives none, because the plan
+/// parser reports it.
 pub(super) fn find_errors(json: &str) -> Vec<PlanError> {
     let outer: Fields = serde_json::from_str(json).unwrap_or_default();
     let (prefix, seating, beside) = match serde_json::from_str(json) {

@@ -1,5 +1,5 @@
-//! Prices from a table, as spreadsheets save it. What can be read in two ways
-//! is refused: a wrong price is sold before anybody sees it.
+//! Reads prices from a spreadsheet table. Anything ambiguous is rejected, because seats would be sold at a
+//! wrong price before anybody noticed.
 
 mod amount;
 mod columns;
@@ -115,7 +115,7 @@ pub(super) struct PriceLine {
     pub(super) price: Money,
 }
 
-/// A plan's categories and seats, by how their names read.
+/// A plan's categories and seats, indexed by normalised name.
 struct PlanNames(HashMap<String, Vec<PriceTarget>>);
 
 fn normalize_name(name: &str) -> String {
@@ -139,7 +139,8 @@ impl PlanNames {
         !name.is_empty() && self.0.contains_key(&normalize_name(name))
     }
 
-    /// Heading and spelling decide only where a name could be several things.
+    /// Finds the category or seat called `name`. The column's role and the exact spelling matter only if
+    /// several match.
     fn find(&self, name: &str, column: ColumnRole) -> Result<PriceTarget, ImportError> {
         let mut found: Vec<&PriceTarget> = self.0.get(&normalize_name(name)).into_iter().flatten().collect();
         if found.iter().any(|one| one.fits_column(column)) {
@@ -159,13 +160,13 @@ impl PlanNames {
     }
 }
 
-/// The prices that are understood, and what is wrong with the others.
+/// The prices that were parsed from a table, and the errors in its other lines.
 #[derive(Default)]
 pub(super) struct ParsedPrices {
     pub(super) lines: Vec<PriceLine>,
     /// The table's ticket types, the default first.
     ticket_types: Vec<String>,
-    /// The lines of titles, totals and footnotes.
+    /// The line numbers of titles, totals and footnotes.
     pub(super) ignored: Vec<usize>,
     pub(super) errors: Vec<ImportError>,
 }
@@ -185,9 +186,10 @@ pub(super) fn read(bytes: &[u8], plan: &Plan, hints: &PriceHints, mapping: &Tabl
     };
     match sheet::open(bytes, mapping.prices_sheet.as_deref(), MappingField::PricesSheet) {
         Ok(DecodedFile::Text(sheet)) => reader.read(&sheet),
-        // The plan's names show which encoding it is.
+        // The file is not Unicode, so choose the encoding under which it best matches the plan's names.
         Ok(DecodedFile::Legacy) => {
-            // Korean headings that are read as Western text would lose their unit and give no error.
+            // Never try Windows-1252 on Korean text: its headings would lose their unit without causing an
+            // error.
             let encodings: &[_] = if is_korean(bytes) { &[EUC_KR] } else { &[WINDOWS_1252, EUC_KR] };
             let tried =
                 encodings.iter().map(|encoding| reader.read(&Sheet::from_text(&encoding.decode(bytes).0)));
@@ -202,7 +204,8 @@ pub(super) fn read(bytes: &[u8], plan: &Plan, hints: &PriceHints, mapping: &Tabl
     }
 }
 
-/// An accented letter may decode as one Korean syllable, but hardly as a word.
+/// Returns whether the bytes look like Korean text. An accented letter may decode as one Korean syllable, but
+/// rarely as a whole word.
 fn is_korean(bytes: &[u8]) -> bool {
     let (text, _, has_errors) = EUC_KR.decode(bytes);
     !has_errors && text.split(|c| !is_hangul(c)).any(|word| word == "원" || word.chars().count() > 1)

@@ -1,4 +1,4 @@
-//! A table file, CSV or xlsx, as rows of text.
+//! Reads a CSV or xlsx file as rows of text.
 
 #[cfg(feature = "xlsx")]
 mod workbook;
@@ -12,11 +12,11 @@ use crate::files::{ImportError, MappingField};
 
 pub(crate) const MB: usize = 1024 * 1024;
 const MAX_FILE_BYTES: usize = 16 * MB;
-/// One for each seat, and as many for categories.
+/// Maximum number of table rows: one for each seat, and as many again for categories.
 const MAX_ROWS: usize = 2 * MAX_SEATS;
 const MAX_CELLS: usize = 3_000_000;
 const SEPARATORS: [u8; 4] = *b"|,;\t";
-/// So many rows show a table's separator and heading.
+/// Number of leading rows used to detect a table's separator and heading.
 pub(crate) const SAMPLE_ROWS: usize = 50;
 
 const UNSUPPORTED_SIGNATURES: [(&[u8], &str); 8] = [
@@ -32,7 +32,7 @@ const UNSUPPORTED_SIGNATURES: [(&[u8], &str); 8] = [
 const MARKUP_SIGNATURES: [(&str, &str); 4] =
     [("<svg", "SVG"), ("<html", "HTML"), ("<table", "HTML"), ("<?xml", "XML")];
 
-/// A row that is not empty.
+/// A non-empty table row with its line number.
 pub(crate) struct Row {
     pub(crate) line: usize,
     pub(crate) cells: csv::StringRecord,
@@ -51,20 +51,21 @@ impl Row {
         self.cells.iter().filter(|cell| !cell.is_empty())
     }
 
-    /// Without the empty cells at its end.
+    /// Returns the number of cells, excluding empty ones at the end.
     pub(crate) fn width(&self) -> usize {
         self.len() - self.cells.iter().rev().take_while(|cell| cell.is_empty()).count()
     }
 }
 
-/// What a file holds.
+/// The result of decoding a table file.
 pub(crate) enum DecodedFile {
     Text(Sheet),
-    /// Text that is not Unicode. Excel's plain CSV has the encoding of its Windows.
+    /// Text that is not Unicode. Excel saves plain CSV in the Windows system's code page.
     Legacy,
 }
 
-/// Decodes a file. Of a workbook it reads the only sheet, or the one that is `chosen` in `field`.
+/// Decodes a table file. From a workbook it reads the only sheet, or the one that is `chosen` in the request
+/// field `field`.
 pub(crate) fn open(
     bytes: &[u8],
     chosen: Option<&str>,
@@ -112,10 +113,10 @@ fn too_large(max_columns: usize) -> ImportError {
     ImportError::new(Cause::TableTooLarge, &[&MAX_ROWS, &max_columns])
 }
 
-/// Delimited text.
+/// A table as delimited text.
 pub(crate) struct Sheet {
     text: String,
-    /// Those that it may have.
+    /// The separators that the text may use.
     separators: &'static [u8],
 }
 
@@ -124,7 +125,7 @@ impl Sheet {
         Self { text: text.replace("\r\n", "\n").replace('\r', "\n"), separators: &SEPARATORS }
     }
 
-    /// Legacy text, if its bytes show whether it is Korean or Western.
+    /// Decodes non-Unicode text, if its bytes show whether it is Korean or Western.
     pub(crate) fn from_legacy_encoding(bytes: &[u8]) -> Result<Self, ImportError> {
         let runs = || bytes.split(u8::is_ascii).map(<[u8]>::len);
         let (korean, _, has_errors) = EUC_KR.decode(bytes);
@@ -140,7 +141,7 @@ impl Sheet {
         Err(ImportError::new(Cause::UnknownEncoding, &[]))
     }
 
-    /// With ASCII for the full-width letters and digits of East Asian keyboards.
+    /// Replaces the full-width letters and digits of East Asian keyboards with ASCII.
     pub(crate) fn with_ascii_alphanumerics(&self) -> Self {
         let narrow = |c: char| match c {
             '０'..='９' | 'Ａ'..='Ｚ' | 'ａ'..='ｚ' => {
@@ -156,13 +157,14 @@ impl Sheet {
             && serde_json::from_str::<serde::de::IgnoredAny>(&self.text).is_ok()
     }
 
-    /// The separator that gives the most rows that `fit`, and the rows.
+    /// Detects the separator that gives the most rows satisfying `fit`, and returns it with the parsed rows.
     pub(crate) fn rows(
         &self,
         max_columns: usize,
         fit: impl Fn(&Row) -> bool,
     ) -> Result<(u8, Vec<Row>), ImportError> {
-        // Before parsing, because an empty cell takes eight times its size.
+        // Check the cell count before parsing, because a parsed empty cell takes eight times its size in the
+        // file.
         if self.text.bytes().filter(|byte| SEPARATORS.contains(byte)).nth(MAX_CELLS).is_some() {
             return Err(too_large(max_columns));
         }
@@ -182,9 +184,9 @@ impl Sheet {
         let bytes = self.text.as_bytes();
         let mut reader = csv::ReaderBuilder::new();
         reader.delimiter(separator).has_headers(false).flexible(true).trim(csv::Trim::All);
-        // Text in memory with rows of any length has no faults to the reader.
+        // The reader cannot fail on in-memory text with flexible row lengths, so `flatten` drops nothing.
         let rows = reader.from_reader(bytes).into_records().flatten().map(move |cells| {
-            // A record begins with the empty lines before it.
+            // The reader's position for a record includes the empty lines before it, so skip those.
             let (line, byte) = cells.position().map_or((1, 0), |at| (at.line() as usize, at.byte() as usize));
             let empty = bytes.iter().skip(byte).take_while(|b| **b == b'\n').count();
             Row { line: line + empty, cells }

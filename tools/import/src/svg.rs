@@ -1,4 +1,4 @@
-//! A hall as a picture.
+//! Draws a hall as SVG.
 
 use std::fmt::Write as _;
 
@@ -7,14 +7,14 @@ use usher_events::plan::{Area, Plan, Point};
 
 use super::drawing::{DrawnSeat, category_indexes, kind_name};
 
-/// What categories without a colour of their own are drawn in; told apart by
-/// people who see red and green alike.
+/// Colours for categories that have none of their own. People with red-green colour blindness can tell them
+/// apart.
 const DEFAULT_COLOURS: [&str; 6] = ["#0072b2", "#e69f00", "#009e73", "#cc79a7", "#56b4e9", "#d55e00"];
-/// A seat is drawn so large where the plan does not say how far apart they are.
+/// The radius of a drawn seat, in the plan's units.
 const SEAT_RADIUS: f64 = 8.0;
 const MARGIN: f64 = 24.0;
 
-/// The hall, self-contained; each seat says in its title what it is.
+/// Returns the hall as a self-contained SVG image, in which each seat has a descriptive title.
 pub(super) fn draw(plan: &Plan) -> String {
     let seats: Vec<(&str, DrawnSeat<'_>)> = (plan.seating.zones.iter())
         .flat_map(|zone| zone.rows.iter().map(move |row| (zone, row)))
@@ -50,7 +50,8 @@ pub(super) fn draw(plan: &Plan) -> String {
     svg.into_string().replace(is_unprintable, "\u{fffd}")
 }
 
-/// Control characters and noncharacters, most of which XML cannot represent even when escaped.
+/// Returns whether `c` is a control character or a noncharacter, most of which XML cannot represent even when
+/// escaped.
 fn is_unprintable(c: char) -> bool {
     c.is_control() && c != '\n' || matches!(c, '\u{fffe}' | '\u{ffff}')
 }
@@ -60,7 +61,7 @@ fn draw_seat(plan: &Plan, row: &str, drawn: &DrawnSeat<'_>) -> Markup {
     let fill = if drawn.blocked.is_some() { "none" } else { colour.as_str() };
     let (label, side) = (html! { title { (seat_title(row, drawn)) } }, SEAT_RADIUS * 2.0);
     html! {
-        // Special seats differ in shape, too.
+        // Draw special seats as squares, so that they differ in more than colour.
         @if drawn.kind.is_some() {
             rect x=(x - SEAT_RADIUS) y=(y - SEAT_RADIUS) width=(side) height=(side) fill=(fill) stroke=(colour) { (label) }
         } @else {
@@ -69,7 +70,7 @@ fn draw_seat(plan: &Plan, row: &str, drawn: &DrawnSeat<'_>) -> Markup {
     }
 }
 
-/// A shape or label of the plan, drawn behind the seats.
+/// Draws a shape or label of the plan, behind the seats.
 fn draw_area(from: Point, area: &Area) -> Markup {
     let (x, y) = (from.x + area.position.x, from.y + area.position.y);
     let (fill, stroke) = (hex_colour_or(&area.color, "#dddddd"), hex_colour_or(&area.border_color, "none"));
@@ -123,7 +124,7 @@ fn seat_title(row: &str, drawn: &DrawnSeat<'_>) -> String {
     title
 }
 
-/// The category's colour, where it is a plain one.
+/// Returns the category's colour if it is a valid hex colour, or else a default one.
 fn category_colour(plan: &Plan, category: &str) -> String {
     let at = category_indexes(plan).get(category).copied();
     let own = at.map(|at| plan.seating.categories[at].color.as_str());
@@ -143,7 +144,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_seat_says_what_it_is_and_nothing_of_the_plan_is_markup() {
+    fn every_seat_has_a_title_and_plan_text_is_escaped() {
         let svg = draw(&sample_plan());
         assert_eq!(svg.matches("<title>").count(), 9, "the hall and its seats: {svg}");
         for title in [

@@ -1,4 +1,4 @@
-//! A hall in letters, for a terminal.
+//! Draws a hall as text, for a terminal.
 
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
@@ -10,12 +10,12 @@ use super::drawing::{DrawnSeat, category_indexes, kind_name};
 
 /// The widest row that is drawn with its gaps, in characters.
 const MAX_ROW_CHARS: usize = 150;
-/// A seat whose category has no letter left, or that has none.
+/// The letter for a seat without a category, or whose category comes after the first 26.
 const OTHER_LETTER: char = 'o';
 const BLOCKED_LETTER: char = 'x';
 const LATER_SALE_LETTER: char = 't';
 
-/// The hall, a line to each row, and what the letters mean.
+/// Draws the hall with one line per row, followed by a legend.
 pub(super) fn draw(plan: &Plan) -> String {
     let mut text = format!("{}\n", sanitize(&plan.seating.name));
     let mut legend = BTreeMap::new();
@@ -48,8 +48,8 @@ fn describe_front(front: Front) -> &'static str {
     }
 }
 
-/// What one letter is worth in the drawing's units: the narrowest gap between
-/// neighbours, so that aisles show.
+/// Returns the width of one character in the plan's units: the narrowest gap between neighbours, so that
+/// aisles are visible.
 fn column_width(zone: &Zone) -> f64 {
     let gaps = zone.rows.iter().flat_map(|row| {
         let xs: Vec<f64> = row.seats.iter().map(|seat| seat.position.x).collect();
@@ -86,7 +86,7 @@ fn draw_row(
         line.push(*letter);
         line
     });
-    // Seats that all stand in one place, or too far apart, are listed.
+    // Draw the seats without gaps if they all have the same position, or if the row would be too wide.
     let fits = in_place.chars().count() <= MAX_ROW_CHARS && unit.is_finite();
     if fits { in_place } else { seats.into_iter().map(|(_, letter)| letter).collect() }
 }
@@ -108,14 +108,15 @@ fn seat_letter(plan: &Plan, drawn: &DrawnSeat<'_>) -> (char, String) {
             let letter = at.and_then(|at| ('A'..='Z').nth(at)).unwrap_or(OTHER_LETTER);
             let name = &drawn.seat.category;
             let name = if name.is_empty() { "no category" } else { name };
-            // Where seats of one category have prices of their own, each is told.
+            // Seats of one category with different prices get separate legend entries.
             let price = drawn.price.map(|price| format!(", {price}"));
             (letter, format!("{name}{}", price.unwrap_or_default()))
         }
     }
 }
 
-/// A text of a stranger's file, without what a terminal would obey.
+/// Replaces control characters in text from an untrusted file, so that it cannot send escape codes to the
+/// terminal.
 pub(super) fn sanitize(text: &str) -> String {
     text.chars().map(|c| if c.is_control() { '\u{fffd}' } else { c }).collect()
 }
@@ -126,7 +127,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn rows_show_their_seats_in_place_with_the_aisle_between() {
+    fn draws_seats_at_their_positions_with_a_gap_for_the_aisle() {
         let drawn = draw(&sample_plan());
         let expected = "\
 Hall 1 & 2
@@ -148,7 +149,7 @@ Floor
     }
 
     #[test]
-    fn a_hall_without_positions_is_listed() {
+    fn a_hall_without_positions_is_drawn_without_gaps() {
         let mut plan = sample_plan();
         plan.seating.zones[0].rows.iter_mut().flat_map(|row| &mut row.seats).for_each(|seat| {
             seat.position = Default::default();
@@ -157,7 +158,7 @@ Floor
     }
 
     #[test]
-    fn a_name_cannot_speak_to_the_terminal() {
+    fn terminal_escape_codes_in_a_hall_name_are_removed() {
         let mut plan = sample_plan();
         plan.seating.name = "\u{1b}[2Jgone".to_owned();
         assert!(!draw(&plan).contains('\u{1b}'));

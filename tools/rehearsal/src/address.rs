@@ -1,11 +1,11 @@
-//! Where a running usher is.
+//! Parses the address of a running usher instance.
 
 use hyper::Uri;
 use hyper::header::HeaderValue;
 
 use super::error::RehearsalError;
 
-/// An address as given: `http://host:port`.
+/// A server address, parsed from `http://host:port`.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(super) struct Address {
     pub(super) host: String,
@@ -44,7 +44,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn an_address_is_a_host_and_a_port() {
+    fn parses_host_and_port_from_a_url() {
         let address = Address::parse("http://127.0.0.1:8081/").unwrap();
         assert_eq!((address.host.as_str(), address.port), ("127.0.0.1", 8081));
         let address = Address::parse("http://[::1]").unwrap();
@@ -52,7 +52,7 @@ mod tests {
     }
 
     #[test]
-    fn keys_paths_and_what_is_not_spoken_are_refused() {
+    fn urls_with_credentials_paths_or_unsupported_schemes_are_rejected() {
         for invalid in ["", "127.0.0.1:8080", "https://a", "http://key@a:1", "http://a/b", "http://a?b"] {
             assert!(Address::parse(invalid).is_err(), "{invalid}");
         }

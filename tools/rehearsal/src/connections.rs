@@ -1,5 +1,5 @@
-//! The connections to usher: a bounded number, kept open. Requests wait for a
-//! free one, and that wait is part of what a visitor feels.
+//! A bounded pool of keep-alive connections to usher. Requests wait for a free connection, and that wait
+//! counts towards their latency.
 
 use std::collections::VecDeque;
 use std::time::{Duration, Instant};
@@ -22,38 +22,36 @@ use super::request::{ApiRequest, NoResponse, RequestOutcome, ResponseData, choos
 /// Differs from the module path because operators' log filters match on it.
 const LOG_TARGET: &str = "usher_rehearsal::lines";
 
-/// How long an answer may take; our page waits as long.
+/// How long to wait for a response. usher's own web page uses the same timeout.
 pub(super) const RESPONSE_TIMEOUT: Duration = Duration::from_secs(15);
-/// How long connecting may take.
 const CONNECT_TIMEOUT: Duration = Duration::from_secs(5);
-/// When a connection is cut on purpose.
+/// How long after sending a request its connection is dropped, when simulating a network failure.
 const DROP_CONNECTION_AFTER: Duration = Duration::from_millis(2);
-/// The largest answer that is read.
 pub(super) const MAX_RESPONSE_BYTES: usize = 32 * 1024 * 1024;
 
-/// A request of a visitor; `None` is the one who watches.
+/// A request waiting to be sent. `visitor` is `None` for the rehearsal's own status poll.
 #[derive(Debug)]
 pub(super) struct PendingRequest {
     pub(super) visitor: Option<u32>,
     pub(super) request: ApiRequest,
-    /// When the visitor wanted it.
+    /// When the visitor wanted to send the request.
     pub(super) due: Instant,
 }
 
-/// What became of it.
+/// The outcome and timing of a request.
 #[derive(Debug)]
 pub(super) struct CompletedRequest {
     pub(super) visitor: Option<u32>,
     pub(super) kind: super::request::RequestKind,
     pub(super) outcome: RequestOutcome,
-    /// From wanting it to the end of the answer.
+    /// Time from when the request was due until its response was complete.
     pub(super) latency: Duration,
-    /// The part of it that was spent waiting for a connection.
+    /// The part of the latency that was spent waiting for a connection.
     pub(super) queued: Duration,
     connection_index: usize,
 }
 
-/// The lines to one address.
+/// The idle connections and waiting requests for one server address.
 #[derive(Debug)]
 struct AddressPool {
     address: Address,
@@ -61,19 +59,19 @@ struct AddressPool {
     waiting: VecDeque<PendingRequest>,
 }
 
-/// All lines.
+/// The connections to all `command` and `query_address` instances.
 #[derive(Debug)]
 pub(super) struct ConnectionPool {
     pools: Vec<AddressPool>,
-    /// Where commands and where queries may go.
+    /// The indexes in `pools` of the instances that accept commands.
     commands: Vec<usize>,
     queries: Vec<usize>,
     workers: Vec<(usize, mpsc::Sender<PendingRequest>)>,
 }
 
 impl ConnectionPool {
-    /// Opens lines to these addresses, `count` in all and at least one each;
-    /// what becomes of requests is told by the receiver.
+    /// Creates `count` connections in total, with at least one per address. The returned receiver yields the
+    /// completed requests.
     pub(super) fn open(
         commands: &[Address],
         queries: &[Address],
@@ -106,8 +104,7 @@ impl ConnectionPool {
         (Self { pools, commands, queries, workers: lines }, completed)
     }
 
-    /// Sends a request as soon as a line is free. `turn` says which of several
-    /// instances is asked.
+    /// Sends a request as soon as a connection is free. `turn` selects one of several instances.
     pub(super) fn send(&mut self, job: PendingRequest, turn: usize) {
         let pools = if job.request.kind.is_query() { &self.queries } else { &self.commands };
         let Some(&at) = pools.get(turn % pools.len().max(1)) else { return };
@@ -115,7 +112,7 @@ impl ConnectionPool {
         self.dispatch_waiting(at);
     }
 
-    /// A line is free again.
+    /// Marks a completed request's connection as free, and sends the next waiting request.
     pub(super) fn release(&mut self, done: &CompletedRequest) {
         let (at, _) = self.workers[done.connection_index];
         self.pools[at].idle.push(done.connection_index);
@@ -129,14 +126,14 @@ impl ConnectionPool {
                 pool.idle.push(line);
                 return;
             };
-            // A line takes one request at a time, and has none now.
+            // The send cannot block: a connection handles one request at a time, and this one is idle.
             if self.workers[line].1.try_send(job).is_err() {
                 tracing::error!(target: LOG_TARGET, line, "a connection task has exited");
             }
         }
     }
 
-    /// An address that answers queries.
+    /// Returns the address of a `query_address` instance, selected by `turn`.
     pub(super) fn query_address(&self, turn: usize) -> Option<&Address> {
         let at = self.queries.get(turn % self.queries.len().max(1))?;
         Some(&self.pools[*at].address)
@@ -178,7 +175,6 @@ async fn run_connection(
     }
 }
 
-/// Opens a connection.
 pub(super) async fn connect(address: &Address) -> Result<Connection, NoResponse> {
     let connecting = async {
         let stream = TcpStream::connect((address.host.as_str(), address.port)).await.ok()?;
@@ -193,7 +189,7 @@ pub(super) async fn connect(address: &Address) -> Result<Connection, NoResponse>
     }
 }
 
-/// One request on a connection of its own.
+/// Sends one request on a new connection.
 pub(super) async fn send_once(
     address: &Address,
     api_request: ApiRequest,
@@ -206,7 +202,7 @@ async fn exchange(
     address: &Address,
     api_request: ApiRequest,
 ) -> Result<RequestOutcome, NoResponse> {
-    // A connection that the server closed while it was idle is not news.
+    // Reconnect without reporting an error if the server closed the connection while it was idle.
     if let Some(connection) = open
         && connection.ready().await.is_err()
     {

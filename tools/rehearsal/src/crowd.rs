@@ -1,5 +1,5 @@
-//! All visitors together: who is due, who asks, who is told. One task, a heap
-//! of times, and no task for each of a hundred thousand visitors.
+//! Drives all simulated visitors: wakes those who are due, sends their requests, and delivers the responses.
+//! It uses one task and a timer heap, instead of a task for each of a hundred thousand visitors.
 
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BinaryHeap, HashMap};
@@ -23,41 +23,41 @@ use super::tally::RunStats;
 use super::timings::Timings;
 use super::visitor::{NextAction, Visitor, VisitorOutcome, VisitorSettings};
 
-/// How many visitors' estimates are noted, about.
+/// Approximate number of visitors whose wait estimates are recorded.
 const SAMPLED_ESTIMATES: u32 = 2_000;
-/// The most events that wait to be heard.
+/// Maximum number of stream events waiting to be processed.
 const EVENT_CHANNEL_CAPACITY: usize = 4_096;
-/// The most answers that are taken at once.
+/// Maximum number of responses processed in one batch.
 const MAX_RESPONSE_BATCH: usize = 256;
 
-/// What a rehearsal left behind.
+/// The statistics and acknowledgements collected during a run.
 #[derive(Debug)]
 pub(super) struct CrowdResult {
     pub(super) tally: RunStats,
     pub(super) ledger: ResponseLedger,
     pub(super) ends: BTreeMap<VisitorOutcome, u64>,
-    /// Who had not finished when the curtain fell.
+    /// Number of visitors who had not finished when the time limit was reached.
     pub(super) unfinished: u64,
     pub(super) took: Duration,
-    /// The most listeners at once.
+    /// The highest number of concurrent event stream listeners.
     pub(super) peak_listeners: usize,
 }
 
-/// Until when, and who looks on.
+/// A run's time limit, stop signal, progress display and memory probe.
 pub(super) struct RunEnvironment<'a> {
     pub(super) max_duration: Duration,
     pub(super) stop: CancellationToken,
     pub(super) progress: Option<&'a mut Progress>,
-    /// The memory of the usher that was started for this, in MiB.
+    /// Returns the memory use, in MiB, of the usher instance that the rehearsal started.
     pub(super) memory_mib: &'a dyn Fn() -> Option<f64>,
 }
 
-/// The crowd.
+/// All simulated visitors of a run, with their timers and connections.
 pub(super) struct Crowd<'a> {
     script: &'a RequestFactory,
     began: Instant,
     visitors: Vec<Visitor>,
-    /// When each rests until; `BUSY` while an answer is awaited or it is over.
+    /// When each visitor next wakes, or `NO_WAKE_TIME` if they are awaiting a response or have finished.
     wake_times: Vec<u64>,
     timers: BinaryHeap<Reverse<(u64, u32)>>,
     connections: ConnectionPool,
@@ -73,10 +73,10 @@ pub(super) struct Crowd<'a> {
     timings: Option<&'a mut Timings>,
 }
 
-/// Rests until it is told something.
+/// The wake time of a visitor whom no timer should wake.
 const NO_WAKE_TIME: u64 = u64::MAX;
 
-/// The visitors of a rehearsal, followed by the tickets of its script.
+/// Creates a rehearsal's visitors, followed by the tickets of its simulated bot.
 pub(super) fn visitors(options: &Options) -> Vec<Visitor> {
     let habits = VisitorSettings {
         repeat_percent: options.mix.repeat,
@@ -86,7 +86,7 @@ pub(super) fn visitors(options: &Options) -> Vec<Visitor> {
         if index >= options.visitors {
             let (plan, rng) = VisitorPlan::for_script(index, options);
             let mut ticket = Visitor::new(index, plan, rng, VisitorSettings::NO_REPEATS_OR_ESTIMATES);
-            // One status a second serves all of its tickets.
+            // The bot's tickets do not poll: they all share one status request per second.
             ticket.receives_events = true;
             return ticket;
         }
@@ -125,7 +125,7 @@ impl<'a> Crowd<'a> {
         Ok((crowd, stream_event))
     }
 
-    /// Allows event streams, and ends the wait when the sale is over, as `options` say.
+    /// Enables event streams, and stops waiting visitors once the sale is over, as set in `options`.
     pub(super) fn with_options(self, options: &Options) -> Self {
         Self { max_listeners: options.listeners as usize, sellout: SelloutDetector::new(options), ..self }
     }
@@ -139,7 +139,7 @@ impl<'a> Crowd<'a> {
         u64::try_from(self.began.elapsed().as_millis()).unwrap_or(NO_WAKE_TIME)
     }
 
-    /// Plays until everybody is through, or the curtain falls.
+    /// Runs until all visitors have finished, the time limit is reached, or the run is stopped.
     pub(super) async fn run(
         mut self,
         mut responses: mpsc::Receiver<CompletedRequest>,
@@ -203,7 +203,7 @@ impl<'a> Crowd<'a> {
         {
             self.timers.pop();
             let index = index as usize;
-            // Whoever was told something meanwhile has another time.
+            // Skip stale timers: a visitor who received something meanwhile has a different wake time.
             if self.wake_times[index] == at {
                 self.tally.late.record(Duration::from_millis(now - at));
                 self.wake_at(index, at);
@@ -211,12 +211,13 @@ impl<'a> Crowd<'a> {
         }
     }
 
-    /// Lets a visitor who waits for no answer do what is next.
+    /// Lets a visitor who is not awaiting a response take their next step.
     fn wake(&mut self, index: usize) {
         self.wake_due(index, self.now(), Instant::now());
     }
 
-    /// The same as of `due_ms`, so that the crowd's own delay counts towards the request's time.
+    /// Wakes a visitor as of `due_ms`, so that the load generator's own delay counts towards the request's
+    /// latency.
     fn wake_at(&mut self, index: usize, due_ms: u64) {
         self.wake_due(index, due_ms, self.began + Duration::from_millis(due_ms));
     }
@@ -270,7 +271,7 @@ impl<'a> Crowd<'a> {
         self.wake(index as usize);
     }
 
-    /// Takes note of the status that is read every second.
+    /// Handles the opening status that is polled every second.
     fn handle_status(&mut self, response: &ResponseData) {
         let status =
             response.body.as_ref().and_then(|body| serde_json::from_slice::<OpeningStatus>(body).ok());
@@ -288,7 +289,7 @@ impl<'a> Crowd<'a> {
         }
     }
 
-    /// Begins or ends listening to events as the visitor wants it.
+    /// Opens or closes a visitor's event stream, according to what the visitor needs.
     fn update_listener(&mut self, index: usize) {
         let visitor = &mut self.visitors[index];
         let listening = self.listeners.contains_key(&visitor.index);
@@ -307,7 +308,7 @@ impl<'a> Crowd<'a> {
     }
 
     fn handle_stream_event(&mut self, index: u32, stream_event: StreamEvent) {
-        // What was on its way when the listener was ended is not heard.
+        // Ignore events that were in flight when the listener was stopped.
         if !self.listeners.contains_key(&index) {
             return;
         }

@@ -1,6 +1,6 @@
-//! The crowd of `usher serve --demo`: the rehearsal's visitors, arriving for as long as people look on.
+//! The simulated visitors of `usher serve --demo`, who keep arriving for as long as a real person is active.
 //!
-//! It sends one request at a time, so it slows down with a busy machine instead of adding to the load.
+//! They send one request at a time, so they slow down on a busy machine instead of adding to the load.
 
 mod client;
 mod limits;
@@ -22,15 +22,16 @@ use crate::request_factory::RequestFactory;
 use crate::visitor::{NextAction, Visitor, VisitorOutcome, VisitorSettings};
 
 const TICK: Duration = Duration::from_secs(1);
-/// A visitor whose responses disagree, as a view behind the writer can make them, would ask forever.
+/// Maximum number of requests per visitor and tick. Without it, a visitor whose responses disagree, as they
+/// can when a view lags, would loop forever.
 const MAX_REQUESTS_PER_TICK: usize = 6;
 
-/// Tells the crowd that a person is there. Cheap to clone.
+/// Signals to the simulation that a real person is active. Cheap to clone.
 #[derive(Debug, Clone, Default)]
 pub struct Audience(Arc<AtomicBool>);
 
 impl Audience {
-    /// Notes that a person loaded a page or sent a command.
+    /// Records that a person loaded a page or sent a command.
     pub fn note_activity(&self) {
         self.0.store(true, Ordering::Relaxed);
     }
@@ -68,14 +69,15 @@ pub async fn play(client: &Client, opening: &OpeningId, audience: &Audience) {
     }
 }
 
-/// What the visitors of one opening share.
+/// The state shared by the simulated visitors of one opening.
 struct DemoCrowd<'a> {
     client: &'a Client,
     script: RequestFactory,
     rng: SeededRng,
     began: Instant,
     next_visitor: u32,
-    /// The position of the crowd's last command. Limits are exact because they are checked after it.
+    /// The log position of the last simulated command. Queries wait for it, so that limits are checked on
+    /// current data.
     as_of: Option<Box<str>>,
     /// Per showing, the visitors who have a booking, oldest first.
     buyers: HashMap<String, VecDeque<u32>>,
@@ -108,12 +110,12 @@ impl<'a> DemoCrowd<'a> {
             rng,
             VisitorSettings::NO_REPEATS_OR_ESTIMATES,
         );
-        // One status per tick serves all of them.
+        // Visitors do not poll: they all share one status request per tick.
         visitor.receives_events = true;
         visitor
     }
 
-    /// The opening's status; none while the views are unavailable.
+    /// Fetches the opening's status. Returns `None` while the views are unavailable.
     async fn status(&mut self) -> Option<(Status, ResponseData)> {
         let request = self.with_read_your_writes(self.script.status_request());
         let RequestOutcome::Response { status: 200, response } = self.send(0, request).await else {
@@ -122,7 +124,7 @@ impl<'a> DemoCrowd<'a> {
         Some((Status::parse(response.body.as_deref()?)?, response))
     }
 
-    /// Lets a visitor do everything that is due.
+    /// Lets a visitor send every request that is due.
     async fn advance(&mut self, visitor: &mut Visitor) {
         let now = self.now_ms();
         for _ in 0..MAX_REQUESTS_PER_TICK {
@@ -132,7 +134,7 @@ impl<'a> DemoCrowd<'a> {
                 RequestKind::SeatMap => self.choose_seats(visitor, request).await,
                 _ => self.send(visitor.index, request).await,
             };
-            // Nobody audits what these visitors were told.
+            // Discard the acknowledgements, because a demo is not audited.
             visitor.handle_outcome(now, kind, &outcome, &mut ResponseLedger::default());
         }
         if visitor.end() == Some(VisitorOutcome::Booked) {
@@ -141,7 +143,8 @@ impl<'a> DemoCrowd<'a> {
         }
     }
 
-    /// Reads a seat map, and keeps its hall from selling out.
+    /// Fetches a seat map and chooses seats, withholding the choice or cancelling an old booking so that the
+    /// hall never sells out.
     async fn choose_seats(&mut self, visitor: &Visitor, request: ApiRequest) -> RequestOutcome {
         let mut outcome = self.send(visitor.index, self.with_read_your_writes(request)).await;
         let RequestOutcome::Response { response, .. } = &mut outcome else { return outcome };
@@ -158,7 +161,7 @@ impl<'a> DemoCrowd<'a> {
         outcome
     }
 
-    /// Makes a query return its whole body, and reflect the crowd's own commands.
+    /// Makes a query keep its raw body, and wait for the simulation's own last command.
     fn with_read_your_writes(&self, mut request: ApiRequest) -> ApiRequest {
         if let Some(as_of) = &self.as_of {
             request.path = format!("{}?after={as_of}", request.path);

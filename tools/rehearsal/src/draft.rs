@@ -1,4 +1,4 @@
-//! An opening that is not scheduled yet, to be played as it is meant.
+//! A draft opening, not yet scheduled, whose real plans and policy a rehearsal can use.
 
 use std::collections::BTreeMap;
 
@@ -9,17 +9,17 @@ use usher_events::plan::Seating;
 use usher_events::policy::{Join, Policy};
 use usher_events::time::Timestamp;
 
-/// The body that would schedule it, and what the visitors must know of it.
+/// The request body that would schedule an opening, and the parts of it that simulated visitors need.
 #[derive(Debug, Clone)]
 pub struct DraftOpening {
     body: Map<String, Value>,
     pub(super) policy: Policy,
     pub(super) showings: Vec<String>,
-    /// Of all showings.
+    /// The total number of seats in all showings.
     pub seats: u32,
 }
 
-/// The rest is judged by the usher that schedules it.
+/// The parts of a draft that the rehearsal reads. The server validates the rest when scheduling it.
 #[derive(Deserialize)]
 struct DraftOutline {
     #[serde(default)]
@@ -56,7 +56,7 @@ impl DraftOpening {
         Ok(Self { body, policy, showings, seats: u32::try_from(seats).unwrap_or(u32::MAX) })
     }
 
-    /// Which of its rules on joining a rehearsal leaves out.
+    /// Returns notes on the draft's join rules that a rehearsal omits.
     pub(super) fn notes(&self) -> Vec<String> {
         let Policy { join, phases, max_seats, .. } = &self.policy;
         let claims = "Claims and groups were not required: anyone could join.".to_owned();
@@ -66,17 +66,17 @@ impl DraftOpening {
         notes.into_iter().filter_map(|(applies, note)| applies.then_some(note)).collect()
     }
 
-    /// The body with the rehearsal's times, and its `rules` above the draft's.
+    /// Returns the request body with the rehearsal's times, and with `rules` overriding the draft's policy.
     pub(super) fn rehearsal_body(&self, opens_at: Timestamp, closes_at: Timestamp, rules: &Value) -> Value {
         let mut body = self.body.clone();
         let all = [body.get("policy"), Some(rules)].into_iter().flatten().filter_map(Value::as_object);
         let mut policy: Map<String, Value> = all.flat_map(Map::clone).collect();
-        // Played visitors have no shop that vouches for them or names their seats, and book once.
-        // Phases start at real times.
+        // Drop rules that cannot be rehearsed: simulated visitors book once, and have no shop that vouches
+        // for them or names their seats. Phases start at the real sale's times.
         for rule in ["join", "groups", "phases", "booking_names_seats", "books_again"] {
             policy.remove(rule);
         }
-        // These belong to the real evening's times.
+        // The beacon round and the draining time depend on the real sale's times.
         body.remove("beacon");
         body.remove("drains_at");
         body.insert("policy".to_owned(), policy.into());

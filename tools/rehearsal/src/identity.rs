@@ -1,4 +1,4 @@
-//! Where simulated visitors say they come from, and the claims of those who are signed in.
+//! The IP addresses of simulated visitors, and the identity claims of those who are signed in.
 
 use std::net::Ipv6Addr;
 
@@ -15,19 +15,20 @@ use super::options::Options;
 pub(super) const ISSUER: &str = "usher-rehearsal";
 const CLAIM_LIFETIME_S: i64 = 3_600;
 
-/// The kinds of visitors that a report tells apart.
+/// The groups of simulated visitors that the report distinguishes.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 #[serde(rename_all = "kebab-case")]
 pub(super) enum VisitorGroup {
-    /// Each has an address of their own.
+    /// Anonymous fans, each with their own address.
     Fans,
-    /// They share one address, and have claims.
+    /// Fans who share one address and have identity claims.
     SignedInFans,
-    /// Its tickets share one address.
+    /// A bot whose many tickets share one address.
     Script,
 }
 
-/// Assigns visitors to groups. The script's tickets come last, so that it changes no fan's plan.
+/// Assigns visitors to groups by index. The bot's tickets come last, so that adding it changes no fan's
+/// behaviour.
 #[derive(Debug, Clone, Copy)]
 pub(super) struct GroupAssignment {
     signed_in: u32,

@@ -1,4 +1,4 @@
-//! What visitors were told, so that it can be looked up in the log.
+//! Records the responses that visitors received, so that they can be checked against the log.
 
 use std::fmt;
 
@@ -6,14 +6,14 @@ use usher_events::time::Timestamp;
 
 use super::request::{Eta, RequestKind};
 
-/// The most broken promises that are kept; all are counted.
+/// Maximum number of inconsistencies that are stored. Further ones are only counted.
 const MAX_STORED_INCONSISTENCIES: usize = 1_000;
 
-/// A success that was told to a visitor.
+/// A success that the server reported to a visitor.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(super) enum Acknowledgement {
     Joined,
-    /// Their number.
+    /// The visitor was given this queue number.
     Numbered(u32),
     Entered,
     Held {
@@ -26,7 +26,7 @@ pub(super) enum Acknowledgement {
     Left,
 }
 
-/// Something that a visitor saw and that must not be.
+/// A response that contradicts an earlier response to the same visitor.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(super) enum Inconsistency {
     NumberChanged { before: u32, now: u32 },
@@ -50,16 +50,16 @@ impl fmt::Display for Inconsistency {
     }
 }
 
-/// What one visitor was told of their turn.
+/// An estimate of their admission time that a visitor received.
 #[derive(Debug, Clone, Copy)]
 pub(super) struct WaitEstimate {
     pub(super) visitor: u32,
-    /// When, in milliseconds from the beginning.
+    /// When the estimate was received, in milliseconds since the start of the run.
     pub(super) received_ms: u64,
     pub(super) expected: Timestamp,
     pub(super) early: Timestamp,
     pub(super) late: Timestamp,
-    /// Of a seat.
+    /// The estimated probability of getting a seat.
     pub(super) chance: Option<f64>,
 }
 
@@ -69,16 +69,16 @@ impl WaitEstimate {
     }
 }
 
-/// All of it.
+/// The acknowledgements, estimates and inconsistencies of all visitors.
 #[derive(Debug, Default)]
 pub(super) struct ResponseLedger {
     pub(super) acknowledged: Vec<(u32, Acknowledgement)>,
-    /// Who joined before the draw.
+    /// The visitors who joined before the draw.
     pub(super) in_lobby: Vec<u32>,
     pub(super) estimates: Vec<WaitEstimate>,
-    /// When visitors knew that it was their turn, from the beginning on.
+    /// When each visitor learned of their admission, in milliseconds since the start of the run.
     pub(super) admissions_seen: Vec<(u32, u64)>,
-    /// The first ones.
+    /// The first inconsistencies, each with its visitor.
     pub(super) inconsistencies: Vec<(u32, Inconsistency)>,
     pub(super) inconsistency_count: u64,
 }

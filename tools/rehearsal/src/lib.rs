@@ -1,6 +1,8 @@
-//! `usher rehearse`: plays a whole opening the night before, and judges it
-//! from the log. [`demo`] has the same visitors queue beside real people, and
-//! [`load`] lends them to benchmarks.
+//! `usher rehearse`: load-tests an opening with simulated visitors before the real sale, and audits the
+//! resulting log.
+//!
+//! Start with [`run`]. `visitor.rs` is one visitor's state machine, and `crowd.rs` drives them all. [`demo`]
+//! queues the same visitors alongside real people, and [`load`] provides them to benchmarks.
 
 #![cfg_attr(test, allow(clippy::unwrap_used, clippy::expect_used, clippy::panic))]
 
@@ -55,18 +57,18 @@ use usher_log::embedded::EmbeddedLog;
 use usher_log::partition::partition_of;
 use verdict::LogVerifier;
 
-/// A rule was broken.
+/// Exit code when a rule was violated.
 const EXIT_VIOLATION: u8 = 1;
-/// The rehearsal could not be played.
+/// Exit code when the rehearsal could not run.
 const EXIT_FAILED: u8 = 2;
-/// It was played, and the log could not be read.
+/// Exit code when the rehearsal ran but its log could not be read.
 const EXIT_NO_VERDICT: u8 = 3;
 
 const SOURCE_LIMIT_DISABLED_NOTE: &str = "`max_per_source` was turned off, because this deployment does not tell the simulated \
     addresses apart. To rehearse it, connect from a private address or one in `limits.trusted_proxies`, through \
     no proxy that replaces `X-Forwarded-For`.";
 
-/// Rehearses; the exit code is the verdict.
+/// Runs a rehearsal and writes its report. The exit code gives the verdict.
 pub async fn run(config: Config, file: Option<&Path>, options: Options, stop: CancellationToken) -> ExitCode {
     let report = match rehearse(&config, file, &options, stop).await {
         Ok(report) => report,
@@ -115,7 +117,7 @@ fn write_report(report: &Report, options: &Options) -> Result<(), RehearsalError
     }
 }
 
-/// Where it is played, and with whose keys.
+/// The usher instances that a rehearsal runs against, and their API keys.
 struct TargetDeployment {
     host: Option<LocalServer>,
     commands: Vec<Address>,
@@ -182,7 +184,8 @@ async fn rehearse(
     let at = deployment.commands.first().filter(|_| deployment.host.is_none());
     let at = at.map(|address| format!("at {}:{}", address.host, address.port));
     let mut rehearsed = RunParameters::from_options(options, name, at, deployment.merchant.is_some());
-    // The instance that was started for this trusts the rehearsal.
+    // An instance that the rehearsal started itself always trusts the simulated addresses, so only others
+    // need this check.
     if deployment.host.is_none()
         && options.max_per_source().is_some()
         && !target.trusts_forwarded_addresses(&script).await?
@@ -261,9 +264,8 @@ fn resource_usage(result: &CrowdResult, usher: Option<u32>) -> ResourceUsage {
     }
 }
 
-/// Reads the opening's log into `judge`: the file of the usher that was
-/// started, or the topic of the one that was there. Where it was read, or why
-/// it was not.
+/// Reads the opening's log into `verifier`: from the file of the instance that the rehearsal started, or from
+/// the deployment's topic. Returns a description of the source, or why it could not be read.
 async fn read_log(
     config: &Config,
     deployment: &mut TargetDeployment,

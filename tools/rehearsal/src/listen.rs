@@ -1,4 +1,4 @@
-//! A visitor who listens to server-sent events.
+//! The server-sent event stream of a simulated visitor.
 
 use std::time::Duration;
 
@@ -13,22 +13,21 @@ use super::address::Address;
 use super::connections::connect;
 use super::request::ResponseData;
 
-/// The longest event that is kept while it comes in.
+/// Maximum size of a partly received event.
 const MAX_EVENT_BYTES: usize = 4 * 1024 * 1024;
-/// How long to wait before connecting again.
 const RECONNECT_DELAY: Duration = Duration::from_secs(2);
 
-/// What a listener hears.
+/// A message from a visitor's event stream listener.
 #[derive(Debug)]
 pub(super) enum StreamEvent {
-    /// Events come.
+    /// The stream is connected.
     Connected,
     Status(Box<ResponseData>),
     /// The connection ended, or was refused.
     Disconnected,
 }
 
-/// Listens until it is aborted, resuming where it was.
+/// Listens until the task is aborted, reconnecting with `Last-Event-ID` after each disconnection.
 pub(super) async fn listen(
     visitor: u32,
     address: Address,
@@ -70,7 +69,7 @@ async fn open_stream(
     response.status().is_success().then_some(response)
 }
 
-/// Tells each status until the stream ends; none: nobody is told any more.
+/// Forwards each status event until the stream ends. Returns `None` if the receiver was dropped.
 async fn forward_statuses(
     visitor: u32,
     response: Response<Incoming>,
@@ -124,7 +123,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_status_is_told_with_its_id_and_other_events_are_not() {
+    fn parses_status_events_and_only_the_id_of_other_events() {
         let text = b"id: 12-3\nevent: status\ndata: {\"state\": \"open\", \"serving_number\": 7}\n\n";
         let event = ServerSentEvent::parse(text);
         assert_eq!(event.id.unwrap(), "12-3");

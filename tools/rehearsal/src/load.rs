@@ -20,21 +20,21 @@ use crate::timings::Timings;
 use crate::verdict::LogVerifier;
 use crate::visitor::{Visitor, VisitorSettings};
 
-/// How long after the last arrival a load gives up on joins that have no response.
+/// How long after the last arrival a load stops waiting for responses to joins.
 const JOIN_TIMEOUT: Duration = Duration::from_secs(600);
 
-/// Visitors who arrive at an even rate, however slowly usher responds.
+/// An open-loop load: visitors arrive at an even rate, however slowly usher responds.
 #[derive(Debug, Clone)]
 pub struct Load {
     /// A scheduled opening whose visitors confirm their own bookings.
     pub opening: OpeningId,
-    /// Its showings.
+    /// The ids of the opening's showings.
     pub showings: Vec<String>,
     /// URLs of `command` instances. Visitors are spread over them, and retry at the next.
     pub commands: Vec<String>,
     /// URL of a `query` instance.
     pub query: String,
-    /// The most connections to each instance. Time spent waiting for one counts.
+    /// Maximum number of connections to each instance. Time spent waiting for one counts towards latency.
     pub connections: usize,
     /// How many visitors join.
     pub visitors: u32,
@@ -48,9 +48,9 @@ pub struct Load {
     pub linger: Duration,
 }
 
-/// What the visitors of a [`Load`] measured and were told.
+/// The request timings and acknowledgements collected by a [`Load`].
 pub struct LoadResult {
-    /// Every request.
+    /// The timing of every request.
     pub timings: Vec<Timing>,
     opening: OpeningId,
     visitors: u32,
@@ -117,7 +117,7 @@ impl LoadResult {
 
     /// Checks the opening's partition as a rehearsal does, and returns how many joins the opening has.
     ///
-    /// Fails if an acknowledged command is missing from the log, or if a rule was broken.
+    /// Fails if an acknowledged command is missing from the log, or if a rule was violated.
     pub async fn verify(&self, log: &dyn Log, partition: Partition) -> Result<u64, String> {
         let mut verifier = LogVerifier::new(self.opening.clone(), &self.script, self.visitors);
         verifier.read(log, partition).await.map_err(|error| error.to_string())?;

@@ -1,5 +1,4 @@
-//! An usher that is started for the rehearsal: `serve` as a process of its
-//! own, with an empty log in a directory that is removed afterwards.
+//! Runs `usher serve` as a child process for a rehearsal, with an empty log in a temporary directory.
 
 use std::fs::File;
 use std::path::{Path, PathBuf};
@@ -15,12 +14,12 @@ use super::address::Address;
 use super::error::RehearsalError;
 use super::identity::{ClaimIssuer, ISSUER};
 
-/// How long it may take to be ready.
+/// How long the server may take to become ready.
 const STARTUP_TIMEOUT: Duration = Duration::from_secs(60);
-/// How long it may take to stop.
+/// How long the server may take to shut down.
 const SHUTDOWN_TIMEOUT: Duration = Duration::from_secs(60);
 
-/// A running `serve`.
+/// A running `usher serve` process with its address and API keys.
 pub(super) struct LocalServer {
     dir: TempDir,
     child: Child,
@@ -30,8 +29,8 @@ pub(super) struct LocalServer {
 }
 
 impl LocalServer {
-    /// Starts it on a free port of 127.0.0.1, with keys of its own, and waits
-    /// until it is ready. All else is as configured.
+    /// Starts the server on a free port of 127.0.0.1 with new keys, and waits until it is ready. All other
+    /// settings are as configured.
     pub(super) async fn start(
         config: Option<&Path>,
         issuer: Option<&ClaimIssuer>,
@@ -52,7 +51,7 @@ impl LocalServer {
         if let Some(issuer) = issuer {
             let jwks = dir.path().join("jwks.json");
             std::fs::write(&jwks, issuer.jwks().to_string()).map_err(with_context("a key file"))?;
-            // JSON's strings are valid in TOML.
+            // A JSON string is also a valid TOML string.
             let jwks = serde_json::to_string(&jwks).map_err(with_context("a key file"))?;
             let issuers = format!(r#"[{{issuer = "{ISSUER}", audience = "{ISSUER}", jwks = {jwks}}}]"#);
             command.env("USHER_CLAIMS__ISSUERS", issuers);
@@ -63,9 +62,10 @@ impl LocalServer {
             .env("USHER_DATA__DIR", dir.path().join("data"))
             .env("USHER_AUTH__OPERATOR_KEY", operator.expose_secret())
             .env("USHER_AUTH__MERCHANT_KEY", merchant.expose_secret())
-            // The rehearsal names its visitors' addresses, as a proxy does.
+            // Trust the rehearsal as a proxy, so that it can give its visitors' addresses in
+            // `X-Forwarded-For`.
             .env("USHER_LIMITS__TRUSTED_PROXIES", r#"["127.0.0.1"]"#)
-            // No shop shall hear of bookings that are played.
+            // Disable webhooks, so that no shop is notified of simulated bookings.
             .env("USHER_WEBHOOKS__RECEIVERS", "[]")
             .stdin(Stdio::null())
             .stdout(server_log.try_clone().map_err(with_context("a log file"))?)
@@ -101,25 +101,25 @@ impl LocalServer {
         }
     }
 
-    /// The end of what it logged.
+    /// Returns the last five lines of the server's output.
     fn log_tail(&self) -> String {
         let server_log = std::fs::read_to_string(self.dir.path().join("serve.log")).unwrap_or_default();
         let lines: Vec<&str> = server_log.lines().collect();
         lines[lines.len().saturating_sub(5)..].join("; ")
     }
 
-    /// Its process, whose memory and time can be looked at.
+    /// Returns the server's process id, for measuring its memory and CPU time.
     pub(super) fn process_id(&self) -> Option<u32> {
         self.child.id()
     }
 
-    /// Where its log is.
+    /// Returns the path of the server's event log.
     pub(super) fn log_path(&self) -> PathBuf {
         self.dir.path().join("data").join("log.usher")
     }
 
-    /// Asks it to stop, and waits until it has. What it answered is in its log
-    /// either way.
+    /// Sends SIGTERM and waits for the server to exit. Acknowledged commands are in its log even if this
+    /// fails.
     pub(super) async fn stop(&mut self) -> Result<(), RehearsalError> {
         let pid =
             self.child.id().and_then(|pid| i32::try_from(pid).ok()).and_then(rustix::process::Pid::from_raw);
@@ -141,7 +141,7 @@ fn with_context<E: std::error::Error + Send + Sync + 'static>(
     move |error| RehearsalError::Host(what, Box::new(error))
 }
 
-/// A process's memory now and at its most, in MiB, where the system tells.
+/// Returns a process's current and peak resident memory in MiB, if `/proc` provides them.
 pub(super) fn memory_mib(process: u32) -> Option<(f64, f64)> {
     let status = std::fs::read_to_string(format!("/proc/{process}/status")).ok()?;
     let kib = |name: &str| -> Option<f64> {
@@ -157,7 +157,7 @@ pub(super) fn memory_mib(process: u32) -> Option<(f64, f64)> {
     Some((kib("VmRSS:")? / 1_024.0, kib("VmHWM:")? / 1_024.0))
 }
 
-/// The seconds of processor time that a process used, where the system tells.
+/// Returns the CPU seconds that a process has used, if `/proc` provides them.
 pub(super) fn cpu_s(process: u32) -> Option<f64> {
     let stat = std::fs::read_to_string(format!("/proc/{process}/stat")).ok()?;
     let fields: Vec<&str> = stat.rsplit_once(')')?.1.split_whitespace().collect();

@@ -1,4 +1,4 @@
-//! What is to be rehearsed.
+//! The command-line options of `usher rehearse`, and the defaults derived from them.
 
 use std::path::PathBuf;
 use std::time::Duration;
@@ -129,15 +129,15 @@ fn parse_percent(text: &str) -> Result<f64, PercentError> {
     }
 }
 
-/// The slowest rate that is chosen, per minute.
+/// The lowest default admission rate, per minute.
 const MIN_DEFAULT_RATE: u32 = 600;
-/// The most seats of one hall.
+/// Maximum number of seats in one generated hall.
 pub(super) const MAX_HALL_SEATS: u32 = 1_000;
-/// The longest random delay of returned seats, in seconds.
+/// Maximum random delay of returned seats in a rehearsal, in seconds.
 const MAX_RETURN_DELAY_S: u32 = 5;
 
 impl Options {
-    /// The visitors and the script's tickets.
+    /// Returns the number of visitors plus the number of the bot's tickets.
     pub(super) fn total_tickets(&self) -> u32 {
         self.visitors + self.script
     }
@@ -146,13 +146,13 @@ impl Options {
         self.max_per_source.or_else(|| self.draft.as_ref()?.policy.max_per_source)
     }
 
-    /// Whether joins name an address. Otherwise they do not, since a deployment warns of proxies that it does not
-    /// know.
+    /// Returns whether joins should carry `X-Forwarded-For`. It is omitted unless needed, because a
+    /// deployment warns about unknown proxies.
     pub(super) fn needs_addresses(&self) -> bool {
         self.max_per_source().is_some() || self.script > 0 || self.signed_in > 0
     }
 
-    /// When the lobby closes, from the beginning on.
+    /// Returns when the lobby closes, in milliseconds since the start of the rehearsal.
     pub(super) fn opens_ms(&self) -> u64 {
         u64::from(self.over) * 500
     }
@@ -174,28 +174,26 @@ impl Options {
         Some(self.draft.as_ref()?.policy.return_within_s?.min(MAX_RETURN_DELAY_S))
     }
 
-    /// Admissions a minute.
+    /// Returns the admission rate per minute.
     pub(super) fn rate(&self) -> u32 {
         self.rate.unwrap_or((self.visitors / 4).max(MIN_DEFAULT_RATE))
     }
 
-    /// When the curtain falls.
     pub(super) fn time_limit(&self) -> Duration {
         Duration::from_secs(self.at_most_s.unwrap_or(self.at_most * 60).into())
     }
 
-    /// The most seats that one visitor asks for.
+    /// Returns the maximum number of seats that one visitor requests.
     pub(super) fn max_seats(&self) -> u8 {
         self.draft.as_ref().map_or(4, |draft| u8::try_from(draft.policy.max_seats).unwrap_or(u8::MAX))
     }
 
-    /// How long a hold lasts.
     pub(super) fn hold_for_s(&self) -> u32 {
         (self.visit * 3).max(15)
     }
 
-    /// People in the seat window: as many as the rate brings in while one of
-    /// them notices the turn and makes the visit.
+    /// Returns the seat window's capacity. The default is the number admitted during the time that one
+    /// visitor needs to notice the admission and complete the visit.
     pub(super) fn capacity(&self) -> u32 {
         let stays_s = u64::from(self.visit) + 6;
         let inside = u64::from(self.rate()) * stays_s / 60;
@@ -208,7 +206,7 @@ impl Options {
         explicit.unwrap_or((self.visitors / 2).clamp(20, 100_000))
     }
 
-    /// How long all admissions take at the rate, and the wave before them.
+    /// Returns the expected duration: the lobby, plus the time to admit all visitors at the admission rate.
     pub(super) fn expected_ms(&self) -> u64 {
         let admitting = u64::from(self.visitors) * 60_000 / u64::from(self.rate());
         self.opens_ms() + admitting
@@ -233,7 +231,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_not_said_is_made_to_fit_the_number_of_visitors() {
+    fn default_rate_capacity_and_seats_scale_with_the_number_of_visitors() {
         let few = options("").unwrap();
         assert_eq!((few.visitors, few.rate(), few.capacity(), few.seats()), (1_000, 600, 160, 500));
         let many = options("--visitors 100000").unwrap();
@@ -242,7 +240,7 @@ mod tests {
     }
 
     #[test]
-    fn an_address_is_of_everything_or_commands_and_queries_are_named_apart() {
+    fn url_excludes_role_addresses_and_commands_requires_queries() {
         assert!(options("--url http://a:1 --queries http://a:2 --commands http://a:3").is_err());
         assert!(options("--commands http://a:3").is_err());
         let roles = options("--commands http://a:1,http://a:2 --queries http://a:3").unwrap();
@@ -250,7 +248,7 @@ mod tests {
     }
 
     #[test]
-    fn a_share_is_a_percentage() {
+    fn behaviour_shares_must_be_between_0_and_100_percent() {
         assert_eq!(options("--no-show 12.5").unwrap().mix.no_show, 12.5);
         assert!(options("--no-show 101").is_err());
     }

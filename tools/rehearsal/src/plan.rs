@@ -1,14 +1,14 @@
-//! What each visitor will do, decided before anything begins, by the seed
-//! alone: a rehearsal can be played again.
+//! Each simulated visitor's behaviour, derived in advance from the seed alone, so that a rehearsal can be
+//! repeated.
 
 use super::options::{BehaviourMix, Options};
 
-/// How far apart the streams of two visitors start: the fraction of the
-/// golden ratio, as splitmix64 has it.
+/// The splitmix64 increment, derived from the golden ratio. It also separates the random streams of different
+/// visitors.
 const GOLDEN_GAMMA: u64 = 0x9e37_79b9_7f4a_7c15;
 
-/// Random enough for behaviour, and the same in every version of everything:
-/// splitmix64.
+/// A splitmix64 random number generator. It is random enough for simulated behaviour, and its output never
+/// changes with a dependency's version.
 #[derive(Debug, Clone, Copy)]
 pub(super) struct SeededRng(u64);
 
@@ -27,7 +27,7 @@ impl SeededRng {
         bits ^ (bits >> 31)
     }
 
-    /// From 0 to below 1.
+    /// Returns a random number in `0.0..1.0`.
     #[allow(clippy::cast_precision_loss, reason = "53 bits are exact")]
     pub(super) fn next_fraction(&mut self) -> f64 {
         (self.next_u64() >> 11) as f64 / (1u64 << 53) as f64
@@ -37,7 +37,7 @@ impl SeededRng {
         self.next_fraction() * 100.0 < percent
     }
 
-    /// A number from 0 to below `end`; 0 when there is none.
+    /// Returns a random number in `0..end`, or 0 if `end` is 0.
     pub(super) fn below(&mut self, end: u64) -> u64 {
         if end == 0 { 0 } else { self.next_u64() % end }
     }
@@ -46,64 +46,64 @@ impl SeededRng {
         from + self.below(to.saturating_sub(from) + 1)
     }
 
-    /// `ms`, a half of it less or more: people differ.
+    /// Returns a random duration between 50% and 150% of `ms`.
     pub(super) fn jittered(&mut self, ms: u64) -> u64 {
         self.between(ms / 2, ms + ms / 2)
     }
 }
 
-/// How a visit of the seat window ends.
+/// How a simulated visitor ends their visit to the seat window.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum VisitEnding {
     Pays,
-    /// Gives the seats back and leaves.
+    /// The visitor releases the seats and leaves.
     Releases,
-    /// Closes the page: hold and visit run out.
+    /// The visitor closes the page, so that the hold and the visit expire.
     Vanishes,
 }
 
-/// A time of silence.
+/// A period in which a visitor sends no heartbeats.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) struct Absence {
     pub(super) after_ms: u64,
     pub(super) for_ms: u64,
 }
 
-/// What one visitor will do. Times are from their join on unless they say
-/// otherwise.
+/// The planned behaviour of one simulated visitor. Times are relative to their join unless stated otherwise.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(super) struct VisitorPlan {
-    /// From the beginning of the rehearsal on.
+    /// The arrival time, relative to the start of the rehearsal.
     pub(super) arrives_ms: u64,
     pub(super) listens: bool,
     pub(super) reloads_ms: Option<u64>,
     pub(super) away: Option<Absence>,
     pub(super) leaves_ms: Option<u64>,
-    /// Is not there at the first turn.
+    /// Whether the visitor misses their first admission.
     pub(super) no_show: bool,
-    /// And is back so long after it.
+    /// How long after the missed admission the visitor returns, if they do.
     pub(super) no_show_back_ms: Option<u64>,
-    /// Closes the page as soon as the join is acknowledged.
+    /// Whether the visitor closes the page as soon as the join is acknowledged.
     pub(super) only_joins: bool,
-    /// From the news of the turn to the click.
+    /// Delay between learning of the admission and entering.
     pub(super) hesitates_ms: u64,
-    /// Looks at the seats for so long.
+    /// Time spent choosing seats.
     pub(super) chooses_ms: u64,
-    /// Holds seats for so long before the payment is made.
+    /// Time between holding seats and paying.
     pub(super) pays_ms: u64,
     pub(super) extends: bool,
     pub(super) seats: u8,
-    /// Which showing is looked at first, of those there are.
+    /// Selects the showing that the visitor tries first, modulo the number of showings.
     pub(super) showing: u32,
     pub(super) ending: VisitEnding,
-    /// Takes the last seats even if they are too few, and gives a join up when it is rate-limited.
+    /// Whether this is one of the bot's tickets. It takes the last seats even if they are too few, and
+    /// abandons a rate-limited join.
     pub(super) is_script: bool,
-    /// When to join again after a refusal, from the beginning of the rehearsal on.
+    /// When to join again after a refusal, relative to the start of the rehearsal.
     pub(super) retries_ms: Option<u64>,
 }
 
 impl VisitorPlan {
-    /// The plan of this visitor, with the dice for what chance decides later.
+    /// Returns a visitor's plan, and the random number generator for their later decisions.
     pub(super) fn from_options(visitor: u32, options: &Options) -> (Self, SeededRng) {
         let BehaviourMix { listen, reload, away, leave, no_show, no_pay, pay_late, .. } = options.mix;
         let mut rng = SeededRng::new(options.seed, visitor);
@@ -150,7 +150,8 @@ impl VisitorPlan {
         (plan, rng)
     }
 
-    /// The plan of one of a script's tickets: first in the lobby or else first behind the draw, and never slow.
+    /// Returns the plan for one of the bot's tickets: it joins the lobby at once, retries right after the
+    /// draw if refused, and never pauses.
     pub(super) fn for_script(ticket: u32, options: &Options) -> (Self, SeededRng) {
         let mut rng = SeededRng::new(options.seed, ticket);
         let plan = Self {
@@ -175,7 +176,7 @@ impl VisitorPlan {
         (plan, rng)
     }
 
-    /// The plan of a demo's visitor, who joins at once and never keeps a slot unused.
+    /// Returns the plan of a demo visitor, who joins at once and never leaves a slot unused.
     pub(super) fn for_demo(rng: &mut SeededRng) -> Self {
         Self {
             arrives_ms: 0,
@@ -211,7 +212,7 @@ impl VisitorPlan {
     }
 }
 
-/// Mostly pairs.
+/// Returns a random number of seats from 1 to 4, most often 2.
 fn party_size(rng: &mut SeededRng) -> u8 {
     [1, 2, 2, 2, 3, 4][usize::try_from(rng.below(6)).unwrap_or(0)]
 }
@@ -220,8 +221,8 @@ fn first_showing(rng: &mut SeededRng) -> u32 {
     u32::try_from(rng.below(u64::from(u32::MAX))).unwrap_or(0)
 }
 
-/// A wave that swells until the opening opens, in the middle of it, and ebbs
-/// away: when the visitor who drew `roll` arrives.
+/// Maps a uniform `roll` to an arrival time. Arrivals follow a triangular distribution that peaks at opening
+/// time, in the middle of the period.
 #[allow(
     clippy::cast_precision_loss,
     clippy::cast_possible_truncation,
@@ -255,21 +256,21 @@ mod tests {
     }
 
     #[test]
-    fn the_same_seed_plans_the_same_and_another_one_does_not() {
+    fn visitor_plans_depend_only_on_the_seed() {
         let plans_of = |line| plans(&options(line));
         assert_eq!(plans_of("--seed 7"), plans_of("--seed 7"));
         assert_ne!(plans_of("--seed 7"), plans_of("--seed 8"));
     }
 
     #[test]
-    fn more_visitors_change_nothing_about_those_there_were() {
+    fn adding_visitors_does_not_change_existing_arrival_times() {
         let rate = "--rate 600 --visitors";
         let (few, many) = (plans(&options(&format!("{rate} 50"))), plans(&options(&format!("{rate} 500"))));
         assert!(few.iter().zip(&many).all(|(few, many)| few.arrives_ms == many.arrives_ms));
     }
 
     #[test]
-    fn half_arrive_before_the_opening_opens_and_most_of_them_near_it() {
+    fn half_of_the_visitors_arrive_before_opening_time_mostly_shortly_before() {
         let plans = plans(&options("--visitors 20000 --over 60"));
         let within =
             |from: u64, to: u64| plans.iter().filter(|plan| (from..to).contains(&plan.arrives_ms)).count();
@@ -279,7 +280,7 @@ mod tests {
     }
 
     #[test]
-    fn the_mix_is_what_was_asked_for() {
+    fn behaviour_percentages_match_the_options() {
         let all =
             options("--visitors 20000 --no-show 5 --listen 10 --leave 3 --no-pay 20 --pay-late 6 --away 0");
         let plans = plans(&all);

@@ -1,4 +1,4 @@
-//! How far the rehearsal is: a bar at a terminal, now and then a line else.
+//! Shows a rehearsal's progress: as a bar on a terminal, and otherwise as periodic lines.
 
 use std::io::IsTerminal;
 
@@ -8,14 +8,14 @@ use serde_json::json;
 
 use super::tally::RunStats;
 
-/// Seconds between two lines.
+/// Seconds between progress lines when standard error is not a terminal.
 const LINE_EVERY_S: u32 = 10;
 
-/// Shows how far it is.
+/// The progress display of a rehearsal.
 pub(super) struct Progress {
     bar: Option<ProgressBar>,
     visitors: usize,
-    /// Whether a program reads it.
+    /// Whether to print machine-readable JSON Lines.
     json_lines: bool,
 }
 
@@ -31,7 +31,7 @@ impl Progress {
         Self { bar, visitors, json_lines }
     }
 
-    /// A second has passed.
+    /// Updates the display. Call this once per second.
     pub(super) fn show(&mut self, second: u32, tally: &RunStats, finished: usize) {
         let last = tally.last_second();
         let now = last.gauges;
@@ -59,7 +59,7 @@ impl Progress {
         }
     }
 
-    /// Says something of its own, above the bar.
+    /// Prints a message above the progress bar.
     pub(super) fn print_message(&self, text: &str) {
         match &self.bar {
             Some(bar) => bar.suspend(|| say(text)),
@@ -74,7 +74,7 @@ impl Progress {
     }
 }
 
-/// Tells a program one thing.
+/// Prints `{key: value}` as one JSON line on standard output.
 pub(super) fn print_json_line(key: &str, value: &impl Serialize) {
     usher_text::terminal::print(&format!("{}\n", json!({key: value})));
 }

@@ -4,7 +4,8 @@ use serde::Deserialize;
 use sha2::{Digest, Sha256};
 use usher_events::ids::{Hash, Ticket};
 
-/// Standard deviations by which the estimate is lowered, so that no visitor at the front asks late.
+/// Standard deviations by which the rank estimate is lowered, so that no visitor near the front polls too
+/// late.
 const MARGIN_STD_DEVS: f64 = 6.0;
 
 #[derive(Deserialize)]
@@ -20,7 +21,7 @@ struct Beacon {
     randomness: Hash,
 }
 
-/// The lowest plausible rank of `ticket`; none if the document is not that of a completed draw.
+/// Returns the lowest plausible rank of `ticket`, or `None` if the document is not that of a completed draw.
 pub(super) fn lowest_rank(document: &[u8], ticket: &Ticket) -> Option<u32> {
     let Draw { seed, cohort_root, beacon, count } = serde_json::from_slice(document).ok()?;
     let mut key = Sha256::new().chain_update(seed.0).chain_update(cohort_root.0);

@@ -1,4 +1,4 @@
-//! What a rehearsal showed.
+//! The results of a rehearsal, as written to its text, JSON and HTML reports.
 
 mod chart;
 mod html;
@@ -23,35 +23,35 @@ use super::tally::{LatencyHistogram, Quantiles, SecondStats};
 use super::verdict::{LogVerifier, Rule, RuleFinding};
 use super::visitor::VisitorOutcome;
 
-/// The most points of estimates that a report carries.
+/// Maximum number of estimate samples in a report.
 const MAX_ESTIMATE_POINTS: usize = 2_000;
 
-/// Everything that is told in the end.
+/// The complete report of a rehearsal.
 #[derive(Debug, Serialize)]
 pub(super) struct Report {
     pub(super) usher: &'static str,
     pub(super) rehearsed: RunParameters,
     pub(super) verdict: Verdict,
     pub(super) ends: BTreeMap<VisitorOutcome, u64>,
-    /// Still waiting or inside when the curtain fell.
+    /// Number of visitors still waiting or inside when the time limit was reached.
     pub(super) unfinished: u64,
-    /// Only with a script or signed-in fans.
+    /// What each visitor group got. Present only with a bot or signed-in fans.
     pub(super) shares: Option<GroupResults>,
     pub(super) requests: RequestStats,
-    /// Admissions until the visitor's page knew of it.
+    /// Times from admission until the visitor's page learned of it.
     pub(super) admitted_to_known: Option<Quantiles>,
-    /// Admissions until the visitor entered.
+    /// Times from admission until the visitor entered.
     pub(super) admitted_to_entered: Option<Quantiles>,
     pub(super) estimates: Option<EstimateAccuracy>,
     pub(super) load: ResourceUsage,
     pub(super) seconds: Vec<SecondStats>,
 }
 
-/// What was played.
+/// The parameters of a rehearsal.
 #[derive(Debug, Serialize)]
 pub(super) struct RunParameters {
     pub(super) opening: String,
-    /// Where, or none: on an usher that was started for this.
+    /// The target's address, or `None` if the rehearsal started its own instance.
     pub(super) at: Option<String>,
     pub(super) began: String,
     pub(super) took_s: f64,
@@ -63,30 +63,30 @@ pub(super) struct RunParameters {
     pub(super) seats: u32,
     pub(super) merchant_confirms: bool,
     pub(super) mix: BehaviourMix,
-    /// The limit that was in force.
+    /// The limit of tickets per source that was in force.
     pub(super) max_per_source: Option<u32>,
-    /// Rules that were asked for and not played.
+    /// Notes on requested rules that the rehearsal did not apply.
     pub(super) notes: Vec<String>,
 }
 
-/// The verdict, or why there is none.
+/// The result of auditing the rehearsal's log, or why it could not be audited.
 #[derive(Debug, Serialize)]
 pub(super) struct Verdict {
-    /// None: the verdict is not given.
+    /// Whether all rules held, or `None` if the log could not be read.
     pub(super) held: Option<bool>,
-    /// Where the log was read, or why it was not.
+    /// Where the log was read from, or why it could not be read.
     pub(super) source: String,
     pub(super) records: u64,
-    /// Records of broken tenures, which count for nobody.
+    /// Number of records that fencing voided.
     pub(super) void: u64,
-    /// Tickets of others in the same opening.
+    /// Number of tickets in the opening that belong to no simulated visitor.
     pub(super) strangers: u64,
     pub(super) acknowledged: u64,
     pub(super) totals: AuditTotals,
     pub(super) rules: Vec<RuleVerdict>,
 }
 
-/// What was found about one rule.
+/// The audit's result for one rule.
 #[derive(Debug, Serialize)]
 pub(super) struct RuleVerdict {
     pub(super) rule: Rule,
@@ -95,7 +95,7 @@ pub(super) struct RuleVerdict {
     pub(super) finding: RuleFinding,
 }
 
-/// All requests.
+/// Statistics of all requests in a rehearsal.
 #[derive(Debug, Serialize)]
 pub(super) struct RequestStats {
     pub(super) answers: u64,
@@ -105,15 +105,15 @@ pub(super) struct RequestStats {
     /// The number of status events received over all event streams.
     pub(super) events: u64,
     pub(super) most_listeners: usize,
-    /// 429, 5xx, and no answer at all, unless the connection was cut on purpose.
+    /// Number of requests that got 429, 5xx or no response, excluding connections dropped on purpose.
     pub(super) unanswered: u64,
     pub(super) by_kind: Vec<RequestKindStats>,
     pub(super) refusals: Vec<RefusalCount>,
-    /// Requests without an answer.
+    /// Number of requests without a response, by cause.
     pub(super) lost: BTreeMap<&'static str, u64>,
 }
 
-/// Requests of one kind.
+/// The rate and latency of one kind of request.
 #[derive(Debug, Serialize)]
 pub(super) struct RequestKindStats {
     pub(super) kind: RequestKind,
@@ -123,7 +123,7 @@ pub(super) struct RequestKindStats {
     pub(super) times: Quantiles,
 }
 
-/// A reason, and how often.
+/// How often requests were refused with one reason and status.
 #[derive(Debug, Serialize)]
 pub(super) struct RefusalCount {
     pub(super) reason: String,
@@ -131,18 +131,18 @@ pub(super) struct RefusalCount {
     pub(super) count: u64,
 }
 
-/// What visitors were told of their turn, against when it came.
+/// How the admission times predicted to visitors compare with the actual ones.
 #[derive(Debug, Serialize)]
 pub(super) struct EstimateAccuracy {
     pub(super) all: EstimateErrorStats,
     pub(super) by_wait: Vec<EstimateErrorStats>,
     pub(super) chances: Vec<ChanceAccuracy>,
-    /// Told and true wait, in seconds, of some.
+    /// A sample of estimated and actual waits, in seconds.
     pub(super) points: Vec<(f64, f64)>,
 }
 
-/// Those who were told the same chance of a seat, and how many of a hundred found one
-/// free when their turn came.
+/// The visitors who were given the same chance of a seat, and the percentage of them for whom one was free on
+/// admission.
 #[derive(Debug, Serialize)]
 pub(super) struct ChanceAccuracy {
     pub(super) in_ten: usize,
@@ -150,28 +150,28 @@ pub(super) struct ChanceAccuracy {
     pub(super) found_percent: f64,
 }
 
-/// Estimates of turns that were so far away.
+/// The accuracy of the wait estimates whose actual wait was between `from_s` and `to_s`.
 #[derive(Debug, Serialize)]
 pub(super) struct EstimateErrorStats {
     pub(super) from_s: f64,
     pub(super) to_s: Option<f64>,
     pub(super) count: usize,
-    /// How many of a hundred turns came between the early and the late bound.
+    /// Percentage of admissions that came between the estimate's early and late bounds.
     pub(super) within_percent: f64,
-    /// Half of them were no farther off.
+    /// Median absolute error of the estimates.
     pub(super) median_error_s: f64,
-    /// Nine of ten were no farther off.
+    /// 90th percentile of the estimates' absolute error.
     pub(super) p90_error_s: f64,
-    /// How much later the turn came, in the middle; negative: earlier.
+    /// Median time by which the admission came later than estimated. Negative means earlier.
     pub(super) median_late_s: f64,
 }
 
-/// What it took.
+/// The load generator's own delays, and the memory and CPU used by it and by usher.
 #[derive(Debug, Default, Serialize)]
 pub(super) struct ResourceUsage {
-    /// Waiting for one of the rehearsal's own connections, a part of all times.
+    /// Time spent waiting for a free connection in the load generator. It is included in all latencies.
     pub(super) waited_for_connection: Quantiles,
-    /// How late the rehearsal itself was.
+    /// How late the load generator woke its visitors.
     pub(super) late: Quantiles,
     pub(super) own_memory_mib: Option<f64>,
     pub(super) own_processor_s: Option<f64>,
@@ -272,8 +272,8 @@ impl RunParameters {
     }
 }
 
-/// From admission to knowing of it, and to entering, by the log's times.
-/// `began` is the rehearsal's beginning, as the log counts.
+/// Returns the times from admission until the visitor learned of it, and until they entered. `began_ms` is
+/// the start of the rehearsal in Unix milliseconds.
 pub(super) fn admission_delays(
     verifier: &LogVerifier,
     ledger: &ResponseLedger,
@@ -299,7 +299,7 @@ pub(super) fn admission_delays(
 }
 
 impl EstimateAccuracy {
-    /// Of those who were there when their turn came.
+    /// Compares the estimates with the log, for visitors who were never marked away.
     pub(super) fn from_log(verifier: &LogVerifier, ledger: &ResponseLedger, began_ms: i64) -> Option<Self> {
         let turn = |estimate: &WaitEstimate| {
             let seen = &verifier.logged_visitors[estimate.visitor as usize];
@@ -344,7 +344,7 @@ impl ChanceAccuracy {
     }
 }
 
-/// An estimate and the truth.
+/// A wait estimate and the actual wait.
 #[derive(Debug, Clone, Copy)]
 struct EstimateOutcome {
     estimated_s: f64,
@@ -356,7 +356,7 @@ impl EstimateOutcome {
     fn new(estimate: &WaitEstimate, received_at: i64, turn: i64) -> Self {
         #[allow(clippy::cast_precision_loss, reason = "a week in milliseconds")]
         let seconds = |ms: i64| ms as f64 / 1_000.0;
-        // The log's times are whole milliseconds, and a batch is admitted at once.
+        // Allow 500 ms of tolerance, because the log has whole milliseconds and a batch is admitted at once.
         let within = (estimate.early.0 - 500..=estimate.late.0 + 500).contains(&turn);
         Self {
             estimated_s: seconds(estimate.expected.0 - received_at),

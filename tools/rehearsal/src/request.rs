@@ -1,11 +1,11 @@
-//! What visitors ask for, and what they are told.
+//! The requests that simulated visitors send, and the responses that they get.
 
 use serde::{Deserialize, Serialize};
 use usher_events::event::TicketState;
 use usher_events::ids::Ticket;
 use usher_events::time::Timestamp;
 
-/// The kinds of requests that are measured apart.
+/// The kinds of request, each of which is measured separately.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, PartialOrd, Ord, Serialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum RequestKind {
@@ -65,19 +65,19 @@ impl RequestKind {
         }
     }
 
-    /// Whether it is for an instance that answers queries.
+    /// Returns whether the request goes to a `query` instance.
     pub(super) fn is_query(self) -> bool {
         matches!(self, Self::Status | Self::Place | Self::Draw | Self::Proof | Self::SeatMap)
     }
 
-    /// Whether it is repeated until its answer is definite. The others are
-    /// asked again later anyway.
+    /// Returns whether the request is retried until its outcome is known. The other kinds are repeated
+    /// periodically anyway.
     pub(super) fn is_command(self) -> bool {
         !self.is_query() && !matches!(self, Self::Presence | Self::Receipt)
     }
 }
 
-/// One request.
+/// An HTTP request of a simulated visitor.
 #[derive(Debug, Clone)]
 pub(super) struct ApiRequest {
     pub(super) kind: RequestKind,
@@ -85,50 +85,50 @@ pub(super) struct ApiRequest {
     pub(super) path: String,
     /// The `Authorization` header.
     pub(super) authorization: Option<hyper::header::HeaderValue>,
-    /// The command's id, where no resource names it.
+    /// The command's id, for commands whose URL does not contain one.
     pub(super) idempotency_key: Option<uuid::Uuid>,
     /// The `X-Forwarded-For` header.
     pub(super) forwarded_for: Option<std::net::Ipv6Addr>,
     pub(super) body: Option<String>,
-    /// The connection is lost before the answer comes.
+    /// Whether to drop the connection before the response arrives, to simulate a network failure.
     pub(super) drop_connection: bool,
-    /// Which seats to choose of those that are free.
+    /// Which free seats to choose from the seat map in the response.
     pub(super) choice: Option<SeatChoice>,
-    /// Whose rank to estimate from the draw in the response.
+    /// The ticket whose rank is to be estimated from the draw in the response.
     pub(super) rank_of: Option<Ticket>,
-    /// Whether the answer's body is wanted as it is.
+    /// Whether to keep the raw response body.
     pub(super) keep_body: bool,
 }
 
-/// So many seats beside each other, beginning at some part of the hall.
+/// A request for `count` consecutive free seats, starting at a given fraction of the hall.
 #[derive(Debug, Clone, Copy)]
 pub(super) struct SeatChoice {
     pub(super) hall_fraction: f64,
     pub(super) count: usize,
-    /// Whether the last seats will do if there are fewer.
+    /// Whether fewer seats are acceptable if not enough are free.
     pub(super) or_fewer: bool,
 }
 
-/// What became of a request.
+/// The result of sending a request.
 #[derive(Debug)]
 #[allow(clippy::large_enum_variant, reason = "nearly every outcome is the large variant")]
 pub(super) enum RequestOutcome {
-    /// It was answered.
+    /// The server gave a definite response.
     Response { status: u16, response: ResponseData },
-    /// Not now: 429, or 5xx.
+    /// The server responded with 429 or 5xx, so the request may be retried.
     RetryLater { status: u16, problem: Box<str>, retry_after_ms: u64 },
-    /// There was no answer.
+    /// No response arrived.
     NoResponse(NoResponse),
 }
 
-/// Why there was no answer.
+/// Why a request got no response.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum NoResponse {
-    /// As planned.
+    /// The rehearsal dropped the connection on purpose.
     Cut,
-    /// Nobody could be reached.
+    /// The connection could not be established.
     NoConnection,
-    /// The connection broke.
+    /// The connection failed during the request.
     Broken,
     TimedOut,
 }
@@ -144,10 +144,10 @@ impl NoResponse {
     }
 }
 
-/// What an answer said, as far as it was of that kind.
+/// The fields that the rehearsal reads from responses. Each kind of response has only some of them.
 #[derive(Debug, Default, Deserialize)]
 pub(super) struct ResponseData {
-    /// A problem's type.
+    /// The `type` of a problem document.
     #[serde(default, rename = "type")]
     pub(super) problem: Option<Box<str>>,
     #[serde(default)]
@@ -170,7 +170,7 @@ pub(super) struct ResponseData {
     pub(super) chance: Option<f64>,
     #[serde(default)]
     pub(super) as_of: Option<Box<str>>,
-    /// The seats that were chosen.
+    /// The seats chosen from a seat map response.
     #[serde(skip)]
     pub(super) chosen: Vec<Box<str>>,
     /// The lowest rank that the draw can plausibly have given the visitor.
@@ -180,7 +180,7 @@ pub(super) struct ResponseData {
     pub(super) body: Option<bytes::Bytes>,
 }
 
-/// The estimate that a visitor is told.
+/// The estimated admission time that a visitor is given, with its lower and upper bounds.
 #[derive(Debug, Clone, Copy, Deserialize)]
 pub(super) struct Eta {
     #[serde(with = "usher_events::time::rfc3339")]
@@ -192,7 +192,7 @@ pub(super) struct Eta {
 }
 
 impl ResponseData {
-    /// The state as a ticket's, where it is one.
+    /// Returns `state` as a ticket state, if it is one.
     pub(super) fn ticket_state(&self) -> Option<TicketState> {
         Some(match self.state.as_deref()? {
             "lobby" => TicketState::Lobby,
@@ -207,7 +207,8 @@ impl ResponseData {
         })
     }
 
-    /// The problem's stable kind, or the status.
+    /// Returns the problem's type without its URN prefix, or a placeholder if the response has no problem
+    /// document.
     pub(super) fn reason(&self) -> &str {
         let kind = self.problem.as_deref().unwrap_or("no problem document");
         kind.strip_prefix(usher_http::problem::TYPE_PREFIX).unwrap_or(kind)
@@ -241,7 +242,7 @@ pub(super) fn occupancy(map: &[u8]) -> Result<Occupancy, serde_json::Error> {
     Ok(Occupancy { free: count("free"), total: seats.len() - count("blocked") })
 }
 
-/// The free seats that this visitor likes; none when there are too few.
+/// Chooses free seats from a seat map. Returns none if too few are free.
 pub(super) fn choose_seats(map: &[u8], choice: SeatChoice) -> Result<Vec<Box<str>>, serde_json::Error> {
     let map: SeatMap<'_> = serde_json::from_slice(map)?;
     let free: Vec<&str> =
@@ -289,7 +290,7 @@ mod tests {
     }
 
     #[test]
-    fn a_ticket_and_a_problem_are_understood() {
+    fn parses_ticket_and_problem_responses() {
         let response: ResponseData = serde_json::from_str(
             r#"{"ticket": "00", "state": "waiting", "number": 7, "seats": [1], "eta": {"expected":
             "2026-03-01T11:20:00Z", "early": "2026-03-01T11:18:30Z", "late": "2026-03-01T11:22:10Z"}}"#,

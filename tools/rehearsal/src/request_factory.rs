@@ -1,4 +1,4 @@
-//! The requests of visitors: secrets, tickets, ids, paths and bodies.
+//! Builds the requests of simulated visitors, with their secrets, tickets, ids, paths and bodies.
 
 use std::net::Ipv6Addr;
 
@@ -16,19 +16,20 @@ use super::identity::{ClaimIssuer, GroupAssignment, VisitorGroup};
 use super::request::{ApiRequest, RequestKind};
 use super::visitor::Visitor;
 
-/// What all requests of one opening have in common.
+/// Builds the visitors' requests for one opening.
 pub(super) struct RequestFactory {
     opening: OpeningId,
-    /// New for each rehearsal: with the seed alone nobody could take a
-    /// visitor's place in an opening that others see.
+    /// A random salt for visitors' secrets, so that nobody who knows the seed can take a visitor's place in a
+    /// public opening.
     salt: [u8; 32],
     pub(super) showings: Vec<String>,
-    /// Confirms bookings; none: visitors do.
+    /// The merchant's `Authorization` header for confirming bookings. With `None`, visitors confirm their
+    /// own.
     merchant: Option<HeaderValue>,
     drop_percent: f64,
-    /// How payment references begin.
+    /// The prefix of payment references.
     payment_prefix: &'static str,
-    /// None: joins name no address.
+    /// Assigns the visitors' addresses. With `None`, joins carry no address.
     groups: Option<GroupAssignment>,
     issuer: Option<ClaimIssuer>,
 }
@@ -53,12 +54,12 @@ impl RequestFactory {
         }
     }
 
-    /// The same, with payment references that begin with `payer`.
+    /// Sets the prefix of payment references.
     pub(super) fn with_payment_prefix(self, payer: &'static str) -> Self {
         Self { payment_prefix: payer, ..self }
     }
 
-    /// The same, with joins that name the visitor's address and carry the claims of signed-in fans.
+    /// Makes joins carry each visitor's address, and the identity claims of signed-in fans.
     pub(super) fn with_identities(
         self,
         groups: Option<GroupAssignment>,
@@ -77,7 +78,6 @@ impl RequestFactory {
         hash.chain_update(purpose).finalize().into()
     }
 
-    /// The visitor's ticket.
     pub(super) fn ticket(&self, visitor: u32) -> Ticket {
         Ticket::from_secret(&self.derive_bytes(visitor, "secret"))
     }
@@ -88,28 +88,26 @@ impl RequestFactory {
         uuid::Builder::from_random_bytes(bytes).into_uuid()
     }
 
-    /// The id of the visitor's hold.
     pub(super) fn hold_id(&self, visitor: u32) -> Uuid {
         self.derive_id(visitor, "hold")
     }
 
-    /// The id of the visitor's booking.
     pub(super) fn booking_id(&self, visitor: u32) -> Uuid {
         self.derive_id(visitor, "booking")
     }
 
-    /// The status that everybody shares, with its body.
+    /// Builds the request for the opening's shared status, keeping the response body.
     pub(super) fn status_request(&self) -> ApiRequest {
         let path = format!("/v1/openings/{}", self.opening);
         ApiRequest { keep_body: true, ..basic_request(RequestKind::Status, Method::GET, path) }
     }
 
-    /// Where the opening's events come from.
+    /// Returns the path of the opening's server-sent event stream.
     pub(super) fn updates_path(&self) -> String {
         format!("/v1/openings/{}/updates", self.opening)
     }
 
-    /// A visitor's request.
+    /// Builds a visitor's request of the given kind.
     pub(super) fn visitor_request(&self, visitor: &mut Visitor, kind: RequestKind) -> ApiRequest {
         let visitor_index = visitor.index;
         let ticket_path = |rest: &str| format!("/tickets/{}{rest}", self.ticket(visitor_index));
@@ -184,7 +182,8 @@ impl RequestFactory {
         }
     }
 
-    /// A join from `from` by a ticket that is no visitor's, and the request that gives the ticket up.
+    /// Builds a join from the address `from` with a ticket that no visitor has, and the request that makes it
+    /// leave again.
     pub(super) fn probe_requests(&self, probe: u32, from: Ipv6Addr) -> (ApiRequest, ApiRequest) {
         let visitor_index = u32::MAX - probe;
         let path = format!("/v1/openings/{}/tickets/{}", self.opening, self.ticket(visitor_index));
@@ -229,7 +228,7 @@ pub(super) fn basic_request(kind: RequestKind, method: Method, path: String) -> 
     }
 }
 
-/// An `Authorization` header that does not show when it is printed.
+/// Builds an `Authorization` header that is marked sensitive, so that it is not printed.
 pub(super) fn bearer(credential: &str) -> Option<HeaderValue> {
     let mut value = HeaderValue::from_str(&format!("Bearer {credential}")).ok()?;
     value.set_sensitive(true);

@@ -1,4 +1,4 @@
-//! How many seats were free at each moment, by the log.
+//! Tracks how many seats were free at each moment, according to the log.
 
 use std::collections::HashSet;
 
@@ -11,7 +11,7 @@ use usher_events::time::Timestamp;
 pub(super) struct FreeSeatHistory {
     total: usize,
     taken: HashSet<(ShowingId, SeatId)>,
-    /// After each change.
+    /// The number of free seats after each change.
     free: Vec<(Timestamp, usize)>,
 }
 

@@ -1,12 +1,12 @@
-//! Notices that a sale is over. With `only_while_seats_last`, the rest of the queue would otherwise wait until the
-//! time limit.
+//! Detects that a sale is over. With `only_while_seats_last`, the rest of the queue would otherwise wait
+//! until the time limit.
 
 use serde::Deserialize;
 
 use super::options::Options;
 use super::tally::QueueGauges;
 
-/// The part of an opening's status that the crowd watches.
+/// The fields of an opening's status that the rehearsal monitors.
 #[derive(Debug, Clone, Copy, Deserialize)]
 pub(super) struct OpeningStatus {
     #[serde(default)]
@@ -15,10 +15,11 @@ pub(super) struct OpeningStatus {
     pub(super) gauges: QueueGauges,
 }
 
-/// By default, a sale is never over.
+/// Detects that no more visitors will be admitted. The default value never does.
 #[derive(Debug, Default)]
 pub(super) struct SelloutDetector {
-    /// Otherwise everybody gets a turn, and finds out inside.
+    /// Whether admissions stop when seats run out. Otherwise everybody is admitted, and finds no seats
+    /// inside.
     stops_queue: bool,
     seats: u64,
     longest_return_ms: u64,

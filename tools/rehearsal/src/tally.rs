@@ -1,4 +1,4 @@
-//! What is measured while the rehearsal runs.
+//! Statistics collected while a rehearsal runs.
 
 use std::collections::{BTreeMap, HashMap};
 use std::time::Duration;
@@ -10,17 +10,17 @@ use super::connections::CompletedRequest;
 use super::error::RehearsalError;
 use super::request::{RequestKind, RequestOutcome};
 
-/// The longest that is told apart, in microseconds: beyond any timeout.
+/// The histograms' upper bound, in microseconds. It exceeds every timeout.
 const MAX_LATENCY_US: u64 = 120_000_000;
-/// The most reasons that are counted apart; further ones count as others.
+/// Maximum number of refusal reasons counted separately. Further ones are counted as "others".
 const MAX_REFUSAL_REASONS: usize = 200;
 
-/// Durations of one kind.
+/// A histogram of durations.
 #[derive(Debug, Clone)]
 pub(super) struct LatencyHistogram(Histogram<u64>);
 
 impl LatencyHistogram {
-    /// None yet, to be told apart by so many digits.
+    /// Creates an empty histogram with `digits` significant digits.
     pub(super) fn new(digits: u8) -> Result<Self, RehearsalError> {
         Ok(Self(Histogram::new_with_bounds(1, MAX_LATENCY_US, digits)?))
     }
@@ -33,7 +33,6 @@ impl LatencyHistogram {
         self.0.len()
     }
 
-    /// In milliseconds.
     pub(super) fn quantile_ms(&self, quantile: f64) -> f64 {
         millis(self.0.value_at_quantile(quantile))
     }
@@ -57,7 +56,7 @@ fn millis(us: u64) -> f64 {
     us as f64 / 1_000.0
 }
 
-/// How durations are spread.
+/// The count and percentiles of a set of durations.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Serialize)]
 pub(super) struct Quantiles {
     pub(super) count: u64,
@@ -67,7 +66,7 @@ pub(super) struct Quantiles {
     pub(super) max_ms: f64,
 }
 
-/// What the opening's status said.
+/// The ticket and seat counts from the opening's status.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Serialize, Deserialize)]
 pub(super) struct QueueGauges {
     pub(super) lobby: u32,
@@ -84,7 +83,7 @@ pub(super) struct QueueGauges {
     pub(super) seats: SeatGauges,
 }
 
-/// What the status said of the seats.
+/// The seat counts from the opening's status.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Serialize, Deserialize)]
 pub(super) struct SeatGauges {
     pub(super) free: u64,
@@ -92,30 +91,30 @@ pub(super) struct SeatGauges {
     pub(super) booked: u64,
 }
 
-/// One second.
+/// The statistics of one second of a rehearsal.
 #[derive(Debug, Clone, Copy, Default, Serialize)]
 pub(super) struct SecondStats {
-    /// How many seconds after the beginning.
+    /// Seconds since the start of the rehearsal.
     pub(super) at_s: u32,
-    /// Answers, commands among them.
+    /// Number of responses, including those to commands.
     pub(super) answers: u32,
     pub(super) commands: u32,
-    /// 5xx, 429, and no answer that was not planned so.
+    /// Number of requests that got 5xx, 429 or no response, excluding connections dropped on purpose.
     pub(super) failures: u32,
     pub(super) p50_ms: f64,
     pub(super) p99_ms: f64,
     pub(super) gauges: QueueGauges,
-    /// Memory of the usher that was started for this, in MiB.
+    /// Memory use, in MiB, of the usher instance that the rehearsal started.
     pub(super) memory_mib: Option<f64>,
 }
 
-/// All that is counted.
+/// All counters and latency histograms of a rehearsal.
 #[derive(Debug)]
 pub(super) struct RunStats {
     by_kind: HashMap<RequestKind, LatencyHistogram>,
-    /// Waiting for one of our own connections.
+    /// Time that requests waited for a free connection in the load generator.
     pub(super) queued: LatencyHistogram,
-    /// By how much we ourselves were late.
+    /// How late the load generator woke its visitors.
     pub(super) late: LatencyHistogram,
     pub(super) refusals: BTreeMap<(String, u16), u64>,
     pub(super) lost: BTreeMap<&'static str, u64>,
@@ -149,7 +148,7 @@ impl RunStats {
         })
     }
 
-    /// Counts what became of a visitor's request.
+    /// Records the outcome and latency of a visitor's request.
     pub(super) fn record(&mut self, completed: &CompletedRequest) {
         let refused = match &completed.outcome {
             RequestOutcome::NoResponse(lost) => {
@@ -185,7 +184,7 @@ impl RunStats {
         self.queued.record(completed.queued);
     }
 
-    /// A second is over.
+    /// Stores the current second's statistics and starts a new second.
     pub(super) fn finish_second(&mut self, at_s: u32, memory_mib: Option<f64>) {
         let Quantiles { p50_ms, p99_ms, .. } = self.current_latencies.summary();
         let gauges = self.gauges;
@@ -194,12 +193,12 @@ impl RunStats {
         self.current_latencies.0.reset();
     }
 
-    /// The times of a kind, where there were some.
+    /// Returns the latency percentiles of one kind of request, or `None` if there were none.
     pub(super) fn latencies_of(&self, kind: RequestKind) -> Option<Quantiles> {
         self.by_kind.get(&kind).map(LatencyHistogram::summary).filter(|times| times.count > 0)
     }
 
-    /// What the last second looked like.
+    /// Returns the statistics of the last completed second.
     pub(super) fn last_second(&self) -> SecondStats {
         self.seconds.last().copied().unwrap_or_default()
     }

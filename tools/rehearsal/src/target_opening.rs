@@ -1,5 +1,4 @@
-//! The opening that is rehearsed: its halls, its rules, and the operator's
-//! commands.
+//! Schedules, configures and closes the opening that a rehearsal runs against.
 
 use std::time::Duration;
 
@@ -18,12 +17,11 @@ use super::options::{MAX_HALL_SEATS, Options};
 use super::request::{ApiRequest, NoResponse, RequestKind, RequestOutcome, ResponseData};
 use super::request_factory::{RequestFactory, basic_request, bearer};
 
-/// Seats in a row.
 const SEATS_PER_ROW: u32 = 25;
-/// How long the operator tries.
+/// How long an operator request is retried.
 const RETRY_TIMEOUT: Duration = Duration::from_secs(60);
 
-/// The opening, and who manages it.
+/// The rehearsed opening, with the addresses and the operator key needed to manage it.
 pub(super) struct TargetOpening {
     pub(super) opening: OpeningId,
     commands: Vec<Address>,
@@ -31,7 +29,6 @@ pub(super) struct TargetOpening {
     operator: SecretString,
 }
 
-/// The showings' ids.
 pub(super) fn showing_ids(options: &Options) -> Vec<String> {
     if let Some(draft) = &options.draft {
         return draft.showings.clone();
@@ -39,8 +36,8 @@ pub(super) fn showing_ids(options: &Options) -> Vec<String> {
     (1..=options.seats().div_ceil(MAX_HALL_SEATS)).map(|at| format!("showing-{at}")).collect()
 }
 
-/// The rules: the deadlines fit the length of the rehearsal, so that those who
-/// miss them are seen to.
+/// Returns the rehearsal's policy. Its deadlines are scaled to the rehearsal's length, so that missed ones
+/// expire during the run.
 pub(super) fn policy(options: &Options, merchant: bool) -> Value {
     let mut policy = json!({
         "capacity": options.capacity(),
@@ -121,7 +118,7 @@ impl TargetOpening {
         }
     }
 
-    /// Schedules the opening, and waits until the queries have it.
+    /// Schedules the opening, and waits until the `query` instances serve it.
     pub(super) async fn schedule(&self, options: &Options, merchant: bool) -> Result<(), RehearsalError> {
         let body = schedule_body(options, merchant);
         let response = self
@@ -136,7 +133,8 @@ impl TargetOpening {
         self.send_expecting_success(&self.queries, query).await.map(drop)
     }
 
-    /// Whether usher takes the addresses that joins name. Two tickets join from different ones, and leave again.
+    /// Returns whether usher trusts the addresses in `X-Forwarded-For`. It joins two tickets from different
+    /// addresses, and makes them leave again.
     pub(super) async fn trusts_forwarded_addresses(
         &self,
         script: &RequestFactory,
@@ -144,7 +142,7 @@ impl TargetOpening {
         let mut leaves = Vec::new();
         for probe in 0..2 {
             let (join, leave) = script.probe_requests(probe, address(u32::MAX - probe));
-            // With a limit of one, the second is refused if they count as one source.
+            // With a limit of one, the second join is refused if both count as the same source.
             if self.send_with_retries(&self.commands, || join.clone()).await?.0 < 300 {
                 leaves.push(leave);
             }
@@ -168,7 +166,7 @@ impl TargetOpening {
         self.send_expecting_success(&self.commands, make_request).await.map(drop)
     }
 
-    /// Closes the opening: nobody else shall stumble into it.
+    /// Closes the opening, so that no real visitor joins it by accident.
     pub(super) async fn close(&self) -> Result<(), RehearsalError> {
         let id = Some(Uuid::new_v4());
         let make_request = || ApiRequest {
@@ -178,7 +176,7 @@ impl TargetOpening {
         self.send_expecting_success(&self.commands, make_request).await.map(drop)
     }
 
-    /// A request that must succeed.
+    /// Sends a request with retries, and fails unless the status is 2xx.
     async fn send_expecting_success(
         &self,
         addresses: &[Address],
@@ -193,7 +191,7 @@ impl TargetOpening {
         }
     }
 
-    /// Asks until the answer is definite; the ids make that harmless.
+    /// Retries a request until it gets a definite response. Its id makes the retries idempotent.
     async fn send_with_retries(
         &self,
         addresses: &[Address],

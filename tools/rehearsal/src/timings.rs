@@ -7,12 +7,12 @@ use tokio_util::sync::CancellationToken;
 
 use super::request::RequestKind;
 
-/// One request, with all of its attempts.
+/// The timing of one request, including all of its retries.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Timing {
-    /// What was requested.
+    /// The kind of request.
     pub kind: RequestKind,
-    /// When the visitor first wanted to send it.
+    /// When the visitor first wanted to send the request.
     pub due: Instant,
     /// Time until the response, or until the load ended if there was none.
     pub took: Duration,
@@ -25,7 +25,7 @@ pub(super) struct Timings {
     pending: HashMap<(u32, RequestKind), Instant>,
     finished: Vec<Timing>,
     joins_left: u32,
-    /// Cancelled when every join has its response.
+    /// Cancelled once every join has received its response.
     pub(super) all_joined: CancellationToken,
 }
 
@@ -50,7 +50,8 @@ impl Timings {
         }
     }
 
-    /// Includes the unanswered requests, because leaving them out would hide the slowest.
+    /// Returns all timings, including those of requests without a response, because omitting them would hide
+    /// the slowest.
     pub(super) fn finish(mut self, now: Instant) -> Vec<Timing> {
         let unanswered = |((_, kind), due)| Timing { kind, due, took: now - due, status: None };
         self.finished.extend(self.pending.into_iter().map(unanswered));

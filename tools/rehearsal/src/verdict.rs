@@ -1,5 +1,4 @@
-//! The verdict: every rule, looked up in the log by code that shares nothing
-//! with the writer's.
+//! Checks a rehearsal's log with the audit's rule checker, and against the responses that visitors received.
 
 use std::collections::{BTreeMap, HashMap, HashSet};
 use std::time::Duration;
@@ -20,12 +19,12 @@ use super::ledger::{Acknowledgement, Inconsistency, ResponseLedger};
 use super::request_factory::RequestFactory;
 use super::seats::FreeSeatHistory;
 
-/// How long the log may take to give the next records.
+/// How long to wait for the next records from the log.
 const READ_TIMEOUT: Duration = Duration::from_secs(30);
-/// The most examples of what broke that are told for a rule.
+/// Maximum number of example violations reported per rule.
 const MAX_EXAMPLES: usize = 5;
 
-/// A rule that never bends.
+/// A guarantee that a rehearsal verifies.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, PartialOrd, Ord, Serialize)]
 #[serde(rename_all = "kebab-case")]
 pub(super) enum Rule {
@@ -64,7 +63,7 @@ impl Rule {
         }
     }
 
-    /// The rules that the log is judged by are more and finer.
+    /// Maps one of the audit's more detailed rules to the rehearsal's rule.
     fn from_audit_rule(rule: audit::Rule) -> Self {
         match rule {
             audit::Rule::Order => Self::Order,
@@ -80,10 +79,10 @@ impl Rule {
     }
 }
 
-/// What the log says of one rule.
+/// The violations of one rule.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
 pub(super) struct RuleFinding {
-    /// How often it was broken.
+    /// Number of violations.
     pub(super) broken: u64,
     pub(super) examples: Vec<String>,
 }
@@ -97,17 +96,17 @@ impl RuleFinding {
     }
 }
 
-/// What the log says of one visitor.
+/// What the log records about one simulated visitor.
 #[derive(Debug, Clone, Default)]
 pub(super) struct LoggedVisitor {
     joined: u32,
     left: bool,
     entries: u32,
-    /// By joining late, or by what an admission says.
+    /// The queue numbers that the log gives the visitor, from a join after the draw or from admissions.
     numbers: Vec<u32>,
     pub(super) admitted: Vec<Timestamp>,
     pub(super) entered: Option<Timestamp>,
-    /// Was away at some time: estimates are for those who are there.
+    /// Whether the visitor was ever marked away. Wait estimates apply only to visitors who stay present.
     pub(super) was_away: bool,
     held: u32,
     held_seats: Vec<SeatId>,
@@ -115,7 +114,7 @@ pub(super) struct LoggedVisitor {
     booked_seats: Vec<SeatId>,
 }
 
-/// Reads the log of one opening.
+/// Validates one opening's log, and collects what it records about each simulated visitor.
 pub(super) struct LogVerifier {
     opening: OpeningId,
     visitors: HashMap<Ticket, u32>,
@@ -123,7 +122,7 @@ pub(super) struct LogVerifier {
     pub(super) logged_visitors: Vec<LoggedVisitor>,
     ended_holds: HashSet<HoldId>,
     pub(super) seats: FreeSeatHistory,
-    /// Tickets that are nobody's in the rehearsal.
+    /// Number of tickets that belong to no simulated visitor.
     pub(super) foreign_tickets: u64,
 }
 
@@ -140,9 +139,9 @@ impl LogVerifier {
         }
     }
 
-    /// Reads the whole partition, as it is now.
+    /// Reads the partition up to its current end.
     pub(super) async fn read(&mut self, log: &dyn Log, partition: Partition) -> Result<(), LogError> {
-        // Kafka leaves some out; what is missing else is found by the chain.
+        // Kafka can skip offsets. Records that are really missing are detected by the hash chain.
         self.validator.has_gaps = true;
         let end = log.end(partition).await?;
         let (mut reader, mut at) = (log.read(partition, 0), 0);
@@ -157,7 +156,7 @@ impl LogVerifier {
         Ok(())
     }
 
-    /// Takes note of the partition's next record.
+    /// Validates and applies the partition's next record.
     pub(super) fn apply(&mut self, partition: Partition, stored: &StoredRecord) -> Result<(), LogError> {
         let seen = self.validator.validate(partition, stored)?;
         if let Found::Counted(valid_record) = seen {
@@ -248,7 +247,7 @@ impl LogVerifier {
         self.validator.referee.totals()
     }
 
-    /// What the log and the ledger say of every rule.
+    /// Returns the violations of each rule, from the log and from the visitors' ledger.
     pub(super) fn findings(
         &self,
         script: &RequestFactory,
@@ -282,7 +281,7 @@ impl LogVerifier {
                 }
             }
         }
-        // Those that were not kept broke something too.
+        // Also count the violations that exceeded the storage limits.
         let stored_count = self.validator.referee.violations().len() as u64;
         findings.entry(Rule::Order).or_default().broken +=
             self.validator.referee.violation_count() - stored_count;
@@ -291,7 +290,7 @@ impl LogVerifier {
         findings
     }
 
-    /// Whether what was told is in the log.
+    /// Checks that the log contains what was acknowledged to a visitor.
     fn check_acknowledgement(
         &self,
         script: &RequestFactory,

@@ -1,7 +1,8 @@
-//! One visitor: what they do next, and what an answer makes of that. Pure;
-//! the time comes in, requests go out.
+//! The state machine of one simulated visitor. It does no I/O: it takes the time and responses, and returns
+//! the next request.
 //!
-//! While they wait, they send what the waiting room page sends (`waiting.rs`). `benches/mix.mjs` compares the two.
+//! While waiting, a visitor sends the same requests as the waiting room page (`waiting.rs`).
+//! `benches/mix.mjs` compares the two.
 
 mod end;
 mod page;
@@ -18,16 +19,16 @@ use super::ledger::{Acknowledgement, Inconsistency, ResponseLedger};
 use super::plan::{SeededRng, VisitorPlan};
 use super::request::{RequestKind, RequestOutcome, ResponseData, SeatChoice};
 
-/// A view may be a little behind.
+/// How long to wait before repeating a query that failed because a view may be lagging.
 const VIEW_LAG_RETRY_MS: u64 = 1_000;
-/// How often somebody chooses other seats when others were faster.
+/// Maximum number of seat choices that a visitor tries when others were faster.
 const MAX_SEAT_ATTEMPTS: u8 = 5;
-/// In how many showings somebody looks for seats.
+/// Maximum number of showings in which a visitor looks for seats.
 const MAX_SHOWING_ATTEMPTS: u8 = 3;
 /// The delay before a request is retried.
 const BACKOFF: Backoff = Backoff::new(Duration::from_millis(500), Duration::from_secs(15));
 
-/// What a visitor does next.
+/// The next action of a visitor: send a request, sleep, or nothing more.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum NextAction {
     Send(RequestKind),
@@ -48,22 +49,22 @@ enum Phase {
     Finished(VisitorOutcome),
 }
 
-/// What is the same for all visitors.
+/// Settings shared by all simulated visitors.
 #[derive(Debug, Clone, Copy)]
 pub(super) struct VisitorSettings {
-    /// How many of a hundred commands are sent again after their answer.
+    /// Percentage of successful commands that are sent again, to test idempotency.
     pub(super) repeat_percent: f64,
-    /// Every so many visitors note what they are told of their turn.
+    /// Every nth visitor records the wait estimates that they receive.
     pub(super) estimate_sample_step: u32,
 }
 
 impl VisitorSettings {
-    /// Repeats nothing and notes no estimates.
+    /// Settings that repeat no commands and record almost no estimates.
     pub(super) const NO_REPEATS_OR_ESTIMATES: Self =
         Self { repeat_percent: 0.0, estimate_sample_step: u32::MAX };
 }
 
-/// One visitor. Kept small: there may be a million.
+/// One simulated visitor. It is kept small, because there may be a million.
 #[derive(Debug)]
 pub(super) struct Visitor {
     pub(super) index: u32,
@@ -76,7 +77,7 @@ pub(super) struct Visitor {
     page: PageState,
     /// The log position that queries for this visitor must reflect.
     pub(super) after: Option<Box<str>>,
-    /// A command that has no definite answer, or that is sent once more.
+    /// A command to send again, and when: either its outcome is unknown, or it is repeated on purpose.
     pending_command: Option<(RequestKind, u64)>,
     is_repeating: bool,
     pub(super) failed_attempts: u32,
@@ -85,7 +86,7 @@ pub(super) struct Visitor {
     seat_tries: u8,
     showing_tries: u8,
     pub(super) seats: Vec<Box<str>>,
-    /// Whether events come.
+    /// Whether the visitor receives status updates without polling.
     pub(super) receives_events: bool,
 }
 
@@ -113,7 +114,7 @@ impl Visitor {
         }
     }
 
-    /// How it ended, if it has.
+    /// Returns the visitor's outcome, if they have finished.
     pub(super) fn end(&self) -> Option<VisitorOutcome> {
         match self.phase {
             Phase::Finished(end) if self.pending_command.is_none() => Some(end),
@@ -121,17 +122,17 @@ impl Visitor {
         }
     }
 
-    /// Whether this visitor listens to events now.
+    /// Returns whether the visitor should currently have an event stream open.
     pub(super) fn wants_event_stream(&self) -> bool {
         self.plan.listens && matches!(self.phase, Phase::Queueing | Phase::Admitted { .. })
     }
 
-    /// Which of `showings` is looked at now.
+    /// Returns the index of the showing that the visitor is trying, out of `showings`.
     pub(super) fn showing(&self, showings: u32) -> u32 {
         self.plan.showing.wrapping_add(u32::from(self.showing_tries)) % showings.max(1)
     }
 
-    /// Which seats are wanted this time.
+    /// Returns a random seat choice for the next attempt.
     pub(super) fn choice(&mut self) -> SeatChoice {
         SeatChoice {
             hall_fraction: self.rng.next_fraction(),
@@ -144,14 +145,14 @@ impl Visitor {
         self.plan.is_script
     }
 
-    /// No seat will come back, so a waiting visitor closes the page.
+    /// Makes a waiting visitor close the page, because no seat will become available.
     pub(super) fn stop_waiting(&mut self) {
         if matches!(self.phase, Phase::Queueing | Phase::Silent { .. }) && self.pending_command.is_none() {
             self.phase = Phase::Finished(VisitorOutcome::SoldOut);
         }
     }
 
-    /// What is next, at `now`.
+    /// Returns the visitor's next action at time `now`.
     pub(super) fn step(&mut self, now: u64) -> NextAction {
         if let Some((kind, at)) = self.pending_command {
             return if at <= now { NextAction::Send(kind) } else { NextAction::SleepUntil(at) };
@@ -191,7 +192,7 @@ impl Visitor {
         }
     }
 
-    /// What became of a request.
+    /// Updates the visitor with the outcome of a request.
     pub(super) fn handle_outcome(
         &mut self,
         now: u64,
@@ -214,7 +215,7 @@ impl Visitor {
                 self.pending_command = None;
                 let succeeded = matches!(status, 200 | 201);
                 if std::mem::take(&mut self.is_repeating) && kind.is_command() {
-                    // Said again after an outage, it may find the visit over.
+                    // An entry that is repeated after an outage may find that the visit has ended.
                     let over = kind == RequestKind::Entry && response.reason() == "gone";
                     if *status != 200 && !over {
                         let answer = format!("{status} {}", response.reason());
@@ -234,7 +235,7 @@ impl Visitor {
         }
     }
 
-    /// The same again, later: a command under its id until it is answered.
+    /// Schedules a retry with exponential backoff. A command keeps its id until it gets a response.
     fn schedule_retry(&mut self, now: u64, kind: RequestKind, at_least_ms: u64) {
         let backoff_ms = BACKOFF.delay(self.failed_attempts).as_millis() as u64;
         self.failed_attempts = self.failed_attempts.saturating_add(1);
@@ -274,7 +275,7 @@ impl Visitor {
             (RequestKind::Draw, _) => self.handle_draw(now, response),
             (RequestKind::Proof | RequestKind::Receipt, _) => self.page.cancel(kind),
             (RequestKind::Leave, true) if response.ticket_state() == Some(TicketState::Spent) => {
-                // Missed their turns before they gave up.
+                // The ticket was already spent by missed admissions, so the log has no event for leaving.
                 self.phase = Phase::Finished(VisitorOutcome::Spent);
             }
             (RequestKind::Leave, _) => {
@@ -287,7 +288,7 @@ impl Visitor {
         }
     }
 
-    /// In the seat window, or on the way into it.
+    /// Handles the response to an entry, or to a request made inside the seat window.
     fn handle_seat_window_response(
         &mut self,
         now: u64,
@@ -346,7 +347,7 @@ impl Visitor {
             }
             (RequestKind::Booking, false) => match response.reason() {
                 "refund-due" => Phase::Finished(VisitorOutcome::Refunded),
-                // Where nothing is paid, there is nothing to send back.
+                // Without a payment, an expired hold leads to no refund.
                 "hold-over" => Phase::Finished(VisitorOutcome::Spent),
                 "unknown-hold" => {
                     ledger.record_inconsistency(self.index, Inconsistency::HoldForgotten);

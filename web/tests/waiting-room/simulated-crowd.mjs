@@ -20,7 +20,7 @@ export const intervals = {
   statusMs: (queueSize, withinMs = 50_000) => Math.min(2_000 + Math.floor(queueSize / 10), withinMs * 0.8),
   /** The queue ticket polling interval, as computed in query/src/queue/tickets.rs. @param {number} ahead */
   ticketMs: (ahead) => Math.min(2_000 + 20 * ahead, 300_000),
-  /** The heartbeat interval, as computed in command/src/presence/pace.rs before it subtracts up to an eighth as jitter.
+  /** The heartbeat interval, as computed in command/src/presence/heartbeat_interval.rs before it subtracts up to an eighth as jitter.
    * @param {number} ahead */
   heartbeatS: (ahead) => Math.min(10 + Math.floor(ahead / 500), 200),
 };

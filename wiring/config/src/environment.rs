@@ -7,12 +7,11 @@ use figment::{Error, Figment, Metadata, Profile, Provider};
 
 use crate::secrets::SecretReference;
 
-/// Variables of the test stack, which are no settings.
+/// The prefix, after `USHER_`, of the test stack's variables, which are not settings.
 const TEST_STACK_PREFIX: &str = "stack";
 
-/// Adds the variables to `settings`. A value is read as figment does it, but for
-/// texts that look like something else: a password may be `12345`, `true` or
-/// `[a]`. `defaults` say what is a text.
+/// Merges the environment variables into `settings`. Values are parsed as figment does, except that a setting
+/// whose default is a string stays a string: a password may be `12345`, `true` or `[a]`.
 pub(super) fn merge_environment(settings: Figment, defaults: &Value) -> Figment {
     let variables = Env::prefixed("USHER_")
         .filter(|key| !key.as_str().to_ascii_lowercase().starts_with(TEST_STACK_PREFIX))
@@ -54,7 +53,7 @@ mod tests {
 
     use crate::Config;
 
-    /// The settings with these variables.
+    /// Loads the settings with only these environment variables.
     #[allow(clippy::result_large_err, reason = "the error is figment's")]
     fn load_with_variables(variables: &[(&str, &str)]) -> Result<Config, String> {
         let mut loaded = Err(String::new());
@@ -69,7 +68,7 @@ mod tests {
     }
 
     #[test]
-    fn a_password_may_look_like_anything_else() {
+    fn a_password_that_looks_like_a_number_or_list_is_read_as_text() {
         for password in ["12345", "007", "true", "[a]", "{a = 1}", "a, b", "1.50", "p@ss\"word'"] {
             let config = load_with_variables(&[("USHER_POSTGRES__PASSWORD", password)]).unwrap();
             assert_eq!(config.postgres.password.expose_secret(), password);
@@ -79,7 +78,7 @@ mod tests {
     }
 
     #[test]
-    fn a_setting_may_say_where_its_value_is() {
+    fn an_environment_variable_can_reference_a_secret_file() {
         let variables = [
             ("USHER_POSTGRES__PASSWORD", "{file = \"secret\"}"),
             ("USHER_KAFKA__OPTIONS", "{\"ssl.key.password\" = {file = \"secret\"}}"),
@@ -93,7 +92,7 @@ mod tests {
     }
 
     #[test]
-    fn options_of_librdkafka_are_taken_as_people_write_them() {
+    fn librdkafka_options_accept_quoted_names_and_nested_tables() {
         for written in [
             r#"{"socket.timeout.ms" = 30000, "log.connection.close" = true}"#,
             r#"{log = {connection = {close = true}}, socket = {timeout = {ms = 30000}}}"#,

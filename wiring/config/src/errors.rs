@@ -1,5 +1,4 @@
-//! What is said of settings that cannot be used. What was written there is
-//! never repeated: it may be a secret in the wrong place.
+//! Error messages for invalid settings. They never quote the value, which may be a misplaced secret.
 
 use figment::error::{Actual, Kind};
 use usher_command::draw_keys::DrawKeys;
@@ -9,10 +8,10 @@ use usher_projector::webhooks::{Receiver, ReceiverConfig};
 
 use super::{DrawKey, SigningKey};
 
-/// From so many characters on a text may be a secret: it is none with fewer.
+/// Text of at least this many characters may be a secret. Secrets are never shorter.
 const MIN_SECRET_CHARS: usize = 32;
 
-/// One line, though there may be several faults.
+/// Formats all of figment's errors on one line.
 pub(super) fn format_errors(errors: &figment::Error) -> String {
     errors.clone().into_iter().map(|error| format_error(&error)).collect::<Vec<_>>().join("; ")
 }
@@ -59,7 +58,7 @@ fn may_be_secret(text: &str) -> bool {
     text.chars().count() >= MIN_SECRET_CHARS
 }
 
-/// What Rust's types are called in a file of settings.
+/// Translates a Rust type name into the wording of a settings file.
 fn describe_expected_type(wanted: &str) -> &str {
     match wanted {
         "a sequence" => "a list",
@@ -83,14 +82,13 @@ fn describe_actual_type(found: &Actual) -> &'static str {
     }
 }
 
-/// What is wrong with a file that is no TOML comes with the line itself, behind
-/// a bar.
+/// Removes the quoted source lines, marked with `|`, from a TOML syntax error.
 fn strip_source_lines(message: &str) -> String {
     message.lines().filter(|line| !line.contains('|')).collect::<Vec<_>>().join(": ")
 }
 
-/// What is wrong with one of `all` is told later by its name. Where that may be
-/// a secret, which changed places with it, it is told here by its number.
+/// Rejects an invalid entry by its index if its name may be a secret that was swapped with it. Other invalid
+/// entries are reported later, by name.
 fn reject_by_index<T>(all: &[T], name: impl Fn(&T) -> &str, is_valid: impl Fn(&T) -> bool) -> garde::Result {
     match all.iter().position(|one| may_be_secret(name(one)) && !is_valid(one)) {
         Some(at) => Err(garde::Error::new(format!(
@@ -126,18 +124,17 @@ mod tests {
 
     use super::super::Config;
 
-    /// A key of every kind: long enough, without a sign that one of them does
-    /// not take.
+    /// A secret that is valid as any kind of key: long enough, and with only characters that all accept.
     const SECRET: &str = "s3cretAs3cretBs3cretCs3cretDs3cretEs3cretFw";
-    /// One that could be read as a number.
+    /// A secret that could be parsed as a number.
     const NUMERIC_SECRET: &str = "31337313373";
 
-    /// What is said of a file with this content, under these variables.
+    /// Returns the error from loading a file with this content and these environment variables.
     #[allow(clippy::result_large_err, reason = "the error is figment's")]
     fn load_error(file: &str, variables: &[(&str, &str)]) -> String {
         let mut error_text = String::new();
         figment::Jail::expect_with(|jail| {
-            // The tests' own servers stand in it, and come before the file.
+            // Clear the environment, because the test stack's variables would override the file.
             jail.clear_env();
             jail.create_file("usher.toml", file)?;
             for (name, value) in variables {
@@ -157,7 +154,7 @@ mod tests {
     }
 
     #[test]
-    fn a_secret_that_is_misplaced_is_not_told() {
+    fn a_misplaced_secret_does_not_appear_in_the_error() {
         let receiver = |secrets: &str| {
             format!("[{{name = \"shop\", url = \"https://shop.example\", secrets = {secrets}}}]")
         };
@@ -260,7 +257,7 @@ mod tests {
     }
 
     #[test]
-    fn a_file_that_is_no_toml_is_not_told_either() {
+    fn a_toml_syntax_error_does_not_quote_the_file() {
         for line in
             [format!("operator_key = {SECRET}"), format!("operator_key = \"{SECRET}"), SECRET.to_owned()]
         {
@@ -272,7 +269,7 @@ mod tests {
     }
 
     #[test]
-    fn a_secret_in_the_environment_is_not_told_either() {
+    fn a_secret_in_a_malformed_variable_does_not_appear_in_the_error() {
         let not_closed = format!("[{{id = \"first\", secret = \"{SECRET}}}]");
         let variables = [("USHER_PASS__KEYS", &*not_closed), ("USHER_DRAW__KEYS", SECRET)];
         for (variable, named) in variables.iter().zip(["pass.keys: a list", "draw.keys: a list"]) {

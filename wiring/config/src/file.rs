@@ -1,4 +1,4 @@
-//! A file of settings, in whichever encoding its editor saved it.
+//! Reads a settings file in whichever text encoding its editor used.
 
 use std::path::{Path, PathBuf};
 
@@ -8,7 +8,7 @@ use figment::{Metadata, Profile, Provider};
 
 use crate::ConfigError;
 
-/// Its text, and its name for what is said of faults.
+/// A settings file's text, and its path for error messages.
 pub(super) struct SettingsFile {
     path: PathBuf,
     text: String,

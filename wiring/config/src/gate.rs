@@ -1,4 +1,4 @@
-//! The sites behind the gate.
+//! The settings of the sites behind the gate.
 
 use garde::Validate;
 use serde::Deserialize;

@@ -1,4 +1,7 @@
-//! Settings: commented defaults, then a file, then the environment.
+//! Loads and validates usher's settings: the commented defaults, overridden by a file and then by the
+//! environment.
+//!
+//! Start with [`Config::load`]. `usher.default.toml` documents every setting.
 
 #![cfg_attr(test, allow(clippy::unwrap_used, clippy::expect_used, clippy::panic))]
 
@@ -34,25 +37,26 @@ pub use self::servers::{Kafka, Mechanism, Postgres, Redis, Security};
 /// The commented defaults, compiled in.
 pub const DEFAULTS: &str = include_str!("../../../usher.default.toml");
 
-/// Why the settings cannot be used.
+/// An error loading or validating the settings.
 #[derive(Debug, thiserror::Error)]
 pub enum ConfigError {
-    /// The file cannot be read.
+    /// The settings file cannot be read.
     #[error("{0}")]
     File(String),
     /// A key is unknown, or a value has the wrong type.
     #[error("{}", errors::format_errors(.0))]
     Form(Box<figment::Error>),
-    /// A setting says wrongly where its value is, or that is not there.
+    /// A reference to a secret is malformed, or points to a value that does not exist.
     #[error("{0}")]
     Reference(#[from] SecretReferenceError),
-    /// A value that stands elsewhere cannot be fetched.
+    /// A referenced secret cannot be fetched.
     #[error("a secret cannot be fetched: {0}")]
     Fetch(String),
-    /// A value is out of its bounds.
+    /// A value fails validation, e.g. because it is out of range.
     #[error("{}", format_validation_report(.0))]
     Bounds(#[from] garde::Report),
-    /// Who sent a record would not wait for what becomes of it.
+    /// Kafka's delivery timeout is not below the command timeout, so a caller would give up before its
+    /// record's outcome is known.
     #[error(
         "kafka.message_timeout_ms: {0} is not below writer.patience_ms ({1}); \
          where the brokers take longer to replace a leader, raise both"
@@ -67,7 +71,7 @@ fn format_validation_report(report: &garde::Report) -> String {
     report.iter().map(|(path, fault)| format!("{path}: {fault}")).collect::<Vec<_>>().join("; ")
 }
 
-/// All settings. `usher.default.toml` says what each means.
+/// All settings. `usher.default.toml` documents each of them.
 #[derive(Debug, Deserialize, Validate)]
 #[serde(deny_unknown_fields)]
 pub struct Config {
@@ -111,7 +115,7 @@ pub struct Config {
     pub export: Export,
     #[garde(dive)]
     pub secrets: servers::Secrets,
-    /// Tells when secrets in them are renewed.
+    /// Notifies subscribers when a referenced secret is rotated.
     #[garde(skip)]
     #[serde(skip)]
     pub rotation: Rotation,
@@ -244,7 +248,7 @@ pub struct Claims {
 #[derive(Debug, Deserialize, Validate)]
 #[serde(deny_unknown_fields)]
 pub struct Limits {
-    /// Not set is not 0: `usher.default.toml` says what holds then.
+    /// Leaving this unset differs from 0: the default limits described in `usher.default.toml` then apply.
     #[garde(range(max = 1_000_000))]
     pub joins_per_address_per_minute: Option<u32>,
     #[garde(range(max = 1_000_000))]
@@ -313,12 +317,12 @@ pub struct Webhooks {
     pub stop_when_gone: bool,
 }
 
-/// What all settings are when nobody sets them.
+/// Returns the default value of every setting.
 fn defaults() -> Value {
     Figment::from(Toml::string(DEFAULTS)).find_value("").unwrap_or_else(|_| Dict::new().into())
 }
 
-/// The defaults, and `file` if there is one.
+/// Returns the defaults, overridden by `file` if there is one.
 fn layers(file: Option<&Path>) -> Result<Figment, ConfigError> {
     let defaults = Figment::from(Toml::string(DEFAULTS));
     let Some(file) = file else { return Ok(defaults) };
@@ -331,12 +335,12 @@ impl Config {
         Self::from_layers(environment::merge_environment(layers(file)?, &defaults()))
     }
 
-    /// Reads the defaults, then `file`, whatever the environment says.
+    /// Reads the defaults and then `file`, ignoring the environment.
     pub fn load_without_environment(file: &Path) -> Result<Self, ConfigError> {
         Self::from_layers(layers(Some(file))?)
     }
 
-    /// The settings, with those that stand elsewhere, which are kept fresh.
+    /// Builds the settings, fetches their referenced secrets, and starts refreshing those in the background.
     fn from_layers(figment: Figment) -> Result<Self, ConfigError> {
         let to_config_error = |error| ConfigError::Form(Box::new(error));
         let sources = secrets::find_sources(&figment.find_value("").map_err(to_config_error)?)?;
@@ -356,7 +360,7 @@ impl Config {
         Ok(config)
     }
 
-    /// The settings with the values that stand elsewhere.
+    /// Builds and validates the settings from `layers`, with secret references resolved from `contents`.
     pub fn with_secrets(layers: &Figment, contents: &SecretContents) -> Result<Self, ConfigError> {
         let to_config_error = |error| ConfigError::Form(Box::new(error));
         let fetched =
@@ -367,7 +371,7 @@ impl Config {
         Ok(config)
     }
 
-    /// Files with our own certificates, which are renewed as secrets are.
+    /// Reads the configured TLS certificate and key files, which are refreshed like secrets.
     fn tls_file_contents(&self) -> SecretContents {
         let (kafka, redis) = (&self.kafka, &self.redis);
         let files = [
@@ -378,14 +382,14 @@ impl Config {
             redis.key_file.expose_secret(),
         ];
         let files = files.into_iter().filter(|file| !file.is_empty());
-        // What is wrong with one is said where it is used.
+        // Ignore read errors here. They are reported where the file is used.
         let read =
             |file: &str| Some((SecretSource::File(file.into()), std::fs::read_to_string(file).ok()?.into()));
         files.filter_map(read).collect()
     }
 
-    /// Checks that whoever sent a command still waits when its record has
-    /// failed: only then is it decided again.
+    /// Checks that a failed append is reported before its command times out, because only then can the
+    /// command be decided again.
     pub fn check_timeouts(&self) -> Result<(), ConfigError> {
         let (timeout_ms, patience_ms) = (self.kafka.message_timeout_ms, self.writer.patience_ms);
         let in_time = u64::from(timeout_ms) < patience_ms;

@@ -1,10 +1,10 @@
-//! Whose the pages are, and where they send people on.
+//! The settings of the visitor pages: branding, and the URLs to which they send visitors.
 
 use axum::http::Uri;
 use garde::Validate;
 use serde::Deserialize;
 
-/// What an address may be filled with.
+/// The placeholders that each kind of URL template may contain.
 const PAYMENT_PLACEHOLDERS: [&str; 7] =
     ["opening", "showing", "hold", "payment", "total", "currency", "language"];
 const VISIT_PLACEHOLDERS: [&str; 2] = ["opening", "language"];
@@ -21,12 +21,12 @@ pub struct Pages {
     pub sign_in_url: String,
     #[garde(custom(|url: &str, (): &()| validate_waitlist_url(url)))]
     pub waitlist_url: String,
-    /// Whose the pages are, as visitors read it.
+    /// The organiser's name, as shown to visitors.
     #[garde(length(chars, max = 100))]
     pub organiser: String,
     #[garde(custom(validate_hex_colour))]
     pub colour: String,
-    /// The file of a picture.
+    /// The path of the logo image.
     #[garde(custom(validate_logo))]
     pub logo: String,
     /// The folder of the npm package `qr`.
@@ -38,7 +38,7 @@ pub struct Pages {
     pub gate_sites: String,
 }
 
-/// The pictures that browsers show, by how their files' names end.
+/// The supported logo formats: each file extension with its media type.
 const IMAGE_MEDIA_TYPES: [(&str, &str); 5] = [
     ("svg", "image/svg+xml"),
     ("png", "image/png"),
@@ -46,14 +46,14 @@ const IMAGE_MEDIA_TYPES: [(&str, &str); 5] = [
     ("jpg", "image/jpeg"),
     ("jpeg", "image/jpeg"),
 ];
-/// Everybody loads it, so it is small.
+/// The maximum size of the logo, which is small because every visitor loads it.
 const MAX_LOGO_BYTES: usize = 200 * 1024;
 
 #[derive(Debug, thiserror::Error)]
 #[error("expected the folder of the npm package `qr`; {0}: {1}")]
 struct QrScriptError(String, std::io::Error);
 
-/// The scripts of the reader of QR codes in a folder, by their names; none without a folder.
+/// Reads the QR reader's scripts from `folder`, each with its file name. Returns none if `folder` is empty.
 fn read_qr_scripts(folder: &str) -> Result<Vec<(&'static str, String)>, QrScriptError> {
     let read = |name| match std::fs::read_to_string(format!("{folder}/{name}")) {
         Ok(text) => Ok((name, text)),
@@ -63,12 +63,13 @@ fn read_qr_scripts(folder: &str) -> Result<Vec<(&'static str, String)>, QrScript
 }
 
 impl Pages {
-    /// What doors read QR codes with. The settings were refused where it cannot be read.
+    /// Returns the scripts with which the door page reads QR codes. Validation has already checked that they
+    /// are readable.
     pub fn qr_scripts(&self) -> Vec<(&'static str, String)> {
         read_qr_scripts(&self.qr_reader).unwrap_or_default()
     }
 
-    /// The logo and its kind, where there is one.
+    /// Reads the logo, if one is configured, and returns its media type and bytes.
     pub fn logo(&self) -> Result<Option<(&'static str, Vec<u8>)>, String> {
         if self.logo.is_empty() {
             return Ok(None);
@@ -109,8 +110,8 @@ fn validate_waitlist_url(url: &str) -> garde::Result {
     Err(garde::Error::new("expected the placeholder {ticket}, by which the shop recognises the visitor"))
 }
 
-/// Passes go along in the fragment, so it is the pages' own; and nobody may read
-/// them on their way.
+/// Validates a URL template. The pages put the pass in the fragment, so the URL must not have one, and it
+/// must use HTTPS to protect the pass.
 fn validate_url_template(url: &str, names: &[&str]) -> garde::Result {
     if url.is_empty() {
         return Ok(());
@@ -137,7 +138,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_logo_is_a_small_picture_or_refused_with_the_cause() {
+    fn a_logo_must_be_a_small_readable_image() {
         let dir = tempfile::tempdir().unwrap();
         let check = |name: &str, bytes: usize| {
             let path = dir.path().join(name);
@@ -153,7 +154,7 @@ mod tests {
     }
 
     #[test]
-    fn a_waitlist_url_gets_the_ticket_and_cannot_ask_for_the_secret() {
+    fn a_waitlist_url_needs_the_ticket_placeholder_and_rejects_a_secret_one() {
         let error = |url| validate_waitlist_url(url).unwrap_err().to_string();
         assert!(validate_waitlist_url("https://shop.example/{opening}?ticket={ticket}").is_ok());
         assert!(error("https://shop.example/{opening}").contains("placeholder {ticket}"));
@@ -161,7 +162,7 @@ mod tests {
     }
 
     #[test]
-    fn an_address_to_pay_at_is_a_site_that_is_told_of_the_hold() {
+    fn a_payment_url_must_be_https_with_known_placeholders_and_no_fragment() {
         let check =
             |url: &str| validate_url_template(url, &PAYMENT_PLACEHOLDERS).map_err(|error| error.to_string());
         assert_eq!(check(""), Ok(()));

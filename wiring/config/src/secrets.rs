@@ -1,5 +1,5 @@
-//! Settings whose values stand elsewhere: in a file, or in AWS Secrets Manager.
-//! They are fetched when the settings are read, and again while usher runs.
+//! Settings that reference a secret in a file or in AWS Secrets Manager. Secrets are fetched when the
+//! settings are loaded, and refreshed while usher runs.
 
 mod reference;
 mod refresher;
@@ -16,10 +16,10 @@ pub use self::reference::{SecretReference, SecretReferenceError, SecretSource};
 pub use self::refresher::{Rotation, SecretRefresher};
 pub use crate::deprecated::secrets::*;
 
-/// What stands at each place.
+/// The fetched content of each secret source.
 pub type SecretContents = BTreeMap<SecretSource, SecretString>;
 
-/// Whether the same stands at each place.
+/// Whether both maps have the same sources with the same contents.
 fn contents_equal(one: &SecretContents, other: &SecretContents) -> bool {
     one.len() == other.len()
         && one.iter().zip(other).all(|((source, one), (other_source, other))| {
@@ -27,17 +27,17 @@ fn contents_equal(one: &SecretContents, other: &SecretContents) -> bool {
         })
 }
 
-/// All places that `settings` name.
+/// Returns all secret sources that `settings` reference.
 pub fn find_sources(settings: &Value) -> Result<BTreeSet<SecretSource>, SecretReferenceError> {
     let mut sources = BTreeSet::new();
     reference::collect_sources(settings, "", &mut sources)?;
     Ok(sources)
 }
 
-/// Fetches what stands at places.
+/// Fetches secrets from files and AWS Secrets Manager.
 #[derive(Debug, Default)]
 pub struct SecretFetcher {
-    /// Made when it is needed: that may ask the machine for an account.
+    /// Created on first use, because that may query the machine's metadata service for credentials.
     aws: OnceCell<Aws>,
 }
 
@@ -52,8 +52,8 @@ impl SecretFetcher {
         }
     }
 
-    /// All of them, or why one cannot be had. May be called wherever there is
-    /// a runtime or none.
+    /// Fetches all `sources`, or returns the first error. It uses its own thread, so it can be called inside
+    /// or outside a tokio runtime.
     pub fn fetch_all_blocking(sources: &BTreeSet<SecretSource>) -> Result<SecretContents, String> {
         let fetching = async {
             let (fetch, mut contents) = (Self::default(), SecretContents::new());
@@ -73,12 +73,12 @@ impl SecretFetcher {
     }
 }
 
-/// The settings that stand elsewhere, as a layer above all others.
+/// The resolved secret values, as a settings layer above all others.
 pub struct ResolvedSecrets(Dict);
 
 impl ResolvedSecrets {
-    /// What `contents` say of `settings`. `defaults` say what is a text, and
-    /// what a list.
+    /// Resolves the references in `settings` from `contents`. `defaults` determine whether each value is text
+    /// or a list.
     pub fn new(
         settings: &Value,
         defaults: &Value,

@@ -1,4 +1,4 @@
-//! Kafka, Redis and Postgres: where they are, and how they are reached.
+//! The connection settings for Kafka, Redis and Postgres.
 
 use std::collections::BTreeMap;
 
@@ -6,7 +6,7 @@ use garde::Validate;
 use secrecy::SecretString;
 use serde::{Deserialize, Deserializer};
 
-/// A name that Kafka takes for a topic, and Redis in a key beside a hash tag.
+/// Checks that a name is valid as a Kafka topic, and in a Redis key next to a hash tag.
 fn validate_plain_name(name: &str, _: &()) -> garde::Result {
     let allowed = |b: u8| b.is_ascii_alphanumeric() || matches!(b, b'.' | b'_' | b'-');
     if (1..=200).contains(&name.len()) && name.bytes().all(allowed) {
@@ -60,7 +60,7 @@ pub struct Kafka {
     pub session_timeout_ms: u32,
 }
 
-/// Whether bytes to brokers are encrypted.
+/// Whether connections to the Kafka brokers are encrypted.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "lowercase")]
 pub enum Security {
@@ -69,7 +69,7 @@ pub enum Security {
     Tls,
 }
 
-/// How we log in with brokers, by the names that Kafka has for it.
+/// The SASL mechanism for logging in to the brokers, under Kafka's names.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Deserialize)]
 pub enum Mechanism {
     #[serde(rename = "")]
@@ -86,12 +86,12 @@ pub enum Mechanism {
     AwsMskIam,
 }
 
-/// Options of librdkafka, by name. Some are secrets.
+/// Additional librdkafka options, by name. Some values are secrets.
 #[derive(Debug)]
 pub struct KafkaOptions(pub Vec<(String, SecretString)>);
 
-/// An option as people write it. Their names have dots, which are tables within
-/// tables where a name is not in quotes.
+/// A librdkafka option as written in the settings. Option names contain dots, so an unquoted name is parsed
+/// as nested tables.
 #[derive(Deserialize)]
 #[serde(untagged)]
 enum RawOption {
@@ -173,7 +173,7 @@ pub struct Postgres {
     pub max_connections: u32,
 }
 
-/// Where secrets are that have another place than the settings.
+/// The settings for refreshing referenced secrets.
 #[derive(Debug, Deserialize, Validate)]
 #[serde(deny_unknown_fields)]
 pub struct Secrets {

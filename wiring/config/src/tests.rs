@@ -27,7 +27,7 @@ fn the_environment_overrides_the_defaults() {
 }
 
 #[test]
-fn an_unknown_key_is_an_error_that_names_it_and_those_there_are() {
+fn an_unknown_setting_is_reported_with_the_valid_ones() {
     let error = load_with(&[("USHER_HTTP__LISTNE", "x")]).unwrap_err();
     assert!(error.starts_with("there is no setting `http.listne` in `USHER_` environment"), "{error}");
     assert!(error.contains("valid settings: listen, advertise"), "{error}");
@@ -37,7 +37,7 @@ fn an_unknown_key_is_an_error_that_names_it_and_those_there_are() {
 
 #[test]
 #[allow(clippy::result_large_err, reason = "the error is figment's")]
-fn a_value_of_another_kind_is_an_error_that_names_it_and_where_it_stands() {
+fn a_wrong_type_is_reported_with_its_setting_and_file() {
     let mut error_text = String::new();
     figment::Jail::expect_with(|jail| {
         jail.create_file("usher.toml", "[log]\npartitions = \"many\"\n")?;
@@ -49,7 +49,7 @@ fn a_value_of_another_kind_is_an_error_that_names_it_and_where_it_stands() {
 }
 
 #[test]
-fn a_file_that_is_not_there_is_an_error_that_names_it() {
+fn a_missing_settings_file_is_reported_by_name() {
     let error = Config::load(Some(Path::new("nowhere.toml"))).unwrap_err().to_string();
     assert!(error.starts_with("nowhere.toml: "), "{error}");
 }
@@ -67,13 +67,13 @@ fn a_file_overrides_the_defaults_and_the_environment_the_file() {
 }
 
 #[test]
-fn a_value_out_of_bounds_is_an_error_that_names_it() {
+fn an_out_of_range_value_is_reported_with_its_setting() {
     let error = load_with(&[("USHER_LOG__PARTITIONS", "0")]).unwrap_err();
     assert_eq!(error, "log.partitions: lower than 1");
 }
 
 #[test]
-fn a_record_fails_before_whoever_sent_it_has_gone() {
+fn the_kafka_message_timeout_must_be_below_the_command_timeout() {
     assert!(load_with(&[]).unwrap().check_timeouts().is_ok());
     let late = load_with(&[("USHER_KAFKA__MESSAGE_TIMEOUT_MS", "8000")]).unwrap();
     let error_text = late.check_timeouts().unwrap_err().to_string();
@@ -83,18 +83,18 @@ fn a_record_fails_before_whoever_sent_it_has_gone() {
 }
 
 #[test]
-fn a_name_that_redis_or_kafka_would_read_otherwise_is_an_error() {
+fn an_invalid_redis_prefix_or_kafka_topic_is_rejected() {
     let error = load_with(&[("USHER_REDIS__PREFIX", "a{b}"), ("USHER_KAFKA__TOPIC", "")]).unwrap_err();
     assert!(error.contains("redis.prefix: must be") && error.contains("kafka.topic: must be"), "{error}");
 }
 
 #[test]
-fn the_variables_of_the_test_stack_are_no_settings() {
+fn the_test_stacks_environment_variables_are_ignored() {
     assert!(load_with(&[("USHER_STACK", "x"), ("USHER_STACK_DIR", "y")]).is_ok());
 }
 
 #[test]
-fn a_receiver_of_webhooks_may_stand_in_the_environment() {
+fn webhook_receivers_can_be_set_in_the_environment() {
     let receivers = "[{name = \"shop\", url = \"https://shop.example\", secrets = [\"whsec_a-secret\"]}]";
     let config = load_with(&[("USHER_WEBHOOKS__RECEIVERS", receivers)]).unwrap();
     assert_eq!(config.webhooks.receivers[0].url, "https://shop.example");

@@ -1,5 +1,7 @@
-//! The key register: API keys that were created or revoked, and the public halves of signing
-//! keys. It is kept in the log, and in a store that roles without Kafka can read.
+//! The key register: API keys that were created or revoked, and the public halves of signing keys. It is
+//! stored in the log, and in a store that roles without Kafka can read.
+//!
+//! Start with [`KeyRegister`] for the data and [`Registrar`] for its synchronisation.
 
 #![cfg_attr(test, allow(clippy::unwrap_used, clippy::expect_used, clippy::panic))]
 

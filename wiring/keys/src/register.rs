@@ -1,5 +1,5 @@
-//! The register is a set that only grows. Copies of any age can therefore be merged in any
-//! order, and none brings a revoked key back.
+//! The key register, a set of changes that only grows. Copies of any age can therefore be merged in any
+//! order, and no merge restores a revoked key.
 
 use std::collections::BTreeMap;
 
@@ -10,7 +10,7 @@ use usher_events::time::{Timestamp, rfc3339};
 use usher_http::auth::KeyConfig;
 use usher_http::key_ring::PublicKey;
 
-/// When, and by whose key.
+/// When a key was changed, and the name of the API key that changed it.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, utoipa::ToSchema)]
 #[schema(as = KeyAct)]
 pub struct KeyAuditEntry {
@@ -35,7 +35,7 @@ impl KeyRegister {
         }
     }
 
-    /// Revocations come first, so that no prefix has a revoked key as valid.
+    /// Lists all changes with revocations first, so that no prefix of the list makes a revoked key valid.
     pub fn changes(&self) -> impl Iterator<Item = KeyChange> {
         self.0.clone().into_iter().map(|(action, KeyAuditEntry { at, by })| KeyChange { at, by, action })
     }
@@ -57,7 +57,7 @@ impl KeyRegister {
         keys
     }
 
-    /// By hash, so that a new key in the settings may reuse a name.
+    /// The revoked keys by hash, so that a new key in the settings may reuse a revoked key's name.
     pub fn revoked(&self) -> BTreeMap<Hash, &KeyAuditEntry> {
         let revoked = self.0.iter().filter_map(|(action, act)| match action {
             KeyAction::Revoked { sha256, .. } => Some((*sha256, act)),

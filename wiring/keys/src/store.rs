@@ -1,4 +1,4 @@
-//! Where the register of keys is kept.
+//! The storage of the key register: a file or a Postgres table.
 
 use std::fs::File;
 use std::io::{self, ErrorKind};
@@ -13,21 +13,21 @@ use usher_text::text_file;
 
 use super::register::KeyRegister;
 
-/// The register's name in a data directory.
+/// The key register's file name in a data directory.
 pub const REGISTER_FILE: &str = "keys.json";
-/// Locked while that file is changed.
+/// The file that is locked while the key register file is updated.
 pub const LOCK_FILE: &str = "keys.lock";
-/// Postgres's `undefined_table`.
+/// The Postgres error code `undefined_table`.
 #[cfg(feature = "servers")]
 const NO_TABLE: &str = "42P01";
 
 #[derive(Clone)]
 pub enum KeyStore {
-    /// Of `serve`.
+    /// The data directory of `usher serve`.
     Directory(PathBuf),
     #[cfg(feature = "servers")]
     Database(Database),
-    /// `command` may run without a database.
+    /// No store, because `command` may run without a database.
     Nowhere,
 }
 
@@ -38,7 +38,7 @@ impl From<Option<Database>> for KeyStore {
     }
 }
 
-/// Why the register cannot be read or written.
+/// An error reading or writing the key register.
 #[derive(Debug, thiserror::Error)]
 pub enum KeyRegisterError {
     #[error("{REGISTER_FILE} in the data directory: {0}")]
@@ -79,7 +79,7 @@ impl KeyStore {
         Self::Directory(dir.to_owned())
     }
 
-    /// `None` in a new store, which says nothing about revocations.
+    /// Reads the key register. Returns `None` for a new store, which has no information about revocations.
     pub async fn read(&self) -> Result<Option<KeyRegister>, KeyRegisterError> {
         let json: Option<String> = match self {
             Self::Directory(dir) => read_file(dir)?,
@@ -87,7 +87,7 @@ impl KeyStore {
             Self::Database(database) => {
                 let reading = sqlx::query_scalar("SELECT register::text FROM usher_staff.keys");
                 match reading.fetch_optional(database).await {
-                    // A backup is made before the tables are brought up to date.
+                    // The table may not exist yet, because backups run before migrations.
                     Err(sqlx::Error::Database(error)) if error.code().as_deref() == Some(NO_TABLE) => None,
                     read => read?,
                 }
@@ -97,7 +97,7 @@ impl KeyStore {
         Ok(json.as_deref().map(serde_json::from_str).transpose()?)
     }
 
-    /// Changes it for good, or not at all.
+    /// Applies `change` to the stored register, atomically and durably.
     pub(super) async fn update<E: From<KeyRegisterError>>(
         &self,
         change: impl FnOnce(&mut KeyRegister) -> Result<(), E>,
@@ -109,21 +109,22 @@ impl KeyStore {
         };
         match self {
             Self::Directory(dir) => {
-                // `usher signing-keys` writes beside a running `serve`.
+                // Lock the file, because `usher signing-keys` may write while `serve` is running.
                 let lock = File::create(dir.join(LOCK_FILE)).map_err(to_register_error)?;
                 lock.lock().map_err(to_register_error)?;
                 let json = read_file(dir).map_err(to_register_error)?;
                 let (register, json) = changed(
                     serde_json::from_str(json.as_deref().unwrap_or("{}")).map_err(to_register_error)?,
                 )?;
-                // Without an await: a request that is given up must not leave it written and not enforced.
+                // Write without awaiting, so that a cancelled request cannot leave the change stored but not
+                // enforced.
                 text_file::replace(dir, REGISTER_FILE, &json).map_err(to_register_error)?;
                 Ok(register)
             }
             #[cfg(feature = "servers")]
             Self::Database(database) => {
                 let mut transaction = database.begin().await.map_err(to_register_error)?;
-                // Makes the row or locks it.
+                // Insert the row or, if it exists, lock it.
                 let locking = sqlx::query_scalar(
                     "INSERT INTO usher_staff.keys (register) VALUES ('{}')
                      ON CONFLICT (is_the_one) DO UPDATE SET is_the_one = true RETURNING register::text",

@@ -1,5 +1,5 @@
-//! Keeps the register the same in the log, in the store and in memory. Requests are
-//! authenticated from memory, so none waits for the database.
+//! Synchronises the key register between the log, the store and memory. Requests are authenticated from
+//! memory, so none waits for the database.
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU32, Ordering};
@@ -19,18 +19,19 @@ use usher_http::server::Readiness;
 use super::{KeyRegister, KeyRegisterError, KeyStore};
 
 const POLL_INTERVAL: Duration = Duration::from_secs(2);
-/// The same while API keys are refused.
+/// The poll interval while API keys are refused because the revocations are not loaded.
 const RETRY_INTERVAL: Duration = Duration::from_millis(200);
 const STORE_TIMEOUT: Duration = Duration::from_secs(5);
-/// Long enough for another instance to poll the store and append.
+/// How long to wait for a change to reach the log: enough for another instance to poll the store and append
+/// it.
 const LOG_TIMEOUT: Duration = Duration::from_secs(6);
 /// The first event format with key changes.
 const KEY_EVENT_FORMAT: u32 = 3;
 
-/// What a role that writes the log adds.
+/// The additional state of a role that writes key changes to the log.
 pub struct LogWriterContext {
     pub state: CommandState,
-    /// The newest event format that all instances read.
+    /// The newest event format that all instances can read.
     pub format: Arc<AtomicU32>,
     /// The pass key that `serve` generated, if it signs. Configured pass keys are not retained:
     /// taking one out of the ring is how it is rotated.
@@ -53,8 +54,8 @@ impl LogWriterContext {
         active
     }
 
-    /// What the log must contain. The first key event rules out a rollback, so it waits until
-    /// the register holds more than the keys in use.
+    /// Returns the changes that the log must contain. The first key event rules out a rollback, so nothing is
+    /// logged until the register holds more than the keys in use.
     fn changes_to_log(&self, known: KeyRegister) -> KeyRegister {
         if self.active_keys().includes(&known) { KeyRegister::default() } else { known }
     }
@@ -70,12 +71,12 @@ pub struct Registrar {
 #[derive(Default, Clone)]
 struct RegisterState {
     register: KeyRegister,
-    /// Whether it came from a source that has every revocation.
+    /// Whether the register has been merged with a source that has every revocation.
     is_complete: bool,
 }
 
 impl Registrar {
-    /// Suspends `keys` until the revocations are known.
+    /// Creates a registrar, and suspends `keys` until the revocations are loaded.
     pub fn new(keys: Keys, store: KeyStore, writing: Option<LogWriterContext>) -> Arc<Self> {
         keys.suspend();
         Arc::new(Self { keys, store, writing, state: Mutex::default() })
@@ -85,7 +86,7 @@ impl Registrar {
         self.state.lock().clone()
     }
 
-    /// Merges `more` into memory and enforces the result.
+    /// Merges `other` into the in-memory register and enforces the result.
     fn merge_and_enforce(&self, other: &KeyRegister, is_complete: bool) {
         let mut known = self.state.lock();
         known.register.add(other.changes());
@@ -103,7 +104,7 @@ impl Registrar {
         }
     }
 
-    /// Returns the log's key changes, if this role reads the log and has caught up.
+    /// Merges and returns the log's key changes, if this role reads the log and has caught up.
     fn merge_from_log(&self) -> Option<LoggedKeys> {
         let logged = self.writing.as_ref()?.logged_keys()?;
         self.merge_and_enforce(&logged.changes.iter().cloned().collect(), logged.is_complete);
@@ -144,8 +145,8 @@ impl Registrar {
         Ok(register)
     }
 
-    /// Waits until the log has all that is known here. Returns at once in a role that does not
-    /// write the log, and while an older instance keeps key events from being written.
+    /// Waits until the log contains every change in the in-memory register. Returns at once in a role that
+    /// does not write the log, and while an older instance prevents key events from being written.
     pub async fn flush(&self) -> Result<(), KeyRegisterError> {
         let can_log =
             |writing: &&LogWriterContext| writing.format.load(Ordering::Relaxed) >= KEY_EVENT_FORMAT;
@@ -181,7 +182,7 @@ impl Registrar {
         synced
     }
 
-    /// Polls until dropped.
+    /// Synchronises the register periodically until the future is dropped.
     pub async fn poll_forever(self: Arc<Self>, readiness: Readiness) {
         let mut logged = self.writing.as_ref().map(|writing| writing.state.writers.logged_keys());
         let mut was_failing = false;

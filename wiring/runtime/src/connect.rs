@@ -21,22 +21,22 @@ pub use self::brokers::kafka;
 pub use crate::deprecated::connect::*;
 use crate::{RoleError, other_error};
 
-/// The log in the configured topic.
+/// Opens the log in the configured Kafka topic.
 pub fn kafka_log(config: &Config) -> Result<Arc<dyn Log>, RoleError> {
     Ok(Arc::new(KafkaLog::new(kafka(config)?).map_err(other_error)?))
 }
 
-/// The key register in the configured database.
+/// Opens the key register's store in the configured database.
 pub fn key_store(config: &Config) -> Result<KeyStore, RoleError> {
     postgres(config).map(KeyStore::Database)
 }
 
-/// The subject keys in the configured database.
+/// Opens the subject key store in the configured database.
 pub fn subject_keys(config: &Config) -> Result<Arc<dyn SubjectKeyStore>, RoleError> {
     Ok(Arc::new(PostgresKeys::new(postgres(config)?)))
 }
 
-/// What `make` makes of the settings, now and whenever a secret in them is renewed.
+/// Builds a value from the settings, and rebuilds it whenever a secret in them is rotated.
 fn rotating_from_config<T: Send + Sync + 'static>(
     config: &Config,
     build: impl Fn(&Config) -> Result<T, RoleError> + Send + 'static,
@@ -47,7 +47,7 @@ fn rotating_from_config<T: Send + Sync + 'static>(
     Ok(value)
 }
 
-/// How Redis is reached.
+/// Builds the Redis client, which is replaced when its secrets are rotated.
 pub fn redis_client(config: &Config) -> Result<Rotating<::redis::Client>, RoleError> {
     rotating_from_config(config, |config| {
         let redis = &config.redis;
@@ -65,7 +65,7 @@ pub fn redis_client(config: &Config) -> Result<Rotating<::redis::Client>, RoleEr
     })
 }
 
-/// Our own certificate and its key, if there is one.
+/// Reads the client certificate and its key, if they are configured.
 fn client_identity(
     section: &str,
     certificate: &str,
@@ -86,13 +86,13 @@ fn client_identity(
     }
 }
 
-/// The queue views in Redis.
+/// Opens the queue views in Redis.
 pub fn redis_queues(config: &Config) -> Result<RedisQueues, RoleError> {
     RedisQueues::new(redis_client(config)?, &config.redis.prefix)
         .map_err(|error| RoleError::Setting(format!("redis.url: {error}")))
 }
 
-/// The database.
+/// Creates the Postgres connection pool.
 pub fn postgres(config: &Config) -> Result<Database, RoleError> {
     let server = rotating_from_config(config, |config| {
         let postgres = &config.postgres;

@@ -17,8 +17,8 @@ pub use crate::deprecated::key_rings::*;
 /// The id of the draw key that `serve` generates.
 pub const GENERATED_DRAW_KEY_ID: &str = "local";
 
-/// The configured API keys, those given in clear hashed; `more` are added. Where
-/// they are renewed, so are these.
+/// Builds the API keys from the settings plus `extra`, hashing those given in plaintext. The result follows
+/// secret rotations.
 pub fn api_keys(config: &Config, extra: Vec<KeyConfig>) -> Result<Keys, RoleError> {
     let keys = build_api_keys(config, extra.clone())?;
     let handle = keys.clone();
@@ -46,8 +46,8 @@ fn build_api_keys(config: &Config, extra: Vec<KeyConfig>) -> Result<Keys, RoleEr
     Keys::new(keys).map_err(|error| RoleError::Setting(format!("auth: {error}")))
 }
 
-/// The draw's key ring: as configured, and then the one that was `made`. Where
-/// it is renewed, so is this.
+/// Builds the draw key ring: the configured keys, then the `generated` one. The result follows secret
+/// rotations.
 pub fn draw_keys(config: &Config, generated: Option<SecretString>) -> Result<Arc<DrawKeys>, RoleError> {
     let ring = Arc::new(build_draw_keys(config, generated.clone())?);
     let handle = Arc::clone(&ring);
@@ -62,7 +62,7 @@ pub fn draw_keys(config: &Config, generated: Option<SecretString>) -> Result<Arc
     Ok(ring)
 }
 
-/// The same ring, as it is now.
+/// Builds the draw key ring from the current settings, without following rotations.
 pub fn build_draw_keys(config: &Config, generated: Option<SecretString>) -> Result<DrawKeys, RoleError> {
     let configured = config.draw.keys.iter().map(|key| (key.id.clone(), key.secret.clone()));
     // The settings of a deployment that moved from `serve` have the generated key already.
@@ -78,8 +78,8 @@ pub fn build_draw_keys(config: &Config, generated: Option<SecretString>) -> Resu
     ring.map_err(|error| RoleError::Setting(format!("draw.keys: {error}")))
 }
 
-/// The key ring of passes: as configured, and if none is, `made`. Where it is
-/// renewed, so is this.
+/// Builds the pass key ring: the configured keys, then the `generated` one. The result follows secret
+/// rotations.
 pub fn pass_keys(config: &Config, generated: Option<SecretString>) -> Result<Arc<PassKeys>, RoleError> {
     let ring = Arc::new(build_pass_keys(config, generated.clone())?);
     let handle = Arc::clone(&ring);
@@ -96,7 +96,8 @@ fn build_pass_keys(config: &Config, generated: Option<SecretString>) -> Result<P
     keys.map_err(|error| RoleError::Setting(format!("pass.keys: {error}")))
 }
 
-/// The keys as configured, and `made` behind them.
+/// Returns the configured keys as `(id, secret)` pairs, followed by the `generated` one unless it is among
+/// them.
 pub fn signing_key_pairs(
     configured: &[SigningKey],
     generated: Option<SecretString>,
@@ -111,7 +112,8 @@ pub fn signing_key_pairs(
     Ok(keys)
 }
 
-/// The key ring of receipts. Without a secret it still verifies with former keys.
+/// Builds the receipt key ring, which follows secret rotations. Without a secret it still verifies with
+/// former keys.
 pub fn receipt_keys(config: &Config, generated: Option<SecretString>) -> Result<Arc<ReceiptKeys>, RoleError> {
     let ring = Arc::new(build_receipt_keys(config, generated.clone())?);
     let handle = Arc::clone(&ring);

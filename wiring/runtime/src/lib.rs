@@ -1,5 +1,8 @@
-//! What the roles and the subcommands share: connections, key rings and the HTTP listener, all made
-//! from the settings.
+//! Builds what the roles and subcommands share from the settings: connections, key rings and the HTTP
+//! listener.
+//!
+//! Start with [`listener`] for serving, [`connect`] for Kafka, Redis and Postgres, and [`key_rings`] for
+//! keys.
 
 #![cfg_attr(test, allow(clippy::unwrap_used, clippy::expect_used, clippy::panic))]
 
@@ -13,7 +16,7 @@ pub mod open_files;
 pub mod shutdown;
 pub use crate::deprecated::root::*;
 
-/// Why a role or a subcommand failed.
+/// An error that stops a role or a subcommand.
 #[derive(Debug, thiserror::Error)]
 pub enum RoleError {
     #[error("settings: {0}")]
@@ -34,7 +37,7 @@ pub enum RoleError {
     Other(String),
 }
 
-/// A failure whose message is all that the caller needs.
+/// Converts any error into a [`RoleError`] that keeps only its message.
 pub fn other_error(error: impl std::fmt::Display) -> RoleError {
     RoleError::Other(error.to_string())
 }

@@ -15,40 +15,37 @@ pub use crate::deprecated::listener::*;
 use crate::shutdown::Shutdown;
 use crate::{RoleError, open_files};
 
-/// How long requests under way may take after the role was told to stop.
+/// How long requests in flight may take once the role has been told to stop.
 const DRAIN_TIMEOUT: Duration = Duration::from_secs(10);
-/// How many connections may wait to be taken, if the system lets as many
-/// (`net.core.somaxconn`). By itself it is 128: who is beyond that in a crowd
-/// that comes at once is heard a second later.
+/// The listen backlog, capped by `net.core.somaxconn`. With the default of 128, the excess connections of a
+/// burst would be delayed by a second.
 const LISTEN_BACKLOG: i32 = 4_096;
-/// A reader that takes nothing of what was sent for so long is gone: a phone
-/// out of reach says no farewell, and the system itself waits for a quarter of
-/// an hour.
+/// How long sent data may stay unacknowledged before the connection is dropped. A phone that loses its signal
+/// does not close its connections, and the system's default is a quarter of an hour.
 const TCP_USER_TIMEOUT_MS: u32 = 60_000;
 
-/// Where the role listens; the default differs by role.
+/// Binds the configured listen address, or else the role's `default_port` on loopback.
 pub async fn listen(config: &Config, default_port: u16) -> Result<TcpListener, RoleError> {
     let configured = config.http.listen.trim();
     let address =
         if configured.is_empty() { format!("127.0.0.1:{default_port}") } else { configured.to_owned() };
     let listener = TcpListener::bind(&address).await.and_then(|listener| {
         rustix::net::listen(&listener, LISTEN_BACKLOG)?;
-        // Its connections have it from the listener.
+        // Accepted connections inherit this option from the listener.
         rustix::net::sockopt::set_tcp_user_timeout(&listener, TCP_USER_TIMEOUT_MS)?;
         Ok(listener)
     });
     listener.map_err(|error| RoleError::Setting(format!("http.listen: {address}: {error}")))
 }
 
-/// Everything around the role's own routes.
+/// The readiness, API gate and metrics that wrap a role's own routes.
 pub struct ServerLayers {
     pub readiness: Readiness,
     pub gate: ApiGate,
     pub metrics: PrometheusHandle,
 }
 
-/// Serves the role's routes until it is told to stop. From when it is told to
-/// leave it is not ready.
+/// Serves the role's routes until shutdown. The role reports unready from the first shutdown phase on.
 pub async fn serve(
     config: &Config,
     listener: TcpListener,
@@ -101,7 +98,7 @@ fn with_api_info(mut openapi: OpenApi) -> OpenApi {
          and operators and merchants with an API key, both as `Authorization: Bearer`."
             .to_owned(),
     );
-    // Else there are those of a dependency.
+    // Replace the contact and licence, which would otherwise be those of a dependency.
     openapi.info.contact = None;
     let mut license = License::new("Apache-2.0");
     license.identifier = Some("Apache-2.0".to_owned());
@@ -121,19 +118,19 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn a_crowd_that_comes_at_once_is_heard_at_once() {
+    async fn the_listen_backlog_holds_a_burst_of_connections() {
         let mut config = defaults();
         config.http.listen = "127.0.0.1:0".to_owned();
         let listener = listen(&config, 0).await.unwrap();
         let address = listener.local_addr().unwrap();
-        // Nobody is taken yet. Who finds no place to wait in asks again after a second.
+        // Nothing calls `accept`, so a connection beyond the backlog would retry only after a second.
         let connect = || std::net::TcpStream::connect_timeout(&address, Duration::from_millis(900));
         let connections: Result<Vec<_>, _> = std::iter::repeat_with(connect).take(300).collect();
         assert_eq!(connections.unwrap().len(), 300);
     }
 
     #[tokio::test]
-    async fn who_is_gone_without_a_farewell_is_not_waited_for_long() {
+    async fn accepted_connections_inherit_the_tcp_user_timeout() {
         let mut config = defaults();
         config.http.listen = "127.0.0.1:0".to_owned();
         let listener = listen(&config, 0).await.unwrap();

@@ -1,4 +1,4 @@
-//! What is counted and measured, and what each of it means.
+//! The Prometheus metrics and their descriptions.
 
 use std::time::Duration;
 
@@ -8,11 +8,11 @@ use metrics_exporter_prometheus::{Matcher, PrometheusBuilder, PrometheusHandle};
 use crate::RoleError;
 pub use crate::deprecated::metrics::*;
 
-/// Buckets of request times, in seconds.
+/// The histogram buckets for request durations, in seconds.
 const LATENCY_BUCKETS_S: [f64; 12] =
     [0.0005, 0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1.0, 5.0];
 
-/// All counters.
+/// The name and description of every counter.
 const COUNTERS: [(&str, &str); 14] = [
     ("usher_booking_view_reads_total", "Reads of halls and seats from the booking view, by kind"),
     ("usher_connections_refused_total", "Connections refused at the open file limit"),
@@ -33,7 +33,7 @@ const COUNTERS: [(&str, &str); 14] = [
     ("usher_webhooks_failed_total", "Failed webhook delivery attempts"),
 ];
 
-/// All gauges.
+/// The name and description of every gauge.
 const GAUGES: [(&str, &str); 11] = [
     ("usher_audit_lag", "Records that `usher audit watch` has not checked yet"),
     ("usher_beacons_overdue", "Openings whose draw is waiting for an overdue beacon round"),
@@ -69,12 +69,12 @@ pub fn start() -> Result<PrometheusHandle, RoleError> {
     Ok(handle)
 }
 
-/// So many breaks of a rule were found.
+/// Counts violations of `rule` that the audit found.
 pub fn record_rule_violations(rule: String, count: u64) {
     metrics::counter!("usher_rules_broken_total", "rule" => rule).increment(count);
 }
 
-/// So much of the log is not judged yet.
+/// Sets the number of log records that the audit has not checked yet.
 pub fn set_audit_lag(records: u64) {
     #[allow(clippy::cast_precision_loss, reason = "billions")]
     metrics::gauge!("usher_audit_lag").set(records as f64);

@@ -1,4 +1,4 @@
-//! How many files this process may have open: each connection is one.
+//! The process's open file limit, which bounds its connections.
 
 pub use crate::deprecated::open_files::*;
 use rustix::process::{Resource, Rlimit, getrlimit, setrlimit};
@@ -6,19 +6,18 @@ use tracing::warn;
 use usher_config::Config;
 use usher_http::server::ConnectionLimit;
 
-/// How many files a role may come to open for itself, beside its connections
-/// to the database and to other instances: the log and its snapshots, brokers,
-/// Redis, receivers of webhooks.
+/// The number of files reserved for a role's own use, apart from connections to the database and other
+/// instances: the log and its snapshots, brokers, Redis and webhook receivers.
 const RESERVED_FILES: u64 = 64;
-/// How many connections are for those who do not listen: a page that does asks
-/// for other things, too. Where there are few, it is a quarter.
+/// The number of connections reserved for requests other than event streams, which subscribed pages also
+/// send. With a low limit, a quarter is reserved instead.
 const NON_SUBSCRIBER_CONNECTIONS: u64 = 1_000;
 
-/// Raises the limit of open files as far as this process may: the usual 1,024
-/// is for programs of old that cannot count further.
+/// Raises the open file limit to the allowed maximum. The usual 1,024 exists only for old programs that
+/// cannot handle more descriptors.
 pub fn raise_limit() {
     let Rlimit { maximum, .. } = getrlimit(Resource::Nofile);
-    // Where this is not allowed, the limit that there is counts.
+    // If this is not permitted, the current limit applies.
     setrlimit(Resource::Nofile, Rlimit { current: maximum, maximum }).ok();
 }
 
@@ -26,7 +25,7 @@ fn open_file_limit() -> u64 {
     getrlimit(Resource::Nofile).current.unwrap_or(u64::MAX)
 }
 
-/// How much room there is for connections beside what the role itself opens.
+/// Returns the limit on client connections, after reserving the files that the role itself opens.
 pub fn connection_limit(config: &Config) -> ConnectionLimit {
     // An instance has a connection to the owner of each partition.
     let reserved =
@@ -34,8 +33,8 @@ pub fn connection_limit(config: &Config) -> ConnectionLimit {
     ConnectionLimit::new(open_file_limit(), reserved)
 }
 
-/// How many may listen to updates: as many as is promised, or else as many as
-/// there is room for, with a warning.
+/// Returns the maximum number of event stream subscribers: the configured number, or fewer, with a warning,
+/// if the open file limit requires it.
 pub fn max_subscribers(config: &Config) -> usize {
     let promised = config.query.updates_connections;
     let listeners = promised.min(subscriber_capacity(connection_limit(config).soft_limit()));
@@ -51,9 +50,9 @@ pub fn max_subscribers(config: &Config) -> usize {
     listeners
 }
 
-/// Of the files that may be open before nobody may stay any more.
+/// Returns how many subscribers fit when `files` descriptors are available for long-lived connections.
 fn subscriber_capacity(files: u64) -> usize {
-    // Those that a role has open from its start are about as many.
+    // A role has about this many files open from startup.
     let connections = files.saturating_sub(RESERVED_FILES);
     usize::try_from(connections - NON_SUBSCRIBER_CONNECTIONS.min(connections / 4)).unwrap_or(usize::MAX)
 }
@@ -63,7 +62,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn those_who_do_not_listen_have_a_thousand_connections_or_a_quarter_of_few() {
+    fn a_thousand_connections_or_a_quarter_are_reserved_for_non_subscribers() {
         assert_eq!([50, 164, 4_064, 20_064].map(subscriber_capacity), [0, 75, 3_000, 19_000]);
     }
 }

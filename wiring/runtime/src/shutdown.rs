@@ -1,4 +1,4 @@
-//! When to stop: an interrupt or a request to terminate.
+//! Graceful shutdown on SIGINT or SIGTERM.
 
 use std::time::Duration;
 
@@ -7,24 +7,23 @@ use tokio::time::Instant;
 use tokio_util::sync::CancellationToken;
 use tracing::{info, warn};
 
-/// `timeout`, and whoever signals a whole process group, has a process told
-/// twice to terminate. That is one request.
+/// Two SIGTERMs within this time count as one, because `timeout` and anything else that signals a whole
+/// process group delivers it twice.
 const DUPLICATE_SIGTERM_WINDOW: Duration = Duration::from_secs(1);
 
-/// How a role is told to end, in two steps. Cheap to clone.
+/// The two phases of a role's shutdown. Cheap to clone.
 #[derive(Debug, Clone, Default)]
 pub struct Shutdown {
-    /// It is not ready any more, so that load balancers send nobody here; who
-    /// comes nevertheless is served.
+    /// Cancelled first: the role reports unready so that load balancers stop sending requests, but still
+    /// serves any that arrive.
     pub leaving: CancellationToken,
-    /// It ends.
+    /// Cancelled second: the role drains its requests and stops.
     pub stop: CancellationToken,
 }
 
 impl Shutdown {
-    /// Follows the first SIGINT or SIGTERM, and ends the process at once at a
-    /// second one. After a SIGTERM there are `delay` between the two steps; who
-    /// presses Ctrl-C waits for nobody.
+    /// Starts the shutdown at the first SIGINT or SIGTERM, and exits immediately at a second one. After
+    /// SIGTERM the two phases are `delay` apart; after Ctrl-C there is no delay.
     pub fn on_signal(delay: Duration) -> std::io::Result<Self> {
         let mut signals = Signals {
             interrupt: signal(SignalKind::interrupt())?,
@@ -67,7 +66,7 @@ impl Signals {
         }
     }
 
-    /// The next one that is not the `first` request, which `came` then, again.
+    /// Waits for the next signal that is not a duplicate of the `first`, which arrived at `received_at`.
     async fn next_distinct(&mut self, first: SignalKind, received_at: Instant) -> SignalKind {
         loop {
             let again = self.next().await;

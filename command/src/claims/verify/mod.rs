@@ -1,4 +1,4 @@
-//! Checking an entry claim: who signed it, for whom, until when.
+//! Verifies an entry claim's signature, audience and validity period.
 
 #[cfg(test)]
 mod tests;
@@ -16,27 +16,27 @@ use usher_events::time::Timestamp;
 
 use super::key_set::{KeyLookupError, KeySet, KeySetError};
 
-/// The longest claim that is looked at, in bytes.
+/// The maximum size of an entry claim, in bytes.
 const MAX_BYTES: usize = 4_096;
-/// The longest subject, in bytes.
+/// The maximum length of a claim's subject, in bytes.
 const MAX_SUBJECT_BYTES: usize = 256;
-/// How much the issuer's clock may differ, in seconds.
+/// The tolerated clock skew between the issuer and usher, in seconds.
 const LEEWAY_S: f64 = 30.0;
 
-/// Who signs entry claims.
+/// The settings of an issuer that signs entry claims.
 #[derive(Debug, Clone, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct IssuerConfig {
-    /// Their name, as claims have it in `iss`.
+    /// The issuer's name, as it appears in a claim's `iss`.
     pub issuer: String,
-    /// What claims have in `aud`; empty: the opening's id.
+    /// The required `aud` value. If empty, the opening's id is required.
     #[serde(default)]
     pub audience: String,
-    /// Where their public keys are: a file's path or a URL.
+    /// The file path or URL of the issuer's public keys.
     pub jwks: String,
 }
 
-/// A person, as their issuer knows them. Never logged, and never kept.
+/// A person's identity from a verified entry claim. It is never logged or stored.
 #[derive(Clone, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub struct Person {
     pub(super) issuer: Arc<str>,
@@ -50,40 +50,40 @@ impl std::fmt::Debug for Person {
     }
 }
 
-/// Why a claim is not taken.
+/// The reason that an entry claim is rejected.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 pub enum ClaimError {
-    /// It is no claim at all.
+    /// The claim is not a well-formed token.
     #[error("malformed")]
     Malformed,
-    /// It is longer than any that is taken: 4,096 bytes.
+    /// The claim is longer than 4,096 bytes.
     #[error("too-large")]
     TooLarge,
-    /// It is signed in a way that is not taken.
+    /// The signature algorithm is unsupported or does not match the key.
     #[error("algorithm")]
     Algorithm,
-    /// Nobody whom we know signed it.
+    /// The claim's issuer is not configured.
     #[error("issuer")]
     Issuer,
     /// The issuer has no such key.
     #[error("unknown-key")]
     UnknownKey,
-    /// Its signature is not its key's.
+    /// The signature does not verify with the issuer's key.
     #[error("signature")]
     Signature,
-    /// It is for somebody else.
+    /// The claim's `aud` does not include the expected audience.
     #[error("audience")]
     Audience,
-    /// It is over.
+    /// The claim has expired.
     #[error("expired")]
     Expired,
-    /// It is not good yet.
+    /// The claim's `nbf` time is in the future.
     #[error("not-yet-valid")]
     NotYetValid,
-    /// It names nobody, or at too great a length.
+    /// The claim's subject is empty or too long.
     #[error("subject")]
     Subject,
-    /// The issuer's keys cannot be read now; it may be a good one.
+    /// The issuer's keys cannot be loaded at present, so the claim may still be valid.
     #[error("keys-unreadable")]
     KeysUnreadable,
 }
@@ -115,12 +115,12 @@ struct Claims {
     aud: Option<Audience>,
     exp: f64,
     nbf: Option<f64>,
-    /// Of any type, because issuers sent claims with this field before usher read it.
+    /// Accepts any JSON type, because issuers sent claims with this field before usher read it.
     #[serde(default)]
     groups: Value,
 }
 
-/// One, or a list of them.
+/// The `aud` field of a token: one audience or a list.
 #[derive(Deserialize)]
 #[serde(untagged)]
 enum Audience {
@@ -137,8 +137,7 @@ impl Audience {
     }
 }
 
-/// How a claim or a key is signed with, by the name of it: Ed25519 has two
-/// (RFC 8037 and RFC 9864).
+/// Parses the name of a signature algorithm. Ed25519 has two names (RFC 8037 and RFC 9864).
 pub(super) fn parse_algorithm(name: &str) -> Option<Algorithm> {
     match name {
         "EdDSA" | "Ed25519" => Some(Algorithm::EdDSA),
@@ -148,7 +147,7 @@ pub(super) fn parse_algorithm(name: &str) -> Option<Algorithm> {
     }
 }
 
-/// An issuer with their keys.
+/// An entry claim issuer and its public keys.
 #[derive(Debug)]
 struct Issuer {
     name: Arc<str>,
@@ -156,14 +155,14 @@ struct Issuer {
     keys: Arc<KeySet>,
 }
 
-/// All who sign entry claims.
+/// All configured issuers of entry claims.
 #[derive(Debug, Default)]
 pub(super) struct Issuers {
     issuers: Vec<Issuer>,
 }
 
 impl Issuers {
-    /// The configured ones, with their keys read.
+    /// Loads the keys of the configured issuers.
     pub(super) async fn start(configs: Vec<IssuerConfig>) -> Result<Self, (String, KeySetError)> {
         let mut issuers = Vec::with_capacity(configs.len());
         for config in configs {
@@ -180,7 +179,7 @@ impl Issuers {
         self.issuers.is_empty()
     }
 
-    /// Who `claim` says that they are, if it is good for `opening` at `now`.
+    /// Verifies `claim` for `opening` at `now` and returns the person that it identifies.
     pub(super) async fn verify(
         &self,
         claim: &str,
@@ -197,11 +196,11 @@ impl Issuers {
         if header.crit.is_some() {
             return Err(ClaimError::Malformed);
         }
-        // Only to know whose keys to check with; nothing of it is believed yet.
+        // The payload is not verified yet. Read the issuer only to select its keys.
         let UnverifiedIssuer { iss } = decode_part(payload)?;
         let issuer = self.issuers.iter().find(|known| *known.name == *iss).ok_or(ClaimError::Issuer)?;
         let key = issuer.keys.key(header.kid.as_deref()).await?;
-        // The key says how it signs, and not whoever made the claim.
+        // The key determines the algorithm, because the token's header is untrusted.
         if key.algorithm != algorithm {
             return Err(ClaimError::Algorithm);
         }
@@ -221,7 +220,7 @@ impl Issuers {
     }
 }
 
-/// A string, or the strings in a list.
+/// Returns the strings in a JSON value that is either one string or a list.
 fn names(value: Value) -> Vec<String> {
     let values = match value {
         Value::Array(values) => values,
@@ -230,7 +229,7 @@ fn names(value: Value) -> Vec<String> {
     values.iter().filter_map(Value::as_str).map(ToOwned::to_owned).collect()
 }
 
-/// The header or the claims of a token, from how they are written there.
+/// Decodes a token's header or payload from base64url JSON.
 fn decode_part<T: DeserializeOwned>(text: &str) -> Result<T, ClaimError> {
     let json = URL_SAFE_NO_PAD.decode(text).map_err(|_| ClaimError::Malformed)?;
     serde_json::from_slice(&json).map_err(|_| ClaimError::Malformed)

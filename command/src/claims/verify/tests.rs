@@ -5,7 +5,7 @@ use super::*;
 
 const NOW: Timestamp = Timestamp(1_790_000_000_000);
 const NOW_S: i64 = 1_790_000_000;
-/// PKCS #8 of an Ed25519 seed, up to the seed.
+/// The bytes that precede an Ed25519 seed in PKCS #8.
 const PKCS8_PREFIX: [u8; 16] =
     [0x30, 0x2e, 0x02, 0x01, 0x00, 0x30, 0x05, 0x06, 0x03, 0x2b, 0x65, 0x70, 0x04, 0x22, 0x04, 0x20];
 
@@ -25,7 +25,7 @@ fn rsa() -> EncodingKey {
     use aws_lc_rs::encoding::{AsDer, Pkcs8V1Der};
     use aws_lc_rs::rsa::{KeyPair, KeySize};
 
-    /// What the key itself follows in PKCS #8, in bytes.
+    /// The length of the PKCS #8 header before the RSA key, in bytes.
     const PKCS8_HEADER_BYTES: usize = 26;
     static KEY: std::sync::LazyLock<Vec<u8>> = std::sync::LazyLock::new(|| {
         let pair = KeyPair::generate(KeySize::Rsa2048).unwrap();
@@ -94,7 +94,7 @@ async fn verify(issuers: &Issuers, claim: &str) -> Result<String, ClaimError> {
 }
 
 #[tokio::test]
-async fn a_claim_signed_in_any_of_the_ways_names_the_person() {
+async fn claims_signed_with_each_supported_algorithm_are_accepted() {
     let (issuers, _dir) = issuers("").await;
     assert_eq!(verify(&issuers, &signed_with_ed25519(&claims())).await, Ok("kim@example.org".to_owned()));
     let by_rsa = signed(&claims(), Algorithm::RS256, "r", &rsa());
@@ -108,7 +108,7 @@ async fn a_claim_signed_in_any_of_the_ways_names_the_person() {
 }
 
 #[tokio::test]
-async fn a_claim_says_for_whom_and_until_when() {
+async fn issuer_audience_subject_and_validity_period_are_checked() {
     let (issuers, _dir) = issuers("").await;
     let far = "x".repeat(257);
     for (claims, refused) in [
@@ -140,14 +140,14 @@ async fn a_claim_says_for_whom_and_until_when() {
 }
 
 #[tokio::test]
-async fn where_an_audience_is_configured_the_opening_is_not_one() {
+async fn a_configured_audience_replaces_the_opening_id() {
     let (issuers, _dir) = issuers("tickets.example").await;
     assert_eq!(verify(&issuers, &signed_with_ed25519(&claims())).await, Err(ClaimError::Audience));
     let claims = claims_with("aud", json!("tickets.example"));
     assert!(verify(&issuers, &signed_with_ed25519(&claims)).await.is_ok());
 }
 
-/// The claim with its header changed to `header`, signed by the right key.
+/// Builds a token with a custom `header`, signed with the issuer's Ed25519 key.
 fn signed_with_header(header: &Value, claims: &Value) -> String {
     use base64::Engine;
     use base64::engine::general_purpose::URL_SAFE_NO_PAD;
@@ -159,11 +159,11 @@ fn signed_with_header(header: &Value, claims: &Value) -> String {
 }
 
 #[tokio::test]
-async fn no_other_way_of_signing_is_taken_and_a_key_signs_in_its_own_way_only() {
+async fn unsupported_algorithms_and_mismatched_keys_are_rejected() {
     let (issuers, _dir) = issuers("").await;
     let none = signed_with_header(&json!({"alg": "none", "kid": "e"}), &claims());
     let (unsigned, _) = none.rsplit_once('.').unwrap();
-    // The public keys, or one that is published as a shared secret, used as one.
+    // Algorithm confusion: sign with HMAC, using a public key or a published symmetric key as the secret.
     let shared = EncodingKey::from_secret(b"shared");
     let public = public_jwk("e", &ed25519(1), Algorithm::EdDSA)["x"].as_str().unwrap().to_owned();
     let public = EncodingKey::from_secret(public.as_bytes());
@@ -192,7 +192,7 @@ async fn no_other_way_of_signing_is_taken_and_a_key_signs_in_its_own_way_only() 
 }
 
 #[tokio::test]
-async fn what_is_no_claim_is_refused() {
+async fn malformed_or_oversized_claims_are_rejected() {
     let (issuers, _dir) = issuers("").await;
     let good = signed_with_ed25519(&claims());
     let huge = signed_with_ed25519(&claims_with("name", json!("x".repeat(4_096))));
@@ -203,7 +203,7 @@ async fn what_is_no_claim_is_refused() {
 }
 
 #[tokio::test]
-async fn a_person_is_never_printed() {
+async fn debug_output_omits_the_persons_subject() {
     let (issuers, _dir) = issuers("").await;
     let opening = OpeningId::new("concert").unwrap();
     let person = issuers.verify(&signed_with_ed25519(&claims()), &opening, NOW).await.unwrap();

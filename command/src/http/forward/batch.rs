@@ -30,7 +30,8 @@ pub(super) const TRACEPARENT: HeaderName = HeaderName::from_static("traceparent"
 pub(super) const MAX_MEMBER_BYTES: usize = 4 * 1024;
 const MAX_BATCH_BYTES: usize = 2 * MAX_MEMBER_BYTES * super::MAX_BATCH;
 
-/// What a crowd sends, parsed and authenticated. The actor is the visitor with that ticket.
+/// A high-volume visitor command, already parsed and authenticated. Its actor is the visitor with that
+/// ticket.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
 pub(in crate::http) enum VisitorCommand {
@@ -40,7 +41,7 @@ pub(in crate::http) enum VisitorCommand {
     Hold { ticket: Ticket, hold: HoldId, body: Box<HoldBody> },
 }
 
-/// Commands for one opening.
+/// A batch of forwarded commands for one opening.
 #[derive(Debug, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(super) struct Batch {
@@ -56,7 +57,7 @@ pub(super) struct BatchMember {
     pub(super) traceparent: Option<String>,
 }
 
-/// The response for one member's client. A batch's response is an array of these, in the members' order.
+/// The HTTP response for one command of a batch. A batch's response is an array of these, in request order.
 #[derive(Debug, Serialize, Deserialize)]
 pub(super) struct MemberResponse {
     status: u16,
@@ -112,7 +113,7 @@ async fn respond(
     }
 }
 
-/// Continues where the command's route stopped on the sender.
+/// Executes a batched command, continuing where its route stopped on the sending instance.
 async fn execute(state: &SharedState, opening: &OpeningId, command: VisitorCommand) -> Response {
     match command {
         VisitorCommand::Join { ticket, client, person } => {

@@ -19,12 +19,13 @@ use super::{Forwarder, signature};
 use crate::http::problems;
 use crate::writer::Priority;
 
-/// How long a join or receipt may wait for others. Entries and holds never wait.
+/// How long a join or receipt request may wait for a batch to fill. Entries and holds never wait.
 const LINGER: Duration = Duration::from_millis(20);
 /// How long an instance that rejected a batch gets single requests, before batches are tried again.
 const RETRY_BATCHES_AFTER: Duration = Duration::from_secs(30);
 
-/// Where a batch goes. Each opening has its own, so that one that is being drawn delays no other.
+/// The destination of a batch. Each opening is batched separately, so that one opening's draw does not delay
+/// the others.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub(super) struct Destination {
     pub(super) address: Arc<str>,
@@ -32,7 +33,7 @@ pub(super) struct Destination {
     pub(super) lane: ChannelKey,
 }
 
-/// A command's response; `None` if the owner takes no batches, and so has not seen the command.
+/// A batched command's response; `None` if the owner does not accept batches and so has not seen the command.
 type BatchOutcome = Result<Option<Response<Bytes>>, Problem>;
 
 struct PendingCommand {
@@ -95,7 +96,7 @@ impl Transport {
         }
     }
 
-    /// One outcome for each member.
+    /// Sends a batch to the owner and returns one outcome for each member.
     async fn exchange(
         &self,
         to: &Destination,

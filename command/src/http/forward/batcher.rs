@@ -11,7 +11,7 @@ use futures::FutureExt;
 use futures::future::BoxFuture;
 use parking_lot::Mutex;
 
-/// The most items in a batch.
+/// The maximum number of items in a batch.
 pub(in crate::http) const MAX_BATCH: usize = 256;
 
 /// Collects items of type `T` by destination `K`. Callers bound the number of items.
@@ -63,7 +63,8 @@ impl<K: Clone + Eq + Hash + Send + 'static, T: Send + 'static> Batcher<K, T> {
                 continue;
             }
             if is_alone {
-                // A client that sends one request after another has nobody to share a batch with.
+                // A single item suggests one sequential client, so wait only until its send completes rather
+                // than for the whole linger.
                 drop(tokio::time::timeout(linger, sending).await);
             } else {
                 tokio::time::sleep(linger).await;
@@ -71,7 +72,7 @@ impl<K: Clone + Eq + Hash + Send + 'static, T: Send + 'static> Batcher<K, T> {
         }
     }
 
-    /// Takes a destination's items. Without any, the destination becomes idle.
+    /// Takes a destination's pending items. If there are none, the destination becomes idle.
     fn take(&self, key: K) -> Option<Vec<T>> {
         let mut pending = self.pending.lock();
         let Entry::Occupied(mut entry) = pending.entry(key) else { return None };
@@ -93,7 +94,7 @@ mod tests {
     const LINGER: Duration = Duration::from_millis(20);
     const ROUND_TRIP: Duration = Duration::from_millis(3);
 
-    /// A batcher, and each of its batches' sizes once the batch has had its round trip.
+    /// Creates a batcher and a channel that receives each batch's size after a simulated round trip.
     fn batcher() -> (Arc<Batcher<(), ()>>, mpsc::UnboundedReceiver<usize>) {
         let (sender, sizes) = mpsc::unbounded_channel();
         let batcher = Batcher::new(move |(), batch: Vec<()>| {
@@ -114,7 +115,7 @@ mod tests {
     }
 
     #[tokio::test(start_paused = true)]
-    async fn a_steady_crowd_is_sent_once_per_linger() {
+    async fn steady_traffic_is_sent_in_one_batch_per_linger_interval() {
         let (batcher, mut sizes) = batcher();
         for _ in 0..200 {
             batcher.push((), (), LINGER);
@@ -128,7 +129,7 @@ mod tests {
     }
 
     #[tokio::test(start_paused = true)]
-    async fn neither_a_full_batch_nor_an_item_without_linger_waits() {
+    async fn full_batches_and_items_with_zero_linger_are_sent_immediately() {
         for (count, linger) in [(MAX_BATCH, LINGER), (2, Duration::ZERO)] {
             let (batcher, mut sizes) = batcher();
             (0..2).for_each(|_| batcher.push((), (), linger));

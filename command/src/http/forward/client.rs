@@ -18,9 +18,9 @@ use usher_log::Partition;
 use crate::http::problems;
 use crate::writer::{ByPriority, Priority};
 
-/// The largest response to one command, in bytes; far above any of ours.
+/// The maximum size of the response to one forwarded command, in bytes; far above any real response.
 pub(super) const MAX_RESPONSE_BYTES: usize = 1024 * 1024;
-/// The most commands of one partition and priority that are being forwarded.
+/// The maximum number of forwarded commands in flight per partition and priority.
 const MAX_PENDING: usize = 4_096;
 
 type Http2Client = Client<HttpConnector, Full<Bytes>>;
@@ -29,21 +29,21 @@ type Http2Client = Client<HttpConnector, Full<Bytes>>;
 #[derive(Debug, Clone)]
 pub struct Forwarder {
     channels: Arc<[ByPriority<Channel>]>,
-    /// For heartbeats and the gate's reports.
+    /// The client for heartbeats and the gate's activity reports.
     shared_client: Http2Client,
     timeout: Duration,
     throttle: Arc<LogThrottle>,
 }
 
-/// The way to a partition's owner, for commands of one priority. It has its own connection, because a connection
-/// carries a limited number of requests: a stuck partition or a stampede of joins would block all others.
+/// The connection to a partition's owner for commands of one priority. Each has its own, because a connection
+/// carries a limited number of requests: a stuck partition or a burst of joins would block all others.
 #[derive(Debug)]
 struct Channel {
     client: Http2Client,
     permits: Arc<Semaphore>,
 }
 
-/// Selects a [`Channel`].
+/// The partition and priority that select a [`Channel`].
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub(super) struct ChannelKey {
     pub(super) partition: Partition,
@@ -59,17 +59,18 @@ pub(in crate::http) enum ExchangeError {
     Interrupted(String),
 }
 
-/// Logs one warning a second, so that an unreachable owner does not cause a line per request.
+/// Limits warnings to one per second, so that an unreachable owner does not log a line per request.
 #[derive(Debug)]
 struct LogThrottle {
     started: Instant,
-    /// The second of the last line, counted from 1.
+    /// The second in which the last warning was logged, counted from 1.
     last_second: AtomicU64,
     held_back: AtomicU64,
 }
 
 impl Forwarder {
-    /// A forwarder for a log of so many partitions, which waits at most `timeout` for a complete response.
+    /// Creates a forwarder for a log with `partitions` partitions. It waits at most `timeout` for a complete
+    /// response.
     pub fn new(partitions: u32, timeout: Duration) -> Self {
         let channel = || Channel { client: http2_client(), permits: Arc::new(Semaphore::new(MAX_PENDING)) };
         let channels = (0..partitions).map(|_| ByPriority::new(channel)).collect();
@@ -82,12 +83,12 @@ impl Forwarder {
         Ok(channels.get(lane.priority))
     }
 
-    /// Reserves room for one command, or refuses at once.
+    /// Reserves capacity for one forwarded command, or fails immediately with `overloaded`.
     pub(super) fn reserve(&self, lane: ChannelKey) -> Result<OwnedSemaphorePermit, Problem> {
         Arc::clone(&self.channel(lane)?.permits).try_acquire_owned().map_err(|_| problems::overloaded())
     }
 
-    /// Sends a request with one or more commands to the instance at `address`, once.
+    /// Sends a request with one or more commands to the instance at `address`, without retries.
     pub(super) async fn send(
         &self,
         lane: ChannelKey,
@@ -113,7 +114,7 @@ impl Forwarder {
         }
     }
 
-    /// Posts JSON to the instance at `address`, once.
+    /// Posts JSON to the instance at `address`, without retries.
     pub(in crate::http) async fn post(
         &self,
         address: &str,
@@ -128,7 +129,7 @@ impl Forwarder {
         Ok(response.into_body())
     }
 
-    /// Logs what went wrong with the instance at `address`, at most once a second.
+    /// Logs a failure to communicate with the instance at `address`, at most once a second.
     pub(in crate::http) fn warn(&self, address: &str, fault: &str, message: &str) {
         let LogThrottle { started, last_second: last, held_back } = &*self.throttle;
         let second = started.elapsed().as_secs() + 1;

@@ -1,7 +1,7 @@
 //! Routes each command to the instance that owns its opening.
 //!
-//! What a crowd sends is parsed and authenticated here, and forwarded in batches. Any other request is forwarded
-//! as it came, and so is everything for an owner that takes no batches.
+//! High-volume visitor commands are parsed and authenticated here, and forwarded in batches. Any other
+//! request is forwarded unchanged, as is every request for an owner that does not accept batches.
 
 mod batch;
 mod batch_sender;
@@ -38,11 +38,13 @@ use batch::{BatchMember, MAX_MEMBER_BYTES, TRACEPARENT};
 use batch_sender::{BatchSender, Destination};
 use client::{ChannelKey, MAX_RESPONSE_BYTES};
 
-/// Marks a forwarded request, which its receiver never forwards again. It grants nothing: anyone may send it.
+/// The header that marks a forwarded request, which its receiver never forwards again. It grants no
+/// privileges, so anyone may send it.
 const HOP_HEADER: HeaderName = HeaderName::from_static("usher-hop");
-/// How long a replaced owner may still take to respond: enough for one that is alive.
+/// How long to keep waiting for a response from an owner that has been replaced. This is enough if it is
+/// still alive.
 const REPLACED_OWNER_TIMEOUT: Duration = Duration::from_secs(1);
-/// How often a request follows its partition to another owner before the client is told to retry.
+/// The maximum number of partition handovers that a request follows before the client is told to retry.
 pub(super) const MAX_HANDOVERS: usize = 2;
 /// Headers that describe the client's connection rather than the request.
 const HOP_BY_HOP_HEADERS: [HeaderName; 8] = [
@@ -56,7 +58,8 @@ const HOP_BY_HOP_HEADERS: [HeaderName; 8] = [
     HeaderName::from_static("keep-alive"),
 ];
 
-/// A route's result for a command that another instance must decide. [`to_owner`] replaces the response.
+/// A route's result for a command that another instance must decide. [`forward_to_owner`] replaces it with
+/// the owner's response.
 #[derive(Debug, Clone)]
 pub(super) struct ForwardToOwner {
     pub(super) address: Arc<str>,
@@ -70,7 +73,7 @@ impl IntoResponse for ForwardToOwner {
     }
 }
 
-/// The priority of a request whose route makes a [`VisitorCommand`]; none for other routes.
+/// Returns the priority of a request whose route produces a [`VisitorCommand`], or `None` for other routes.
 fn batch_priority(request: &Request<Bytes>) -> Option<Priority> {
     let route =
         request.extensions().get::<MatchedPath>()?.as_str().strip_prefix("/v1/openings/{opening}/")?;
@@ -83,7 +86,7 @@ fn batch_priority(request: &Request<Bytes>) -> Option<Priority> {
     }
 }
 
-/// The state of [`to_owner`].
+/// The state of the [`forward_to_owner`] middleware.
 #[derive(Debug)]
 pub(super) struct ForwardingState {
     writers: Writers,
@@ -132,9 +135,10 @@ impl ForwardingState {
                 }
             };
             let owner = Owner::Other(Arc::clone(&elsewhere.address));
-            // Boxed, so that commands that are decided here do not carry its size.
+            // Boxed, so that it does not enlarge the future of commands that are decided locally.
             let response = Box::pin(self.forward(&opening, elsewhere, &request)).await?;
-            // A former owner that says so has finished with the command, so no second copy is in flight.
+            // A former owner that responds with `owner-changed` has finished with the command, so a retry
+            // cannot put two copies in flight.
             if !is_owner_changed(&response) || !self.writers.wait_for_handover(&opening, &owner).await {
                 return Ok(response.map(Body::from));
             }
@@ -144,7 +148,7 @@ impl ForwardingState {
 
     /// Reads the body, so that the request can be tried here and then forwarded.
     async fn buffer_body(&self, request: Request) -> Result<Request<Bytes>, Problem> {
-        // Only what operators send may be large.
+        // Only operators may send large bodies.
         let is_operator = matches!(self.keys.caller(request.headers()), Ok(Caller::Operator { .. }));
         let (parts, body) = request.into_parts();
         let body =
@@ -153,7 +157,8 @@ impl ForwardingState {
         Ok(Request::from_parts(parts, body))
     }
 
-    /// Waits for the owner's response, but not for long once it has been replaced.
+    /// Forwards a request and waits for the owner's response, but only briefly once that owner has been
+    /// replaced.
     async fn forward(
         &self,
         opening: &OpeningId,
@@ -187,7 +192,7 @@ impl ForwardingState {
     }
 }
 
-/// A copy of the request, marked as forwarded and with the client's address for the owner's rate limits.
+/// Copies the request, marks it as forwarded and adds the client's address for the owner's rate limits.
 fn forwarded_copy(request: &Request<Bytes>) -> Request<Bytes> {
     let mut copy = request.clone();
     copy.extensions_mut().clear();
@@ -219,13 +224,13 @@ fn is_owner_changed(response: &Response<Bytes>) -> bool {
         })
 }
 
-/// Heartbeats are not commands: their route forwards them through the [`Relay`].
+/// Heartbeats are not commands: their route forwards them through the [`HeartbeatRelay`].
 fn is_heartbeat(request: &Request) -> bool {
     request.method() == Method::POST && request.uri().path().ends_with("/presence")
 }
 
-/// The opening that a path names, however it is spelled: its route reads
-/// `%63oncert` as `concert`, too.
+/// Returns the opening id in a request path. It is percent-decoded as in the routes, so `%63oncert` is
+/// `concert`.
 pub(super) fn opening_in_path(uri: &Uri) -> Option<OpeningId> {
     let rest = uri.path().strip_prefix("/v1/openings/")?;
     let name = percent_decode_str(rest.split('/').next()?).decode_utf8().ok()?;
@@ -237,7 +242,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn an_opening_is_the_same_under_every_spelling_of_its_path() {
+    fn percent_encoded_paths_resolve_to_the_same_opening() {
         let named = |path: &str| opening_in_path(&path.parse().unwrap()).map(|opening| opening.to_string());
         for spelling in ["concert", "%63oncert", "c%6Fn%63er%74", "%63%6f%6e%63%65%72%74"] {
             for rest in ["", "/tickets/1"] {

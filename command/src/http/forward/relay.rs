@@ -15,14 +15,14 @@ use super::{Forwarder, PostError};
 use crate::http::heartbeats::{Heartbeat, HeartbeatBatchOutcome, HeartbeatOutcome, Heartbeats};
 use crate::http::problems;
 
-/// How long a heartbeat may wait for others.
+/// How long a heartbeat may wait for its batch to fill.
 const LINGER: Duration = Duration::from_millis(50);
-/// The most heartbeats of this instance that wait for their owners.
+/// The maximum number of heartbeats that this instance is forwarding at once.
 const MAX_PENDING: usize = 16_384;
 /// How long an owner may take to respond.
 const TIMEOUT: Duration = Duration::from_secs(3);
 
-/// Forwards heartbeats to their owners.
+/// Forwards heartbeats to their partitions' owners.
 #[derive(Debug)]
 pub(in crate::http) struct HeartbeatRelay {
     permits: Arc<Semaphore>,

@@ -1,7 +1,7 @@
 //! Authenticates a batch of commands between instances, with a key derived from the pass keys.
 //!
-//! The header is `DIGEST.TAG`: the body's SHA-256, and an HMAC of that digest. The owner can therefore reject a
-//! stranger's request without reading its body.
+//! The header is `DIGEST.TAG`: the body's SHA-256, and an HMAC of that digest. The owner can therefore reject
+//! an unauthenticated request without reading its body.
 
 use axum::extract::Request;
 use axum::http::{HeaderName, HeaderValue};
@@ -19,14 +19,14 @@ fn mac(key: &[u8; 32], digest: &[u8]) -> Option<Hmac<Sha256>> {
     Some(Hmac::new_from_slice(key).ok()?.chain_update(digest))
 }
 
-/// The header for `body`, made with the ring's first key.
+/// Returns the signature header for `body`, signed with the key ring's first key.
 pub(super) fn sign(keys: &KeyRing, body: &[u8]) -> Option<HeaderValue> {
     let digest = Sha256::digest(body);
     let tag = mac(keys.derive(PURPOSE).first()?, &digest)?.finalize().into_bytes();
     format!("{}.{}", const_hex::encode(digest), const_hex::encode(tag)).try_into().ok()
 }
 
-/// The request's body, if it was signed with any key of the ring.
+/// Returns the request's body if it was signed with any key in the key ring.
 pub(super) async fn verified_body(
     keys: &KeyRing,
     request: Request,

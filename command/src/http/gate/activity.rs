@@ -1,8 +1,7 @@
-//! Sessions on an instance that does not own the room.
+//! Tracks gate sessions on an instance that does not own the site's waiting room.
 //!
-//! It accepts an authentic cookie without waiting for the owner, and reports it
-//! in the next batch. The owner answers with the visits that have ended, whose
-//! cookies are refused from then on.
+//! The instance accepts an authentic cookie without waiting for the owner, and reports it in the next batch.
+//! The owner responds with the visits that have ended, whose cookies are refused from then on.
 
 use std::collections::HashMap;
 use std::time::Duration;
@@ -21,9 +20,10 @@ use crate::http::forward::PostError;
 use crate::http::problems;
 use crate::writer::Owner;
 
-/// The route between instances. It is safe to expose: a report grants nothing that its cookies do not.
+/// The path of the activity report route between instances. It is safe to expose, because a report grants
+/// nothing that its cookies do not.
 pub(super) const PATH: &str = "/gate/activity";
-/// So many cookies fit into a small request body.
+/// The number of cookies that fit within the small request body limit.
 const MAX_COOKIES_PER_REPORT: usize = 200;
 const MAX_CONCURRENT_REPORTS: usize = 16;
 const REPORT_TIMEOUT: Duration = Duration::from_secs(3);
@@ -48,7 +48,8 @@ pub(super) struct ActivityResponse {
     ended: HashMap<Ticket, Timestamp>,
 }
 
-/// Bounded by the number of authentic cookies that have not expired.
+/// Unreported session activity and known ended visits. Its size is bounded by the number of authentic,
+/// unexpired cookies.
 #[derive(Default)]
 pub(super) struct ActivityBuffer([Mutex<Shard>; SHARDS]);
 
@@ -66,13 +67,14 @@ impl ActivityBuffer {
     /// Queues a request for the next report. Returns false if its visit is known to have ended.
     pub(super) fn record(&self, session: &Session, cookie: &str, is_done: bool) -> bool {
         let mut shard = self.shard(&session.ticket);
-        // An ended visit is reported too, in case that verdict came from an owner that had been replaced.
+        // Report an ended visit too, in case it was declared ended by an owner that had already been
+        // replaced.
         let active = || ActiveSession { cookie: cookie.to_owned(), is_done };
         shard.unreported.entry(session.ticket).or_insert_with(active).is_done |= is_done;
         !shard.ended.contains_key(&session.ticket)
     }
 
-    /// Takes what is to be reported, and forgets ended visits whose cookies have expired.
+    /// Takes the unreported activity, and forgets ended visits whose cookies have expired.
     fn take(&self, now: Timestamp) -> Vec<(Ticket, ActiveSession)> {
         let take = |shard: &Mutex<Shard>| {
             let mut shard = shard.lock();
@@ -83,7 +85,7 @@ impl ActivityBuffer {
     }
 }
 
-/// The owner's side of a report.
+/// Applies an activity report on the owner, and returns the visits that have ended.
 pub(super) fn apply_report(site: &Site, report: &ActivityReport) -> Result<ActivityResponse, Problem> {
     let status = site.owned_room().ok_or_else(problems::owner_changed)?.status();
     let has_ended = |active: &ActiveSession| {
@@ -93,8 +95,8 @@ pub(super) fn apply_report(site: &Site, report: &ActivityReport) -> Result<Activ
     Ok(ActivityResponse { status, ended: report.active.iter().filter_map(has_ended).collect() })
 }
 
-/// Reports the activity since the last call, and returns the room's status if its owner answered.
-/// A lost report is not repeated: the visitor's next request is reported again.
+/// Reports the activity since the last call, and returns the waiting room's status if its owner responded. A
+/// lost report is not retried, because the visitor's next request is reported again.
 pub(super) async fn report(site: &Site) -> Option<RoomStatus> {
     let mut active = site.activity.take(Timestamp::now());
     let mut batches = Vec::new();
@@ -107,7 +109,7 @@ pub(super) async fn report(site: &Site) -> Option<RoomStatus> {
     statuses.fold(None, |earlier, status| async { status.or(earlier) }).await
 }
 
-/// The room's current status, from its owner.
+/// Fetches the waiting room's current status from its owner.
 pub(super) async fn fetch_status(site: &Site) -> Option<RoomStatus> {
     send(site, Vec::new()).await
 }

@@ -1,4 +1,4 @@
-//! The routes that a reverse proxy asks about every request to the site.
+//! The routes that a reverse proxy calls to authorise each request to the protected site.
 
 use axum::extract::Request;
 use axum::http::{HeaderMap, HeaderName, StatusCode, header};
@@ -13,7 +13,7 @@ use super::site::Site;
 const FORWARDED_METHOD: HeaderName = HeaderName::from_static("x-forwarded-method");
 const FORWARDED_URI: HeaderName = HeaderName::from_static("x-forwarded-uri");
 const FETCH_MODE: HeaderName = HeaderName::from_static("sec-fetch-mode");
-/// Browsers send it with prefetches.
+/// The header that browsers send with prefetches.
 const SEC_PURPOSE: HeaderName = HeaderName::from_static("sec-purpose");
 const REQUESTED_WITH: HeaderName = HeaderName::from_static("x-requested-with");
 
@@ -28,13 +28,13 @@ fn is_allowed(site: &Site, headers: &HeaderMap) -> bool {
         || site.config.on_failure == OnFailure::Open && site.known_status().is_none()
 }
 
-/// For nginx's `auth_request`, which accepts no redirect: 204 or 401.
+/// Handles nginx's `auth_request`, which does not accept a redirect. Responds with 204 or 401.
 pub(super) fn auth_request(site: &Site, request: &Request) -> Response {
     let is_allowed = is_allowed(site, request.headers());
     pages::empty_response(if is_allowed { StatusCode::NO_CONTENT } else { StatusCode::UNAUTHORIZED })
 }
 
-/// For Caddy's `forward_auth`: 204, or the response that the visitor is to get.
+/// Handles Caddy's `forward_auth`. Responds with 204, or with the response to pass on to the visitor.
 pub(super) fn forward_auth(site: &Site, request: &Request) -> Response {
     if is_allowed(site, request.headers()) {
         pages::empty_response(StatusCode::NO_CONTENT)

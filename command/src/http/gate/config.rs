@@ -7,7 +7,8 @@ use usher_events::ids::OpeningId;
 
 /// Leaves room in an opening id for the suffix of a successor.
 const MAX_OPENING_CHARS: usize = 52;
-/// A busy room rolls over at twice the threshold, which must stay below the lifetime limit.
+/// The maximum `rollover_after`. A busy waiting room rolls over at twice the threshold, which must stay below
+/// an opening's lifetime limit of tickets.
 const MAX_ROLLOVER_AFTER: u32 = 1_500_000;
 /// Where the site's proxy mounts the gate's own pages.
 pub(super) const MOUNT_PATH: &str = "/.usher";
@@ -16,9 +17,9 @@ pub(super) const MOUNT_PATH: &str = "/.usher";
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "lowercase")]
 pub enum OnFailure {
-    /// They reach the site.
+    /// Visitors are let through to the site.
     Open,
-    /// They get 503.
+    /// Visitors get a 503 response.
     Closed,
 }
 
@@ -32,7 +33,8 @@ pub struct SiteConfig {
     pub url: String,
     /// The opening in which visitors queue.
     pub opening: OpeningId,
-    /// Has no default, because neither choice is safe for every site.
+    /// The behaviour while the queue is unavailable. It has no default, because neither choice is safe for
+    /// every site.
     pub on_failure: OnFailure,
     /// Visitors return only to these paths and those below them.
     #[serde(default = "root")]
@@ -40,7 +42,7 @@ pub struct SiteConfig {
     /// A request for one of these paths, or one below them, ends the visit.
     #[serde(default)]
     pub done_paths: Vec<String>,
-    /// How long the visit continues after that, so that the page can load.
+    /// How long a visit continues after a request for a done path, so that the page can load.
     #[serde(default = "number::<10>")]
     pub done_grace_s: u32,
     /// A visit ends after this time without a request.
@@ -84,7 +86,7 @@ pub fn check_origin(field: &'static str, url: &str) -> Result<(), InvalidSetting
 }
 
 impl SiteConfig {
-    /// Checks the site, which must differ from the `earlier` ones.
+    /// Validates the site's settings. Its name and opening must differ from those of the `earlier` sites.
     pub fn check(&self, earlier: &[Self]) -> Result<(), InvalidSetting> {
         let are_paths = |paths: &[String]| paths.iter().all(|path| is_safe_path(path) && !path.contains('?'));
         require(OpeningId::new(&self.name).is_ok(), "name", "1 to 64 characters of [a-z0-9-]")?;
@@ -114,7 +116,7 @@ impl SiteConfig {
         self.done_paths.iter().any(|path| is_at_or_below(target, path))
     }
 
-    /// `target` if visitors may return to it, and otherwise the first return path.
+    /// Returns `target` if visitors may return to it, and otherwise the first return path.
     pub(super) fn return_path<'a>(&'a self, target: &'a str) -> &'a str {
         let is_listed = self.return_paths.iter().any(|path| is_at_or_below(target, path));
         if is_listed && is_safe_path(target) && !is_at_or_below(target, MOUNT_PATH) {
@@ -134,7 +136,7 @@ fn is_at_or_below(target: &str, parent: &str) -> bool {
     rest.is_some_and(|rest| rest.is_empty() || rest.starts_with('/'))
 }
 
-/// Whether `target` can follow an origin, and means the same after a browser has normalised it.
+/// Whether `target` is safe to append to an origin, and is unchanged by a browser's path normalisation.
 fn is_safe_path(target: &str) -> bool {
     let path = percent_decode_str(path_of(target)).decode_utf8_lossy();
     target.starts_with('/')

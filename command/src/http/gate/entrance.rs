@@ -29,12 +29,13 @@ use super::pages::{self, Notice};
 use super::session::Session;
 use super::site::Site;
 
-/// Admissions are at least 100 ms apart, and half a second during a rollover.
+/// Enough entry attempts to cover the interval between admissions: at least 100 ms, and half a second during
+/// a rollover.
 const ENTRY_ATTEMPTS: u32 = 12;
 const ENTRY_RETRY_DELAY: Duration = Duration::from_millis(125);
 /// Parts of the `User-Agent` with which crawlers and link previews identify themselves.
 const CRAWLERS: [&str; 5] = ["bot/", "crawler", "spider", "+http", "facebookexternalhit"];
-/// The headers from which the API learns the visitor's address, and the request's id.
+/// The headers copied to API requests, which carry the visitor's address and the request id.
 const FORWARDED_HEADERS: [&str; 4] = ["x-forwarded-for", "forwarded", "via", "x-request-id"];
 
 #[derive(Deserialize)]
@@ -48,8 +49,8 @@ pub(super) fn redirect_with_probe_cookie(site: &Site, target: &str) -> Result<Re
     pages::redirect(pages::start_url(site, target), Some(site.probe_cookie(&auth::generate_secret())?))
 }
 
-/// Where a denied navigation is redirected to. Only a client that returns the probe cookie gets
-/// further, so one without cookies neither takes a slot nor loops.
+/// Handles the redirect after a denied navigation. Only a client that returns the probe cookie proceeds, so
+/// one without cookies neither takes a slot nor loops.
 pub(super) async fn start(
     State(site): State<Arc<Site>>,
     Query(ReturnQuery { target }): Query<ReturnQuery>,
@@ -63,7 +64,8 @@ pub(super) async fn start(
     if CRAWLERS.iter().any(|part| agent.contains(part)) {
         return Ok(pages::notice_page(&site, Notice::Unavailable, &target));
     }
-    // The probe is also the visitor's secret, so a repeated request takes no second slot.
+    // The probe cookie's value is also the visitor's secret, so a repeated request does not take a second
+    // slot.
     let probe = site.probe_secret(&visitor.headers);
     let Some((secret, bytes)) = probe.and_then(|probe| Some((probe, auth::decode_secret(probe)?))) else {
         return Ok(pages::notice_page(&site, Notice::CookiesNeeded, &target));
@@ -97,7 +99,7 @@ pub(super) struct ExchangeQuery {
     target: String,
 }
 
-/// Exchanges the pass in `Authorization` for a session cookie, and names the URL to return to.
+/// Exchanges the pass in `Authorization` for a session cookie, and responds with the URL to return to.
 pub(super) async fn exchange(
     State(site): State<Arc<Site>>,
     Query(ExchangeQuery { opening, target }): Query<ExchangeQuery>,
@@ -109,7 +111,8 @@ pub(super) async fn exchange(
     let pass =
         auth::credential(&visitor.headers)?.ok_or_else(|| Problem::unauthorized("a pass is required"))?;
     let ticket = site.state.passes.verify(pass, &opening, Timestamp::now())?.sub;
-    // The pass says neither when the visit ends nor whether it has ended already.
+    // Call the entry route, because the pass shows neither the visit's deadline nor whether it has already
+    // ended.
     let caller =
         TicketApiClient { site: &site, visitor: &visitor, opening: &opening, ticket, credential: pass };
     let entry = caller.call(Method::PUT, "/entry").await?;
@@ -121,7 +124,7 @@ pub(super) async fn exchange(
     Ok((headers, axum::Json(json!({ "url": pages::return_url(&site, &target) }))).into_response())
 }
 
-/// Calls the routes of one ticket.
+/// Calls one ticket's API routes in process, on the visitor's behalf.
 struct TicketApiClient<'a> {
     site: &'a Site,
     visitor: &'a Parts,

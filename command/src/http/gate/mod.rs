@@ -33,8 +33,8 @@ use activity::{ActivityReport, ActivityResponse};
 use entrance::ReturnQuery;
 use site::Site;
 
-/// The gate's routes for the checked `sites`, and the background work that they need, which runs until
-/// it is dropped. `room_url` is the origin of usher's pages, and `api` is [`super::router`].
+/// Returns the gate's routes for the validated `sites`, and a future that runs their background work until it
+/// is dropped. `room_url` is the origin of usher's pages, and `api` is [`super::router`].
 pub fn router(
     room_url: &str,
     sites: &[SiteConfig],
@@ -52,7 +52,8 @@ pub fn router(
     (routes, async move { drop(join_all(sites.iter().cloned().map(upkeep::run)).await) })
 }
 
-/// Each site has literal routes, which saves a check from parsing its path and labels its metrics.
+/// Builds one site's routes. The paths are literal, so a check need not parse its path and metrics are
+/// labelled by site.
 fn site_routes(site: &Arc<Site>) -> Router {
     let path = |name: &str| format!("/gate/{}/{name}", site.config.name);
     let handler = |respond: fn(&Site, &Request) -> Response| {

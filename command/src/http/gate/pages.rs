@@ -1,4 +1,4 @@
-//! What visitors get from the gate: redirects, and a few small pages on the site's host.
+//! The gate's responses to visitors: redirects, and a few small pages served on the site's host.
 
 use axum::body::Body;
 use axum::http::{HeaderValue, StatusCode, header};
@@ -17,7 +17,7 @@ const SCRIPT: &str = include_str!("../../../../web/waiting-room/gate-entry.js");
 const CONTENT_SECURITY_POLICY: &str = "default-src 'none'; script-src 'self'; style-src 'unsafe-inline'; connect-src 'self'; \
     base-uri 'none'; frame-ancestors 'none'";
 const QUERY_ENCODE_SET: &AsciiSet = &NON_ALPHANUMERIC.remove(b'/').remove(b'-').remove(b'_').remove(b'.');
-/// nginx refuses a response whose headers exceed 4 kB.
+/// The maximum length of an encoded return path. nginx refuses a response whose headers exceed 4 kB.
 const MAX_RETURN_BYTES: usize = 3_000;
 
 /// The allowed return path for `target`, encoded for a query string.
@@ -34,7 +34,8 @@ pub(super) fn start_url(site: &Site, target: &str) -> String {
     format!("{}{MOUNT_PATH}/start?return={}", site.config.origin(), return_parameter(site, target))
 }
 
-/// `over` tells the page not to look for a successor, which would bring the visitor straight back.
+/// Builds the waiting room's URL. The `over` parameter stops the page from looking for a successor opening,
+/// which would send the visitor straight back.
 pub(super) fn room_url(site: &Site, status: &RoomStatus, target: &str) -> String {
     let over = if status.is_over { "&over" } else { "" };
     format!("{}/openings/{}?return={}{over}", site.room_url, status.opening, return_parameter(site, target))
@@ -54,7 +55,7 @@ pub(super) fn redirect(url: String, cookie: Option<HeaderValue>) -> Result<Respo
     Ok(response)
 }
 
-/// Why a visitor cannot go on.
+/// The reason shown to a visitor who cannot proceed to the site.
 #[derive(Debug, Clone, Copy)]
 pub(super) enum Notice {
     CookiesNeeded,
@@ -76,7 +77,8 @@ pub(super) fn notice_page(site: &Site, notice: Notice, target: &str) -> Response
     }
 }
 
-/// The page that exchanges the pass in its fragment. Its text appears only if that fails.
+/// Renders the page that exchanges the pass in its URL fragment for a session. Its text appears only if that
+/// fails.
 pub(super) fn entry_page(site: &Site, target: &str) -> Response {
     page(["You could not be let in.", "입장하지 못했습니다."], &return_url(site, target), true)
 }

@@ -25,8 +25,8 @@ use super::site::Site;
 use super::upkeep::ROUNDS_PER_MINUTE;
 use crate::presence::OpeningLoad;
 
-/// The latest that a replaced opening closes. Archiving counts from `closes_at`, which is years away
-/// for an always-on room.
+/// The maximum time until a replaced opening closes. Archiving counts from `closes_at`, which is otherwise
+/// years away for an always-on waiting room.
 const CLOSES_WITHIN_S: u32 = 30 * 86_400;
 const REASON: &str = "rollover";
 
@@ -41,18 +41,19 @@ enum RolloverStep {
     Resume,
 }
 
-/// What to do in this `round` of the upkeep.
+/// Returns the rollover steps to take in this `round` of the periodic upkeep.
 fn plan_steps(room: &Room, rollover_after: u32, round: u64) -> Vec<RolloverStep> {
     let (current, load) = (room.current(), room.current().load);
     if let Some(previous) = room.previous() {
         return match load.state {
-            // An operator resumed it, and both openings would admit up to the capacity.
+            // An operator resumed the successor. Pause it again, or both openings would admit up to the full
+            // capacity.
             Open => vec![RolloverStep::Pause(current.opening.clone())],
             Paused => share_capacity(room, &previous.opening, previous.load, round),
             _ => Vec::new(),
         };
     }
-    // A quiet moment is preferred: a rollover with a queue shows the successor as paused.
+    // Prefer to roll over when nobody is waiting, because queued visitors would see the successor as paused.
     let threshold = if load.waiting == 0 { rollover_after } else { 2 * rollover_after };
     match (load.state, room.next()) {
         (Open, None) if load.tickets >= threshold && !current.has_seats => {
@@ -77,7 +78,7 @@ fn share_capacity(room: &Room, previous: &OpeningId, old: OpeningLoad, round: u6
         _ if capacity != old.capacity => steps.push(RolloverStep::Resize(previous.clone(), capacity)),
         _ => {}
     }
-    // Admissions by hand ignore the rate, so it is applied here.
+    // Manual admissions bypass the admission rate, so apply it here.
     let allowed = new.admissions_per_minute.map_or(u64::MAX, |rate| {
         let admitted_by_round = |round: u64| round * u64::from(rate) / ROUNDS_PER_MINUTE;
         admitted_by_round(round + 1) - admitted_by_round(round)
@@ -129,7 +130,7 @@ fn reschedule(drains_at: Option<Option<Timestamp>>, closes_at: Option<Timestamp>
     Command::Reschedule { title: None, titles: None, poster: None, opens_at: None, drains_at, closes_at }
 }
 
-/// An empty change returns the opening's settings and writes no event.
+/// Reads an opening's settings by submitting an empty change, which writes no event.
 async fn opening_settings(site: &Site, opening: &OpeningId) -> Result<CommandResult, Problem> {
     site.submit_command(opening, fresh_id(), REASON, reschedule(None, None)).await
 }
@@ -155,7 +156,8 @@ async fn schedule_successor(site: &Site, room: &Room) -> Result<(), Problem> {
         opens_at: Timestamp::now(),
         drains_at,
         closes_at,
-        // An opening cannot start paused. Requiring claims keeps out anyone who guesses its id until it is.
+        // An opening cannot start paused. Until it is paused, requiring claims keeps out anyone who guesses
+        // its id.
         policy: Policy { join: Join::Claim, ..*policy },
         beacon: None,
         plans: Default::default(),
@@ -190,7 +192,7 @@ mod tests {
     use super::*;
     use crate::presence::OpeningSummary;
 
-    /// A state, then the capacity, the occupied slots and the waiting visitors.
+    /// An opening's state, capacity, occupied slots and waiting visitors.
     type Counts = (OpeningState, u32, u32, u32);
 
     fn id(n: usize) -> OpeningId {
@@ -209,7 +211,7 @@ mod tests {
     }
 
     #[test]
-    fn a_rollover_waits_for_an_empty_queue_until_twice_the_threshold_and_spares_seats() {
+    fn rollover_needs_an_empty_queue_or_twice_the_threshold_and_skips_seated_openings() {
         assert_eq!(steps(101, &[(Open, 5, 5, 0)]), []);
         assert_eq!(steps(100, &[(Open, 5, 5, 0)]), [RolloverStep::ScheduleSuccessor]);
         assert_eq!(steps(51, &[(Open, 5, 5, 1)]), []);
@@ -219,7 +221,7 @@ mod tests {
     }
 
     #[test]
-    fn the_successor_gets_only_slots_that_nobody_in_the_old_opening_can_get() {
+    fn the_successor_gets_only_slots_that_the_old_opening_cannot_use() {
         for (old, new, expected) in [
             ((Draining, 5, 3, 2), (Paused, 5, 0, 9), vec![]),
             ((Draining, 5, 3, 0), (Paused, 5, 0, 9), vec![RolloverStep::Resize(id(0), 3)]),
@@ -240,7 +242,7 @@ mod tests {
     }
 
     #[test]
-    fn admissions_during_a_rollover_keep_to_the_rate() {
+    fn admissions_during_a_rollover_respect_the_admission_rate() {
         let mut new = summary(1, (Paused, 1_000, 0, 1_000));
         new.load.admissions_per_minute = Some(7);
         let room = Room::from_members(vec![summary(0, (Closed, 1, 1, 0)), new]).unwrap();

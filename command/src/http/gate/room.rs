@@ -1,7 +1,7 @@
-//! A site's room: its configured opening and that opening's successors.
+//! A protected site's waiting room: its configured opening and that opening's successors.
 //!
-//! A successor's id is `{opening}--{n}`, with `n` chosen so that it falls into
-//! the same partition. One instance therefore owns the whole room.
+//! A successor's id is `{opening}--{n}`, with `n` chosen so that it falls into the same partition. One
+//! instance therefore owns the whole room.
 
 use serde::{Deserialize, Serialize};
 use usher_events::ids::OpeningId;
@@ -10,7 +10,8 @@ use usher_events::states::OpeningState::{Closed, Draining, Open, Paused};
 use crate::presence::{OpeningLoad, OpeningSummary};
 use crate::writer::Writers;
 
-/// 0 for the configured opening, `n` for a successor, none for an unrelated opening.
+/// Returns 0 for the configured opening, `n` for its successor `{opening}--{n}`, and `None` for an unrelated
+/// opening.
 pub(super) fn generation(first: &OpeningId, opening: &OpeningId) -> Option<u32> {
     match opening.as_str().strip_prefix(first.as_str())? {
         "" => Some(0),
@@ -18,17 +19,17 @@ pub(super) fn generation(first: &OpeningId, opening: &OpeningId) -> Option<u32> 
     }
 }
 
-/// Where new visitors go.
+/// The opening that a site's new visitors join, and whether it has space.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub(super) struct RoomStatus {
     pub(super) opening: OpeningId,
-    /// The opening takes no more joins and has no successor.
+    /// The opening accepts no more joins and has no successor.
     pub(super) is_over: bool,
     /// A new visitor would be admitted within about a second.
     pub(super) has_space: bool,
 }
 
-/// The openings of a room, oldest first.
+/// The openings of a site's waiting room, oldest first.
 #[derive(Debug)]
 pub(super) struct Room {
     members: Vec<OpeningSummary>,
@@ -36,7 +37,7 @@ pub(super) struct Room {
 }
 
 impl Room {
-    /// None if this instance does not own the room, or its opening does not exist.
+    /// Returns the waiting room, or `None` if this instance does not own it or its opening does not exist.
     pub(super) fn owned(writers: &Writers, first: &OpeningId) -> Option<Self> {
         let is_member = |opening: &OpeningId| generation(first, opening).is_some();
         let mut members = writers.presence().summaries(writers.partition_of(first), is_member);
@@ -59,18 +60,18 @@ impl Room {
         &self.members[self.current]
     }
 
-    /// The predecessor, while it can still have visitors.
+    /// The current opening's predecessor, while it can still have visitors.
     pub(super) fn previous(&self) -> Option<&OpeningSummary> {
         let mut older = self.members[..self.current].iter();
         older.rfind(|member| member.load.state != Closed || member.load.occupied > 0)
     }
 
-    /// The successor, while it is being prepared.
+    /// The current opening's successor, while it is being prepared.
     pub(super) fn next(&self) -> Option<&OpeningSummary> {
         self.members[self.current + 1..].iter().find(|member| accepts_joins(member))
     }
 
-    /// The slots of the current opening that nobody has, or can get, in its predecessor.
+    /// The current opening's free slots, excluding those that its predecessor occupies or may still fill.
     pub(super) fn free_slots(&self) -> u32 {
         let reserved = match self.previous().map(|previous| previous.load) {
             None => 0,
@@ -95,7 +96,7 @@ impl Room {
         }
     }
 
-    /// The first unused id in the room's partition.
+    /// Returns the first unused successor id that maps to the waiting room's partition.
     pub(super) fn successor_id(&self, writers: &Writers, first: &OpeningId) -> Option<OpeningId> {
         let last = generation(first, &self.members.last()?.opening)?;
         let mut ids = (last..u32::MAX).map_while(|n| OpeningId::new(&format!("{first}--{}", n + 1)).ok());

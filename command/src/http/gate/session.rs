@@ -11,7 +11,7 @@ use usher_events::ids::{OpeningId, Ticket};
 use usher_events::time::Timestamp;
 use usher_http::key_ring::KeyRing;
 
-/// One visit to one site.
+/// A gate session: one visit to one protected site.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(super) struct Session {
     pub(super) opening: OpeningId,
@@ -32,14 +32,14 @@ impl SessionKeys {
         keys
     }
 
-    /// Picks up a rotated key ring.
+    /// Derives the cookie keys again from `ring`, to pick up a key rotation.
     pub(super) fn reload(&self, ring: &KeyRing) {
         let derived = ring.derive(&self.purpose);
         let keys = derived.iter().filter_map(|key| Hmac::new_from_slice(key).ok()).collect();
         *self.keys.write() = keys;
     }
 
-    /// The cookie's value; none if the ring is empty.
+    /// Returns the signed cookie value, or `None` if the key ring is empty.
     pub(super) fn sign(&self, session: &Session) -> Option<String> {
         let text = format!("{}.{}.{}", session.opening, session.ticket, session.expires_at.0);
         let key = self.keys.read().first()?.clone();
@@ -83,7 +83,7 @@ mod tests {
     }
 
     #[test]
-    fn a_cookie_is_valid_unchanged_on_its_site_until_it_expires_or_its_key_is_removed() {
+    fn a_cookie_is_rejected_if_altered_expired_for_another_site_or_its_key_is_removed() {
         let (keys, now) = (SessionKeys::new("shop", &ring("a")), Timestamp(999));
         let session = Session {
             opening: "sale".parse().unwrap(),
@@ -106,7 +106,7 @@ mod tests {
     }
 
     #[test]
-    fn the_cookie_is_found_among_those_of_the_site() {
+    fn the_session_cookie_is_found_among_the_sites_own_cookies() {
         let mut headers = HeaderMap::new();
         for line in ["usher-shop-2=a", "name=영희; usher-shop=b; last=c"] {
             headers.append(header::COOKIE, HeaderValue::from_bytes(line.as_bytes()).unwrap());

@@ -17,8 +17,8 @@ use super::session::{Session, SessionKeys, cookie_value};
 use crate::http::{CommandState, Forwarder, problems};
 use crate::writer::Reply;
 
-/// How long the room may be without a reachable owner before the failure mode applies. Covers an
-/// orderly change of owner.
+/// How long the waiting room may lack a reachable owner before `on_failure` applies. This covers an orderly
+/// change of owner.
 const UNAVAILABLE_AFTER: Duration = Duration::from_secs(5);
 /// The probe cookie only has to survive one redirect.
 const PROBE_MAX_AGE_S: i64 = 120;
@@ -74,7 +74,8 @@ impl Site {
         self.touch(&session, is_done).unwrap_or_else(|| self.activity.record(&session, cookie, is_done))
     }
 
-    /// Records activity, and returns whether the visit is live. None if another instance owns the room.
+    /// Records a session's activity and returns whether the visit is live, or `None` if another instance owns
+    /// the waiting room.
     pub(super) fn touch(&self, session: &Session, is_done: bool) -> Option<bool> {
         let writers = &self.state.writers;
         let partition = writers.partition_of(&self.config.opening);
@@ -85,7 +86,8 @@ impl Site {
         Room::owned(&self.state.writers, &self.config.opening)
     }
 
-    /// The room's status without asking another instance. None means that the failure mode applies.
+    /// Returns the waiting room's status without contacting another instance. `None` means that `on_failure`
+    /// applies.
     pub(super) fn known_status(&self) -> Option<RoomStatus> {
         self.owned_room().map(|room| room.status()).or_else(|| {
             let last = self.last_status.lock();
@@ -102,8 +104,8 @@ impl Site {
         };
     }
 
-    /// Decides a command in the gate's name. Its actor is not a timer, because the audit requires that
-    /// timers act only at deadlines that the log announced.
+    /// Submits a command with the gate as its operator. The actor is not a timer, because the audit requires
+    /// that timers act only at deadlines recorded in the log.
     pub(super) async fn submit_command(
         &self,
         opening: &OpeningId,
@@ -123,7 +125,7 @@ impl Site {
         cookie_value(headers, &self.probe_cookie_name)
     }
 
-    /// A `Set-Cookie` value that shows whether the client keeps cookies.
+    /// Builds the `Set-Cookie` value that tests whether the client stores cookies.
     pub(super) fn probe_cookie(&self, secret: &str) -> Result<HeaderValue, Problem> {
         self.set_cookie(&self.probe_cookie_name, secret, MOUNT_PATH, PROBE_MAX_AGE_S)
     }

@@ -18,7 +18,7 @@ const MAX_VISITS_ENDED_PER_ROUND: usize = 1_024;
 /// An unavailable queue is logged after this many rounds, so that a normal start is silent.
 const WARN_AFTER_ROUNDS: u32 = 20;
 
-/// Never returns.
+/// Runs a site's periodic work. Never returns.
 pub(super) async fn run(site: Arc<Site>) {
     let (name, opening) = (&site.config.name, &site.config.opening);
     let mut failed_rounds = 0_u32;

@@ -1,7 +1,7 @@
-//! How many joins are taken from one address where no limit is configured.
+//! The default join limits per address and network, used when none is configured.
 //!
-//! One client could send 27,000 a second, and leave no place in the lobby to
-//! anybody. What is taken is far above what people do, who never notice it.
+//! Without them, one client could send 27,000 joins a second and fill the lobby. They are far above what
+//! people generate.
 
 use std::net::IpAddr;
 use std::num::NonZeroU32;
@@ -19,18 +19,17 @@ use super::{RETRY_JITTER_S, address_key};
 /// Differs from the module path because operators' log filters match on it.
 const LOG_TARGET: &str = "usher_command::http::rates::shares";
 
-/// Joins of one address in an hour, also all at once: a school of 2,000 may all
-/// join within a minute, each of them five times. By the hour and not by the
-/// minute, since a lobby may be open for days: at this rate two million places
-/// last a client for more than a week.
+/// The hourly quota and burst of one address: enough for a school of 2,000 to join five times each within a
+/// minute. The limit is hourly because a lobby may be open for days: at this rate, one client needs more than
+/// a week to take two million places.
 const JOINS_PER_ADDRESS_PER_HOUR: NonZeroU32 = NonZeroU32::new(10_000).unwrap();
-/// The same for a network: who has one, has hundreds of addresses. Also for who
-/// says that they ask for others and may be an unknown proxy, with a town behind
-/// it, or may not: this leaves a client that makes it up ten hours.
+/// The hourly quota of a network, whose owner has hundreds of addresses. It also applies to an untrusted
+/// client with forwarding headers, which may be a proxy for many people. A client that forges them needs ten
+/// hours to take two million places.
 const JOINS_PER_NETWORK_PER_HOUR: NonZeroU32 = NonZeroU32::new(200_000).unwrap();
 const HOUR_S: u64 = 3_600;
 
-/// What was taken lately from each address and each network.
+/// The recent joins of each address and each network, under the default limits.
 #[derive(Debug)]
 pub(super) struct PerClientUsage {
     addresses: RateLimit,
@@ -53,8 +52,8 @@ impl PerClientUsage {
         }
     }
 
-    /// Counts a join: returns the limit that applies, if any, and what is left of it. What there may be to set is
-    /// logged once: a flood is not a line for each join.
+    /// Counts a join, and returns the limit that applies, if any, with its remaining quota. Configuration
+    /// hints are logged only once, so that a flood of joins does not flood the log.
     pub(super) fn take(
         &self,
         origin: JoinOrigin,
@@ -95,8 +94,8 @@ impl PerClientUsage {
         }
     }
 
-    /// What is left to a visitor, and of what. Who is refused for their address
-    /// takes nothing from their neighbours.
+    /// Counts a visitor's join against the address and then the network. A join refused by the address limit
+    /// does not use the network's quota.
     fn take_for_visitor(&self, address: IpAddr) -> (&RateLimit, RemainingQuota) {
         let own = self.addresses.take(&address_key(address));
         if own.wait.is_none() {
@@ -113,8 +112,8 @@ fn exceeds_single_address_quota(remaining: RemainingQuota) -> bool {
     JOINS_PER_NETWORK_PER_HOUR.get() - remaining.joins > JOINS_PER_ADDRESS_PER_HOUR.get()
 }
 
-/// What one provider or company has side by side: 256 IPv4 addresses, or the
-/// 65,536 IPv6 networks that a customer may get.
+/// Returns the rate limit key of an address's network, an IPv4 /24 or IPv6 /48, which typically belongs to
+/// one provider or company.
 fn network_key(address: IpAddr) -> [u8; 8] {
     let mut key = address_key(address);
     key[if address.is_ipv4() { 3 } else { 6 }..].fill(0);
@@ -125,8 +124,8 @@ fn network_key(address: IpAddr) -> [u8; 8] {
 mod tests {
     use super::*;
 
-    /// How many of so many joins `address` may send at once, and which limit
-    /// ends them.
+    /// Sends up to `joins` joins from `address`. Returns how many were allowed, and the name of the limit
+    /// that refused the next.
     fn count_allowed_joins(
         shares: &PerClientUsage,
         address: &str,
@@ -143,7 +142,7 @@ mod tests {
     }
 
     #[test]
-    fn a_school_joins_at_once_and_a_client_that_goes_on_takes_nothing_from_its_neighbours() {
+    fn an_address_gets_a_large_burst_and_its_excess_does_not_use_the_network_quota() {
         let shares = PerClientUsage::new();
         assert_eq!(count_allowed_joins(&shares, "192.0.2.7", 10_000), (10_000, None));
         let (more, limit) = count_allowed_joins(&shares, "192.0.2.7", 300_000);
@@ -152,7 +151,7 @@ mod tests {
     }
 
     #[test]
-    fn who_has_a_whole_network_does_not_have_as_many_shares() {
+    fn many_addresses_in_one_network_are_capped_by_the_network_limit() {
         for network in ["192.0.2.", "2001:db8:7:"] {
             let shares = PerClientUsage::new();
             let address = |n: u32| {

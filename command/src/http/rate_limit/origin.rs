@@ -1,4 +1,4 @@
-//! From whom a join comes, as far as its request tells.
+//! Determines a join's client address from its connection and headers.
 
 use std::net::{IpAddr, SocketAddr};
 use std::sync::LazyLock;
@@ -9,31 +9,30 @@ use usher_http::peer::Proxies;
 
 const FORWARDED_FOR: HeaderName = HeaderName::from_static("x-forwarded-for");
 
-/// Whose a join is where no limit is configured. A proxy that nobody told us
-/// of must not make one visitor of a whole town, and a visitor must not make
-/// themselves a town by a header.
+/// Classifies a join's client for the default rate limits. An unconfigured proxy must not make all its users
+/// count as one visitor, and a visitor must not escape the limits by forging a header.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub(super) enum JoinOrigin {
-    /// A visitor's address.
+    /// The address of a single visitor.
     Visitor(IpAddr),
-    /// It says that it asks for others, and is no proxy that is believed: it is
-    /// one that is not configured, or a visitor who made that up.
+    /// An untrusted client that sends forwarding headers: either an unconfigured proxy or a visitor who
+    /// forged them.
     Crowd(IpAddr),
-    /// Our own machine or network, and nobody is named: a rehearsal, or a proxy
-    /// that does not say for whom it asks.
+    /// A local, private or trusted address that reports no client: a rehearsal, or a proxy that omits
+    /// `X-Forwarded-For`.
     Unnamed(IpAddr),
 }
 
-/// What the rate limits need to know about a join's sender. The instance that has the client's connection
-/// determines it, so that it is the same on whichever instance the join is counted.
+/// The client address details that the rate limits need. The instance with the client's connection determines
+/// them, so they are the same on whichever instance counts the join.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(in crate::http) struct ClientAddress {
-    /// For the default limits, and for the policy's limit per source.
+    /// The classified address, for the default limits and the policy's limit per source.
     pub(super) origin: JoinOrigin,
-    /// For a configured limit, which believes only the configured proxies.
+    /// The address for a configured limit, which trusts only the configured proxies.
     pub(super) trusted: IpAddr,
-    /// Whether the peer says that it is a proxy, but is not a configured one.
+    /// Whether the peer sends forwarding headers but is not a configured proxy.
     pub(super) is_unlisted_proxy: bool,
 }
 
@@ -46,10 +45,9 @@ impl ClientAddress {
 }
 
 impl JoinOrigin {
-    /// Follows what each says of the one before, from `peer` on. Believed are
-    /// `proxies`, and until one of them speaks also private addresses, which
-    /// nobody has who comes from the Internet: a proxy beside us, or another
-    /// instance.
+    /// Walks `X-Forwarded-For` backwards from `peer`. It trusts the configured `proxies` and, until one of
+    /// them is reached, also private addresses: those cannot be Internet clients, so they are a local proxy
+    /// or another instance.
     pub(super) fn from_request(proxies: &Proxies, peer: IpAddr, headers: &HeaderMap) -> Self {
         let forwarded_for = headers.get_all(FORWARDED_FOR).into_iter().rev();
         let mut forwarded_for =
@@ -65,37 +63,37 @@ impl JoinOrigin {
             };
             (at, is_peer, seen_trusted_proxy) = (from, false, seen_trusted_proxy || is_proxy);
         }
-        // What else a proxy of ours passes on may be its own.
+        // Check other forwarding headers only for a direct peer, because a trusted proxy may have added them
+        // itself.
         let peer_is_proxy = is_peer && has_forwarding_header(headers);
         if peer_is_proxy || forwarded_for.peek().is_some() { Self::Crowd(at) } else { Self::Visitor(at) }
     }
 }
 
-/// Whether a request says that it comes from somebody else than who sent it.
+/// Whether the request has a header that proxies add.
 fn has_forwarding_header(headers: &HeaderMap) -> bool {
     [FORWARDED_FOR, header::FORWARDED, header::VIA].iter().any(|name| headers.contains_key(name))
 }
 
-/// An address, with a port or without.
+/// Parses an IP address with an optional port.
 fn parse_address(text: &str) -> Option<IpAddr> {
     let text = text.trim();
     let with_port = || text.parse::<SocketAddr>().ok().map(|address| address.ip());
     text.parse().ok().or_else(with_port).map(|address: IpAddr| address.to_canonical())
 }
 
-/// Whether `address` is one of `proxies`: then it is believed that it asks for
-/// somebody else.
+/// Whether `address` is one of the trusted `proxies`.
 fn is_trusted_proxy(proxies: &Proxies, address: IpAddr) -> bool {
     static FORWARDED_HEADERS: LazyLock<HeaderMap> =
         LazyLock::new(|| HeaderMap::from_iter([(FORWARDED_FOR, HeaderValue::from_static("::"))]));
     proxies.client(address, &FORWARDED_HEADERS) != address
 }
 
-/// Whether `address` is this machine's or a private network's.
+/// Whether `address` is a loopback or private network address.
 pub(super) fn is_private(address: IpAddr) -> bool {
     match address {
         IpAddr::V4(address) => {
-            // 100.64.0.0/10 is what clouds and carriers have inside.
+            // 100.64.0.0/10 is the shared address space that clouds and carriers use internally.
             let [first, second, ..] = address.octets();
             let is_shared = first == 100 && second & 0b1100_0000 == 64;
             address.is_loopback() || address.is_private() || address.is_link_local() || is_shared
@@ -111,15 +109,14 @@ mod tests {
     use super::JoinOrigin::{Crowd, Unnamed, Visitor};
     use super::*;
 
-    /// Whose a join is that `peer` sends with these headers, where `trusted`
-    /// are configured.
+    /// Classifies a join from `peer` with `headers`, given the `trusted` proxies.
     fn origin_with_headers(trusted: &[&str], peer: &str, headers: &[(HeaderName, &str)]) -> JoinOrigin {
         let trusted: Vec<String> = trusted.iter().map(|network| (*network).to_owned()).collect();
         let headers = headers.iter().map(|(name, value)| (name.clone(), value.parse().unwrap())).collect();
         JoinOrigin::from_request(&Proxies::new(&trusted).unwrap(), peer.parse().unwrap(), &headers)
     }
 
-    /// The same where `peer` says that it asks for `said`.
+    /// Classifies a join from `peer` with the given `X-Forwarded-For` value.
     fn origin_forwarded_for(trusted: &[&str], peer: &str, forwarded_for: &str) -> JoinOrigin {
         origin_with_headers(trusted, peer, &[(FORWARDED_FOR, forwarded_for)])
     }
@@ -129,14 +126,14 @@ mod tests {
     }
 
     #[test]
-    fn without_a_proxy_everybody_has_an_address() {
+    fn without_a_proxy_the_peer_address_is_the_visitor() {
         assert_eq!(origin_with_headers(&[], "192.0.2.7", &[]), Visitor(ip("192.0.2.7")));
         assert_eq!(origin_with_headers(&[], "::ffff:192.0.2.7", &[]), Visitor(ip("192.0.2.7")));
         assert_eq!(origin_with_headers(&["192.0.2.1"], "2001:db8::7", &[]), Visitor(ip("2001:db8::7")));
     }
 
     #[test]
-    fn a_proxy_that_is_configured_or_beside_us_says_who_asks() {
+    fn forwarded_for_is_trusted_from_configured_or_private_proxies() {
         for peer in ["127.0.0.1", "10.0.0.1", "172.17.0.1", "100.64.0.1", "::1", "fd00::1", "fe80::1"] {
             assert_eq!(origin_forwarded_for(&[], peer, "192.0.2.7"), Visitor(ip("192.0.2.7")), "{peer}");
             assert_eq!(origin_with_headers(&[], peer, &[]), Unnamed(ip(peer)));
@@ -152,7 +149,7 @@ mod tests {
     }
 
     #[test]
-    fn a_stranger_who_says_that_they_ask_for_others_may_be_a_proxy_or_not() {
+    fn an_untrusted_client_with_forwarding_headers_counts_as_a_possible_proxy() {
         for header in [FORWARDED_FOR, header::FORWARDED, header::VIA] {
             assert_eq!(
                 origin_with_headers(&[], "192.0.2.7", &[(header, "192.0.2.8")]),
@@ -170,9 +167,9 @@ mod tests {
     }
 
     #[test]
-    fn another_instance_is_believed_like_a_proxy() {
+    fn another_usher_instance_is_trusted_like_a_proxy() {
         let trusted = ["10.0.0.1"];
-        // The proxy says so to 10.0.0.7, and that to us.
+        // The proxy forwards to the instance at 10.0.0.7, which forwards to this one.
         assert_eq!(
             origin_forwarded_for(&trusted, "10.0.0.7", "192.0.2.7, 10.0.0.1"),
             Visitor(ip("192.0.2.7"))
@@ -181,7 +178,7 @@ mod tests {
     }
 
     #[test]
-    fn whom_a_configured_proxy_names_is_a_visitor_in_a_private_network_too() {
+    fn a_private_address_reported_by_a_trusted_proxy_is_a_visitor() {
         let trusted = ["10.0.0.1"];
         assert_eq!(origin_forwarded_for(&trusted, "10.0.0.1", "10.5.5.5"), Visitor(ip("10.5.5.5")));
         assert_eq!(origin_forwarded_for(&trusted, "10.0.0.1", "192.0.2.8, 10.5.5.5"), Crowd(ip("10.5.5.5")));

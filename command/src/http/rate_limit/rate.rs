@@ -1,4 +1,4 @@
-//! One limit: so many joins at once, and as many again as time gives.
+//! A keyed token bucket limit on joins: a burst, then a steady refill.
 
 use std::collections::hash_map::RandomState;
 use std::hash::{BuildHasher, Hash};
@@ -12,34 +12,33 @@ use governor::state::keyed::HashMapStateStore;
 use governor::{Quota, RateLimiter};
 use usher_http::problem::Problem;
 
-/// So many addresses, or openings, are counted apart. Beyond that they share,
-/// so that nobody who makes them up takes memory without end.
+/// The maximum number of addresses or openings tracked separately. Further keys share buckets, so that
+/// made-up keys cannot exhaust memory.
 const MAX_TRACKED_KEYS: usize = 100_000;
 const OVERFLOW_BUCKETS: u64 = 4_096;
 const POLICY_HEADER: HeaderName = HeaderName::from_static("ratelimit-policy");
 const RATE_LIMIT_HEADER: HeaderName = HeaderName::from_static("ratelimit");
 
-/// One limit.
+/// One join rate limit, tracked per address, network or opening.
 #[derive(Debug)]
 pub(super) struct RateLimit<C: Clock = DefaultClock> {
     pub(super) name: &'static str,
     quota: Quota,
     window_s: u64,
-    /// How much later than they could, at most, those who are refused are told
-    /// to come again.
+    /// The maximum random delay added to `Retry-After`, in seconds.
     retry_jitter_s: u64,
     limiter: RateLimiter<u64, HashMapStateStore<u64>, C, StateInformationMiddleware>,
     hasher: RandomState,
     started_at: Instant,
-    /// In which second after `begun` those who came long ago were forgotten.
+    /// The second, counted from `started_at`, in which idle keys were last removed.
     last_sweep_s: AtomicU64,
 }
 
-/// What is left of a limit.
+/// The quota that remains after a join was counted.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) struct RemainingQuota {
     pub(super) joins: u32,
-    /// How long until there is one more; none when there are some.
+    /// The time until the next join is allowed; `None` if this join was allowed.
     pub(super) wait: Option<Duration>,
 }
 
@@ -59,7 +58,7 @@ impl<C: Clock> RateLimit<C> {
         }
     }
 
-    /// The same, where those who are refused come again over so many seconds.
+    /// Spreads the retries of refused clients over up to the given number of extra seconds.
     pub(super) fn with_retry_jitter(self, spread_s: u64) -> Self {
         Self { retry_jitter_s: spread_s, ..self }
     }
@@ -76,7 +75,7 @@ impl<C: Clock> RateLimit<C> {
         if self.limiter.len() < MAX_TRACKED_KEYS { key } else { key % OVERFLOW_BUCKETS }
     }
 
-    /// Uses one up, if there is one.
+    /// Takes one join from the client's quota, if any remains.
     pub(super) fn take(&self, client: &impl Hash) -> RemainingQuota {
         match self.limiter.check_key(&self.key(client)) {
             Ok(state) => RemainingQuota { joins: state.remaining_burst_capacity(), wait: None },
@@ -99,10 +98,9 @@ impl<C: Clock> RateLimit<C> {
             .retry_after(round_up_to_seconds(wait) + jitter)
     }
 
-    /// What the limit is and what is left of it, as draft 12 of the RateLimit
-    /// header fields has it: `a` may come within `w` seconds. Earlier drafts call
-    /// it `r`, and `t` is when all of it is there again; who knows neither
-    /// ignores it.
+    /// Builds the `RateLimit-Policy` and `RateLimit` headers as in draft 12: `a` requests are available
+    /// within `w` seconds. For earlier drafts, `r` repeats `a` and `t` is the time until the quota is full
+    /// again. Clients ignore the parameters that they do not know.
     pub(super) fn headers(&self, left: RemainingQuota) -> Option<[(HeaderName, HeaderValue); 2]> {
         let most = self.quota.burst_size().get();
         let all = round_up_to_seconds(self.quota.replenish_interval() * (most - left.joins.min(most)));
@@ -114,7 +112,7 @@ impl<C: Clock> RateLimit<C> {
     }
 }
 
-/// In whole seconds, never too early.
+/// Rounds a duration up to whole seconds.
 fn round_up_to_seconds(wait: Duration) -> Duration {
     Duration::from_secs(wait.as_secs() + u64::from(wait.subsec_nanos() > 0))
 }
@@ -129,7 +127,7 @@ mod tests {
 
     use super::*;
 
-    /// Sixty a minute, on a clock that is set by hand.
+    /// Creates a limit of 60 joins per minute, with a manually advanced clock.
     fn sixty_per_minute() -> (RateLimit<FakeRelativeClock>, FakeRelativeClock) {
         let clock = FakeRelativeClock::default();
         let quota = Quota::per_minute(NonZeroU32::new(60).unwrap());
@@ -137,7 +135,7 @@ mod tests {
     }
 
     #[test]
-    fn so_many_are_taken_at_once_and_then_as_many_as_time_gives() {
+    fn allows_a_full_burst_and_then_refills_at_the_configured_rate() {
         let (rate, clock) = sixty_per_minute();
         for left in (0..60).rev() {
             assert_eq!(rate.take(&"here"), RemainingQuota { joins: left, wait: None });
@@ -152,7 +150,7 @@ mod tests {
     }
 
     #[test]
-    fn the_headers_say_the_limit_and_what_is_left_of_it() {
+    fn headers_report_the_limit_and_the_remaining_quota() {
         let (rate, _) = sixty_per_minute();
         for _ in 0..3 {
             rate.take(&"here");
@@ -163,7 +161,7 @@ mod tests {
     }
 
     #[test]
-    fn who_comes_too_early_is_told_to_wait_at_least_a_second() {
+    fn retry_after_is_at_least_one_second() {
         let (rate, _) = sixty_per_minute();
         for wait in [Duration::ZERO, Duration::from_millis(1), Duration::from_secs(1)] {
             let refused = rate.refusal(wait).into_response();
@@ -173,7 +171,7 @@ mod tests {
     }
 
     #[test]
-    fn strangers_without_end_share_what_is_left_and_take_no_memory() {
+    fn memory_stays_bounded_with_unlimited_distinct_clients() {
         let (rate, clock) = sixty_per_minute();
         for client_id in 0..MAX_TRACKED_KEYS + 50_000 {
             rate.take(&client_id);

@@ -1,4 +1,4 @@
-//! A proxy that nobody told us of: all who come through it share one limit.
+//! Detects proxies missing from `limits.trusted_proxies`, whose clients all share one rate limit.
 
 use std::net::IpAddr;
 
@@ -9,17 +9,16 @@ use tracing::warn;
 /// Differs from the module path because operators' log filters match on it.
 const LOG_TARGET: &str = "usher_command::http::rates::unlisted";
 
-/// The first such proxy that was met, if one was.
+/// Tracks the first suspected unlisted proxy, and the joins refused at such addresses.
 #[derive(Debug, Default)]
 pub(super) struct UnlistedProxyTracker {
     first: watch::Sender<Option<IpAddr>>,
-    /// Through which one the last join was refused, and how many were in all.
+    /// The proxy through which the last join was refused, and the total number of such refusals.
     refusals: Mutex<Option<(IpAddr, u64)>>,
 }
 
 impl UnlistedProxyTracker {
-    /// Joins come through this one. It is said once: a flood is not a line for
-    /// each join.
+    /// Records a suspected proxy. Only the first is logged, so that a flood of joins does not flood the log.
     pub(super) fn record_proxy(&self, address: IpAddr) {
         let is_first = self.first.send_if_modified(|detected| {
             let is_first = detected.is_none();
@@ -32,7 +31,7 @@ impl UnlistedProxyTracker {
         }
     }
 
-    /// A join through this one was refused.
+    /// Records that a join through the suspected proxy at `address` was refused.
     pub(super) fn record_refusal(&self, address: IpAddr) {
         let mut refusals = self.refusals.lock();
         *refusals = Some((address, refusals.map_or(0, |(_, count)| count) + 1));
@@ -42,7 +41,7 @@ impl UnlistedProxyTracker {
         *self.refusals.lock()
     }
 
-    /// Waits for one.
+    /// Waits until a suspected proxy is detected, and returns its address.
     pub(super) async fn first(&self) -> IpAddr {
         let mut detected = self.first.subscribe();
         loop {
@@ -50,7 +49,7 @@ impl UnlistedProxyTracker {
             if let Some(address) = first {
                 return address;
             }
-            // Its sender lives as long as this.
+            // This cannot fail, because `self` owns the sender.
             drop(detected.changed().await);
         }
     }

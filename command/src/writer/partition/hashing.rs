@@ -11,15 +11,15 @@ use usher_opening::{Command, HashJob};
 use super::log_target::HASHING;
 use super::{Output, Partition, SubmittedCommand};
 
-/// What a hash job is for. Its result is valid for nothing else.
+/// The purpose of a hash job. Its result is valid for nothing else.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum HashPurpose {
-    /// A writer's decision.
+    /// The job is needed for a writer's decision.
     Decision {
         /// The random number of the tenure's takeover.
         tenure: u64,
     },
-    /// A follower's fold of a draw.
+    /// The job is needed for a follower to fold a draw.
     Fold {
         /// The offset of the draw's record.
         offset: Offset,
@@ -29,11 +29,11 @@ pub enum HashPurpose {
 /// A hash job to run on another thread.
 #[derive(Debug)]
 pub struct HashRequest {
-    /// What the result is for.
+    /// The purpose of the job's result.
     pub purpose: HashPurpose,
     /// The opening that waits for the result.
     pub opening: OpeningId,
-    /// What to hash.
+    /// The lobby or draw to hash.
     pub job: HashJob,
     /// The draw's seed, if the job needs one.
     pub seed: Option<Hash>,
@@ -43,7 +43,7 @@ pub struct HashRequest {
 pub(super) enum HashJobStatus {
     /// The job ran inline and produced this command.
     Ready(Box<Command>),
-    /// The result will arrive through [`Partition::hashed`].
+    /// The result will arrive through [`Partition::on_hash_result`].
     Pending,
     /// The job cannot run without its draw key.
     KeyMissing,
@@ -97,7 +97,7 @@ impl<T> Partition<T> {
         Some(submitted)
     }
 
-    /// Handles the result of an [`Output::Hash`]: `made` is the command that the job produced.
+    /// Handles the result of an [`Output::Hash`]: `result` is the command that the job produced.
     pub fn on_hash_result(
         &mut self,
         purpose: HashPurpose,

@@ -1,4 +1,4 @@
-//! Recording key changes in the log, and publishing those that it holds.
+//! Records API key changes in the log, and publishes those that the log contains.
 
 use std::collections::BTreeSet;
 use std::sync::atomic::Ordering;
@@ -13,7 +13,7 @@ use super::confirm::RecordEffect;
 use super::log_target::KEYS;
 use crate::writer::keys::{IMPORT_COMPLETE_ACTOR, LoggedKeys};
 
-/// Keeps an event below 1 MiB.
+/// The maximum number of key changes per event, which keeps the event below 1 MiB.
 const MAX_CHANGES_PER_EVENT: usize = 400;
 
 impl<T> Partition<T> {
@@ -54,7 +54,8 @@ impl<T> Partition<T> {
     /// whether it changed.
     pub(in crate::writer) fn publish_keys(&self, published: &mut Option<LoggedKeys>) -> bool {
         let LoggedKeys { changes, is_complete } = &self.confirmed.keys;
-        // A revocation may follow the record that cannot be read.
+        // Treat the list as incomplete if replay has halted, because a revocation may follow the unreadable
+        // record.
         let is_complete = *is_complete && !self.replay.is_halted();
         let is_current =
             |keys: &LoggedKeys| (keys.changes.len(), keys.is_complete) == (changes.len(), is_complete);

@@ -51,9 +51,9 @@ mod log_target {
 /// A command and its caller. It is passed in a box, because it is large and moves through several queues.
 #[derive(Debug)]
 pub struct SubmittedCommand<T> {
-    /// The opening that the command is for.
+    /// The opening that the command targets.
     pub opening: OpeningId,
-    /// The command.
+    /// The command with its id and actor.
     pub request: Request,
     /// When the caller stops waiting.
     pub patience_until: Timestamp,
@@ -138,7 +138,7 @@ impl<T> Partition<T> {
         next
     }
 
-    /// Takes what the driver must do, in order.
+    /// Takes the pending instructions for the driver, in order.
     pub fn take_outputs(&mut self) -> Vec<Output<T>> {
         self.flush();
         self.outputs.take()

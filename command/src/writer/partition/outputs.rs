@@ -1,4 +1,4 @@
-//! Instructions for the driver.
+//! The instructions that a partition gives to its driver: the writer thread or the simulator.
 
 use std::collections::BTreeMap;
 
@@ -10,18 +10,20 @@ use super::HashRequest;
 use crate::presence::PresenceChange;
 use crate::writer::{Owner, Reply};
 
-/// What the driver must do.
+/// An instruction from a partition to the thread that drives it.
 #[derive(Debug)]
 pub enum Output<T> {
     /// Append these records, in this order, after all earlier ones.
     Append(Vec<Record>),
-    /// Reply to a caller.
+    /// Send this reply to a command's caller.
     Reply(T, Reply),
-    /// Read the partition from this offset, and pass the records to [`followed`](super::Partition::followed).
+    /// Read the partition from this offset, and pass the records to
+    /// [`on_records_read`](super::Partition::on_records_read).
     Follow(Offset),
     /// Stop reading: the writer already knows the records that it appends.
     Unfollow,
-    /// Run this job on another thread, and pass the result to [`hashed`](super::Partition::hashed).
+    /// Run this job on another thread, and pass the result to
+    /// [`on_hash_result`](super::Partition::on_hash_result).
     Hash(Box<HashRequest>),
     /// Tell the command router who owns the partition now.
     Owner(Owner),

@@ -10,13 +10,14 @@ use super::decide::AppendFailure;
 use super::hashing::HashJobStatus;
 use super::log_target::DECIDE;
 
-/// The delay before a timer is retried whose event cannot be appended now.
+/// The delay before retrying a timer whose event could not be appended.
 const TIMER_RETRY_MS: i64 = 1_000;
-/// The most timers of one opening that are decided in one pass.
+/// The maximum number of one opening's timers that are decided in one pass.
 const MAX_TIMERS_PER_PASS: usize = 1_024;
 /// How often refusal counts are recorded.
 const REFUSAL_INTERVAL_MS: i64 = 60_000;
-/// The same while retiring, because counts that are not recorded before the takeover are lost.
+/// How often refusal counts are recorded while giving up the partition. Counts not recorded before the
+/// takeover are lost.
 const RETIRING_REFUSAL_INTERVAL_MS: i64 = 500;
 
 impl<T> Partition<T> {
@@ -30,7 +31,7 @@ impl<T> Partition<T> {
     }
 
     /// Decides the due timers of `opening`, each as its own event. Returns false if it stopped at
-    /// [`TIMERS_AT_ONCE`]; the rest follow at the next tick.
+    /// [`MAX_TIMERS_PER_PASS`]; the rest follow at the next tick.
     pub(super) fn run_due_timers(&mut self, opening: &OpeningId, now: Timestamp) -> bool {
         if self.backlog.is_hashing(opening) {
             self.working.set_timer(opening, None);
@@ -98,7 +99,7 @@ impl<T> Partition<T> {
     /// Appends an event for each refusal count that started at or before `cutoff`.
     pub(super) fn record_refusals(&mut self, cutoff: Timestamp, now: Timestamp) {
         while let Some((opening, command)) = self.refusals.take(cutoff) {
-            // The opening may have been archived since.
+            // The opening may have been archived since the refusals were counted.
             if self.has_opening(&opening) && self.reload(&opening, now) {
                 self.decide_timer(&opening, command, now);
             }

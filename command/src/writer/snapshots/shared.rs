@@ -22,9 +22,9 @@ use crate::writer::state::{FoldError, PartitionState};
 
 /// How long Postgres or the log may take for a single response.
 const RESPONSE_TIMEOUT: Duration = Duration::from_secs(10);
-/// The most partitions that are downloaded or built at once.
+/// The maximum number of partitions that are downloaded or built at once.
 const MAX_TRANSFERS: u32 = 4;
-/// The name of the part that lists all others.
+/// The name of the snapshot part that lists all other parts.
 const INDEX_PART: &str = "index";
 
 /// Why a snapshot could not be downloaded, built or uploaded.
@@ -55,7 +55,7 @@ type Result<T, E = SharedSnapshotError> = std::result::Result<T, E>;
 /// Where a snapshot ends in the log.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 struct SnapshotHead {
-    /// The offset after its last record; never 0.
+    /// The offset after the snapshot's last record; never 0.
     position: Offset,
     last: FencingToken,
 }
@@ -83,7 +83,7 @@ pub struct SharedSnapshots {
 }
 
 impl SharedSnapshots {
-    /// Shares the `local` snapshots of a `log` that has this many `partitions`.
+    /// Creates a service that shares the `local` snapshots of `log`, which has `partitions` partitions.
     pub fn new(local: Snapshots, database: Database, log: Arc<dyn Log>, partitions: u32) -> Self {
         Self { local, database, log, partitions }
     }
@@ -121,7 +121,8 @@ impl SharedSnapshots {
     }
 }
 
-/// A server that vanishes, as in a failover, leaves its connections open and enforces no timeout of its own.
+/// Runs `work` with a client-side timeout, because a server that vanishes in a failover leaves its
+/// connections open and enforces no timeout of its own.
 async fn with_timeout<T>(
     what: &'static str,
     limit: Duration,

@@ -1,5 +1,4 @@
-//! The rules that never bend, checked from the log and what callers were
-//! told; by code that is not the writer's.
+//! Checks the invariants from the log and the callers' replies, with code that is independent of the writer.
 
 mod replies;
 mod views;
@@ -24,15 +23,15 @@ struct ValidRecord<'a> {
     event: Arc<Event>,
 }
 
-/// Which records count, by the protocol's text: a takeover opens a tenure, and
-/// only its unbroken continuation counts.
+/// Returns the valid records according to the protocol: a takeover starts a tenure, and only its unbroken
+/// continuation is valid.
 fn valid_records(records: &[StoredRecord]) -> Vec<ValidRecord<'_>> {
     let mut next: Option<(u64, u64)> = None;
     let mut valid = Vec::new();
     for stored in records {
         let (tenure, n) = (stored.record.headers.tenure, stored.record.headers.n);
         let is_valid = n == 0 || next == Some((tenure, n));
-        // A takeover's tenure is what it drew plus where it stands.
+        // A takeover's tenure id is its random number plus its offset.
         let tenure = if n == 0 { tenure.wrapping_add(stored.offset) } else { tenure };
         next = is_valid.then_some((tenure, n + 1));
         if is_valid {
@@ -45,7 +44,7 @@ fn valid_records(records: &[StoredRecord]) -> Vec<ValidRecord<'_>> {
     valid
 }
 
-/// Checks everything; what happened, or what broke.
+/// Checks all invariants, and returns the run's coverage counts or the first violation.
 pub(crate) fn check(world: &World) -> Result<CoverageCounts, String> {
     let records = world.log.records(0, 0, usize::MAX);
     let valid = valid_records(&records);
@@ -90,7 +89,7 @@ fn summary(world: &World, records: &[StoredRecord], valid: &[ValidRecord<'_>]) -
     all
 }
 
-/// Every opening's records form one chain without a gap.
+/// Checks that the opening's records form one hash chain without a gap.
 fn check_hash_chain(valid: &[ValidRecord<'_>]) -> Result<(), String> {
     let (mut seq, mut last) = (0, Hash::default());
     for record in valid {
@@ -105,7 +104,7 @@ fn check_hash_chain(valid: &[ValidRecord<'_>]) -> Result<(), String> {
     Ok(())
 }
 
-/// An accepted command has no second effect.
+/// Checks that no accepted command has a second effect.
 fn check_no_duplicate_effects(valid: &[ValidRecord<'_>]) -> Result<(), String> {
     let mut seen = HashSet::new();
     for record in valid {
@@ -121,8 +120,8 @@ fn check_no_duplicate_effects(valid: &[ValidRecord<'_>]) -> Result<(), String> {
     Ok(())
 }
 
-/// No visitor's secret and no draw key is ever in the log, void records
-/// included, and no seed before its draw.
+/// Checks that no record, even a void one, contains a visitor's secret, the draw key, or the seed before its
+/// draw.
 fn check_no_secrets_logged(records: &[StoredRecord]) -> Result<(), String> {
     let seed = crowd::draw_keys().seed("a", &opening(), schedule_id(&opening())).unwrap().to_string();
     let secrets = crowd::secret_encodings();
@@ -139,8 +138,7 @@ fn check_no_secrets_logged(records: &[StoredRecord]) -> Result<(), String> {
     Ok(())
 }
 
-/// The owner's state is what the log makes, by whoever folds it, as far as
-/// the owner has read.
+/// Checks that the owner's state equals an independent fold of the log up to the owner's position.
 fn check_same_state(state: &PartitionState, owner: &PartitionState) -> Result<(), String> {
     let comparable = |state: &PartitionState| {
         let chained = state.openings.get(&opening());
@@ -160,8 +158,8 @@ fn check_same_state(state: &PartitionState, owner: &PartitionState) -> Result<()
     Ok(())
 }
 
-/// Behind what the owner has read no record counts, unless it is a takeover that
-/// landed late.
+/// Checks that the owner has every event of the opening. Only a late takeover may follow the owner's
+/// position.
 fn check_owner_has_all_events(state: &PartitionState, owner: &PartitionState) -> Result<(), String> {
     let seq = |state: &PartitionState| {
         let archived = state.archived.get(&opening()).map(|archived| archived.seq);

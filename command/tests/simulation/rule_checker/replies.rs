@@ -1,5 +1,4 @@
-//! What callers were told, and what the writer decided and knows, replayed on
-//! the log.
+//! Replays the log to check the callers' replies, the writer's decisions and the owner's state.
 
 use std::collections::{BTreeMap, HashMap};
 
@@ -15,11 +14,11 @@ use super::{ValidRecord, check_owner_has_all_events, check_same_state};
 use crate::simulation::crowd::opening;
 use crate::simulation::world::{HALF_A_YEAR_S, ObservedReply, World};
 
-/// What the log tells at one position.
+/// The state of the replay at one log position.
 struct LogReplay<'a> {
     state: PartitionState,
     rules: HistoryChecker,
-    /// Accepted commands so far: where, and of which content.
+    /// The digest of each command accepted so far, by command id.
     effects: HashMap<CommandId, Hash>,
     taken_over_at: Timestamp,
     closed_at: Option<Timestamp>,
@@ -27,8 +26,7 @@ struct LogReplay<'a> {
     replies: BTreeMap<Offset, Vec<&'a ObservedReply>>,
 }
 
-/// Goes through the log, and checks each decision and each answer where it
-/// was true.
+/// Replays the log, and checks each decision and each reply at the position that it reflects.
 pub(super) fn check(
     world: &World,
     records: &[StoredRecord],
@@ -51,7 +49,7 @@ pub(super) fn check(
             Reply::Unknown | Reply::Elsewhere(_) => {}
         }
     }
-    // It may be at rest.
+    // The opening may be evicted, so load it first.
     let mut owner = world.owner().state().clone();
     owner.restore_evicted(&opening()).map_err(|fault| fault.to_string())?;
     let mut remaining_valid = valid.iter().peekable();
@@ -74,7 +72,7 @@ impl LogReplay<'_> {
         self.state.openings.get(&opening()).map_or(&self.empty_opening, |chained| &chained.opening)
     }
 
-    /// The next record; `event` when it counts.
+    /// Replays one record. `event` is `Some` if the record is valid.
     fn step(&mut self, stored: &StoredRecord, event: Option<&Event>) -> Result<(), String> {
         let answers = self.replies.remove(&(stored.offset + 1)).unwrap_or_default();
         if let (Some(event), true) = (event, stored.record.key.is_some()) {
@@ -83,7 +81,7 @@ impl LogReplay<'_> {
             if let Some(observed) = own {
                 self.check_decision_repeats(&observed.request, event)?;
             }
-            // The hall has no places for wheelchairs.
+            // Pass false, because the simulated hall has no wheelchair spaces.
             self.rules.apply(event, &stored.record.headers.actor, false)?;
             self.effects.insert(stored.record.headers.command_id, stored.record.headers.digest);
         }
@@ -105,8 +103,7 @@ impl LogReplay<'_> {
         Ok(())
     }
 
-    /// Before a command all due timers are decided, and a timer's event is
-    /// what was due.
+    /// Checks that all due timers are decided before a command, and that a timer's event was due.
     fn check_timer_order(&self, event: &Event, stored: &StoredRecord) -> Result<(), String> {
         let actor = &stored.record.headers.actor;
         if matches!(event, Event::RefusalsCounted(_)) {
@@ -118,7 +115,7 @@ impl LogReplay<'_> {
             rule!(due.is_none(), "{} was decided before {due:?}, which was due", event.kind());
             return Ok(());
         }
-        // Hashes are checked by the rules.
+        // Timers that need hashes are checked by `Rules` instead.
         if let Some(DueTimer::Decide(command)) = due {
             let due = self.opening().due_at(&command, event.at()).unwrap_or_default();
             let id = command.timer_id(&opening(), due);
@@ -133,8 +130,7 @@ impl LogReplay<'_> {
         Ok(())
     }
 
-    /// Deciding is pure: the same request at the same time on the same past
-    /// leads to the same event.
+    /// Checks that deciding is deterministic: the same request, time and history produce the same event.
     fn check_decision_repeats(&self, request: &Request, event: &Event) -> Result<(), String> {
         let again = self.opening().decide(&Request { now: event.at(), ..request.clone() });
         rule!(
@@ -145,8 +141,8 @@ impl LogReplay<'_> {
         Ok(())
     }
 
-    /// An answer is true of its position, which the last record, if it
-    /// counts, has the id `last` at.
+    /// Checks that a reply matches the state at its position. `last` is the command id of the last record, if
+    /// that is valid.
     fn check_reply(&self, observed: &ObservedReply, last: Option<CommandId>) -> Result<(), String> {
         let Request { id, digest, command, .. } = &observed.request;
         match &observed.reply {
@@ -171,8 +167,8 @@ impl LogReplay<'_> {
         }
     }
 
-    /// "Done before" was done before, with this content; where it can be so
-    /// without, the resource shows it.
+    /// Checks that a command reported as done has an effect in the log with the same content, unless it can
+    /// succeed without one.
     fn check_prior_effect(&self, command: &Command, id: CommandId, digest: &Hash) -> Result<(), String> {
         let effect = self.effects.get(&id);
         let known = matches!(
@@ -185,13 +181,13 @@ impl LogReplay<'_> {
                 | Command::AddShowing { .. }
         );
         rule!(!known || effect.is_some(), "was said to be done before, and was not");
-        // A payment is settled under whichever booking id comes.
+        // A payment may be retried under any booking id, so its digest can differ.
         let same = matches!(command, Command::Confirm { .. }) || effect.is_none_or(|effect| effect == digest);
         rule!(same, "passed for another command of the same id");
         Ok(())
     }
 
-    /// A payment ended as it was told, and is never lost without a trace.
+    /// Checks that a payment's reply, booked or refund due, matches its settlement in the log.
     fn check_settlement(&self, command: &Command, resource: &CommandResult) -> Result<(), String> {
         let Command::Confirm { hold, payment_reference, .. } = command else { return Ok(()) };
         let booked = self.rules.settlement(*hold, payment_reference);
@@ -203,7 +199,8 @@ impl LogReplay<'_> {
     fn check_refusal(&self, request: &Request, refusal: &Refusal) -> Result<(), String> {
         let last_at = self.state.openings.get(&opening()).map_or(Timestamp(0), |chained| chained.last_at);
         let now = match refusal {
-            // What is too late stays so, until the opening is archived.
+            // Replay deadline refusals at a later time, because they remain valid until the opening is
+            // archived.
             Refusal::TooLateToHold { until } => *until,
             Refusal::HoldOver { .. } => last_at.plus_s(30 * 24 * 3_600),
             _ => last_at,
@@ -212,7 +209,7 @@ impl LogReplay<'_> {
         rule!(again.as_ref() == Err(refusal), "was refused with {refusal:?}, and again leads to {again:?}");
         let id_known = self.effects.get(&request.id).is_some_and(|effect| *effect != request.digest);
         let is_id_conflict = matches!(refusal, Refusal::IdReused | Refusal::IdInUse);
-        // Another showing of the same name has the name, not the command's id.
+        // A duplicate showing conflicts by its showing id, not by the command id.
         let is_name_conflict = matches!(request.command, Command::AddShowing { .. });
         rule!(!is_id_conflict || id_known || is_name_conflict, "the id was used by nobody");
         let merchant = matches!(request.actor, Actor::Merchant(_));

@@ -1,5 +1,5 @@
-//! A view is a pure function of a prefix of the log: however the log was cut
-//! into steps, it answers the same, and as the aggregate would.
+//! Checks that a view is a pure function of a log prefix: its results do not depend on how the log was
+//! batched, and they match the aggregate.
 
 use usher_events::event::Event;
 use usher_events::states::HoldState;
@@ -17,7 +17,7 @@ use super::ValidRecord;
 use crate::simulation::crowd::opening;
 use crate::simulation::world::World;
 
-/// Both views of the log.
+/// The queue and booking views, built from the log.
 struct Views {
     queues: MemoryQueues,
     bookings: MemoryBookings,
@@ -43,7 +43,7 @@ pub(super) fn check(
 }
 
 impl Views {
-    /// Folds the log, `at_once` records in each step.
+    /// Builds the views by folding the log in batches of `batch_size` records.
     async fn from_records(records: &[StoredRecord], batch_size: usize) -> Result<Self, String> {
         let views = Self { queues: MemoryQueues::new(1), bookings: MemoryBookings::new(1) };
         let mut checkpoint = Checkpoint::default();
@@ -61,7 +61,7 @@ impl Views {
         Ok(views)
     }
 
-    /// What is answered about things that `event` made, and about all.
+    /// Queries the views for whatever `event` created, and formats the results for comparison.
     async fn query_for_event(&self, event: &Event) -> Result<String, ViewError> {
         let (opening, queues, bookings) = (&opening(), &self.queues, &self.bookings);
         Ok(match event {
@@ -90,7 +90,7 @@ impl Views {
         })
     }
 
-    /// What the views say of tickets and live holds is what their owner knows.
+    /// Checks that the views' tickets and live holds match the owner's state.
     async fn check_against_owner(&self, world: &World, valid: &[ValidRecord<'_>]) -> Result<(), String> {
         let Some(chained) = world.owner().state().openings.get(&opening()) else { return Ok(()) };
         for ValidRecord { event, .. } in valid {

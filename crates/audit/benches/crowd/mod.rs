@@ -1,4 +1,4 @@
-//! Openings of half a million visitors, generated in batches.
+//! Generates logs of openings with half a million visitors each, in batches.
 
 use serde_json::json;
 use usher_events::draw::{commitment, merkle_root};
@@ -17,13 +17,13 @@ pub(crate) const VISITORS: u32 = 500_000;
 const SEATS: u32 = 20_000;
 const TENURE_NONCE: u64 = 7;
 const SEED: Hash = Hash([1; 32]);
-/// So many are admitted at a time, and they all book before the next are.
+/// Number of visitors admitted at a time. They all book before the next ones are admitted.
 const CAPACITY: u32 = 10;
 
-/// So many records are made before they are judged.
+/// Number of records generated before they are passed to the callback.
 const BATCH_RECORDS: usize = 10_000;
 
-/// A log that is made, and given to who reads it.
+/// Generates a log and passes its records to a callback in batches.
 pub(crate) struct LogGenerator<R> {
     on_batch: R,
     batch: Vec<StoredRecord>,
@@ -34,7 +34,7 @@ pub(crate) struct LogGenerator<R> {
 }
 
 impl<R: FnMut(&[StoredRecord])> LogGenerator<R> {
-    /// One that begins with a takeover.
+    /// Creates a generator whose log starts with a writer takeover.
     pub(crate) fn new(read: R) -> Self {
         let takeover =
             WriterClaimed { at: START_TIME, address: String::new(), version: String::new(), partitions: 1 };
@@ -77,8 +77,7 @@ impl<R: FnMut(&[StoredRecord])> LogGenerator<R> {
         self.push_record(Record { key: Some(self.opening.clone()), value: value.into(), headers });
     }
 
-    /// A whole evening; `buyers` of the visitors are called, come in, hold two seats and
-    /// pay.
+    /// Generates a complete opening, in which `buyers` visitors are admitted, enter, hold two seats and pay.
     pub(crate) fn generate_opening(&mut self, nth: u32, buyers: u32) {
         (self.opening, self.seq, self.chain) =
             (OpeningId::new(&format!("evening-{nth}")).unwrap(), 0, Hash::default());
@@ -184,7 +183,7 @@ impl<R: FnMut(&[StoredRecord])> LogGenerator<R> {
     }
 }
 
-/// The most memory that this process ever had.
+/// Returns this process's peak resident memory.
 pub(crate) fn peak_memory_mib() -> u64 {
     let status = std::fs::read_to_string("/proc/self/status").unwrap();
     let peak = status.lines().find_map(|line| line.strip_prefix("VmHWM:")).unwrap();

@@ -1,15 +1,15 @@
-//! The checks themselves: pure, over what was published.
+//! The checks of a draw, as pure functions of its published data.
 
 use super::published::{Bytes32, Draw, InclusionProof, Proof};
 use super::quicknet::{self, BeaconError};
 use super::tree::{merkle_tree_hash, root_of_path, sha256};
 
-/// What one check found.
+/// The result of one check of a draw.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct CheckResult {
-    /// What was looked at.
+    /// A description of what was checked.
     pub what: String,
-    /// Why it fails, if it does.
+    /// Why the check failed, or `None` if it passed.
     pub fault: Option<String>,
 }
 
@@ -42,17 +42,17 @@ enum DrawError {
     WrongRoot(&'static str, Box<Self>),
 }
 
-/// Everything that was published.
+/// The published data of one draw.
 pub struct PublishedDraw<'a> {
-    /// The draw.
+    /// The draw document.
     pub draw: &'a Draw,
     /// The cohort's tickets, 32 bytes each.
     pub cohort: &'a [u8],
-    /// Some tickets' proofs.
+    /// Inclusion proofs for any number of tickets.
     pub proofs: &'a [Proof],
 }
 
-/// Makes every check; those that need what another found wrong fail too.
+/// Runs every check. A check that depends on the result of a failed one fails too.
 pub fn run_checks(published: &PublishedDraw<'_>) -> Vec<CheckResult> {
     let mut checks = Vec::new();
     let mut record = |what: &str, outcome: Result<(), DrawError>| {
@@ -98,8 +98,8 @@ pub fn run_checks(published: &PublishedDraw<'_>) -> Vec<CheckResult> {
     checks
 }
 
-/// Whether the draw still says what `saved`, an earlier copy of it, said. What
-/// was not there yet may have come since.
+/// Checks that the draw still has every value of `saved`, an earlier copy of it. Fields that were empty in
+/// the copy may have been filled since.
 pub fn check_unchanged(name: &str, saved: &Draw, current: &Draw) -> CheckResult {
     let beacon = |draw: &Draw| {
         draw.beacon
@@ -111,7 +111,7 @@ pub fn check_unchanged(name: &str, saved: &Draw, current: &Draw) -> CheckResult 
     let fields = |draw: &Draw| {
         [
             ("seed_commitment", Some(draw.seed_commitment.to_string())),
-            // That none was named is said, too.
+            // The absence of a beacon is also a commitment, so it is compared as a value.
             ("beacon", Some(beacon(draw).unwrap_or_else(|| "none".to_owned()))),
             ("cohort_root", text(draw.cohort_root)),
             ("count", draw.count.map(|count| count.to_string())),
@@ -162,7 +162,7 @@ fn check_count(draw: &Draw, tickets: &[Bytes32]) -> Result<(), DrawError> {
     }
 }
 
-/// The drawn order, computed anew.
+/// Recomputes the drawn order from the seed, the cohort root and the beacon.
 fn compute_order(
     draw: &Draw,
     randomness: Option<Bytes32>,
@@ -190,7 +190,7 @@ fn check_equal(published: Option<Bytes32>, computed: Bytes32) -> Result<(), Draw
     }
 }
 
-/// A ticket's proofs: that it was in the cohort, and where it was drawn.
+/// Checks a ticket's inclusion proofs for the cohort and for the drawn order.
 fn check_proof(draw: &Draw, tickets: &[Bytes32], order: &[Bytes32], proof: &Proof) -> Result<(), DrawError> {
     let drawn = proof.order.as_ref().ok_or(DrawError::NotHeld)?;
     check_inclusion("cohort", draw.cohort_root, tickets, &proof.cohort, &proof.ticket)?;

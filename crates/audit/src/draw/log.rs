@@ -1,4 +1,4 @@
-//! The same computations for a draw that is read in the log.
+//! The draw checks' computations, adapted to the types of the log's events.
 
 use usher_events::event::{Beacon, BeaconValue};
 use usher_events::ids::{Hash, Ticket};
@@ -12,7 +12,7 @@ pub(crate) fn merkle_root_of(tickets: &[Ticket]) -> Hash {
     Hash(tree::merkle_tree_hash(&leaves).0)
 }
 
-/// Whether the seed is the one whose hash was published.
+/// Returns whether the seed's SHA-256 equals the published commitment.
 pub(crate) fn matches_commitment(seed: &Hash, commitment: &Hash) -> bool {
     tree::sha256(&[&seed.0]).0 == commitment.0
 }
@@ -31,7 +31,7 @@ pub(crate) fn compute_drawn_order(
     keyed.into_iter().map(|(_, ticket)| ticket).collect()
 }
 
-/// Whether the value is the signed one of the round that was named.
+/// Verifies that `value` is the validly signed value of the announced beacon round.
 pub(crate) fn verify_beacon(named: &Beacon, value: &BeaconValue) -> Result<(), quicknet::BeaconError> {
     let beacon = Published {
         source: value.source.clone(),

@@ -1,4 +1,4 @@
-//! What is published of a draw, as this check reads it.
+//! The published documents of a draw, with the fields that the checks read.
 
 use std::fmt;
 
@@ -29,7 +29,7 @@ impl<'de> Deserialize<'de> for Bytes32 {
     }
 }
 
-/// `N` bytes of lower-case hexadecimal digits.
+/// Decodes exactly `N` bytes from lower-case hexadecimal digits.
 pub(super) fn decode_hex<const N: usize>(text: &str) -> Option<[u8; N]> {
     let digit = |byte: u8| match byte {
         b'0'..=b'9' => Some(byte - b'0'),
@@ -47,7 +47,7 @@ pub(super) fn decode_hex<const N: usize>(text: &str) -> Option<[u8; N]> {
     Some(bytes)
 }
 
-/// `GET .../draw`.
+/// The draw document: the response to `GET .../draw`.
 #[derive(Debug, Clone, Deserialize)]
 pub struct Draw {
     pub(super) seed_commitment: Bytes32,
@@ -59,13 +59,13 @@ pub struct Draw {
 }
 
 impl Draw {
-    /// Whether it used a beacon, so that nobody can have known it before.
+    /// Returns whether the draw uses a randomness beacon, so that nobody could know its result in advance.
     pub fn has_beacon(&self) -> bool {
         self.beacon.is_some()
     }
 }
 
-/// The beacon that was named, and its round once it is there.
+/// The announced beacon round, with its signature and randomness once they are published.
 #[derive(Debug, Clone, Deserialize)]
 pub(super) struct Beacon {
     pub(super) source: String,
@@ -75,7 +75,7 @@ pub(super) struct Beacon {
     pub(super) randomness: Option<Bytes32>,
 }
 
-/// `GET .../tickets/{ticket}/proof`.
+/// A ticket's inclusion proofs: the response to `GET .../tickets/{ticket}/proof`.
 #[derive(Debug, Clone, Deserialize)]
 pub struct Proof {
     pub(super) ticket: Bytes32,
@@ -83,7 +83,7 @@ pub struct Proof {
     pub(super) order: Option<InclusionProof>,
 }
 
-/// An audit path.
+/// A leaf's index and audit path in a Merkle tree.
 #[derive(Debug, Clone, Deserialize)]
 pub(super) struct InclusionProof {
     pub(super) index: usize,

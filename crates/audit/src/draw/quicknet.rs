@@ -1,4 +1,4 @@
-//! Rounds of drand's quicknet.
+//! Verifies rounds of the drand quicknet randomness beacon.
 
 use blst::BLST_ERROR;
 use blst::min_sig::{PublicKey, Signature};
@@ -6,11 +6,11 @@ use blst::min_sig::{PublicKey, Signature};
 use super::published::{Beacon, Bytes32, decode_hex};
 use super::tree::sha256;
 
-/// The chain's public key, as its members published it.
+/// The quicknet chain's public key, as published by its operators.
 const PUBLIC_KEY: &str = "83cf0f2896adee7eb8b5f01fcad3912212c437e0073e911fb90022d3e760183c8c4b450b6a0a6c3ac6a5776a2d1064510d1fec758c921cc22b0e17e63aaf4bcb5ed66304de9cf809bd274ca73bab4af5a6e9c76a4bc09e76eae8991ef5ece45a";
-/// When round 1 came out, in seconds since the Unix epoch.
+/// When round 1 was published, in seconds since the Unix epoch.
 const GENESIS_S: i64 = 1_692_803_367;
-/// From one round to the next, in seconds.
+/// Time between two beacon rounds, in seconds.
 const PERIOD_S: i64 = 3;
 const DOMAIN_SEPARATION_TAG: &[u8] = b"BLS_SIG_BLS12381G1_XMD:SHA-256_SSWU_RO_NUL_";
 
@@ -43,7 +43,7 @@ pub(crate) enum BeaconError {
     Unannounced,
 }
 
-/// Whether the beacon that was named is one whose time is true.
+/// Checks that the beacon is quicknet and that `round_at` is the real publication time of its round.
 pub(super) fn check_round_time(beacon: &Beacon) -> Result<(), BeaconError> {
     if beacon.source != "drand-quicknet" {
         return Err(BeaconError::UnsupportedSource(beacon.source.clone()));
@@ -59,7 +59,7 @@ pub(super) fn check_round_time(beacon: &Beacon) -> Result<(), BeaconError> {
     }
 }
 
-/// The randomness of the beacon's round, if its signature is the round's.
+/// Verifies the round's signature and returns the randomness derived from it.
 pub(super) fn verify_randomness(beacon: &Beacon) -> Result<Bytes32, BeaconError> {
     let text = beacon.signature.as_deref().ok_or(BeaconError::NoSignature)?;
     let signature: [u8; 48] = decode_hex(text).ok_or(BeaconError::MalformedSignature)?;

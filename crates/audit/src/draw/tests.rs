@@ -1,7 +1,6 @@
-//! A true draw passes; whatever is changed of it is found.
+//! Tests that a valid draw passes, and that every kind of tampering is detected.
 //!
-//! The true draw is made by the code that draws, which the checks share
-//! nothing with.
+//! The valid draw comes from the production draw code, which shares nothing with the checks.
 
 use serde_json::{Value, json};
 use usher_events::draw::{commitment, drawn_order, inclusion_proof, merkle_root};
@@ -12,7 +11,7 @@ use super::checks::{PublishedDraw, run_checks};
 const RANDOMNESS: &str = "fe290beca10872ef2fb164d2aa4442de4566183ec51c56ff3cd603d930e54fdd";
 const SEED: Hash = Hash([7; 32]);
 
-/// A draw as it is published.
+/// The published documents of a draw.
 #[derive(Clone)]
 struct DrawDocuments {
     draw: Value,
@@ -30,7 +29,7 @@ fn cohort(count: u32) -> Vec<Ticket> {
     cohort
 }
 
-/// Round 1,000 of quicknet, as its relays answer it.
+/// Round 1,000 of quicknet, as its relays return it.
 fn beacon_round() -> Value {
     json!({
         "source": "drand-quicknet", "round": 1_000, "round_at": "2023-08-23T15:59:24Z",
@@ -60,7 +59,7 @@ fn valid_draw(count: u32, beacon: bool) -> DrawDocuments {
     }
 }
 
-/// What the checks find: the beginning of each that fails.
+/// Runs all checks and returns the descriptions of those that fail.
 fn failed_checks(documents: &DrawDocuments) -> Vec<String> {
     let draw = serde_json::from_value(documents.draw.clone()).unwrap();
     let proofs: Vec<_> =
@@ -81,7 +80,7 @@ fn assert_check_fails(check_name: &str, change: impl FnOnce(&mut DrawDocuments))
 }
 
 #[test]
-fn a_true_draw_passes() {
+fn an_unmodified_draw_passes_all_checks() {
     for count in [0, 1, 2, 3, 64, 100, 129] {
         for beacon in [false, true] {
             assert_eq!(
@@ -94,10 +93,10 @@ fn a_true_draw_passes() {
 }
 
 #[test]
-fn a_changed_seed_is_found() {
+fn a_changed_seed_is_detected() {
     assert_check_fails("the seed opens the commitment", |draw| draw.draw["seed"] = json!(Hash([8; 32])));
     assert_check_fails("the order's root", |draw| draw.draw["seed"] = json!(Hash([8; 32])));
-    // Not even with a commitment that fits: the order was another.
+    // A matching commitment does not hide the changed seed, because the order root differs.
     assert_check_fails("the order's root", |draw| {
         draw.draw["seed"] = json!(Hash([8; 32]));
         draw.draw["seed_commitment"] = json!(commitment(&Hash([8; 32])));
@@ -105,7 +104,7 @@ fn a_changed_seed_is_found() {
 }
 
 #[test]
-fn an_added_or_removed_ticket_is_found() {
+fn an_added_or_removed_ticket_is_detected() {
     let added = |draw: &mut DrawDocuments| draw.cohort.extend([0xff; 32]);
     assert_check_fails("the cohort has as many", added);
     assert_check_fails("the cohort's root", added);
@@ -119,7 +118,7 @@ fn an_added_or_removed_ticket_is_found() {
 }
 
 #[test]
-fn a_cohort_that_is_no_ascending_list_is_found() {
+fn an_unsorted_duplicated_or_truncated_cohort_is_detected() {
     let twice = |draw: &mut DrawDocuments| draw.cohort.copy_within(0..32, 32);
     assert_check_fails("the cohort is ascending", twice);
     assert_check_fails("the cohort is ascending", |draw| draw.cohort[..64].rotate_left(32));
@@ -127,14 +126,14 @@ fn a_cohort_that_is_no_ascending_list_is_found() {
 }
 
 #[test]
-fn another_order_is_found() {
+fn a_wrong_order_root_is_detected() {
     assert_check_fails("the order's root", |draw| draw.draw["order_root"] = draw.draw["cohort_root"].clone());
     assert_check_fails("the order's root", |draw| draw.draw["order_root"] = Value::Null);
     assert_check_fails("the order's root", |draw| draw.draw["beacon"] = Value::Null);
 }
 
 #[test]
-fn a_beacon_that_is_not_the_named_round_is_found() {
+fn a_beacon_value_that_does_not_match_the_announced_round_is_detected() {
     let signed = "the beacon's value is";
     let next =
         "b33bf3667cbd5a82de3a24b4e0e9fe5513cc1a0e840368c6e31f5fcfa79bea03f73896b25883abf2853d10337fb8fa41";
@@ -152,7 +151,7 @@ fn a_beacon_that_is_not_the_named_round_is_found() {
 }
 
 #[test]
-fn a_proof_that_does_not_lead_to_the_roots_is_found() {
+fn an_invalid_inclusion_proof_is_detected() {
     let proofs = "the proofs of ticket";
     assert_check_fails(proofs, |draw| draw.proofs[3]["cohort"]["path"][0] = json!(SEED));
     assert_check_fails(proofs, |draw| drop(draw.proofs[3]["order"]["path"].as_array_mut().unwrap().pop()));
@@ -170,7 +169,7 @@ fn a_proof_that_does_not_lead_to_the_roots_is_found() {
 }
 
 #[test]
-fn a_draw_that_is_not_held_yet_does_not_pass() {
+fn verification_fails_before_the_draw_is_held() {
     assert_check_fails("the seed opens the commitment", |draw| {
         for field in ["seed", "order_root"] {
             draw.draw[field] = Value::Null;
@@ -180,7 +179,7 @@ fn a_draw_that_is_not_held_yet_does_not_pass() {
 }
 
 #[test]
-fn a_copy_from_before_the_draw_finds_out_a_draw_that_was_exchanged_as_a_whole() {
+fn a_saved_copy_detects_a_draw_that_was_replaced_entirely() {
     let parsed = |draw: Value| serde_json::from_value(draw).unwrap();
     let honest = valid_draw(20, true).draw;
     let mut lobby = honest.clone();
@@ -194,7 +193,7 @@ fn a_copy_from_before_the_draw_finds_out_a_draw_that_was_exchanged_as_a_whole() 
     };
     assert_eq!(kept(&lobby, &honest), None);
     assert_eq!(kept(&honest, &honest), None);
-    // It checks out alone, and is another one.
+    // This draw is valid on its own, but differs from the saved copy.
     let other = valid_draw(21, true).draw;
     assert!(kept(&honest, &other).unwrap().starts_with("`cohort_root` was"));
     let mut unnamed = honest.clone();

@@ -1,5 +1,4 @@
-//! Merkle trees and audit paths, written down from RFC 6962 and RFC 9162 and
-//! from nothing else.
+//! Merkle trees and audit paths, implemented independently from RFC 6962 and RFC 9162.
 
 use sha2::{Digest as _, Sha256};
 
@@ -11,13 +10,13 @@ pub(super) fn sha256(parts: &[&[u8]]) -> Bytes32 {
     Bytes32(hash.finalize().into())
 }
 
-/// MTH of RFC 6962, section 2.1.
+/// Computes the Merkle Tree Hash (MTH) of RFC 6962, section 2.1.
 pub(super) fn merkle_tree_hash(leaves: &[Bytes32]) -> Bytes32 {
     match leaves {
         [] => sha256(&[]),
         [leaf] => sha256(&[&[0], &leaf.0]),
         _ => {
-            // The largest power of two that is smaller than their count.
+            // Split at the largest power of two that is smaller than the number of leaves.
             let split = 1 << (leaves.len() - 1).ilog2();
             let (left, right) = leaves.split_at(split);
             sha256(&[&[1], &merkle_tree_hash(left).0, &merkle_tree_hash(right).0])
@@ -25,8 +24,8 @@ pub(super) fn merkle_tree_hash(leaves: &[Bytes32]) -> Bytes32 {
     }
 }
 
-/// The root that an audit path leads to, by RFC 9162, section 2.1.3.2; none
-/// when it can be no path of that leaf.
+/// Computes the root that an audit path leads to, by RFC 9162, section 2.1.3.2. Returns `None` if the path
+/// cannot belong to that leaf.
 pub(super) fn root_of_path(leaf: &Bytes32, index: usize, count: usize, path: &[Bytes32]) -> Option<Bytes32> {
     if index >= count {
         return None;

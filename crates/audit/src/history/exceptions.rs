@@ -1,7 +1,7 @@
-//! Bookings that needed a rule which was looser than at opening time.
+//! Finds bookings that were possible only because a rule was relaxed after opening time.
 //!
-//! Seating rules and groups are not compared: the log has neither a visitor's need for a wheelchair space nor the
-//! groups in their claim.
+//! Seating rules and groups are not compared: the log has neither a visitor's need for a wheelchair space nor
+//! the groups in their claim.
 
 use usher_events::event::Event;
 use usher_events::policy::{Join, Payment, Phase, Policy};
@@ -10,20 +10,20 @@ use usher_events::time::Timestamp;
 use super::{Booking, EventTime, History, Hold, HoldChange, OpeningEvent, TransitionCause};
 use crate::deadlines;
 
-/// A rule without whose change a booking could not have been made as it was.
+/// A rule that was relaxed after opening time, and that a booking relied on.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) struct RelaxedRule {
-    /// The policy's field.
+    /// The name of the policy field.
     pub(crate) rule: &'static str,
-    /// When the booking relied on it.
+    /// When the booking relied on the relaxed rule.
     pub(crate) when: EventTime,
 }
 
-// No `..`: a new rule does not compile until it is listed. If `exceptions` compares it and serialisation omits its
-// default, name it in `exception` in `why/booking.rs` too.
+// The pattern has no `..`, so a new policy field does not compile until it is listed. If `relaxed_rules`
+// compares it and serialisation omits its default, name it in `exception` in `why/booking.rs` too.
 const _: fn(Policy) = |policy| {
     let Policy {
-        // Compared.
+        // Fields that `relaxed_rules` compares.
         join: _,
         rejoin: _,
         stay_for_s: _,
@@ -35,7 +35,7 @@ const _: fn(Policy) = |policy| {
         max_payment_s: _,
         late_payment_grace_s: _,
         payment: _,
-        // Not compared.
+        // Fields that `relaxed_rules` does not compare.
         capacity: _,
         admissions_per_minute: _,
         enter_within_s: _,
@@ -58,7 +58,8 @@ const _: fn(Policy) = |policy| {
 };
 
 impl History {
-    /// The policy in force at a moment. Unlike a time, a moment orders the events of one millisecond.
+    /// Returns the policy in force at `when`. Unlike a timestamp, its offset orders events within one
+    /// millisecond.
     pub(crate) fn policy_in_force(&self, when: EventTime) -> Option<&Policy> {
         self.policies().take_while(|(from, _)| *from <= when).last().map(|(_, policy)| policy)
     }
@@ -67,7 +68,8 @@ impl History {
         self.acts.iter().find(|act| matches!(*act.event, Event::LobbyClosed(_))).map(|act| act.when)
     }
 
-    /// Who decided a change of the policy. If a timer started a phase, that is whoever scheduled the phase.
+    /// Returns the staff action that decided a policy change. If a timer started a phase, that is the action
+    /// that scheduled the phase.
     pub(crate) fn policy_author<'a>(&'a self, change: &'a OpeningEvent) -> &'a OpeningEvent {
         if change.is_by_staff() {
             return change;
@@ -80,7 +82,8 @@ impl History {
         listing.last().and_then(|(from, _)| self.acts.iter().find(|act| act.when == *from)).unwrap_or(change)
     }
 
-    /// The policy at opening time, after those of its phases that have started by `when`. None before the opening.
+    /// Returns the policy at opening time, with its phases that have started by `when` applied. Returns
+    /// `None` before the opening.
     pub(crate) fn policy_promised(&self, when: EventTime) -> Option<Policy> {
         let opened = self.lobby_closed()?;
         let mut policy = self.policy_in_force(opened).filter(|_| opened <= when)?.clone();
@@ -92,14 +95,14 @@ impl History {
         Some(policy)
     }
 
-    /// The changed rules that a booking relied on, each once.
+    /// Returns the relaxed rules that a booking relied on, each once.
     pub(crate) fn relaxed_rules(&self, booking: &Booking) -> Vec<RelaxedRule> {
         let hold = self.sales.hold_by_index(booking.hold);
         let (Some(visitor), Some(chosen)) = (hold.visitor, hold.spans.last().map(|span| span.from)) else {
             return Vec::new();
         };
         let mut found: Vec<RelaxedRule> = Vec::new();
-        // `needed` gets the promised policy and the one in force.
+        // `needed` receives the policy promised at opening time and the policy in force.
         let mut check = |rule, when, needed: &dyn Fn(&Policy, &Policy) -> bool| {
             let policies = self.policy_promised(when).zip(self.policy_in_force(when));
             if policies.is_some_and(|(promised, current)| needed(&promised, current))
@@ -184,7 +187,8 @@ impl History {
         found
     }
 
-    /// When a visitor booked while they had no other hold. Without `books_again`, that ends the visit.
+    /// Returns the times at which a visitor booked while having no other hold. Without `books_again`, such a
+    /// booking ends the visit.
     fn bookings_that_end_visits(&self, visitor: u32) -> impl Iterator<Item = EventTime> {
         let is_own = move |hold: &&Hold| hold.visitor == Some(visitor);
         let own =
@@ -194,7 +198,8 @@ impl History {
         })
     }
 
-    /// The seats that a person has held or booked right after a moment, with all of their queue tickets.
+    /// Counts the seats that a person has held or booked right after `when`, across all of their queue
+    /// tickets.
     fn seats_of_person(&self, visitor: u32, when: EventTime) -> usize {
         let person = |visitor: u32| self.first_visitor_of_person.get(&visitor).copied().unwrap_or(visitor);
         let is_own = |hold: &Hold| hold.visitor.map(person) == Some(person(visitor));

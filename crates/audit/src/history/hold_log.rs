@@ -1,4 +1,4 @@
-//! Each change of a hold, with who made it and the deadline that it set.
+//! Records each change of a hold, with its actor and the deadline that it set.
 
 use std::sync::Arc;
 
@@ -11,7 +11,7 @@ use crate::halls::Hall;
 
 #[derive(Debug)]
 pub(crate) enum HoldChange {
-    /// Its seats after it began or was swapped, in the hall of that time.
+    /// The hold was created or its seats were swapped. Holds the new seats and the hall at that time.
     SeatsChosen(Arc<Hall>, Box<[u32]>),
     Extended,
     PaymentStarted,
@@ -23,14 +23,14 @@ pub(crate) enum HoldChange {
 pub(crate) struct HoldRecord {
     hold: HoldId,
     pub(crate) when: EventTime,
-    /// The actor header; empty for the visitor.
+    /// The actor header, or an empty string if the visitor made the change.
     pub(crate) actor: Box<str>,
     pub(crate) change: HoldChange,
     pub(crate) deadline: Option<Timestamp>,
 }
 
 impl HoldRecord {
-    /// The deadline of the slow payment that starts here.
+    /// Returns the payment deadline if this record starts a slow payment, such as a bank transfer.
     pub(crate) fn pay_by(&self) -> Option<Timestamp> {
         self.deadline.filter(|_| matches!(self.change, HoldChange::PaymentStarted))
     }

@@ -1,23 +1,24 @@
-//! Which changes of writer could have affected somebody, and for how long at most.
+//! Determines which writer takeovers could have affected visitors, and the longest possible downtime of each.
 
 use usher_events::event::{Event, TicketState};
 
 use super::{History, Hold};
 
-/// Timers fire a little late on a healthy writer too.
+/// A timer delay up to this is not an outage, because timers fire slightly late on a healthy writer too.
 const TIMER_TOLERANCE_MS: i64 = 1_000;
 
 impl History {
-    /// A new writer took over.
+    /// Records that a new writer took over the opening's partition.
     pub fn record_takeover(&mut self) {
         self.is_taken_over = self.records > 0;
     }
 
-    /// Must be called before `next`, the first event after a takeover, is applied.
+    /// Records the outage that a takeover may have caused. Call this before applying `next`, the first event
+    /// after the takeover.
     pub(super) fn record_outage(&mut self, next: &Event) {
         let (last, to) = (self.last.0.at, next.at());
         let from = if matches!(next, Event::LobbyClosed(_)) {
-            // Until the opening time, the lobby had nothing to wait for.
+            // Downtime before the opening time does not count, because the lobby was not due to close yet.
             let due = self.opened_at().max(last);
             (to.ms_since(due) > TIMER_TOLERANCE_MS && self.has_visitors(&[TicketState::Lobby])).then_some(due)
         } else {

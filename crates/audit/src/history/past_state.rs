@@ -1,4 +1,4 @@
-//! What was so before a position: what a screen has to show that is as old.
+//! The queue's state just before a log offset, for comparison with a page that shows data as of that offset.
 
 use std::collections::BTreeMap;
 
@@ -8,7 +8,7 @@ use usher_log::record::Offset;
 use super::History;
 
 impl History {
-    /// How many places are in each state.
+    /// Returns the number of visitors in each ticket state just before the log offset `position`.
     pub fn queue_counts_at(&self, position: Offset) -> BTreeMap<TicketState, u32> {
         let mut states = vec![None; self.visitors.len()];
         for step in self.steps.iter().take_while(|step| step.when.offset < position) {
@@ -19,7 +19,8 @@ impl History {
         counts
     }
 
-    /// The state of one place, if it was there.
+    /// Returns a visitor's ticket state just before the log offset `position`, or `None` if they had not
+    /// joined yet.
     pub fn ticket_state_at(&self, visitor: u32, position: Offset) -> Option<TicketState> {
         let steps = self.steps.iter().take_while(|step| step.when.offset < position);
         steps.filter(|step| step.visitor == visitor).last().map(|step| step.became)

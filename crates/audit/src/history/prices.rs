@@ -1,4 +1,4 @@
-//! What seats cost, and what was paid for them.
+//! Seat prices and the amounts paid for seats.
 
 use std::collections::BTreeMap;
 
@@ -6,10 +6,10 @@ use usher_events::plan::Money;
 
 use super::{Booking, History};
 
-/// How much in each currency, in minor units.
+/// Amounts by currency code, in minor units.
 pub type CurrencyTotals = BTreeMap<String, u64>;
 
-/// Adds one's amounts to the other's.
+/// Adds the amounts in `more` to the totals, currency by currency.
 pub fn add_totals(totals: &mut CurrencyTotals, more: &CurrencyTotals) {
     for (currency, amount) in more {
         let sum = totals.entry(currency.clone()).or_default();
@@ -17,7 +17,7 @@ pub fn add_totals(totals: &mut CurrencyTotals, more: &CurrencyTotals) {
     }
 }
 
-/// An amount as sums; nothing if it is unknown.
+/// Converts an amount to totals by currency. An unknown amount gives empty totals.
 pub fn currency_totals(amount: Option<&Money>) -> CurrencyTotals {
     amount.map(|money| (money.currency.clone(), money.amount)).into_iter().collect()
 }
@@ -29,7 +29,7 @@ impl History {
         state.hall.price(seat, &state.showing.prices)
     }
 
-    /// What some seats of a showing cost together at current standard prices.
+    /// Returns the total of the current standard prices of `seats`.
     pub fn cost(&self, showing: u32, seats: impl IntoIterator<Item = u32>) -> CurrencyTotals {
         let mut total = CurrencyTotals::new();
         seats

@@ -13,7 +13,7 @@ use usher_events::time::Timestamp;
 use super::{EventTime, SeatLossReason};
 use crate::halls::{Hall, Halls};
 
-/// The seats that a hold had from a moment on.
+/// The seats that a hold covered from a given time until its next swap or its end.
 #[derive(Debug, Clone)]
 pub struct HoldSpan {
     pub from: EventTime,
@@ -23,61 +23,61 @@ pub struct HoldSpan {
 /// How a hold ended.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum HoldEnd {
-    /// Given back, or left behind with the visit.
+    /// The hold was released, explicitly or because the visit ended.
     Released,
     Expired,
     Booked,
 }
 
-/// Seats kept for somebody.
+/// The history of one hold.
 #[derive(Debug, Clone)]
 pub struct Hold {
     pub id: HoldId,
-    /// None: the house.
+    /// The visitor's index, or `None` for a hold by the box office.
     pub visitor: Option<u32>,
     pub showing: u32,
-    /// Its seats, and those after each swap.
+    /// The hold's initial seats, followed by its seats after each swap.
     pub spans: Vec<HoldSpan>,
     pub expires_at: Timestamp,
     pub extensions: u32,
-    /// When somebody began to pay first.
+    /// When the first payment attempt started.
     pub paid_since: Option<EventTime>,
     pub ended: Option<(EventTime, HoldEnd)>,
-    /// The event that ended it.
+    /// The type of the event that ended the hold.
     pub ended_by: &'static str,
-    /// Its seats as they were last, and their hall, if the showing has had another since.
+    /// The hold's last seats and their hall, if the showing has changed halls since.
     former_seats: Option<(Arc<Hall>, Box<[u32]>)>,
 }
 
 impl Hold {
-    /// When it began.
+    /// Returns when the hold was created.
     pub fn created_at(&self) -> EventTime {
         self.spans.first().map(|span| span.from).unwrap_or_default()
     }
 
-    /// Its seats, as they were last.
+    /// Returns the hold's most recent seats.
     pub fn seats(&self) -> &[u32] {
         self.spans.last().map_or(&[], |span| &span.seats)
     }
 
-    /// Each span with its end; none while it lasts.
+    /// Returns each span with its end, which is `None` while the span lasts.
     pub fn spans_with_ends(&self) -> impl Iterator<Item = (&HoldSpan, Option<EventTime>)> {
         let ends = self.spans.iter().skip(1).map(|next| Some(next.from));
         self.spans.iter().zip(ends.chain([self.ended.map(|(at, _)| at)]))
     }
 }
 
-/// Seats of a booking that are free again.
+/// The cancellation of some or all seats of a booking.
 #[derive(Debug, Clone)]
 pub struct Cancellation {
     pub when: EventTime,
     pub actor: Box<str>,
     pub seats: Vec<u32>,
-    /// None if nothing was paid for them.
+    /// The refund, or `None` if nothing was paid for the seats.
     pub refund: Option<RefundId>,
 }
 
-/// The time for which a booking had one seat.
+/// The period during which one seat belonged to a booking.
 #[derive(Debug, Clone, Copy)]
 pub struct BookedSeatPeriod {
     pub seat: u32,
@@ -85,37 +85,37 @@ pub struct BookedSeatPeriod {
     pub until: Option<(EventTime, SeatLossReason)>,
 }
 
-/// What staff, a door or the shop did about a booking or a refund afterwards.
+/// A later action on a booking or its refund, by staff, a door scanner or the shop.
 #[derive(Debug, Clone)]
 pub enum BookingFollowUp {
     Moved,
-    /// At which door, and when.
+    /// The booking was checked in. Holds the door and the scan time.
     CameIn(Box<str>, Timestamp),
-    /// At which door the check-in was.
+    /// A check-in was undone. Holds the door of that check-in.
     CheckInUndone(Box<str>),
-    /// The new reference.
+    /// The door code was replaced. Holds the new booking reference.
     CodeReplaced(Box<str>),
     PaidBack,
 }
 
-/// A payment that became a booking.
+/// The history of one booking.
 #[derive(Debug, Clone)]
 pub struct Booking {
     pub id: BookingId,
     pub when: EventTime,
-    /// The hold's place in the list.
+    /// The index of the booking's hold in `Sales::holds`.
     pub hold: u32,
-    /// As they were booked.
+    /// The seats as originally booked.
     pub seats: Vec<u32>,
-    /// These, and those that it was moved to.
+    /// The period of each seat in the booking, including seats that it was moved to.
     pub stays: Vec<BookedSeatPeriod>,
     pub payment: PaymentReference,
     pub reference: Option<String>,
     pub late: bool,
-    /// Who confirmed it.
+    /// The actor who confirmed the booking.
     pub actor: Box<str>,
     pub cancelled: Vec<Cancellation>,
-    /// Of the seats that are still booked.
+    /// The fares of the seats that are still booked.
     pub fares: Fares,
 }
 
@@ -132,7 +132,7 @@ impl Booking {
     }
 }
 
-/// A payment that must go back.
+/// A payment that must be refunded because it booked nothing.
 #[derive(Debug, Clone)]
 pub struct Refund {
     pub when: EventTime,
@@ -145,19 +145,19 @@ pub struct Refund {
 /// The amount of a refund, for a cancellation or for a payment that booked nothing.
 #[derive(Debug, Clone)]
 pub struct RefundAmount {
-    /// None if it is unknown.
+    /// The amount to refund, or `None` if it is unknown.
     pub amount: Option<Money>,
     pub is_paid: bool,
 }
 
-/// All of one opening, each list in order.
+/// The holds, bookings and refunds of one opening. Each list is in log order.
 #[derive(Debug, Default)]
 pub struct Sales {
     pub holds: Vec<Hold>,
     pub bookings: Vec<Booking>,
     pub refunds: Vec<Refund>,
     pub owed: HashMap<RefundId, RefundAmount>,
-    /// By booking: when, who and what.
+    /// The follow-up actions of each booking, with their time and actor.
     pub later: HashMap<BookingId, Vec<(EventTime, Box<str>, BookingFollowUp)>>,
     hold_indexes: HashMap<HoldId, u32>,
     booking_indexes: HashMap<BookingId, u32>,
@@ -177,18 +177,18 @@ fn stays(seats: &[u32], from: EventTime) -> Vec<BookedSeatPeriod> {
 }
 
 impl Sales {
-    /// The hold of this id.
+    /// Returns the hold with the given id.
     pub fn hold(&self, id: &HoldId) -> Option<&Hold> {
         self.holds.get(*self.hold_indexes.get(id)? as usize)
     }
 
-    /// The hold that became a booking, or whose payment must go back.
+    /// Returns the hold at `index`, as stored in a booking or a refund.
     pub fn hold_by_index(&self, index: u32) -> &Hold {
         &self.holds[index as usize]
     }
 
-    /// A showing's seats are elsewhere in its new hall. Those that it has not, which only
-    /// holds that are over had, are forgotten.
+    /// Maps a showing's seat indexes to its new hall. Seats that the new hall lacks are dropped; only ended
+    /// holds can have had them.
     pub(super) fn remap_seats(&mut self, showing: u32, from: &Arc<Hall>, moved: &[Option<u32>]) {
         let remap = |seats: &[u32]| seats.iter().filter_map(|seat| moved[*seat as usize]).collect::<Vec<_>>();
         for hold in self.holds.iter_mut().filter(|hold| hold.showing == showing) {
@@ -207,7 +207,8 @@ impl Sales {
         }
     }
 
-    /// Takes note of an entry of an event of type `kind`, which `actor` caused. `visitor` is whose it is.
+    /// Applies a ledger entry from an event of type `kind` that `actor` caused. `visitor` is the index of the
+    /// entry's visitor.
     pub(super) fn apply(
         &mut self,
         (when, kind, actor): (EventTime, &'static str, &str),
@@ -260,7 +261,7 @@ impl Sales {
             Cause::Released => (hold.ended, hold.ended_by) = (Some((when, HoldEnd::Released)), kind),
             Cause::Expired => (hold.ended, hold.ended_by) = (Some((when, HoldEnd::Expired)), kind),
             Cause::Booked { late } => {
-                // A late payment's seats were free meanwhile: the hold's end stays.
+                // A late payment does not change when the hold ended, because its seats were free in between.
                 if !late {
                     hold.ended = Some((when, HoldEnd::Booked));
                 }

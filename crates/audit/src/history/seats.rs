@@ -1,41 +1,41 @@
-//! Who had a seat when.
+//! The sequence of holders of each seat.
 
 use super::{EventTime, History, HoldEnd};
 
-/// One who had a seat for a while.
+/// A period during which one hold or booking had a seat.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct SeatHolder {
-    /// The hold's place in the list.
+    /// The hold's index in `Sales::holds`.
     pub hold: u32,
     pub from: EventTime,
-    /// None: still.
+    /// When the holder lost the seat, or `None` if they still have it.
     pub until: Option<EventTime>,
-    /// Since when it is paid for.
+    /// When the seat was booked, if it was.
     pub booked: Option<EventTime>,
     pub how: SeatLossReason,
 }
 
-/// How somebody's time with a seat ended.
+/// Why a holder lost a seat.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum SeatLossReason {
     NotYet,
     GaveBack,
     RanOut,
-    /// Took others instead.
+    /// The holder swapped the seat for others.
     Swapped,
     Cancelled,
-    /// Staff gave the booking others.
+    /// Staff moved the booking to other seats.
     Moved,
 }
 
 impl History {
-    /// Everybody who had the seat, in order.
+    /// Returns every holder of the seat, in chronological order.
     pub fn holders(&self, showing: u32, seat: u32) -> Vec<SeatHolder> {
         let mut all = self.all_holders(showing);
         if (seat as usize) < all.len() { all.swap_remove(seat as usize) } else { Vec::new() }
     }
 
-    /// The same for each seat of a showing.
+    /// Returns the holders of every seat of a showing, by seat index.
     pub fn all_holders(&self, showing: u32) -> Vec<Vec<SeatHolder>> {
         let size = self.halls.showing_at(showing).map_or(0, |shown| shown.hall.seats.len());
         let mut all: Vec<Vec<SeatHolder>> = vec![Vec::new(); size];
@@ -44,7 +44,7 @@ impl History {
             for (span, end) in hold.spans_with_ends() {
                 for seat in &*span.seats {
                     let holders = &mut all[*seat as usize];
-                    // Who swapped, and kept this one, has it still.
+                    // A seat that was kept in a swap stays with the same holder.
                     let continues = holders.last().is_some_and(|last: &SeatHolder| {
                         last.hold == hold_index && last.until == Some(span.from)
                     });

@@ -7,7 +7,7 @@ use usher_events::prices::Prices;
 use super::{EventTime, History, OpeningEvent};
 
 impl History {
-    /// Each version of a showing, with the act that made it.
+    /// Returns each version of a showing, with the event that created it.
     pub(crate) fn showing_versions(&self, showing: u32) -> impl Iterator<Item = (&OpeningEvent, &Showing)> {
         let id = self.halls.showing_at(showing).map(|shown| &shown.showing.showing);
         self.acts.iter().filter_map(move |change| {
@@ -41,7 +41,7 @@ impl History {
         changes
     }
 
-    /// A showing as it was at a moment; none before it was added.
+    /// Returns the version of a showing at `when`, or `None` if it had not been added yet.
     pub(crate) fn showing_at(&self, showing: u32, when: EventTime) -> Option<&Showing> {
         self.showing_versions(showing)
             .take_while(|(change, _)| change.when <= when)

@@ -1,4 +1,5 @@
-//! What each seat was when, and how many were for sale, held and sold: a replay of the ledger.
+//! Replays the seat ledger to find each seat's state at any time, and the numbers of seats for sale, held and
+//! sold.
 
 use std::sync::Arc;
 
@@ -11,18 +12,19 @@ use usher_log::record::Offset;
 use super::{EventTime, History};
 use crate::halls::{Hall, Halls, ShowingState};
 
-/// The seats of an opening, or of one showing, from a moment on.
+/// The seat counts of an opening or of one showing, valid from `when` until the next change.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub struct SeatCounts {
     pub when: EventTime,
-    /// Neither blocked, nor the house's, nor in a cancelled showing. Withheld seats count, as they come back.
+    /// Number of seats that are not blocked, not house seats and not in a cancelled showing. Withheld seats
+    /// count, because they go back on sale.
     pub for_sale: i64,
     pub held: i64,
     pub sold: i64,
 }
 
 impl SeatCounts {
-    /// Whether the last seat is sold.
+    /// Returns whether there were seats for sale and all of them are sold.
     pub fn is_sold_out(&self) -> bool {
         self.for_sale > 0 && self.sold >= self.for_sale
     }
@@ -36,20 +38,22 @@ impl SeatCounts {
 
 #[derive(Debug)]
 enum SeatChange {
-    /// The showing as it is from now on, and whether its seats begin anew.
+    /// The showing's new version, and whether its seat states are reset.
     Showing(Box<ShowingState>, bool),
-    /// Seats of its hall at that time, their new state, and whether the house has them.
+    /// Seat indexes in the showing's hall at that time, their new state, and whether the box office holds
+    /// them.
     Seats(Box<[u32]>, SeatState, bool),
-    /// Returned seats, which are blocked for a while.
+    /// Returned seats that are temporarily blocked before going back on sale.
     Withheld(Box<[u32]>),
 }
 
-/// Every change of seats, with the showing's place in the list.
+/// Every change of seat states, with its time and showing index.
 #[derive(Debug, Default)]
 pub(super) struct SeatChanges(Vec<(EventTime, u32, SeatChange)>);
 
 impl SeatChanges {
-    /// `halls` have seen the event, and `added` showings with it.
+    /// Records an event's seat changes. The event must already be applied to `halls`, where it added `added`
+    /// showings.
     pub(super) fn apply(
         &mut self,
         when: EventTime,
@@ -97,12 +101,12 @@ impl SeatChanges {
 struct ReplayedSeat {
     state: SeatState,
     is_house: bool,
-    /// Whether only the house can hold it.
+    /// Whether only the box office may hold the seat.
     is_house_only: bool,
     is_withheld: bool,
 }
 
-/// One showing during a replay.
+/// The seat states of one showing during a replay.
 #[derive(Debug, Default, Clone)]
 struct ShowingReplay {
     hall: Arc<Hall>,
@@ -111,7 +115,7 @@ struct ShowingReplay {
 }
 
 impl ShowingReplay {
-    /// Whether a seat is for sale, held and sold.
+    /// Returns whether the seat counts as for sale, as held and as sold.
     fn counts(&self, seat: ReplayedSeat) -> [bool; 3] {
         let is_taken = |state| seat.state == state && !seat.is_house && !self.is_cancelled;
         let (held, sold) = (is_taken(SeatState::Held), is_taken(SeatState::Booked));
@@ -170,14 +174,15 @@ impl ShowingReplay {
         }
     }
 
-    /// Each seat of another hall, where this one has it.
+    /// For each seat of `other`, returns the state of the same seat in this hall, or `None` if this hall
+    /// lacks it.
     fn seats_mapped_to(&self, other: &Hall) -> impl Iterator<Item = Option<ReplayedSeat>> {
         other.seats.iter().map(|seat| self.seats.get(self.hall.find(seat)? as usize).copied())
     }
 }
 
 impl History {
-    /// Each change of the stock, of one showing or of all.
+    /// Returns the seat counts after each change, for the showing `only` or for all showings.
     pub fn seat_counts(&self, only: Option<u32>) -> Vec<SeatCounts> {
         let mut showings = vec![ShowingReplay::default(); self.halls.showings.len()];
         let (mut series, mut now) = (Vec::<SeatCounts>::new(), SeatCounts::default());
@@ -195,12 +200,13 @@ impl History {
         series
     }
 
-    /// When the last seat was sold first.
+    /// Returns when the opening first sold out.
     pub fn sold_out_at(&self) -> Option<EventTime> {
         self.seat_counts(None).iter().find(|counts| counts.is_sold_out()).map(|counts| counts.when)
     }
 
-    /// What each seat of a showing's last hall was after the changes that are past.
+    /// Returns the state of each seat in the showing's latest hall, after the changes for which `is_past` is
+    /// true.
     fn seats_after(&self, showing: u32, is_past: impl Fn(EventTime) -> bool) -> Vec<SeatState> {
         let Some(shown) = self.halls.showing_at(showing) else { return Vec::new() };
         let (mut replay, past) =
@@ -213,12 +219,12 @@ impl History {
             .collect()
     }
 
-    /// What each seat of a showing was before a position.
+    /// Returns the state of each seat of a showing just before the log offset `position`.
     pub fn seats_at(&self, showing: u32, position: Offset) -> Vec<SeatState> {
         self.seats_after(showing, |when| when.offset < position)
     }
 
-    /// Whether the seat was for sale at a moment.
+    /// Returns whether the seat was for sale (not blocked) at `at`.
     pub fn is_for_sale(&self, showing: u32, seat: u32, at: EventTime) -> bool {
         self.seats_after(showing, |when| when <= at)
             .get(seat as usize)

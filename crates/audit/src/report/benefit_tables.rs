@@ -1,4 +1,5 @@
-//! Who benefited from staff actions: the summary on the first page, and the section with the cases.
+//! Renders the staff actions that may have favoured somebody: a summary on the first page, and a section with
+//! the cases.
 
 use maud::{Markup, html};
 
@@ -79,7 +80,7 @@ impl ReportPage<'_> {
         }
     }
 
-    /// What came of a case, in a sentence without free text.
+    /// Describes the result of a case in one sentence, without any free text typed by staff.
     fn describe_case(&self, kind: BenefitKind, case: &BenefitCase) -> String {
         let labels = |seats| {
             let found = case.showing.as_ref().and_then(|showing| find_seats(self.history, showing, seats));

@@ -1,4 +1,5 @@
-//! Who benefited from staff actions. These actions break no rule, but each of them can favour somebody.
+//! Finds who benefited from staff actions. These actions violate no rule, but each of them can favour
+//! somebody.
 
 use std::collections::{BTreeMap, HashSet};
 
@@ -24,36 +25,37 @@ pub enum BenefitKind {
     Move,
     /// A booking was made while a setting or a price differed from that at opening time.
     TemporaryRule,
-    /// Staff cancelled or moved a booking, cancelled its showing or removed a holder, and somebody else took the seats.
+    /// Staff cancelled or moved a booking, cancelled its showing or removed a holder, and somebody else took
+    /// the seats.
     Reassignment,
     /// Queue tickets were removed.
     Removal,
-    /// Staff admitted visitors by hand.
+    /// Staff admitted visitors manually.
     Admission,
     /// A source was exempted from the limit per source.
     Exemption,
 }
 
-/// All cases of one kind.
+/// All cases of one kind of staff action that can favour somebody.
 #[derive(Debug, Clone, Serialize)]
 pub struct Benefit {
     pub kind: BenefitKind,
-    /// The number of cases, and the sums of their seats and queue tickets, including cases that are not
-    /// listed.
+    /// The total number of cases. Like `seats` and `tickets`, it includes cases that are not listed.
     pub count: usize,
     pub seats: usize,
     pub tickets: usize,
-    /// At most 50: seats that were taken fastest, or rules that lasted shortest, first; then the largest.
+    /// Up to 50 cases, ordered by how quickly the seats were taken or how briefly the rule applied, then by
+    /// size.
     pub cases: Vec<BenefitCase>,
 }
 
-/// One action with one beneficiary. Its lists have at most 12 items.
+/// One staff action and its beneficiary. Each list has at most 12 items.
 #[derive(Debug, Clone, Default, Serialize)]
 pub struct BenefitCase {
     #[serde(with = "rfc3339")]
     pub at: Timestamp,
     pub offset: Offset,
-    /// `kind:name`.
+    /// Who acted, as `kind:name`.
     pub actor: String,
     pub reason: Option<String>,
     pub showing: Option<ShowingId>,
@@ -61,19 +63,20 @@ pub struct BenefitCase {
     pub seats: Vec<SeatId>,
     /// The seats that a moved booking had before.
     pub former_seats: Vec<SeatId>,
-    /// How many queue tickets got the seats, or were admitted or removed. 0 for seats that staff got.
+    /// Number of queue tickets that got the seats, or were admitted or removed. It is 0 if staff got the
+    /// seats.
     pub tickets: usize,
-    /// Their queue numbers, where they have one.
+    /// The queue numbers of the affected tickets that have one.
     pub numbers: Vec<u32>,
-    /// How soon the seats were taken. None if nobody took them.
+    /// How soon the seats were taken, or `None` if nobody took them.
     pub taken_after_ms: Option<i64>,
-    /// Whether they were then booked, and not only held.
+    /// Whether the seats were then booked, and not only held.
     pub booked: bool,
     pub rule: Option<TemporaryRule>,
     pub source: Option<Source>,
 }
 
-/// A value that staff gave a setting for a while.
+/// A temporary value that staff gave a setting.
 #[derive(Debug, Clone, Serialize)]
 pub struct TemporaryRule {
     pub setting: String,
@@ -110,13 +113,13 @@ impl BenefitCase {
     }
 }
 
-/// Seats that became free through staff.
+/// Seats that a staff action made free.
 struct FreedSeats {
     kind: BenefitKind,
     case: BenefitCase,
     showing: u32,
     seats: Vec<u32>,
-    /// Whether it is a case even if no visitor took the seats.
+    /// Whether to report the case even if no visitor took the seats.
     is_always_listed: bool,
 }
 
@@ -124,7 +127,7 @@ struct BenefitFinder<'a> {
     history: &'a History,
     cases: BTreeMap<BenefitKind, Vec<BenefitCase>>,
     freed: Vec<FreedSeats>,
-    /// The holders of each seat, for the showings that were needed so far.
+    /// A cache of each seat's holders, by showing index.
     holders: BTreeMap<u32, Vec<Vec<SeatHolder>>>,
 }
 
@@ -151,7 +154,7 @@ pub(super) fn find_benefits(history: &History) -> Vec<Benefit> {
     finder.cases.into_iter().map(benefit).collect()
 }
 
-/// The indexes of a showing and of some of its seats.
+/// Returns the index of a showing and the indexes of the given seats.
 pub(super) fn find_seats(
     history: &History,
     showing: &ShowingId,
@@ -190,7 +193,8 @@ impl<'a> BenefitFinder<'a> {
         for act in &history.acts {
             let case = BenefitCase::new(act.when, &act.actor);
             if !act.is_by_staff() {
-                // A timer cancels the bookings of a cancelled showing, which staff can then reinstate.
+                // Attribute these cancellations to the staff member who cancelled the showing, since staff
+                // can reinstate it afterwards.
                 if let Event::BookingCancelled(event) = &*act.event
                     && let Some(actor) =
                         cancelled_by.get(&event.showing).filter(|_| act.actor.starts_with("timer:"))
@@ -253,7 +257,8 @@ impl<'a> BenefitFinder<'a> {
         for booking in &history.sales.bookings {
             let hold = history.sales.hold_by_index(booking.hold);
             if hold.visitor.is_none() || booking.actor.starts_with("operator:") {
-                // The shop may confirm what an operator held.
+                // Attribute the booking to whoever created the hold, because the shop may confirm a hold that
+                // an operator made.
                 let actor = self.event_at(hold.created_at()).map_or(&booking.actor, |act| &act.actor);
                 let mut case =
                     BenefitCase::new(booking.when, actor).with_seats(history, hold.showing, &booking.seats);
@@ -267,7 +272,8 @@ impl<'a> BenefitFinder<'a> {
         }
     }
 
-    /// A staff hold or booking keeps seats off sale just as a block does.
+    /// Treats the end of a staff hold or booking as a release, because it kept seats off sale just as a block
+    /// does.
     fn scan_ended_holds(&mut self) {
         let (history, mut ended) = (self.history, BTreeMap::<_, Vec<u32>>::new());
         for hold in history.sales.holds.iter().filter(|hold| hold.visitor.is_none()) {
@@ -300,7 +306,8 @@ impl<'a> BenefitFinder<'a> {
     /// Finds who took each freed seat next.
     fn find_next_holders(&mut self) {
         let (history, mut freed) = (self.history, std::mem::take(&mut self.freed));
-        // Latest first: a seat that was freed twice before anybody took it counts for the second time.
+        // Process the latest first, so that a seat that was freed twice before anybody took it is attributed
+        // to the second release.
         freed.sort_by_key(|it| std::cmp::Reverse(it.case.offset));
         let mut counted = HashSet::new();
         for FreedSeats { kind, case, showing, seats, is_always_listed: always } in freed {

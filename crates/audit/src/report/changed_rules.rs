@@ -1,4 +1,4 @@
-//! Bookings that were made while a setting or a price differed from that at opening time.
+//! Finds bookings that were made while a setting or a price differed from its value at opening time.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -17,7 +17,7 @@ const NEUTRAL_SETTINGS: [&str; 4] = ["capacity", "admissions_per_minute", "max_t
 const JOIN_SETTINGS: [&str; 5] = ["join", "groups", "max_per_source", "max_per_source_after_draw", "rejoin"];
 const PRICES_SETTING: &str = "prices";
 
-/// The time for which a setting had a value that was not announced.
+/// A period during which a setting had a value that was not announced.
 struct UnannouncedPeriod<'a> {
     actor: &'a str,
     value: Value,
@@ -25,12 +25,13 @@ struct UnannouncedPeriod<'a> {
     until: EventTime,
 }
 
-/// One setting's periods, in order.
+/// The periods in which one setting had an unannounced value, in order.
 #[derive(Default)]
 struct UnannouncedPeriods<'a>(Vec<UnannouncedPeriod<'a>>);
 
 impl<'a> UnannouncedPeriods<'a> {
-    /// The setting changes; `unannounced` has the new value and who chose it, unless that value was announced.
+    /// Records a change of the setting. `unannounced` holds the actor and the new value, or is `None` if the
+    /// value was announced.
     fn record_change(&mut self, history: &History, when: EventTime, unannounced: Option<(&'a str, Value)>) {
         if let Some(last) = self.0.last_mut().filter(|last| last.until.offset == Offset::MAX) {
             last.until = when;
@@ -88,10 +89,11 @@ fn price_periods(history: &History) -> BTreeMap<u32, UnannouncedPeriods<'_>> {
     BTreeSet::from_iter(edited).into_iter().map(periods).collect()
 }
 
-/// One case per booking, for the briefest change that applied to it.
+/// Returns one case per affected booking, for the briefest change that applied to it.
 pub(super) fn temporary_rule_cases(history: &History) -> impl Iterator<Item = BenefitCase> {
     let (settings, prices) = (policy_periods(history), price_periods(history));
-    // These deadlines are set on admission and entry, before any seat is held.
+    // Collect each visitor's admissions and entries, because `enter_within_s` and `stay_for_s` apply then,
+    // before any seat is held.
     let mut entries = BTreeMap::<u32, Vec<EventTime>>::new();
     if !settings.is_empty() {
         for step in history
@@ -108,7 +110,7 @@ pub(super) fn temporary_rule_cases(history: &History) -> impl Iterator<Item = Be
         let moments = |setting: &str| match setting {
             _ if JOIN_SETTINGS.contains(&setting) => vec![history.visitors[visitor as usize].joined],
             "enter_within_s" | "stay_for_s" => entries.get(&visitor).cloned().unwrap_or_default(),
-            // A hold keeps the price that it had.
+            // Prices apply when seats are chosen, and a hold keeps them until it is booked.
             PRICES_SETTING => chosen.clone().collect(),
             _ => chosen.clone().chain([booking.when]).collect(),
         };

@@ -1,4 +1,4 @@
-//! What was promised, what the log shows, and what it cannot show.
+//! Renders the report's sections on each rule, its violations, and what the log cannot prove.
 
 use maud::{Markup, html};
 use usher_events::event::Event;
@@ -8,12 +8,12 @@ use super::{ReportPage, figures::RuleFinding};
 use crate::formatting::{api_name, format_count};
 use crate::rule_checker::{Rule, Violation};
 
-/// The most violations that are listed.
+/// Maximum number of violations that the report lists.
 const MAX_LISTED_VIOLATIONS: usize = 20;
-/// The most changes that are listed beside a promise.
+/// Maximum number of policy changes listed beside a rule.
 const MAX_LISTED_CHANGES: usize = 4;
 
-/// The rule whose promise a setting is part of.
+/// Returns the rule that a policy setting belongs to.
 fn rule_of(setting: &str) -> Option<Rule> {
     Some(match setting {
         "capacity" | "admissions_per_minute" | "only_while_seats_last" => Rule::Capacity,
@@ -70,7 +70,7 @@ impl ReportPage<'_> {
         t!(self, &format!("promise-{}", api_name(&rule)), visitors = visitors, seats = seats)
     }
 
-    /// What the log shows about a rule that held.
+    /// Summarises what the log shows about a rule that was not violated.
     fn rule_evidence(&self, rule: Rule) -> String {
         let (totals, acts) = (&self.figures.totals, &self.history.acts);
         let withheld = acts.iter().filter_map(|act| {
@@ -145,7 +145,8 @@ impl ReportPage<'_> {
     pub(super) fn checks_section(&self) -> Markup {
         let opening = policy::opening_position(self.history);
         let mut changes = policy::setting_changes(self.history);
-        // A phase that starts leaves the list of phases, which changes no promise.
+        // Ignore a timer's change to `phases`: starting a phase removes it from the list, which changes no
+        // announced rule.
         changes.retain(|it| it.act.when.offset > opening && (it.setting != "phases" || it.act.is_by_staff()));
         let mut findings: Vec<&RuleFinding> = self.figures.rules.iter().collect();
         findings.sort_by_key(|finding| finding.broken == 0);

@@ -1,15 +1,15 @@
-//! Halls as the plan draws them: a seat is 25 units from the next one, which is
-//! the size of the letters.
+//! Draws halls as SVG from their seating plans. Adjacent seats are 25 units apart, which corresponds to the
+//! font size.
 
 use maud::{Markup, html};
 
 use super::plot::format_coordinate;
 use crate::halls::Hall;
 
-/// From one seat to the next.
+/// Distance between adjacent seats, in SVG units.
 const SEAT_SPACING: f64 = 25.0;
 
-/// Where each seat of a hall is.
+/// The position of each seat of a hall, and the size of the drawing.
 pub(super) struct HallDrawing {
     pub(super) positions: Vec<(f64, f64)>,
     pub(super) width: f64,
@@ -44,7 +44,7 @@ impl HallDrawing {
                 .flatten()
                 .map(|(x, y)| (x / apart * SEAT_SPACING, y / apart * SEAT_SPACING))
                 .collect(),
-            // A plan that says nothing of places: row after row.
+            // The plan has no seat coordinates, so lay out its rows as a grid.
             None => (0_u32..)
                 .zip(&rows)
                 .flat_map(|(row, seats)| {
@@ -66,7 +66,7 @@ impl HallDrawing {
         Self { positions, width, height }
     }
 
-    /// The hall with these shapes in it.
+    /// Wraps `shapes` in an SVG element of the hall's size.
     pub(super) fn svg(&self, label: &str, shapes: Markup) -> Markup {
         html! {
             svg width={ (format_coordinate(self.width / SEAT_SPACING)) "em" } height={ (format_coordinate(self.height / SEAT_SPACING)) "em" }
@@ -86,7 +86,7 @@ impl HallDrawing {
         }
     }
 
-    /// A bar over seats beside each other, and another one where there is a gap.
+    /// Appends to `path` one bar for each run of adjacent seats.
     pub(super) fn append_bars(&self, seats: &[u32], path: &mut String) {
         let mut positions: Vec<(f64, f64)> =
             seats.iter().filter_map(|seat| self.positions.get(*seat as usize).copied()).collect();
@@ -106,7 +106,7 @@ impl HallDrawing {
         bar.into_iter().for_each(|bar| append_bar(bar, path));
     }
 
-    /// Small boxes for seats that the house keeps, and crosses for those that are not sold.
+    /// Returns an SVG path with a small box for each house seat and a cross for each blocked seat.
     pub(super) fn unavailable_seats_path(&self, house_seats: &[u32], blocked: &[u32]) -> String {
         let mut path = String::new();
         for (x, y) in house_seats.iter().filter_map(|seat| self.positions.get(*seat as usize)) {

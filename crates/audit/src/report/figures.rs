@@ -1,4 +1,4 @@
-//! The report's figures: the JSON output, which the page also uses.
+//! The report's figures. They are the JSON output, and the HTML page also uses them.
 
 use serde::Serialize;
 use usher_events::ids::ActorHeader;
@@ -12,10 +12,10 @@ use crate::evidence::Evidence;
 use crate::history::{CurrencyTotals, SeatCounts, TransitionCause, add_totals, currency_totals};
 use crate::rule_checker::{AuditTotals, Rule, Violation};
 
-/// The most examples listed for a broken rule.
+/// Maximum number of examples listed for a violated rule.
 const MAX_EXAMPLES: usize = 10;
 
-/// What was found about a rule.
+/// The number of violations of one rule, with examples.
 #[derive(Debug, Clone, Serialize)]
 pub struct RuleFinding {
     pub rule: Rule,
@@ -23,7 +23,7 @@ pub struct RuleFinding {
     pub examples: Vec<String>,
 }
 
-/// Payments or refunds, and their total.
+/// The number and total amount of payments or refunds.
 #[derive(Debug, Clone, Default, Serialize)]
 pub struct PaymentTotals {
     pub count: usize,
@@ -37,7 +37,7 @@ impl PaymentTotals {
     }
 }
 
-/// A time in which a writer was replaced.
+/// An interval during which the writer may have been down before another took over.
 #[derive(Debug, Clone, Copy, Serialize)]
 pub struct Outage {
     #[serde(with = "rfc3339")]
@@ -51,7 +51,7 @@ pub struct Outage {
 pub struct ReportFigures {
     pub opening: String,
     pub title: String,
-    /// Everything before this position was read.
+    /// The log position, as `partition.offset`, up to which the report is complete.
     pub as_of: String,
     pub records: u64,
     pub chain: String,
@@ -60,23 +60,23 @@ pub struct ReportFigures {
     pub totals: AuditTotals,
     #[serde(with = "rfc3339")]
     pub opened_at: Timestamp,
-    /// Places in line.
+    /// Number of visitors who joined the queue.
     pub came: usize,
-    /// Of these, who was called at least once.
+    /// Number of visitors who were admitted at least once.
     pub called: usize,
     pub entered: usize,
     pub buyers: usize,
-    /// Who came in while all seats were sold.
+    /// Number of entries into the seat window while all seats were sold.
     pub in_vain: usize,
     pub seats: i64,
     pub sold: i64,
     #[serde(with = "rfc3339::option")]
     pub sold_out_at: Option<Timestamp>,
-    /// All that arrived. Its amounts are the sum of the next four.
+    /// All payments received. The amounts are the sum of `kept`, `house`, `back` and `refunded`.
     pub payments: PaymentTotals,
-    /// Visitors' bookings.
+    /// Payments for visitors' bookings that still stand.
     pub kept: PaymentTotals,
-    /// The house's bookings.
+    /// Payments for box office bookings that still stand.
     pub house: PaymentTotals,
     /// Refunds that are still due.
     pub back: PaymentTotals,
@@ -85,7 +85,8 @@ pub struct ReportFigures {
     pub outages: Vec<Outage>,
     pub removals: Vec<Removal>,
     pub source_rules: Vec<SourceRuling>,
-    /// Joins under a limit per source that had neither a claim nor a source, and so escaped the limit.
+    /// Number of joins that escaped the limit per source, because they had neither an identity claim nor a
+    /// source.
     pub joins_without_source: u64,
     /// Each kind of staff action that occurred and can favour somebody.
     pub benefits: Vec<Benefit>,
@@ -181,13 +182,14 @@ impl ReportFigures {
     }
 }
 
-/// In the order of [`Figures`].
+/// Returns the totals `payments`, `kept`, `house`, `back` and `refunded` of [`ReportFigures`], in that order.
 fn payments(report: &Report<'_>) -> [PaymentTotals; 5] {
     let (history, sales) = (report.history, &report.history.sales);
     let [mut all, mut kept, mut house, mut back, mut refunded] = <[PaymentTotals; 5]>::default();
     for booking in &sales.bookings {
         if ActorHeader::parse(&booking.actor).kind == "visitor" {
-            // Nothing was paid, but releases before 0.3.0 recorded a refund when it was cancelled.
+            // A visitor-confirmed booking has no payment, but releases before 0.3.0 recorded a refund when it
+            // was cancelled.
             all.count += usize::from(booking.cancelled.iter().any(|cancelled| cancelled.refund.is_some()));
             continue;
         }

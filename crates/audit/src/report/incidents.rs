@@ -1,4 +1,5 @@
-//! Server changes during the sale, and visitors who entered a sold-out sale.
+//! Renders the report's section on writer takeovers during the sale, and on visitors who entered after it
+//! sold out.
 
 use maud::{Markup, html};
 use usher_events::event::TAKEOVER_GRACE_S;

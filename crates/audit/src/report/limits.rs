@@ -1,4 +1,4 @@
-//! What no log can prove, because the server only records what it saw or was told.
+//! Questions that the log cannot answer, because the server records only what it observed or was told.
 
 use serde::Serialize;
 use usher_events::policy::{Join, Policy};
@@ -7,37 +7,39 @@ use super::ReportFigures;
 use crate::history::{History, TransitionCause};
 use crate::rule_checker::RuleChecker;
 
-/// A question that the log cannot answer, and what is counted for it.
+/// A question that the log cannot answer. Each variant says what its count means, if it has one.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum UnprovableKind {
-    /// Times that a visitor was marked away or missed an admission.
+    /// Whether visitors were really absent. Counts the times that one was marked away or missed an admission.
     Away,
-    /// Times that a visitor is recorded as leaving the queue or ending the visit.
+    /// Whether visitors really left. Counts the times that one is recorded as leaving the queue or ending the
+    /// visit.
     Left,
-    /// Whether one person had several places, because joins needed no claim.
+    /// Whether one person had several places, because joins needed no identity claim.
     Anonymous,
-    /// Whether the claims were real, and had the required groups.
+    /// Whether the identity claims were real, and had the required groups.
     Claims,
     /// Whether the sources were real. Counts the joins without one.
     Sources,
-    /// Staff actions, whose actor is only the name of a key.
+    /// Who performed staff actions, since an actor is only the name of a key. Counts the staff actions.
     Actors,
-    /// Payments that the shop reported.
+    /// Whether the payments that the shop reported were made. Counts the payments.
     Payments,
-    /// Refunds that were reported as paid.
+    /// Whether the refunds reported as paid were paid. Counts those refunds.
     Refunds,
-    /// Who never reached the server.
+    /// Whether some visitors' requests never reached the server.
     Unreached,
     /// Whether the server's clock was right.
     Clock,
     /// Whether the log was rewritten or cut off. Counts the records that no evidence covers.
     Tail,
-    /// Admissions of a release before 0.4.0 that stopped early, which was right only at a quiet visitor.
+    /// Whether a release before 0.4.0 was right to stop admitting early, which it could do only at a visitor
+    /// in a quiet interval. Counts those admissions.
     Quiet,
 }
 
-/// A question that applies to this opening.
+/// A question about this opening that the log cannot answer, with the number of affected cases.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
 pub struct Unprovable {
     pub question: UnprovableKind,

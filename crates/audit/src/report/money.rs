@@ -1,4 +1,4 @@
-//! Payments and refunds.
+//! Renders the report's section on payments and refunds.
 
 use maud::{Markup, html};
 use usher_events::event::{Event, RefundReason};
@@ -18,7 +18,7 @@ enum RefundCause<'a> {
 }
 
 impl ReportPage<'_> {
-    /// `22,936,000 won`, with a line for each currency.
+    /// Formats amounts such as `22,936,000 won`, with one line per currency.
     fn format_amounts(&self, sums: &CurrencyTotals) -> Markup {
         let one = |currency: &str, amount: u64| {
             let digits = Money::digits(currency);
@@ -103,8 +103,8 @@ impl ReportPage<'_> {
         self.table("rows", &["due", "amount", "reason"], MAX_TABLE_ROWS, refunds.into_iter(), row)
     }
 
-    /// Why a payment booked nothing. The recorded reason is not enough: `too-late` also stands for a
-    /// cancelled showing or a replaced plan, and `hold-released` for a hold that the buyer did not release.
+    /// Explains why a payment booked nothing. The recorded reason is not enough: `too-late` also covers a
+    /// cancelled showing or a replaced plan, and `hold-released` a hold that the buyer did not release.
     fn explain_not_booked(&self, refund: &Refund) -> String {
         let hold = self.history.sales.hold_by_index(refund.hold);
         let showing = self.history.halls.showing_at(hold.showing).map(|shown| &shown.showing.showing);

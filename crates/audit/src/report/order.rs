@@ -1,4 +1,4 @@
-//! Whether the order was kept, and whether the draw was fair.
+//! Renders the report's sections on admission order and on the fairness of the draw.
 
 use maud::{Markup, html};
 use usher_events::event::{DrawHeld, Event, OpeningScheduled};
@@ -11,15 +11,15 @@ use crate::formatting::format_count;
 use crate::history::TransitionCause;
 use crate::rule_checker::Rule;
 
-/// More dots than these are one grey cloud.
+/// Maximum number of dots in a scatter plot. More would merge into a grey cloud.
 const MAX_DOTS: usize = 2_000;
 
-/// Every so many are drawn.
+/// Returns n such that plotting every nth of `all` points stays within `MAX_DOTS`.
 fn sampling_step(all: usize) -> usize {
     all.div_ceil(MAX_DOTS).max(1)
 }
 
-/// Somebody who was let in, and when their turn was.
+/// One admission, with the time at which the visitor's turn first came.
 struct Admission {
     number: u32,
     at: Timestamp,
@@ -33,7 +33,7 @@ fn average(numbers: &[u32]) -> f64 {
 }
 
 impl ReportPage<'_> {
-    /// Queue numbers up to `most` against time, with grid lines.
+    /// Plots queue numbers up to `max_number` against time, with grid lines.
     #[allow(clippy::cast_possible_truncation, clippy::cast_sign_loss, reason = "pixels and queue numbers")]
     fn scatter_plot(
         &self,
@@ -69,7 +69,7 @@ impl ReportPage<'_> {
 
     fn admissions(&self) -> Vec<Admission> {
         let mut missed = vec![false; self.history.visitors.len()];
-        // When each number could be called first: once a greater one, or it, was.
+        // A number's turn came when it, or a greater number, was first admitted.
         let (mut admissions, mut reached): (Vec<Admission>, Vec<(u32, Timestamp)>) = (Vec::new(), Vec::new());
         for step in &self.history.steps {
             let visitor = step.visitor as usize;
@@ -121,7 +121,7 @@ impl ReportPage<'_> {
             html! {
                 p {
                     (t!(self, "order-text", all = admissions.len(), in_turn = admissions.len() - later))
-                    // If the order was broken, absence does not explain every delay.
+                    // If the order rule was violated, absence does not explain every delay.
                     @if later > 0 && self.rule_holds(Rule::Order) {
                         " " (t!(self, "order-late", away = later - missed, missed = missed))
                     }
@@ -168,7 +168,8 @@ impl ReportPage<'_> {
         )
     }
 
-    /// The numbers of the first and the last to join the lobby, compared with pure chance.
+    /// Compares the mean drawn numbers of the first and the last sixth of the lobby with what chance
+    /// predicts.
     fn compare_with_chance(&self) -> Option<String> {
         let lobby = self.history.steps.iter().filter(|step| step.how == TransitionCause::Drawn);
         let mut lobby: Vec<_> = lobby.map(|step| &self.history.visitors[step.visitor as usize]).collect();
@@ -184,7 +185,7 @@ impl ReportPage<'_> {
         Some(t!(self, "draw-chance", part = part, early = early, late = late, mean = mean, spread = spread))
     }
 
-    /// The values that decide the draw.
+    /// Renders a table of the values that determine the draw.
     fn draw_values_table(&self, draw: &DrawHeld, announced: &OpeningScheduled) -> Markup {
         let mut rows = vec![(announced.at, t!(self, "draw-commitment"), announced.seed_commitment)];
         if let Some(lobby) = self.lobby_closed_event() {

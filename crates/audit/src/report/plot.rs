@@ -1,18 +1,18 @@
-//! Charts: shapes stand in an inner drawing, in hundredths of a second and counts, and are
-//! stretched. Letters stand outside of it, in per cents, and are not.
+//! SVG chart helpers. Shapes are drawn in a nested SVG in data units (hundredths of a second, and counts),
+//! which is stretched to fit. Text is placed outside it by percentage, so that it is not stretched.
 
 use maud::{Markup, html};
 use usher_events::time::Timestamp;
 
 use crate::formatting::TimeFormatter;
 
-/// A number with as many digits as can be seen.
+/// Formats an SVG coordinate with at most one decimal.
 pub(super) fn format_coordinate(value: f64) -> String {
     let text = format!("{value:.1}");
     text.strip_suffix(".0").map(ToOwned::to_owned).unwrap_or(text)
 }
 
-/// What is drawn from left to right: hundredths of a second from the opening.
+/// A chart's horizontal time axis, in hundredths of a second since the opening.
 #[derive(Debug, Clone, Copy)]
 pub(super) struct TimeAxis {
     pub(super) from: f64,
@@ -20,11 +20,11 @@ pub(super) struct TimeAxis {
     opened: Timestamp,
 }
 
-/// The steps that people read times in, in seconds.
+/// Round intervals between time axis labels, in seconds.
 const TICK_STEPS_S: [i64; 17] =
     [1, 2, 5, 10, 30, 60, 120, 300, 600, 1_800, 3_600, 7_200, 21_600, 43_200, 86_400, 604_800, 2_592_000];
 const DAY_S: i64 = 86_400;
-/// Ten seconds.
+/// The minimum axis width: ten seconds, in hundredths of a second.
 const MIN_AXIS_WIDTH: f64 = 1_000.0;
 
 impl TimeAxis {
@@ -33,7 +33,7 @@ impl TimeAxis {
         Self { from, to: to.max(from + MIN_AXIS_WIDTH), opened }
     }
 
-    /// The same, but no longer than nearly all of these times take.
+    /// Shortens the axis to end shortly after the 99th percentile of `times`.
     pub(super) fn trimmed_to(self, times: impl Iterator<Item = Timestamp>) -> Self {
         let mut times: Vec<Timestamp> = times.collect();
         times.sort_unstable();
@@ -47,12 +47,12 @@ impl TimeAxis {
         self.to - self.from
     }
 
-    /// Where a time is in the drawing.
+    /// Returns the x coordinate of a time.
     pub(super) fn x_of(&self, time: Timestamp) -> f64 {
         ms_to_centiseconds(time.ms_since(self.opened))
     }
 
-    /// The time at the right end.
+    /// Returns the time at the right end of the axis.
     pub(super) fn end(&self) -> Timestamp {
         Timestamp(self.opened.0 + centiseconds_to_ms(self.to))
     }
@@ -66,15 +66,15 @@ impl TimeAxis {
         (self.x_of(time) - self.from) / self.width()
     }
 
-    /// An inner drawing that starts at `top`, in which `high` is the greatest count.
+    /// Renders the nested SVG for a chart's shapes. It starts at `top`, and `high` is the greatest count.
     pub(super) fn plot_area(&self, top: u32, height: u32, high: f64, shapes: Markup) -> Markup {
         stretched_svg(top, height, [self.from, self.width(), high.max(1.0)], shapes)
     }
 
-    /// The time axis below a chart.
+    /// Renders the time axis and its labels below a chart.
     pub(super) fn tick_labels(&self, y: u32, clock: &TimeFormatter) -> Markup {
         let width = centiseconds_to_ms(self.width()) / 1_000;
-        // Longer labels need more room: `20:27:26`, `20:27` and `2026-12-15`.
+        // The number of labels that fit depends on their format: `20:27:26`, `20:27` or `2026-12-15`.
         let max_ticks = |step: i64| match step {
             ..60 => 7,
             60..DAY_S => 9,
@@ -97,7 +97,7 @@ impl TimeAxis {
                 0.95.. => "end",
                 _ => "middle",
             };
-            // Phones show every third label.
+            // Narrow screens show only every third label.
             let class = if nth.is_multiple_of(3) { "soft" } else { "soft wide" };
             label(self.fraction_of(at), y + 20, class, anchor, &text)
         };
@@ -122,7 +122,7 @@ pub(super) fn percent(share: f64) -> String {
     format!("{:.2}%", share * 100.0)
 }
 
-/// Shapes in their own units, stretched to the chart's width.
+/// Renders shapes in their own units, stretched to the chart's width.
 pub(super) fn stretched_svg(top: u32, height: u32, [left, width, high]: [f64; 3], shapes: Markup) -> Markup {
     html! {
         svg y=(top) width="100%" height=(height) preserveAspectRatio="none"
@@ -130,17 +130,17 @@ pub(super) fn stretched_svg(top: u32, height: u32, [left, width, high]: [f64; 3]
     }
 }
 
-/// A chart, with its description for screen readers.
+/// Renders a chart's outer SVG element, with a description for screen readers.
 pub(super) fn plot(height: u32, label: &str, inside: Markup) -> Markup {
     html! { svg.plot height=(height) role="img" aria-label=(label) { (inside) } }
 }
 
-/// Text in a chart, at a share of its width.
+/// Renders text in a chart, at the fraction `share` of its width.
 pub(super) fn label(share: f64, y: u32, class: &str, anchor: &str, says: &str) -> Markup {
     html! { text x=(percent(share)) y=(y) class=(class) text-anchor=(anchor) { (says) } }
 }
 
-/// A line in steps: a count keeps its value until the next point.
+/// Returns the SVG path of a step line, in which a count keeps its value until the next point.
 pub(super) fn step_line_path(points: impl IntoIterator<Item = (f64, f64)>) -> String {
     let mut path = String::new();
     for (x, y) in points {
@@ -150,14 +150,14 @@ pub(super) fn step_line_path(points: impl IntoIterator<Item = (f64, f64)>) -> St
     path
 }
 
-/// The area between a line and `floor`.
+/// Returns the SVG path of the area between a step line and `floor`.
 pub(super) fn area_path(points: &[(f64, f64)], floor: f64) -> String {
     let (Some(first), Some(last)) = (points.first(), points.last()) else { return String::new() };
     let around = [(first.0, floor)].into_iter().chain(points.iter().copied()).chain([(last.0, floor)]);
     step_line_path(around) + "z"
 }
 
-/// A dot for each point.
+/// Returns an SVG path with a dot at each point.
 pub(super) fn dots_path(points: impl IntoIterator<Item = (f64, f64)>) -> String {
     let mut path = String::new();
     for (x, y) in points {
@@ -166,12 +166,12 @@ pub(super) fn dots_path(points: impl IntoIterator<Item = (f64, f64)>) -> String 
     path
 }
 
-/// A shape of a class; none if there is nothing to draw.
+/// Renders a `path` element with a CSS class, or nothing if the path is empty.
 pub(super) fn path_element(class: &str, path: &str) -> Markup {
     html! { @if !path.is_empty() { path class=(class) d=(path) {} } }
 }
 
-/// The counts that a chart has lines for.
+/// Returns up to four round values below `max_value` at which to draw grid lines.
 pub(super) fn grid_line_values(max_value: f64) -> Vec<f64> {
     let magnitude = 10_f64.powf((max_value.max(1.0) / 4.0).log10().floor());
     let step =

@@ -9,7 +9,7 @@ use usher_log::record::Offset;
 
 use crate::history::{History, OpeningEvent};
 
-/// One setting that one event changed. A setting that is switched off is null.
+/// The change of one policy setting by one event. A setting that is switched off is null.
 pub(super) struct SettingChange<'a> {
     pub(super) act: &'a OpeningEvent,
     pub(super) setting: String,
@@ -18,13 +18,13 @@ pub(super) struct SettingChange<'a> {
 }
 
 pub(super) fn settings(policy: &Policy) -> BTreeMap<String, Value> {
-    // No `..`: decide here how a new setting's default is reported. Also classify it in `changed_rules.rs` and
-    // `checks.rs`, which know settings by name.
+    // The pattern has no `..`, so a new setting does not compile until you decide here how its default is
+    // reported. Also classify it in `changed_rules.rs` and `checks.rs`, which list settings by name.
     let Policy {
-        // Events leave these out at their defaults, which do not mean "off".
+        // Serialisation omits these settings at their defaults, which do not mean "off".
         join,
         sold_until_s,
-        // These are always written, or left out only when off.
+        // These settings are always serialised, or omitted only when off.
         capacity: _,
         admissions_per_minute: _,
         enter_within_s: _,
@@ -60,20 +60,20 @@ pub(super) fn settings(policy: &Policy) -> BTreeMap<String, Value> {
     all
 }
 
-/// The position at which the opening time came. With a beacon, admissions start later.
+/// Returns the log offset at which the opening time was reached. With a beacon, admissions start later.
 pub(super) fn opening_position(history: &History) -> Offset {
     let opens = |act: &&OpeningEvent| matches!(*act.event, Event::LobbyClosed(_) | Event::OpeningOpened(_));
     history.acts.iter().find(opens).map_or(Offset::MAX, |act| act.when.offset)
 }
 
-/// The policy at opening time, or the latest one if that has not come.
+/// Returns the policy at opening time, or the latest policy if the opening has not opened yet.
 pub(super) fn policy_at_opening(history: &History) -> Policy {
     let opening = opening_position(history);
     let before = history.policies().take_while(|(when, _)| when.offset < opening);
     before.last().map(|(_, policy)| policy.clone()).unwrap_or_default()
 }
 
-/// Every change since the opening was scheduled, in order.
+/// Returns every change of a policy setting since the opening was scheduled, in order.
 pub(super) fn setting_changes(history: &History) -> Vec<SettingChange<'_>> {
     let (mut changes, mut current) = (Vec::new(), None);
     for act in &history.acts {

@@ -1,4 +1,5 @@
-//! How a reader who trusts neither the organiser nor this page can reproduce it.
+//! Renders the instructions for reproducing the report, for readers who trust neither the organiser nor the
+//! page.
 
 use maud::{Markup, html};
 

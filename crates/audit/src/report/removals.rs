@@ -1,4 +1,5 @@
-//! Removed tickets and the rules for sources. Either could be used to bend a draw, so all are listed.
+//! Lists removed tickets and the rules set for sources. Either could be used to manipulate a draw, so all are
+//! listed.
 
 use maud::{Markup, html};
 use serde::Serialize;
@@ -10,7 +11,8 @@ use super::{MAX_TABLE_ROWS, ReportPage, actor_without_reason, hash_markup};
 use crate::formatting::api_name;
 use crate::history::History;
 
-/// The page lists this many runs of numbers for each removal. The figures have all numbers.
+/// Maximum number of runs of consecutive queue numbers that the page lists per removal. The JSON figures have
+/// all numbers.
 const MAX_LISTED_RUNS: usize = 100;
 
 /// One removal of tickets.
@@ -18,26 +20,28 @@ const MAX_LISTED_RUNS: usize = 100;
 pub struct Removal {
     #[serde(with = "rfc3339")]
     pub at: Timestamp,
-    /// `kind:name`.
+    /// Who removed the tickets, as `kind:name`.
     pub actor: String,
-    /// Empty if reasons are omitted.
+    /// The reason that the operator gave. It is empty if the report omits reasons.
     pub reason: String,
-    /// None unless they were removed by source.
+    /// The source whose tickets were removed, or `None` if a single ticket was removed.
     pub source: Option<Source>,
     pub tickets: usize,
-    /// Whether it changed who is in the draw, and therefore everybody's number.
+    /// Whether the removal came before the lobby closed, which changes the draw's cohort and therefore
+    /// everybody's number.
     pub before_lobby_closed: bool,
     pub before_draw: bool,
-    /// In ascending order. Tickets that were removed from the lobby have none.
+    /// The removed tickets' queue numbers, in ascending order. Tickets that were removed from the lobby have
+    /// none.
     pub numbers: Vec<u32>,
 }
 
-/// A source was exempted or blocked, or that was undone.
+/// An operator's decision to exempt or block a source, or to undo that.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct SourceRuling {
     #[serde(with = "rfc3339")]
     pub at: Timestamp,
-    /// `kind:name`.
+    /// Who made the decision, as `kind:name`.
     pub actor: String,
     pub source: Source,
     pub rule: SourceRule,
@@ -81,7 +85,8 @@ pub(super) fn source_rules(history: &History) -> Vec<SourceRuling> {
 }
 
 impl ReportPage<'_> {
-    /// Empty for an opening that neither limited sources nor removed anybody.
+    /// Renders the section on removals. It is empty if the opening neither limited sources nor removed
+    /// anybody.
     pub(super) fn removals_section(&self) -> Markup {
         let (removals, rulings) = (&self.figures.removals, &self.figures.source_rules);
         let has_limit = self.history.policies().any(|(_, policy)| policy.max_per_source.is_some());
@@ -128,7 +133,7 @@ impl ReportPage<'_> {
         }
     }
 
-    /// `Numbers: 3, 7–12`.
+    /// Formats queue numbers as ranges, such as `Numbers: 3, 7–12`.
     fn queue_numbers(&self, numbers: &[u32]) -> String {
         let mut runs = numbers.chunk_by(|one, next| next - one == 1);
         let listed = runs.by_ref().take(MAX_LISTED_RUNS).map(|run| match run {

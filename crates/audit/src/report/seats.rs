@@ -1,4 +1,5 @@
-//! Every seat with its booking, how often each was wanted, and who had one when.
+//! Renders the report's seat maps: the bookings, the demand for each seat, and the successive holders of a
+//! seat.
 
 use maud::{Markup, html};
 use usher_events::states::SeatState;
@@ -11,14 +12,14 @@ use crate::halls::ShowingState;
 use crate::history::SeatHolder;
 use crate::rule_checker::{Rule, ViolationKind};
 
-/// So many halls are drawn, and seats in all of them together.
+/// Maximum number of halls that the report draws.
 const MAX_DRAWN_HALLS: usize = 12;
 const MAX_DRAWN_SEATS: usize = 30_000;
-/// How soon a seat went to the next one: in halves of a second, up to 30.
+/// Number of half-second buckets in the histogram of times between two holders of a seat.
 const GAP_BUCKETS: usize = 60;
 
 impl ReportPage<'_> {
-    /// The showings that are drawn: the largest ones, in their order.
+    /// Returns the largest showings that fit the drawing limits, in their original order.
     fn showings_to_draw(&self) -> Vec<(u32, &ShowingState)> {
         let mut all: Vec<(u32, &ShowingState)> = (0..).zip(&self.history.halls.showings).collect();
         all.sort_by_key(|(at, shown)| (std::cmp::Reverse(shown.hall.seats.len()), *at));
@@ -108,7 +109,7 @@ impl ReportPage<'_> {
         let seats = holders.iter().zip(&drawn).flat_map(|(seats, (showing, _))| {
             seats.iter().zip(0_u32..).map(move |(holders, seat)| (holders, *showing, seat))
         });
-        // A late payment books with the same hold, which is no change of hands.
+        // A late payment books with the same hold, so it is not a change of holder.
         let changes =
             |holders: &[SeatHolder]| holders.windows(2).filter(|pair| pair[0].hold != pair[1].hold).count();
         let busiest = seats
@@ -125,7 +126,7 @@ impl ReportPage<'_> {
         })
     }
 
-    /// How often each seat was held or refused. None if no seat was.
+    /// Draws how often each seat was held or refused. Returns `None` if no seat was.
     fn demand_map(&self, at: u32, shown: &ShowingState, holders: &[Vec<SeatHolder>]) -> Option<Markup> {
         let mut times: Vec<u64> = holders.iter().map(|holders| holders.len() as u64).collect();
         let refused = self.history.refusals.iter().flat_map(|(_, refused)| &refused.by_seat);
@@ -163,7 +164,7 @@ impl ReportPage<'_> {
         )
     }
 
-    /// The successive holders of one seat.
+    /// Draws a timeline of the successive holders of one seat.
     fn holders_chart(&self, holders: &[SeatHolder], showing: u32, seat: u32) -> Markup {
         let [first, .., last] = holders else { return html! {} };
         let end = last.until.map_or(Timestamp(last.from.at.0 + 60_000), |until| until.at);

@@ -1,4 +1,4 @@
-//! The list of what staff did.
+//! Renders the report's list of staff actions.
 
 use std::collections::BTreeSet;
 
@@ -16,9 +16,9 @@ use super::benefits::find_seats;
 use super::policy::{self, SettingChange};
 use crate::history::{History, OpeningEvent};
 
-/// The most actions that are listed.
+/// Maximum number of staff actions that the report lists.
 const MAX_LISTED_ACTIONS: usize = 500;
-/// Lists of phases and groups are cut to this many characters.
+/// Setting values, such as lists of phases and groups, are truncated to this many characters.
 const MAX_VALUE_CHARS: usize = 200;
 
 /// Actions of staff and the shop, except for scheduling the opening.
@@ -46,7 +46,6 @@ impl ReportPage<'_> {
         })
     }
 
-    /// The value of a setting.
     pub(super) fn format_setting_value(&self, value: &Value) -> String {
         if value.is_null() {
             t!(self, "setting-off")
@@ -68,7 +67,7 @@ impl ReportPage<'_> {
         )
     }
 
-    /// The fields that differ between two versions of an opening or a showing.
+    /// Lists the fields that differ between two versions of an opening or a showing.
     fn describe_differences(&self, before: &Value, after: &Value) -> String {
         let fields =
             [before, after].into_iter().filter_map(Value::as_object).flat_map(|fields| fields.keys());
@@ -84,7 +83,7 @@ impl ReportPage<'_> {
         Vec::from_iter(changes).join(", ")
     }
 
-    /// What was done, and the free text that the event carries.
+    /// Returns a description of a staff action, and any free text that its event carries.
     fn describe_action<'e>(
         &self,
         act: &'e OpeningEvent,

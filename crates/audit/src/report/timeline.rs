@@ -1,4 +1,4 @@
-//! The course of the sale: arrivals, admissions, seats sold and staff actions over time.
+//! Renders the sale's timeline: arrivals, admissions, seats sold and staff actions.
 
 use std::collections::BTreeSet;
 
@@ -12,27 +12,27 @@ use super::staff_actions::staff_events;
 use super::{ReportPage, figure};
 use crate::history::{Booking, EventTime, OpeningEvent, SeatCounts, TransitionCause};
 
-/// Staff actions share one badge for each of this many equal parts of the axis. A badge fits its part even on
-/// a phone, and the words are in a legend, so labels cannot overlap.
+/// The time axis is split into this many slots, and the staff actions in a slot share one badge. A badge fits
+/// its slot even on a phone, and the text is in a legend, so labels cannot overlap.
 const BADGE_SLOTS: u32 = 8;
-/// The most vertical lines for staff actions.
+/// Maximum number of vertical lines that mark staff actions.
 const MAX_MARKER_LINES: f64 = 200.0;
-/// As many points as a line has at most.
+/// Maximum number of points in a chart line.
 const MAX_LINE_POINTS: usize = 240;
-/// So many pictures of one hall.
+/// Number of small pictures that show a hall filling up.
 const SNAPSHOT_COUNT: i64 = 6;
-/// A hall with more seats is too large for a small picture.
+/// A hall with more seats than this is too large for a small picture.
 const MAX_SNAPSHOT_SEATS: usize = 3_000;
 
-/// How many people were what, from a moment on.
+/// The numbers of visitors in each stage at one point in time.
 #[derive(Debug, Clone, Copy, Default)]
 struct VisitorCounts {
     joined: u32,
-    /// Gave up, or had their turn without coming in.
+    /// Number of visitors whose ticket ended before they were ever admitted.
     dropped_out: u32,
-    /// Were called at least once.
+    /// Number of visitors who were admitted at least once.
     admitted: u32,
-    /// Are called or inside.
+    /// Number of visitors who are admitted or inside.
     in_window: u32,
 }
 
@@ -41,7 +41,7 @@ fn to_f64(count: i64) -> f64 {
     count as f64
 }
 
-/// Some of many points, with the first and the last one.
+/// Samples about `MAX_LINE_POINTS` evenly spaced points, including the first and the last.
 fn downsample<T: Copy>(all: &[T]) -> Vec<T> {
     let every = all.len().div_ceil(MAX_LINE_POINTS).max(1);
     let mut some: Vec<T> = all.iter().copied().step_by(every).collect();
@@ -50,7 +50,8 @@ fn downsample<T: Copy>(all: &[T]) -> Vec<T> {
 }
 
 impl ReportPage<'_> {
-    /// When nearly everything happened: a few who came days before are not drawn.
+    /// Returns a time axis that covers nearly all activity. It leaves out outliers, such as visitors who
+    /// joined days early.
     pub(super) fn time_axis(&self) -> TimeAxis {
         let steps = &self.history.steps;
         let at = |part: usize| steps.get((steps.len() * part / 1_000).min(steps.len().saturating_sub(1)));
@@ -136,7 +137,7 @@ impl ReportPage<'_> {
         )
     }
 
-    /// The marks of staff actions, and their legend.
+    /// Renders the markers of staff actions, and their legend.
     fn staff_markers(&self, axis: &TimeAxis, bottom: u32) -> (Markup, Markup) {
         let acts: Vec<(usize, &OpeningEvent)> =
             (1..).zip(staff_events(self.history)).filter(|(_, act)| axis.contains(act.when.at)).collect();
@@ -176,12 +177,13 @@ impl ReportPage<'_> {
         (html! { @for mark in marks { (mark) } }, legend)
     }
 
-    /// How many were admitted or inside, under the capacity.
+    /// Draws the number of visitors admitted or inside, with the capacity as a line.
     fn occupancy_chart(&self, axis: &TimeAxis, people: &[(Timestamp, VisitorCounts)]) -> Markup {
         let limits: Vec<(Timestamp, u32)> =
             self.history.policies().map(|(from, policy)| (from.at, policy.capacity)).collect();
         let peak = people.iter().map(|(_, now)| now.in_window).max().unwrap_or(0);
-        // A capacity far above the actual numbers would flatten the chart.
+        // Scale to the capacity only if it is near the actual numbers, because a much higher one would
+        // flatten the chart.
         let near = limits.iter().map(|(_, limit)| *limit).filter(|limit| *limit <= peak * 4).max();
         let high = f64::from(near.unwrap_or(0).max(peak).max(1));
         let inside: Vec<(f64, f64)> = downsample(people)
@@ -204,7 +206,7 @@ impl ReportPage<'_> {
         )
     }
 
-    /// Seats that were held and sold.
+    /// Draws the numbers of held and sold seats over time.
     fn sales_chart(&self, axis: &TimeAxis) -> Markup {
         let mut stock: Vec<SeatCounts> =
             self.history.seat_counts(None).into_iter().filter(|stock| axis.contains(stock.when.at)).collect();
@@ -225,7 +227,8 @@ impl ReportPage<'_> {
         )
     }
 
-    /// How the largest hall that fits a small picture filled.
+    /// Draws a series of small pictures that show a hall filling up. It uses the largest hall that fits such
+    /// a picture.
     fn hall_snapshots(&self) -> Markup {
         let sales = &self.history.sales;
         let small = (0_u32..)

@@ -1,4 +1,4 @@
-//! The top of the first page: the verdict, and everything that qualifies it.
+//! Renders the top of the report's first page: the audit's verdict and its caveats.
 
 use maud::{Markup, html};
 
@@ -69,7 +69,7 @@ impl ReportPage<'_> {
         lead
     }
 
-    /// Why the organiser could have steered the draw, if so.
+    /// Returns the id of a warning message if the organiser could have influenced the draw.
     fn draw_warning(&self) -> Option<&'static str> {
         match (self.history.initial_schedule()?.beacon.as_ref(), self.lobby_closed_event()) {
             (_, Some(lobby)) if lobby.count == 0 => None,
@@ -79,7 +79,7 @@ impl ReportPage<'_> {
         }
     }
 
-    /// What the log was compared with.
+    /// Describes the checkpoints and receipts that the log was compared with.
     fn evidence_summary(&self) -> String {
         let evidence = &self.figures.evidence;
         if evidence.checkpoints + evidence.receipts == 0 {

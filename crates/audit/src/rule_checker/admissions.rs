@@ -1,4 +1,4 @@
-//! Whose turn it was, how many were admitted, and until when they had time.
+//! Checks admissions and visits: their order, their number and their deadlines.
 
 use usher_events::event::{
     AdmissionsExpired, EndedVisit, TicketState, VisitorEntered, VisitorLeft, VisitorsAdmitted, VisitsEnded,
@@ -12,19 +12,20 @@ use super::check::{ActorKind, EventCheck, MAX_ITEMS_PER_EVENT, saturating_u32, t
 use super::sale::SaleState;
 use super::{DeadlineKind, ViolationKind};
 
-/// Automatic admissions are at least this far apart.
+/// Minimum time between two automatic admissions.
 const MIN_ADMISSION_INTERVAL_MS: i64 = 100;
-/// How much unused time of the rate an admission may catch up.
+/// How much unused time an admission may catch up on under the admission rate limit.
 const MAX_BURST_MS: i64 = 1_000;
 const MINUTE_MS: i64 = 60_000;
-/// In release 0.3.0 a quiet visitor had at least this many ahead, so the numbers up to it were never quiet.
+/// Release 0.3.0 allowed quiet intervals only for visitors with at least this many ahead, so numbers up to
+/// this were never quiet.
 const MAX_NEVER_QUIET_NUMBER: u32 = 500;
 
-/// How fast visitors were admitted.
+/// The state of the admission rate limit, and the serving number.
 #[derive(Debug, Default)]
 pub(super) struct AdmissionRate {
     serving_number: u32,
-    /// When the rate allows the next admission.
+    /// The earliest time at which the rate limit allows the next admission.
     pub(super) next_at: Timestamp,
     last_at: Option<Timestamp>,
 }
@@ -36,14 +37,15 @@ fn duration_ms(count: usize, per_minute: u32) -> i64 {
 }
 
 impl AdmissionRate {
-    /// A faster rate applies at once.
+    /// Brings the next admission forward if the new policy has a faster rate.
     pub(super) fn apply_policy(&mut self, policy: &Policy, at: Timestamp) {
         if let Some(per_minute) = policy.admissions_per_minute {
             self.next_at = self.next_at.min(Timestamp(at.0.saturating_add(duration_ms(1, per_minute))));
         }
     }
 
-    /// How many the rate allows at `at`, and when it allows the next after `count`.
+    /// Returns how many admissions the rate allows at `at`, and when it allows the next one after `count`
+    /// admissions.
     fn allowance(&self, policy: &Policy, at: Timestamp, count: usize) -> (usize, Timestamp) {
         let Some(per_minute) = policy.admissions_per_minute else { return (usize::MAX, at) };
         let catch_up_ms = (MAX_BURST_MS - duration_ms(1, per_minute)).max(MIN_ADMISSION_INTERVAL_MS);
@@ -79,8 +81,9 @@ impl SaleState {
         self.admission_rate.next_at = event.next_admission_at;
     }
 
-    /// Staff may admit during a pause, and beyond the rate and the seats that are left. The timer admits exactly
-    /// as many as it can. Release 0.3.0 stopped early at a quiet visitor, which the log does not show.
+    /// Checks how many visitors an event admits. Staff may admit during a pause, and beyond the rate and the
+    /// remaining seats. The timer must admit exactly as many as it can. Release 0.3.0 stopped early at a
+    /// visitor in a quiet interval, which the log does not show.
     fn check_admission_size(&mut self, check: &mut EventCheck<'_>, event: &VisitorsAdmitted) {
         let (count, admits) = (event.admitted.len(), [OpeningState::Open, OpeningState::Draining]);
         check.require(count > 0, "at least one visitor");
@@ -102,7 +105,7 @@ impl SaleState {
         let free = (self.policy.capacity as usize).saturating_sub(self.tickets.slots.len());
         let max_count = self.admissible_count(allowed.min(free).min(MAX_ITEMS_PER_EVENT), check.at);
         check.require(count <= max_count, "a free seat for each visitor, under `only_while_seats_last`");
-        // An event has one deadline, so it ends where the waitlist begins or ends.
+        // An event has a single deadline, so it cannot mix waitlisted visitors with others.
         let next = self.tickets.present.iter().take(max_count);
         let mut due = next.take_while(|(_, at)| self.tickets.list[**at].is_waitlisted == event.waitlist);
         if let Some((left_out, _)) = due.nth(count) {
@@ -128,7 +131,7 @@ impl SaleState {
         }
         check.expect_field("waitlist", &event.waitlist, &entry.is_waitlisted);
         let until = check.at.plus_s(self.policy.waitlist_enter_within_s.unwrap_or(0));
-        // Without the flag the shop would not notify them.
+        // Without the event's `waitlist` flag, the shop would not notify the visitor.
         if entry.is_waitlisted && (event.enter_by < until || !event.waitlist) {
             check.report(ViolationKind::WaitlistAdmission { ticket, until });
         }
@@ -166,7 +169,7 @@ impl SaleState {
         }
     }
 
-    /// The indexes of the tickets whose presence changes.
+    /// Checks an event that marks tickets as away or returned, and returns their indexes.
     fn check_presence_change(&self, check: &mut EventCheck<'_>, tickets: &[Ticket]) -> Vec<u32> {
         check.require_actor(&[ActorKind::Timer]);
         self.require_not_closed(check);
@@ -254,7 +257,8 @@ impl SaleState {
             check.expect_field("visits", &listed, &due);
         } else {
             check.require(listed.len() == 1, "exactly one visit, unless a timer ends it");
-            // A shop ends the visits of its customers, and the gate, as an operator, those that are idle.
+            // Besides the visitor, a shop may end its customers' visits, and the gate (as an operator) may
+            // end idle ones.
             listed.iter().for_each(|ticket| {
                 check.require_actor(&[ActorKind::visitor(ticket), ActorKind::Merchant, ActorKind::Operator])
             });
@@ -273,12 +277,12 @@ impl SaleState {
         }
     }
 
-    /// How much of an event's room a visit with these holds takes.
+    /// Returns how many items a visit with these holds counts towards an event's size limit.
     pub(super) fn visit_item_count(&self, holds: &[u32]) -> usize {
         1 + holds.iter().map(|hold| 1 + self.holds.list[*hold].seats.len()).sum::<usize>()
     }
 
-    /// A ticket ends, and must release exactly `holds`.
+    /// Checks and applies the end of a ticket, which must release exactly `holds`.
     pub(super) fn end_visit(
         &mut self,
         check: &mut EventCheck<'_>,
@@ -304,7 +308,8 @@ impl SaleState {
         self.set_state(check, at, if visit.state.is_final() { visit.state } else { state });
     }
 
-    /// Release 0.1.0 ignored what a person had booked with an earlier ticket.
+    /// Returns whether the writer may have ignored what this person booked with an earlier ticket, as release
+    /// 0.1.0 did.
     pub(super) fn ignores_earlier_tickets(&self, check: &EventCheck<'_>, at: u32) -> bool {
         check.is_legacy && self.tickets.list[at].person != at
     }

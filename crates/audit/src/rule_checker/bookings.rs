@@ -1,4 +1,4 @@
-//! What happens to a booking: cancellations, moves, check-ins and new codes.
+//! Checks the events of a booking: cancellations, moves, check-ins and new door codes.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::hash::BuildHasher;
@@ -23,24 +23,24 @@ use crate::deadlines;
 
 const MAX_DOOR_CHARS: usize = 60;
 
-/// A booking, also after its cancellation. Its owner, showing and payment are those of its hold.
+/// A booking, which is retained after cancellation. Its owner, showing and payment are stored in its hold.
 #[derive(Debug)]
 pub(super) struct Booking {
     pub(super) id: BookingId,
     pub(super) hold: u32,
-    /// Those that are still booked.
+    /// The seats that are still booked.
     pub(super) seats: Box<[u32]>,
-    /// False if its visitor confirmed it.
+    /// False if the visitor confirmed the booking without a merchant's payment.
     is_paid: bool,
     details: Option<Box<BookingDetails>>,
 }
 
-/// What most bookings lack until the day of the showing.
+/// Booking data that is boxed separately, because most bookings have none until the day of the showing.
 #[derive(Debug, Clone)]
 struct BookingDetails {
     fares: Fares,
     cancelled: Vec<SeatId>,
-    /// For each seat that it was moved from, where that guest sits now.
+    /// Maps each seat that the booking was moved from to that guest's current seat.
     moved: BTreeMap<SeatId, SeatId>,
     check_ins: Vec<CheckIn>,
 }
@@ -57,7 +57,7 @@ struct CheckIn {
     id: CheckInId,
     door: String,
     entered_at: Timestamp,
-    /// Empty for the whole booking.
+    /// The checked-in seats. Empty means the whole booking.
     seats: Vec<SeatId>,
 }
 
@@ -80,18 +80,18 @@ impl Keyed for Booking {
 #[derive(Debug, Default)]
 pub(super) struct Bookings {
     pub(super) list: KeyedList<Booking>,
-    /// Those that a timer must cancel, because their showing was cancelled.
+    /// Bookings that a timer must cancel because their showing was cancelled.
     pub(super) pending_cancellations: BTreeSet<BookingId>,
-    /// How many booking references were given.
+    /// Number of booking references issued so far.
     reference_count: u64,
-    /// Payments that booked nothing: the hold's index and the hash of the reference.
+    /// Payments that booked nothing, as the hold's index and the hash of the payment reference.
     pub(super) refused_payments: HashSet<(u32, u64)>,
     /// Refunds that were not paid yet, with the owner's index and the hash of the payment reference.
     pub(super) unpaid_refunds: HashMap<RefundId, (u32, u64)>,
 }
 
 impl Bookings {
-    /// Whether the booking that a timer cancels next was paid for, if there is one.
+    /// Returns whether the next booking that a timer must cancel was paid for, or `None` if there is none.
     pub(super) fn is_next_cancellation_paid(&self) -> Option<bool> {
         Some(self.list[self.list.find(self.pending_cancellations.first()?.0.as_bytes())?].is_paid)
     }
@@ -126,7 +126,8 @@ impl SaleState {
         }
     }
 
-    /// The booking that an event names, whose owner, showing and payment it must repeat.
+    /// Finds the booking that an event names, and checks that the event has the booking's owner, showing and
+    /// payment.
     fn find_booking(
         &self,
         check: &mut EventCheck<'_>,
@@ -149,7 +150,7 @@ impl SaleState {
         check.require(is_active, "a booking that is not cancelled");
     }
 
-    /// Checks that the seats which a booking gives back are its own.
+    /// Checks that the seats that a booking releases belong to it.
     fn check_booked(
         &self,
         check: &mut EventCheck<'_>,
@@ -234,7 +235,7 @@ impl SaleState {
                 let is_checked_in = |scan: &CheckIn| {
                     scan.seats.is_empty() || scan.seats.iter().any(|seat| event.freed.contains(seat))
                 };
-                // Release 0.2.0 let visitors cancel after their check-in.
+                // Release 0.2.0 allowed visitors to cancel after checking in.
                 let is_used = booking.details().check_ins.iter().any(is_checked_in) && !check.is_legacy;
                 check.require(!is_used, "seats that are not checked in");
             }
@@ -287,7 +288,7 @@ impl SaleState {
         check.require(old_prices == new_prices, "seats at the same prices");
         for (field, found, expected) in [("left", &event.left, &left), ("taken", &event.taken, &taken)] {
             let expected = shown.hall.ids(expected);
-            // Release 0.2.0 did not sort them by price.
+            // Release 0.2.0 did not sort the moved seats by price.
             if !(check.is_legacy && are_same_seats(found, &expected)) {
                 check.expect_field(field, found, &expected);
             }
@@ -315,8 +316,8 @@ impl SaleState {
         Some(())
     }
 
-    /// A door without a network reports what has happened, so a check-in may repeat another or follow a
-    /// cancellation.
+    /// Checks a check-in. An offline door scanner reports scans after the fact, so a check-in may duplicate
+    /// another or follow a cancellation.
     pub(super) fn on_checked_in(&mut self, check: &mut EventCheck<'_>, event: &CheckedIn) -> Option<()> {
         check.require_actor(&[ActorKind::Operator]);
         self.claim_id(check, event.check_in.0.as_bytes());

@@ -1,4 +1,4 @@
-//! What is found while one event is checked.
+//! Collects the violations found while one event is checked.
 
 use serde::Serialize;
 use usher_events::ids::Ticket;
@@ -6,15 +6,16 @@ use usher_events::time::Timestamp;
 
 use super::{AuditTotals, RecordedEvent, ViolationKind, WriterInfo};
 
-/// The most members that one event lists.
+/// Maximum number of items, such as tickets and seats, that one event lists.
 pub(super) const MAX_ITEMS_PER_EVENT: usize = 4_096;
-/// The longest value that a violation quotes, in characters.
+/// Maximum length of a value that a violation quotes, in characters.
 const MAX_QUOTED_CHARS: usize = 200;
 
-/// Who caused an event. The log cannot prove which key or timer it was, so their names are ignored.
+/// The kind of actor that caused an event. The log cannot prove which API key or timer it was, so their names
+/// are ignored.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum ActorKind {
-    /// With the first eight bytes of their ticket.
+    /// A visitor, identified by the first eight bytes of their ticket.
     Visitor(u64),
     Operator,
     Merchant,
@@ -37,7 +38,8 @@ impl ActorKind {
         Self::Visitor(ticket_prefix(ticket))
     }
 
-    /// Who chooses seats as `ticket`.
+    /// Returns the actor who may hold seats with `ticket`: an operator for the box office's ticket, and
+    /// otherwise its visitor.
     pub(super) fn holder(ticket: &Ticket) -> Self {
         if *ticket == Ticket::HOUSE { Self::Operator } else { Self::visitor(ticket) }
     }
@@ -47,21 +49,22 @@ impl ActorKind {
     }
 }
 
-/// The part of a ticket that names its visitor as an actor.
+/// Returns the first eight bytes of a ticket, which identify its visitor in actor headers.
 pub(super) fn ticket_prefix(ticket: &Ticket) -> u64 {
     ticket.0.first_chunk().copied().map_or(0, u64::from_be_bytes)
 }
 
-/// The check of one event.
+/// The context and the findings of checking one event.
 pub(super) struct EventCheck<'a> {
     pub(super) recorded: RecordedEvent<'a>,
     pub(super) at: Timestamp,
     pub(super) actor_kind: ActorKind,
-    /// Whether release 0.1.0 or 0.2.0 wrote the event. They lacked some of today's rules.
+    /// Whether release 0.1.0 or 0.2.0 wrote the event. Those releases enforced fewer rules.
     pub(super) is_legacy: bool,
-    /// Whether a release before 0.4.0 wrote the event, so that an admission may stop at a quiet visitor.
+    /// Whether a release before 0.4.0 wrote the event. Its admissions could stop at a visitor who had no
+    /// recent heartbeat but was not yet away.
     pub(super) allows_quiet: bool,
-    /// Set if the event is an admission that passed only for that reason.
+    /// Set if the event is an admission that passed only because of `allows_quiet`.
     pub(super) excused_as_quiet: bool,
     pub(super) totals: &'a mut AuditTotals,
     named_violations: Vec<ViolationKind>,
@@ -87,17 +90,17 @@ impl<'a> EventCheck<'a> {
         }
     }
 
-    /// Reports a violation of one of the named rules.
+    /// Reports a violation of a specific named rule.
     pub(super) fn report(&mut self, violation: ViolationKind) {
         self.named_violations.push(violation);
     }
 
-    /// Reports a violation that lies before the event, and so hides none of the event's own.
+    /// Reports a violation that happened before this event. It does not suppress the event's own violations.
     pub(super) fn report_earlier(&mut self, violation: ViolationKind) {
         self.earlier_violation = Some(violation);
     }
 
-    /// Checks a precondition.
+    /// Reports a failed precondition unless `condition` is true. `requires` describes the precondition.
     pub(super) fn require(&mut self, condition: bool, requires: &'static str) {
         if !condition && self.first_failed_check.is_none() {
             self.first_failed_check =
@@ -105,13 +108,13 @@ impl<'a> EventCheck<'a> {
         }
     }
 
-    /// Checks that something exists without which the event cannot be applied.
+    /// Reports a failed precondition if `found`, which is needed to apply the event, is `None`.
     pub(super) fn require_some<T>(&mut self, found: Option<T>, requires: &'static str) -> Option<T> {
         self.require(found.is_some(), requires);
         found
     }
 
-    /// Checks a field whose value follows from the log.
+    /// Checks that an event field equals the value derived from the earlier log.
     pub(super) fn expect_field<T: PartialEq + Serialize + ?Sized>(
         &mut self,
         field: &'static str,
@@ -125,7 +128,7 @@ impl<'a> EventCheck<'a> {
         }
     }
 
-    /// The same for a time, which is quoted as a date.
+    /// Checks that a timestamp field equals the expected time. A mismatch is reported in date format.
     pub(super) fn expect_time(&mut self, field: &'static str, found: Timestamp, expected: Timestamp) {
         if found != expected {
             self.expect_field(field, &found.to_string(), &expected.to_string());
@@ -141,8 +144,8 @@ impl<'a> EventCheck<'a> {
         }
     }
 
-    /// One falsified value usually fails several checks. The named rules describe it best; without one, the first
-    /// failed check stands for the event.
+    /// Returns the event's violations. One falsified value usually fails several checks, so this returns the
+    /// named rules, which describe it best, or else only the first failed check.
     pub(super) fn violations(self) -> Vec<ViolationKind> {
         let mut all = if self.named_violations.is_empty() {
             self.first_failed_check.into_iter().collect()
@@ -162,7 +165,8 @@ fn to_truncated_json<T: Serialize + ?Sized>(value: &T) -> String {
     }
 }
 
-/// The first of `items` that fit into one event, where each takes `members` of its room.
+/// Returns the leading `items` that fit into one event, where `item_size` gives each one's share of the
+/// limit.
 pub(super) fn take_batch<T>(items: impl Iterator<Item = T>, item_size: impl Fn(&T) -> usize) -> Vec<T> {
     let mut used = 0;
     let fits = |item: &T| {
@@ -172,7 +176,7 @@ pub(super) fn take_batch<T>(items: impl Iterator<Item = T>, item_size: impl Fn(&
     items.take_while(fits).collect()
 }
 
-/// A length or an index, as the state stores it.
+/// Converts a length or an index to `u32`, saturating at the maximum.
 pub(super) fn saturating_u32(count: usize) -> u32 {
     u32::try_from(count).unwrap_or(u32::MAX)
 }

@@ -15,10 +15,10 @@ use usher_events::{queue_events, sale_events, setup_events, writer_events};
 use super::sale::SaleState;
 use crate::history::is_rehearsal;
 
-/// The end of a booking that was not cancelled.
+/// The end time used for a booking that was not cancelled.
 const NOT_CANCELLED: Timestamp = Timestamp(i64::MAX);
 
-/// A showing of an opening.
+/// Identifies a showing by its opening and showing id.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 pub struct ShowingRef {
     pub opening: OpeningId,
@@ -35,19 +35,19 @@ impl fmt::Display for ShowingRef {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct DoubleBooking {
     pub seat: SeatId,
-    /// When it was booked the second time.
+    /// When the seat was booked for the second time.
     #[serde(with = "rfc3339")]
     pub since: Timestamp,
-    /// In the order of the bookings.
+    /// The two showings, in the order in which the seat was booked in them.
     pub showings: [ShowingRef; 2],
 }
 
-/// Showings that sell the same performance.
+/// Showings that share an external id, and therefore sell the same performance.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct DuplicateShowings {
     pub external_id: String,
     pub showings: Vec<ShowingRef>,
-    /// The first overlap of each seat that had one.
+    /// The first double booking of each affected seat.
     pub double_bookings: Vec<DoubleBooking>,
 }
 
@@ -55,14 +55,14 @@ pub struct DuplicateShowings {
 struct Performance {
     external_id: String,
     is_cancelled: bool,
-    /// From when until when each seat was booked, since the showing has had this id.
+    /// The periods during which each seat was booked, since the showing got this external id.
     booked: BTreeMap<SeatId, Vec<(Timestamp, Timestamp)>>,
 }
 
 /// The showings of one opening that have an external id.
 #[derive(Debug, Default)]
 pub(super) struct Performances {
-    /// A rehearsal copies showings, and sells nothing.
+    /// Rehearsals are ignored, because they copy real showings and sell nothing.
     is_rehearsal: bool,
     showings: BTreeMap<ShowingId, Performance>,
 }
@@ -90,7 +90,8 @@ impl Performances {
         }
     }
 
-    /// Only the latest id counts, so that an operator can correct a wrong one.
+    /// Records a showing's external id. Only the latest id counts, so that an operator can correct a wrong
+    /// one.
     fn set_external_id(&mut self, at: Timestamp, showing: &Showing, sale: &SaleState) {
         let known = self.showings.remove(&showing.showing);
         let Some(id) = showing.external_id.as_ref().filter(|_| !self.is_rehearsal) else { return };
@@ -122,7 +123,8 @@ impl Performances {
     }
 }
 
-/// A cancelled showing may be replaced by another with its id. That is reported only with a double booking.
+/// Finds showings that share an external id. A cancelled showing may be replaced by another with its id,
+/// which is reported only if a seat was booked in both.
 pub(super) fn find_duplicates<'a>(
     openings: impl Iterator<Item = (&'a OpeningId, &'a Performances)>,
 ) -> Vec<DuplicateShowings> {

@@ -1,4 +1,4 @@
-//! What seats cost: the current price when they are chosen, and that price from then on.
+//! Checks seat prices: a seat costs the price in effect when it is chosen, and keeps that price afterwards.
 
 use usher_events::event::HoldSwapped;
 use usher_events::ids::SeatId;
@@ -17,8 +17,8 @@ pub(super) enum RepricingCause {
 }
 
 impl ShowingSeats {
-    /// The fares of `seats` with the ticket types that `told` names. Seats of a `swapped` hold keep theirs unless a
-    /// type is chosen again.
+    /// Computes the fares of `seats` for the ticket types in `claimed`. Seats that stay in a `swapped` hold
+    /// keep their fares unless a type is chosen again.
     pub(super) fn expected_fares(&self, seats: &[u32], claimed: &Fares, swapped: Option<&Hold>) -> Fares {
         let (prices, hall) = (&self.showing.prices, &self.hall);
         let mut fares = swapped.map(|hold| hold.details().fares.clone()).unwrap_or_default();
@@ -39,7 +39,7 @@ impl ShowingSeats {
         fares
     }
 
-    /// The seats of a hold, also if the showing has left their hall.
+    /// Returns the seat ids of a hold, even if the showing has since moved to another hall.
     pub(super) fn seats_of(&self, hold: &Hold) -> Vec<SeatId> {
         match hold.seats.is_empty() {
             true => hold.details().former_seats.iter().map(|label| label.seat.clone()).collect(),
@@ -68,8 +68,8 @@ impl ShowingSeats {
         }
     }
 
-    /// Whether `fares` are amounts that a shop could state for a payment of `hold`: one for each of `seats`, in the
-    /// hold's currency and with its ticket types.
+    /// Returns whether `fares` are amounts that a shop could state for a payment of `hold`: one for each of
+    /// `seats`, in the hold's currency and with its ticket types.
     pub(super) fn are_stated_amounts(&self, hold: &Hold, seats: &[SeatId], fares: &Fares) -> bool {
         if fares.0.len() != seats.len() {
             return false;
@@ -89,7 +89,7 @@ impl ShowingSeats {
         else {
             return false;
         };
-        // A plan of an earlier release may have a currency that is no longer accepted.
+        // A plan written by an earlier release may use a currency that this release rejects.
         let is_accepted =
             |stated: &str| stated == currency || !Money::is_currency(&currency) && Money::is_currency(stated);
         let is_stated = |seat: &SeatId| {

@@ -1,4 +1,4 @@
-//! What the checks need of a seating plan. Seats are known by their index in it.
+//! The seating plan data that the rule checker needs. Seats are identified by their index in the plan.
 
 use std::collections::BTreeMap;
 
@@ -10,15 +10,15 @@ use usher_events::time::Timestamp;
 
 use super::check::saturating_u32;
 
-/// A gap of more than this times the zone's median is an aisle.
+/// A gap between seats is an aisle if it exceeds the zone's median gap by more than this factor.
 const AISLE_GAP_FACTOR: f64 = 1.5;
 
-/// A seat that is not for everybody.
+/// A restriction on who may hold a seat.
 #[derive(Debug)]
 pub(super) enum SeatRestriction {
     House,
     Wheelchair,
-    /// With the wheelchair spaces that it belongs to.
+    /// A companion seat, with the wheelchair spaces that it belongs to.
     Companion(Vec<u32>),
 }
 
@@ -29,7 +29,7 @@ pub(super) struct Hall {
     names: Names,
     pub(super) categories: Vec<String>,
     pub(super) prices: Prices,
-    /// The seats that a new showing does not sell, or not yet.
+    /// The seats that start out blocked in a new showing.
     pub(super) blocked: Vec<u32>,
     pub(super) release_times: Vec<(Timestamp, u32)>,
     pub(super) restrictions: BTreeMap<u32, SeatRestriction>,
@@ -79,7 +79,8 @@ impl Hall {
     }
 }
 
-/// A companion seat belongs to the wheelchair spaces in its unbroken run of such spaces and seats.
+/// Computes each seat's restriction. A companion seat belongs to the wheelchair spaces in its unbroken run of
+/// wheelchair spaces and companion seats.
 fn reserved(plan: &Plan, seats: &[SeatId]) -> BTreeMap<u32, SeatRestriction> {
     let mut reserved = BTreeMap::new();
     if plan.details.kinds.is_empty() {

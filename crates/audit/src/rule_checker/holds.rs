@@ -1,4 +1,4 @@
-//! Holds: who may have one, of which seats, and until when.
+//! Checks holds: who may create one, for which seats, and until when.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -20,43 +20,43 @@ use super::seats::FREE;
 use super::tickets::BOX_OFFICE;
 use super::{DeadlineKind, ViolationKind};
 
-/// How often one visit may hold, swap or start a payment.
+/// Maximum number of holds, swaps and payment starts in one visit.
 const MAX_CHOICES_PER_VISIT: u32 = 200;
 
-/// A hold as it is, or as it ended.
+/// The current or final state of a hold.
 #[derive(Debug)]
 pub(super) struct Hold {
     pub(super) id: HoldId,
-    /// The index of its ticket.
+    /// The index of the ticket that owns the hold.
     pub(super) owner: u32,
     pub(super) showing: u32,
     pub(super) seats: Box<[u32]>,
     pub(super) state: HoldState,
     pub(super) expires_at: Timestamp,
-    /// The limit when the seats were chosen. A stricter one does not apply to them.
+    /// The `max_seats` limit when the seats were chosen. A later, stricter limit does not apply to them.
     pub(super) max_seats: u32,
-    /// The hash of the payment reference, once it is booked.
+    /// The hash of the payment reference, once the hold is booked.
     pub(super) payment: u64,
     details: Option<Box<HoldDetails>>,
 }
 
-/// What most finished holds lack.
+/// Hold data that is boxed separately, because most ended holds have none.
 #[derive(Debug, Clone, PartialEq)]
 pub(super) struct HoldDetails {
     pub(super) fares: Fares,
     pub(super) repriced: RepricingCause,
     pub(super) was_paying: bool,
-    /// The payments under way.
+    /// The payments in progress.
     pub(super) payments: Vec<PaymentId>,
     pub(super) slow: Option<SlowPayments>,
-    /// Its seats, if the showing has left their hall.
+    /// The hold's seats, if the showing has since moved to another hall.
     pub(super) former_seats: Vec<SeatLabel>,
 }
 
-/// The slow payments of a hold.
+/// A hold's slow payments, such as bank transfers.
 #[derive(Debug, Clone, PartialEq)]
 pub(super) struct SlowPayments {
-    /// When the first began, and the hold's deadline before that.
+    /// When the first slow payment began.
     pub(super) since: Timestamp,
     pub(super) ordinary_deadline: Timestamp,
     pub(super) payments: Vec<PaymentId>,
@@ -90,9 +90,9 @@ impl Keyed for Hold {
 /// The live holds of one person.
 #[derive(Debug, Default)]
 pub(super) struct PersonHolds {
-    /// Those that end with the visit.
+    /// Holds that end when the visit ends.
     pub(super) in_visit: Vec<u32>,
-    /// Those that wait for a slow payment.
+    /// Holds that are waiting for a slow payment.
     pub(super) slow: Vec<u32>,
 }
 
@@ -101,10 +101,10 @@ static NOTHING_HELD: PersonHolds = PersonHolds { in_visit: Vec::new(), slow: Vec
 #[derive(Debug, Default)]
 pub(super) struct Holds {
     pub(super) list: KeyedList<Hold>,
-    /// The live ones, in the order in which they expire.
+    /// The live holds, ordered by deadline.
     pub(super) by_deadline: BTreeSet<(Timestamp, HoldId, u32)>,
     by_person: HashMap<u32, PersonHolds>,
-    /// How many visitors have a hold that ends with their visit.
+    /// Number of visitors who have a hold that ends with their visit.
     pub(super) visitors_with_holds: usize,
 }
 
@@ -138,7 +138,7 @@ impl SaleState {
         self.holds.by_person.get(&self.tickets.list[ticket].person).unwrap_or(&NOTHING_HELD)
     }
 
-    /// Puts a hold at the end of the list of its person that it now belongs to, if any.
+    /// Moves a hold to the end of the matching list of its person's holds, or removes it if it has ended.
     pub(super) fn update_person_holds(&mut self, index: u32) {
         let hold = &self.holds.list[index];
         let person = self.tickets.list[hold.owner].person;
@@ -156,7 +156,7 @@ impl SaleState {
         }
     }
 
-    /// The live hold that an event names, with its owner's ticket.
+    /// Finds the live hold that an event names, and checks that `ticket` owns it.
     pub(super) fn live_hold(&self, check: &mut EventCheck<'_>, hold: HoldId, ticket: &Ticket) -> Option<u32> {
         let index = self.holds.list.find(hold.0.as_bytes());
         let index = check.require_some(
@@ -167,7 +167,8 @@ impl SaleState {
         Some(index)
     }
 
-    /// Visitors choose seats while inside and until the close. The box office may at any time.
+    /// Checks that `ticket` may choose seats, and returns its index. Visitors may do so while inside and
+    /// until the opening closes, and the box office at any time.
     fn check_seat_choice(&mut self, check: &mut EventCheck<'_>, ticket: Ticket) -> Option<u32> {
         check.require_actor(&[ActorKind::holder(&ticket)]);
         let owner = self.tickets.find_owner(&ticket);
@@ -194,7 +195,8 @@ impl SaleState {
         check.require(has_time, "a visit whose own time has not ended");
     }
 
-    /// All that a person holds and has booked counts together, except the hold that is `swapped`.
+    /// Checks `max_seats` against all seats that a person holds or has booked, except those of the `swapped`
+    /// hold.
     pub(super) fn require_within_max_seats(
         &self,
         check: &mut EventCheck<'_>,
@@ -223,7 +225,8 @@ impl SaleState {
         check.require(is_sold && !shown.showing.cancelled, "a showing that is on sale");
     }
 
-    /// Whether a visitor claimed a wheelchair is not recorded, so it is assumed.
+    /// Checks the seats' restrictions. The log does not record whether a visitor asked for a wheelchair
+    /// space, so the check assumes that they did.
     fn require_allowed(&self, check: &mut EventCheck<'_>, owner: u32, showing: u32, seats: &[u32]) {
         let shown = self.seats.showing(showing);
         let is_allowed = |seat: &u32| shown.allows_seat(&self.policy, check.at, *seat, seats, true);
@@ -315,7 +318,7 @@ impl SaleState {
         self.tickets.visit(owner).is_some_and(|visit| visit.extensions < self.policy.max_extensions)
     }
 
-    /// Whether a timer extends the hold instead of ending it, because it is being paid for.
+    /// Returns whether a timer extends the hold instead of expiring it, because a payment is in progress.
     fn is_auto_extended(&self, index: u32) -> bool {
         let hold = &self.holds.list[index];
         !hold.details().payments.is_empty()
@@ -399,7 +402,7 @@ impl SaleState {
         }
     }
 
-    /// A live hold ends without a booking.
+    /// Checks and applies the end of a live hold without a booking.
     pub(super) fn release_hold(
         &mut self,
         check: &mut EventCheck<'_>,

@@ -1,7 +1,7 @@
-//! What texts, times, policies and showings must be when staff enter them.
+//! Validates the texts, times, policies and showings that staff enter.
 //!
-//! A check here must never become stricter for logs that exist. Releases 0.1.0 and 0.2.0 accepted more, so their
-//! input is not checked.
+//! A check here must never become stricter for existing logs. Releases 0.1.0 and 0.2.0 accepted more, so
+//! their input is not checked.
 
 use garde::Validate;
 use jiff::tz::{TimeZone, TimeZoneDatabase};
@@ -29,7 +29,8 @@ fn is_language_tag(tag: &str) -> bool {
     parts.next().is_some_and(is_first) && parts.all(is_later)
 }
 
-/// The auditor's machine may know fewer zones than the writer's did.
+/// Also tries the bundled database, because the auditor's machine may know fewer time zones than the
+/// writer's.
 fn is_time_zone(name: &str) -> bool {
     TimeZone::get(name).is_ok() || TimeZoneDatabase::bundled().get(name).is_ok()
 }
@@ -87,9 +88,10 @@ impl EventCheck<'_> {
         );
     }
 
-    /// `before` has the phases that were announced already, which may be in the past by now.
+    /// Validates a new policy. Phases that were already announced in `before` may be in the past by now.
     pub(super) fn validate_policy(&mut self, policy: &Policy, before: &Policy) {
-        // No `..`: a new rule must be validated here, and the rule checker must verify that it was enforced.
+        // The pattern has no `..`, so a new policy field does not compile until it is listed. Validate it
+        // here, and make the rule checker verify that it is enforced.
         let Policy {
             join,
             groups,
@@ -99,7 +101,7 @@ impl EventCheck<'_> {
             only_while_seats_last,
             return_within_s,
             waitlist_enter_within_s,
-            // `validate` checks all that these require.
+            // `policy.validate()` fully covers the following fields.
             capacity: _,
             admissions_per_minute: _,
             enter_within_s: _,

@@ -1,4 +1,4 @@
-//! Who may join: one place per person, the limit per source, and removals.
+//! Checks joins: one place per person, the limit per source, and removals.
 
 use hashbrown::{HashMap, HashSet};
 use usher_events::event::{SourceRule, SourceRuled, TicketMoved, TicketState, TicketsRemoved, VisitorJoined};
@@ -10,15 +10,16 @@ use super::ViolationKind;
 use super::check::{ActorKind, EventCheck, saturating_u32, take_batch, ticket_prefix};
 use super::sale::SaleState;
 
-/// The most tickets of one person in one opening.
+/// Maximum number of tickets that one person may have in one opening.
 const MAX_TICKETS_OF_PERSON: u8 = 16;
 
-/// People with a claim.
+/// The people who joined with an identity claim.
 #[derive(Debug, Default)]
 pub(super) struct People {
-    /// The newest ticket of each, and how many they have had. Half of a keyed hash tells them apart.
+    /// Each person's newest ticket and ticket count, keyed by the first half of their subject hash.
     newest: HashMap<[u8; 16], (Ticket, u8)>,
-    /// Each ticket of a person after the first: the first one's index, and the actor's name for this one.
+    /// Each person's tickets after the first, as the first ticket's index and the later ticket's actor
+    /// prefix.
     pub(super) later_tickets: HashSet<(u32, u64)>,
 }
 
@@ -34,7 +35,7 @@ impl People {
 
 #[derive(Debug, Default)]
 struct SourceEntry {
-    /// Live tickets without a claim.
+    /// Number of live tickets from this source that have no identity claim.
     tickets: u32,
     rule: SourceRule,
 }
@@ -45,11 +46,11 @@ struct JoinOrigin {
     has_claim: bool,
 }
 
-/// Takes no memory unless the policy limits sources.
+/// Tracks the source of each ticket. It uses no memory unless the policy limits sources.
 #[derive(Debug, Default)]
 pub(super) struct Sources {
     entries: HashMap<Source, SourceEntry>,
-    /// By the ticket's index.
+    /// The origin of each ticket, by ticket index.
     origins: Vec<Option<JoinOrigin>>,
 }
 
@@ -58,7 +59,7 @@ impl Sources {
         self.origins.get(index as usize).copied().flatten()
     }
 
-    /// Notes the origin of the newest ticket.
+    /// Records the origin of the newest ticket, and returns its source's entry.
     fn add_ticket(&mut self, index: u32, origin: JoinOrigin) -> &SourceEntry {
         self.origins.resize(index as usize, None);
         self.origins.push(Some(origin));
@@ -267,7 +268,7 @@ impl SaleState {
         }
     }
 
-    /// The tickets that one removal of a source lists.
+    /// Returns the tickets that one event removing `source` must list.
     fn removable_tickets(&self, source: Source, with_claims: bool) -> Vec<Option<u32>> {
         let is_affected = |origin: JoinOrigin| origin.source == source && (with_claims || !origin.has_claim);
         let live = (0..saturating_u32(self.sources.origins.len())).filter(|index| {
@@ -280,7 +281,7 @@ impl SaleState {
             .collect()
     }
 
-    /// A removal also releases the ticket's holds that wait for a slow payment.
+    /// Returns the holds that removing a ticket releases, including those that wait for a slow payment.
     fn holds_of_removed(&self, index: u32) -> Vec<u32> {
         let held = self.holds_of_person(index);
         let slow = held.slow.iter().filter(|hold| self.holds.list[**hold].owner == index);

@@ -11,7 +11,8 @@ pub(super) trait Keyed {
     fn key(&self) -> &[u8; 16];
 }
 
-/// Items keep their index for good. The table stores only indexes, so its spare room costs little.
+/// An append-only list with lookup by key. The hash table stores only indexes, so its spare capacity costs
+/// little memory.
 #[derive(Debug)]
 pub(super) struct KeyedList<T> {
     pub(super) items: Vec<T>,
@@ -30,7 +31,7 @@ impl<T: Keyed> KeyedList<T> {
         self.table.find(self.hasher.hash_one(key), |index| self.items[*index as usize].key() == key).copied()
     }
 
-    /// Adds an item whose key is new.
+    /// Appends an item and returns its index. Its key must not be in the list yet.
     pub(super) fn push(&mut self, item: T) -> u32 {
         let Self { items, table, hasher } = self;
         let (index, hash) = (saturating_u32(items.len()), hasher.hash_one(item.key()));

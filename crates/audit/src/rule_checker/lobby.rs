@@ -1,4 +1,4 @@
-//! The lobby's end and its draw, computed again from what was published.
+//! Checks the closing of the lobby and the draw, by recomputing them from the log.
 
 use hashbrown::HashMap;
 use usher_events::event::{Beacon, DrawHeld, LobbyClosed, OpeningScheduled};
@@ -10,18 +10,18 @@ use super::check::{ActorKind, EventCheck, saturating_u32};
 use super::sale::SaleState;
 use crate::draw::{self, BeaconError};
 
-/// When round 0 of drand's quicknet would have come out, and the time between rounds.
+/// When round 0 of drand's quicknet would have been published, in Unix milliseconds.
 const ROUND_0_MS: i128 = 1_692_803_364_000;
 const ROUND_MS: i128 = 3_000;
 
-/// What the draw rests on.
+/// The inputs and the progress of the draw.
 #[derive(Debug, Default)]
 pub(super) struct Lobby {
     pub(super) commitment: Hash,
     pub(super) beacon: Option<Beacon>,
-    /// Everybody who joined the lobby; once it has closed, the cohort.
+    /// All tickets that joined the lobby. After it closes, only those that take part in the draw.
     pub(super) tickets: Vec<Ticket>,
-    /// Which ticket took over which place before it had a number.
+    /// Transfers of places that had no number yet, from the old ticket's index to the new one's.
     pub(super) transfers: HashMap<u32, u32>,
     cohort_root: Hash,
     pub(super) is_drawn: bool,
@@ -82,7 +82,7 @@ impl SaleState {
         let moved = std::mem::take(&mut lobby.transfers);
         lobby.is_drawn = true;
         for (number, ticket) in (1..).zip(&order) {
-            // A place moves only to a newer ticket, so this ends.
+            // The loop terminates, because a place is only ever transferred to a newer ticket.
             for at in std::iter::successors(self.tickets.find(ticket), |at| moved.get(at).copied()) {
                 self.tickets.assign_number(at, number);
             }
@@ -109,7 +109,7 @@ impl Lobby {
         (self.tickets, self.transfers) = (Vec::new(), HashMap::new());
     }
 
-    /// The beacon's value is the signed one of the announced round.
+    /// Verifies that the draw used the signed value of the announced beacon round.
     fn verify_announced_beacon(&self, event: &DrawHeld) -> Result<(), BeaconError> {
         match (&self.beacon, &event.beacon) {
             (None, None) => Ok(()),

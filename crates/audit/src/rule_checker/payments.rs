@@ -1,4 +1,4 @@
-//! Payments: each ends once, in a booking or in a refund.
+//! Checks that each payment is settled exactly once, by a booking or a refund.
 
 use std::hash::BuildHasher;
 
@@ -30,7 +30,8 @@ pub(super) fn are_same_seats(one: &[SeatId], other: &[SeatId]) -> bool {
 }
 
 impl SaleState {
-    /// The limit for a hold's booking: the one when its seats were chosen, or a higher one since.
+    /// Returns the seat limit for booking a hold: the limit when its seats were chosen, or the current one if
+    /// that is higher.
     fn seat_limit(&self, hold: &Hold) -> u32 {
         hold.max_seats.max(self.policy.max_seats)
     }
@@ -109,7 +110,7 @@ impl SaleState {
         Some(())
     }
 
-    /// Why a payment cannot book the hold, if it cannot.
+    /// Returns why a payment cannot book the hold, or `None` if it can.
     fn refund_reason(&self, hold: &Hold, at: Timestamp, is_for_other_seats: bool) -> Option<RefundReason> {
         let (shown, is_expired) = (self.seats.showing(hold.showing), hold.state == HoldState::Expired);
         Some(match hold.state {
@@ -196,7 +197,8 @@ impl SaleState {
         Some(())
     }
 
-    /// The shop confirms. Staff confirm the house's holds, and visitors their own where nothing is paid.
+    /// Checks who confirmed a booking. The shop always may. Staff may confirm box office holds, and visitors
+    /// their own if no payment is required.
     fn check_confirmer(&self, check: &mut EventCheck<'_>, event: &BookingConfirmed, hold: &Hold) {
         if hold.owner == BOX_OFFICE || self.policy.payment == Payment::None {
             check.require_actor(&[ActorKind::Merchant, ActorKind::holder(&event.ticket)]);
@@ -241,7 +243,8 @@ impl SaleState {
         Some(())
     }
 
-    /// Checks the seats and fares of a payment that booked nothing, and returns whether they are not the hold's.
+    /// Checks the seats and fares of a payment that booked nothing, and returns whether its seats differ from
+    /// the hold's.
     fn check_paid_for(&self, check: &mut EventCheck<'_>, event: &RefundDue, hold: &Hold) -> bool {
         let shown = self.seats.showing(hold.showing);
         let held = shown.seats_of(hold);
@@ -255,7 +258,8 @@ impl SaleState {
                 &(hold.state == HoldState::Live).then_some(&held),
             );
         }
-        // Without stated amounts the fares are the hold's, or unknown if they may be others than were paid.
+        // If the shop stated no amounts, the fares must be the hold's, or unknown if a swap may have changed
+        // what was paid.
         let repriced = hold.details().repriced;
         let may_be_unnamed = !self.policy.booking_names_seats || hold.owner == BOX_OFFICE;
         let may_be_own = are_held && repriced < RepricingCause::ByTicketType;

@@ -1,4 +1,5 @@
-//! Blocked seats: those that staff block, those that go on sale later, and returns that the policy withholds.
+//! Checks blocked seats: those that staff block, those that go on sale later, and returned seats that the
+//! policy withholds.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -11,17 +12,18 @@ use super::check::{ActorKind, EventCheck, MAX_ITEMS_PER_EVENT};
 use super::sale::SaleState;
 use super::seats::{BLOCKED, FREE};
 
-/// The reason of a block that withholds returned seats.
+/// The `reason` of a block that withholds returned seats.
 const WITHHELD_REASON: &str = "returned; on sale again after a random delay";
 
-/// Seats are listed by the index of their showing.
+/// Seats that a timer will withhold or unblock, by showing index.
 #[derive(Debug, Default)]
 pub(super) struct Returns {
-    /// Blocked seats, by when a timer puts them on sale.
+    /// Blocked seats, keyed by the time at which a timer puts them on sale.
     scheduled: BTreeMap<(Timestamp, u32), Vec<u32>>,
-    /// The keys of `scheduled` that are returns. Only these go on sale after the close.
+    /// The keys of `scheduled` that hold returned seats. Only these go on sale after the opening closes.
     withheld: BTreeSet<(Timestamp, u32)>,
-    /// What the current event frees from visitors' holds, and how many seats from all holds.
+    /// Per showing: the seats that the current event frees from visitors' holds, and the number freed from
+    /// all holds.
     freed: BTreeMap<u32, (Vec<u32>, usize)>,
     /// Free seats that a timer must withhold next.
     pending: BTreeMap<u32, Vec<u32>>,
@@ -56,7 +58,7 @@ impl Returns {
 }
 
 impl SaleState {
-    /// The next seats that a timer puts on sale.
+    /// Returns the next seats that a timer must put on sale.
     pub(super) fn next_unblock(&self) -> Option<(&(Timestamp, u32), &Vec<u32>)> {
         let Returns { scheduled, withheld, .. } = &self.returns;
         match self.is_closed() {
@@ -65,7 +67,8 @@ impl SaleState {
         }
     }
 
-    /// Makes seats free or blocked for good. Held and booked ones stay with their holders.
+    /// Makes seats free or blocked, and cancels their scheduled unblocking. Held and booked seats keep their
+    /// holders.
     pub(super) fn set_unheld_seats(&mut self, showing: u32, seats: &[u32], holder: u32) {
         let shown = self.seats.showing_mut(showing);
         for seat in seats {
@@ -173,7 +176,8 @@ impl SaleState {
         Some(())
     }
 
-    /// Seats of a hold are free again. The house's are never withheld, but they show that none was left.
+    /// Records seats freed from a hold. Box office seats are never withheld, but count when deciding whether
+    /// the showing was sold out.
     pub(super) fn record_freed_seats(&mut self, showing: u32, seats: &[u32], is_house: bool) {
         if self.policy.return_within_s.is_some() {
             let (of_visitors, count) = self.returns.freed.entry(showing).or_default();
@@ -203,7 +207,7 @@ impl SaleState {
         });
     }
 
-    /// Nobody gets a returned seat before it has been withheld.
+    /// Checks that none of `seats` is a returned seat that should have been withheld first.
     pub(super) fn check_withheld(&self, check: &mut EventCheck<'_>, showing: u32, seats: &[u32]) {
         let (Some(pending), shown) = (self.returns.pending.get(&showing), self.seats.showing(showing)) else {
             return;

@@ -1,4 +1,4 @@
-//! The rules, and the ways in which each can break.
+//! The audited rules, and the kinds of violation of each.
 
 use serde::Serialize;
 use usher_events::event::{RefundReason, TicketState};
@@ -9,7 +9,7 @@ use usher_log::record::Offset;
 
 use crate::formatting::api_name;
 
-/// What is promised to everybody.
+/// A guarantee that usher gives to visitors, and that the audit checks.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, PartialOrd, Ord, Serialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Rule {
@@ -31,7 +31,7 @@ pub enum Rule {
 }
 
 impl Rule {
-    /// All of them, in the order in which people ask.
+    /// All rules, in the order in which reports list them.
     pub const ALL: [Self; 15] = [
         Self::Draw,
         Self::Numbers,
@@ -50,7 +50,7 @@ impl Rule {
         Self::Unchanged,
     ];
 
-    /// The promise.
+    /// Returns the rule as one English sentence.
     pub fn description(self) -> &'static str {
         match self {
             Self::Draw => "the lobby's order is drawn at random from published data",
@@ -72,19 +72,19 @@ impl Rule {
     }
 }
 
-/// What somebody had time for.
+/// The kind of deadline that a visitor had.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum DeadlineKind {
-    /// To enter the seat window.
+    /// The deadline for entering the seat window.
     Entry,
-    /// Inside.
+    /// The deadline for leaving the seat window.
     Visit,
-    /// With held seats.
+    /// The expiry of a hold.
     Hold,
 }
 
-/// How a rule broke.
+/// A specific way in which a rule was violated, with its details.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, thiserror::Error)]
 #[serde(tag = "what", rename_all = "kebab-case")]
 pub enum ViolationKind {
@@ -204,7 +204,7 @@ pub enum ViolationKind {
 }
 
 impl ViolationKind {
-    /// The rule that it breaks.
+    /// Returns the rule that was violated.
     pub fn rule(&self) -> Rule {
         match self {
             Self::Lobby { .. } | Self::Seed | Self::Beacon { .. } | Self::DrawnOrder { .. } => Rule::Draw,

@@ -1,7 +1,7 @@
-//! The state of one opening, and which check each event gets.
+//! The rule checker's state for one opening, and the dispatch of each event to its check.
 //!
-//! Each check compares the event with the state before it, and then applies it as far as that is possible, so
-//! that one falsified record is not reported again for every later one.
+//! Each check compares the event with the state before it, and then applies it as far as possible, so that
+//! one falsified record is not reported again for every later one.
 
 use hashbrown::{DefaultHashBuilder, HashSet};
 use usher_events::event::Event;
@@ -21,7 +21,7 @@ use super::setup::AnnouncedSchedule;
 use super::tickets::Tickets;
 use super::timers::TimerState;
 
-/// One opening, as its events describe it.
+/// The state of one opening, rebuilt from its events.
 #[derive(Debug, Default)]
 pub(super) struct SaleState {
     pub(super) exists: bool,
@@ -41,7 +41,7 @@ pub(super) struct SaleState {
     pub(super) timers: TimerState,
     /// The ids that clients chose, except those of holds and bookings.
     pub(super) used_ids: HashSet<[u8; 16]>,
-    /// Payment references are only compared, so a keyed hash stands for them.
+    /// Hashes payment references. They are only compared, so a keyed hash is stored instead of the text.
     pub(super) hasher: DefaultHashBuilder,
 }
 
@@ -60,7 +60,8 @@ impl SaleState {
         self.update_pending_returns(check.at);
     }
 
-    /// None if the event cannot be applied, which the check has then reported.
+    /// Runs the check for the event's type. Returns `None` if the event cannot be applied, which the check
+    /// has then reported.
     fn dispatch(&mut self, check: &mut EventCheck<'_>) -> Option<()> {
         match check.recorded.event {
             Event::OpeningScheduled(event) => self.on_opening_scheduled(check, event)?,
@@ -139,7 +140,7 @@ impl SaleState {
         is_new
     }
 
-    /// The same, and marks it as used.
+    /// Checks that a client's id is unused, and marks it as used.
     pub(super) fn claim_id(&mut self, check: &mut EventCheck<'_>, id: &[u8; 16]) {
         self.require_unused_id(check, id);
         self.used_ids.insert(*id);
@@ -156,14 +157,14 @@ impl SaleState {
             && self.next_unblock().is_none()
     }
 
-    /// After a takeover no deadline is before `floor`.
+    /// Applies a takeover's grace period by moving every earlier deadline to `floor`.
     pub(super) fn extend_deadlines(&mut self, floor: Timestamp) {
         self.tickets.raise_deadlines(floor);
         self.holds.raise_deadlines(floor);
     }
 
-    /// Frees what only joins and admissions need. Tickets, holds and bookings stay: people still leave, pay late,
-    /// cancel and check in.
+    /// Frees the memory that only joins and admissions need. Tickets, holds and bookings stay, because people
+    /// still leave, pay late, cancel and check in.
     pub(super) fn shrink(&mut self) {
         self.people.forget_subjects();
         self.lobby.forget_tickets();

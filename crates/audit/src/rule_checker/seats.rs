@@ -1,4 +1,4 @@
-//! Who has which seat, and how many are left.
+//! Tracks the holder of each seat and the number of available seats.
 
 use std::sync::Arc;
 
@@ -15,11 +15,11 @@ use super::hall::{Hall, SeatRestriction};
 use super::sale::SaleState;
 use crate::deadlines;
 
-/// A seat's holder is one of these, or the index of a hold. A booking's seats stay with its hold.
+/// A seat's holder is `FREE`, `BLOCKED` or the index of a hold. Booked seats keep the index of their hold.
 pub(super) const FREE: u32 = u32::MAX;
 pub(super) const BLOCKED: u32 = u32::MAX - 1;
 
-/// A showing with its seats.
+/// A showing and the holder of each of its seats.
 #[derive(Debug)]
 pub(super) struct ShowingSeats {
     pub(super) showing: Showing,
@@ -56,7 +56,8 @@ impl ShowingSeats {
         seats.iter().all(|seat| self.holders[*seat as usize] == holder)
     }
 
-    /// The indexes of seats, which must exist and be listed once. Others are left out.
+    /// Returns the indexes of `seats`, and checks that each exists and is listed once. Unknown seats are
+    /// skipped.
     pub(super) fn checked_indexes(&self, check: &mut EventCheck<'_>, seats: &[SeatId]) -> Vec<u32> {
         let found: Vec<u32> = seats.iter().filter_map(|seat| self.hall.find(seat)).collect();
         check.require(found.len() == seats.len(), "seats that the hall has");
@@ -70,7 +71,7 @@ impl ShowingSeats {
         !self.showing.cancelled && deadlines::allows_sale(policy, self.showing.starts_at, at)
     }
 
-    /// Whether a visitor may have `seat` as one of `chosen`.
+    /// Returns whether a visitor may hold `seat` as part of the selection `chosen`.
     pub(super) fn allows_seat(
         &self,
         policy: &Policy,
@@ -91,7 +92,7 @@ impl ShowingSeats {
         }
     }
 
-    /// How many seats any visitor could take.
+    /// Returns the number of free seats that any visitor could hold.
     pub(super) fn available_count(&self, policy: &Policy, at: Timestamp) -> usize {
         if !self.is_on_sale(policy, at) {
             return 0;
@@ -124,8 +125,8 @@ impl SeatInventory {
 }
 
 impl SaleState {
-    /// How many more visitors, at most `most`, would each find a seat. Whoever is admitted or inside and holds none
-    /// may still take one.
+    /// Returns how many more visitors, up to `max_count`, could each get a seat. One seat is set aside for
+    /// each admitted or inside visitor who holds none.
     pub(super) fn admissible_count(&self, max_count: usize, at: Timestamp) -> usize {
         if !self.policy.only_while_seats_last || self.seats.showings.is_empty() {
             return max_count;
@@ -141,7 +142,7 @@ impl SaleState {
         left.saturating_sub(choosing)
     }
 
-    /// Gives seats to a hold or its booking.
+    /// Assigns seats to a hold or its booking, and reports those that were not free.
     pub(super) fn assign_seats(&mut self, check: &mut EventCheck<'_>, hold_index: u32, seats: &[u32]) {
         let (hold, showing) = (self.holds.list[hold_index].id, self.holds.list[hold_index].showing);
         self.check_withheld(check, showing, seats);
@@ -159,7 +160,7 @@ impl SaleState {
         shown.set_holder(seats, hold_index);
     }
 
-    /// Checks that the seats which an event gives back belong to `hold`.
+    /// Checks that the seats that an event releases belong to `hold`.
     pub(super) fn check_seats_belong_to(
         &self,
         check: &mut EventCheck<'_>,
@@ -177,7 +178,7 @@ impl SaleState {
         }
     }
 
-    /// Takes from a hold those of `seats` that it has, and makes them free or blocked.
+    /// Releases those of `seats` that the hold has, making them free or blocked.
     pub(super) fn vacate(&mut self, hold_index: u32, seats: &[u32], holder: u32) {
         let shown = self.seats.showing_mut(self.holds.list[hold_index].showing);
         for seat in seats {

@@ -1,4 +1,4 @@
-//! The opening itself: its schedule, policy, phases and state.
+//! Checks the events that change an opening's schedule, policy, phases and state.
 
 use serde_json::Value;
 use usher_events::event::{Event, MessageChanged, OpeningRescheduled, OpeningScheduled, PolicyChanged};
@@ -11,7 +11,7 @@ use super::ViolationKind;
 use super::check::{ActorKind, EventCheck};
 use super::sale::SaleState;
 
-/// What staff announced.
+/// An opening's titles, poster, message and times.
 #[derive(Debug, Default, PartialEq)]
 pub(super) struct AnnouncedSchedule {
     title: String,
@@ -94,7 +94,7 @@ impl SaleState {
         self.require_not_closed(check);
         check.require(event.policy != self.policy, "a change");
         check.validate_policy(&event.policy, &self.policy);
-        // Version 1 of the event names no fields.
+        // Version 1 of `PolicyChanged` does not list the changed fields.
         if !(check.is_legacy && event.changed.is_empty()) {
             let mut changed = event.changed.clone();
             changed.sort_unstable();
@@ -104,7 +104,7 @@ impl SaleState {
         self.policy.clone_from(&event.policy);
     }
 
-    /// Phases start on time and as announced.
+    /// Checks that phases start on time and as announced.
     pub(super) fn check_phase(&self, check: &mut EventCheck<'_>) {
         let (policy, event) = (&self.policy, check.recorded.event);
         let due = policy.phases.split_first().filter(|(phase, _)| phase.starts_at <= check.at);

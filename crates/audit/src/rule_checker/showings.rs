@@ -1,4 +1,4 @@
-//! Plans and showings, and changes to them.
+//! Checks the events that add or change plans and showings.
 
 use std::sync::Arc;
 
@@ -12,7 +12,8 @@ use super::hall::Hall;
 use super::sale::SaleState;
 use super::seats::{BLOCKED, FREE, ShowingSeats};
 
-/// Checks the details of a showing if staff changed any. Cancelling alone works whatever they are.
+/// Validates a showing's details if staff changed any. A cancellation alone is accepted even if the details
+/// are invalid.
 fn check_details(check: &mut EventCheck<'_>, before: &Showing, after: &Showing) {
     let (plan, released) = (after.plan.clone(), after.released.clone());
     if *after != (Showing { cancelled: after.cancelled, plan, released, ..before.clone() }) {
@@ -81,7 +82,7 @@ impl SaleState {
         Some(())
     }
 
-    /// The holds of a cancelled showing expire at once, and a timer must cancel its bookings.
+    /// Applies a showing's cancellation: its holds expire immediately, and a timer must cancel its bookings.
     fn cancel_showing(&mut self, check: &EventCheck<'_>, showing: u32) {
         for hold in self.holds.live_in(showing).collect::<Vec<_>>() {
             self.holds.set_deadline(hold, check.at);
@@ -134,7 +135,7 @@ impl SaleState {
         Some(())
     }
 
-    /// `moved` has the new index of each seat of the `old` hall.
+    /// Maps stored seat indexes to a new hall. `moved` has the new index of each seat of the `old` hall.
     fn renumber_seats(&mut self, showing: u32, old: &Hall, moved: &[Option<u32>], is_fresh: bool) {
         let renumbered =
             |seats: &[u32]| seats.iter().filter_map(|seat| moved[*seat as usize]).collect::<Vec<_>>();

@@ -1,6 +1,7 @@
-//! Histories that keep the named rules, and histories that break one.
+//! Tests of the named rules, with event sequences that obey them or violate one.
 //!
-//! Their events are sketches, so findings under `Rule::Events` are ignored. `tests/mutants` covers those.
+//! The events have placeholder fields, so violations of `Rule::Events` are ignored. `tests/mutants` covers
+//! those.
 
 use serde_json::json;
 use usher_events::draw::{commitment, drawn_order, merkle_root};
@@ -19,14 +20,15 @@ const BEN: Ticket = Ticket([2; 32]);
 const CAT: Ticket = Ticket([3; 32]);
 const SEED: Hash = Hash([9; 32]);
 
-/// The event at `offset` of a concert.
+/// Passes one event at `offset` to the rule checker.
 fn check_event(checker: &mut RuleChecker, offset: u64, opening: &str, event: &Event) {
     let opening = OpeningId::new(opening).unwrap();
     let actor = if matches!(event, Event::PolicyChanged(_)) { "operator:kim" } else { "timer:test" };
     checker.check_event(RecordedEvent { partition: 0, offset, opening: &opening, actor, event });
 }
 
-/// After a concert in a hall with one row was announced.
+/// Returns a rule checker that has checked `events`, after the scheduling of a concert in a hall with one
+/// row.
 fn checker_after(events: impl IntoIterator<Item = Event>) -> RuleChecker {
     let mut checker = RuleChecker::default();
     check_event(&mut checker, 0, "concert", &scheduled_event());
@@ -46,7 +48,7 @@ fn scheduled_event() -> Event {
     Event::OpeningScheduled(serde_json::from_value(event).unwrap())
 }
 
-/// What broke, and where.
+/// Returns the offset and kind of each violation of a named rule.
 fn violations_in(events: impl IntoIterator<Item = Event>) -> Vec<(u64, ViolationKind)> {
     let checker = checker_after(events);
     assert_eq!(checker.violation_count(), checker.violations().len() as u64);
@@ -66,7 +68,7 @@ fn joined(ticket: Ticket, number: u32) -> Event {
         .into()
 }
 
-/// A capacity of two, and Ann, Ben and Cat in line as 1, 2 and 3.
+/// Events that set a capacity of two and queue Ann, Ben and Cat as numbers 1, 2 and 3.
 fn three_waiting() -> Vec<Event> {
     vec![capacity_changed(2), joined(ANN, 1), joined(BEN, 2), joined(CAT, 3)]
 }
@@ -106,10 +108,10 @@ fn followed_by(mut history: Vec<Event>, more: impl IntoIterator<Item = Event>) -
     history
 }
 
-// --- whose turn it was --------------------------------------------------------
+// Admission order.
 
 #[test]
-fn a_line_that_is_admitted_in_order_breaks_nothing() {
+fn admitting_in_queue_order_violates_no_rule() {
     let checker = checker_after(followed_by(
         three_waiting(),
         [
@@ -138,7 +140,7 @@ fn a_line_that_is_admitted_in_order_breaks_nothing() {
 }
 
 #[test]
-fn who_is_admitted_before_a_present_visitor_with_a_smaller_number_is_an_inversion() {
+fn admitting_ahead_of_a_present_lower_number_is_a_violation() {
     let jumped = followed_by(three_waiting(), [admitted(&[(BEN, 2)])]);
     assert_eq!(violations_in(jumped), [(5, ViolationKind::Inversion { admitted: 2, first: 1 })]);
     let within_one = followed_by(three_waiting(), [admitted(&[(BEN, 2), (ANN, 1)])]);
@@ -146,14 +148,14 @@ fn who_is_admitted_before_a_present_visitor_with_a_smaller_number_is_an_inversio
 }
 
 #[test]
-fn who_is_away_may_be_skipped_until_they_are_back() {
+fn an_away_visitor_may_be_skipped_until_they_return() {
     assert_eq!(violations_in(followed_by(three_waiting(), [away(ANN), admitted(&[(BEN, 2)])])), []);
     let back = followed_by(three_waiting(), [away(ANN), returned(ANN), admitted(&[(BEN, 2)])]);
     assert_eq!(violations_in(back), [(7, ViolationKind::Inversion { admitted: 2, first: 1 })]);
 }
 
 #[test]
-fn who_does_not_wait_must_not_be_admitted() {
+fn admitting_a_ticket_that_is_not_waiting_is_a_violation() {
     let not_waiting = |ticket, state| ViolationKind::NotInLine { ticket, state };
     let silent = followed_by(three_waiting(), [away(ANN), admitted(&[(ANN, 1)])]);
     assert_eq!(violations_in(silent), [(6, not_waiting(ANN, Some(TicketState::Away)))]);
@@ -166,7 +168,7 @@ fn who_does_not_wait_must_not_be_admitted() {
 }
 
 #[test]
-fn a_number_belongs_to_one_ticket_and_is_told_as_it_is() {
+fn a_duplicate_or_misreported_queue_number_is_a_violation() {
     let twice = vec![capacity_changed(2), joined(ANN, 1), joined(BEN, 1)];
     let numbering = ViolationKind::Numbering { ticket: BEN, number: 1, expected: 2 };
     assert_eq!(violations_in(twice), [(3, numbering)]);
@@ -178,15 +180,15 @@ fn a_number_belongs_to_one_ticket_and_is_told_as_it_is() {
 }
 
 #[test]
-fn who_was_not_admitted_must_not_enter() {
+fn entering_without_an_admission_is_a_violation() {
     let unasked = followed_by(three_waiting(), [entered(ANN)]);
     let state = Some(TicketState::Waiting);
     assert_eq!(violations_in(unasked), [(5, ViolationKind::EnteredUnasked { ticket: ANN, state })]);
 }
 
-// --- the draw -----------------------------------------------------------------
+// The draw.
 
-/// Ann, Ben and Cat in the lobby, Ben away; the order that they are drawn in.
+/// Returns the events of a drawn lobby with Ann, Ben (away) and Cat, and the drawn order.
 fn drawn_lobby() -> (Vec<Event>, Vec<Ticket>) {
     let (seed, mut cohort) = (SEED, vec![ANN, BEN, CAT]);
     cohort.sort_unstable();
@@ -205,7 +207,7 @@ fn drawn_lobby() -> (Vec<Event>, Vec<Ticket>) {
 }
 
 #[test]
-fn the_lobby_is_admitted_in_the_order_of_the_draw_without_who_is_away() {
+fn the_lobby_must_be_admitted_in_drawn_order_skipping_away_visitors() {
     let (history, order) = drawn_lobby();
     let numbered: Vec<(Ticket, u32)> = order.into_iter().zip(1..).collect();
     let present: Vec<(Ticket, u32)> = numbered.iter().filter(|(who, _)| *who != BEN).copied().collect();
@@ -218,7 +220,7 @@ fn the_lobby_is_admitted_in_the_order_of_the_draw_without_who_is_away() {
 }
 
 #[test]
-fn a_place_that_moved_before_the_draw_has_the_number_of_the_drawn_ticket() {
+fn a_place_transferred_before_the_draw_gets_the_original_tickets_number() {
     let (mut history, order) = drawn_lobby();
     let mover = if order[0] == BEN { order[1] } else { order[0] };
     let number = if order[0] == BEN { 2 } else { 1 };
@@ -240,7 +242,7 @@ fn a_place_that_moved_before_the_draw_has_the_number_of_the_drawn_ticket() {
 }
 
 #[test]
-fn places_that_move_in_circles_end() {
+fn circular_ticket_transfers_do_not_hang_the_checker() {
     let (mut history, _) = drawn_lobby();
     let subject = Hash([0; 32]);
     let moved =
@@ -249,10 +251,10 @@ fn places_that_move_in_circles_end() {
     violations_in(followed_by(history, [moved(ANN, CAT).into(), moved(CAT, ANN).into(), draw]));
 }
 
-// --- how many were let in -------------------------------------------------------
+// Seat window capacity.
 
 #[test]
-fn more_than_the_capacity_admitted_or_inside_is_a_violation() {
+fn exceeding_the_seat_window_capacity_is_a_violation() {
     let too_many = followed_by(three_waiting(), [admitted(&[(ANN, 1), (BEN, 2), (CAT, 3)])]);
     assert_eq!(violations_in(too_many), [(5, ViolationKind::OverCapacity { taken: 3, capacity: 2 })]);
     let one_inside =
@@ -261,7 +263,7 @@ fn more_than_the_capacity_admitted_or_inside_is_a_violation() {
 }
 
 #[test]
-fn a_lower_capacity_holds_from_the_next_admission_on() {
+fn a_lowered_capacity_applies_from_the_next_admission() {
     let lowered = followed_by(three_waiting(), [admitted(&[(ANN, 1), (BEN, 2)]), capacity_changed(1)]);
     assert_eq!(violations_in(lowered.clone()), []);
     let admitted_anyway = followed_by(lowered, [left(ANN), admitted(&[(CAT, 3)])]);
@@ -278,10 +280,10 @@ fn a_visit_that_ended_frees_its_slot() {
     assert_eq!(violations_in(followed_by(three_waiting(), history)), []);
 }
 
-// --- reports --------------------------------------------------------------------
+// Reporting of violations.
 
 #[test]
-fn openings_are_judged_apart_and_a_violation_says_where_it_is() {
+fn openings_are_checked_separately_and_violations_name_their_position() {
     let mut checker = checker_after([]);
     check_event(&mut checker, 1, "play", &scheduled_event());
     let house = |id| seats::held_by(Ticket::HOUSE, id, &["G7"]);
@@ -294,7 +296,7 @@ fn openings_are_judged_apart_and_a_violation_says_where_it_is() {
 }
 
 #[test]
-fn all_violations_are_counted_and_only_the_first_are_kept() {
+fn all_violations_are_counted_but_only_the_first_thousand_are_stored() {
     let checker = checker_after((1..=1_502).map(|id| seats::held_by(Ticket::HOUSE, id, &["G7"])));
     assert_eq!((checker.violations_of_rule(Rule::Seats), checker.violations().len()), (1_501, 1_000));
 }

@@ -12,20 +12,20 @@ use super::check::{EventCheck, saturating_u32, ticket_prefix};
 use super::list::{Keyed, KeyedList};
 use super::sale::SaleState;
 
-/// The index of the house's ticket, which owns the box office's holds and never queues.
+/// The index of the pseudo-ticket that owns the box office's holds. It never queues.
 pub(super) const BOX_OFFICE: u32 = 0;
 
-/// One ticket. There are millions, so it takes 32 bytes.
+/// The state of one queue ticket. It is packed into 32 bytes because there can be millions.
 #[derive(Debug)]
 pub(super) struct TicketEntry {
-    /// The ticket's first eight bytes, and a keyed hash of all of it.
+    /// The ticket's first eight bytes, followed by a keyed hash of the whole ticket.
     key: [u8; 16],
-    /// 0 until it has one.
+    /// The queue number, or 0 if none is assigned yet.
     pub(super) number: u32,
-    /// The index of the same person's first ticket, where `booked` and `lost_showing` are kept.
+    /// The index of the same person's first ticket, which stores their `booked` and `had_showing_cancelled`.
     pub(super) person: u32,
     pub(super) booked: u16,
-    /// Whether the venue cancelled a showing of theirs since they last booked.
+    /// Whether the venue has cancelled a showing for which this person had seats, since their last booking.
     pub(super) had_showing_cancelled: bool,
     pub(super) state: TicketState,
     pub(super) misses: u8,
@@ -44,19 +44,19 @@ impl TicketEntry {
         self.key.first_chunk().copied().map_or(0, u64::from_be_bytes)
     }
 
-    /// Its state while its visitor queues and is present.
+    /// Returns the ticket's state while its visitor is queueing and present: lobby or waiting.
     pub(super) fn state_when_present(&self) -> TicketState {
         if self.number == 0 { TicketState::Lobby } else { TicketState::Waiting }
     }
 }
 
-/// A visitor who is admitted or inside.
+/// The seat window slot of a visitor who is admitted or inside.
 #[derive(Debug)]
 pub(super) struct WindowSlot {
     pub(super) ticket: Ticket,
-    /// To enter, or to leave by.
+    /// The deadline for entering if admitted, or for leaving if inside.
     pub(super) deadline: Timestamp,
-    /// The end of the visit without the time that holds add.
+    /// The end of the visit, excluding the time that holds add.
     pub(super) ends_at: Timestamp,
     pub(super) choices: u32,
     pub(super) extensions: u32,
@@ -66,13 +66,13 @@ pub(super) struct WindowSlot {
 pub(super) struct Tickets {
     pub(super) list: KeyedList<TicketEntry>,
     hasher: DefaultHashBuilder,
-    /// How many are not in a final state.
+    /// Number of tickets that are not in a final state.
     pub(super) live: u32,
     pub(super) last_number: u32,
-    /// Waiting visitors who are present, by number.
+    /// The ticket indexes of waiting visitors who are present, by queue number.
     pub(super) present: BTreeMap<u32, u32>,
     pub(super) slots: HashMap<u32, WindowSlot>,
-    /// The deadlines of admitted visitors, and of those inside.
+    /// The entry deadlines of admitted visitors, with their ticket indexes.
     pub(super) entry_deadlines: BTreeSet<(Timestamp, u32)>,
     pub(super) visit_deadlines: BTreeSet<(Timestamp, u32)>,
 }
@@ -100,12 +100,12 @@ impl Tickets {
         (u128::from(ticket_prefix(ticket)) << 64 | u128::from(self.hasher.hash_one(ticket))).to_be_bytes()
     }
 
-    /// A visitor's ticket or the house's.
+    /// Returns the index of a visitor's ticket or of the box office's.
     pub(super) fn find_owner(&self, ticket: &Ticket) -> Option<u32> {
         self.list.find(&self.key(ticket))
     }
 
-    /// A visitor's ticket.
+    /// Returns the index of a visitor's ticket, excluding the box office's.
     pub(super) fn find(&self, ticket: &Ticket) -> Option<u32> {
         self.find_owner(ticket).filter(|index| *index != BOX_OFFICE)
     }
@@ -114,7 +114,7 @@ impl Tickets {
         self.find(ticket).map(|index| self.list[index].state)
     }
 
-    /// Checks that an event names the ticket at `owner`.
+    /// Checks that `ticket` is the ticket with index `owner`.
     pub(super) fn require_owner(&self, check: &mut EventCheck<'_>, owner: u32, ticket: &Ticket) {
         check.require(self.list[owner].key == self.key(ticket), "the ticket of the owner");
     }
@@ -144,12 +144,12 @@ impl Tickets {
         &mut self.list[person]
     }
 
-    /// How many seats the person has booked, with all of their tickets.
+    /// Returns how many seats the ticket's person has booked, across all of their tickets.
     pub(super) fn booked_seats(&self, index: u32) -> u32 {
         self.person(index).booked.into()
     }
 
-    /// Gives a ticket its number. Whoever is in the lobby waits from now on.
+    /// Assigns a ticket its queue number, which moves a ticket in the lobby to waiting.
     pub(super) fn assign_number(&mut self, index: u32, number: u32) {
         let entry = &mut self.list[index];
         if entry.number == 0 && number > 0 {
@@ -161,12 +161,12 @@ impl Tickets {
         }
     }
 
-    /// The visit of a ticket that is inside.
+    /// Returns the ticket's slot if its visitor is inside.
     pub(super) fn visit(&self, index: u32) -> Option<&WindowSlot> {
         self.slots.get(&index).filter(|_| self.list[index].state == TicketState::Inside)
     }
 
-    /// When the visit ends if it has a hold until `expires_at`.
+    /// Returns the visit's deadline, given a hold that lasts until `expires_at`.
     pub(super) fn leave_by(&self, index: u32, expires_at: Timestamp) -> Timestamp {
         self.slots.get(&index).map_or(expires_at, |slot| slot.deadline.max(expires_at))
     }
@@ -202,7 +202,8 @@ impl Tickets {
 }
 
 impl SaleState {
-    /// Moves a ticket to `state`. One that is admitted or inside then needs [`Self::give_slot`].
+    /// Moves a ticket to `state`. If that is admitted or inside, the caller must then call
+    /// [`Self::assign_slot`].
     pub(super) fn set_state(&mut self, check: &mut EventCheck<'_>, index: u32, state: TicketState) {
         let tickets = &mut self.tickets;
         let entry = &mut tickets.list[index];

@@ -1,4 +1,5 @@
-//! The writer runs every due timer before it decides a command, so no command can outlive a deadline.
+//! Checks that the writer ran every due timer before deciding a command, so that no command overtakes a
+//! deadline.
 
 use usher_events::event::Event;
 use usher_events::states::OpeningState;
@@ -13,10 +14,10 @@ const MAX_CONSECUTIVE_TIMER_EVENTS: u32 = 1_024;
 
 #[derive(Debug, Default)]
 pub(super) struct TimerState {
-    /// How many of the latest events were timers'.
+    /// Number of consecutive timer events up to the latest event.
     consecutive_events: u32,
     has_legacy_events: bool,
-    /// One omission is reported once, and not for every later event.
+    /// Set once a skipped timer is reported, so that it is not reported again for every later event.
     is_reported: bool,
 }
 
@@ -25,9 +26,9 @@ impl SaleState {
         self.timers.has_legacy_events |= check.is_legacy;
         let (is_timer, in_a_row) = (check.actor_kind == ActorKind::Timer, self.timers.consecutive_events);
         self.timers.consecutive_events = if is_timer { in_a_row.saturating_add(1) } else { 0 };
-        // Admissions are the last timer to run.
+        // The admission timer runs last, so all other due timers must have run before it.
         let comes_after_timers = !is_timer || matches!(check.recorded.event, Event::VisitorsAdmitted(_));
-        // No timer runs while the draw is computed.
+        // No timer runs while the draw is being computed.
         let is_drawing = self.state != OpeningState::Scheduled && !self.lobby.is_drawn;
         if !self.exists
             || !comes_after_timers
@@ -44,7 +45,7 @@ impl SaleState {
         self.timers.is_reported = overdue.is_some();
     }
 
-    /// The type of the first event that timers should have written by `now`.
+    /// Returns the type of the first event that a timer should have written by `now`, if any.
     fn first_overdue_event(&self, now: Timestamp) -> Option<&'static str> {
         use OpeningState::{Closed, Drawing, Open, Paused, Scheduled};
         let is_due = |deadline: Option<Timestamp>| deadline.is_some_and(|deadline| deadline <= now);
@@ -61,7 +62,8 @@ impl SaleState {
             ("VisitsEnded", is_due(self.tickets.visit_deadlines.first().map(|(time, _)| *time))),
             ("OpeningClosed", !matches!(self.state, Scheduled | Closed) && self.announced.closes_at <= now),
         ];
-        // During an upgrade, a cancellation that older instances could not read waits, and the later timers with it.
+        // During an upgrade, the writer defers a cancellation that older instances could not read, and with
+        // it all later timers.
         let may_wait = self
             .bookings
             .is_next_cancellation_paid()

@@ -1,4 +1,4 @@
-//! Bookings, their refunds and check-ins, and their totals by showing.
+//! Builds the tables of bookings, refunds and check-ins, and their totals by showing.
 
 use std::collections::HashMap;
 
@@ -14,10 +14,10 @@ use crate::formatting::api_name;
 use crate::halls::ShowingState;
 use crate::history::{Booking, History, Hold};
 
-/// The start of year 1. The SQL views have no earlier times, and old logs may.
+/// The start of year 1. The SQL views show no earlier times, but old logs may contain them.
 const MIN_SQL_TIME: Timestamp = Timestamp(-62_135_596_800_000);
 
-/// The columns `showing`, `hold` and `ticket`.
+/// Returns the cells for the columns `showing`, `hold` and `ticket`.
 fn hold_cells(history: &History, hold: &Hold) -> Row {
     let visitor = hold.visitor.and_then(|at| history.visitors.get(at as usize));
     vec![
@@ -27,13 +27,13 @@ fn hold_cells(history: &History, hold: &Hold) -> Row {
     ]
 }
 
-/// The columns `currency` and `amount`.
+/// Returns the cells for the columns `currency` and `amount`.
 fn money_cells(money: Option<Money>) -> [Cell; 2] {
     let amount = money.as_ref().map(|money| i64::try_from(money.amount).unwrap_or(i64::MAX));
     [money.map(|money| money.currency).into(), amount.into()]
 }
 
-/// Booked seats of one showing.
+/// The numbers of booked and checked-in seats in one showing.
 #[derive(Debug, Clone, Copy, Default)]
 struct GuestCounts {
     sold: usize,
@@ -42,7 +42,7 @@ struct GuestCounts {
 }
 
 impl TableSource {
-    /// The seats that a booking has now, in the order of their ids.
+    /// Returns a booking's current seats, sorted by id.
     fn seats_of(&self, booking: &Booking) -> Vec<SeatId> {
         let showing = self.history.sales.hold_by_index(booking.hold).showing;
         let seats = booking.booked_seats().filter_map(|seat| self.history.halls.seat(showing, seat));
@@ -63,7 +63,7 @@ impl TableSource {
         seats.iter().filter(is_in).count()
     }
 
-    /// By the showing's index.
+    /// Returns the guest counts of each showing, by showing index.
     fn guest_counts(&self) -> Vec<GuestCounts> {
         let mut all = vec![GuestCounts::default(); self.history.halls.showings.len()];
         for booking in &self.history.sales.bookings {

@@ -1,5 +1,5 @@
-//! What the tables need from the ledger and a history does not keep: check-ins by seat, when each refund was paid,
-//! and which seats are withheld.
+//! Ledger data that the tables need and `History` does not store: check-ins by seat, when each refund was
+//! paid, and which seats are withheld.
 
 use std::collections::{HashMap, HashSet};
 
@@ -13,9 +13,10 @@ use crate::history::{EventTime, History};
 #[derive(Debug)]
 pub(super) struct CheckIn {
     pub(super) id: CheckInId,
-    /// From 1, in the order of first use. A door's name is free text.
+    /// The door's number, from 1 in order of first use. Door names are not exported because they are free
+    /// text.
     pub(super) door: usize,
-    /// Where its guests sit now; empty for the whole booking.
+    /// The current seats of the checked-in guests. Empty means the whole booking.
     pub(super) seats: Vec<SeatId>,
     pub(super) entered_at: Timestamp,
     pub(super) recorded: EventTime,
@@ -27,7 +28,8 @@ pub(super) struct CheckIn {
 pub(super) enum RefundCause {
     Cancelled,
     ShowingCancelled,
-    /// No reason if the showing was cancelled, which the log records as `too-late`.
+    /// A payment booked nothing. The reason is `None` if the showing was cancelled, which the log records as
+    /// `too-late`.
     Unbooked(HoldId, Option<RefundReason>),
 }
 
@@ -41,7 +43,7 @@ pub(super) struct LedgerDetails {
 }
 
 impl LedgerDetails {
-    /// `history` has seen the event.
+    /// Applies an event, which must already be applied to `history`.
     pub(super) fn apply(&mut self, when: EventTime, event: &Event, history: &History) {
         if let Event::SeatsBlocked(event) = event {
             self.stop_withholding(&event.showing, &event.kept);
@@ -68,7 +70,8 @@ impl LedgerDetails {
         }
     }
 
-    /// `vacated` are the seats of the entry before, which in a move is its first half.
+    /// Applies a ledger entry. `vacated` has the previous entry's seats, which in a move are the seats that
+    /// the booking left.
     fn apply_entry(
         &mut self,
         when: EventTime,
@@ -106,7 +109,7 @@ impl LedgerDetails {
                     recorded: when,
                     undone_at: None,
                 };
-                // Most bookings have one.
+                // Most bookings have only one check-in.
                 self.check_ins.entry(entry.booking?).or_insert_with(|| Vec::with_capacity(1)).push(check_in);
             }
             Cause::CheckInUndone(scan) => {

@@ -1,4 +1,5 @@
-//! How categories sold, an opening beside others, and how good estimates were.
+//! Builds the tables of sales by category, of an opening's summary figures, and of the accuracy of wait
+//! estimates.
 
 use std::collections::BTreeMap;
 
@@ -10,15 +11,15 @@ use super::times::{MINUTE_MS, percentile};
 use super::{Cell, Row, Table, json_cell, seats, seconds};
 use crate::history::History;
 
-/// Calls are counted in pieces so long, of the last five minutes.
+/// The admission rate is computed from buckets of this length, over the last five minutes.
 const RATE_BUCKET_MS: i64 = 10_000;
 const RATE_WINDOW_MS: i64 = 300_000;
 
-/// A showing, a category and a minute, with the seats that were booked and cancelled.
+/// Numbers of booked and cancelled seats, by showing index, category and minute.
 type SalesByMinute = BTreeMap<(u32, String, i64), (i64, i64)>;
 
-/// Seats that visitors booked or had cancelled, each with when and how many more are
-/// sold for it.
+/// Returns each seat that a visitor booked (+1) or cancelled (-1), as time, showing, seat and change, in time
+/// order.
 fn sold_seat_changes(history: &History) -> Vec<(crate::history::EventTime, u32, u32, i64)> {
     let mut sold = Vec::new();
     for booking in &history.sales.bookings {
@@ -35,7 +36,7 @@ fn sold_seat_changes(history: &History) -> Vec<(crate::history::EventTime, u32, 
     sold
 }
 
-/// How many more are sold of a category in a minute since bookings were moved there.
+/// Returns the net number of seats that booking moves added, by showing, category and minute.
 fn net_moves_by_minute(history: &History) -> BTreeMap<(u32, String, i64), i64> {
     let mut moved = BTreeMap::new();
     for booking in &history.sales.bookings {
@@ -103,7 +104,7 @@ pub(super) fn sell_through_table(history: &History) -> Table<'_> {
     Table::new(history, "sell_through_v2", columns, minutes.into_iter().map(row))
 }
 
-/// For how long staff had paused it, and how often the rules changed.
+/// Returns the total time that the opening was paused, in milliseconds, and the number of policy changes.
 fn interruptions(history: &History) -> (i64, usize) {
     let (mut paused, mut since, mut changes) = (0, None, 0);
     for act in &history.acts {
@@ -119,7 +120,7 @@ fn interruptions(history: &History) -> (i64, usize) {
     (paused, changes)
 }
 
-/// When it was opened; none if it was not yet.
+/// Returns when the opening opened, or `None` if it has not yet.
 fn opened_at(history: &History) -> Option<Timestamp> {
     let opened = history.acts.iter().find(|act| matches!(&*act.event, Event::OpeningOpened(_)));
     opened.map(|act| act.when.at)
@@ -176,7 +177,7 @@ pub(super) fn opening_summary_table(history: &History) -> Table<'_> {
     Table::new(history, "evenings_v1", columns, std::iter::once(row))
 }
 
-/// The pace of first calls before `minute`: how many in how many milliseconds.
+/// Returns the rate of first admissions just before `minute`, as a count and a duration in milliseconds.
 fn recent_admission_rate(history: &History, admission_times: &[i64], minute: i64) -> Option<(i64, i64)> {
     let began = history.acts.iter().filter(|act| {
         act.when.at.0 < minute && matches!(&*act.event, Event::OpeningOpened(_) | Event::OpeningResumed(_))

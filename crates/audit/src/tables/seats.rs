@@ -1,4 +1,4 @@
-//! Holds, how much each seat was wanted, and what was sold.
+//! Builds the tables of holds, of the demand for each seat, and of sales.
 
 use std::collections::BTreeMap;
 
@@ -10,10 +10,10 @@ use crate::formatting::api_name;
 use crate::history::{Booking, History, HoldEnd};
 
 pub(super) fn holds_table(history: &History) -> Table<'_> {
-    // A hold is booked once.
+    // A hold has at most one booking.
     let bookings: BTreeMap<u32, &Booking> =
         history.sales.bookings.iter().map(|booking| (booking.hold, booking)).collect();
-    // Of several reasons, the SQL view has the first by name.
+    // If a hold has several refund reasons, take the alphabetically first, as the SQL view does.
     let mut refunds: Vec<_> =
         history.sales.refunds.iter().map(|refund| (refund.hold, api_name(&refund.reason))).collect();
     refunds.sort_unstable_by(|one, other| other.cmp(one));
@@ -83,7 +83,7 @@ pub(super) fn demand_table(history: &History) -> Table<'_> {
             for (seat, since) in
                 hold.spans.iter().flat_map(|span| span.seats.iter().map(|seat| (*seat, span.from.at)))
             {
-                // A hold that had it twice had it.
+                // Count a seat once per hold, even if the hold swapped it out and back in.
                 if !seats.iter().any(|(known, _)| *known == seat) {
                     seats.push((seat, since));
                 }
@@ -119,19 +119,18 @@ pub(super) fn demand_table(history: &History) -> Table<'_> {
     Table::new(history, "wanted_v1", columns, showings.flat_map(of_showing))
 }
 
-/// The place of a showing, its category and currency.
+/// A showing index, a price category and a currency.
 pub(super) type CategoryKey = (u32, String, Option<String>);
-/// Seats, those sold, and their price.
+/// The number of seats for sale, the number sold, and the revenue.
 pub(super) type CategorySales = (i64, i64, i64);
 
-/// The price category of a seat.
 pub(super) fn seat_category(history: &History, showing: u32, seat: u32) -> String {
     let category =
         history.halls.showing_at(showing).and_then(|shown| shown.hall.categories().get(seat as usize));
     category.map(ToString::to_string).unwrap_or_default()
 }
 
-/// What is for sale and sold of each showing and category.
+/// Returns the seats for sale, the seats sold and the revenue of each showing and category.
 pub(super) fn sales_by_category(history: &History) -> BTreeMap<CategoryKey, CategorySales> {
     let mut counts: BTreeMap<CategoryKey, CategorySales> = BTreeMap::new();
     let mut sold = BTreeMap::new();

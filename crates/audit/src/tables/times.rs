@@ -1,4 +1,4 @@
-//! Openings, their changes, and how long people waited.
+//! Builds the tables of openings, of their changes, and of waiting times.
 
 use std::collections::BTreeMap;
 
@@ -34,7 +34,7 @@ pub(super) fn openings_table(history: &History) -> Table<'_> {
     Table { name: "openings_v1", columns, rows: Box::new(std::iter::once(row)) }
 }
 
-/// What is so from a change on.
+/// Returns the values that an event sets, as JSON, or `None` if the changes table does not list the event.
 fn change_details(event: &Event) -> Option<Value> {
     Some(match event {
         Event::OpeningScheduled(event) => value!({
@@ -70,8 +70,7 @@ pub(super) fn changes_table(history: &History) -> Table<'_> {
     Table::new(history, "changes_v1", columns, history.acts.iter().filter_map(row))
 }
 
-/// The value at a part of the sorted ones, between two where it falls between, as
-/// `percentile_cont` has it.
+/// Returns a percentile of `sorted` with linear interpolation, like SQL's `percentile_cont`.
 pub(super) fn percentile(sorted: &[f64], fraction: f64) -> Option<f64> {
     #[allow(clippy::cast_precision_loss, reason = "millions")]
     let rank = fraction * sorted.len().checked_sub(1)? as f64;

@@ -1,4 +1,4 @@
-//! How far each visitor got, and what became of them.
+//! Builds the table of visitors, with the furthest stage and the latest status of each.
 
 use usher_events::event::TicketState;
 use usher_events::time::Timestamp;

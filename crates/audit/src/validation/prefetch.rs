@@ -1,4 +1,4 @@
-//! Decoding and hashing on other threads, ahead of the rules, which must run in order.
+//! Decodes and hashes records on worker threads, ahead of the rule checks, which must run in order.
 
 use std::num::NonZero;
 use std::sync::mpsc::sync_channel;
@@ -13,22 +13,24 @@ use usher_log::record::StoredRecord;
 
 use super::{LogValidationError, LogValidator, RecordClass, chain_hash};
 
-/// How many records a thread prepares at a time.
+/// Number of records that a worker thread prepares at a time.
 const CHUNK_RECORDS: usize = 256;
-/// How many chunks may wait for the rules. A thread that blocks is often woken on the rules' own core.
+/// Maximum number of prepared chunks queued per worker. It is large because a worker that blocks is often
+/// woken on the rule checker's core.
 const MAX_QUEUED_CHUNKS: usize = 128;
-/// The rules keep up with no more threads than this.
+/// Maximum number of worker threads. The rule checker cannot keep up with more.
 const MAX_THREADS: usize = 3;
 
-/// One core is left for the rules.
+/// Number of worker threads. One core is left for the rule checker.
 static DECODE_THREADS: LazyLock<usize> =
     LazyLock::new(|| (thread::available_parallelism().map_or(1, NonZero::get) - 1).clamp(1, MAX_THREADS));
 
-/// What is known of a record in advance. The judge computes whatever is missing, and reports any fault.
+/// Results computed in advance for one record. The validator computes whatever is missing, and reports any
+/// error.
 #[derive(Debug, Default)]
 pub(super) struct PreparedRecord {
     pub(super) event: Option<Arc<Event>>,
-    /// The chain value that the record's own follows from.
+    /// The previous chain hash against which this record's chain hash was verified.
     pub(super) follows: Option<Hash>,
 }
 
@@ -47,16 +49,16 @@ fn prepare(records: &[StoredRecord], only: Option<&OpeningId>) -> Vec<PreparedRe
 }
 
 impl LogValidator {
-    /// Does what [`Judge::see`] does for each of a partition's next records, and passes the results to `each` in
-    /// order, on the calling thread. Other threads decode and hash meanwhile, which pays off from a few thousand
-    /// records per call.
+    /// Calls [`LogValidator::validate`] on each of a partition's next records, and passes the results to
+    /// `each` in order, on the calling thread. Other threads decode and hash meanwhile, which pays off from a
+    /// few thousand records per call.
     pub fn validate_batch(
         &mut self,
         partition: Partition,
         records: &[StoredRecord],
         mut each: impl FnMut(&RecordClass<'_>),
     ) -> Result<(), LogValidationError> {
-        // The first chunk is judged here while the threads start.
+        // Validate the first chunk on this thread while the workers start.
         let (first, rest) = records.split_at(records.len().min(CHUNK_RECORDS));
         let (only, threads) =
             (self.only_opening.clone(), rest.len().div_ceil(CHUNK_RECORDS).min(*DECODE_THREADS));
@@ -65,7 +67,8 @@ impl LogValidator {
                 let ((sender, receiver), only) = (sync_channel(MAX_QUEUED_CHUNKS), only.as_ref());
                 let mut chunks = rest.chunks(CHUNK_RECORDS).skip(nth).step_by(threads);
                 let work = move || chunks.all(|chunk| sender.send(prepare(chunk, only)).is_ok());
-                // If no thread can be started, its channel is closed and its chunks are judged unprepared.
+                // If a worker cannot be started, its channel closes and the calling thread decodes its
+                // chunks.
                 drop(thread::Builder::new().name("audit-decode".to_owned()).spawn_scoped(scope, work));
                 receiver
             };

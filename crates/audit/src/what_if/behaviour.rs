@@ -1,40 +1,40 @@
-//! What each visitor showed of themselves.
+//! Extracts each visitor's behaviour from the history, as input for the simulation.
 
 use usher_events::event::{RefundReason, TicketState};
 use usher_events::time::Timestamp;
 
 use crate::history::{EventTime, History, Hold, HoldEnd, Refund, TicketTransition, TransitionCause};
 
-/// Some seats that somebody kept. Times are in milliseconds.
+/// A hold that a visitor made in the real sale. Times are in milliseconds.
 #[derive(Debug, Clone, Copy)]
 pub(super) struct ObservedHold {
-    /// From coming in, or from the end of the ones before.
+    /// Time from the visitor's entry, or from the end of their previous hold, to this hold.
     pub(super) delay_ms: i64,
     pub(super) seats: i64,
     pub(super) duration_ms: i64,
     pub(super) end: HoldEnd,
-    /// From its start until it was paid for, even if too late.
+    /// Time from the hold's start until its payment, even if that came too late.
     pub(super) paid_after: Option<i64>,
-    /// How often it was extended, and whether it would be again if time ran out.
+    /// Number of times that the hold was extended.
     pub(super) extensions: u32,
     pub(super) extends: bool,
     /// Whether a slow payment's deadline replaced the hold's.
     pub(super) is_slow: bool,
 }
 
-/// A visit from being called on.
+/// What a visitor did in the real sale after being admitted.
 #[derive(Debug, Clone, Default)]
 pub(super) struct ObservedVisit {
-    /// Missed the first call, and was back so long after.
+    /// If the visitor missed their first admission, the time from its expiry until they returned.
     pub(super) returned_after_ms: Option<i64>,
-    /// From the call to coming in; none: did not come.
+    /// Time from admission to entry, or `None` if the visitor did not enter.
     pub(super) entered_after_ms: Option<i64>,
     pub(super) holds: Vec<ObservedHold>,
-    /// From the last of it to leaving.
+    /// Time from the end of the last hold, or from entry if there was none, until the visitor left.
     pub(super) left_after: i64,
 }
 
-/// When somebody is there or not, before they are called.
+/// A visitor becoming present or absent in the queue, before their first admission.
 #[derive(Debug, Clone, Copy)]
 pub(super) struct PresenceChange {
     pub(super) visitor: u32,
@@ -42,15 +42,16 @@ pub(super) struct PresenceChange {
     pub(super) is_present: bool,
 }
 
-/// All of them.
+/// The observed behaviour of all visitors of an opening.
 #[derive(Debug, Default)]
 pub(super) struct VisitorBehaviour {
     pub(super) presence: Vec<PresenceChange>,
-    /// Of those who were called, and found seats if they came.
+    /// Each visitor's observed visit. `None` if they were never admitted, or entered when too few seats were
+    /// left.
     visits: Vec<Option<ObservedVisit>>,
-    /// Whose visits stand for others'.
+    /// The visitors whose visits are copied for those who have none.
     typical_visitors: Vec<u32>,
-    /// How long a visit takes in which nothing is free.
+    /// The median duration of a visit in which too few seats were available.
     pub(super) sold_out_visit_ms: i64,
 }
 
@@ -61,7 +62,7 @@ impl VisitorBehaviour {
             by_visitor[step.visitor as usize].push(*step);
         }
         let mut ends: Vec<_> = history.sales.holds.iter().map(|hold| hold.ended).collect();
-        // A late payment is one, too.
+        // Treat a hold that a late payment booked as ending with that booking.
         for late in history.sales.bookings.iter().filter(|booking| booking.late) {
             ends[late.hold as usize] = Some((late.when, HoldEnd::Booked));
         }
@@ -82,11 +83,11 @@ impl VisitorBehaviour {
             }
         }
         let stock = history.seat_counts(None);
-        // Whoever may want most finds it.
+        // A visitor had a real choice if at least `max_seats` seats were available.
         let has_choice = |when: EventTime| {
             let now = stock.partition_point(|stock| stock.when <= when).checked_sub(1).map(|at| stock[at]);
             let max_seats = history.policy_at(when.at).map_or(1, |policy| i64::from(policy.max_seats));
-            // Behind a gate there is nothing to sell out.
+            // An opening that only gates a website has no seats and cannot sell out.
             history.halls.showings.is_empty()
                 || now.is_some_and(|now| now.for_sale - now.held - now.sold >= max_seats)
         };
@@ -103,7 +104,8 @@ impl VisitorBehaviour {
                 }
                 is_informative
             });
-            // A long time to enter, or a visit that was cut short, is not typical of others.
+            // Waitlisted visitors have longer to enter, and removed ones were cut short, so neither is
+            // typical.
             let is_typical = !steps
                 .iter()
                 .any(|step| matches!(step.how, TransitionCause::Waitlisted | TransitionCause::Removed));
@@ -121,7 +123,7 @@ impl VisitorBehaviour {
 
     fn record_presence(&mut self, visitor: u32, steps: &[TicketTransition]) {
         for step in steps.iter().take_while(|step| step.how != TransitionCause::Admitted) {
-            // The lobby is let in only once it has numbers.
+            // Visitors in the lobby cannot be admitted until the draw has numbered them.
             let is_present = match step.how {
                 TransitionCause::Joined
                 | TransitionCause::Moved
@@ -134,7 +136,8 @@ impl VisitorBehaviour {
         }
     }
 
-    /// What somebody does when they are called.
+    /// Returns what a visitor does when admitted: their observed visit, or else a typical visitor's, chosen
+    /// by ticket.
     pub(super) fn visit_of(&self, visitor: u32, ticket: &[u8; 32]) -> ObservedVisit {
         if let Some(Some(visit)) = self.visits.get(visitor as usize) {
             return visit.clone();
@@ -149,8 +152,8 @@ impl VisitorBehaviour {
 /// A hold, when and how it ended, when it was paid for, and whether that payment was slow.
 type HoldOutcome<'a> = (&'a Hold, Option<(EventTime, HoldEnd)>, Option<EventTime>, bool);
 
-/// The visit after the first call, or after the second if that was missed; if
-/// all of it is in the log.
+/// Returns the visit after the first admission, or after the second if the first was missed. Returns `None`
+/// if the log does not contain all of it.
 fn visit(steps: &[TicketTransition], holds: &[HoldOutcome<'_>]) -> Option<ObservedVisit> {
     let admission = steps.iter().position(|step| step.how == TransitionCause::Admitted)?;
     let (first, next) = (steps[admission], steps.get(admission + 1)?);

@@ -1,4 +1,4 @@
-//! An evening, played again by other rules.
+//! A discrete-event simulation that replays a sale under different rules.
 
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BinaryHeap};
@@ -10,28 +10,28 @@ use super::behaviour::{ObservedHold, ObservedVisit, VisitorBehaviour};
 use super::{RuleOverrides, SaleOutcome, is_mostly_sold};
 use crate::history::{History, HoldEnd, SeatCounts};
 
-/// So much of the rate may be caught up at once.
+/// How much unused time an admission may catch up on under the admission rate limit.
 const MAX_BURST_MS: i64 = 1_000;
 
-/// What happens next, and to whom.
+/// An event that is scheduled in the simulation.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum SimulatedEvent {
-    /// Somebody is there, or not any more.
+    /// A visitor becomes present (`true`) or absent (`false`).
     Presence(u32, bool),
-    /// Seats are free again, or paid for.
+    /// A hold ends, and its seats are freed or sold.
     Seats {
         freed: i64,
         sold: i64,
     },
     /// A visitor pays for this many seats after the hold expired, within the grace period.
     PaysLate(u32, i64),
-    /// A visitor wants seats, as the hold at this place of their visit; or looks
-    /// once more, as there were too few.
+    /// A visitor tries to make the hold with this index in their visit. `ChooseAgain` is the single retry
+    /// after too few seats were free.
     Choose(u32, u32),
     ChooseAgain(u32, u32),
-    /// A place in the window is free.
+    /// A slot in the seat window becomes free.
     SlotFreed,
-    /// More may be called, or the stock changed.
+    /// Try admitting again, because the rate, the policy, a pause or the number of seats may have changed.
     Recheck,
 }
 
@@ -40,18 +40,18 @@ struct Simulation<'a> {
     rules: &'a RuleOverrides,
     people: VisitorBehaviour,
     pending_events: BinaryHeap<Reverse<(Timestamp, SimulatedEvent)>>,
-    /// By number.
+    /// The indexes of present, waiting visitors, by queue number.
     present: BTreeMap<u32, u32>,
-    /// Where the line moves, and from when on.
+    /// The times at which admissions started (`true`) or paused (`false`).
     admission_periods: Vec<(Timestamp, bool)>,
     stock: Vec<SeatCounts>,
     occupied_slots: u32,
     next_admission_at: Timestamp,
-    /// When that is looked at next.
+    /// The time of the `Recheck` that is already scheduled for the rate limit.
     next_recheck_at: Timestamp,
     held: i64,
     sold: i64,
-    /// How many of those in the window hold seats.
+    /// Number of visitors in the seat window who hold seats.
     visitors_with_holds: u32,
     visits: Vec<Option<ObservedVisit>>,
     waits: Vec<i64>,
@@ -96,7 +96,8 @@ pub(super) fn run_simulation(history: &History, rules: &RuleOverrides) -> SaleOu
     let stock = simulation.stock.iter().map(|stock| stock.when.at);
     let looks: Vec<Timestamp> = changes.chain(stock).collect();
     simulation.pending_events.extend(looks.into_iter().map(|at| Reverse((at, SimulatedEvent::Recheck))));
-    // Staff close when nobody is left, so it is open until it has to close.
+    // Ignore an early close, because staff close when nobody is left. The simulated sale runs until the
+    // scheduled closing time.
     let end = history.closes_at();
     while let Some(Reverse((now, next))) =
         simulation.pending_events.pop().filter(|Reverse((now, _))| *now < end)
@@ -107,7 +108,7 @@ pub(super) fn run_simulation(history: &History, rules: &RuleOverrides) -> SaleOu
     simulation.outcome()
 }
 
-/// From when on people were called, and from when on not.
+/// Returns the times at which admissions started or resumed (`true`) and paused (`false`).
 fn admission_periods(history: &History) -> Vec<(Timestamp, bool)> {
     let turns = history.acts.iter().filter_map(|act| {
         let starts = matches!(*act.event, Event::OpeningOpened(_) | Event::OpeningResumed(_));
@@ -165,7 +166,8 @@ impl Simulation<'_> {
         }
     }
 
-    /// How long a hold lasts under the rules, whether it is booked then, and when a late payment follows.
+    /// Returns how long a hold lasts under the simulated rules, whether it is then booked, and when a late
+    /// payment follows.
     fn hold_outcome(&self, now: Timestamp, held: &ObservedHold) -> (i64, bool, Option<i64>) {
         let rules = self
             .rules
@@ -175,7 +177,7 @@ impl Simulation<'_> {
         let Some((hold_for_s, policy)) = rules else {
             return (held.duration_ms, held.end == HoldEnd::Booked, None);
         };
-        // Whoever did not pay extends only as often as they did.
+        // A visitor who did not pay extends the hold only as often as in the real sale.
         let extends = held.extends && held.paid_after.is_some();
         let extensions = if extends { policy.max_extensions } else { held.extensions };
         let deadline = i64::from(hold_for_s) * 1_000 * i64::from(1 + extensions);
@@ -188,7 +190,7 @@ impl Simulation<'_> {
         }
     }
 
-    /// Calls who is next, as far as the rules allow.
+    /// Admits waiting visitors in order, as far as the rules allow.
     fn admit_waiting(&mut self, now: Timestamp) {
         let moves =
             self.admission_periods.iter().rev().find(|(at, _)| *at <= now).is_some_and(|(_, moves)| *moves);
@@ -197,13 +199,13 @@ impl Simulation<'_> {
         let rate = self.rules.admissions_per_minute.or(policy.admissions_per_minute);
         let interval_ms = rate.map(|rate| 60_000 / i64::from(rate.max(1)));
         while self.occupied_slots < capacity && !self.present.is_empty() {
-            // Whoever is in and holds no seats may still take one.
+            // Set one seat aside for each visitor in the seat window who holds none yet.
             let choosing = i64::from(self.occupied_slots.saturating_sub(self.visitors_with_holds));
             if policy.only_while_seats_last && self.for_sale(now) - self.held - self.sold <= choosing {
                 return;
             }
             if interval_ms.is_some() && now < self.next_admission_at {
-                // Once: whatever happens meanwhile comes here too.
+                // Schedule the recheck only once, because every other event also reaches this point.
                 if self.next_recheck_at != self.next_admission_at {
                     self.next_recheck_at = self.next_admission_at;
                     self.pending_events.push(Reverse((self.next_admission_at, SimulatedEvent::Recheck)));
@@ -239,7 +241,7 @@ impl Simulation<'_> {
         self.visits[visitor as usize] = Some(visit);
     }
 
-    /// After `ms` somebody inside goes on to their next wish, or leaves.
+    /// Schedules a visitor's next hold, or their departure, with an added delay of `ms`.
     fn schedule_next_step(&mut self, now: Timestamp, ms: i64, visitor: u32, visit: &ObservedVisit, nth: u32) {
         match visit.holds.get(nth as usize) {
             Some(held) => self.schedule(now, ms + held.delay_ms, SimulatedEvent::Choose(visitor, nth)),
@@ -258,7 +260,7 @@ impl Simulation<'_> {
         {
             let seats = self.rules.max_seats.map_or(seats, |max_seats| seats.min(i64::from(max_seats)));
             if self.for_sale(now) - self.held - self.sold < seats {
-                // Looking for them was a part of the visit in vain, and so is looking again.
+                // A sold-out visit's duration covers both the first search for seats and the retry.
                 let stays = (self.people.sold_out_visit_ms - after).max(0) / 2;
                 self.schedule(now, stays, if_too_few);
             } else {

@@ -1,4 +1,4 @@
-//! When a seat was taken off sale or put on sale, by whom and why.
+//! Explains when a seat was taken off sale or put on sale, by whom and why.
 
 use usher_events::event::{BookingCancelled, BookingMoved, Event, HallChanged};
 use usher_events::ids::{ActorHeader, SeatId};
@@ -14,7 +14,7 @@ pub(super) struct AvailabilityHistory<'a> {
     pub(super) statements: Vec<Statement>,
     /// When staff or a shop freed the seat, with the actor.
     pub(super) freed: Vec<(EventTime, &'a str)>,
-    /// When it was taken off sale.
+    /// The times at which the seat was taken off sale.
     pub(super) blocked: Vec<EventTime>,
 }
 
@@ -52,7 +52,7 @@ impl<'a> LocalizedExplainer<'a> {
             if let Event::SeatsBlocked(event) = &*act.event
                 && (is_listed(&event.showing, &event.seats) || is_listed(&event.showing, &event.kept))
             {
-                // The end of the delay is secret until it has passed.
+                // Do not state the end of the delay, which is secret until it has passed.
                 let withheld = event.until.map(|_| say!(self.language, "why-withheld"));
                 found.add_block(act, withheld.unwrap_or_else(|| blocked(&event.reason)));
             } else if let Event::BookingCancelled(BookingCancelled {
@@ -87,7 +87,7 @@ impl<'a> LocalizedExplainer<'a> {
         found.record_freed_by(act.when, &act.actor);
     }
 
-    /// What a new version of the showing meant for the seat.
+    /// Explains how a new version of the showing affected the seat.
     fn explain_showing_change(
         &self,
         act: &'a OpeningEvent,
@@ -123,7 +123,7 @@ impl<'a> LocalizedExplainer<'a> {
         self.history.halls.hall(&showing.plan).is_some_and(|hall| hall.find(seat).is_some())
     }
 
-    /// Why the seating plan keeps a seat off sale at first.
+    /// Explains why the seating plan initially keeps a seat off sale, if it does.
     fn plan_restriction(&self, showing: &Showing, seat: &SeatId, when: EventTime) -> Option<String> {
         let details = &self.history.halls.hall(&showing.plan)?.plan.as_ref()?.details;
         if let Some(reason) = details.blocked.get(seat) {
@@ -138,7 +138,7 @@ impl<'a> LocalizedExplainer<'a> {
         }
     }
 
-    /// The message for a seat that nobody had at a moment.
+    /// Returns the id of the message that describes a seat that nobody held at `when`.
     pub(super) fn unheld_message_id(&self, showing: u32, seat: u32, when: EventTime) -> &'static str {
         let history = self.history;
         let Some((version, id)) = history.showing_at(showing, when).zip(history.halls.seat(showing, seat))

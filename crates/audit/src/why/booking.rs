@@ -1,4 +1,4 @@
-//! What happened to a payment: a booking and its later changes, or a refund.
+//! Explains a payment: a booking and its later changes, or a refund.
 
 use std::collections::BTreeMap;
 
@@ -12,11 +12,12 @@ use super::{ExplainError, Explanation, LocalizedExplainer, Statement, join_sente
 use crate::history::{BookedSeatPeriod, Booking, BookingFollowUp, Cancellation, Refund, RelaxedRule};
 use crate::messages::say;
 
-/// How many bookings an ambiguous name lists.
+/// Maximum number of bookings listed in the error for an ambiguous name.
 const MAX_LISTED_MATCHES: usize = 10;
 
 impl LocalizedExplainer<'_> {
-    /// The payment that `name` means: by booking reference, by booking id, or by the shop's payment reference.
+    /// Explains the payment that `name` identifies: a booking reference, a booking id, or the shop's payment
+    /// reference.
     pub fn booking(&self, name: &str) -> Result<Explanation, ExplainError> {
         let sales = &self.history.sales;
         let reference = name.parse::<BookingReference>().map(|reference| reference.to_string()).ok();
@@ -60,7 +61,7 @@ impl LocalizedExplainer<'_> {
         Ok(Explanation { title, told, ends: ends.into_iter().collect() })
     }
 
-    /// The booking and the refunds of a hold.
+    /// Returns the statements about a hold's booking and refunds.
     pub(super) fn explain_payments(&self, hold: u32) -> Vec<Statement> {
         let sales = &self.history.sales;
         let (showing, mut told) = (sales.hold_by_index(hold).showing, Vec::new());
@@ -93,7 +94,7 @@ impl LocalizedExplainer<'_> {
         told
     }
 
-    /// Adds to `says` what was unusual about a booking.
+    /// Builds the statement for a booking, adding to `says` any late payment, changed price or relaxed rule.
     pub(super) fn explain_confirmation(&self, booking: &Booking, says: String) -> Statement {
         let late = booking.late.then(|| say!(self.language, "why-booked-late"));
         let exceptions =
@@ -129,7 +130,7 @@ impl LocalizedExplainer<'_> {
 
     fn explain_relaxed_rule(&self, &RelaxedRule { rule, when }: &RelaxedRule) -> Option<String> {
         let value = |policy: &Policy| match rule {
-            // Serialisation omits these at their defaults.
+            // Serialisation omits these policy fields at their defaults, so read them directly.
             "join" => json!(policy.join),
             "rejoin" => json!(policy.rejoin),
             "books_again" => json!(policy.books_again),
@@ -157,7 +158,7 @@ impl LocalizedExplainer<'_> {
         Some(join_sentences([Some(says), undone]))
     }
 
-    /// The only timer that cancels bookings is the one for a cancelled showing.
+    /// Explains a cancellation. A timer cancels bookings only when their showing was cancelled.
     pub(super) fn explain_cancellation(
         &self,
         showing: u32,
@@ -170,7 +171,8 @@ impl LocalizedExplainer<'_> {
         )
     }
 
-    /// The log says `too-late` also where the venue cancelled the showing or changed its hall.
+    /// Returns the message id for a refund's cause. The log also records `too-late` if the venue cancelled
+    /// the showing or changed its hall.
     fn refund_cause(&self, refund: &Refund) -> &'static str {
         let (history, hold) = (self.history, self.history.sales.hold_by_index(refund.hold));
         let is_cancelled = history.showing_at(hold.showing, refund.when).is_some_and(|it| it.cancelled);
@@ -193,7 +195,7 @@ impl LocalizedExplainer<'_> {
         }
     }
 
-    /// What happened to a payment after it was settled.
+    /// Explains the moves, check-ins, code replacements and paid refunds that followed a payment.
     fn explain_follow_ups(
         &self,
         booking: BookingId,

@@ -1,4 +1,4 @@
-//! What happened to a hold, and why it ended.
+//! Explains the changes of a hold and why it ended.
 
 use usher_events::event::Event;
 use usher_events::ids::ActorHeader;
@@ -8,7 +8,7 @@ use crate::history::{EventTime, Hold, HoldChange, HoldEnd, HoldRecord};
 use crate::messages::say;
 
 impl LocalizedExplainer<'_> {
-    /// A hold with its payments.
+    /// Returns the statements about a hold and its payments.
     pub(super) fn explain_hold(&self, at: u32) -> Vec<Statement> {
         let hold = self.history.sales.hold_by_index(at);
         let changes =
@@ -43,7 +43,7 @@ impl LocalizedExplainer<'_> {
         Some(statement(record.when, event, self.with_reason(says, &record.actor)))
     }
 
-    /// The actor who released a hold; empty if that was its visitor, or nobody.
+    /// Returns the actor who released a hold, or an empty string if its visitor did or it was not released.
     pub(super) fn released_by(&self, hold: &Hold) -> &str {
         let released = self.history.hold_records(hold).find(|it| matches!(it.change, HoldChange::Released));
         released.map_or("", |record| &record.actor)
@@ -54,7 +54,7 @@ impl LocalizedExplainer<'_> {
         matches!(hold.ended, Some((when, HoldEnd::Expired)) if self.history.was_cancelled_between(hold.showing, hold.created_at(), when))
     }
 
-    /// Why a hold ended without a booking.
+    /// Explains why a hold ended without a booking.
     pub(super) fn explain_hold_end(&self, hold: &Hold) -> Option<Statement> {
         let (when, end) = hold.ended?;
         let says = match end {
@@ -94,7 +94,7 @@ impl LocalizedExplainer<'_> {
         Some(statement(when, hold.ended_by, says))
     }
 
-    /// Who removed queue tickets at a moment, and why.
+    /// Explains who removed queue tickets in the event at `when`, and why.
     pub(super) fn explain_removal(&self, when: EventTime) -> Option<String> {
         let act = self.event_at(when)?;
         let Event::TicketsRemoved(event) = &*act.event else { return None };

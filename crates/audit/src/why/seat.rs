@@ -1,4 +1,4 @@
-//! Who had a seat, and who benefited when staff freed it.
+//! Explains who held a seat, and who benefited when staff freed it.
 
 use usher_events::time::Timestamp;
 
@@ -8,7 +8,7 @@ use crate::history::{Booking, BookingFollowUp, EventTime, HoldChange, SeatHolder
 use crate::messages::say;
 
 impl LocalizedExplainer<'_> {
-    /// Everybody who had the seat that `name` means, and who had it at `at`.
+    /// Explains who held the seat that `name` identifies over time, and who held it at `at`.
     pub fn seat(&self, name: &str, at: Option<Timestamp>) -> Result<Explanation, ExplainError> {
         let (showing, seat) = self.find_seat(name)?;
         let holders = self.history.holders(showing, seat);
@@ -26,7 +26,7 @@ impl LocalizedExplainer<'_> {
         told.append(&mut availability.statements);
         told.extend(self.explain_refusals(showing, seat));
         told.sort_by_key(|told| told.when);
-        // One event can both free and block the seat.
+        // Merge statements from the same event, which can both free and block the seat.
         told.dedup_by(|later, earlier| {
             let is_same = later.when == earlier.when;
             if is_same {
@@ -72,7 +72,7 @@ impl LocalizedExplainer<'_> {
         holder.booked.and_then(|_| self.history.sales.bookings.iter().find(|it| it.hold == holder.hold))
     }
 
-    /// The actor who moved a booking at a moment.
+    /// Returns the actor who moved a booking in the event at `when`.
     fn moved_by(&self, booking: &Booking, when: EventTime) -> Option<&str> {
         let mut later = self.history.sales.later.get(&booking.id)?.iter();
         later
@@ -80,7 +80,7 @@ impl LocalizedExplainer<'_> {
             .map(|(_, actor, _)| &**actor)
     }
 
-    /// How a holder got the seat, and booked it.
+    /// Explains how a holder got the seat, and whether they booked it.
     fn explain_acquisition(&self, holder: &SeatHolder) -> Vec<Statement> {
         let (hold, booking) = (self.history.sales.hold_by_index(holder.hold), self.booking_of(holder));
         let who = || self.visitor_name(hold.visitor);
@@ -108,7 +108,7 @@ impl LocalizedExplainer<'_> {
         told
     }
 
-    /// How a holder lost the seat, and the actor who caused that.
+    /// Explains how a holder lost the seat, and returns the responsible actor too.
     fn explain_loss(&self, holder: &SeatHolder) -> Option<(Statement, &str)> {
         let (hold, until) = (self.history.sales.hold_by_index(holder.hold), holder.until?);
         let (event, cause, actor) = match holder.how {
@@ -137,7 +137,7 @@ impl LocalizedExplainer<'_> {
         Some((statement(until, event, join_sentences([Some(cause), Some(had)])), actor))
     }
 
-    /// Who took the seat after staff had freed it, unless it was taken off sale in between.
+    /// Explains who took the seat after staff had freed it, unless it was taken off sale in between.
     fn explain_beneficiaries(
         &self,
         holders: &[SeatHolder],
@@ -167,7 +167,8 @@ impl LocalizedExplainer<'_> {
         freed.iter().filter_map(benefit).collect()
     }
 
-    /// Refusals are not events of their own: they are counted about once a minute.
+    /// Explains the refused requests for a seat. Refusals are not individual events: they are counted about
+    /// once a minute.
     fn explain_refusals(&self, showing: u32, seat: u32) -> Vec<Statement> {
         let Some(shown) = self.history.halls.showing_at(showing) else { return Vec::new() };
         let id = &shown.hall.seats[seat as usize];
@@ -198,7 +199,7 @@ impl LocalizedExplainer<'_> {
             };
             [Some(say!(self.language, id, time = time.as_str(), who = who)), Some(span)]
         };
-        // A log that breaks the rules can have several.
+        // In a log that violates the rules, a seat can have several holders at once.
         let says = join_sentences(holders.iter().filter(has).flat_map(describe));
         if says.is_empty() {
             say!(

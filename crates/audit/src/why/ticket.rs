@@ -1,4 +1,4 @@
-//! What happened to one queue ticket.
+//! Explains the history of one queue ticket.
 
 use usher_events::event::TicketState;
 use usher_events::ids::Ticket;
@@ -8,7 +8,7 @@ use crate::history::{TicketTransition, TransitionCause};
 use crate::messages::say;
 
 impl LocalizedExplainer<'_> {
-    /// What happened to a ticket, and why it was not admitted sooner.
+    /// Explains what happened to a ticket, and why it was not admitted sooner.
     pub fn ticket(&self, ticket: &Ticket) -> Result<Explanation, ExplainError> {
         let at = self.history.find(ticket).ok_or(ExplainError::Ticket(*ticket))?;
         let number = self.history.visitors[at as usize].number;
@@ -25,7 +25,8 @@ impl LocalizedExplainer<'_> {
             }
         }
         told.sort_by_key(|told| told.when);
-        // The end of a hold repeats the end of the visit that caused it.
+        // The statement for a hold's end repeats that for the visit's end that caused it, so keep only the
+        // longer one.
         told.dedup_by(|later, earlier| {
             let repeats = later.when == earlier.when && later.says.starts_with(&earlier.says);
             if repeats {
@@ -43,7 +44,7 @@ impl LocalizedExplainer<'_> {
         })
     }
 
-    /// `before` are the same visitor's earlier steps.
+    /// Explains one change of a ticket. `before` holds the same visitor's earlier changes.
     fn explain_transition(
         &self,
         step: &TicketTransition,
@@ -107,7 +108,7 @@ impl LocalizedExplainer<'_> {
                 )
             }
             TransitionCause::TimeUp => ("VisitsEnded", say!(language, "why-visit-over")),
-            // The booking has its own statement.
+            // Skip this change, because the booking has its own statement.
             TransitionCause::Booked => return None,
         };
         Some(statement(step.when, event, says))

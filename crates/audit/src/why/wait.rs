@@ -1,4 +1,4 @@
-//! Why a visitor waited as long as they did.
+//! Explains the length of a visitor's wait.
 
 use std::collections::HashSet;
 
@@ -9,10 +9,11 @@ use super::{LocalizedExplainer, join_sentences};
 use crate::history::{EventTime, TicketTransition, TransitionCause};
 use crate::messages::say;
 
-/// Shorter times need no explanation.
+/// Waits and delays shorter than this are not explained.
 const MIN_EXPLAINED_DELAY_MS: i64 = 1_000;
 
-/// The steps of a visitor's last wait: since they got their number, or returned after a missed admission.
+/// Returns the ticket changes of a visitor's last wait: since they got their number, or returned after a
+/// missed admission.
 fn last_wait(steps: &[TicketTransition]) -> &[TicketTransition] {
     let admitted =
         steps.iter().rposition(|step| step.how == TransitionCause::Admitted).map_or(0, |at| at + 1);
@@ -39,7 +40,7 @@ impl LocalizedExplainer<'_> {
         })
     }
 
-    /// Explains a wait that no admission ended.
+    /// Explains a wait that did not end with an admission.
     pub(super) fn explain_unfinished_wait(&self, steps: &[TicketTransition], number: u32) -> Option<String> {
         let wait = last_wait(steps);
         let since = wait.first()?.when;
@@ -67,7 +68,7 @@ impl LocalizedExplainer<'_> {
         ]))
     }
 
-    /// What held a visitor up between two moments.
+    /// Explains what delayed a visitor between `since` and `until`.
     fn explain_delays(
         &self,
         wait: &[TicketTransition],
@@ -104,18 +105,18 @@ impl LocalizedExplainer<'_> {
         ])
     }
 
-    /// How many with lower numbers were present and waiting, right after `when`.
+    /// Counts the visitors with lower numbers who were present and waiting right after `when`.
     pub(super) fn count_ahead(&self, number: u32, when: EventTime) -> usize {
         let mut waits = vec![false; self.history.visitors.len()];
         for step in self.history.steps.iter().take_while(|step| step.when <= when) {
-            // While the draw is pending, the whole lobby is ahead of those who join.
+            // While the draw is pending, everybody in the lobby is ahead of later joiners.
             waits[step.visitor as usize] = matches!(step.became, TicketState::Waiting | TicketState::Lobby);
         }
         let visitors = waits.iter().zip(&self.history.visitors);
         visitors.filter(|(waits, visitor)| **waits && visitor.number < number).count()
     }
 
-    /// How many with lower numbers were admitted between two moments.
+    /// Counts the visitors with lower numbers who were admitted between `from` and `until`.
     fn count_admitted_ahead(&self, number: u32, from: EventTime, until: EventTime) -> usize {
         let admitted = self.history.steps.iter().filter(|step| {
             step.how == TransitionCause::Admitted
@@ -126,7 +127,8 @@ impl LocalizedExplainer<'_> {
     }
 }
 
-/// For how many milliseconds between two times a switch was on, given when it was set to what.
+/// Returns how many milliseconds between `from` and `until` a flag was true, given the times at which it
+/// changed.
 fn time_switched_on(
     changes: impl Iterator<Item = (Timestamp, bool)>,
     from: Timestamp,

@@ -1,4 +1,4 @@
-//! Two openings that sell the same performance.
+//! Tests of detecting two openings that sell the same performance.
 
 use usher_audit::rule_checker::{DuplicateShowings, RecordedEvent, RuleChecker};
 use usher_events::ids::{OpeningId, Ticket};
@@ -10,7 +10,8 @@ fn set_external_id(sim: &mut ScriptedSale, id: &str) {
     sim.submit(staff(), Command::ChangeShowing { showing: evening_showing(), patch });
 }
 
-/// Books `seats` at `from`, gets its external id only then, and cancels them at `until`.
+/// Books `seats` at second `from`, then sets the showing's external id, and cancels the booking at second
+/// `until`.
 fn sale_with_external_id(id: &str, seats: &str, from: i64, until: Option<i64>) -> ScriptedSale {
     let mut sim = ScriptedSale::new(serde_json::json!({}));
     sim.advance_to(from);
@@ -24,7 +25,7 @@ fn sale_with_external_id(id: &str, seats: &str, from: i64, until: Option<i64>) -
     sim
 }
 
-/// Each opening is in a partition of its own, which is read to its end before the next.
+/// Checks each opening in its own partition, one after the other, and returns the duplicate showings.
 fn find_duplicates(openings: [(&str, &ScriptedSale); 2]) -> Vec<DuplicateShowings> {
     let mut checker = RuleChecker::default();
     for (partition, (opening, sim)) in (0..).zip(openings) {
@@ -44,7 +45,7 @@ fn find_duplicates(openings: [(&str, &ScriptedSale); 2]) -> Vec<DuplicateShowing
 }
 
 #[test]
-fn a_shared_id_is_reported_and_a_seat_counts_as_sold_twice_only_while_both_have_it() {
+fn a_shared_external_id_is_reported_with_only_the_overlapping_bookings() {
     let first = sale_with_external_id("x", "A1 A2", 10, Some(30));
     let mut second = sale_with_external_id("x", "A1", 20, None);
     second.advance_to(30);
@@ -63,7 +64,7 @@ fn a_shared_id_is_reported_and_a_seat_counts_as_sold_twice_only_while_both_have_
 }
 
 #[test]
-fn a_cancelled_showing_may_be_replaced() {
+fn reusing_a_cancelled_showings_external_id_is_not_a_duplicate() {
     let (mut first, second) =
         (sale_with_external_id("x", "A1", 10, None), sale_with_external_id("x", "A2", 10, None));
     let found = find_duplicates([("one", &first), ("two", &second)]);

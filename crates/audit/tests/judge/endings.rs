@@ -1,4 +1,4 @@
-//! Each way in which a ticket, a hold, a booking or a seat can end is explained with its true cause.
+//! Tests that explanations name the real cause for each way in which a ticket, a hold or a booking can end.
 
 use serde_json::{Value, json};
 use usher_audit::formatting::{Language, TimeFormatter};
@@ -11,7 +11,7 @@ use usher_testing::simulated_sale::{OPENS_AT, ScriptedSale, evening_showing, sea
 
 use crate::valid_history;
 
-/// At 20:00:10, number 1 holds A1 for a minute. Number 2 waits for the only slot.
+/// A sale in which, at 20:00:10, visitor 1 holds seat A1 for a minute and visitor 2 waits for the only slot.
 struct Scenario {
     sim: ScriptedSale,
     first_ticket: Ticket,
@@ -76,7 +76,7 @@ impl Scenario {
         self.execute(Actor::Visitor(ticket), Command::Extend { hold, ticket, extension })
     }
 
-    /// The stories of both tickets, and of A1 with its state at 20:00:30.
+    /// Returns the explanations of both tickets, and of seat A1 with its state at 20:00:30.
     fn explanations(&self, language: Language) -> [String; 3] {
         let (history, clock) = (valid_history(&self.sim.log), TimeFormatter::new("Asia/Seoul").unwrap());
         let why = Explainer { history: &history, clock: &clock }.in_language(language);
@@ -94,7 +94,8 @@ const SECOND_TICKET: &[usize] = &[1];
 const SEAT: &[usize] = &[2];
 const FIRST_TICKET_AND_SEAT: &[usize] = &[0, 2];
 
-/// Plays a scene. Each phrase must be in the `stories`, or must not if it starts with `!`.
+/// Runs a scenario and asserts that the selected explanations contain each phrase, or lack it if it starts
+/// with `!`.
 #[track_caller]
 fn assert_explained<T>(stories: &[usize], phrases: &[&str], play: impl FnOnce(&mut Scenario) -> T) {
     let mut scenario = Scenario::new();
@@ -114,7 +115,7 @@ fn assert_explained<T>(stories: &[usize], phrases: &[&str], play: impl FnOnce(&m
 }
 
 #[test]
-fn a_hold_ends_with_its_true_cause() {
+fn explanation_names_the_real_cause_of_a_holds_end() {
     assert_explained(FIRST_TICKET_AND_SEAT, &["no booking was confirmed by 20:01:10"], |s| {
         s.sim.advance_to(80)
     });
@@ -184,7 +185,7 @@ fn a_hold_ends_with_its_true_cause() {
 }
 
 #[test]
-fn a_refund_names_its_true_cause() {
+fn explanation_names_the_real_cause_of_a_refund() {
     assert_explained(FIRST_TICKET, &["after the hold and the grace period"], |s| s.advance_to(100).pay());
     assert_explained(FIRST_TICKET, &["The venue had cancelled the showing", "!grace"], |s| {
         s.cancel_showing(true).advance_to(11).pay()
@@ -223,7 +224,7 @@ fn a_refund_names_its_true_cause() {
 }
 
 #[test]
-fn a_booking_ends_with_its_true_cause() {
+fn explanation_names_the_real_cause_of_a_bookings_end() {
     assert_explained(
         FIRST_TICKET_AND_SEAT,
         &["ended because the venue cancelled the showing", "!cancelled the booking"],
@@ -275,7 +276,7 @@ fn a_booking_ends_with_its_true_cause() {
 }
 
 #[test]
-fn a_wait_ends_with_its_true_cause() {
+fn explanation_names_why_a_wait_in_the_queue_ended() {
     assert_explained(SECOND_TICKET, &["Has not been admitted yet", "!never"], |_| ());
     assert_explained(SECOND_TICKET, &["Was never admitted. The visitor left at 20:00:10"], |s| {
         s.execute(Actor::Visitor(s.second_ticket), Command::Leave { ticket: s.second_ticket });
@@ -320,7 +321,7 @@ fn a_wait_ends_with_its_true_cause() {
 }
 
 #[test]
-fn a_seat_names_who_benefited_from_staff() {
+fn seat_explanation_names_who_benefited_from_a_staff_action() {
     let phrases = [
         "Operator `kim` took the seat off sale. Reason: “camera”.",
         "Operator `kim` freed the seat at 20:00:20.000. After 2 s it went to number 1, and was booked.",
@@ -360,7 +361,7 @@ fn a_seat_names_who_benefited_from_staff() {
 }
 
 #[test]
-fn a_booking_names_only_the_changed_rules_that_it_needed() {
+fn booking_explanation_names_only_the_relaxed_rules_it_relied_on() {
     let expected_text = "set `max_seats` to 10 at 20:00:10.000, while the policy at opening time said 2. The change lasted 0 ms.";
     assert_explained(FIRST_TICKET_AND_SEAT, &[expected_text], |s| {
         s.change_policy(json!({"max_seats": 10}))
@@ -396,8 +397,9 @@ fn a_booking_names_only_the_changed_rules_that_it_needed() {
 }
 
 #[test]
-fn a_takeover_is_an_outage_only_while_somebody_could_be_affected() {
-    // The writer changes at `second`, and the next event comes 5 s later. Returns the outages in seconds.
+fn a_takeover_counts_as_an_outage_only_if_visitors_could_be_affected() {
+    // A new writer takes over at `second`, and the next event comes 5 s later. Returns the outages in
+    // seconds.
     let outages = |sim: &mut ScriptedSale, second: i64| {
         sim.now.0 = OPENS_AT.0 + second * 1_000;
         sim.take_over();

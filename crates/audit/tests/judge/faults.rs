@@ -1,4 +1,4 @@
-//! For each rule a log with that one fault: it is found, and named.
+//! Tests that inject one fault per rule into a log, and check that the audit detects and names it.
 
 use serde_json::{Value, json};
 use usher_audit::rule_checker::Rule;
@@ -11,7 +11,7 @@ use usher_testing::small_sale::small_sale;
 
 use crate::{validate_log, violated_rules};
 
-/// Changes the event of this type that comes `nth`, from 0, and says so to nobody.
+/// Edits the `nth` event (from 0) of type `kind`, without updating the hash chain.
 pub(crate) fn tamper_event(
     log: &mut [StoredRecord],
     kind: &str,
@@ -21,7 +21,7 @@ pub(crate) fn tamper_event(
     let head = format!(r#"{{"type":"{kind}","#);
     let mut found = log.iter_mut().filter(|stored| stored.record.value.starts_with(head.as_bytes()));
     let stored = found.nth(nth).unwrap_or_else(|| panic!("no {kind} {nth}"));
-    // What begins an event stays its beginning.
+    // Serialise by hand, so that `type` and `v` remain the first fields.
     let text = std::str::from_utf8(&stored.record.value).unwrap();
     let mut event: Value = serde_json::from_str(text).unwrap();
     change(&mut event);
@@ -32,7 +32,7 @@ pub(crate) fn tamper_event(
     stored.record.value = value.into_bytes().into();
 }
 
-/// What is found when one event says something else, and the log was chained anew.
+/// Edits one event, recomputes the hash chain, and returns the violated rules and the first violation.
 fn violations_after_rewrite(kind: &str, nth: usize, edit: impl FnOnce(&mut Value)) -> (Vec<Rule>, String) {
     let mut log = small_sale().log;
     tamper_event(&mut log, kind, nth, edit);
@@ -41,12 +41,12 @@ fn violations_after_rewrite(kind: &str, nth: usize, edit: impl FnOnce(&mut Value
 }
 
 #[test]
-fn the_opening_as_it_was_keeps_every_rule() {
+fn an_unmodified_log_violates_no_rule() {
     assert_eq!(violated_rules(&small_sale().log), (vec![], String::new()));
 }
 
 #[test]
-fn a_changed_byte_is_found_where_it_stands() {
+fn a_modified_record_breaks_the_hash_chain() {
     let mut log = small_sale().log;
     tamper_event(&mut log, "BookingConfirmed", 0, |event| event["payment_reference"] = json!("p-9"));
     let (rules, message) = violated_rules(&log);
@@ -55,7 +55,7 @@ fn a_changed_byte_is_found_where_it_stands() {
 }
 
 #[test]
-fn a_removed_record_is_found_whether_or_not_the_others_close_ranks() {
+fn a_removed_record_is_detected_even_if_later_offsets_are_renumbered() {
     let mut log = small_sale().log;
     let removed = log.remove(9);
     let missing = validate_log(&log).err().unwrap();
@@ -70,7 +70,7 @@ fn a_removed_record_is_found_whether_or_not_the_others_close_ranks() {
 }
 
 #[test]
-fn a_log_that_is_rewritten_or_cut_off_after_somebody_was_told_of_it_is_found_out() {
+fn published_chain_heads_expose_a_rewritten_or_truncated_log() {
     let log = small_sale().log;
     let published_heads: Vec<ChainHead> = validate_log(&log[..log.len() - 4]).unwrap().heads().collect();
     let validate_with_heads = |log: &[StoredRecord]| {
@@ -91,15 +91,15 @@ fn a_log_that_is_rewritten_or_cut_off_after_somebody_was_told_of_it_is_found_out
 }
 
 #[test]
-fn a_replaced_writer_that_is_obeyed_is_found_and_named() {
+fn building_on_a_fenced_writers_record_is_detected_with_its_offset() {
     let mut sim = ScriptedSale::new(json!({}));
     sim.advance_to(-60);
     for visitor in 1..=3 {
         sim.join(visitor);
     }
     let mut log = sim.log;
-    // Between the first and the second of them another writer took over: what the
-    // first writer sent then must not count, but the third one follows from it.
+    // Insert a takeover between the first and the second join. The second join is then void, but the third is
+    // chained to it.
     let takeover = log.len() - 2;
     let mut second = log[0].clone();
     second.record.headers.tenure = 5_000;
@@ -107,7 +107,8 @@ fn a_replaced_writer_that_is_obeyed_is_found_and_named() {
     (0..).zip(&mut log).for_each(|(offset, stored)| stored.offset = offset);
     let obeys = &mut log.last_mut().unwrap().record.headers;
     (obeys.tenure, obeys.n) = (tenure_id(5_000, takeover as u64), 1);
-    // It needs a new takeover to count at all.
+    // Move the second join before the takeover and make it void. The third join needs the takeover in order
+    // to be valid.
     let late = log.remove(takeover + 1);
     log.insert(takeover, late);
     (0..).zip(&mut log).for_each(|(offset, stored)| stored.offset = offset);
@@ -119,7 +120,7 @@ fn a_replaced_writer_that_is_obeyed_is_found_and_named() {
 }
 
 #[test]
-fn a_draw_with_another_seed_is_found() {
+fn a_draw_with_a_different_seed_is_detected() {
     let (rules, message) =
         violations_after_rewrite("DrawHeld", 0, |event| event["seed"] = json!("07".repeat(32)));
     assert!(rules.contains(&Rule::Draw), "{rules:?}");
@@ -127,13 +128,13 @@ fn a_draw_with_another_seed_is_found() {
 }
 
 #[test]
-fn a_lobby_that_somebody_was_left_out_of_is_found() {
+fn a_ticket_omitted_from_the_lobby_count_is_detected() {
     let (rules, message) = violations_after_rewrite("LobbyClosed", 0, |event| event["count"] = json!(3));
     assert_eq!(rules, [Rule::Draw], "{message}");
 }
 
 #[test]
-fn a_number_out_of_turn_is_found() {
+fn an_out_of_sequence_queue_number_is_detected() {
     let (rules, message) = violations_after_rewrite("VisitorJoined", 4, |event| event["number"] = json!(9));
     assert!(
         rules.contains(&Rule::Numbers) && message.contains("got number 9, but the next number was 5"),
@@ -142,7 +143,7 @@ fn a_number_out_of_turn_is_found() {
 }
 
 #[test]
-fn an_overtaking_is_found() {
+fn an_out_of_order_admission_is_detected() {
     let mut log = small_sale().log;
     let tickets = small_sale().tickets;
     tamper_event(&mut log, "VisitorsAdmitted", 0, |event| {
@@ -154,14 +155,14 @@ fn an_overtaking_is_found() {
 }
 
 #[test]
-fn one_too_many_in_the_seat_window_is_found() {
+fn exceeding_the_seat_window_capacity_is_detected() {
     let (rules, message) =
         violations_after_rewrite("OpeningScheduled", 0, |event| event["policy"]["capacity"] = json!(1));
     assert_eq!(rules, [Rule::Capacity], "{message}");
 }
 
 #[test]
-fn who_comes_in_uncalled_is_found() {
+fn entering_without_an_admission_is_detected() {
     let tickets = small_sale().tickets;
     let (rules, message) =
         violations_after_rewrite("VisitorEntered", 0, |event| event["ticket"] = json!(tickets[3]));
@@ -169,7 +170,7 @@ fn who_comes_in_uncalled_is_found() {
 }
 
 #[test]
-fn a_second_holder_is_found() {
+fn a_seat_with_two_holders_is_detected() {
     let (rules, message) = violations_after_rewrite("SeatsHeld", 2, |event| event["seats"] = json!(["A3"]));
     assert!(
         rules.contains(&Rule::Seats) && message.contains("seat A3 of evening was given to hold"),
@@ -178,7 +179,7 @@ fn a_second_holder_is_found() {
 }
 
 #[test]
-fn one_seat_too_many_is_found() {
+fn exceeding_max_seats_is_detected() {
     let (rules, message) =
         violations_after_rewrite("OpeningScheduled", 0, |event| event["policy"]["max_seats"] = json!(1));
     assert_eq!(rules, [Rule::Shares, Rule::Events], "{message}");
@@ -186,7 +187,7 @@ fn one_seat_too_many_is_found() {
 }
 
 #[test]
-fn a_payment_that_is_settled_twice_is_found() {
+fn a_payment_settled_twice_or_refunded_for_a_false_reason_is_detected() {
     let (rules, message) =
         violations_after_rewrite("RefundDue", 0, |event| event["payment_reference"] = json!("p-2"));
     assert_eq!(rules, [Rule::Payments], "{message}");
@@ -196,7 +197,7 @@ fn a_payment_that_is_settled_twice_is_found() {
 }
 
 #[test]
-fn a_hold_that_ends_too_early_is_found() {
+fn a_hold_that_expires_before_its_deadline_is_detected() {
     let later = OPENS_AT.plus_s(101).0;
     let (rules, message) =
         violations_after_rewrite("SeatsHeld", 1, |event| event["expires_at"] = json!(later));
@@ -208,7 +209,7 @@ fn a_hold_that_ends_too_early_is_found() {
 }
 
 #[test]
-fn a_log_without_its_beginning_and_one_of_a_newer_usher_are_told_of() {
+fn a_missing_log_start_or_a_newer_event_version_is_an_error() {
     let log = small_sale().log;
     let error = validate_log(&log[3..]).err().unwrap();
     assert!(matches!(error, LogValidationError::NoBeginning { offset: 3, .. }), "{error}");

@@ -1,5 +1,5 @@
-//! Logs of evenings that the real rules decided, judged and told; and the same
-//! logs with one fault each.
+//! Tests of the audit on logs that the real aggregate produced: validating and explaining them, and detecting
+//! one injected fault at a time.
 
 #![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic)]
 
@@ -27,7 +27,7 @@ fn validate_log(log: &[StoredRecord]) -> Result<LogValidator, LogValidationError
     Ok(validator)
 }
 
-/// What the log says, which must keep every rule.
+/// Builds the history of a log, and asserts that it violates no rule.
 fn valid_history(log: &[StoredRecord]) -> History {
     let (mut validator, mut history) = (LogValidator::new(None, Vec::new()), History::default());
     for stored in log {
@@ -41,7 +41,7 @@ fn valid_history(log: &[StoredRecord]) -> History {
     history
 }
 
-/// The rules that broke, each once, and what was said first.
+/// Returns the violated rules, each once, and the message of the first violation.
 fn violated_rules(log: &[StoredRecord]) -> (Vec<Rule>, String) {
     let validator = validate_log(log).unwrap();
     let rules =

@@ -1,4 +1,5 @@
-//! A sale with a presale, source limits, removals, withheld returns and a waitlist; and the same log falsified.
+//! Tests on a sale with phases, source limits, removals, withheld returns and a waitlist, and on falsified
+//! copies of its log.
 
 use serde_json::{Value, json};
 use usher_audit::formatting::{Language, TimeFormatter, api_name};
@@ -102,7 +103,7 @@ fn event_offset(log: &[StoredRecord], kind: &str, nth: usize) -> usize {
     found.nth(nth).unwrap_or_else(|| panic!("no {kind} {nth}"))
 }
 
-/// The kinds of violations in a falsified log.
+/// Recomputes the hash chain of a falsified log, and returns the kinds of its violations.
 fn violation_kinds(mut log: Vec<StoredRecord>) -> Vec<String> {
     rechain(&mut log);
     let validator = validate_log(&log).unwrap();
@@ -111,7 +112,7 @@ fn violation_kinds(mut log: Vec<StoredRecord>) -> Vec<String> {
 }
 
 #[test]
-fn a_falsified_field_is_found() {
+fn a_falsified_event_field_is_detected() {
     let log = protected_sale_log();
     assert_eq!(violation_kinds(log.clone()), [""; 0]);
     let after = |seconds| OPENS_AT.plus_s(seconds).0;
@@ -158,7 +159,7 @@ fn a_falsified_field_is_found() {
 }
 
 #[test]
-fn an_event_of_the_wrong_actor_is_found() {
+fn an_event_from_an_unauthorised_actor_is_detected() {
     for (what, kind, nth, actor) in [
         ("removed-by", "TicketsRemoved", 0, "merchant:shop"),
         ("source-ruled-by", "SourceRuled", 0, "timer:script"),
@@ -181,9 +182,9 @@ fn an_event_of_the_wrong_actor_is_found() {
 }
 
 #[test]
-fn skipping_the_waitlist_selling_a_return_at_once_and_selling_after_the_close_are_found() {
+fn waitlist_skips_unwithheld_returns_and_holds_after_closing_are_detected() {
     let log = protected_sale_log();
-    // The log ends with another event in place of this one.
+    // Truncates the log after the given event, and replaces that event with another.
     let replaced = |kind, nth, event: &dyn Fn(&Event) -> Event| {
         let at = event_offset(&log, kind, nth);
         let mut log = log[..=at].to_vec();
@@ -218,7 +219,7 @@ fn skipping_the_waitlist_selling_a_return_at_once_and_selling_after_the_close_ar
 }
 
 #[test]
-fn a_person_whose_showing_was_cancelled_may_rejoin_without_the_policy() {
+fn rejoining_after_a_cancelled_showing_is_allowed_even_if_rejoin_is_off() {
     let mut sim = ScriptedSale::new(json!({"join": "claim"}));
     let ann = join(&mut sim, 1, Some(ANN), None);
     sim.advance_to(10);
@@ -276,7 +277,7 @@ fn the_report_lists_removals_and_source_rules_and_counts_withheld_seats_as_for_s
 }
 
 #[test]
-fn the_report_shows_a_rule_that_staff_switch_off_and_keeps_group_names_as_text() {
+fn the_report_shows_a_disabled_setting_and_escapes_group_names() {
     let mut sim = ScriptedSale::new(json!({"max_per_source": 3}));
     let patch = json!({"max_per_source": null, "join": "claim", "groups": ["<i>"]});
     sim.submit(staff(), Command::ChangePolicy { patch });
@@ -294,7 +295,7 @@ fn the_report_shows_a_rule_that_staff_switch_off_and_keeps_group_names_as_text()
 }
 
 #[test]
-fn removed_and_waitlisted_visitors_are_told_what_happened() {
+fn explains_removed_and_waitlisted_tickets() {
     let (history, clock) = (valid_history(&protected_sale_log()), TimeFormatter::new("Asia/Seoul").unwrap());
     let explainer = Explainer { history: &history, clock: &clock };
     let explanations =

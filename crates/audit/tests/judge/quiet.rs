@@ -1,4 +1,5 @@
-//! Admissions that stop early, as those of release 0.3.0 did at a quiet visitor.
+//! Tests of admissions that leave slots free, as release 0.3.0 did when it reached a visitor in a quiet
+//! interval.
 
 use serde_json::json;
 use usher_audit::rule_checker::Rule;
@@ -11,8 +12,8 @@ use crate::faults::tamper_event;
 use crate::report_statements::{assert_contains_all, english_report};
 use crate::{validate_log, violated_rules};
 
-/// A lobby of 600 with a slot for each, of whom only the first `admitted` are admitted. Writers of
-/// the given `versions` take over in turn before the draw.
+/// Builds a log with 600 visitors in the lobby and a slot for each, in which only the first `admitted` are
+/// admitted. Writers of the given `versions` take over in turn before the draw.
 fn log_admitting(admitted: usize, versions: &[&str]) -> Vec<StoredRecord> {
     let mut sim = ScriptedSale::new(json!({"capacity": 600}));
     for visitor in 0..600_u16 {
@@ -44,7 +45,7 @@ fn an_admission_of_0_4_0_or_later_must_fill_every_slot() {
 }
 
 #[test]
-fn an_unparsable_version_gets_the_strict_rule() {
+fn an_unparsable_writer_version_must_fill_every_admission_slot() {
     for version in ["", "0.3", "0.3.x", "0.3.0.1", "0.4.0-rc.1"] {
         assert_stopped_too_early(599, &[version]);
     }
@@ -57,13 +58,13 @@ fn an_admission_of_0_3_0_may_stop_only_after_the_first_five_hundred() {
 }
 
 #[test]
-fn the_rule_follows_the_tenure_through_an_upgrade_and_a_rollback() {
+fn the_admission_rule_follows_the_writers_version_on_upgrade_and_rollback() {
     assert_stopped_too_early(500, &["0.3.0", "0.4.0"]);
     assert_eq!(violated_rules(&log_admitting(500, &["0.4.0", "0.3.0"])), (vec![], String::new()));
 }
 
 #[test]
-fn the_report_states_how_many_admissions_needed_the_allowance() {
+fn the_report_counts_admissions_that_an_older_release_stopped_early() {
     let short = english_report(&log_admitting(500, &["0.3.0"]));
     let (header, body) = short.split_once("</header>").unwrap();
     assert_contains_all(header, &["usher 0.3 or older left slots free", "Admissions that stopped early: 1."]);

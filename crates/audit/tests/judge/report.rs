@@ -1,4 +1,4 @@
-//! The page that is handed over.
+//! Tests of the audit report's figures and HTML page.
 
 use usher_audit::formatting::{Language, TimeFormatter};
 use usher_audit::report::Report;
@@ -16,7 +16,7 @@ fn render_report(log: &[StoredRecord], validator: &LogValidator, language: Langu
 }
 
 #[test]
-fn every_figure_is_that_of_the_evening() {
+fn report_figures_match_the_known_sale() {
     let log = small_sale().log;
     let validator = validate_log(&log).unwrap();
     let (history, clock) = (valid_history(&log), TimeFormatter::new("Asia/Seoul").unwrap());
@@ -39,7 +39,7 @@ fn every_figure_is_that_of_the_evening() {
 }
 
 #[test]
-fn the_same_log_and_language_give_the_same_page_which_needs_nothing_else() {
+fn the_report_page_is_deterministic_and_self_contained() {
     let log = small_sale().log;
     let validator = validate_log(&log).unwrap();
     let [english, korean] =
@@ -56,7 +56,7 @@ fn the_same_log_and_language_give_the_same_page_which_needs_nothing_else() {
 }
 
 #[test]
-fn a_broken_rule_is_told_first_with_where_the_log_says_so() {
+fn the_report_lists_violations_first_and_marks_the_affected_seat() {
     let log = small_sale().log;
     let mut rewritten = log.clone();
     crate::faults::tamper_event(&mut rewritten, "SeatsHeld", 2, |event| {
@@ -72,7 +72,7 @@ fn a_broken_rule_is_told_first_with_where_the_log_says_so() {
 }
 
 #[test]
-fn users_text_stays_text() {
+fn the_report_escapes_html_in_user_text() {
     let mut sim = ScriptedSale::new(serde_json::json!({}));
     let message = Some("<script>alert(1)</script> & \"all\"".to_owned());
     sim.submit(staff(), usher_opening::Command::SetMessage { message });

@@ -1,4 +1,4 @@
-//! What the report says about staff, refunds, evidence and unusual openings.
+//! Tests of the report's text about staff actions, refunds, evidence and unusual openings.
 
 use std::collections::BTreeSet;
 
@@ -34,7 +34,7 @@ fn with_report<T>(
     })
 }
 
-/// The English page. Rendering the Korean one too finds its missing messages and values.
+/// Renders the English report. It also renders the Korean one, to detect missing messages and values.
 pub(crate) fn english_report(log: &[StoredRecord]) -> String {
     let validator = validate_log(log).unwrap();
     with_report(log, &validator, Language::Korean, |report| report.html());
@@ -49,7 +49,7 @@ pub(crate) fn assert_contains_all(page: &str, sentences: &[&str]) {
     }
 }
 
-/// Joins after the opening, so the queue number is `who`, and enters.
+/// Joins after the opening, so that the queue number is `visitor`, and enters the seat window.
 fn join_and_enter(sim: &mut ScriptedSale, visitor: u8) -> Ticket {
     let ticket = sim.join(visitor);
     sim.advance_to(i64::from(visitor) * 10);
@@ -93,7 +93,7 @@ fn sale_with_favouritism() -> ScriptedSale {
 }
 
 #[test]
-fn every_kind_of_favouritism_stands_next_to_the_verdict_and_the_promise_is_the_announced_one() {
+fn the_report_header_lists_staff_favours_and_rules_show_announced_values() {
     let log = sale_with_favouritism().log;
     let page = english_report(&log);
     let (header, rest) = page.split_once("</header>").unwrap();
@@ -135,7 +135,7 @@ fn every_kind_of_favouritism_stands_next_to_the_verdict_and_the_promise_is_the_a
 }
 
 #[test]
-fn a_staff_hold_counts_as_a_block_and_many_actions_neither_grow_the_list_nor_share_a_badge() {
+fn a_released_staff_hold_counts_as_a_release_and_long_action_lists_are_capped() {
     let mut sim = ScriptedSale::new(json!({}));
     sim.advance_to(1);
     let friend = join_and_enter(&mut sim, 1);
@@ -182,7 +182,7 @@ fn omitting_reasons_removes_all_free_text_even_from_violations() {
 }
 
 #[test]
-fn refunds_blame_the_buyer_only_for_what_the_buyer_did() {
+fn the_report_attributes_each_refund_to_its_real_cause() {
     let mut sim = ScriptedSale::new(json!({"hold_for_s": 60, "late_payment_grace_s": 0}));
     sim.advance_to(1);
     let [booked, paying, removed, released, late] = [1, 2, 3, 4, 5].map(|visitor| {
@@ -221,7 +221,7 @@ fn refunds_blame_the_buyer_only_for_what_the_buyer_did() {
 }
 
 #[test]
-fn the_verdict_is_qualified_by_the_state_of_the_opening_its_draw_and_the_evidence() {
+fn the_verdict_has_caveats_for_the_opening_state_the_draw_and_the_evidence() {
     const WARNING: &str = "choose a winner";
     let mut sim = ScriptedSale::new(json!({}));
     let scheduled = english_report(&sim.log);
@@ -271,7 +271,7 @@ fn the_verdict_is_qualified_by_the_state_of_the_opening_its_draw_and_the_evidenc
 }
 
 #[test]
-fn links_lead_to_an_element_and_the_style_sheet_matches_its_hash() {
+fn report_links_resolve_and_the_style_sheet_matches_its_csp_hash() {
     use base64::Engine as _;
     use sha2::Digest as _;
     let page = english_report(&sale_with_favouritism().log);
@@ -285,7 +285,7 @@ fn links_lead_to_an_element_and_the_style_sheet_matches_its_hash() {
 }
 
 #[test]
-fn favouritism_by_a_detour_stands_next_to_the_verdict_too() {
+fn the_report_header_lists_indirect_staff_favours() {
     let showing = |sim: &mut ScriptedSale, patch: ShowingPatch| {
         sim.submit(staff(), Command::ChangeShowing { showing: evening_showing(), patch });
     };
@@ -293,7 +293,7 @@ fn favouritism_by_a_detour_stands_next_to_the_verdict_too() {
         let prices = json!({"category_prices": {"Floor": {"amount": amount, "currency": "KRW"}}});
         ShowingPatch { prices: Some(serde_json::from_value(prices).unwrap()), ..ShowingPatch::default() }
     };
-    // Number 1 has booked A1. After `favour`, the friend books `wanted`.
+    // Visitor 1 has booked A1. Staff then perform `favour`, and their friend books the seats `wanted`.
     let check =
         |favour: &dyn Fn(&mut ScriptedSale, BookingId), wanted: &str, summary: &str, further: &str| {
             let mut sim = ScriptedSale::new(json!({"max_seats": 1}));

@@ -1,4 +1,4 @@
-//! An evening whose hall grows, and whose guests are moved.
+//! Tests on a sale in which staff add a seat to the hall and move a booking.
 
 use serde_json::json;
 use usher_audit::formatting::TimeFormatter;
@@ -11,7 +11,8 @@ use usher_testing::simulated_sale::{ScriptedSale, evening_showing, rechain, seat
 
 use crate::{valid_history, violated_rules};
 
-/// A1 and A2 are sold; A0 is put before them; A1 breaks, and its guest gets A0.
+/// Seats A1 and A2 are sold, A0 is inserted before them, and the guest in A1 is moved to A0 because A1 is
+/// broken.
 fn log_with_hall_change() -> Vec<StoredRecord> {
     let mut sim = ScriptedSale::new(json!({}));
     let tickets = [sim.join(1), sim.join(2)];
@@ -32,7 +33,7 @@ fn log_with_hall_change() -> Vec<StoredRecord> {
 }
 
 #[test]
-fn seats_are_told_as_they_were_before_and_after_a_move_in_a_hall_that_grew() {
+fn seat_history_is_correct_across_a_hall_change_and_a_booking_move() {
     let log = log_with_hall_change();
     let (history, end) = (valid_history(&log), log.len() as u64);
     assert_eq!(history.seats_at(0, end - 2), [Blocked, Booked, Booked, Free, Free, Free, Blocked]);
@@ -49,7 +50,7 @@ fn seats_are_told_as_they_were_before_and_after_a_move_in_a_hall_that_grew() {
 }
 
 #[test]
-fn a_move_onto_somebodys_seat_and_a_hall_that_forgets_its_guests_are_found() {
+fn a_move_onto_a_booked_seat_and_a_hall_change_that_drops_bookings_are_detected() {
     for (from_the_end, seat) in [(1, "A2"), (2, "A1")] {
         let mut log = log_with_hall_change();
         let at = log.len() - from_the_end;

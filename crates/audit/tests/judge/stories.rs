@@ -1,4 +1,4 @@
-//! What people are told when they ask why.
+//! Snapshot tests of the explanations that `usher audit why` prints.
 
 use insta::assert_snapshot;
 use serde_json::json;
@@ -23,22 +23,22 @@ fn explain_queue_number(number: usize) -> String {
 }
 
 #[test]
-fn who_missed_the_first_call_is_told_why_it_went_on_as_it_did() {
+fn explains_a_ticket_that_missed_its_first_admission() {
     assert_snapshot!(explain_queue_number(2));
 }
 
 #[test]
-fn who_paid_late_is_told_what_became_of_the_payments() {
+fn explains_the_payments_of_a_visitor_who_paid_late() {
     assert_snapshot!(explain_queue_number(3));
 }
 
 #[test]
-fn who_did_not_come_in_is_told_when_they_could_have() {
+fn explains_when_a_visitor_who_never_entered_was_admitted() {
     assert_snapshot!(explain_queue_number(6));
 }
 
 #[test]
-fn who_was_never_called_is_told_who_was_ahead_of_them() {
+fn explains_how_many_were_ahead_of_a_visitor_who_was_never_admitted() {
     let mut sim = ScriptedSale::new(json!({"capacity": 1, "enter_within_s": 30}));
     sim.advance_to(-60);
     for visitor in 1..=3 {
@@ -58,7 +58,7 @@ fn who_was_never_called_is_told_who_was_ahead_of_them() {
 }
 
 #[test]
-fn a_seat_says_who_had_it_and_who_at_a_time() {
+fn explains_a_seats_holders_and_its_state_at_a_given_time() {
     assert_snapshot!(with_explainer(|explainer, _| {
         let at = Some(OPENS_AT.plus_s(59));
         explainer.seat("a4", at).unwrap().text(explainer.clock, 0)
@@ -66,7 +66,7 @@ fn a_seat_says_who_had_it_and_who_at_a_time() {
 }
 
 #[test]
-fn a_booking_is_found_by_what_people_read_out_and_by_the_payment() {
+fn explains_a_booking_by_payment_reference_and_rejects_unknown_names() {
     let by_payment =
         with_explainer(|explainer, _| explainer.booking("p-3").unwrap().text(explainer.clock, 0));
     assert_snapshot!(by_payment);
@@ -77,7 +77,7 @@ fn a_booking_is_found_by_what_people_read_out_and_by_the_payment() {
 }
 
 #[test]
-fn stories_and_errors_are_told_in_korean() {
+fn explanations_and_errors_are_translated_into_korean() {
     assert_snapshot!(with_explainer(|explainer, tickets| {
         let korean = explainer.in_language(Language::Korean);
         let explanations = [korean.ticket(&tickets[1]), korean.seat("A3", Some(OPENS_AT.plus_s(59)))];

@@ -1,4 +1,4 @@
-//! An evening under other rules, against the same people really going through it so.
+//! Compares what-if simulations with real sales in which the same visitors act under the changed rules.
 
 use serde_json::json;
 use usher_audit::history::History;
@@ -10,8 +10,8 @@ use usher_testing::simulated_sale::{ScriptedSale, shop};
 
 use crate::valid_history;
 
-/// Six come to the lobby for five seats. Each comes in ten seconds after the call,
-/// takes a seat, and has paid twenty seconds later; who finds none leaves.
+/// Six visitors join the lobby for five seats. Each enters ten seconds after admission, holds a seat, and
+/// pays twenty seconds later. A visitor who finds no seat leaves.
 fn small_sale(capacity: u32) -> History {
     let mut sim = ScriptedSale::new(json!({"capacity": capacity, "enter_within_s": 30}));
     sim.advance_to(-60);
@@ -40,7 +40,7 @@ fn small_sale(capacity: u32) -> History {
 }
 
 #[test]
-fn under_the_rules_that_were_it_is_as_it_was() {
+fn simulating_unchanged_rules_reproduces_the_actual_outcome() {
     let opening = small_sale(2);
     let actual = SaleOutcome::actual(&opening);
     assert_eq!((actual.sold_out_after_ms, actual.buyers, actual.called), (Some(90_000), 5, 6));
@@ -48,7 +48,7 @@ fn under_the_rules_that_were_it_is_as_it_was() {
 }
 
 #[test]
-fn under_another_rule_it_is_as_when_it_is_really_played_so() {
+fn simulating_another_capacity_matches_a_real_sale_with_that_capacity() {
     let rules = RuleOverrides { capacity: Some(4), ..RuleOverrides::default() };
     let actual_outcome = SaleOutcome::actual(&small_sale(4));
     assert_eq!(actual_outcome.sold_out_after_ms, Some(60_000));
@@ -56,7 +56,7 @@ fn under_another_rule_it_is_as_when_it_is_really_played_so() {
 }
 
 #[test]
-fn who_may_have_fewer_seats_leaves_more_for_others() {
+fn simulating_a_lower_max_seats_gives_more_buyers() {
     let opening = valid_history(&usher_testing::small_sale::small_sale().log);
     let rules = RuleOverrides { max_seats: Some(1), ..RuleOverrides::default() };
     let (actual, simulated) =
@@ -64,7 +64,8 @@ fn who_may_have_fewer_seats_leaves_more_for_others() {
     assert!(simulated.buyers > actual.buyers, "{simulated:?} after {actual:?}");
 }
 
-/// Four take a seat each, and pay after 20, 50, 80 and 110 seconds. The last two told usher that they were paying.
+/// Four visitors hold a seat each, and pay after 20, 50, 80 and 110 seconds. The shop reports the start of
+/// the last two payments.
 fn history_with_slow_payers(hold_for_s: u32, late_payment_grace_s: u32) -> History {
     let mut sim =
         ScriptedSale::new(json!({"hold_for_s": hold_for_s, "late_payment_grace_s": late_payment_grace_s}));
@@ -90,7 +91,7 @@ fn history_with_slow_payers(hold_for_s: u32, late_payment_grace_s: u32) -> Histo
 }
 
 #[test]
-fn another_hold_length_sells_what_it_really_sells_to_slow_payers() {
+fn simulating_another_hold_duration_matches_real_sales_to_slow_payers() {
     for (grace_s, sold) in [(0, [0, 2, 4]), (15, [1, 3, 4])] {
         let lengths = [10, 45, 120];
         let openings = lengths.map(|hold_for_s| history_with_slow_payers(hold_for_s, grace_s));

@@ -34,7 +34,7 @@ impl fmt::Display for HistoryStep {
     }
 }
 
-/// Each step's offset is its index.
+/// Converts steps to log records with a valid hash chain. Each record's offset is its step's index.
 pub(crate) fn to_log_records(steps: &[HistoryStep]) -> impl Iterator<Item = StoredRecord> {
     let opening = OpeningId::new("sale").unwrap();
     let (mut tenure, mut n, mut seq, mut before) = (0, 0, 0, Hash::default());

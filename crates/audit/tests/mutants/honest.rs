@@ -1,4 +1,5 @@
-//! Seeded histories that the real aggregate decides: every command, its timers, and takeovers.
+//! Generates seeded, valid histories with the real aggregate, covering every command, the timers and
+//! takeovers.
 
 use std::collections::BTreeMap;
 
@@ -67,7 +68,7 @@ pub(crate) fn generate_history(seed: u64) -> Vec<HistoryStep> {
     generator.steps
 }
 
-/// One of the last few, mostly.
+/// Picks one of the last eight items at random, favouring the most recent.
 fn pick_recent<T: Copy>(rng: &mut StdRng, items: &[T]) -> Option<T> {
     let among = *[1, 1, 2, 3, 8].choose(rng)?;
     items[items.len().saturating_sub(among)..].choose(rng).copied()
@@ -113,7 +114,7 @@ impl HistoryGenerator {
         }
     }
 
-    /// Sends a command as any of those who may.
+    /// Tries a command as each actor who may send it, in random order. Returns whether it was accepted.
     fn send_as_any_actor(&mut self, ticket: Ticket, command: &Command) -> bool {
         let (staff, shop) = (Actor::Operator("kim".into()), Actor::Merchant("shop".into()));
         let mut actors = [Actor::Visitor(ticket), staff, shop, Actor::Timer(command.name())];
@@ -258,7 +259,7 @@ impl HistoryGenerator {
     fn random_booking_command(&mut self) -> Option<(Ticket, Command)> {
         let (booking, mut ticket, count) = pick_recent(&mut self.rng, &self.bookings)?;
         if self.rng.random_bool(0.3) {
-            // It may be a later ticket of the same person.
+            // Sometimes use another ticket, which may be a later ticket of the same person.
             ticket = self.random_ticket_in(&[TicketState::Waiting, TicketState::Inside]).unwrap_or(ticket);
         }
         let (seat, reason) =

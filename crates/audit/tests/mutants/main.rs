@@ -1,5 +1,5 @@
-//! The referee against the real aggregate: honest histories raise no alarm, and a falsified one is rejected at the
-//! first event that the aggregate could not have produced.
+//! Mutation tests of the rule checker against the real aggregate. Valid histories must pass, and a falsified
+//! one must be rejected at the first event that the aggregate could not have produced.
 
 #![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic, clippy::print_stdout)]
 
@@ -27,7 +27,7 @@ use crate::oracle::Oracle;
 struct MutantCounts {
     rejected: usize,
     producible: usize,
-    /// Impossible only because of `no_single_seat`, which the referee does not check.
+    /// Mutants that are impossible only because of `no_single_seat`, which the rule checker does not check.
     single_seat: usize,
     unexplained: usize,
     false_alarms: usize,
@@ -47,7 +47,7 @@ fn assert_no_violation(seed: u64, steps: &[HistoryStep]) {
     }
 }
 
-/// The oracle before each step, and after the last.
+/// Returns the oracle's state before each step, and after the last.
 fn oracle_states(seed: u64, steps: &[HistoryStep]) -> Vec<Oracle> {
     let mut states = vec![Oracle::default()];
     for step in steps {
@@ -70,8 +70,8 @@ fn skips_timer(found: &Violation, mutant: &[HistoryStep], from: usize, states: &
         && oracle.opening.due(mutant[at].event.at()).is_some()
 }
 
-/// Judges a mutant that differs from its history from `from` on. It is cut off after its first impossible event,
-/// so that later events cannot give it away.
+/// Classifies a mutant that differs from its history from index `from` on. It is truncated after its first
+/// impossible event, so that later events cannot reveal it.
 fn classify_mutant(
     row: &mut MutantCounts,
     mutant: &[HistoryStep],
@@ -90,7 +90,8 @@ fn classify_mutant(
             return Err(format!("survived: {}", mutant[at]));
         }
         (Some(at), Some(found)) if found.offset == at as u64 => row.rejected += 1,
-        // The aggregate leaves it to the writer to run due timers before a command.
+        // The oracle accepts a skipped timer, because running due timers before a command is the writer's job
+        // and not the aggregate's.
         (_, Some(found)) if skips_timer(&found, mutant, from, states) => row.rejected += 1,
         (_, Some(found)) => {
             row.false_alarms += 1;
@@ -100,7 +101,8 @@ fn classify_mutant(
     Ok(())
 }
 
-/// Makes `each` mutants of every event type in every history, prints the table, and returns how many there were.
+/// Tests `per_type` mutants of every event type in every history, prints a table of results, and returns the
+/// number of mutants.
 fn run_mutants(seeds: Range<u64>, per_type: usize) -> usize {
     let of_openings =
         Event::TYPES.iter().filter(|(kind, _)| !kind.starts_with("Writer") && *kind != "KeysChanged");
@@ -144,7 +146,7 @@ fn run_mutants(seeds: Range<u64>, per_type: usize) -> usize {
 }
 
 #[test]
-fn every_mutant_is_rejected_or_producible() {
+fn every_mutated_log_is_rejected_unless_the_aggregate_could_produce_it() {
     run_mutants(0..24, 1);
 }
 
@@ -168,7 +170,7 @@ fn a_log_without_a_due_timer_event_is_rejected_by_the_next_command() {
             if found.contains(step.event.kind()) || !kinds.contains(&step.event.kind()) {
                 continue;
             }
-            // A new message depends on nothing, so only the omission can give it away.
+            // A message change is always valid, so only the omitted timer event can cause a violation.
             let message = MessageChanged { at: step.event.at(), message: Some("A new message".to_owned()) };
             let mutant = [&steps[..at], &[HistoryStep::new("operator:kim", message.into())]].concat();
             if let Some(Violation { broken: ViolationKind::TimerSkipped { missing, .. }, .. }) =
@@ -183,20 +185,20 @@ fn a_log_without_a_due_timer_event_is_rejected_by_the_next_command() {
 
 #[test]
 #[ignore = "takes minutes"]
-fn every_one_of_ten_thousand_mutants_is_rejected_or_producible() {
+fn ten_thousand_mutated_logs_are_rejected_unless_the_aggregate_could_produce_them() {
     assert!(run_mutants(100..175, 4) >= 10_000);
 }
 
 #[test]
 #[ignore = "takes minutes"]
-fn thousands_of_honest_histories_raise_no_alarm() {
+fn thousands_of_valid_histories_report_no_violation() {
     (1_000..3_000).for_each(|seed| assert_no_violation(seed, &honest::generate_history(seed)));
 }
 
 #[test]
-fn judging_with_threads_finds_what_judging_without_finds() {
+fn threaded_validation_gives_the_same_results_as_sequential() {
     let mut steps = honest::generate_history(0);
-    // A second helping of the same events breaks many rules, and fills several chunks.
+    // Repeating the same events violates many rules, and fills several chunks of records.
     steps = steps.iter().cycle().take(1_500).cloned().collect();
     let mut log: Vec<_> = to_log_records(&steps).collect();
     for at in [3, 255, 256, 700, 1_499] {

@@ -11,13 +11,14 @@ use usher_events::time::Timestamp;
 
 use crate::history::HistoryStep;
 
-/// Takes new values from the history itself, because those are the most likely to pass.
+/// Mutates events, taking replacement values from the history itself because those are the most likely to go
+/// undetected.
 #[derive(Default)]
 pub(crate) struct Mutator {
-    /// The values of the current history, by the name of their field, and its texts by their length.
+    /// The values in the current history, by field name.
     values: BTreeMap<String, Vec<Value>>,
     texts: BTreeMap<usize, Vec<Value>>,
-    /// Every field that was met in any history, by event type and place, so that omitted ones can be added.
+    /// Every field seen in any history, by event type and parent field, so that omitted fields can be added.
     fields: BTreeMap<String, Map<String, Value>>,
 }
 
@@ -27,7 +28,7 @@ fn event_body(event: &Event) -> Value {
     body
 }
 
-/// An event of the same type with another body, if that can be read at all.
+/// Returns an event of the same type with another body, or `None` if that does not deserialise.
 fn with_body(event: &Event, body: &Value) -> Option<Event> {
     let text =
         format!(r#"{{"type":"{}","v":{},{}"#, event.kind(), event.newest_version(), &body.to_string()[1..]);
@@ -63,7 +64,8 @@ impl Mutator {
         }
     }
 
-    /// A history in which the event at `at` is falsified, where it first differs, and how.
+    /// Falsifies the event at `at`. Returns the new history, the index of its first difference, and a
+    /// description of the mutation.
     pub(crate) fn mutant(
         &self,
         rng: &mut StdRng,
@@ -82,7 +84,7 @@ impl Mutator {
                     break (at, "duplicated".to_owned());
                 }
                 2 | 3 => {
-                    // The times stay in order, or that alone would give it away.
+                    // Keep the timestamps in order, or their order alone would reveal the swap.
                     let first = at - rng.random_range(0..2);
                     let Some([one, next]) = steps.get(first..first + 2) else { continue };
                     if one.is_takeover() || next.is_takeover() {
@@ -124,7 +126,7 @@ impl Mutator {
         }
     }
 
-    /// Changes `value` or something in it, and returns the path to that.
+    /// Mutates `value` or something nested in it, and returns the path to the change.
     fn mutate_value(&self, rng: &mut StdRng, kind: &str, name: &str, value: &mut Value) -> Option<String> {
         let other = |rng: &mut StdRng, name: &str| self.values.get(name)?.choose(rng).cloned();
         match (&mut *value, rng.random_range(0..10)) {

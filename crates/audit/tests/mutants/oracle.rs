@@ -27,7 +27,7 @@ use crate::venue;
 #[derive(Debug, Clone, Default)]
 pub(crate) struct Oracle {
     pub(crate) opening: Opening,
-    /// How many events were possible only without the rule `no_single_seat`.
+    /// Number of events that were possible only with the rule `no_single_seat` switched off.
     pub(crate) single_seat_exceptions: usize,
     /// The last seats of each hold, and the released house seats of each showing, for deriving commands.
     pub(crate) held: BTreeMap<HoldId, Vec<SeatId>>,
@@ -53,7 +53,7 @@ pub(crate) fn may_send(actor: &Actor, command: &Command) -> bool {
             !timer && *actor != Actor::Visitor(Ticket::HOUSE)
         }
         EndPayment { .. } | PayBack { .. } | ReplaceCode { .. } => staff || shop,
-        // The API verifies the round's signature.
+        // The API verifies the round's signature, so only the real round can be delivered.
         BringBeacon { beacon, .. } => (staff || timer) && *beacon == venue::beacon_round(),
         CloseLobby { .. } | HoldDraw(_) | Open | AdmitNext | ExpireAdmissions | EndVisits | ExpireHolds => {
             timer
@@ -65,7 +65,7 @@ pub(crate) fn may_send(actor: &Actor, command: &Command) -> bool {
 }
 
 impl Oracle {
-    /// The id that the client chose, or a new one.
+    /// Builds a request, with the command's client-chosen id if it has one, and otherwise a new id.
     fn request(&self, actor: &Actor, command: &Command, now: Timestamp) -> Request {
         let digest = Hash(std::array::from_fn(|at| self.event_count.to_le_bytes()[at % 16]));
         let id = command.own_id(&digest).unwrap_or(CommandId(Uuid::from_u128(self.event_count)));
@@ -110,7 +110,8 @@ impl Oracle {
         self.released.extend(showings.into_iter().map(|it| (it.showing.clone(), it.released.clone())));
     }
 
-    /// Whether some command of the step's actor leads to exactly its event, which is then applied.
+    /// Returns whether some command of the step's actor leads to exactly its event, and applies the event if
+    /// so.
     pub(crate) fn can_produce(&mut self, step: &HistoryStep) -> bool {
         let now = step.event.at();
         if step.is_takeover() {
@@ -302,7 +303,8 @@ impl Oracle {
                 C::ExtendForPayment { hold: e.hold },
             ],
             Event::PaymentStarted(e) => {
-                // An earlier deadline than the hold's leaves it as it is.
+                // Also try a very early `pay_by`, because one before the hold's deadline leaves that deadline
+                // unchanged.
                 let candidates = [e.pay_by, Some(Timestamp(e.at.0 + 1))];
                 candidates.map(|pay_by| C::StartPayment { hold: e.hold, payment: e.payment, pay_by }).into()
             }
@@ -326,7 +328,7 @@ impl Oracle {
             }
             Event::BookingMoved(e) => vec![C::Move { booking: e.booking, seats: e.seats, block: e.blocked }],
             Event::CheckedIn(e) => {
-                // An offline door may name a seat from before a move.
+                // An offline door scanner may name a seat from before a move, so try every seat.
                 let candidates =
                     [e.seats].into_iter().chain((0..venue::SEATS).map(|at| vec![venue::seat(at)]));
                 let arrival = |seats| {
@@ -345,7 +347,7 @@ impl Oracle {
         }
     }
 
-    /// The command with the random number that leads to `until`, found by bisection.
+    /// Finds by bisection the `WithholdSeats` command whose random number leads to `until`.
     fn withhold_command(&self, now: Timestamp, until: Timestamp) -> Option<Command> {
         let (mut low, mut high) = (0, u32::MAX);
         while low < high {
@@ -357,7 +359,8 @@ impl Oracle {
         Some(Command::WithholdSeats { random: low })
     }
 
-    /// A payment may name its seats or not, and state amounts or not.
+    /// Returns the possible `Confirm` commands for a payment: with or without seats, and with or without
+    /// amounts.
     fn confirm_commands(
         &self,
         booking: BookingId,
@@ -381,7 +384,7 @@ impl Oracle {
     }
 }
 
-/// The order of a policy's changed fields is that of the request's JSON.
+/// Compares two events, ignoring the order of a policy's changed fields, which follows the request's JSON.
 fn is_same_event(decided: Event, recorded: &Event) -> bool {
     let sorted = |mut change: PolicyChanged| {
         change.changed.sort_unstable();

@@ -1,4 +1,4 @@
-//! Random policies, plans and showings, small enough that visitors get in each other's way.
+//! Generates random policies, plans and showings, small enough that visitors compete for seats.
 
 use rand::Rng;
 use rand::rngs::StdRng;
@@ -18,12 +18,13 @@ pub(crate) const SEATS: usize = 9;
 pub(crate) const SHOWINGS: [&str; 3] = ["evening", "matinee", "midnight"];
 pub(crate) const PLANS: [&str; 3] = ["hall", "larger", "roof"];
 
-/// So many seconds after a history begins, which is shortly before round 1,000 of drand's quicknet.
+/// Returns the time `seconds` after the start of a history, which is shortly before round 1,000 of drand's
+/// quicknet.
 pub(crate) fn time_at(seconds: i64) -> Timestamp {
     Timestamp(quicknet::time_of(1_000).unwrap().0 + (seconds - 25) * 1_000)
 }
 
-/// That round, as its relays publish it.
+/// Round 1,000 of quicknet, as its relays publish it.
 pub(crate) fn beacon_round() -> BeaconValue {
     let signature =
         "b44679b9a59af2ec876b1a6b1ad52ea9b1615fc3982b19576350f93447cb1125e342b73a8dd2bacbe47e4b6b63ed5e39";
@@ -50,7 +51,7 @@ fn maybe_in_range(rng: &mut StdRng, odds: f64, range: std::ops::Range<i64>) -> O
     rng.random_bool(odds).then(|| rng.random_range(range))
 }
 
-/// A whole policy whose phases start after `now`.
+/// Returns a complete random policy whose phases start after `now`.
 pub(crate) fn random_policy(rng: &mut StdRng, now: Timestamp) -> Value {
     let (last, per_source) = (rng.random_bool(0.6), maybe_in_range(rng, 0.5, 2..6));
     let (join, odds_if_last) = (["anyone", "anyone", "claim"], if last { 0.8 } else { 0.0 });
@@ -78,7 +79,7 @@ fn youth_ticket_types() -> Value {
     json!([{"name": "Adult"}, {"name": "Youth", "category_prices": {"Floor": krw(5_000)}}])
 }
 
-/// One row, possibly with an aisle. The last two of `SEATS` are in another category.
+/// Returns a plan with one row, possibly with an aisle. The last two of `SEATS` are in another category.
 pub(crate) fn random_plan(rng: &mut StdRng, count: usize) -> Plan {
     let aisle = rng.random_range(1..12);
     let seats = (0..count).map(|at| {

@@ -1,4 +1,4 @@
-//! What each kind of key may do.
+//! The roles of API keys and their permissions.
 
 use serde::{Deserialize, Serialize};
 
@@ -19,13 +19,13 @@ pub enum KeyKind {
     Reader,
 }
 
-/// A part of what a key's kind may do.
+/// A subset of a role's permissions, to which a key can be restricted.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "lowercase")]
 pub enum Scope {
-    /// Reads what is not public.
+    /// Allows reading private data.
     Read,
-    /// Gives commands.
+    /// Allows sending commands.
     Write,
 }
 
@@ -48,7 +48,7 @@ pub enum Right {
 }
 
 impl KeyKind {
-    /// As settings and answers call it.
+    /// The role's name in settings and responses.
     pub fn name(self) -> &'static str {
         match self {
             Self::Operator => "operator",
@@ -59,7 +59,7 @@ impl KeyKind {
         }
     }
 
-    /// A shop is no staff: its routes ask for it by name.
+    /// The role's staff permissions. A merchant has none, because its routes check for that role directly.
     pub(super) fn rights(self) -> &'static [Right] {
         use Right::{CheckIn, Guests, Keys, Manage, See, Sell};
         match self {
@@ -80,7 +80,7 @@ impl Right {
         }
     }
 
-    /// What is said to whoever has it not.
+    /// The error message for a caller who lacks this permission.
     pub(super) fn denial_message(self) -> &'static str {
         match self {
             Self::See => "an operator, box-office or reader key is required",

@@ -45,19 +45,19 @@ fn a_secret_is_43_characters_of_base64url() {
 
 proptest! {
     #[test]
-    fn a_secret_has_one_way_to_be_written(text in "[A-Za-z0-9_-]{43}") {
+    fn a_secret_has_only_one_valid_encoding(text in "[A-Za-z0-9_-]{43}") {
         if let Some(bytes) = decode_secret(&text) {
             prop_assert_eq!(URL_SAFE_NO_PAD.encode(bytes), text);
         }
     }
 
     #[test]
-    fn any_32_bytes_are_a_secret(bytes: [u8; 32]) {
+    fn any_32_bytes_round_trip_as_a_secret(bytes: [u8; 32]) {
         prop_assert_eq!(decode_secret(&URL_SAFE_NO_PAD.encode(bytes)), Some(bytes));
     }
 
     #[test]
-    fn a_strangers_header_is_a_visitor_or_a_401_and_never_a_key(value in "\\PC{0,80}") {
+    fn a_random_authorization_header_never_matches_an_api_key(value in "\\PC{0,80}") {
         let mut headers = HeaderMap::new();
         let Ok(value) = value.parse() else { return Ok(()) };
         headers.insert(header::AUTHORIZATION, value);
@@ -69,7 +69,7 @@ proptest! {
 }
 
 #[test]
-fn a_visitor_is_known_by_the_hash_of_their_secret() {
+fn a_visitor_is_identified_by_the_hash_of_their_secret() {
     let text = generate_secret();
     let ticket = Ticket::from_secret(&decode_secret(&text).unwrap());
     let caller = caller(&text);
@@ -91,7 +91,7 @@ fn an_operators_key_covers_its_openings_only() {
 }
 
 #[test]
-fn a_merchants_key_settles_and_manages_nothing() {
+fn a_merchant_key_can_settle_payments_but_not_manage_openings() {
     let caller = caller(MERCHANT);
     assert_eq!(caller.merchant(&opening("a")), Ok(Actor::Merchant("till".into())));
     assert_eq!(status(caller.operator(&opening("a"))), 403);
@@ -99,14 +99,14 @@ fn a_merchants_key_settles_and_manages_nothing() {
 }
 
 #[test]
-fn a_key_that_only_reads_gives_no_commands() {
+fn a_read_only_key_cannot_send_commands() {
     let caller = caller(READER);
     assert!(caller.can_read(&opening("a"), &Ticket([0; 32])));
     assert_eq!(status(caller.operator(&opening("a"))), 403);
 }
 
 #[test]
-fn who_is_not_known_is_401_and_nobody_is_anonymous() {
+fn unknown_credentials_get_401_and_missing_ones_are_anonymous() {
     for wrong in ["Bearer wrong", "Bearer", "Bearer ", "Basic dXNlcjpwYXNz", OPERATOR] {
         assert_eq!(keys().caller(&headers(wrong)).unwrap_err().status().as_u16(), 401, "{wrong}");
     }
@@ -118,13 +118,13 @@ fn who_is_not_known_is_401_and_nobody_is_anonymous() {
 }
 
 #[test]
-fn the_scheme_may_be_in_any_case() {
+fn the_bearer_scheme_is_case_insensitive() {
     let caller = keys().caller(&headers(&format!("bearer  {MERCHANT}"))).unwrap();
     assert!(matches!(caller, Caller::Merchant(_)));
 }
 
 #[test]
-fn a_key_that_was_made_works_and_is_no_visitors_secret() {
+fn a_generated_key_authenticates_and_is_not_mistaken_for_a_visitors_secret() {
     let (key, config) = generate_key("till", KeyKind::Merchant);
     let made = Keys::new(vec![config]).unwrap();
     let headers = headers(&format!("Bearer {}", key.expose_secret()));
@@ -133,7 +133,7 @@ fn a_key_that_was_made_works_and_is_no_visitors_secret() {
 }
 
 #[test]
-fn keys_that_cannot_be_used_are_refused() {
+fn short_misnamed_or_duplicate_keys_are_rejected() {
     assert!(Keys::config_from_plaintext("x", KeyKind::Operator, &SecretString::from("short")).is_err());
     let key = |name: &str| KeyConfig { name: name.to_owned(), ..generate_key("x", KeyKind::Operator).1 };
     assert_eq!(Keys::new(vec![key("Box")]).unwrap_err(), KeyError::BadName("Box".to_owned()));
@@ -144,7 +144,7 @@ fn keys_that_cannot_be_used_are_refused() {
 }
 
 #[test]
-fn each_role_may_its_own_work_in_its_own_openings_and_no_other() {
+fn each_role_has_exactly_its_permissions_and_only_in_its_openings() {
     let allowed_actions = |kind, scopes: &[Scope], prefixes: &[&str]| {
         let (key, config) = generate_key("somebody", kind);
         let prefixes = prefixes.iter().map(ToString::to_string).collect();

@@ -13,7 +13,7 @@ use serde_path_to_error::{Path, Segment};
 
 type ErrorWithPath = serde_path_to_error::Error<Error>;
 
-/// The fields that refused null, each with the name of its struct.
+/// The fields that rejected null, each with the name of its struct.
 type OmittedFields<'a> = RefCell<Vec<(&'static str, &'a str)>>;
 
 /// Whether `body` has null at `path`.
@@ -26,7 +26,8 @@ pub(super) fn is_null_at(body: &Value, path: &Path) -> bool {
     found.is_some_and(Value::is_null)
 }
 
-/// Reads `body`. Null remains an error in a required field, a list and a map.
+/// Deserialises `body`, treating nulls as omitted. Null remains an error in a required field, a list and a
+/// map.
 pub(super) fn read_as_omitted<T: DeserializeOwned>(body: &Value) -> Result<T, ErrorWithPath> {
     let omitted = OmittedFields::default();
     let mut refusals = Vec::new();
@@ -44,7 +45,8 @@ pub(super) fn read_as_omitted<T: DeserializeOwned>(body: &Value) -> Result<T, Er
     }
 }
 
-/// Whether `error` only misses the field that refused `null`. The refusal then names the field more precisely.
+/// Whether `error` only reports as missing the field that rejected `null`. If so, the earlier error names the
+/// field more precisely.
 fn is_caused_by_omission(null: &ErrorWithPath, error: &ErrorWithPath) -> bool {
     let segments = |error: &ErrorWithPath| error.path().iter().map(Segment::to_string).collect::<Vec<_>>();
     segments(null).split_last().is_some_and(|(field, parent)| {
@@ -171,7 +173,7 @@ mod tests {
     }
 
     #[test]
-    fn null_is_omitted_at_any_depth() {
+    fn null_is_treated_as_omitted_at_any_depth() {
         let read = |body: serde_json::Value| parse::<SeatDetails>(body.to_string().as_bytes()).unwrap();
         let types = json!([{"name": "Adult", "titles": null}, {"name": "Youth", "titles": {"ko": "청소년"}}]);
         assert_eq!(

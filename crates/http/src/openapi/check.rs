@@ -1,4 +1,4 @@
-//! Whether answers are as the OpenAPI document says. For tests.
+//! A test helper that validates responses against the OpenAPI document.
 
 use std::collections::HashMap;
 use std::sync::Arc;
@@ -27,7 +27,7 @@ enum SpecError {
     Body(String, String),
 }
 
-/// What routes say of themselves.
+/// An OpenAPI document that responses can be validated against.
 #[derive(Debug, Clone)]
 pub struct ApiSpec {
     document: Value,
@@ -35,50 +35,50 @@ pub struct ApiSpec {
     validators: Arc<Mutex<HashMap<String, Arc<Validator>>>>,
 }
 
-/// One route: its template, its method in lower case, what is said of it.
+/// One route: its path template, its method in lower case, and its OpenAPI operation.
 pub type Route<'a> = (&'a str, &'a str, &'a Value);
 
-/// An answer that somebody got.
+/// A request and its response, to be validated.
 #[derive(Debug, Clone, Copy)]
 pub struct AnsweredRequest<'a> {
     /// The request's method.
     pub method: &'a str,
     /// The request's path, without the query.
     pub path: &'a str,
-    /// The answer's status.
+    /// The response's status.
     pub status: u16,
-    /// The answer's media type; empty when it has no body.
+    /// The response's media type; empty when it has no body.
     pub media_type: &'a str,
-    /// The answer's body; null when it is not JSON.
+    /// The response's body; null when it is not JSON.
     pub body: &'a Value,
 }
 
 impl ApiSpec {
-    /// Of the routes that `openapi` describes.
+    /// Creates a validator for the routes that `openapi` describes.
     pub fn new(openapi: &OpenApi) -> Self {
         Self { document: serde_json::to_value(openapi).unwrap_or_default(), validators: Arc::default() }
     }
 
-    /// The document.
+    /// The OpenAPI document as JSON.
     pub fn document(&self) -> &Value {
         &self.document
     }
 
-    /// Every route.
+    /// Lists every documented route.
     pub fn operations(&self) -> Vec<Route<'_>> {
         let of_path =
             |(path, methods)| entries(methods).map(move |(method, spec_entry)| (path, method, spec_entry));
         entries(&self.document["paths"]).flat_map(of_path).collect()
     }
 
-    /// The schema that `schema` stands for.
+    /// Resolves `schema` if it is a `$ref`.
     pub fn schema<'a>(&'a self, schema: &'a Value) -> &'a Value {
         let named = schema["$ref"].as_str().map(|name| name.trim_start_matches('#'));
         named.map_or(schema, |name| self.document.pointer(name).unwrap_or(&Value::Null))
     }
 
-    /// Says what is not as its route announces. An answer of a route that is
-    /// not described, e.g. a 404 for that, is fine.
+    /// Validates a response against its route's description, and returns the first mismatch. A response for
+    /// an undocumented route, such as its 404, passes.
     pub fn check(&self, exchange: &AnsweredRequest<'_>) -> Result<(), String> {
         let method = exchange.method.to_lowercase();
         let is_match = |(path, route_method, _): &Route<'_>| {
@@ -163,7 +163,7 @@ impl ApiSpec {
 
 const NO_FLOAT: &str = "x-no-float";
 
-/// Typed clients fail to parse `1.0` as an integer.
+/// A schema keyword that rejects floats, because typed clients fail to parse `1.0` as an integer.
 struct NoFloat;
 
 impl<'i> Keyword<'i> for NoFloat {
@@ -180,7 +180,7 @@ fn entries(object: &Value) -> impl Iterator<Item = (&str, &Value)> {
     object.as_object().into_iter().flatten().map(|(name, value)| (name.as_str(), value))
 }
 
-/// Whether a path is one of a template.
+/// Whether `path` matches a route's path template.
 fn matches_template(template: &str, path: &str) -> bool {
     let (template, path) = (template.split('/'), path.split('/'));
     template.clone().count() == path.clone().count()
@@ -222,7 +222,7 @@ mod tests {
     }
 
     #[test]
-    fn an_answer_as_it_was_announced_is_fine() {
+    fn a_response_that_matches_the_document_passes() {
         let body = json!({"at": "2026-03-01T11:00:00Z", "parts": ["a", null], "prices": {"x": 3},
             "flat": {"a": uuid::Uuid::nil(), "b": true}});
         assert_eq!(get(200, "application/json", &body), Ok(()));
@@ -232,7 +232,7 @@ mod tests {
     }
 
     #[test]
-    fn whatever_was_not_announced_is_told_with_its_place() {
+    fn an_undocumented_response_is_reported_with_the_location_of_the_mismatch() {
         for (body, place, culprit) in [
             (json!({"at": null}), "body:", "parts"),
             (json!({"at": null, "parts": [], "more": 1}), "body:", "more"),

@@ -1,10 +1,8 @@
-//! The pass: shows a booking site, ours or another, that its bearer is inside
-//! the seat window of an opening.
+//! Passes, which prove to a booking site that their bearer is inside an opening's seat window.
 //!
-//! A JWT, signed with Ed25519 (RFC 8037). All instances of a deployment have
-//! the same key ring, and the public keys are published, so that a site checks
-//! a pass by itself. It is good for a minute at most: a visitor who is still
-//! inside asks for a fresh one.
+//! A pass is a JWT signed with Ed25519 (RFC 8037). All instances of a deployment have the same key ring, and
+//! the public keys are published, so a site can verify a pass by itself. A pass is valid for at most a
+//! minute; a visitor who is still inside requests a new one.
 
 #[cfg(test)]
 mod tests;
@@ -24,57 +22,56 @@ pub use crate::deprecated::pass::*;
 use crate::key_ring::{KeyRing, KeyRingError};
 use crate::problem::Problem;
 
-/// The longest that a pass is good for, in seconds.
+/// The maximum lifetime of a pass, in seconds.
 pub const MAX_LIFETIME_S: i64 = 60;
-/// The longest text that is looked at as a pass, in bytes; ours are a quarter
-/// of it.
+/// The maximum size of a pass, in bytes; real ones are a quarter of this.
 const MAX_BYTES: usize = 2_048;
-/// The key ring of passes.
+/// The key ring that signs and verifies passes.
 #[derive(Debug)]
 pub struct PassKeys {
     issuer: Arc<str>,
     keys: KeyRing,
 }
 
-/// What a pass says.
+/// The claims of a pass.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct PassClaims {
-    /// The deployment that let the visitor in.
+    /// The deployment that issued the pass.
     pub iss: String,
-    /// The opening.
+    /// The opening that the pass is valid for.
     pub aud: OpeningId,
     /// The visitor's ticket.
     pub sub: Ticket,
-    /// The most seats that they may hold and have booked.
+    /// The maximum number of seats that the visitor may hold and book in total.
     pub max_seats: u32,
-    /// When it was signed, in seconds since 1970.
+    /// When the pass was signed, in seconds since 1970.
     pub iat: i64,
-    /// When it is over, in seconds since 1970.
+    /// When the pass expires, in seconds since 1970.
     pub exp: i64,
-    /// Names this pass and no other.
+    /// The pass's unique id.
     pub jti: Uuid,
 }
 
-/// A visit, as a pass tells it.
+/// A visit to the seat window, from which a pass is signed.
 #[derive(Debug, Clone, Copy)]
 pub struct Visit<'a> {
-    /// The opening whose seat window it is.
+    /// The visit's opening.
     pub opening: &'a OpeningId,
-    /// Who is inside.
+    /// The visitor's queue ticket.
     pub ticket: Ticket,
     /// When the visit ends.
     pub leave_by: Timestamp,
-    /// The most seats that the visitor may have.
+    /// The maximum number of seats that the visitor may hold and book in total.
     pub max_seats: u32,
 }
 
 impl PassKeys {
-    /// A ring of `keys`, each with its id, for the deployment called `issuer`.
+    /// Builds the key ring of the deployment `issuer` from `(id, secret)` pairs.
     pub fn new(issuer: &str, keys: Vec<(String, SecretString)>) -> Result<Self, KeyRingError> {
         Ok(Self { issuer: issuer.into(), keys: KeyRing::new(keys)? })
     }
 
-    /// From now on these are the keys.
+    /// Replaces the signing keys with those of `keys`.
     pub fn replace(&self, keys: &Self) {
         self.keys.replace(&keys.keys);
     }
@@ -89,8 +86,7 @@ impl PassKeys {
         self.keys.published()
     }
 
-    /// A pass for `visit`, good for [`LASTS_S`] from `now` and never beyond
-    /// the visit.
+    /// Signs a pass for `visit`, valid for [`MAX_LIFETIME_S`] from `now` and never beyond the visit's end.
     pub fn sign(&self, visit: Visit<'_>, now: Timestamp) -> Result<String, Problem> {
         let iat = unix_seconds(now);
         let claims = PassClaims {
@@ -105,7 +101,8 @@ impl PassKeys {
         self.keys.sign("JWT", &claims)
     }
 
-    /// What `pass` says, if it is one of ours for `opening` and not over.
+    /// Verifies that `pass` was issued by this deployment for `opening` and has not expired, and returns its
+    /// claims.
     pub fn verify(&self, pass: &str, opening: &OpeningId, now: Timestamp) -> Result<PassClaims, PassError> {
         if pass.len() > MAX_BYTES {
             return Err(PassError::Malformed);
@@ -120,7 +117,7 @@ impl PassKeys {
         validation.set_required_spec_claims(&["exp", "iss", "aud", "sub"]);
         validation.set_issuer(&[&self.issuer]);
         validation.set_audience(&[opening]);
-        // By the caller's clock, below.
+        // Expiry is checked below, against `now` rather than the system clock.
         validation.validate_exp = false;
         let claims = jsonwebtoken::decode::<PassClaims>(pass, &key, &validation)?.claims;
         if claims.exp <= unix_seconds(now) {
@@ -134,33 +131,33 @@ pub(crate) fn unix_seconds(at: Timestamp) -> i64 {
     at.0.div_euclid(1_000)
 }
 
-/// Whether a credential is meant as a pass: three parts, which no secret has.
+/// Whether a credential has the three dot-separated parts of a pass, which no secret has.
 pub fn looks_like_pass(credential: &str) -> bool {
     credential.bytes().filter(|b| *b == b'.').count() == 2
 }
 
-/// Why a pass is not taken.
+/// The reason that a pass is rejected.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 pub enum PassError {
-    /// It is no pass at all.
+    /// The text is not a well-formed pass.
     #[error("malformed")]
     Malformed,
-    /// It is signed in another way than ours are.
+    /// The pass is not signed with EdDSA.
     #[error("algorithm")]
     Algorithm,
-    /// No key of ours is called so.
+    /// The key ring has no key with the pass's key id.
     #[error("unknown-key")]
     UnknownKey,
-    /// Its signature is not its key's.
+    /// The signature does not verify with the named key.
     #[error("signature")]
     Signature,
-    /// Another deployment signed it.
+    /// Another deployment issued the pass.
     #[error("issuer")]
     Issuer,
-    /// It is for another opening.
+    /// The pass is for another opening.
     #[error("audience")]
     Audience,
-    /// It is over.
+    /// The pass has expired.
     #[error("expired")]
     Expired,
 }

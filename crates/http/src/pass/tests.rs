@@ -40,8 +40,8 @@ fn decode_part(text: &str) -> Vec<u8> {
     URL_SAFE_NO_PAD.decode(text).unwrap()
 }
 
-/// What a site that is not ours does: it knows the published keys and nothing
-/// else, and checks with a library that is not the one that signed.
+/// Verifies a pass as a third-party site would: with only the published keys, and a different library from
+/// the one that signed it.
 fn verify_as_third_party(published: &[u8], pass: &str) -> Option<(Value, Value)> {
     let published: Value = serde_json::from_slice(published).unwrap();
     let [header, claims, signature] = pass.split('.').collect::<Vec<_>>().try_into().unwrap();
@@ -57,7 +57,7 @@ fn verify_as_third_party(published: &[u8], pass: &str) -> Option<(Value, Value)>
 }
 
 #[test]
-fn another_site_checks_a_pass_with_the_published_keys_alone() {
+fn a_third_party_can_verify_a_pass_with_only_the_published_keys() {
     let ring = ring(&[("b", 2), ("a", 1)]);
     let (header, claims) = verify_as_third_party(&ring.published(), &sign(&ring, 600_000)).unwrap();
     assert_eq!(header, json!({"typ": "JWT", "alg": "EdDSA", "kid": "b"}));
@@ -68,7 +68,7 @@ fn another_site_checks_a_pass_with_the_published_keys_alone() {
 }
 
 #[test]
-fn another_site_refuses_what_was_changed() {
+fn a_pass_with_altered_claims_fails_verification() {
     let ring = ring(&[("a", 1)]);
     let pass = sign(&ring, 600_000);
     let [header, claims, signature] = pass.split('.').collect::<Vec<_>>().try_into().unwrap();
@@ -102,7 +102,7 @@ fn a_pass_lasts_a_minute_and_never_beyond_the_visit() {
 }
 
 #[test]
-fn each_pass_is_another_one() {
+fn every_signed_pass_is_unique() {
     let ring = ring(&[("a", 1)]);
     assert_ne!(sign(&ring, 600_000), sign(&ring, 600_000));
 }
@@ -117,7 +117,7 @@ fn a_pass_is_for_its_opening_and_its_deployment_only() {
 }
 
 #[test]
-fn keys_are_replaced_one_step_at_a_time() {
+fn passes_stay_valid_during_a_stepwise_key_rotation() {
     let [old, both, moved, new] =
         [&[("a", 1)][..], &[("a", 1), ("b", 2)], &[("b", 2), ("a", 1)], &[("b", 2)]].map(ring);
     let verify = |ring: &PassKeys, pass: &str| ring.verify(pass, &opening("concert"), NOW).map(|_| ());
@@ -129,7 +129,7 @@ fn keys_are_replaced_one_step_at_a_time() {
         assert_eq!(verify(ring, &by_new), Ok(()));
     }
     assert_eq!(verify(&new, &by_old), Err(PassError::UnknownKey));
-    // The name alone is not enough.
+    // A different key with the same id does not verify the pass.
     assert_eq!(verify(&impostor_key_ring(), &by_old), Err(PassError::Signature));
 }
 
@@ -137,7 +137,7 @@ fn impostor_key_ring() -> PassKeys {
     ring(&[("a", 9)])
 }
 
-/// A pass that says what ours say, signed in another way.
+/// Builds a pass with valid claims but a custom header and signature.
 fn forged_pass(header: &Value, signature: impl Fn(&[u8]) -> Vec<u8>) -> String {
     let pass = sign(&ring(&[("a", 1)]), 600_000);
     let claims = pass.split('.').nth(1).unwrap();
@@ -147,14 +147,14 @@ fn forged_pass(header: &Value, signature: impl Fn(&[u8]) -> Vec<u8>) -> String {
 }
 
 #[test]
-fn no_other_way_of_signing_is_taken() {
+fn passes_with_other_algorithms_or_no_signature_are_rejected() {
     use hmac::{Hmac, Mac};
 
     let ring = ring(&[("a", 1)]);
     let verify = |pass: &str| ring.verify(pass, &opening("concert"), NOW).map(|_| ());
     let none = forged_pass(&json!({"typ": "JWT", "alg": "none", "kid": "a"}), |_| Vec::new());
     assert_eq!(verify(&none), Err(PassError::Malformed));
-    // The public key, used as if it were a shared secret.
+    // Algorithm confusion: sign with HMAC, using the public key as the secret.
     let published: Value = serde_json::from_slice(&ring.published()).unwrap();
     let public = decode_part(published["keys"][0]["x"].as_str().unwrap());
     let hs256 = forged_pass(&json!({"typ": "JWT", "alg": "HS256", "kid": "a"}), |message| {
@@ -170,7 +170,7 @@ fn no_other_way_of_signing_is_taken() {
 }
 
 #[test]
-fn what_is_no_pass_is_refused() {
+fn malformed_or_oversized_passes_are_rejected() {
     let ring = ring(&[("a", 1)]);
     let pass = sign(&ring, 600_000);
     let huge = format!("{pass}{}", "A".repeat(MAX_BYTES));
@@ -193,7 +193,7 @@ proptest! {
 }
 
 #[test]
-fn a_ring_that_cannot_be_is_refused_without_showing_the_secret() {
+fn an_invalid_key_ring_is_rejected_without_revealing_the_secret() {
     let build_ring = |keys: Vec<(&str, SecretString)>| {
         let keys = keys.into_iter().map(|(id, secret)| (id.to_owned(), secret)).collect();
         PassKeys::new("usher", keys).map(drop)
@@ -208,7 +208,7 @@ fn a_ring_that_cannot_be_is_refused_without_showing_the_secret() {
 }
 
 #[test]
-fn a_key_without_a_name_is_called_by_its_public_part() {
+fn an_unnamed_key_gets_an_id_derived_from_its_public_key() {
     assert_eq!(derive_key_id(&seed(1)), derive_key_id(&seed(1)));
     assert_ne!(derive_key_id(&seed(1)), derive_key_id(&seed(2)));
     assert!(PassKeys::new("usher", vec![(derive_key_id(&seed(1)).unwrap(), seed(1))]).is_ok());

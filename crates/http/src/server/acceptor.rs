@@ -1,4 +1,4 @@
-//! Taking connections, or sending them away at once.
+//! Accepts connections, or rejects them immediately at the connection limit.
 
 use std::fmt::Write as _;
 use std::io::{self, ErrorKind, Read, Write};
@@ -14,15 +14,15 @@ use crate::idle_timeout::IdleTimeoutStream;
 use crate::operations::Readiness;
 use crate::problem::Problem;
 
-/// How long to wait when the system gives no connection though somebody came.
+/// The delay before retrying a failed `accept`.
 const ACCEPT_RETRY_DELAY: Duration = Duration::from_millis(100);
-/// When who was sent away may come again.
+/// The `Retry-After` for a rejected connection.
 const RETRY_AFTER: Duration = Duration::from_secs(10);
 
 const FILE_LIMIT_MESSAGE: &str =
     "the open file limit is reached; raise it (`ulimit -Hn`, or LimitNOFILE in systemd)";
 
-/// Takes connections as long as there is room for them.
+/// A listener that enforces the connection limit.
 #[derive(Debug)]
 pub(super) struct Acceptor {
     listener: TcpListener,
@@ -39,18 +39,18 @@ impl Acceptor {
         Self { listener, connection_limit, overload: OverloadState::new(readiness) }
     }
 
-    /// Takes this one, unless there is no room for it.
+    /// Accepts the connection, or rejects it if the limit is reached.
     fn admit_connection(&mut self, stream: TcpStream) -> Option<IdleTimeoutStream<TcpStream>> {
         let allowance = self.connection_limit.allowance(&stream);
         if allowance != ConnectionAllowance::Long {
             self.overload.record_rejection(FILE_LIMIT_MESSAGE);
         }
         if allowance == ConnectionAllowance::None {
-            // Whether they hear it is up to them.
+            // The rejection is best effort, so errors are ignored.
             reject_connection(stream).ok();
             return None;
         }
-        // Small answers go out at once.
+        // Disable Nagle's algorithm, so that small responses are sent immediately.
         stream.set_nodelay(true).ok();
         Some(IdleTimeoutStream::new(stream, allowance == ConnectionAllowance::Short))
     }
@@ -89,19 +89,19 @@ impl Listener for Acceptor {
     }
 }
 
-/// Whether it is the connection that failed, before it was taken.
+/// Whether the error concerns only one connection, which failed before it was accepted.
 fn is_connection_error(error: &io::Error) -> bool {
     use ErrorKind::{ConnectionAborted, ConnectionRefused, ConnectionReset};
     matches!(error.kind(), ConnectionAborted | ConnectionRefused | ConnectionReset)
 }
 
-/// What is said where there is no room.
+/// Counts a rejected connection and returns its problem document.
 pub(super) fn too_many_connections() -> Problem {
     metrics::counter!("usher_connections_refused_total").increment(1);
     Problem::unavailable("too-many-connections", "too many connections; retry later").retry_after(RETRY_AFTER)
 }
 
-/// Answers without having heard what is wanted, and ends the connection.
+/// Sends a 503 without waiting for the request, and closes the connection.
 fn reject_connection(stream: TcpStream) -> io::Result<()> {
     let problem = too_many_connections();
     let body = serde_json::to_string(&problem)?;
@@ -115,6 +115,7 @@ fn reject_connection(stream: TcpStream) -> io::Result<()> {
     text += &body;
     let mut stream = stream.into_std()?;
     stream.write_all(text.as_bytes())?;
-    // What was sent to us and not read would take the answer back.
+    // Drain any received bytes, because closing with unread data would reset the connection and discard the
+    // response.
     stream.read(&mut [0; 8_192]).map(drop)
 }

@@ -1,4 +1,4 @@
-//! What is asked over one connection.
+//! The service that handles the requests of one connection.
 
 use std::convert::Infallible;
 use std::future::{Ready, ready};
@@ -19,7 +19,7 @@ use crate::middleware::{REQUEST_ID, request_id};
 use crate::operations::Readiness;
 use crate::peer::Peer;
 
-/// Makes a [`Connection`] of each connection.
+/// Creates a [`Connection`] service for each accepted connection.
 pub(super) struct MakeConnection {
     router: Router,
     readiness: Readiness,
@@ -27,7 +27,7 @@ pub(super) struct MakeConnection {
 
 impl MakeConnection {
     pub(super) fn new(router: Router, readiness: Readiness) -> Self {
-        // Made ready once, instead of for each request.
+        // Finalise the router once, rather than for each request.
         Self { router: router.with_state(()), readiness }
     }
 }
@@ -53,14 +53,14 @@ impl Service<IncomingStream<'_, Acceptor>> for MakeConnection {
     }
 }
 
-/// Answers the requests of one connection.
+/// Handles the requests of one connection.
 #[derive(Clone)]
 pub(super) struct Connection {
     router: Router,
     readiness: Readiness,
     peer: Peer,
     pending_request: PendingRequestFlag,
-    /// Whether there is room for something short only.
+    /// Whether the connection was accepted near the limit, and so may serve only one essential request.
     is_short_lived: bool,
 }
 
@@ -76,8 +76,8 @@ impl Service<Request> for Connection {
     fn call(&mut self, mut request: Request) -> Self::Future {
         self.pending_request.set(true);
         request.extensions_mut().insert(ConnectInfo(self.peer));
-        // Who is told that the connection ends sends nothing more over it, while
-        // another request is already on its way when it ends without a word.
+        // Announce the close in the response. Otherwise the client's next request could already be in flight
+        // when the connection closes.
         if self.is_short_lived || self.readiness.is_shutting_down() {
             let is_allowed = !self.is_short_lived || is_essential(&request);
             return Either::Right(Box::pin(respond_and_close(self.router.clone(), request, is_allowed)));
@@ -86,13 +86,13 @@ impl Service<Request> for Connection {
     }
 }
 
-/// Answers who is let in, and refuses who is not; then the connection ends.
+/// Serves the request if it is allowed and rejects it otherwise, and then closes an HTTP/1 connection.
 async fn respond_and_close(
     mut router: Router,
     mut request: Request,
     is_allowed: bool,
 ) -> Result<Response, Infallible> {
-    // Other instances send commands over HTTP/2, many over one connection.
+    // Leave HTTP/2 connections open, because other instances forward many commands over each.
     let closes = request.version() < Version::HTTP_2;
     let mut response = if is_allowed {
         router.call(request).await?
@@ -106,7 +106,7 @@ async fn respond_and_close(
     Ok(response)
 }
 
-/// Commands, and what tells operators how it is here.
+/// Whether a request is served near the connection limit: commands, health checks and metrics.
 fn is_essential(request: &Request) -> bool {
     let path = request.uri().path();
     let is_read = matches!(*request.method(), Method::GET | Method::HEAD);

@@ -1,9 +1,8 @@
-//! Who gets a connection when few files are left to open.
+//! Limits connections when the process is running out of file descriptors.
 //!
-//! A connection is an open file of this process, and so are the log and each
-//! connection to Redis, Postgres and Kafka. A new one always has the lowest
-//! number that is free. So the number of a connection tells how many files are
-//! open at least, whoever opened them, and nobody has to count.
+//! Each connection uses a descriptor, as do the log and the connections to Redis, Postgres and Kafka. A new
+//! descriptor always gets the lowest free number. A connection's descriptor number is therefore a lower bound
+//! on the number of open files, whatever opened them, and no counting is needed.
 
 use std::os::fd::{AsFd, AsRawFd};
 use std::time::Duration;
@@ -16,56 +15,57 @@ use crate::operations::Readiness;
 /// Differs from the module path because operators' log filters match on it.
 const LOG_TARGET: &str = "usher_http::server::room";
 
-/// How many connections may come for something short when the others are all
-/// taken. Each is open for as long as one answer takes.
+/// The number of descriptors reserved for short-lived connections, each of which serves a single request,
+/// once all others are in use.
 const SHORT_LIVED_CONNECTIONS: u64 = 64;
-/// What is said of them in the readiness.
+/// The component name under which the connection limit is reported in the readiness check.
 const READINESS_COMPONENT: &str = "connections";
-/// How long nobody may have been sent away before there is said to be room
-/// again: a full process has a free place now and then.
+/// How long no connection must have been rejected before the overload can end, because even a full process
+/// occasionally has a free descriptor.
 const RECOVERY_DELAY: Duration = Duration::from_secs(5);
 
-/// How many files this process may open for connections.
+/// The number of file descriptors that this process may use for connections.
 #[derive(Debug, Clone, Copy)]
 pub struct ConnectionLimit {
-    /// Connections with lower numbers may stay.
+    /// Connections with a lower descriptor number may stay open.
     pub(super) allowance: u64,
-    /// Those with lower numbers than this are there for something short.
+    /// Connections with a descriptor number at or above this are rejected. Those between the two limits serve
+    /// one request.
     pub(super) hard_limit: u64,
 }
 
 impl Default for ConnectionLimit {
-    /// As much as anybody could want.
+    /// Returns a limit that is never reached.
     fn default() -> Self {
         Self::new(u64::MAX, 0)
     }
 }
 
-/// How long a connection may be there.
+/// How long a new connection may stay open.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum ConnectionAllowance {
-    /// For as long as something moves on it.
+    /// The connection stays open for as long as it is active.
     Long,
-    /// For one health check or command.
+    /// The connection serves one health check or command.
     Short,
-    /// Not at all.
+    /// The connection is rejected.
     None,
 }
 
 impl ConnectionLimit {
-    /// What a limit of open files leaves for connections, if the process needs
-    /// `own` files more than it has now. None of them get all of a small limit.
+    /// Derives the connection limit from the process's open file `limit`, leaving `reserved` descriptors for
+    /// its other needs. The reserves are scaled down if the limit is small.
     pub fn new(limit: u64, reserved: u64) -> Self {
         let any = limit - reserved.min(limit / 3);
         Self { allowance: any - SHORT_LIVED_CONNECTIONS.min(limit / 8), hard_limit: any }
     }
 
-    /// How many files may be open before nobody may stay any more.
+    /// The number of open files above which no new long-lived connection is accepted.
     pub fn soft_limit(self) -> u64 {
         self.allowance
     }
 
-    /// How long the connection, or any other file that was just opened, may stay.
+    /// Classifies a connection, or any other newly opened file, by its descriptor number.
     pub(super) fn allowance(self, opened: &impl AsRawFd) -> ConnectionAllowance {
         match u64::try_from(opened.as_raw_fd()).unwrap_or_default() {
             number if number < self.allowance => ConnectionAllowance::Long,
@@ -75,12 +75,11 @@ impl ConnectionLimit {
     }
 }
 
-/// The time in which connections are sent away, told when it begins and when
-/// it is over.
+/// Tracks a period in which connections are rejected, and reports its start and end.
 #[derive(Debug)]
 pub(super) struct OverloadState {
     readiness: Readiness,
-    /// When somebody was sent away last, if it is not over.
+    /// When a connection was last rejected; `None` if there is no overload.
     last_rejection: Option<Instant>,
 }
 
@@ -89,19 +88,19 @@ impl OverloadState {
         Self { readiness, last_rejection: None }
     }
 
-    /// There was no room for somebody, for this reason.
+    /// Records that a connection was rejected or restricted, and reports the start of an overload.
     pub(super) fn record_rejection(&mut self, why: &str) {
         if self.last_rejection.replace(Instant::now()).is_some() {
             return;
         }
         warn!(target: LOG_TARGET, why, "connection limit reached; accepting only health checks and commands");
-        // Whoever is connected goes on, and so do commands: a process that was
-        // not ready would lose them, and its crowd would fill the next one.
+        // Stay ready, because existing connections and commands still work. An unready process would lose
+        // them, and its clients would overload the next instance.
         self.readiness
             .set_degraded(READINESS_COMPONENT, format!("accepting only health checks and commands: {why}"));
     }
 
-    /// When to look whether it is over; never, if there is none.
+    /// Waits until it is time to check whether the overload has ended. Never completes if there is none.
     pub(super) async fn wait_for_recheck(&self) {
         match self.last_rejection {
             Some(last) => tokio::time::sleep_until(last + RECOVERY_DELAY).await,
@@ -109,7 +108,7 @@ impl OverloadState {
         }
     }
 
-    /// Looks whether there is room again beside what is open.
+    /// Ends the overload if a new descriptor, obtained by duplicating `open`, is below the limit.
     pub(super) fn check_recovery(&mut self, connection_limit: ConnectionLimit, open: &impl AsFd) {
         let free = open
             .as_fd()
@@ -135,7 +134,7 @@ mod tests {
     use crate::operations::{OperationsState, operations};
 
     #[test]
-    fn most_files_are_for_connections_that_may_stay_also_where_there_are_few() {
+    fn most_file_descriptors_go_to_long_lived_connections_even_with_a_low_limit() {
         for (limit, reserved, stay, any) in
             [(20_000, 96, 19_840, 19_904), (1_024, 96, 864, 928), (300, 200, 163, 200)]
         {
@@ -144,7 +143,7 @@ mod tests {
         }
     }
 
-    /// What is said at `/health/ready`.
+    /// Returns the body of `/health/ready`.
     async fn readiness_body(readiness: &Readiness) -> String {
         let metrics = PrometheusBuilder::new().build_recorder().handle();
         let operations =
@@ -155,7 +154,7 @@ mod tests {
     }
 
     #[tokio::test(start_paused = true)]
-    async fn a_crowd_is_over_when_nobody_was_sent_away_for_a_while_and_there_is_room() {
+    async fn overload_ends_after_a_period_without_rejections_once_descriptors_are_free() {
         let readiness = Readiness::default();
         let mut crowd = OverloadState::new(readiness.clone());
         let open = std::net::TcpListener::bind("127.0.0.1:0").unwrap();

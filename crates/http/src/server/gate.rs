@@ -1,4 +1,4 @@
-//! Whether the interface takes requests.
+//! A switch that makes the API refuse all requests.
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -7,38 +7,37 @@ use parking_lot::RwLock;
 
 use crate::problem::Problem;
 
-/// Keeps the interface, which is all under `/v1/`, closed until a start is
-/// finished: views that are half read would answer wrongly. And later, while
-/// what is answered could not be kept.
+/// Closes the API, which is everything under `/v1/`. It is closed during startup, when partly built views
+/// would give wrong responses, and later whenever accepted commands could be lost.
 #[derive(Debug, Clone)]
 pub struct ApiGate(Arc<ApiGateState>);
 
 #[derive(Debug)]
 struct ApiGateState {
     is_open: AtomicBool,
-    /// The kind of problem that it is closed for, and what callers are told.
+    /// The problem kind and detail that callers get while the API is closed.
     closed_reason: RwLock<(&'static str, &'static str)>,
 }
 
 impl ApiGate {
-    /// One that is open from the start, or not.
+    /// Creates a gate that is initially open or closed.
     pub fn new(is_open: bool) -> Self {
         let why = RwLock::new(("starting", "the log is being replayed; retry later"));
         Self(Arc::new(ApiGateState { is_open: AtomicBool::new(is_open), closed_reason: why }))
     }
 
-    /// Opens it.
+    /// Lets API requests through.
     pub fn open(&self) {
         self.0.is_open.store(true, Ordering::Release);
     }
 
-    /// Closes it: who comes is told a problem of this kind, at once.
+    /// Refuses API requests immediately, with a 503 problem of this `kind`.
     pub fn close(&self, kind: &'static str, detail: &'static str) {
         *self.0.closed_reason.write() = (kind, detail);
         self.0.is_open.store(false, Ordering::Release);
     }
 
-    /// What is told to who asks for `path`, unless they are let in.
+    /// Returns the problem for a request for `path`, or `None` if the request may proceed.
     pub(crate) fn refusal(&self, path: &str) -> Option<Problem> {
         if self.0.is_open.load(Ordering::Acquire) || !path.starts_with("/v1/") {
             return None;

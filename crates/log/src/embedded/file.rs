@@ -1,7 +1,7 @@
-//! The file of the embedded log: a title, then frame after frame.
+//! The embedded log's file: a magic string followed by frames.
 //!
-//! It is only ever written at its end, so that a durable append costs one
-//! write. Its last part may be zeros: room that its storage made already.
+//! The file is written only at its end, so a durable append costs one write. It may end in preallocated
+//! zeros.
 
 use std::io;
 use std::path::Path;
@@ -22,22 +22,22 @@ use super::window::FileWindow;
 use crate::Partition;
 use crate::record::{Offset, Record, StoredRecord};
 
-/// What the file begins with.
+/// The bytes with which a log file starts.
 pub(super) const FILE_MAGIC: &[u8; 16] = b"usher log, 1    ";
-/// Up to which size frames of one partition that stand side by side are a
-/// run, which is what a reader takes at once.
+/// Adjacent frames of one partition are grouped into runs of about this size. A reader loads one run at a
+/// time.
 const MAX_RUN_BYTES: u64 = 1024 * 1024;
 
-/// Frames of one partition that stand side by side.
+/// Adjacent frames of one partition.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub(super) struct Run {
     first: Offset,
-    /// Where it begins and ends in the file.
+    /// The run's byte range in the file is `begin..end`.
     pub(super) begin: u64,
     pub(super) end: u64,
 }
 
-/// One partition's records in the file.
+/// Locates one partition's records in the file.
 #[derive(Debug, Default)]
 struct PartitionIndex {
     runs: RwLock<Vec<Run>>,
@@ -47,7 +47,7 @@ struct PartitionIndex {
 }
 
 impl PartitionIndex {
-    /// All that an earlier start found.
+    /// Loads the runs and end offset from a saved index.
     fn load(&self, runs: Vec<Run>, end: Offset) {
         *self.runs.write() = runs;
         self.end.send_replace(end);
@@ -57,7 +57,7 @@ impl PartitionIndex {
         (self.runs.read().clone(), *self.end.borrow())
     }
 
-    /// Tells readers of the durable frame at `begin`.
+    /// Indexes the durable frame at `begin` and notifies readers.
     fn add(&self, begin: u64, head: &FrameHeader) {
         let end = begin + head.frame_size() as u64;
         let mut runs = self.runs.write();
@@ -70,26 +70,25 @@ impl PartitionIndex {
     }
 }
 
-/// The file, and where each partition's records stand in it.
+/// The log file with an index of each partition's records.
 #[derive(Debug)]
 pub(super) struct LogFile {
     storage: Arc<dyn Storage>,
     partitions: Vec<PartitionIndex>,
 }
 
-/// Where the next frame goes; its owner is the one who writes.
+/// The position for the next frame. Only its holder may write.
 #[derive(Debug)]
 pub(super) struct WriteCursor {
-    /// Where the block begins that the next frame begins in.
+    /// The file position of the block in which the next frame starts.
     position: u64,
-    /// What stands in that block already, and is written again with the frame.
+    /// That block's existing bytes, which are rewritten with the next frame.
     blocks: Vec<u8>,
 }
 
 impl LogFile {
-    /// Reads the file once and checks it: all of it, or what the `index` of an
-    /// earlier start has not. What a power cut left of the last write is cut off;
-    /// damage before it is an error, and nothing is changed then.
+    /// Opens and verifies the file, skipping the part that a saved `index` covers. A torn last write is
+    /// truncated. Earlier damage is an error and leaves the file unchanged.
     pub(super) fn open(
         storage: Arc<dyn Storage>,
         partitions: u32,
@@ -99,7 +98,7 @@ impl LogFile {
         let file = Self { storage, partitions };
         let size = file.storage.size()?;
         let position = if size == 0 { 0 } else { file.recover(size, index)? };
-        // What is read from now on must not vanish by a power cut.
+        // This also syncs the file, so that nothing read from now on can vanish in a power cut.
         file.storage.cut(position)?;
         if position == 0 {
             let mut title = FILE_MAGIC.to_vec();
@@ -112,11 +111,11 @@ impl LogFile {
         Ok((file, WriteCursor { position, blocks }))
     }
 
-    /// Finds all frames; where they end.
+    /// Scans and indexes all frames. Returns the position after the last one.
     fn recover(&self, size: u64, index: Option<&Path>) -> io::Result<u64> {
         let mut window = FileWindow::new(Arc::clone(&self.storage), size);
         if window.get(0, FILE_MAGIC.len())?.is_none_or(|title| title != FILE_MAGIC[..]) {
-            // The very first write, a block with the title, may not have come to be.
+            // The very first write, which holds the magic string, may not have completed.
             let begun = self.read(0, size.min(BLOCK_BYTES as u64 + 1))?;
             return if begun.len() <= BLOCK_BYTES && begun.iter().all(|byte| *byte == 0) {
                 Ok(0)
@@ -139,8 +138,8 @@ impl LogFile {
             }
             position += head.frame_size() as u64;
         }
-        // Each write waits for the one before to be durable: only the last one
-        // can be cut short, and has nothing behind it.
+        // Each write waits until the previous one is durable, so only the last can be torn. A valid frame
+        // after this point means damage.
         match window.find_frame(position)? {
             None => {
                 if let (Some(path), Some(last)) = (index, last) {
@@ -156,8 +155,7 @@ impl LogFile {
         }
     }
 
-    /// Makes `records` durable, then tells readers of them; the offset of the
-    /// first one.
+    /// Durably writes `records` and notifies readers. Returns the first record's offset.
     pub(super) fn append(
         &self,
         cursor: &mut WriteCursor,
@@ -177,8 +175,7 @@ impl LogFile {
         Ok(first)
     }
 
-    /// Makes appends of another log durable, all by one write, as they are
-    /// there: with their times.
+    /// Durably writes another log's appends in one write, preserving their offsets and timestamps.
     pub(super) fn restore(&self, cursor: &mut WriteCursor, appends: &[Appended]) -> io::Result<()> {
         let mut heads = Vec::new();
         for Appended { partition, records } in appends {
@@ -203,8 +200,7 @@ impl LogFile {
         self.storage.cut(cursor.position + cursor.blocks.len() as u64)
     }
 
-    /// The first partition that does not begin with its first record, and
-    /// where it begins.
+    /// The first partition that does not start at offset 0, with its first offset.
     pub(super) fn first_incomplete_partition(&self) -> Option<(Partition, Offset)> {
         let first = |partition_index: &PartitionIndex| {
             let runs = partition_index.runs.read();
@@ -213,19 +209,19 @@ impl LogFile {
         (0..).zip(self.partitions.iter().map(first)).find(|(_, first)| *first > 0)
     }
 
-    /// The offset after the last record of `partition`, now and later.
+    /// Watches the offset after the last record of `partition`.
     pub(super) fn end(&self, partition: Partition) -> Option<watch::Receiver<Offset>> {
         self.partitions.get(partition as usize).map(|partition_index| partition_index.end.subscribe())
     }
 
-    /// The run that the record at `offset` stands in.
+    /// The run that contains the record at `offset`.
     pub(super) fn run_containing(&self, partition: Partition, offset: Offset) -> Option<Run> {
         let runs = self.partitions.get(partition as usize)?.runs.read();
         let after = runs.partition_point(|run| run.first <= offset);
         runs.get(after.checked_sub(1)?).copied()
     }
 
-    /// The newest records of `partition` from `next` on, where memory has them.
+    /// The records of `partition` from offset `next`, if they are cached in memory.
     pub(super) fn recent(&self, partition: Partition, next: Offset) -> Option<Vec<StoredRecord>> {
         self.partitions.get(partition as usize)?.recent.since(next)
     }
@@ -237,7 +233,7 @@ impl LogFile {
 }
 
 impl WriteCursor {
-    /// Writes what is new in the blocks.
+    /// Writes the buffered blocks, and retains the last partial one.
     fn write(&mut self, storage: &dyn Storage) -> io::Result<()> {
         let size = self.blocks.len();
         self.blocks.resize(size.next_multiple_of(BLOCK_BYTES), 0);

@@ -1,14 +1,14 @@
-//! How the records of one append stand in the file.
+//! The on-disk format of one append.
 //!
-//! A frame is its head, then each record preceded by its length as 4 bytes.
-//! All numbers are big-endian. The head:
+//! A frame is a header followed by the records, each preceded by its 4-byte length. All numbers are
+//! big-endian. The header:
 //!
 //! ```text
-//! mark 4 | size of the records 4 | check 8 | partition 4 | count 4
+//! magic 4 | size of the records 4 | check 8 | partition 4 | count 4
 //! | offset of the first record 8 | appended at, in ms 8
 //! ```
 //!
-//! `check` is the beginning of BLAKE3 over everything after it.
+//! `check` is the first 8 bytes of the BLAKE3 hash of everything after it.
 
 use std::io;
 
@@ -20,17 +20,16 @@ use crate::record::{Offset, Record, StoredRecord};
 use crate::wire;
 use crate::{Partition, ReadError};
 
-/// What each frame begins with.
+/// The bytes with which each frame starts.
 pub(super) const FRAME_MAGIC: [u8; 4] = *b"ushr";
-/// The size of a head, in bytes.
 pub(super) const FRAME_HEADER_BYTES: usize = 40;
-/// Where the part begins that `check` covers.
+/// The offset in a frame at which the checksummed bytes start.
 const CHECKSUMMED_FROM: usize = 16;
 
-/// What a frame says before its records.
+/// The metadata that precedes a frame's records.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub(super) struct FrameHeader {
-    /// Of the records, in bytes.
+    /// The total size of the records, in bytes.
     size: u32,
     check: [u8; 8],
     pub(super) partition: Partition,
@@ -40,7 +39,7 @@ pub(super) struct FrameHeader {
 }
 
 impl FrameHeader {
-    /// The head that `bytes` begin with, if they do.
+    /// Parses the header at the start of `bytes`, if there is one.
     pub(super) fn read(bytes: &[u8]) -> Option<Self> {
         let mut rest = bytes.get(..FRAME_HEADER_BYTES)?.strip_prefix(&FRAME_MAGIC)?;
         let size = u32::from_be_bytes(take(&mut rest)?);
@@ -57,7 +56,7 @@ impl FrameHeader {
         FRAME_HEADER_BYTES + self.size as usize
     }
 
-    /// Whether `frame`, all of it, is what was written.
+    /// Whether `frame` has this header's size and checksum.
     pub(super) fn matches_frame(&self, frame: &[u8]) -> bool {
         frame.len() == self.frame_size() && check(&frame[CHECKSUMMED_FROM..]) == self.check
     }
@@ -108,8 +107,8 @@ fn encode_length(of: usize) -> io::Result<[u8; 4]> {
     u32::try_from(of).map(u32::to_be_bytes).map_err(io::Error::other)
 }
 
-/// Adds the records of `frames`, of one partition, from the offset `from` on
-/// to `records`. They share the frames' bytes.
+/// Decodes the records of one partition's `frames` from offset `from`, and adds them to `records`. They share
+/// the frames' memory.
 pub(super) fn read(frames: &Bytes, from: Offset, records: &mut Vec<StoredRecord>) -> Result<(), ReadError> {
     let mut rest = &frames[..];
     while !rest.is_empty() {
@@ -124,7 +123,7 @@ pub(super) fn read(frames: &Bytes, from: Offset, records: &mut Vec<StoredRecord>
         for (offset, blob) in
             (head.first..).zip(blobs(&frame[FRAME_HEADER_BYTES..])).filter(|(offset, _)| *offset >= from)
         {
-            // The records of a frame are mostly of one opening.
+            // Consecutive records usually belong to the same opening.
             let key_hint = records.last().and_then(|last| last.record.key.as_ref());
             let record = wire::read(&frames.slice_ref(blob), key_hint);
             let record = record.map_err(|error| ReadError::Terminal(format!("record {offset}: {error}")))?;
@@ -134,7 +133,7 @@ pub(super) fn read(frames: &Bytes, from: Offset, records: &mut Vec<StoredRecord>
     Ok(())
 }
 
-/// Each record's blob.
+/// Splits a frame's body into encoded records.
 fn blobs(mut rest: &[u8]) -> impl Iterator<Item = &[u8]> {
     std::iter::from_fn(move || {
         let (length, after) = rest.split_first_chunk::<4>()?;

@@ -1,5 +1,4 @@
-//! The file read from its beginning, append after append: by whoever has no
-//! right to write, while its process goes on, or from a copy.
+//! Read-only sequential access to a log file, such as a backup or a file that another process is writing.
 
 use std::io;
 use std::path::Path;
@@ -15,32 +14,32 @@ use crate::{Partition, ReadError};
 /// The records of one append.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Appended {
-    /// Where they belong; [`BESIDE`] is no partition.
+    /// The records' partition, or [`AUXILIARY_PARTITION`] for data that is not part of the log.
     pub partition: Partition,
-    /// In their order, without a gap.
+    /// The records, with consecutive offsets.
     pub records: Vec<StoredRecord>,
 }
 
-/// Where copies of a log keep what belongs to it and is no record of it: keys,
-/// and what waits to be told. Whoever reads the log passes over it.
+/// The pseudo-partition in which backups store data that is not part of the log: keys and pending webhooks.
+/// Log readers skip it.
 pub const AUXILIARY_PARTITION: Partition = Partition::MAX;
 
-/// Why there is no next append.
+/// Why the next append cannot be read from a log file.
 #[derive(Debug, thiserror::Error)]
 pub enum FramesError {
     /// The file cannot be read.
     #[error(transparent)]
     Io(#[from] io::Error),
-    /// It is something else, or of another version.
+    /// The file is not an usher log, or has an unsupported version.
     #[error("not an usher log, or an unsupported version")]
     Foreign,
-    /// What stands at `at` is damaged, and was written before what stands at
-    /// `later`: a copy that was made while the log went on has such places.
+    /// The data at `at` is damaged, although an intact frame follows at `later`. This happens if the file was
+    /// copied while it was being written.
     #[error("damaged at byte {at}: byte {later} was written later")]
     Torn {
-        /// Where it is damaged.
+        /// The byte position of the damage.
         at: u64,
-        /// Where the next whole append stands.
+        /// The byte position of the next intact frame.
         later: u64,
     },
     /// A record that this version cannot read.
@@ -48,18 +47,18 @@ pub enum FramesError {
     Record(#[from] ReadError),
 }
 
-/// Some records of one partition, as their head tells of them.
+/// The records of one frame, as its header describes them.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct RecordRange {
-    /// Of which partition.
+    /// The records' partition.
     pub partition: Partition,
-    /// The first one's offset.
+    /// The first record's offset.
     pub first: Offset,
-    /// How many.
+    /// The number of records.
     pub count: u32,
 }
 
-/// Reads a log's file; changes nothing in it, and needs no right to.
+/// Reads a log file frame by frame. Needs no write permission.
 #[derive(Debug)]
 pub struct Frames {
     window: FileWindow,
@@ -72,7 +71,7 @@ impl Frames {
         Self::from_storage(Arc::new(DirectFile::open_to_read(path)?))
     }
 
-    /// The same on another storage than a file.
+    /// Reads a log from a custom storage.
     pub fn from_storage(storage: Arc<dyn Storage>) -> Result<Self, FramesError> {
         let size = storage.size()?;
         let mut window = FileWindow::new(storage, size);
@@ -82,8 +81,7 @@ impl Frames {
         Ok(Self { window, position: FILE_MAGIC.len() as u64 })
     }
 
-    /// The next append; none when there is no more now. What is written
-    /// meanwhile comes with a later call.
+    /// The next append, or `None` at the current end. Later calls return appends written meanwhile.
     pub fn next_append(&mut self) -> Result<Option<Appended>, FramesError> {
         match self.read_next() {
             // A writer that stops or starts removes the space that was preallocated.
@@ -99,13 +97,13 @@ impl Frames {
         if let Some(appended) = self.read_frame()? {
             return Ok(Some(appended));
         }
-        // What was read before may be old by now.
+        // The buffered data may be stale.
         self.window.refresh()?;
         if let Some(appended) = self.read_frame()? {
             return Ok(Some(appended));
         }
         let Some(later) = self.window.find_frame(self.position)? else { return Ok(None) };
-        // Each write waits for the one before: if there is a later one, this one is whole.
+        // Writes are sequential, so if a later frame exists, this one must be complete. Read it again.
         self.window.refresh()?;
         match self.read_frame()? {
             Some(appended) => Ok(Some(appended)),
@@ -130,12 +128,12 @@ impl Frames {
         Ok(begun.iter().any(|byte| *byte != 0) && self.window.frame(self.position)?.is_none())
     }
 
-    /// How many bytes were read, of how many. The last ones may be empty.
+    /// The bytes read so far and the file size, which may include preallocated space.
     pub fn progress(&self) -> (u64, u64) {
         (self.position, self.window.size())
     }
 
-    /// What stands behind a torn place, from `later` on.
+    /// Lists the intact frames after a damaged region, starting at position `later`.
     pub fn scan_after_tear(&mut self, later: u64) -> Result<Vec<RecordRange>, FramesError> {
         let (mut found, mut next) = (Vec::new(), Some(later));
         while let Some(position) = next {

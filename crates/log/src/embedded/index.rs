@@ -1,8 +1,6 @@
-//! Where the records stand in the log's file, kept beside it: a start then reads
-//! only what came since, however old the log is.
+//! An index of record positions, saved next to the log file so that startup scans only newer frames.
 //!
-//! It is made from the file. One that is missing, or of another file, costs time
-//! and nothing else.
+//! The index is derived from the file. If it is missing or belongs to another file, startup is merely slower.
 
 use std::path::Path;
 
@@ -15,24 +13,24 @@ use super::frame::FrameHeader;
 use super::window::FileWindow;
 use crate::record::Offset;
 
-/// What can be read back.
+/// The index format version. Other versions are ignored.
 const VERSION: &str = "log index 1";
-/// From how many new bytes on it is worth writing again.
+/// The index is saved again only after the log has grown by this much.
 const MIN_GROWTH_BYTES: u64 = if cfg!(test) { 1 } else { 64 * 1024 * 1024 };
 
-/// The file up to some position, all of it read and checked.
+/// The index of a verified prefix of the log file.
 #[derive(Debug, Serialize, Deserialize)]
 pub(super) struct Index {
     /// Where the next frame begins.
     pub(super) position: u64,
-    /// The last frame before: by it the file is known again.
+    /// The position and header of the last indexed frame, which identify the file.
     pub(super) last: (u64, FrameHeader),
-    /// Of each partition: its runs, and the offset after its last record.
+    /// Each partition's runs and end offset.
     pub(super) partitions: Vec<(Vec<Run>, Offset)>,
 }
 
 impl Index {
-    /// The one in `path`, if it is of the file in `window` with so many partitions.
+    /// Loads the index at `path`, if it matches the file in `window` and the partition count.
     pub(super) fn read(path: &Path, window: &mut FileWindow, partitions: usize) -> Option<Self> {
         let read = snapshot::read::<Self>(path, VERSION);
         let (index, _) = read.inspect_err(|fault| debug!(%fault, "scanning the whole log")).ok()?;
@@ -41,7 +39,7 @@ impl Index {
         (is_known && index.partitions.len() == partitions).then_some(index)
     }
 
-    /// Keeps it in `path`, if it says much more than one up to `known` did.
+    /// Saves the index if the log has grown enough since position `known`.
     pub(super) fn save_if_grown(&self, path: &Path, known: u64) {
         if self.position < known + MIN_GROWTH_BYTES {
             return;
@@ -78,7 +76,7 @@ mod tests {
         Record { key: None, value: n.to_string().into_bytes().into(), headers }
     }
 
-    /// Opens the log, and appends so many records by one write each.
+    /// Opens the log and appends `more` records, one per write.
     async fn open_and_append(path: &std::path::Path, more: u64) -> EmbeddedLog {
         let log = EmbeddedLog::open(path, 2).unwrap();
         for _ in 0..more {
@@ -102,7 +100,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn a_start_reads_only_what_came_since_the_last_one() {
+    async fn opening_the_log_scans_only_frames_after_the_saved_index() {
         let directory = tempfile::tempdir().unwrap();
         let path = directory.path().join("log.usher");
         drop(open_and_append(&path, 5).await);
@@ -110,7 +108,7 @@ mod tests {
         let log = open_and_append(&path, 5).await;
         assert_eq!(values(&log, 15).await.unwrap(), (0..15).collect::<Vec<_>>());
         drop(log);
-        // Damage of long ago is met by whoever reads there, and by who reads all.
+        // Damage in the indexed part is detected only by reading it, or by a full scan.
         fs::File::options().write(true).open(&path).unwrap().write_all_at(b"?", 70).unwrap();
         assert!(values(&open_and_append(&path, 0).await, 15).await.is_err());
         fs::remove_file(path.with_extension("index")).unwrap();
@@ -119,7 +117,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn an_index_of_another_log_is_not_believed() {
+    async fn an_index_from_another_log_is_ignored() {
         let directory = tempfile::tempdir().unwrap();
         let [one, other] = ["one.usher", "other.usher"].map(|name| directory.path().join(name));
         for (path, count) in [(&one, 3), (&other, 9)] {

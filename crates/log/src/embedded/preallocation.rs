@@ -1,5 +1,5 @@
-//! Room at the end of a file, made before it is needed: a durable write takes
-//! many times as long where the file has to grow for it.
+//! Preallocates space at the end of a file, because a durable write is many times slower if it has to grow
+//! the file.
 
 use std::fs::File;
 use std::io;
@@ -16,12 +16,12 @@ use super::storage::{AlignedBuffer, BLOCK_BYTES};
 /// Differs from the module path because operators' log filters match on it.
 const LOG_TARGET: &str = "usher_log::embedded::room";
 
-/// How much room there is when nothing is written, in bytes.
+/// The amount of space to keep preallocated ahead of the written data.
 const PREALLOCATED_BYTES: u64 = 4 * 1024 * 1024;
-/// How much is made at once, in bytes: the disk has other writes to do.
+/// The size of one preallocation write. It is small so that it does not delay appends.
 const PREALLOCATION_STEP_BYTES: usize = 256 * 1024;
 
-/// A file that is longer than what is written in it: zeros stand behind.
+/// A file that a background thread keeps padded with zeros after its data.
 #[derive(Debug)]
 pub(super) struct PreallocatedFile {
     shared: Arc<Shared>,
@@ -33,16 +33,15 @@ struct Shared {
     file: File,
     /// Where the file ends.
     end: AtomicU64,
-    /// Whoever moves its end holds this, or room would be made over what was
-    /// just written.
+    /// Held while changing the file's length, so that preallocation cannot overwrite new data.
     resize_lock: Mutex<()>,
-    /// Up to where something is written; 0 before the first write.
+    /// The end of the written data, or 0 before the first write.
     written: AtomicU64,
     ended: AtomicBool,
 }
 
 impl PreallocatedFile {
-    /// Changes nothing in `file` before it is cut and written.
+    /// Wraps `file`. Preallocation starts only after the first write.
     pub(super) fn new(file: File) -> io::Result<Self> {
         let shared = Arc::new(Shared {
             file,
@@ -62,7 +61,7 @@ impl PreallocatedFile {
         &self.shared.file
     }
 
-    /// Writes whole blocks, one call after the other.
+    /// Writes whole blocks. Calls must not overlap.
     pub(super) fn write(&self, position: u64, blocks: &[u8]) -> io::Result<()> {
         let shared = &self.shared;
         let end = position + blocks.len() as u64;
@@ -78,13 +77,13 @@ impl PreallocatedFile {
         Ok(())
     }
 
-    /// Forgets everything from `size` on.
+    /// Truncates the file to `size` and syncs it.
     pub(super) fn truncate(&self, size: u64) -> io::Result<()> {
         let _moving = self.shared.resize_lock.lock();
         self.shared.written.store(0, Ordering::Release);
         self.shared.file.set_len(size)?;
         self.shared.file.sync_data()?;
-        // The block that the end is in is written again as a whole.
+        // Round up, because the last partial block is rewritten in full.
         self.shared.end.store(size.next_multiple_of(BLOCK_BYTES as u64), Ordering::Release);
         Ok(())
     }
@@ -100,7 +99,7 @@ impl Drop for PreallocatedFile {
     fn drop(&mut self) {
         self.shared.ended.store(true, Ordering::Release);
         self.wake_preallocator();
-        // The file is closed when both have let go of it.
+        // The file closes only after the background thread has released it too.
         if let Some(maker) = self.preallocator.take() {
             drop(maker.join());
         }
@@ -108,7 +107,7 @@ impl Drop for PreallocatedFile {
 }
 
 impl Shared {
-    /// Makes room until the file is closed.
+    /// The background thread's loop.
     fn preallocate_until_closed(&self) {
         let mut zeros = AlignedBuffer::new(PREALLOCATION_STEP_BYTES);
         while !self.ended.load(Ordering::Acquire) {
@@ -118,7 +117,7 @@ impl Shared {
                 continue;
             }
             let _moving = self.resize_lock.lock();
-            // The file was cut meanwhile.
+            // The file was truncated meanwhile.
             if self.written.load(Ordering::Acquire) == 0 {
                 continue;
             }
@@ -140,7 +139,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn room_is_made_before_it_is_needed_and_never_over_what_is_written() {
+    fn preallocation_stays_ahead_of_writes_and_never_overwrites_them() {
         const BLOCKS: u64 = 4_000;
         let (file, size) = (tempfile::tempfile().unwrap(), BLOCK_BYTES as u64);
         let preallocated = PreallocatedFile::new(file.try_clone().unwrap()).unwrap();

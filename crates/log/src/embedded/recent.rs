@@ -1,5 +1,5 @@
-//! The newest records of a partition, in memory: whoever reads along needs no
-//! file, and no checking and reading of what was just written.
+//! Caches a partition's newest records, so that readers at the end need not read, verify and decode them from
+//! the file.
 
 use std::collections::VecDeque;
 use std::mem::size_of;
@@ -10,10 +10,9 @@ use usher_events::event::Event;
 
 use crate::record::{Offset, StoredRecord};
 
-/// How much is kept, in bytes.
 const MAX_CACHED_BYTES: usize = 4 * 1024 * 1024;
 
-/// What the last appends wrote.
+/// The records of a partition's latest appends.
 #[derive(Debug, Default)]
 pub(super) struct RecentRecords(Mutex<Appends>);
 
@@ -36,7 +35,7 @@ impl RecentRecords {
         }
     }
 
-    /// All records from `next` on, if that one is still kept.
+    /// All records from offset `next`, if that record is still cached.
     pub(super) fn since(&self, next: Offset) -> Option<Vec<StoredRecord>> {
         let appends: Vec<_> = {
             let recent = self.0.lock();
@@ -50,7 +49,7 @@ impl RecentRecords {
 }
 
 fn memory_size(records: &[StoredRecord]) -> usize {
-    // Each has its event beside the JSON.
+    // Each record also holds its parsed event.
     let of_one = size_of::<StoredRecord>() + size_of::<Event>();
     records.iter().map(|stored| of_one + stored.record.value.len()).sum()
 }
@@ -63,7 +62,7 @@ mod tests {
     use crate::record::{Headers, Record};
     use usher_events::time::Timestamp;
 
-    /// Records of a quarter of what is kept, each.
+    /// Records that each take a quarter of the cache.
     fn records(offsets: std::ops::Range<Offset>) -> Vec<StoredRecord> {
         let value = Bytes::from_static(&[0; MAX_CACHED_BYTES / 4]);
         let headers = Headers {
@@ -81,7 +80,7 @@ mod tests {
     }
 
     #[test]
-    fn the_newest_are_there_from_any_of_them_on_and_older_ones_are_not() {
+    fn the_cache_serves_recent_records_and_evicts_old_ones() {
         let recent = RecentRecords::default();
         let since = |next| {
             let found = recent.since(next)?;

@@ -1,4 +1,4 @@
-//! What the embedded log keeps its bytes in.
+//! Durable byte storage for the embedded log.
 
 use std::fmt::Debug;
 use std::fs::{File, OpenOptions};
@@ -12,43 +12,39 @@ use rustix::fs::OFlags;
 
 use super::preallocation::PreallocatedFile;
 
-/// What is written begins and ends at multiples of this, in bytes: the largest
-/// that disks ask for.
+/// Writes are aligned to this size, which is the largest that disks require.
 pub const BLOCK_BYTES: usize = 4096;
-/// How much memory is kept between two writes, in bytes.
+/// The largest write buffer that is retained between writes.
 pub(super) const MAX_RETAINED_BUFFER_BYTES: usize = 4 * 1024 * 1024;
 
-/// Bytes that are durable once written: a file, or in tests a disk that fails.
+/// Durable byte storage: a file or, in tests, a disk that injects failures.
 pub trait Storage: Debug + Send + Sync + 'static {
-    /// How many bytes there are.
+    /// The storage's size in bytes.
     fn size(&self) -> io::Result<u64>;
     /// The `size` bytes from `position` on.
     fn read(&self, position: u64, size: usize) -> io::Result<Bytes>;
-    /// Puts whole blocks at `position`, which may be the end, and returns when
-    /// they survive a power cut.
+    /// Writes whole blocks at `position`, which may be the end. Returns once they would survive a power cut.
     fn write(&self, position: u64, blocks: &[u8]) -> io::Result<()>;
-    /// Forgets everything from `size` on, and returns when that and all before
-    /// it survives a power cut.
+    /// Truncates to `size`. Returns once the truncation and all remaining data would survive a power cut.
     fn cut(&self, size: u64) -> io::Result<()>;
 }
 
-/// A file that is read and written past the system's cache, where its file
-/// system can: a small durable write takes half the processor time then. Both
-/// ways, since a cache beside the writes may tell what was there before.
+/// A file that bypasses the page cache if the file system allows it, which halves the CPU time of a small
+/// durable write. Reads bypass it too, because cached pages could be stale.
 #[derive(Debug)]
 pub(super) struct DirectFile {
     file: PreallocatedFile,
-    /// What was written last: memory for the next write.
+    /// The aligned buffer, reused between writes.
     write_buffer: Mutex<AlignedBuffer>,
 }
 
 impl DirectFile {
-    /// Opens the file in `path`, or makes it.
+    /// Opens or creates the file at `path`.
     pub(super) fn open(path: &Path) -> io::Result<Self> {
         Self::open_as(path, File::options().read(true).write(true).create(true).truncate(false))
     }
 
-    /// Opens the file in `path`, which is there, and cannot change it.
+    /// Opens an existing file read-only.
     pub(super) fn open_to_read(path: &Path) -> io::Result<Self> {
         Self::open_as(path, File::options().read(true))
     }
@@ -104,7 +100,7 @@ impl Storage for DirectFile {
     }
 }
 
-/// Memory whose address is a multiple of a block.
+/// A buffer whose address is block-aligned, as direct I/O requires.
 #[derive(Debug)]
 pub(super) struct AlignedBuffer {
     memory: Vec<u8>,
@@ -112,7 +108,7 @@ pub(super) struct AlignedBuffer {
 }
 
 impl AlignedBuffer {
-    /// So many zeros.
+    /// Allocates `size` zeroed bytes.
     pub(super) fn new(size: usize) -> Self {
         let mut memory = vec![0; size + BLOCK_BYTES];
         let start = memory.as_ptr().align_offset(BLOCK_BYTES).min(BLOCK_BYTES);

@@ -1,4 +1,4 @@
-//! The file's frames as they stand, read in large pieces.
+//! Buffered reading of a log file's frames.
 
 use std::io;
 use std::sync::Arc;
@@ -8,14 +8,13 @@ use bytes::Bytes;
 use super::frame::{FRAME_HEADER_BYTES, FRAME_MAGIC, FrameHeader};
 use super::storage::Storage;
 
-/// How much is read at once, in bytes.
 const READ_CHUNK_BYTES: u64 = 1024 * 1024;
 
-/// The piece of a file that was read last.
+/// A read buffer that holds the most recently read chunk of a file.
 #[derive(Debug)]
 pub(super) struct FileWindow {
     storage: Arc<dyn Storage>,
-    /// Of the file, in bytes.
+    /// The file's size in bytes.
     size: u64,
     begin: u64,
     piece: Bytes,
@@ -26,19 +25,19 @@ impl FileWindow {
         Self { storage, size, begin: 0, piece: Bytes::new() }
     }
 
-    /// How long the file was when it was looked at last, in bytes.
+    /// The file's size in bytes at the last refresh.
     pub(super) fn size(&self) -> u64 {
         self.size
     }
 
-    /// Forgets what was read, and looks how long the file is now.
+    /// Discards the buffer and reads the file's current size.
     pub(super) fn refresh(&mut self) -> io::Result<()> {
         self.size = self.storage.size()?;
         self.piece = Bytes::new();
         Ok(())
     }
 
-    /// The `length` bytes from `position` on, if the file has so many.
+    /// The `length` bytes at `position`, or `None` if the file is too short.
     pub(super) fn get(&mut self, position: u64, length: usize) -> io::Result<Option<Bytes>> {
         let end = position + length as u64;
         if end > self.size {
@@ -53,7 +52,7 @@ impl FileWindow {
         Ok(Some(self.piece.slice(start..start + length)))
     }
 
-    /// The head of the frame at `position`, if a whole one stands there.
+    /// The header of the frame at `position`, if an intact frame is there.
     pub(super) fn frame(&mut self, position: u64) -> io::Result<Option<FrameHeader>> {
         let head = self.get(position, FRAME_HEADER_BYTES)?;
         let Some(head) = head.and_then(|bytes| FrameHeader::read(&bytes)) else { return Ok(None) };
@@ -61,7 +60,7 @@ impl FileWindow {
         Ok(whole.is_some_and(|frame| head.matches_frame(&frame)).then_some(head))
     }
 
-    /// Where the next whole frame begins, from `position` on.
+    /// The position of the first intact frame at or after `position`.
     pub(super) fn find_frame(&mut self, mut position: u64) -> io::Result<Option<u64>> {
         while position < self.size {
             let length = (self.size - position).min(READ_CHUNK_BYTES + FRAME_MAGIC.len() as u64 - 1);

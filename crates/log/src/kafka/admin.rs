@@ -1,5 +1,5 @@
-//! The topics: made and mended by `usher migrate`, checked at every start and
-//! for as long as a role runs.
+//! Topic administration. `usher migrate` creates and repairs the topics, and every role checks them at
+//! startup and while it runs.
 
 use std::sync::Arc;
 use std::time::{Duration, Instant};
@@ -20,64 +20,63 @@ use super::topic::{
 };
 use super::{KafkaConfig, KafkaConfigError, MIN_MESSAGE_BYTES};
 
-/// How long one answer of a broker is waited for.
+/// The timeout for one broker response.
 const RESPONSE_TIMEOUT: Duration = Duration::from_secs(15);
-/// How often, while nobody answers, it is looked whether a reason is known.
+/// The timeout of one metadata attempt. Between attempts, the client checks for a known cause of failure.
 const METADATA_ATTEMPT_TIMEOUT: Duration = Duration::from_secs(1);
-/// How long a change may take until all brokers know it: a new topic's
-/// leaders, or other settings.
+/// How long a new topic's leaders or a settings change may take to reach all brokers.
 const PROPAGATION_TIMEOUT: Duration = Duration::from_secs(30);
-/// How often that is looked at.
+/// The interval between checks while waiting for a change to propagate.
 const POLL_INTERVAL: Duration = Duration::from_millis(100);
 /// A message limit that is not in force after this long counts as refused.
 const LIMIT_CHANGE_TIMEOUT: Duration = Duration::from_secs(10);
 
-/// Why the topics could not be made, or are not fit for the log.
+/// Why a topic could not be created or repaired, or is unsuitable for the log.
 #[derive(Debug, thiserror::Error)]
 pub enum TopicAdminError {
-    /// The brokers could not be asked.
+    /// The brokers could not be queried.
     #[error("cannot fetch topic metadata from Kafka: {0}")]
     Unreachable(String),
-    /// There is no such topic: `usher migrate` makes it.
+    /// The topic does not exist. `usher migrate` creates it.
     #[error("there is no topic `{0}`; `usher migrate` creates it")]
     Missing(String),
-    /// The brokers do not make it.
+    /// The brokers refused to create the topic.
     #[error("cannot create topic `{topic}`: {reason}")]
     NotMade {
-        /// Which topic.
+        /// The topic's name.
         topic: String,
-        /// What the brokers say.
+        /// The brokers' reason.
         reason: String,
     },
-    /// The brokers do not change its settings.
+    /// The brokers did not apply the corrected settings.
     #[error("cannot repair topic `{topic}`: {reason}; ask the Kafka administrator to set {settings}")]
     NotMended {
-        /// Which topic.
+        /// The topic's name.
         topic: String,
-        /// What is to be set, as Kafka's own tools take it.
+        /// The required settings, in the syntax of Kafka's command-line tools.
         settings: String,
-        /// What the brokers say.
+        /// The reason for the failure.
         reason: String,
     },
-    /// The topic is not fit for the log; warnings are among the faults too.
+    /// The topic's settings are unsuitable for the log.
     #[error("topic `{topic}` is misconfigured for the log: {}", describe_fatal_problems(faults))]
     Unfit {
-        /// Which topic.
+        /// The topic's name.
         topic: String,
-        /// All that is wrong with it.
+        /// Every problem found, including warnings.
         faults: Vec<TopicProblem>,
     },
 }
 
 impl TopicAdminError {
-    /// The largest record value that the topic accepts, if its limit is among the faults.
+    /// The largest record value that the topic accepts, if its message limit is one of the problems.
     pub fn max_record_bytes(&self) -> Option<usize> {
         let Self::Unfit { faults, .. } = self else { return None };
         let error = faults.iter().find(|error| error.setting == Setting::MaxMessageBytes)?;
         error.actual.parse().ok().map(record_limit)
     }
 
-    /// Whether the log is gone, or brokers delete of it what they may.
+    /// Whether the topic is missing, or its settings let brokers delete records.
     pub fn loses_the_log(&self) -> bool {
         match self {
             Self::Missing(_) => true,
@@ -87,7 +86,7 @@ impl TopicAdminError {
     }
 }
 
-/// What a start is refused for, and what to do about it.
+/// Describes the problems that prevent startup, with their remedy.
 fn describe_fatal_problems(faults: &[TopicProblem]) -> String {
     let refused: Vec<_> = faults.iter().filter(|error| error.severity == Severity::Refuse).collect();
     let named: Vec<String> = refused.iter().map(ToString::to_string).collect();
@@ -98,8 +97,8 @@ fn describe_fatal_problems(faults: &[TopicProblem]) -> String {
     format!("{}; {remedy}", named.join("; "))
 }
 
-/// Makes the log's topic and the one for dead letters, where they are missing,
-/// then checks the log's. Topics that exist are never changed.
+/// Creates the log and dead-letter topics if they are missing, then checks the log's. Never changes an
+/// existing topic.
 pub async fn ensure_topics(config: &KafkaConfig) -> Result<TopicInfo, TopicAdminError> {
     let admin = TopicClient::connect(config)?;
     let brokers = admin.layout(&config.topic).await?.brokers;
@@ -109,7 +108,7 @@ pub async fn ensure_topics(config: &KafkaConfig) -> Result<TopicInfo, TopicAdmin
     let begun = Instant::now();
     loop {
         match admin.check().await {
-            // Not every broker knows at once of what another has made.
+            // A new topic takes a moment to reach every broker.
             Err(TopicAdminError::Missing(_)) if begun.elapsed() < PROPAGATION_TIMEOUT => {
                 tokio::time::sleep(POLL_INTERVAL).await;
             }
@@ -118,8 +117,7 @@ pub async fn ensure_topics(config: &KafkaConfig) -> Result<TopicInfo, TopicAdmin
     }
 }
 
-/// Checks at a start that the log's topic is as the log needs it. All faults
-/// are found, not just the first; warnings come with the facts.
+/// Checks the log's topic at startup. An error lists every problem, and a success includes any warnings.
 pub async fn check_topic(config: &KafkaConfig) -> Result<TopicInfo, TopicAdminError> {
     TopicClient::connect(config)?.check_at_start().await
 }
@@ -131,26 +129,24 @@ fn log_warnings(config: &KafkaConfig, facts: TopicInfo) -> Result<TopicInfo, Top
     Ok(facts)
 }
 
-/// Sets what is wrong with the settings of the log's topic to what the log
-/// needs, and returns what was wrong. Everything else that was set for the
-/// topic stays as it is. A topic that is not there has nothing wrong with it.
+/// Corrects the log topic's unsuitable settings and returns the problems that it fixed. Other settings are
+/// preserved. Does nothing if the topic is missing.
 pub async fn repair_topic(config: &KafkaConfig) -> Result<Vec<TopicProblem>, TopicAdminError> {
     TopicClient::connect(config)?.repair().await
 }
 
-/// Asks the brokers about the log's topic. Keeps its connections: to be used
-/// again and again.
+/// A reusable client that inspects the log's topic over persistent connections.
 pub struct TopicClient {
     /// Changes and describes topics.
     admin: CachedClient<AdminClient<BrokerHealth>>,
-    /// Knows where they are, and says why brokers cannot be reached.
+    /// Fetches topic metadata, and reports why brokers are unreachable.
     consumer: Arc<CachedClient<BaseConsumer<BrokerHealth>>>,
     contact: BrokerHealth,
     config: KafkaConfig,
 }
 
 impl TopicClient {
-    /// A client that is not connected yet; it connects when it is used.
+    /// Creates a client that connects on first use.
     pub fn connect(config: &KafkaConfig) -> Result<Self, TopicAdminError> {
         config.check(&config.client()).map_err(client_error)?;
         Ok(Self::sharing(config, BrokerHealth::new(&config.security), Arc::default()))
@@ -164,13 +160,13 @@ impl TopicClient {
         Self { admin: CachedClient::default(), consumer, contact, config: config.clone() }
     }
 
-    /// The same as [`check`](Self::check), which tells the operator of warnings.
+    /// Like [`check`](Self::check), but also logs the warnings.
     pub async fn check_at_start(&self) -> Result<TopicInfo, TopicAdminError> {
         log_warnings(&self.config, self.check().await?)
     }
 
-    /// Compares the topic with what the log needs. All faults are found, not
-    /// just the first; warnings come with the facts.
+    /// Compares the topic with the log's requirements. An error lists every problem, and a success includes
+    /// any warnings.
     pub async fn check(&self) -> Result<TopicInfo, TopicAdminError> {
         let (layout, settings) = self.describe().await?;
         let faults = find_problems(&self.config, &layout, &settings);
@@ -182,8 +178,8 @@ impl TopicClient {
 
     fn admin(&self) -> Result<Arc<AdminClient<BrokerHealth>>, TopicAdminError> {
         let mut client = self.config.client();
-        // Nobody takes its log lines, and they would pile up; what is wrong
-        // comes with the answers too.
+        // Nothing polls the admin client's log lines, so they would accumulate. Responses carry the errors
+        // anyway.
         client.set_log_level(RDKafkaLogLevel::Emerg);
         let make = || self.config.create_client(&client, self.contact.clone());
         self.admin.get(&self.config.security, make).map_err(client_error)
@@ -205,7 +201,7 @@ impl TopicClient {
         partitions: u32,
         replicas: u32,
     ) -> Result<(), TopicAdminError> {
-        // An existing topic needs no permission to create one.
+        // Check first, so that an existing topic needs no create permission.
         if self.layout(topic).await?.partitions > 0 {
             return self.await_leaders(topic).await;
         }
@@ -214,7 +210,7 @@ impl TopicClient {
         let options = AdminOptions::new()
             .request_timeout(Some(RESPONSE_TIMEOUT))
             .operation_timeout(Some(RESPONSE_TIMEOUT));
-        // What is left to the brokers is still checked afterwards.
+        // Settings left to a managed service are still checked afterwards.
         for leave_managed in [false, true] {
             for max_message_bytes in MESSAGE_LIMITS {
                 let mut settings = required_settings(replicas, max_message_bytes);
@@ -260,7 +256,7 @@ impl TopicClient {
         if wrong.is_empty() {
             return Ok(wrong);
         }
-        // Only a change of the message limit has alternatives.
+        // Only the message limit has fallback values to try.
         let has_limit = wrong.iter().any(|error| error.setting == Setting::MaxMessageBytes);
         let limits = if has_limit { &MESSAGE_LIMITS[..] } else { &MESSAGE_LIMITS[..1] };
         let timeout = if has_limit { LIMIT_CHANGE_TIMEOUT } else { PROPAGATION_TIMEOUT };
@@ -287,7 +283,7 @@ impl TopicClient {
     async fn alter(&self, current: &Settings, values: &[(Setting, String)]) -> Result<(), TopicAdminError> {
         let changed = values.iter().map(|(setting, value)| (setting.name(), value.as_str()));
         let change = AlterConfig::new(ResourceSpecifier::Topic(&self.config.topic));
-        // The brokers take all that is set for a topic at once, or forget the rest.
+        // AlterConfigs replaces all of a topic's overrides, so resend the existing ones.
         let change =
             current.overrides().chain(changed).fold(change, |change, (name, value)| change.set(name, value));
         let options = AdminOptions::new().request_timeout(Some(RESPONSE_TIMEOUT));
@@ -295,7 +291,7 @@ impl TopicClient {
         altered.map(drop).map_err(|error| self.unreachable(&error))
     }
 
-    /// What is wrong with a topic and is mended by settings, and by which.
+    /// Returns the problems that settings can fix, and the settings that fix them.
     fn plan_repair(
         &self,
         (layout, settings): &(TopicLayout, Settings),
@@ -308,7 +304,7 @@ impl TopicClient {
         (faults, values)
     }
 
-    /// A missing topic has no partitions.
+    /// Fetches a topic's layout. A missing topic has zero partitions.
     async fn layout(&self, topic: &str) -> Result<TopicLayout, TopicAdminError> {
         self.config.security.wait_for_token(RESPONSE_TIMEOUT).await;
         let (client, topic) = (self.consumer()?, topic.to_owned());
@@ -357,7 +353,7 @@ impl TopicClient {
     }
 }
 
-/// Asks about one topic. Where a broker says no, it is not asked on and on.
+/// Fetches one topic's metadata, retrying until the timeout or until a broker rejects the connection.
 fn metadata(
     client: &BaseConsumer<BrokerHealth>,
     topic: &str,
@@ -382,7 +378,7 @@ fn rejects_settings(code: RDKafkaErrorCode) -> bool {
     matches!(code, InvalidConfig | InvalidRequest | PolicyViolation)
 }
 
-/// Settings as Kafka's own tools take them.
+/// Formats settings in the syntax of Kafka's command-line tools.
 fn format_settings(settings: &[(Setting, String)]) -> String {
     let pairs: Vec<_> = settings.iter().map(|(setting, value)| format!("{setting}={value}")).collect();
     pairs.join(",")

@@ -18,27 +18,27 @@ use super::{KafkaConfig, KafkaConfigError, headers, producer, reader};
 use crate::Partition;
 use crate::record::{Offset, Record};
 
-/// All dead letters are in one partition: they are few, and have an order.
+/// Dead letters are rare and should stay ordered, so they all use one partition.
 const PARTITION: i32 = 0;
-/// The longest that listing takes.
+/// The overall timeout for listing dead letters.
 const LIST_TIMEOUT: Duration = Duration::from_secs(15);
-/// How long one answer of a broker is waited for.
+/// The timeout for one broker response.
 const RESPONSE_TIMEOUT: Duration = Duration::from_secs(5);
-/// The longest reason that is kept, in bytes.
+/// Longer reasons are truncated.
 const MAX_REASON_BYTES: usize = 4_096;
-/// How much of a value is kept when the topic refuses all of it, in bytes.
+/// A value that is too large for the topic is truncated to this size.
 const TRUNCATED_VALUE_BYTES: usize = 16 * 1024;
 
 /// A record that a projection could not apply.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct DeadLetter {
-    /// Which projection.
+    /// The projection's name.
     pub projection: String,
-    /// Where the record stands in the log.
+    /// The record's partition in the log.
     pub partition: Partition,
-    /// Where the record stands in its partition.
+    /// The record's offset in its partition.
     pub offset: Offset,
-    /// Why it cannot be applied.
+    /// Why the record could not be applied.
     pub reason: String,
     /// The record, as it is in the log.
     pub record: Record,
@@ -63,15 +63,15 @@ impl std::fmt::Debug for DeadLetters {
 }
 
 impl DeadLetters {
-    /// Connects when it is first used.
+    /// Creates a client that connects on first use.
     pub fn new(config: KafkaConfig) -> Result<Self, KafkaConfigError> {
         config.check(&producer::config(&config))?;
         let contact = BrokerHealth::new(&config.security);
         Ok(Self { config: Arc::new(config), contact, producer: CachedClient::default() })
     }
 
-    /// Keeps a copy of a record, durably; the offset it has in the topic. A value
-    /// that is too large for the topic is truncated: the log still has all of it.
+    /// Durably stores a dead letter and returns its offset in the topic. A value that is too large is
+    /// truncated; the log still has all of it.
     pub async fn append(&self, letter: &DeadLetter) -> Result<Offset, DeadLetterError> {
         let make = || self.config.create_client(&producer::config(&self.config), self.contact.clone());
         let producer = self.producer.get(&self.config.security, make);
@@ -110,8 +110,7 @@ impl DeadLetters {
         sent.map(|delivered| delivered.offset).map_err(|(error, _)| error)
     }
 
-    /// The newest dead letters, at most `limit`, oldest first, each with its
-    /// offset in the topic and when it was kept.
+    /// Up to `limit` of the newest dead letters, oldest first, each with its offset and append time.
     pub async fn list(&self, limit: u32) -> Result<Vec<(Offset, Timestamp, DeadLetter)>, DeadLetterError> {
         let (config, contact) = (Arc::clone(&self.config), self.contact.clone());
         let listed = tokio::task::spawn_blocking(move || read_newest(&config, contact, limit));
@@ -159,7 +158,7 @@ fn read_newest(
     Ok(letters)
 }
 
-/// Whether librdkafka goes on by itself.
+/// Whether librdkafka recovers from this error by itself.
 fn is_transient(error: &KafkaError) -> bool {
     use RDKafkaErrorCode::{AllBrokersDown, Authentication, BrokerTransportFailure, SSL};
     let code = error.rdkafka_error_code();

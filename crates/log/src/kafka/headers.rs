@@ -1,10 +1,8 @@
-//! A record as a Kafka message: key, value, and all else in one header.
+//! Maps a record to a Kafka message: the key, the value, and one header for all metadata.
 //!
-//! A header for each field made a bare producer half as fast: it costs the
-//! producer and the broker more than the record's bytes do. Topics from before
-//! have such ones, and are read as well: `tenure`, `n`, `seq` (8 bytes
-//! big-endian each), `command_id` (16), `digest` (32), `actor` (UTF-8),
-//! `chain` (32). Unknown headers are left alone.
+//! One header per field halved a producer's throughput. Older topics use that layout, so it is still read:
+//! `tenure`, `n`, `seq` (8 bytes big-endian each), `command_id` (16), `digest` (32), `actor` (UTF-8) and
+//! `chain` (32). Unknown headers are ignored.
 
 use bytes::Bytes;
 use rdkafka::message::{BorrowedMessage, Header, Headers as _, Message, OwnedHeaders};
@@ -16,28 +14,27 @@ use crate::record::{DecodeError, Headers, Record, StoredRecord};
 use crate::tenure::FencingToken;
 use crate::wire;
 
-/// The header with the record's head; see [`wire`].
+/// The name of the Kafka header that holds the record's metadata; see [`wire`].
 const HEADER_NAME: &str = "usher";
-/// How long a head is, with the longest usual actor.
+/// The capacity to reserve for an encoded head, enough for a typical actor.
 const HEAD_BYTES: usize = 192;
 
-/// What a message that is not ours is read as: void for every reader, because
-/// no reign has this rank.
+/// The fencing token given to messages that usher did not write. No tenure reaches this rank, so every reader
+/// treats them as void.
 pub(super) const FOREIGN_TOKEN: FencingToken = FencingToken { tenure: 0, n: u64::MAX };
 
-/// The headers of a message that carries `headers`, with room for `more`.
+/// Encodes `headers` as Kafka headers, reserving capacity for `more`.
 pub(super) fn encode(headers: &Headers, more: usize) -> OwnedHeaders {
     let mut head = Vec::with_capacity(HEAD_BYTES);
     wire::write_head(headers, &mut head);
     OwnedHeaders::new_with_capacity(1 + more).insert(header(HEADER_NAME, &head))
 }
 
-/// One header.
 pub(super) fn header<'a>(key: &'a str, value: &'a [u8]) -> Header<'a, &'a [u8]> {
     Header { key, value: Some(value) }
 }
 
-/// A message as the record it was made of.
+/// Decodes a Kafka message as a record.
 pub(super) fn decode<M: Message>(message: &M) -> Result<Record, DecodeError> {
     let named = |name: &'static str| {
         let headers = message.headers().into_iter().flat_map(|headers| headers.iter());
@@ -51,7 +48,7 @@ pub(super) fn decode<M: Message>(message: &M) -> Result<Record, DecodeError> {
     Ok(Record { key, value: Bytes::copy_from_slice(message.payload().unwrap_or_default()).into(), headers })
 }
 
-/// The fields of a record that has a header for each.
+/// Decodes the older layout, which has one Kafka header per field.
 fn decode_legacy_headers<'a>(
     named: impl Fn(&'static str) -> Result<&'a [u8], DecodeError>,
 ) -> Result<Headers, DecodeError> {
@@ -66,8 +63,8 @@ fn decode_legacy_headers<'a>(
     })
 }
 
-/// A message as it stands in the log; one that is not ours as a void record,
-/// with what is wrong with it.
+/// Converts a message to a stored record. One that cannot be decoded becomes a void record, returned with the
+/// error.
 pub(super) fn to_stored_record(message: &BorrowedMessage<'_>) -> (StoredRecord, Option<DecodeError>) {
     let (record, foreign) = match decode(message) {
         Ok(record) => (record, None),
@@ -123,7 +120,7 @@ mod tests {
         OwnedMessage::new(Some(value.to_vec()), key, "usher".to_owned(), at, 0, 0, Some(headers))
     }
 
-    /// As records were written before they had one header.
+    /// Headers in the older layout, with one per field.
     fn legacy_headers() -> Vec<(&'static str, Vec<u8>)> {
         vec![
             ("tenure", vec![1, 2, 3, 4, 5, 6, 7, 8]),
@@ -142,9 +139,9 @@ mod tests {
         message(headers.iter().fold(OwnedHeaders::new(), add))
     }
 
-    /// The format, as it stands in the topics.
+    /// Pins the format that existing topics contain.
     #[test]
-    fn all_fields_of_a_record_are_these_bytes_of_one_header() {
+    fn the_kafka_header_encoding_matches_the_expected_bytes() {
         let written = encode(&record().headers, 0);
         let written: Vec<(&str, String)> =
             written.iter().map(|header| (header.key, const_hex::encode(header.value.unwrap()))).collect();
@@ -175,7 +172,7 @@ mod tests {
     }
 
     #[test]
-    fn a_message_without_one_of_the_fields_or_with_a_short_one_is_not_ours() {
+    fn decoding_fails_if_a_header_field_is_missing_or_too_short() {
         let mut head = Vec::new();
         wire::write_head(&record().headers, &mut head);
         head.pop();

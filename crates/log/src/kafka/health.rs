@@ -1,6 +1,5 @@
-//! Whether brokers can be reached, and what librdkafka says, without its
-//! repeating itself: one outage is one line, not one a second from each of
-//! twenty clients.
+//! Tracks broker reachability and throttles librdkafka's logging, so that an outage produces one log line
+//! instead of one per second from each client.
 
 use std::collections::HashMap;
 use std::sync::Arc;
@@ -21,16 +20,16 @@ use super::security::Security;
 /// Differs from the module path because operators' log filters match on it.
 const LOG_TARGET: &str = "usher_log::kafka::contact";
 
-/// For how long the same kind of line is not said again.
+/// The minimum interval between log lines of the same kind.
 const LOG_THROTTLE_INTERVAL: Duration = Duration::from_secs(60);
-/// The most kinds of lines that are told apart.
+/// The maximum number of log line kinds that the throttle tracks.
 const MAX_LOG_KINDS: usize = 256;
-/// The most errors taken off a client at once.
+/// The maximum number of client events handled in one call.
 const MAX_EVENTS_PER_DRAIN: usize = 256;
-/// For how long a known reason explains faults that have none of their own.
+/// How long a diagnosed cause is used to explain generic connection errors.
 const FAILURE_CAUSE_TTL: Duration = Duration::from_secs(30);
 
-/// Shared by all clients of one log. Cheap to clone.
+/// Broker reachability and log throttling, shared by all clients of one log. Cheap to clone.
 #[derive(Debug, Clone, Default)]
 pub(super) struct BrokerHealth(Arc<State>);
 
@@ -39,7 +38,7 @@ struct State {
     security: Security,
     is_unreachable: AtomicBool,
     throttles: Mutex<HashMap<String, LogThrottle>>,
-    /// Why a broker could not be reached, in plain words, and when.
+    /// The latest diagnosed cause of a connection failure, with its time.
     last_cause: Mutex<Option<(Instant, String)>>,
 }
 
@@ -50,12 +49,12 @@ struct LogThrottle {
 }
 
 impl BrokerHealth {
-    /// For clients that log in as `security` says.
+    /// Creates the state for clients that authenticate with `security`.
     pub(super) fn new(security: &Security) -> Self {
         Self(Arc::new(State { security: security.clone(), ..State::default() }))
     }
 
-    /// Something came back from a broker.
+    /// Records a response from a broker, and logs the end of an outage.
     pub(super) fn mark_reachable(&self) {
         if self.0.is_unreachable.load(Ordering::Relaxed)
             && self.0.is_unreachable.swap(false, Ordering::Relaxed)
@@ -64,20 +63,20 @@ impl BrokerHealth {
         }
     }
 
-    /// No broker is reached at all.
+    /// Records that no broker is reachable, and logs the start of an outage.
     fn mark_unreachable(&self, reason: &str) {
         if !self.0.is_unreachable.swap(true, Ordering::Relaxed) {
             warn!(target: LOG_TARGET, reason, "Kafka cannot be reached; retrying");
         }
     }
 
-    /// Why brokers could not be reached a moment ago, where that has a name.
+    /// The diagnosed cause of a recent connection failure, if any.
     fn recent_cause(&self) -> Option<String> {
         let why = self.0.last_cause.lock();
         why.as_ref().filter(|(at, _)| at.elapsed() < FAILURE_CAUSE_TTL).map(|(_, why)| why.clone())
     }
 
-    /// A broker does not take us.
+    /// Records and logs that a broker rejected the connection.
     fn record_refusal(&self, why: String) {
         if let Some(held_back) = self.throttle_log(&why) {
             warn!(target: LOG_TARGET, held_back, "Kafka: {why}");
@@ -85,13 +84,13 @@ impl BrokerHealth {
         *self.0.last_cause.lock() = Some((Instant::now(), why));
     }
 
-    /// Whether a broker said no a moment ago, or something like it.
+    /// Whether a recent connection failure has a diagnosed cause.
     pub(super) fn has_recent_cause(&self) -> bool {
         self.recent_cause().is_some()
     }
 
-    /// What is said of `fault`: librdkafka answers "transport failure" to
-    /// whoever asks, and tells the reason here.
+    /// Describes `fault`. librdkafka gives callers only a generic "transport failure", so this substitutes
+    /// the cause from its callbacks.
     pub(super) fn explain(&self, fault: &KafkaError) -> String {
         use RDKafkaErrorCode::{
             AllBrokersDown, Authentication, BrokerTransportFailure, OperationTimedOut, SSL,
@@ -103,8 +102,8 @@ impl BrokerHealth {
         self.recent_cause().filter(|_| is_connection_error).unwrap_or_else(|| fault.to_string())
     }
 
-    /// How many lines of this kind were held back since the last one that was
-    /// said, or none when this one is to be held back too.
+    /// Returns `None` if this log line should be suppressed. Otherwise returns how many lines of its kind
+    /// were suppressed since the last one.
     pub(super) fn throttle_log(&self, kind: &str) -> Option<u64> {
         self.throttle_log_at(kind, Instant::now())
     }
@@ -136,13 +135,13 @@ impl ClientContext for BrokerHealth {
 
     fn log(&self, level: RDKafkaLogLevel, facility: &str, line: &str) {
         use RDKafkaLogLevel::{Alert, Critical, Debug, Emerg, Error, Info, Notice, Warning};
-        // Some faults are only told here.
+        // Some failures appear only in log lines, not in the error callback.
         if facility == "FAIL"
             && let Some(why) = reasons::diagnose(line)
         {
             return self.record_refusal(why);
         }
-        // Options may be for producers only, or for consumers.
+        // CONFWARN is expected, because some shared options apply only to producers or only to consumers.
         if matches!(level, Notice | Info | Debug) || facility == "CONFWARN" {
             tracing::debug!(target: "librdkafka", facility, "{line}");
             return;
@@ -173,7 +172,7 @@ impl ClientContext for BrokerHealth {
         }
         *self.0.last_cause.lock() = None;
         match code {
-            // Each is followed by "all brokers down" if it was the last one.
+            // An "all brokers down" error follows if this was the last reachable broker.
             Some(RDKafkaErrorCode::BrokerTransportFailure | RDKafkaErrorCode::Resolve) => {
                 tracing::debug!(target: "librdkafka", "{reason}");
             }
@@ -189,22 +188,22 @@ impl ClientContext for BrokerHealth {
 
 impl ConsumerContext for BrokerHealth {}
 
-/// Takes what a client says that nobody reads from: log lines and errors, which
-/// would pile up, and its wish for a token.
+/// Handles the pending events of a client that is not otherwise polled: log lines and errors, which would
+/// accumulate, and token refresh requests.
 pub(super) fn drain_events(client: &BaseConsumer<BrokerHealth>) {
-    // Without a time it would take one of them.
+    // With a zero timeout, each poll would handle only one event.
     let taken = |_: &usize| client.poll(Duration::from_millis(1)).is_some();
     (0..MAX_EVENTS_PER_DRAIN).take_while(taken).for_each(drop);
 }
 
-/// How many clients are being ended.
+/// The number of clients that are closing in the background.
 static CLOSING_CLIENTS: (Mutex<usize>, Condvar) = (Mutex::new(0), Condvar::new());
 
 fn closing_count() -> MutexGuard<'static, usize> {
     CLOSING_CLIENTS.0.lock()
 }
 
-/// Counts a client while it is being ended.
+/// Counts a client until it has finished closing.
 struct ClosingGuard;
 
 impl Drop for ClosingGuard {
@@ -214,7 +213,7 @@ impl Drop for ClosingGuard {
     }
 }
 
-/// Drops a client in a thread of its own: that waits for librdkafka's threads.
+/// Drops a client on its own thread, because dropping blocks until librdkafka's threads end.
 pub(super) fn drop_in_background<T: Send + 'static>(client: T) {
     *closing_count() += 1;
     let (client, counted) = (client, ClosingGuard);
@@ -228,10 +227,10 @@ pub(super) fn drop_in_background<T: Send + 'static>(client: T) {
     }
 }
 
-/// Waits until all clients that were dropped are ended, at most so long; whether they are.
+/// Waits up to `timeout` for all dropped clients to finish closing, and returns whether they did.
 ///
-/// For a process that exits: what librdkafka's threads still use is taken down then, and
-/// the process would crash.
+/// Call this before the process exits. Exiting frees resources that librdkafka's threads still use, which
+/// would crash it.
 pub fn wait_for_closed_clients(timeout: Duration) -> bool {
     let mut count = closing_count();
     CLOSING_CLIENTS.1.wait_while_for(&mut count, |count| *count > 0, timeout);
@@ -245,7 +244,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_same_kind_of_line_is_said_once_a_minute_with_the_number_held_back() {
+    fn repeated_log_lines_are_throttled_to_one_a_minute_with_a_count() {
         let (contact, start) = (BrokerHealth::default(), Instant::now());
         assert_eq!(contact.throttle_log_at("FAIL", start), Some(0));
         assert_eq!(contact.throttle_log_at("FAIL", start + LOG_THROTTLE_INTERVAL / 2), None);
@@ -259,8 +258,8 @@ mod tests {
     }
 
     #[test]
-    fn whoever_drops_a_client_does_not_wait_for_its_end() {
-        /// Its end takes until the test goes on.
+    fn dropping_a_kafka_client_in_the_background_does_not_block() {
+        /// Blocks in `drop` until the test releases it.
         struct SlowDrop(mpsc::Receiver<()>, mpsc::Sender<bool>);
         impl Drop for SlowDrop {
             fn drop(&mut self) {
@@ -276,7 +275,7 @@ mod tests {
     }
 
     #[test]
-    fn kinds_are_bounded() {
+    fn the_log_throttle_tracks_a_bounded_number_of_kinds() {
         let (contact, now) = (BrokerHealth::default(), Instant::now());
         for i in 0..10 * MAX_LOG_KINDS {
             assert_eq!(contact.throttle_log_at(&i.to_string(), now), Some(0));

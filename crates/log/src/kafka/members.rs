@@ -1,8 +1,7 @@
-//! Who is in the group of owners, and which formats of the log they read.
+//! The members of the writers' consumer group, and the log formats that they can read.
 //!
-//! Each instance says so in the `client.id` by which it joins, and the brokers
-//! tell it to whoever asks for the group's members. So nobody has to be told
-//! when an upgrade is over.
+//! Each instance puts its format in its `client.id`, which brokers report in the member list. Instances
+//! therefore detect the end of an upgrade without operator action.
 
 use std::time::Duration;
 
@@ -10,35 +9,33 @@ use rdkafka::consumer::{BaseConsumer, Consumer, ConsumerContext};
 use rdkafka::error::KafkaError;
 use usher_events::formats;
 
-/// How long the brokers may take to tell.
 const LIST_MEMBERS_TIMEOUT: Duration = Duration::from_secs(3);
-/// What the id of an instance begins with; its format follows. Those of a9d1706
-/// have no format in it.
+/// A client id is this prefix plus the instance's log format. Builds of commit a9d1706 omit the format.
 const CLIENT_ID_PREFIX: &str = "usher-";
 
-/// The members of the group of owners.
+/// The members of the writers' consumer group.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Members {
-    /// How many there are, with this one.
+    /// The number of members, including this instance.
     pub count: usize,
-    /// The newest format of the log that all of them read.
+    /// The newest log format that every member can read.
     pub format: u32,
-    /// The addresses, as the brokers see them, of those who read none newer than that.
+    /// The addresses, as the brokers see them, of the members whose newest format is `format`.
     pub oldest: Vec<String>,
 }
 
-/// What this instance calls itself in the group.
+/// This instance's client id in the group.
 pub(super) fn client_id() -> String {
     format!("{CLIENT_ID_PREFIX}{}", formats::NEWEST)
 }
 
-/// The newest format that whoever calls itself so reads.
+/// The newest log format that the member with `client_id` can read.
 fn format_of(client_id: &str) -> u32 {
     client_id.strip_prefix(CLIENT_ID_PREFIX).and_then(|format| format.parse().ok()).unwrap_or(1)
 }
 
 impl Members {
-    /// Asks for those of `group`.
+    /// Fetches the members of `group` from the brokers.
     pub(super) fn fetch<C: ConsumerContext>(
         consumer: &BaseConsumer<C>,
         group: &str,
@@ -50,7 +47,7 @@ impl Members {
 
     fn from_clients<'a>(members: impl Iterator<Item = (&'a str, &'a str)>) -> Self {
         let members: Vec<(u32, &str)> = members.map(|(client, host)| (format_of(client), host)).collect();
-        // What is newer than this build it cannot write.
+        // This build cannot write a format newer than its own.
         let format = members.iter().map(|(format, _)| *format).min().unwrap_or(1).min(formats::NEWEST);
         let mut oldest: Vec<String> = members
             .iter()
@@ -68,7 +65,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_all_read_is_what_the_oldest_reads() {
+    fn the_groups_log_format_is_that_of_its_oldest_member() {
         let own = client_id();
         let members = |clients: &[(&str, &str)]| Members::from_clients(clients.iter().copied());
         let mixed = members(&[(&own, "/10.0.0.1"), ("usher", "/10.0.0.3"), ("usher", "/10.0.0.2")]);

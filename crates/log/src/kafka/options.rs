@@ -1,6 +1,6 @@
-//! Options of librdkafka that are not a deployment's to choose.
+//! The librdkafka options that a deployment may not override.
 
-/// Their names, and why.
+/// Each reserved option's name, with the reason.
 const RESERVED_OPTIONS: [(&str, &str); 33] = [
     ("acks", "all in-sync replicas must acknowledge a record"),
     ("allow.auto.create.topics", "`usher migrate` creates the topics"),
@@ -47,7 +47,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_the_protocol_needs_cannot_be_chosen_and_the_rest_can() {
+    fn only_reserved_librdkafka_options_are_refused() {
         assert!(refused_option("enable.idempotence").is_some() && refused_option("acks").is_some());
         assert_eq!(refused_option("socket.timeout.ms"), None);
     }

@@ -1,9 +1,8 @@
-//! Who should own what: a consumer group that only suggests.
+//! The consumer group that proposes which writer should own each partition.
 //!
-//! The group's coordinator spreads the partitions over the instances that
-//! live, and notices when one dies. Nothing depends on it being right: two
-//! instances that both believe to own a partition are kept apart by their
-//! tenures. No record is read through the group and no offset is committed.
+//! The group's coordinator spreads partitions over the live instances and detects failures. Correctness does
+//! not depend on it: if two instances both claim a partition, their tenures fence them. No record is read
+//! through the group and no offset is committed.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -30,14 +29,14 @@ use crate::Partition;
 /// Differs from the module path because operators' log filters match on it.
 const LOG_TARGET: &str = "usher_log::kafka::suggest";
 
-/// How often the group's thread looks whether it is to leave.
+/// How often the group's thread checks whether it should leave.
 const POLL_INTERVAL: Duration = Duration::from_millis(100);
-/// How often it asks who is in the group, beside when partitions were moved.
+/// How often the member list is refreshed, in addition to after each rebalance.
 const MEMBER_REFRESH_INTERVAL: Duration = Duration::from_secs(5);
-/// The same once it has left, and others are waited for.
+/// The refresh interval after leaving, while waiting for other instances to take over.
 const MEMBER_REFRESH_AFTER_LEAVING: Duration = Duration::from_millis(200);
 
-/// Why there can be no suggestions.
+/// The writers' consumer group could not be joined.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 #[error("cannot join the writers' consumer group: {0}")]
 pub struct JoinGroupError(String);
@@ -49,12 +48,13 @@ pub enum Membership {
     Joining,
     /// The brokers refuse the instance, for this reason. It keeps trying.
     Refused(String),
-    /// Final, even if contact is lost later, because the last assignment then stands.
+    /// The instance has joined. This is final even if contact is lost, because the last assignment then
+    /// remains in force.
     Joined,
 }
 
-/// Membership in the group of owners. Dropping it leaves the group in good
-/// order, which has the others take over at once.
+/// This instance's membership in the writers' consumer group. Dropping it leaves cleanly, so others take over
+/// immediately.
 #[derive(Debug)]
 pub struct OwnerGroup {
     suggested: watch::Receiver<BTreeSet<Partition>>,
@@ -72,9 +72,9 @@ pub(super) fn config(config: &KafkaConfig) -> ClientConfig {
     client
         .set("group.id", &config.owners_group)
         .set("client.id", members::client_id())
-        // The newer protocol leaves the session to the brokers: 45 s there.
+        // The newer protocol lets the brokers set the session timeout, which is 45 s by default.
         .set("group.protocol", "classic")
-        // Who stays keeps what it has; every move costs a takeover.
+        // Remaining members keep their partitions, because every move costs a takeover.
         .set("partition.assignment.strategy", "cooperative-sticky")
         .set("session.timeout.ms", session_ms.to_string())
         .set("heartbeat.interval.ms", (session_ms / 6).max(1).to_string())
@@ -86,8 +86,8 @@ pub(super) fn config(config: &KafkaConfig) -> ClientConfig {
 }
 
 impl OwnerGroup {
-    /// Joins the group. Nothing is suggested until its coordinator has spoken;
-    /// if it falls silent, its last word stands.
+    /// Joins the group. The assignment is empty until the coordinator responds, and the last one remains if
+    /// contact is lost.
     pub fn join(config: &KafkaConfig) -> Result<Self, JoinGroupError> {
         let broken = |fault: KafkaConfigError| JoinGroupError(fault.to_string());
         let (suggest, suggested) = watch::channel(BTreeSet::new());
@@ -117,11 +117,9 @@ impl OwnerGroup {
         let thread = builder.spawn(move || {
             let (mut refreshed_at, mut left) = (Instant::now(), false);
             while !has_ended.load(Ordering::Relaxed) {
-                // Records would only come here between an assignment and the
-                // pause that follows it; they are of no interest.
+                // Records can arrive only between an assignment and the pause that follows it. Discard them.
                 drop(consumer.poll(POLL_INTERVAL));
-                // Who comes anew has partitions moved: only where brokers do not
-                // take the old certificates any more.
+                // Rejoining causes a rebalance, so do it only if the brokers reject the old certificates.
                 let renewed = config.security.certificate_generation();
                 if !left && renewed != certificates && contact.has_recent_cause() {
                     match join(&config, &context) {
@@ -152,18 +150,18 @@ impl OwnerGroup {
         self.membership.borrow().clone()
     }
 
-    /// Who is in the group, now and in future; none until the brokers have told.
+    /// Watches the group's members. `None` until the brokers have reported them.
     pub fn members(&self) -> watch::Receiver<Option<Members>> {
         self.members.clone()
     }
 
-    /// The partitions that this instance should own, now and in future.
+    /// Watches the partitions that this instance should own.
     pub fn watch(&self) -> watch::Receiver<BTreeSet<Partition>> {
         self.suggested.clone()
     }
 
-    /// Leaves the group, which has the others take over at once. What was
-    /// suggested stands, and `members` tells of the others.
+    /// Leaves the group, so that others take over immediately. The last assignment stays visible, and
+    /// `members` keeps reporting the other instances.
     pub fn leave(&self) {
         self.leaving.store(true, Ordering::Relaxed);
     }
@@ -179,7 +177,7 @@ impl Drop for OwnerGroup {
     }
 }
 
-/// Tells who is in the group. What was known stands while the brokers say nothing.
+/// Publishes the group's members. After an error, the last known list remains.
 fn publish_members(response: KafkaResult<Members>, members: &watch::Sender<Option<Members>>) {
     match response {
         Ok(found) => {
@@ -195,14 +193,14 @@ fn publish_members(response: KafkaResult<Members>, members: &watch::Sender<Optio
     }
 }
 
-/// Follows the group's rebalances.
+/// Handles the group's rebalances.
 #[derive(Clone)]
 struct GroupListener {
     contact: BrokerHealth,
     suggest: watch::Sender<BTreeSet<Partition>>,
     membership: watch::Sender<Membership>,
     leaving: Arc<AtomicBool>,
-    /// Whether partitions were moved since somebody looked.
+    /// Set by a rebalance, and cleared when the member list is refreshed.
     moved: Arc<AtomicBool>,
 }
 
@@ -266,8 +264,8 @@ impl GroupListener {
         moved: &TopicPartitionList,
         partitions: &BTreeSet<Partition>,
     ) -> KafkaResult<()> {
-        // After contact was lost the last suggestion stands, though the group
-        // knows nothing of it: what is assigned then is all there is.
+        // Start from the consumer's assignment, not the last published one, which is stale after contact was
+        // lost.
         let before: BTreeSet<Partition> = consumer
             .assignment()?
             .elements()

@@ -34,13 +34,13 @@ use super::{KafkaConfig, KafkaConfigError, kafka_partition};
 use crate::record::{Offset, Record};
 use crate::{AppendError, Partition, ReportSink};
 
-/// The most records, and bytes, that wait in one producer.
+/// The limits on records and bytes queued in one producer.
 const MAX_QUEUED_RECORDS: usize = 100_000;
 const MAX_QUEUED_BYTES: usize = 256 * 1024 * 1024;
 /// How often the poller checks for expired records and for shutdown.
 const POLL_INTERVAL: Duration = Duration::from_millis(250);
 
-/// How a producer must be configured for the protocol.
+/// The producer settings that the fencing protocol requires.
 pub(super) fn config(config: &KafkaConfig) -> ClientConfig {
     let mut client = config.client();
     client
@@ -56,9 +56,9 @@ pub(super) fn config(config: &KafkaConfig) -> ClientConfig {
     client
 }
 
-/// One producer with the thread that reports what becomes of its records.
+/// A Kafka producer with the thread that reports its deliveries.
 pub(super) struct PartitionProducer {
-    /// The certificates that it began with.
+    /// The generation of the TLS certificates that the producer was created with.
     certificate_generation: u64,
     producer: Option<Arc<BaseProducer<Deliveries>>>,
     shared: Arc<Shared>,
@@ -66,7 +66,7 @@ pub(super) struct PartitionProducer {
 }
 
 impl PartitionProducer {
-    /// Makes the producer and starts its thread; it connects by itself.
+    /// Creates the producer and starts its poller thread. It connects automatically.
     pub(super) fn start(config: &KafkaConfig, contact: BrokerHealth) -> Result<Self, KafkaConfigError> {
         let shared = Arc::new(Shared { topic: config.topic.clone(), ..Shared::default() });
         let context = Deliveries { contact, shared: Arc::clone(&shared) };
@@ -92,16 +92,15 @@ impl PartitionProducer {
         })
     }
 
-    /// Whether another is to take its place: librdkafka takes nothing any more,
-    /// since it gave up the idempotent session; or there are other certificates,
-    /// and no record is in flight that a newer one could overtake.
+    /// Whether the producer must be replaced: either its idempotent session failed fatally, or the
+    /// certificates changed and it has no record in flight that a new producer could overtake.
     pub(super) fn needs_replacement(&self, certificates: u64) -> bool {
         let idle = || self.shared.backlogs.lock().values().all(|backlog| backlog.records() == 0);
         self.shared.failed.load(Ordering::Relaxed) || (self.certificate_generation != certificates && idle())
     }
 
-    /// Queues `records` in their order, and returns the reports of those that are refused at once. The first that
-    /// is refused ends the burst: nothing behind it is sent.
+    /// Queues `records` in order, and returns reports for those that are refused immediately. No record after
+    /// the first refused one is sent.
     pub(super) fn send(&self, partition: Partition, records: Vec<Record>, sink: &ReportSink) -> Reports {
         let mut messages: Vec<_> = records.into_iter().map(Message::new).collect();
         let (mut backlogs, mut reports) = (self.shared.backlogs.lock(), Reports::default());
@@ -129,19 +128,19 @@ fn count_fitting(messages: &[Message], backlogs: &BTreeMap<Partition, Backlog>) 
 }
 
 impl Drop for PartitionProducer {
-    /// Gives up what is in flight; each record is still reported.
+    /// Abandons in-flight records. Each is still reported.
     fn drop(&mut self) {
         self.shared.stopping.store(true, Ordering::Relaxed);
         if self.poller.take().is_some_and(|poller| poller.join().is_err()) {
             error!("the Kafka producer's thread had panicked");
         }
-        // The last handle: purges, and reports what that leaves.
+        // Dropping the last handle purges librdkafka's queue and reports the purged records.
         drop(self.producer.take());
         self.shared.expire(Duration::ZERO);
     }
 }
 
-/// What appending threads share with the poller.
+/// The state shared between appending threads and the poller.
 #[derive(Default)]
 struct Shared {
     topic: String,
@@ -195,7 +194,7 @@ impl Shared {
     }
 }
 
-/// Takes delivery reports from librdkafka.
+/// Receives delivery reports from librdkafka.
 struct Deliveries {
     contact: BrokerHealth,
     shared: Arc<Shared>,
@@ -237,15 +236,15 @@ impl ProducerContext for Deliveries {
     }
 }
 
-/// An offset as librdkafka tells it: a batch that it found to be a duplicate
-/// is told at -1, 0, 1, ...; the caller sees that those are not in place.
+/// Converts a delivery's offset. librdkafka reports a duplicate batch at offsets -1, 0, 1 and so on, which
+/// the caller detects as unexpected.
 fn delivered_offset(offset: i64) -> Result<Offset, AppendError> {
     let unplaced =
         || AppendError::Unknown("the record was written, but the broker returned no offset".to_owned());
     Offset::try_from(offset).map_err(|_| unplaced())
 }
 
-/// Why a record was not taken into the queue.
+/// Classifies an error from enqueueing a record in librdkafka.
 fn enqueue_error(error: &KafkaError) -> AppendError {
     use RDKafkaErrorCode as Code;
     match error.rdkafka_error_code() {
@@ -256,7 +255,7 @@ fn enqueue_error(error: &KafkaError) -> AppendError {
     }
 }
 
-/// What is known of a record that was taken but not confirmed.
+/// Classifies an error for a record that was enqueued but not acknowledged.
 fn delivery_error(error: &KafkaError) -> AppendError {
     use RDKafkaErrorCode as Code;
     match error.rdkafka_error_code() {
@@ -271,7 +270,7 @@ fn delivery_error(error: &KafkaError) -> AppendError {
             | Code::TopicAuthorizationFailed
             | Code::ClusterAuthorizationFailed,
         ) => AppendError::Terminal(error.to_string()),
-        // A time-out too: librdkafka does not tell whether it was ever sent.
+        // This includes timeouts, because librdkafka does not say whether the record was sent.
         _ => AppendError::Unknown(error.to_string()),
     }
 }
@@ -281,20 +280,20 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_offsets_of_a_duplicate_are_passed_on_for_the_caller_to_judge() {
+    fn a_negative_delivery_offset_is_unknown_and_others_pass_through() {
         assert!(matches!(delivered_offset(-1), Err(AppendError::Unknown(_))));
         assert_eq!(delivered_offset(0), Ok(0));
         assert_eq!(delivered_offset(1), Ok(1));
     }
 
     #[test]
-    fn a_time_out_says_nothing_about_whether_the_record_landed() {
+    fn a_delivery_timeout_is_an_unknown_outcome() {
         let error = KafkaError::MessageProduction(RDKafkaErrorCode::MessageTimedOut);
         assert!(matches!(delivery_error(&error), AppendError::Unknown(_)));
     }
 
     #[test]
-    fn a_full_queue_is_worth_another_try() {
+    fn a_full_producer_queue_is_retryable() {
         let error = KafkaError::MessageProduction(RDKafkaErrorCode::QueueFull);
         assert!(matches!(enqueue_error(&error), AppendError::Retryable(_)));
     }

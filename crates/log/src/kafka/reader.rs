@@ -31,12 +31,12 @@ const MAX_BATCH_RECORDS: usize = 1_024;
 /// How long to wait for the first login token.
 const TOKEN_TIMEOUT: Duration = Duration::from_secs(5);
 
-/// The settings of a consumer whose partitions are assigned by hand.
+/// The settings of a consumer whose partitions are assigned manually.
 pub(super) fn config(config: &KafkaConfig) -> ClientConfig {
     let mut client = config.client();
     client
-        // librdkafka asks for a name before it lets partitions be assigned;
-        // the group is never joined and nothing is committed.
+        // librdkafka requires a group id even for manual assignment. The group is never joined and nothing is
+        // committed.
         .set("group.id", "usher-reader")
         .set("enable.auto.commit", "false")
         .set("enable.auto.offset.store", "false")
@@ -48,14 +48,14 @@ pub(super) fn config(config: &KafkaConfig) -> ClientConfig {
         .set("fetch.message.max.bytes", "1048576")
         // A newly assigned partition waits for the fetch that is in flight.
         .set("fetch.wait.max.ms", "250")
-        // With so small a queue it fills at every fetch; a second's pause,
-        // the default, would make 4 MiB a second of it.
+        // This small queue fills on every fetch, so the default one-second backoff would limit throughput to
+        // 4 MiB/s.
         .set("fetch.queue.backoff.ms", "5")
         .set("fetch.error.backoff.ms", "100");
     client
 }
 
-/// What the readers of one log share. Connects at the first read.
+/// The state shared by all readers of one log. Connects on the first read.
 pub(super) struct Readers {
     config: Arc<KafkaConfig>,
     contact: BrokerHealth,
@@ -104,7 +104,7 @@ struct KafkaReader {
     created_at: Instant,
     /// The offset after the last record that was fetched.
     next: Offset,
-    /// Outlives a cancelled call, so that the next call gets the response.
+    /// The outstanding request. It survives a cancelled call, so that the next call gets the response.
     pending: Option<oneshot::Receiver<Response>>,
     fetched: std::vec::IntoIter<StoredRecord>,
 }

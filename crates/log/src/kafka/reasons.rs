@@ -1,7 +1,6 @@
-//! Why a broker cannot be reached, in plain words. librdkafka says it in those
-//! of its own settings, and of OpenSSL.
+//! Translates librdkafka's and OpenSSL's connection errors into messages that name usher's settings.
 
-/// What librdkafka says where a setting is wrong, and what it means.
+/// Fragments of librdkafka's errors, each with its explanation.
 const KNOWN_ERRORS: [(&str, &str); 4] = [
     (
         "connecting to a PLAINTEXT broker listener?",
@@ -22,11 +21,10 @@ const KNOWN_ERRORS: [(&str, &str); 4] = [
     ),
 ];
 
-/// Who is cut off so soon, in milliseconds, has said something wrong.
+/// A disconnect within this time means that the broker rejected the client, not that the connection was idle.
 const IMMEDIATE_DISCONNECT_MS: u32 = 2_000;
 
-/// What it means that a broker hangs up without a word: it depends on how far
-/// we came, and in which protocol.
+/// Explains a disconnect without an error message, based on the protocol and the connection's state.
 fn diagnose_disconnect(protocol: &str, message: &str) -> Option<&'static str> {
     let (_, details) = message.strip_prefix("Disconnected: ")?.rsplit_once("(after ")?;
     let (after_ms, state) = details.split_once("ms in state ")?;
@@ -42,13 +40,13 @@ fn diagnose_disconnect(protocol: &str, message: &str) -> Option<&'static str> {
     }
 }
 
-/// The settings that a refused login comes from.
+/// The settings to check when a login is refused.
 const LOGIN_SETTINGS: &str = "`kafka.username` and `password`, or the token's client";
 
-/// What librdkafka's `reason` means, with the broker's address. None: a broker
-/// is away, or something is wrong that has no name here.
+/// Explains librdkafka's `reason`, prefixed with the broker's address. `None` if the broker is simply down or
+/// the cause is not recognised.
 pub(super) fn diagnose(reason: &str) -> Option<String> {
-    // In its log lines the thread comes first.
+    // librdkafka's log lines start with the thread name.
     let reason = reason
         .split_once("]: ")
         .filter(|(thread, _)| thread.starts_with("[thrd:"))
@@ -57,7 +55,7 @@ pub(super) fn diagnose(reason: &str) -> Option<String> {
     let (protocol, address) = address.split_once("://").unwrap_or(("", address));
     let address = address.split_once('/').map_or(address, |(address, _)| address);
     let mechanisms = message.split_once("broker's supported mechanisms: ").map(|(_, mechanisms)| mechanisms);
-    // There are none where the broker was gone before it told them.
+    // The list is empty if the broker disconnected before sending its mechanisms.
     let mechanisms = mechanisms
         .and_then(|mechanisms| mechanisms.split(" (").next())
         .filter(|mechanisms| !mechanisms.is_empty());
@@ -78,7 +76,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_librdkafka_says_is_told_by_the_setting_that_helps() {
+    fn librdkafka_errors_are_translated_to_the_setting_to_fix() {
         for (reason, address, expected) in [
             (
                 "[thrd:127.0.0.1:9093/bootstrap]: 127.0.0.1:9093/bootstrap: Disconnected: connection closed by peer: \

@@ -1,7 +1,7 @@
-//! How the brokers are reached securely: TLS, and who we say that we are.
+//! TLS and authentication for Kafka connections.
 //!
-//! All clients of a log are made here, so all reach the brokers in one way, and
-//! go on when a password, a token or a certificate is replaced.
+//! All of a log's clients are created here, so they connect the same way and keep working when a password,
+//! token or certificate is rotated.
 
 use std::fmt;
 use std::sync::Arc;
@@ -22,58 +22,58 @@ use tracing::warn;
 
 use super::{KafkaConfig, KafkaConfigError, health};
 
-/// Whether this build speaks TLS with brokers, and can log in there.
+/// Whether this build supports TLS and SASL authentication with brokers.
 pub const HAS_TLS: bool = cfg!(feature = "kafka-tls");
 
-/// What of it may be replaced while clients run.
+/// The TLS material and credentials, which can be replaced while clients run.
 #[derive(Clone, Default)]
 pub struct Access {
-    /// How TLS is spoken; none: it is not.
+    /// The TLS material, or `None` for plaintext.
     pub tls: Option<Tls>,
-    /// Who we are; none: nobody asks.
+    /// The SASL login, or `None` for no authentication.
     pub login: Option<Login>,
 }
 
-/// What TLS needs, each in PEM.
+/// TLS certificates and keys, in PEM.
 #[derive(Clone)]
 pub struct Tls {
-    /// Whose signatures of the brokers' certificates are trusted.
+    /// The certificate authorities trusted to sign the brokers' certificates.
     pub authorities: String,
-    /// Our own certificate with its chain, and its key.
+    /// The client certificate chain and its private key.
     pub identity: Option<(String, SecretString)>,
 }
 
-/// How we log in.
+/// A SASL authentication method.
 #[derive(Clone)]
 pub enum Login {
-    /// By a password.
+    /// Username and password authentication.
     Password {
         /// `PLAIN`, `SCRAM-SHA-256` or `SCRAM-SHA-512`.
         mechanism: &'static str,
-        /// Who we are.
+        /// The SASL username.
         username: SecretString,
-        /// What shows it.
+        /// The SASL password.
         password: SecretString,
     },
-    /// By a token, which comes by [`Security::show`].
+    /// OAuth authentication, with tokens supplied through [`Security::set_token`].
     Token,
 }
 
-/// Shown to brokers, for a while.
+/// An expiring OAuth bearer token for the brokers.
 #[derive(Clone)]
 pub struct Token {
-    /// What is shown.
+    /// The bearer token.
     pub value: SecretString,
-    /// Whose it is, for logs.
+    /// The token's principal, for logs.
     pub principal: String,
-    /// When it is no good any more.
+    /// When the token expires.
     pub expires_at: SystemTime,
 }
 
-/// Gives a client another password or token; false when the client is gone.
+/// Passes new credentials to one client. Returns false if the client has been dropped.
 type CredentialUpdater = Box<dyn Fn(&State) -> bool + Send>;
 
-/// How all clients of a log reach the brokers. Cheap to clone.
+/// The shared TLS and authentication state of a log's clients. Cheap to clone.
 #[derive(Clone, Default)]
 pub struct Security(Arc<Shared>);
 
@@ -81,19 +81,19 @@ pub struct Security(Arc<Shared>);
 struct Shared {
     state: Mutex<State>,
     updaters: Mutex<Vec<CredentialUpdater>>,
-    /// Counts the certificates: a client keeps those that it began with.
+    /// Incremented when the certificates change. A client keeps the certificates that it was created with.
     certificate_generation: AtomicU64,
-    /// Rings when a token was shown, or why there is none.
+    /// Notified when a token or a token error is set.
     token_changed: Notify,
     on_rejected: Option<Box<dyn Fn() + Send + Sync>>,
 }
 
-/// What clients go on with.
+/// The current credentials.
 #[derive(Default)]
 pub(super) struct State {
     access: Access,
     token: Option<Token>,
-    /// Why there is no token.
+    /// Why the last token fetch failed.
     token_error: Option<String>,
 }
 
@@ -104,14 +104,13 @@ impl fmt::Debug for Security {
 }
 
 impl Security {
-    /// Begins with `access`. `when_refused` is called when brokers do not take
-    /// it, maybe often.
+    /// Starts with `access`. `when_refused` is called, possibly often, when brokers reject the credentials.
     pub fn new(access: Access, when_refused: impl Fn() + Send + Sync + 'static) -> Self {
         let state = Mutex::new(State { access, ..State::default() });
         Self(Arc::new(Shared { state, on_rejected: Some(Box::new(when_refused)), ..Shared::default() }))
     }
 
-    /// From now on the brokers are reached so. Connections that there are stay.
+    /// Replaces the credentials for new connections. Existing connections stay open.
     pub fn replace(&self, access: Access) {
         let mut state = self.state();
         if Tls::comparable_parts(&state.access) != Tls::comparable_parts(&access) {
@@ -122,7 +121,7 @@ impl Security {
         self.update_clients();
     }
 
-    /// From now on this token is shown; or why there is no new one.
+    /// Sets a new token, or records why none could be fetched.
     pub fn set_token(&self, token: Result<Token, String>) {
         let mut state = self.state();
         match token {
@@ -134,8 +133,7 @@ impl Security {
         self.update_clients();
     }
 
-    /// Waits until there is a token, if one is needed, or it is known why there
-    /// is none.
+    /// If token login is used, waits up to `within` for a token or a token error.
     pub(super) async fn wait_for_token(&self, within: Duration) {
         let waiting = async {
             loop {
@@ -146,23 +144,23 @@ impl Security {
                 shown.await;
             }
         };
-        // Who makes a client then is told that there is none yet.
+        // After a timeout, creating a client reports that there is no token yet.
         drop(tokio::time::timeout(within, waiting).await);
     }
 
-    /// How many times certificates were replaced.
+    /// The number of times that the certificates were replaced.
     pub(super) fn certificate_generation(&self) -> u64 {
         self.0.certificate_generation.load(Ordering::Relaxed)
     }
 
-    /// Brokers do not take what was shown.
+    /// Reports that the brokers rejected the credentials.
     pub(super) fn notify_rejected(&self) {
         if let Some(when_refused) = &self.0.on_rejected {
             when_refused();
         }
     }
 
-    /// What a client of librdkafka shows that asks for a token.
+    /// The token for librdkafka's refresh callback.
     pub(super) fn token(&self) -> Result<OAuthToken, Box<dyn std::error::Error>> {
         Ok(self.state().valid_token()?)
     }
@@ -171,7 +169,7 @@ impl Security {
         self.0.state.lock()
     }
 
-    /// Has all clients go on with what is there now.
+    /// Passes the current credentials to all live clients.
     fn update_clients(&self) {
         let mut followers = self.0.updaters.lock();
         let state = self.state();
@@ -188,14 +186,14 @@ impl Security {
             None => false,
         });
         let mut followers = self.0.updaters.lock();
-        // Something may have been replaced since the client was made.
+        // The credentials may have changed since the client was created.
         follower(&self.state());
         followers.push(follower);
     }
 }
 
 impl Tls {
-    /// To be compared: what a client has from its beginning.
+    /// The TLS material in comparable form, to detect changes that require new clients.
     fn comparable_parts(access: &Access) -> Option<(&str, Option<(&str, &str)>)> {
         let Self { authorities, identity } = access.tls.as_ref()?;
         let identity =
@@ -226,7 +224,7 @@ impl State {
         })
     }
 
-    /// Sets how a new client reaches the brokers.
+    /// Adds the security settings to a new client's configuration.
     fn configure(&self, client: &mut ClientConfig) -> Result<(), NoTokenError> {
         let Access { tls, login } = &self.access;
         client.set(
@@ -252,7 +250,7 @@ impl State {
                     .set("sasl.password", password.expose_secret());
             }
             Some(Login::Token) => {
-                // librdkafka waits for ten seconds after it got none.
+                // Fail early, because librdkafka waits ten seconds after a failed token request.
                 self.valid_token()?;
                 client.set("sasl.mechanism", "OAUTHBEARER");
             }
@@ -262,12 +260,12 @@ impl State {
     }
 }
 
-/// A client whose login can be replaced.
+/// A client whose credentials can be replaced while it runs.
 pub(super) trait UpdateCredentials: Send + Sync + 'static {
     fn update_credentials(&self, state: &State);
 }
 
-/// Clients ask for tokens by themselves.
+/// Updates a client's password. Tokens need no push, because clients request them.
 fn update_password<C: ClientContext>(client: &Client<C>, state: &State) {
     if let Some(Login::Password { username, password, .. }) = &state.access.login
         && let Err(fault) = client.sasl_set_credentials(username.expose_secret(), password.expose_secret())
@@ -312,7 +310,7 @@ impl<C: ClientContext + 'static> UpdateCredentials for AdminClient<C> {
 }
 
 impl KafkaConfig {
-    /// Makes a client with `settings`, which reaches the brokers as all others.
+    /// Creates a client with `settings` and the shared security configuration.
     pub(super) fn create_client<C, T>(
         &self,
         settings: &ClientConfig,
@@ -328,7 +326,7 @@ impl KafkaConfig {
         Ok(client)
     }
 
-    /// Whether a client can be made with `settings`, some day.
+    /// Validates `settings` and the user's options, without needing credentials.
     pub(super) fn check(&self, settings: &ClientConfig) -> Result<(), KafkaConfigError> {
         let mut settings = settings.clone();
         settings.extend(self.user_options());
@@ -350,8 +348,7 @@ impl KafkaConfig {
     }
 }
 
-/// A client that is used again and again, and made anew when the certificates
-/// that it began with were replaced.
+/// A reusable client that is recreated when the certificates change.
 pub(super) struct CachedClient<T: Send + Sync + 'static>(Mutex<Option<(u64, Arc<T>)>>);
 
 impl<T: Send + Sync + 'static> Default for CachedClient<T> {
@@ -361,7 +358,7 @@ impl<T: Send + Sync + 'static> Default for CachedClient<T> {
 }
 
 impl<T: Send + Sync + 'static> CachedClient<T> {
-    /// The client; `make` makes it where there is none, or only an old one.
+    /// Returns the cached client. Calls `make` if there is none or its certificates are outdated.
     pub(super) fn get(
         &self,
         security: &Security,
@@ -392,7 +389,7 @@ impl<T: Send + Sync + 'static> Drop for CachedClient<T> {
 }
 
 impl KafkaConfigError {
-    /// Without the value, which may be a secret.
+    /// Converts the error without the option's value, which may be a secret.
     pub(super) fn from_kafka(fault: &KafkaError) -> Self {
         match fault {
             KafkaError::ClientConfig(_, why, name, _) => Self(format!("{name}: {why}")),
@@ -419,7 +416,7 @@ mod tests {
     }
 
     #[test]
-    fn what_a_deployment_chooses_takes_the_place_of_our_choice() {
+    fn user_options_override_defaults_and_errors_hide_their_values() {
         let mut config = config(&Security::default());
         config.options = vec![("linger.ms".to_owned(), "5".into())];
         let mut client = ClientConfig::new();
@@ -441,7 +438,7 @@ mod tests {
     }
 
     #[test]
-    fn a_client_is_made_anew_only_for_other_certificates() {
+    fn a_cached_client_is_recreated_only_when_certificates_change() {
         let tls = |authorities: &str| Access {
             tls: Some(Tls { authorities: authorities.to_owned(), identity: None }),
             login: None,
@@ -457,7 +454,7 @@ mod tests {
     }
 
     #[test]
-    fn no_client_is_made_before_there_is_a_token_and_it_is_said_why() {
+    fn creating_a_client_without_a_valid_token_fails_with_the_reason() {
         let access = Access { tls: None, login: Some(Login::Token) };
         let security = Security::new(access, || {});
         let made = || {

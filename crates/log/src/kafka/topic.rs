@@ -1,4 +1,4 @@
-//! What the log needs of its topic, and what is wrong with one.
+//! The log's requirements for its Kafka topic, and checks against them.
 
 use std::fmt;
 
@@ -14,12 +14,12 @@ pub(super) const MESSAGE_LIMITS: [usize; 3] = [MAX_MESSAGE_BYTES, 8 * 1024 * 102
 /// of its dead letter.
 const MESSAGE_OVERHEAD: usize = 16 * 1024;
 
-/// Something of a topic that the log depends on.
+/// A topic property that the log depends on.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum Setting {
-    /// How many partitions it has.
+    /// The partition count.
     Partitions,
-    /// How many brokers keep each record.
+    /// The replication factor.
     Replicas,
     /// `min.insync.replicas`
     MinInsyncReplicas,
@@ -40,7 +40,7 @@ pub enum Setting {
 }
 
 impl Setting {
-    /// Its name, as Kafka spells it.
+    /// The setting's name in Kafka.
     pub fn name(self) -> &'static str {
         match self {
             Self::Partitions => "partitions",
@@ -56,13 +56,12 @@ impl Setting {
         }
     }
 
-    /// Whether brokers delete records by themselves when it is another than
-    /// the log needs.
+    /// Whether a wrong value lets the brokers delete records.
     pub fn can_delete_records(self) -> bool {
         matches!(self, Self::CleanupPolicy | Self::RetentionMs | Self::RetentionBytes)
     }
 
-    /// Whether a managed service may fix it, and refuse a topic that sets it.
+    /// Whether a managed Kafka service may control this setting and reject topics that set it.
     pub(super) fn may_be_managed(self) -> bool {
         matches!(self, Self::MinInsyncReplicas | Self::UncleanLeaderElection | Self::CompressionType)
     }
@@ -74,8 +73,7 @@ impl fmt::Display for Setting {
     }
 }
 
-/// What the log's topic is made with, where `replicas` brokers keep each
-/// record; and what it is mended to.
+/// The settings with which the log's topic is created or repaired, for a replication factor of `replicas`.
 pub(super) fn required_settings(replicas: u32, message_limit: usize) -> Vec<(Setting, String)> {
     let in_sync = if replicas >= 3 { "2" } else { "1" };
     vec![
@@ -90,43 +88,43 @@ pub(super) fn required_settings(replicas: u32, message_limit: usize) -> Vec<(Set
     ]
 }
 
-/// What a fault means for the start.
+/// Whether a topic problem prevents startup.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Severity {
-    /// Records could be lost, misplaced or refused: do not start.
+    /// Records could be lost, misplaced or rejected, so usher refuses to start.
     Refuse,
-    /// The log works, but survives less than it should: say so and start.
+    /// The log works but is less resilient or efficient, so usher warns and starts.
     Warn,
 }
 
-/// A setting of the topic that is not what the log needs.
+/// A topic setting that does not meet the log's requirements.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 #[error("{setting} is {actual}, expected {expected}: {why}")]
 pub struct TopicProblem {
-    /// Which.
+    /// The affected setting.
     pub setting: Setting,
-    /// What it should be.
+    /// The required value.
     pub expected: String,
-    /// What it is.
+    /// The topic's value.
     pub actual: String,
-    /// What happens otherwise.
+    /// The consequence of the wrong value.
     pub why: &'static str,
-    /// Whether to start nevertheless.
+    /// Whether the problem prevents startup.
     pub severity: Severity,
 }
 
-/// What the topic is like.
+/// The properties of a usable topic.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct TopicInfo {
-    /// How many partitions it has.
+    /// The partition count.
     pub partitions: u32,
-    /// How many brokers keep each record; the least of all partitions.
+    /// The lowest replication factor of any partition.
     pub replicas: u32,
     /// How many replicas must have a record before it is acknowledged.
     pub min_insync_replicas: u32,
     /// The largest batch of records, in bytes.
     pub max_message_bytes: u64,
-    /// What is to be told to the operator; none of it forbids the start.
+    /// Problems to report to the operator that do not prevent startup.
     pub warnings: Vec<TopicProblem>,
 }
 
@@ -142,11 +140,11 @@ pub(super) fn record_limit(max_message_bytes: u64) -> usize {
     message.saturating_sub(MESSAGE_OVERHEAD).min(MAX_RECORD_BYTES)
 }
 
-/// How a topic lies on the brokers.
+/// A topic's partitions and replicas, from broker metadata.
 pub(super) struct TopicLayout {
     pub(super) brokers: u32,
     pub(super) partitions: u32,
-    /// The least of all partitions.
+    /// The lowest replication factor of any partition.
     pub(super) replicas: u32,
     /// Whether every partition has a leader.
     pub(super) has_leaders: bool,
@@ -165,14 +163,14 @@ impl Settings {
         self.text(setting).parse().unwrap_or(0)
     }
 
-    /// Those that were set for this topic, by whomever.
+    /// The settings that are overridden for this topic.
     pub(super) fn overrides(&self) -> impl Iterator<Item = (&str, &str)> {
         let own = self.0.entries.iter().filter(|entry| entry.source == ConfigSource::DynamicTopic);
         own.filter_map(|entry| Some((entry.name.as_str(), entry.value.as_deref()?)))
     }
 }
 
-/// What a topic with such faults is like.
+/// Summarizes a topic's layout, settings and warnings.
 pub(super) fn topic_info(
     layout: &TopicLayout,
     settings: &Settings,
@@ -187,7 +185,7 @@ pub(super) fn topic_info(
     }
 }
 
-/// Compares the topic with what the log needs: all that is wrong with it.
+/// Returns every way in which the topic fails the log's requirements.
 pub(super) fn find_problems(
     config: &KafkaConfig,
     layout: &TopicLayout,

@@ -1,8 +1,7 @@
-//! Where partitions begin and end.
+//! Looks up the start and end offsets of partitions.
 //!
-//! Several tasks ask for every partition each second, and librdkafka blocks a thread
-//! per call. So concurrent lookups are batched. Nothing is cached: a response is
-//! always fetched after its request.
+//! Several tasks query every partition each second, and librdkafka blocks a thread per call, so concurrent
+//! lookups are batched. Nothing is cached: a response is always fetched after its request.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -44,7 +43,7 @@ pub(super) struct Watermarks {
     pending: Mutex<Vec<(Partition, oneshot::Sender<OffsetRange>)>>,
     /// Held while a batch is in flight; the next one fills meanwhile.
     in_flight: Mutex<()>,
-    /// Kept out of batches: one partition without a leader fails a whole batch.
+    /// Partitions to look up individually, because one without a leader fails a whole batch.
     failing: Mutex<BTreeSet<Partition>>,
 }
 
@@ -58,7 +57,7 @@ impl Watermarks {
         Arc::new(Self { config, contact, client, pending, in_flight, failing })
     }
 
-    /// The marks of `partition`, or why the brokers do not give them now.
+    /// Fetches the start and end offsets of `partition`.
     pub(super) async fn fetch(self: &Arc<Self>, partition: Partition) -> Result<OffsetRange, WatermarkError> {
         let is_failing = self.failing.lock().contains(&partition);
         if !is_failing && let Ok(marks) = self.enqueue(partition).await {
@@ -87,7 +86,7 @@ impl Watermarks {
     fn client(&self) -> Result<Arc<BaseConsumer<BrokerHealth>>, WatermarkError> {
         let make = || self.config.create_client(&self.config.metadata_client(), self.contact.clone());
         let client = self.client.get(&self.config.security, make)?;
-        // It may need a token before it can ask.
+        // The client may need a token before it can send requests.
         health::drain_events(&client);
         Ok(client)
     }
@@ -131,8 +130,7 @@ impl Watermarks {
     fn fetch_one(&self, partition: Partition) -> Result<OffsetRange, WatermarkError> {
         let (client, topic) = (self.client()?, &self.config.topic);
         client.fetch_watermarks(topic, kafka_partition(partition), TIMEOUT).map_err(|error| {
-            // librdkafka goes on asking a leader that died until it
-            // refreshes what it knows of the topic, every five minutes.
+            // Refresh the metadata. Otherwise librdkafka keeps querying a dead leader for up to five minutes.
             drop(client.fetch_metadata(Some(topic), TIMEOUT));
             health::drain_events(&client);
             WatermarkError::Broker(self.contact.explain(&error))

@@ -1,9 +1,8 @@
-//! A consumer group that divides the log's partitions between readers doing the
-//! same work. No record is read through it and no offset is committed.
+//! A consumer group that divides the log's partitions between readers doing the same work. No record is read
+//! through it and no offset is committed.
 //!
-//! Unlike [`super::Suggestions`], it is for work where overlap is harmless and a move
-//! is cheap. So it rebalances in one round, and a member keeps its partitions until
-//! it gets new ones.
+//! Unlike [`super::OwnerGroup`], it is for work where overlap is harmless and a move is cheap. So it
+//! rebalances in one round, and a member keeps its partitions until it gets new ones.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -26,7 +25,7 @@ use crate::Partition;
 /// A member that stops polling is expelled after its session timeout plus this.
 const POLL_GRACE: Duration = Duration::from_secs(10);
 
-/// What the group has given a member.
+/// A member's partition assignment.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Assignment {
     /// Nothing yet, or the member has lost contact with the group.
@@ -39,7 +38,7 @@ pub enum Assignment {
 
 /// Membership of the group. Dropping it leaves the group.
 pub struct WorkGroup {
-    /// None only while it is dropped.
+    /// `None` only during `drop`.
     consumer: Option<Arc<StreamConsumer<Listener>>>,
     assignment: watch::Receiver<Assignment>,
 }
@@ -110,7 +109,7 @@ impl ConsumerContext for Listener {
             let entries = list.elements();
             let partitions = entries.iter().filter_map(|entry| Partition::try_from(entry.partition()).ok());
             self.assignment.send_replace(Assignment::Partitions(partitions.collect()));
-            // The consumer itself takes none, so it never fetches.
+            // Assign no partitions to the consumer itself, so that it never fetches.
             consumer.assign(&TopicPartitionList::new())
         } else {
             if consumer.assignment_lost() {

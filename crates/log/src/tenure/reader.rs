@@ -1,55 +1,53 @@
-//! Which records count: the reader's half of the writer's protocol.
+//! The reader's side of the fencing protocol, which decides which records are valid.
 //!
-//! A record is valid only where the reign that wrote it left no gap before
-//! it. One pure function decides this for writers, projectors, audit and
-//! tests alike.
+//! A record is valid only if its tenure has no gap before it. Writers, projectors and tests share this one
+//! pure function.
 //!
-//! A tenure is named by what its takeover drew and by where the takeover landed
-//! ([`named`]). Should the same takeover land again, behind another's, that is a
-//! tenure without records: those that were on the way to the first one do not
-//! follow it.
+//! A tenure's id is its takeover's random nonce plus that record's offset ([`tenure_id`]). If the same
+//! takeover is stored again later, it starts a new, empty tenure, so records still in flight for the first
+//! one stay void.
 
 use serde::{Deserialize, Serialize};
 
 use crate::record::Offset;
 
-/// The tenure that begins with a takeover that drew `drawn` and stands at `offset`.
+/// The id of the tenure that starts with a takeover carrying `nonce` at `offset`.
 pub fn tenure_id(nonce: u64, offset: Offset) -> u64 {
     nonce.wrapping_add(offset)
 }
 
-/// Where a record says it belongs.
+/// A record's tenure and its sequence number within that tenure.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct FencingToken {
-    /// The tenure in which it was written; of a takeover, what it drew.
+    /// The id of the tenure that wrote the record or, for a takeover, its random nonce.
     pub tenure: u64,
-    /// Its rank since the takeover; a takeover, and only a takeover, has 0.
+    /// The sequence number since the takeover. Only a takeover has 0.
     pub n: u64,
 }
 
 impl FencingToken {
-    /// Whether this is a takeover's.
+    /// Whether the record is a takeover.
     pub fn is_takeover(self) -> bool {
         self.n == 0
     }
 }
 
-/// The reader's rules that a checker may take away one by one, to show that
-/// each is needed. All hold in production.
+/// The reader's fencing rules. Model checks disable them one by one to show that each is needed. All are
+/// enabled in production.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub struct CursorRules {
-    /// A takeover wins where it lands, whoever reigned before.
+    /// Every takeover starts a new tenure, even if the previous one is still intact.
     pub takeover_wins: bool,
-    /// A record of another reign than the newest takeover's is void.
+    /// A record from any tenure but the newest takeover's is void.
     pub tenure: bool,
-    /// A record that leaves a gap, or comes again, is void.
+    /// A record that skips or repeats a sequence number is void.
     pub rank: bool,
-    /// After a void record nothing counts until the next takeover.
+    /// After a void record, all records are void until the next takeover.
     pub closes: bool,
 }
 
 impl CursorRules {
-    /// Every record counts, wherever it lands.
+    /// Disables fencing, so every record is valid.
     pub const NOTHING_IS_VOID: Self = Self { takeover_wins: true, tenure: false, rank: false, closes: false };
 }
 
@@ -59,38 +57,38 @@ impl Default for CursorRules {
     }
 }
 
-/// What a reader of one partition keeps between records.
+/// The fencing state that a partition's reader carries from record to record.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Default, Serialize, Deserialize)]
 pub struct Cursor {
     /// The tenure that the newest takeover began.
     pub tenure: u64,
-    /// The last valid record's rank in it.
+    /// The sequence number of the tenure's last valid record.
     pub n: u64,
-    /// Whether the next rank would be valid.
+    /// Whether the tenure is intact, so that its next record would be valid.
     pub open: bool,
-    /// The rules in force; all, outside of checkers.
+    /// The enabled rules. Only tests disable any.
     #[serde(skip)]
     pub rules: CursorRules,
 }
 
-/// What a reader does with a record.
+/// How a reader must treat a record.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Verdict {
-    /// A reign begins; every takeover wins where it lands.
+    /// The record starts a new tenure.
     Takeover,
-    /// Fold it.
+    /// The record is valid and must be applied.
     Valid,
-    /// Count and log it, never fold it; nothing of its reign counts any more.
+    /// The record must be counted and logged, but never applied. The rest of the current tenure is void too.
     Void,
 }
 
 impl Cursor {
-    /// The start of a partition, with some rules taken away, for checkers.
+    /// A cursor at the start of a partition with only the given rules, for tests.
     pub fn with_rules(rules: CursorRules) -> Self {
         Self { rules, ..Self::default() }
     }
 
-    /// Judges the next record of the partition, at `offset`, and moves on.
+    /// Classifies the partition's next record, at `offset`, and advances the cursor.
     pub fn advance(&mut self, offset: Offset, stamp: FencingToken) -> Verdict {
         let rules = self.rules;
         if stamp.is_takeover() && (rules.takeover_wins || !self.open) {
@@ -113,35 +111,35 @@ mod tests {
     use super::Verdict::{Takeover, Valid, Void};
     use super::*;
 
-    /// What becomes of the first records of a log, with these stamps.
+    /// The verdicts for a log whose records have these (tenure, sequence number) pairs.
     fn verdicts_for<const N: usize>(stamps: [(u64, u64); N]) -> [Verdict; N] {
         let (mut cursor, mut offsets) = (Cursor::default(), 0..);
         stamps.map(|(tenure, n)| cursor.advance(offsets.next().unwrap(), FencingToken { tenure, n }))
     }
 
     #[test]
-    fn records_count_in_their_order_after_the_takeover() {
+    fn consecutive_records_after_a_takeover_are_valid() {
         assert_eq!(verdicts_for([(7, 0), (7, 1), (7, 2)]), [Takeover, Valid, Valid]);
     }
 
     #[test]
-    fn without_a_takeover_nothing_counts() {
+    fn records_before_any_takeover_are_void() {
         assert_eq!(verdicts_for([(0, 1), (7, 1)]), [Void, Void]);
     }
 
     #[test]
-    fn nothing_counts_after_a_gap_until_the_next_takeover() {
+    fn records_after_a_gap_are_void_until_the_next_takeover() {
         let stamps = [(7, 0), (7, 2), (7, 1), (7, 3), (8, 0), (tenure_id(8, 4), 1)];
         assert_eq!(verdicts_for(stamps), [Takeover, Void, Void, Void, Takeover, Valid]);
     }
 
     #[test]
-    fn a_record_that_comes_again_ends_what_counts() {
+    fn a_duplicate_record_voids_the_rest_of_its_tenure() {
         assert_eq!(verdicts_for([(7, 0), (7, 1), (7, 1), (7, 2)]), [Takeover, Valid, Void, Void]);
     }
 
     #[test]
-    fn a_record_of_an_earlier_reign_ends_the_newer_one_too() {
+    fn a_record_from_an_old_tenure_also_ends_the_current_one() {
         assert_eq!(
             verdicts_for([(7, 0), (20, 0), (7, 1), (tenure_id(20, 1), 1)]),
             [Takeover, Takeover, Void, Void]
@@ -149,19 +147,19 @@ mod tests {
     }
 
     #[test]
-    fn a_takeover_wins_where_it_lands_also_when_it_was_sent_earlier() {
+    fn the_takeover_stored_last_wins_even_if_it_was_sent_first() {
         let stamps = [(8, 0), (8, 1), (7, 0), (8, 2), (tenure_id(7, 2), 1)];
         assert_eq!(verdicts_for(stamps), [Takeover, Valid, Takeover, Void, Void]);
     }
 
     #[test]
-    fn records_do_not_follow_their_takeover_where_it_landed_again() {
+    fn a_duplicated_takeover_does_not_revive_its_original_tenure() {
         let stamps = [(7, 0), (20, 0), (tenure_id(20, 1), 1), (7, 0), (7, 1), (7, 2)];
         assert_eq!(verdicts_for(stamps), [Takeover, Takeover, Valid, Takeover, Void, Void]);
     }
 
     #[test]
-    fn a_reader_goes_on_from_what_it_kept() {
+    fn a_cursor_resumes_from_its_saved_state() {
         let mut cursor = Cursor { tenure: 7, n: 41, open: true, ..Cursor::default() };
         assert_eq!(cursor.advance(99, FencingToken { tenure: 7, n: 42 }), Valid);
         let mut closed = Cursor { open: false, ..cursor };

@@ -1,11 +1,10 @@
-//! The writer's half of the protocol: one reign over one partition.
+//! The writer's side of the fencing protocol, for one partition.
 //!
-//! A pure state machine without I/O, threads or clocks. The writer's thread,
-//! the simulator and the model checker drive this very code.
+//! It is a pure state machine without I/O, threads or clocks. The writer's thread, the simulator and the
+//! model checker all drive this same code.
 //!
-//! What it guarantees, given readers that judge with [`Cursor`]: a record
-//! that [`Reign::reported`] confirms is valid in the log, at the takeover's
-//! offset plus its rank, and so is every record before it.
+//! If readers validate with [`Cursor`], then a record that [`TenureState::on_report`] confirms is valid and
+//! is stored at the takeover's offset plus its sequence number. So is every earlier record of the tenure.
 
 use std::collections::BTreeSet;
 
@@ -14,17 +13,17 @@ use serde::{Deserialize, Serialize};
 use crate::record::Offset;
 use crate::tenure::{self, Cursor, FencingToken};
 
-/// The protocol's rules that a checker may take away one by one, to show that
-/// each is needed. All hold in production.
+/// The writer's fencing rules. Model checks disable them one by one to show that each is needed. All are
+/// enabled in production.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct WriterRules {
     /// The first failure ends the tenure; later reports are ignored.
     pub latch: bool,
-    /// A success counts only at the takeover's offset plus the record's rank.
+    /// An acknowledgement counts only at the takeover's offset plus the record's sequence number.
     pub in_place: bool,
-    /// A record is confirmed only with every earlier one.
+    /// A record is confirmed only once every earlier one is.
     pub no_gap: bool,
-    /// Serve only after folding up to and with the own takeover.
+    /// The writer serves only after replaying the log up to and including its own takeover.
     pub fold_first: bool,
 }
 
@@ -34,75 +33,75 @@ impl Default for WriterRules {
     }
 }
 
-/// How far a reign is.
+/// The stage of a tenure.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Default)]
 enum Phase {
-    /// Nobody's reign: following.
+    /// No takeover has been attempted; the instance only follows the log.
     #[default]
     Idle,
-    /// The takeover is sent.
+    /// The takeover has been sent but not acknowledged.
     TakingOver,
-    /// The takeover stands at `epoch`; what precedes it is being folded.
+    /// The takeover is stored at offset `epoch`, and the records before it are being replayed.
     Folding,
-    /// Deciding and appending.
+    /// The writer decides commands and appends their records.
     Serving,
-    /// Latched: over for good.
+    /// The tenure has ended permanently.
     Over,
 }
 
 /// What a delivery report changed.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Progress {
-    /// Nothing: another tenure's, or after the end.
+    /// The report belongs to another tenure, or arrived after this one ended.
     Ignored,
-    /// The takeover landed at `offset`.
+    /// The takeover was stored at `offset`.
     TakenOver {
-        /// Where the takeover stands: the tenure's epoch.
+        /// The takeover's offset, which is the tenure's epoch.
         offset: Offset,
     },
-    /// All own records up to rank `through` are durable and valid.
+    /// The tenure's records up to sequence number `through` are durable and valid.
     Confirmed {
-        /// The greatest rank that is.
+        /// The highest confirmed sequence number.
         through: u64,
     },
-    /// The tenure is over: drop what is not confirmed.
+    /// The tenure has ended. The caller must discard unconfirmed state.
     Over,
 }
 
-/// One instance's attempts to reign over one partition.
+/// The state of one instance's current tenure, or takeover attempt, on one partition.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Default)]
 pub struct TenureState {
     rules: WriterRules,
     phase: Phase,
-    /// What the takeover drew.
+    /// The takeover's random nonce.
     nonce: u64,
-    /// Where the takeover stands.
+    /// The takeover's offset.
     epoch: Offset,
     sent: u64,
     confirmed: u64,
-    /// Ranks reported well before an earlier one was.
+    /// Sequence numbers that were acknowledged before an earlier record was.
     acked_out_of_order: BTreeSet<u64>,
 }
 
 impl TenureState {
-    /// Nobody's reign yet.
+    /// Creates an idle state, with no takeover attempted.
     pub fn new() -> Self {
         Self::default()
     }
 
-    /// One with some rules taken away, for checkers.
+    /// Creates an idle state with only the given rules, for tests.
     pub fn with_rules(rules: WriterRules) -> Self {
         Self { rules, ..Self::default() }
     }
 
-    /// Begins an attempt with a new random number: send the takeover, alone.
+    /// Starts a takeover attempt with a fresh random nonce. Returns the token of the takeover record, which
+    /// must be sent alone.
     pub fn take_over(&mut self, nonce: u64) -> FencingToken {
         *self = Self { phase: Phase::TakingOver, nonce, ..Self::with_rules(self.rules) };
         FencingToken { tenure: nonce, n: 0 }
     }
 
-    /// Takes the report of an own record: the offset where it is durable, or
-    /// that it is not known to be.
+    /// Handles the report for one of this writer's records: its durable offset, or a failure.
     pub fn on_report(&mut self, tenure: u64, n: u64, outcome: Result<Offset, ()>) -> Progress {
         let own = if n == 0 { self.nonce } else { self.tenure() };
         if tenure != own || matches!(self.phase, Phase::Idle | Phase::Over) {
@@ -132,7 +131,7 @@ impl TenureState {
             self.confirmed = n;
             return Progress::Confirmed { through: n };
         }
-        // Twice the same report is not what the log promises.
+        // A duplicate report violates the log's contract.
         if n <= self.confirmed || !self.acked_out_of_order.insert(n) {
             return self.fail();
         }
@@ -150,11 +149,11 @@ impl TenureState {
         Progress::Over
     }
 
-    /// The follower has folded up to `position`, the next offset, with
-    /// `cursor`. True when this is what the reign waited for: serve now.
+    /// Reports that the follower has replayed up to `position`, the next offset, and now has `cursor`.
+    /// Returns true if the writer can now start serving.
     ///
-    /// A takeover that stands elsewhere than its report said ends the attempt:
-    /// every place of the tenure is counted from there.
+    /// The attempt ends if the takeover is not at its reported offset, because all of the tenure's offsets
+    /// are derived from it.
     pub fn on_folded(&mut self, position: Offset, cursor: &Cursor) -> bool {
         if self.phase != Phase::Folding || (self.rules.fold_first && position <= self.epoch) {
             return false;
@@ -168,14 +167,14 @@ impl TenureState {
         true
     }
 
-    /// Ends the reign from outside: a foreign takeover was seen, or it is handed over.
+    /// Ends the tenure, because another writer took over or the partition is being handed over.
     pub fn end(&mut self) {
         if self.phase != Phase::Idle {
             self.phase = Phase::Over;
         }
     }
 
-    /// The stamp of the next record; none unless serving.
+    /// Allocates the next record's fencing token. `None` unless serving.
     pub fn next_token(&mut self) -> Option<FencingToken> {
         if self.phase != Phase::Serving {
             return None;
@@ -189,32 +188,32 @@ impl TenureState {
         self.phase == Phase::Serving
     }
 
-    /// Whether an attempt is under way or serving.
+    /// Whether a takeover is in progress or the writer is serving.
     pub fn is_active(&self) -> bool {
         matches!(self.phase, Phase::TakingOver | Phase::Folding | Phase::Serving)
     }
 
-    /// How many records were stamped since the takeover.
+    /// The number of fencing tokens allocated since the takeover.
     pub fn sent(&self) -> u64 {
         self.sent
     }
 
-    /// The greatest rank that is durable and valid with all before it.
+    /// The highest sequence number up to which all records are durable and valid.
     pub fn confirmed(&self) -> u64 {
         self.confirmed
     }
 
-    /// What this attempt's takeover drew; 0 before the first.
+    /// The nonce of the current takeover, or 0 before the first.
     pub fn nonce(&self) -> u64 {
         self.nonce
     }
 
-    /// The tenure of this attempt; it has none before its takeover has landed.
+    /// The tenure's id. Valid only once the takeover is stored.
     fn tenure(&self) -> u64 {
         tenure::tenure_id(self.nonce, self.epoch)
     }
 
-    /// Where the takeover stands, once it is known.
+    /// The takeover's offset, once it is known and while the tenure lasts.
     pub fn epoch(&self) -> Option<Offset> {
         matches!(self.phase, Phase::Folding | Phase::Serving).then_some(self.epoch)
     }
@@ -224,13 +223,13 @@ impl TenureState {
 mod tests {
     use super::*;
 
-    /// Where a takeover of 7 stands in these tests.
+    /// The offset of the takeover with nonce 7 in these tests.
     const EPOCH: Offset = 10;
 
-    /// Its tenure's name.
+    /// That takeover's tenure id: its nonce plus its offset.
     const TENURE: u64 = 17;
 
-    /// What a follower knows that has just folded a takeover.
+    /// The cursor of a follower that has just read a takeover.
     fn after_takeover(nonce: u64, offset: Offset) -> Cursor {
         Cursor { tenure: tenure::tenure_id(nonce, offset), n: 0, open: true, ..Cursor::default() }
     }
@@ -242,7 +241,7 @@ mod tests {
         state
     }
 
-    /// Serves, and has sent records that belong at 11, 12, ...
+    /// A serving writer that has sent `sent` records, expected at offsets 11, 12 and so on.
     fn serving(sent: u64) -> TenureState {
         let mut state = taken_over();
         assert!(state.on_folded(EPOCH + 1, &after_takeover(7, EPOCH)));
@@ -261,7 +260,7 @@ mod tests {
     }
 
     #[test]
-    fn a_success_out_of_its_place_ends_the_tenure() {
+    fn an_acknowledgement_at_an_unexpected_offset_ends_the_tenure() {
         for wrong_offset in [0, 1, 10, 12, u64::MAX] {
             let mut state = serving(2);
             assert_eq!(state.on_report(TENURE, 1, Ok(wrong_offset)), Progress::Over);
@@ -280,7 +279,7 @@ mod tests {
     }
 
     #[test]
-    fn a_report_that_comes_again_or_of_what_was_never_sent_ends_the_tenure() {
+    fn a_duplicate_report_or_one_for_an_unsent_record_ends_the_tenure() {
         let mut state = serving(2);
         state.on_report(TENURE, 1, Ok(11));
         assert_eq!(state.on_report(TENURE, 1, Ok(11)), Progress::Over);
@@ -297,7 +296,7 @@ mod tests {
     }
 
     #[test]
-    fn a_takeover_of_unknown_outcome_is_given_up() {
+    fn a_takeover_with_an_unknown_outcome_is_abandoned() {
         let mut state = TenureState::new();
         state.take_over(7);
         assert_eq!(state.on_report(7, 0, Err(())), Progress::Over);
@@ -306,7 +305,7 @@ mod tests {
     }
 
     #[test]
-    fn nothing_is_served_before_the_own_takeover_is_folded() {
+    fn a_writer_does_not_serve_until_it_has_replayed_its_takeover() {
         let mut state = taken_over();
         assert!(!state.on_folded(EPOCH, &Cursor::default()));
         assert_eq!(state.next_token(), None);
@@ -314,7 +313,7 @@ mod tests {
     }
 
     #[test]
-    fn a_takeover_that_stands_elsewhere_than_reported_ends_the_attempt() {
+    fn a_takeover_stored_at_another_offset_than_reported_ends_the_attempt() {
         let mut state = TenureState::new();
         state.take_over(7);
         state.on_report(7, 0, Ok(0));
@@ -323,7 +322,7 @@ mod tests {
     }
 
     #[test]
-    fn a_later_takeover_or_record_of_another_ends_the_attempt() {
+    fn another_writers_record_after_the_takeover_ends_the_attempt() {
         let closed = Cursor { open: false, ..after_takeover(7, EPOCH) };
         let went_on = Cursor { n: 1, ..after_takeover(7, EPOCH) };
         for cursor in [after_takeover(9, 11), after_takeover(7, 11), closed, went_on] {
@@ -334,7 +333,7 @@ mod tests {
     }
 
     #[test]
-    fn a_new_attempt_forgets_the_one_before() {
+    fn a_new_takeover_resets_the_previous_tenures_state() {
         let mut state = serving(2);
         state.on_report(TENURE, 2, Ok(12));
         assert_eq!(state.take_over(8), FencingToken { tenure: 8, n: 0 });

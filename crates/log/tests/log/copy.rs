@@ -1,4 +1,4 @@
-//! Copies of logs: every record where it was, or where it counts as before.
+//! Tests that a log copy preserves each record's offset or, where offsets shift, its validity.
 
 use std::path::Path;
 use std::sync::Arc;
@@ -19,7 +19,7 @@ fn open(path: &Path) -> Arc<EmbeddedLog> {
     Arc::new(EmbeddedLog::open(path, PARTITIONS).unwrap())
 }
 
-/// A tenure of so many records in each partition.
+/// Appends a takeover and `records` records to each partition.
 async fn append_tenure(log: &dyn Log, nonce: u64, records: u64) {
     let mut sink = ReportCollector::new();
     for partition in 0..PARTITIONS {
@@ -45,7 +45,7 @@ fn verdicts(records: &[StoredRecord]) -> Vec<Verdict> {
 }
 
 #[tokio::test]
-async fn a_copy_has_every_record_where_it_was_and_goes_on_where_it_ended() {
+async fn a_copy_preserves_offsets_and_resumes_at_its_end() {
     let dir = tempfile::tempdir().unwrap();
     let (first, second) = (dir.path().join("first.usher"), dir.path().join("second.usher"));
     let log = open(&first);
@@ -67,9 +67,9 @@ async fn a_copy_has_every_record_where_it_was_and_goes_on_where_it_ended() {
     }
 }
 
-/// The way from one machine to several, and back.
+/// Models a migration from one machine to a cluster, and back.
 #[tokio::test]
-async fn a_copy_goes_through_a_log_of_another_kind_and_back() {
+async fn a_copy_round_trips_through_another_log_adapter() {
     let dir = tempfile::tempdir().unwrap();
     let (first, second) = (dir.path().join("first.usher"), dir.path().join("second.usher"));
     let (log, between) = (open(&first), Arc::new(SimulatedLog::new(PARTITIONS).node(0)) as Arc<dyn Log>);
@@ -86,7 +86,7 @@ async fn a_copy_goes_through_a_log_of_another_kind_and_back() {
     }
 }
 
-/// Records of one partition, given at once.
+/// A source that returns one partition's records in a single batch.
 struct FixedSource(Option<Vec<StoredRecord>>);
 
 #[async_trait]
@@ -105,14 +105,14 @@ impl Source for FixedSource {
 }
 
 #[tokio::test]
-async fn records_that_move_count_as_they_did() {
+async fn records_shifted_by_a_copy_keep_their_validity() {
     let offsets: [Offset; 9] = [0, 1, 2, 5, 6, 7, 8, 12, 13];
     let (old, new) = (tenure_id(7, 0), tenure_id(9, 5));
     let mut records = vec![takeover(7)];
     records.extend(burst(old, 1..3));
     records.push(takeover(9));
     records.extend(burst(new, 1..3));
-    // Sent before the newer tenure, and landed in it: void, with all that follows.
+    // A record of the old tenure is stored during the new one, which voids it and the rest of the new tenure.
     records.extend(burst(old, 3..4));
     records.extend(burst(new, 3..4));
     records.push(takeover(11));
@@ -133,7 +133,7 @@ async fn read_partition_zero(log: &dyn Log) -> Vec<StoredRecord> {
 }
 
 #[tokio::test]
-async fn a_place_where_somebody_else_wrote_takes_no_copy() {
+async fn copying_into_a_different_log_is_refused() {
     let dir = tempfile::tempdir().unwrap();
     let (first, second) = (dir.path().join("first.usher"), dir.path().join("second.usher"));
     append_tenure(&*open(&first), 7, 20).await;
@@ -145,7 +145,7 @@ async fn a_place_where_somebody_else_wrote_takes_no_copy() {
 }
 
 #[tokio::test]
-async fn what_followed_a_copy_has_a_file_of_its_own_that_is_no_log_without_it() {
+async fn an_incremental_copy_cannot_be_opened_or_restored_without_its_base() {
     let dir = tempfile::tempdir().unwrap();
     let [first, rest, whole] = ["first", "rest", "whole"].map(|name| dir.path().join(name));
     let log = open(&first);

@@ -1,4 +1,4 @@
-//! A log's file that is only read: while its process writes, and as a copy.
+//! Tests of read-only access to a live log file or a copy.
 
 use std::sync::Arc;
 
@@ -18,7 +18,7 @@ fn offsets(records: &[StoredRecord]) -> Vec<Offset> {
 }
 
 #[tokio::test]
-async fn whoever_only_reads_sees_what_was_written_and_what_is_written_meanwhile() {
+async fn a_read_only_reader_sees_existing_and_newly_appended_records() {
     let dir = tempfile::tempdir().unwrap();
     let (file, mut sink) = (dir.path().join("log.usher"), ReportCollector::new());
     let log = EmbeddedLog::open(&file, 2).unwrap();
@@ -36,11 +36,11 @@ async fn whoever_only_reads_sees_what_was_written_and_what_is_written_meanwhile(
 }
 
 #[tokio::test]
-async fn a_reader_goes_on_when_the_writer_removes_the_unused_end_of_the_file() {
+async fn a_reader_continues_after_preallocated_space_is_trimmed() {
     let dir = tempfile::tempdir().unwrap();
     let (path, mut sink) = (dir.path().join("log.usher"), ReportCollector::new());
     let log = EmbeddedLog::open(&path, 1).unwrap();
-    // More than a reader takes in at once.
+    // More data than one read buffer holds.
     let mut records = burst(1, 0..4);
     records.iter_mut().for_each(|record| record.value = vec![b' '; 400_000].into());
     for record in records {
@@ -56,10 +56,9 @@ async fn a_reader_goes_on_when_the_writer_removes_the_unused_end_of_the_file() {
     assert_eq!(offsets(&read_all_frames(&mut frames)), [0, 1, 2, 3]);
 }
 
-/// Copied from its beginning to its end while it was written: a later part is
-/// there, and an earlier one is not.
+/// A file copied while it is being written can contain a later frame but lack an earlier one.
 #[tokio::test]
-async fn a_torn_copy_is_read_up_to_the_tear_and_tells_what_is_behind_it() {
+async fn a_damaged_copy_is_readable_up_to_the_damage_and_lists_later_frames() {
     let (disk, mut sink) = (FaultyDisk::default(), ReportCollector::new());
     let log = EmbeddedLog::open_on(disk.clone(), 2).unwrap();
     log.append(0, burst(1, 0..2), &sink.sink);
@@ -80,7 +79,7 @@ async fn a_torn_copy_is_read_up_to_the_tear_and_tells_what_is_behind_it() {
 }
 
 #[test]
-fn a_file_of_something_else_is_no_log() {
+fn a_file_without_the_magic_string_is_rejected() {
     for bytes in
         [&b""[..], b"usher log", b"usher log, 2    ", &[0; 5_000], b"PK\x03\x04 and more than a title"]
     {

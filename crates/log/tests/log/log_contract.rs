@@ -1,4 +1,4 @@
-//! The contract of the log port, on the logs that need no server.
+//! Runs the log contract suite on the adapters that need no server.
 
 use std::sync::Arc;
 
@@ -13,7 +13,7 @@ use crate::contract::{self, ReportCollector, burst, takeover};
 use crate::disk::FaultyDisk;
 
 #[tokio::test]
-async fn the_simulated_log_keeps_the_contract() {
+async fn the_simulated_log_passes_the_contract_suite() {
     contract::suite(&|| {
         let log = SimulatedLog::new(2);
         Box::new(move || Arc::new(log.node(0)) as Arc<dyn Log>)
@@ -22,7 +22,7 @@ async fn the_simulated_log_keeps_the_contract() {
 }
 
 #[tokio::test]
-async fn the_embedded_log_keeps_the_contract() {
+async fn the_embedded_log_passes_the_contract_suite() {
     contract::suite(&|| {
         let dir = tempfile::tempdir().unwrap();
         Box::new(move || {
@@ -33,16 +33,16 @@ async fn the_embedded_log_keeps_the_contract() {
 }
 
 #[tokio::test]
-async fn an_embedded_log_has_one_process_and_says_so() {
+async fn opening_an_embedded_log_twice_fails_as_locked() {
     let dir = tempfile::tempdir().unwrap();
     let file = dir.path().join("log.usher");
     let _open = EmbeddedLog::open(&file, 1).unwrap();
     assert!(matches!(EmbeddedLog::open(&file, 1), Err(OpenError::Locked(_))));
 }
 
-/// Each change that the log makes to its disk fails in turn.
+/// Injects a failure into each of the log's disk operations in turn.
 #[tokio::test]
-async fn when_the_disk_fails_the_outcome_is_unknown_and_nothing_lands_behind_it() {
+async fn a_disk_failure_reports_an_unknown_outcome_and_refuses_later_appends() {
     const APPENDS: u64 = 4;
     const RECORDS: u64 = 3;
     for succeeding in 0.. {
@@ -83,8 +83,7 @@ async fn when_the_disk_fails_the_outcome_is_unknown_and_nothing_lands_behind_it(
     }
 }
 
-/// A log of three appends of two records each, and how long it is without the
-/// last one.
+/// The bytes of a log with three appends of two records each, and its length without the last append.
 async fn three_appends() -> (Vec<u8>, usize) {
     let (disk, mut sink) = (FaultyDisk::default(), ReportCollector::new());
     let log = EmbeddedLog::open_on(disk.clone(), 1).unwrap();
@@ -100,7 +99,7 @@ async fn three_appends() -> (Vec<u8>, usize) {
     (bytes, sizes[2])
 }
 
-/// Whoever lost a byte may have lost a booking: an operator has to know.
+/// Any damaged byte may mean a lost booking, so the operator must be alerted.
 #[tokio::test]
 async fn a_log_that_is_damaged_is_not_opened_and_not_changed() {
     let (whole, last) = three_appends().await;
@@ -115,7 +114,7 @@ async fn a_log_that_is_damaged_is_not_opened_and_not_changed() {
 }
 
 #[tokio::test]
-async fn of_a_last_append_that_was_cut_short_nothing_is_read() {
+async fn a_truncated_last_append_is_discarded() {
     let (whole, last) = three_appends().await;
     for size in last..whole.len() {
         let log = EmbeddedLog::open_on(FaultyDisk::from_bytes(whole[..size].to_vec()), 1).unwrap();
@@ -124,7 +123,7 @@ async fn of_a_last_append_that_was_cut_short_nothing_is_read() {
 }
 
 #[test]
-fn an_append_of_unknown_outcome_may_have_landed_or_land_later() {
+fn an_append_with_an_unknown_outcome_may_still_be_stored() {
     let mut landed_anyway = 0;
     for seed in 0..100 {
         let (log, mut random) = (SimulatedLog::new(1), StdRng::seed_from_u64(seed));

@@ -1,5 +1,4 @@
-//! The format of what stands beside the event: the embedded log's blob, and
-//! the chain value that makes an opening's history checkable.
+//! Golden tests of a record's binary encoding and of its hash chain value.
 
 use std::fs;
 use std::path::Path;
@@ -10,7 +9,7 @@ use usher_log::record::{Headers, Record, chain};
 use usher_log::wire;
 use uuid::Uuid;
 
-/// A record none of whose bytes are equal by accident.
+/// A record whose fields all have distinct byte patterns.
 fn record() -> Record {
     let counting = |from: u8| std::array::from_fn(|i| from.wrapping_add(u8::try_from(i).unwrap()));
     Record {
@@ -28,7 +27,7 @@ fn record() -> Record {
     }
 }
 
-/// A fixture's bytes: hexadecimal digits, and what follows `#` is a remark.
+/// Reads a hexadecimal fixture, in which `#` starts a comment.
 fn hex_fixture(fixture: &str) -> Vec<u8> {
     let text =
         fs::read_to_string(Path::new(env!("CARGO_MANIFEST_DIR")).join("fixtures").join(fixture)).unwrap();
@@ -41,7 +40,7 @@ fn hex_fixture(fixture: &str) -> Vec<u8> {
 }
 
 #[test]
-fn a_record_of_an_opening_is_stored_in_these_bytes() {
+fn an_openings_record_encodes_to_the_golden_bytes() {
     let (mut blob, expected) = (Vec::new(), hex_fixture("record/v1.hex"));
     wire::write(&record(), &mut blob);
     assert_eq!(const_hex::encode(blob), const_hex::encode(&expected));
@@ -49,7 +48,7 @@ fn a_record_of_an_opening_is_stored_in_these_bytes() {
 }
 
 #[test]
-fn a_record_of_the_writer_is_stored_in_these_bytes() {
+fn a_record_without_a_key_encodes_to_the_golden_bytes() {
     let record = Record { key: None, ..record() };
     let (mut blob, expected) = (Vec::new(), hex_fixture("record/v1-without-key.hex"));
     wire::write(&record, &mut blob);
@@ -67,7 +66,7 @@ fn a_blob_of_another_version_is_refused() {
 }
 
 #[test]
-fn an_event_of_a_newer_build_is_told_from_one_that_is_damaged() {
+fn an_event_from_a_newer_build_is_distinguished_from_a_damaged_one() {
     let event = |value: &'static str| {
         let key = (!value.contains("Writer")).then(|| OpeningId::new("concert-2026").unwrap());
         Record { key, value: Bytes::from_static(value.as_bytes()).into(), ..record() }.event()
@@ -86,18 +85,18 @@ fn an_event_of_a_newer_build_is_told_from_one_that_is_damaged() {
     }
 }
 
-/// Computed apart from this code, by the definition in `chain`'s documentation.
+/// Computed independently of this code, from the definition in `chain`'s documentation.
 const EXPECTED_CHAIN_VALUE: &str = "75457efa04b4be782bb4c973cc1f9b274f5ba2f4ada19efc91f74e12946cd9f6";
 
 #[test]
-fn the_chain_value_of_a_record_is_this() {
+fn a_records_chain_value_matches_the_golden_hash() {
     let Record { key, value, headers } = record();
     let (key, previous) = (key.unwrap(), Hash([0xaa; 32]));
     assert_eq!(chain(&previous, &key, &value, &headers).to_string(), EXPECTED_CHAIN_VALUE);
 }
 
 #[test]
-fn whatever_is_changed_in_a_record_changes_its_chain_value() {
+fn the_chain_value_covers_every_field_except_the_fencing_token() {
     let original = record();
     let (key, previous) = (original.key.clone().unwrap(), Hash([0xaa; 32]));
     let of = |key: &OpeningId, previous: &Hash, change: &dyn Fn(&mut Record)| {

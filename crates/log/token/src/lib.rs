@@ -1,9 +1,8 @@
-//! Gives a client of Kafka a token to log in with.
+//! Sets the OAuth token of a Kafka admin client, through [`set_oauth_token`].
 //!
-//! rdkafka's other clients ask their context for one. Its administrative client
-//! never does, and there is no safe way to give it one
-//! (<https://github.com/fede1024/rust-rdkafka/issues/757>). Delete this crate
-//! when there is: it is the only one with unsafe code.
+//! rdkafka's other clients request tokens from their context. Its admin client never does, and has no safe
+//! API for setting one (<https://github.com/fede1024/rust-rdkafka/issues/757>). Delete this crate once it
+//! has, because this is usher's only unsafe code.
 
 mod deprecated;
 use std::ffi::{CString, NulError};
@@ -15,17 +14,16 @@ use rdkafka::bindings::rd_kafka_oauthbearer_set_token;
 use rdkafka::client::{Client, OAuthToken};
 use rdkafka::types::RDKafkaRespErr;
 
-/// The longest reason that librdkafka gives, in bytes.
+/// The size of the buffer for librdkafka's error message.
 const MAX_ERROR_BYTES: usize = 512;
 
-/// Gives `client` a token, which it shows to brokers from now on. An error says
-/// why it is not taken.
+/// Sets the token that `client` presents to brokers. Returns librdkafka's message if it is rejected.
 pub fn set_oauth_token<C: ClientContext>(client: &Client<C>, token: &OAuthToken) -> Result<(), String> {
     let text = |text: &str| CString::new(text).map_err(|error: NulError| error.to_string());
     let (value, principal) = (text(&token.token)?, text(&token.principal_name)?);
     let mut reason = [0; MAX_ERROR_BYTES];
-    // SAFETY: the client is there as long as it is borrowed. librdkafka copies both texts,
-    // reads no extensions where there are 0, and ends a reason with a zero within its size.
+    // SAFETY: the borrow keeps the client alive. librdkafka copies both strings, does not read the extensions
+    // pointer when their count is 0, and NUL-terminates the error message within the buffer's size.
     let outcome = unsafe {
         rd_kafka_oauthbearer_set_token(
             client.native_ptr(),
@@ -41,7 +39,7 @@ pub fn set_oauth_token<C: ClientContext>(client: &Client<C>, token: &OAuthToken)
     if outcome == RDKafkaRespErr::RD_KAFKA_RESP_ERR_NO_ERROR {
         return Ok(());
     }
-    // `c_char` has a sign on some processors only.
+    // `c_char` is signed on some platforms only.
     let reason: Vec<u8> = reason.iter().take_while(|byte| **byte != 0).map(|byte| *byte as u8).collect();
     Err(String::from_utf8_lossy(&reason).into_owned())
 }

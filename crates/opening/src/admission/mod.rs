@@ -19,8 +19,8 @@ impl Opening {
         self.policy.capacity.saturating_sub(self.queue.admitted_or_inside())
     }
 
-    /// How many more visitors, up to `most`, would each find a seat. Everyone who is admitted or inside without a
-    /// hold may still take one. Returns `most` if the policy ignores seats, or the opening sells none.
+    /// How many more visitors, up to `max`, would each find a seat. Every admitted or inside visitor without
+    /// a hold is assumed to take one. Returns `max` if the policy ignores seats or the opening sells none.
     pub(crate) fn admissible_by_seats(&self, max: u32, now: Timestamp) -> u32 {
         if !self.policy.only_while_seats_last || self.inventory.is_empty() {
             return max;
@@ -86,7 +86,7 @@ impl Opening {
         Ok(Decision::Accepted(AdmissionsExpired { at: now, away, spent }.into()))
     }
 
-    // --- fold -------------------------------------------------------------
+    // --- applying events ---
 
     pub(crate) fn admissions_started(&mut self, state: OpeningState, at: Timestamp) {
         self.lifecycle.state_changed(state, at);

@@ -75,7 +75,7 @@ impl Opening {
         EndedVisit { ticket, state: if booked { TicketState::Done } else { without_booking }, released }
     }
 
-    // --- fold -------------------------------------------------------------
+    // --- applying events ---
 
     pub(crate) fn apply_entered(&mut self, event: &VisitorEntered) -> Result<(), ApplyError> {
         self.visits.apply_entered(event);
@@ -96,7 +96,7 @@ impl Opening {
     }
 }
 
-/// How much a visit counts towards an event's limit of members.
+/// The number of items that a visit contributes towards an event's `MAX_MEMBERS` limit.
 pub(crate) fn visit_item_count(visit: &EndedVisit) -> usize {
     1 + visit.released.iter().map(|released| 1 + released.seats.len()).sum::<usize>()
 }

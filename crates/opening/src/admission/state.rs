@@ -11,7 +11,8 @@ use crate::{CommandResult, Queue};
 
 /// The shortest interval between automatic admissions, so that under load one event admits many visitors.
 const BATCH_MS: i64 = 100;
-/// The most unused time that one admission may catch up on, including its own interval. Late timers need this.
+/// The maximum unused time, including its own interval, that one admission batch may catch up on. This
+/// compensates for late timers.
 const BURST_MS: i64 = 1_000;
 const MINUTE_MS: i64 = 60_000;
 
@@ -56,13 +57,14 @@ impl Admissions {
         Timestamp(self.unused_since(now, per_minute).0 + used + i64::from(!exact))
     }
 
-    /// The start of the unused time. It is at most one burst ago, less the admission that is due anyway.
+    /// The start of the time that the rate has not used yet. It is capped at one burst minus one admission
+    /// interval.
     fn unused_since(&self, now: Timestamp, per_minute: u32) -> Timestamp {
         let max_credit_ms = (BURST_MS - interval_ms(per_minute)).max(BATCH_MS);
         self.next_at.max(Timestamp(now.0 - max_credit_ms))
     }
 
-    /// The event that admits up to `count` visitors, or `None` if that is nobody.
+    /// Builds the event that admits up to `count` visitors. Returns `None` if nobody can be admitted.
     pub(super) fn admit(
         &self,
         now: Timestamp,
@@ -93,9 +95,9 @@ impl Admissions {
         CommandResult::Admission { admission, count, serving_number: self.serving_number }
     }
 
-    // --- fold -------------------------------------------------------------
+    // --- applying events ---
 
-    /// The opening opens, resumes or drains. The time before `at` is not caught up on.
+    /// Called when the opening opens, resumes or drains. Discards any unused rate from before `at`.
     pub(super) fn apply_started(&mut self, at: Timestamp) {
         self.next_at = self.next_at.max(at);
     }

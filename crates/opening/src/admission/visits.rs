@@ -1,4 +1,4 @@
-//! The limits of the visits under way.
+//! Per-visit limits on time, seat selections and extensions.
 
 use hashbrown::HashMap;
 use serde::{Deserialize, Serialize};
@@ -53,13 +53,13 @@ impl Visits {
         }
     }
 
-    /// How often `ticket` may still extend a hold. `None` for the house, which has no limit.
+    /// The remaining hold extensions of `ticket`. `None` for the venue's own ticket, which has no limit.
     pub(crate) fn extensions_left(&self, ticket: &Ticket, policy: &Policy) -> Option<u32> {
         let left = |visit: &Visit| policy.max_extensions.saturating_sub(visit.extensions);
         (*ticket != Ticket::HOUSE).then(|| self.0.get(ticket).map_or(0, left))
     }
 
-    // --- fold -------------------------------------------------------------
+    // --- applying events ---
 
     pub(super) fn apply_entered(&mut self, event: &VisitorEntered) {
         self.0.insert(event.ticket, Visit { ends_at: event.leave_by, choices: 0, extensions: 0 });

@@ -16,7 +16,7 @@ pub(crate) struct Cancellation<'a> {
     pub(crate) booking: BookingId,
     /// Cancels only this seat.
     pub(crate) seat: Option<&'a SeatId>,
-    /// Keeps the seats off sale, for this reason.
+    /// If set, blocks the cancelled seats with this reason.
     pub(crate) block: Option<&'a String>,
 }
 
@@ -67,12 +67,12 @@ impl Bookings {
         Ok(Decision::Accepted(cancelled.into()))
     }
 
-    /// The next booking of a cancelled showing.
+    /// The next booking to cancel because its showing was cancelled.
     pub(crate) fn next_to_cancel(&self) -> Option<BookingId> {
         self.to_cancel.first().copied()
     }
 
-    // --- fold -------------------------------------------------------------
+    // --- applying events ---
 
     pub(crate) fn apply_cancelled(
         &mut self,

@@ -1,4 +1,4 @@
-//! Check-in: each seat is let in once, across all doors.
+//! Check-in at the venue. Each booked seat admits one guest, across all doors.
 
 use serde::{Deserialize, Serialize};
 use usher_events::event::{CheckInUndone, CheckedIn};
@@ -14,23 +14,22 @@ use crate::{ApplyError, CommandResult, Decision, Refusal};
 /// The most check-ins stored for a booking, plus one for each further seat. More would add nothing to the evidence
 /// of a copied ticket.
 const MAX_CHECK_INS: usize = 16;
-/// The longest name of a door, in characters.
 const MAX_DOOR_NAME_CHARS: usize = 60;
 
-/// Guests at a door.
+/// A request to check guests in at a door.
 #[derive(Debug, Clone, PartialEq, Serialize)]
 pub struct Arrival {
-    /// Their booking's reference, or its id where it has none.
+    /// The booking's reference, or its id if it has none.
     pub reference: String,
     /// The showing that the door is for, or `None` for any.
     pub showing: Option<ShowingId>,
     /// The door's name.
     pub door: String,
-    /// The seats whose guests are there; empty for all that are not in yet.
+    /// The seats to check in. Empty means all that are not checked in yet.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub seats: Vec<SeatId>,
-    /// When an offline door let them in. Not part of the command's digest: a door that gets no response lets them
-    /// in, and reports that later under the same id.
+    /// When an offline scanner let the guests in. The command's digest excludes it: a scanner that gets no
+    /// response lets them in, and reports that later under the same id.
     #[serde(skip)]
     pub entered_at: Option<Timestamp>,
 }
@@ -38,12 +37,12 @@ pub struct Arrival {
 /// When and where a booking's guests came in.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 pub struct CheckIn {
-    /// When they entered.
+    /// When the guests entered.
     #[serde(with = "rfc3339")]
     pub at: Timestamp,
     /// The door's name.
     pub door: String,
-    /// Its id.
+    /// The check-in's id.
     pub check_in: CheckInId,
     /// The seats that it covers; empty for the whole booking.
     pub seats: Vec<SeatId>,
@@ -179,7 +178,7 @@ impl Bookings {
         })
     }
 
-    // --- fold -------------------------------------------------------------
+    // --- applying events ---
 
     pub(crate) fn apply_checked_in(&mut self, event: &CheckedIn) -> Result<(), ApplyError> {
         let booking = self.require_mut(event.booking)?;

@@ -27,9 +27,9 @@ use crate::{ApplyError, CommandResult, Decision, Refusal};
 #[derive(Debug, Clone, Default, Serialize, Deserialize)]
 pub(crate) struct Bookings {
     by_id: HashMap<BookingId, Booking>,
-    /// By current or replaced reference. A booking without one is listed under its id.
+    /// Booking ids by current or replaced reference. A booking without a reference is listed under its id.
     by_reference: HashMap<String, BookingId>,
-    /// Includes check-ins that were undone.
+    /// Booking ids by check-in, including check-ins that were undone.
     by_check_in: HashMap<CheckInId, BookingId>,
     /// The bookings that a timer still has to cancel, because their showing was cancelled.
     to_cancel: BTreeSet<BookingId>,
@@ -43,7 +43,8 @@ struct Booking {
     /// The seats that are still booked. Empty once the booking is cancelled.
     seats: Vec<SeatIndex>,
     cancelled_seats: Vec<SeatId>,
-    /// For each seat that it was moved from, where that guest sits now. An offline door knows only the former.
+    /// Maps each seat vacated by a move to the guest's current seat, because an offline door scanner may
+    /// report the old one.
     moved: BTreeMap<SeatId, SeatId>,
     payment_reference: PaymentReference,
     reference: Option<String>,
@@ -51,7 +52,7 @@ struct Booking {
     check_ins: Vec<CheckIn>,
     /// The fares of the seats that are still booked.
     fares: Fares,
-    /// False if its visitor confirmed it.
+    /// False if the visitor confirmed the booking, which means that nothing was paid.
     is_paid: bool,
 }
 
@@ -89,8 +90,8 @@ impl Bookings {
         BookingReference::nth(draw.seed_commitment(), self.by_reference.len() as u64).to_string()
     }
 
-    /// Gives a booking a new reference. A door code contains the reference, and doors accept that when it is typed,
-    /// so a leaked code is void only together with it.
+    /// Gives a booking a new reference. Door codes contain the reference, and doors also accept a typed
+    /// reference, so revoking a leaked code requires replacing it.
     pub(crate) fn replace_code(
         &self,
         now: Timestamp,
@@ -131,7 +132,7 @@ impl Bookings {
         })
     }
 
-    // --- fold -------------------------------------------------------------
+    // --- applying events ---
 
     fn require_mut(&mut self, id: BookingId) -> Result<&mut Booking, ApplyError> {
         self.by_id.get_mut(&id).ok_or(ApplyError::Booking(id))

@@ -39,7 +39,7 @@ impl Bookings {
         if taken.is_empty() {
             return Ok(Decision::Already);
         }
-        // A second cancellation of such a seat would look like a retry of the first.
+        // Refuse seats that were cancelled from this booking: cancelling one again would look like a retry.
         if let Some(seat) = seats.iter().find(|seat| found.cancelled_seats.contains(seat)) {
             return Err(Refusal::invalid(
                 "seats",
@@ -81,7 +81,7 @@ impl Bookings {
         Ok(Decision::Accepted(moved.into()))
     }
 
-    // --- fold -------------------------------------------------------------
+    // --- applying events ---
 
     pub(crate) fn apply_moved(
         &mut self,

@@ -1,4 +1,4 @@
-//! What there is to choose from, for one who asks by the rules in force.
+//! The free seats that a visitor may choose under the current seat rules.
 
 use std::collections::BTreeSet;
 
@@ -8,28 +8,28 @@ use super::vacancy::{Distances, Vacancy};
 use super::{MAX_BEST_SEATS, Relaxation, Seat, SeatGeometry, SeatRules};
 use crate::indexes::SeatIndex;
 
-/// At how many wheelchair places, the best ones, a party is looked for that
-/// does not fit into one row: each costs as much as a small hall.
+/// For a party that does not fit into one row, only this many of the best wheelchair spaces are tried. Each
+/// costs as much as searching a small hall.
 const MAX_WHEELCHAIR_SPLIT_CANDIDATES: usize = 16;
 
-/// The free seats of a showing, as one who may hold them sees them.
+/// A showing's free seats, with the rules that apply to the requester.
 #[derive(Clone, Copy)]
 pub(crate) struct FreeSeats<'a> {
     pub(crate) floor: &'a SeatGeometry,
     pub(crate) rules: SeatRules,
     pub(crate) vacancy: &'a Vacancy,
-    /// Whether one of the seats is to be a place for a wheelchair.
+    /// Whether one of the seats must be a wheelchair space.
     pub(crate) wheelchair: bool,
 }
 
 impl FreeSeats<'_> {
-    /// The best `count` seats: near the middle, two thirds back. Places for
-    /// wheelchairs that are open to everybody are taken last.
+    /// The best `count` seats: central and two thirds of the way back. Wheelchair spaces on general sale are
+    /// chosen last.
     pub(crate) fn best(&self, count: usize, category: Option<u16>, relax: Relaxation) -> Option<SeatChoice> {
         self.closest_choice(count, category, relax, self.vacancy.distances(self.floor))
     }
 
-    /// What would have to be relaxed for `count` seats, if there are such.
+    /// The lowest relaxation level at which `count` seats are available, if any.
     pub(crate) fn required_relaxation(&self, count: usize, category: Option<u16>) -> Option<Relaxation> {
         if self.wheelchair {
             return self.best(count, category, Relaxation::Split).map(|choice| choice.relaxed());
@@ -50,15 +50,14 @@ impl FreeSeats<'_> {
         self.search_passes(count, category).find_map(|ask| ask.best(relax, far))
     }
 
-    /// First for what is meant for everybody, then also for what is open to them.
+    /// The searches to try in order: ordinary seats only, then also special seats on general sale.
     fn search_passes(&self, count: usize, category: Option<u16>) -> impl Iterator<Item = SeatRequest<'_>> {
         let is_opened = || self.floor.reserved().iter().any(|seat| self.is_unrestricted_special(*seat));
         let ask = move |reserved| SeatRequest { free: self, count, category, allow_special: reserved };
         [false, true].into_iter().filter(move |reserved| !reserved || is_opened()).map(ask)
     }
 
-    /// The best seats with one place for a wheelchair: it, those beside it, and
-    /// what is for everybody.
+    /// The best selection of one wheelchair space plus its companion seats or ordinary seats.
     fn best_with_wheelchair_space(
         &self,
         count: usize,
@@ -71,7 +70,7 @@ impl FreeSeats<'_> {
         let mut places: Vec<usize> = floor.wheelchair_places().filter(is_candidate).collect();
         places.sort_by_key(|place| far.seats[*place]);
         let around = |place: &usize| {
-            // Another place for a wheelchair is for another party.
+            // Leave other wheelchair spaces for other parties.
             let party = floor.accessible_group(*place);
             let is_eligible =
                 |seat| seat == *place || party.contains(&seat) && !floor.is_wheelchair_place(seat);
@@ -86,7 +85,7 @@ impl FreeSeats<'_> {
         together.or_else(|| best(&surveys[..surveys.len().min(MAX_WHEELCHAIR_SPLIT_CANDIDATES)], relax))
     }
 
-    /// Whether there is room for `count` where `place` is.
+    /// Whether `count` seats might fit around the wheelchair space `place`.
     fn may_fit_around(&self, place: usize, count: usize, relax: Relaxation) -> bool {
         let row = self.floor.row_of(place);
         let may = |row, relax| self.vacancy.capacity(row, true).may_fit(count, relax);
@@ -95,8 +94,7 @@ impl FreeSeats<'_> {
                 && (row.saturating_sub(1)..=row).any(|row| may(row, Relaxation::Split))
     }
 
-    /// As many seats as near as possible to `seats`, of the same category if
-    /// there are such.
+    /// Finds the same number of free seats as close as possible to `seats`, preferring the same category.
     pub(crate) fn nearest(&self, seats: &[SeatIndex]) -> Option<Vec<SeatIndex>> {
         if seats.len() > MAX_BEST_SEATS {
             return None;
@@ -107,14 +105,14 @@ impl FreeSeats<'_> {
         let best = |category| self.closest_choice(seats.len(), category, Relaxation::Split, far);
         let category = self.floor.common_category(seats);
         let found = category.and_then(|category| best(Some(category))).or_else(|| best(None))?.into_seats();
-        // Who asks for two places for wheelchairs is not helped by one.
+        // An alternative needs at least as many wheelchair spaces as were requested.
         let enough =
             !self.wheelchair || self.count_wheelchair_spaces(&found) >= self.count_wheelchair_spaces(seats);
         enough.then_some(found)
     }
 
-    /// The single seats that a hold of `seats` would leave, if it may not: none
-    /// where no choice of the same size leaves none.
+    /// The isolated seats that holding `seats` would leave in violation of the policy. Empty if every
+    /// selection of that size would leave one.
     pub(crate) fn forbidden_single_seats(&self, seats: &[impl Seat]) -> Vec<u32> {
         if !self.rules.no_single_seat {
             return Vec::new();
@@ -134,7 +132,7 @@ impl FreeSeats<'_> {
         if singles.is_empty() || another() { singles } else { Vec::new() }
     }
 
-    /// How many seats there are to choose from.
+    /// The number of seats that the requester can choose from.
     pub(crate) fn count(&self, category: Option<u16>) -> u32 {
         let floor = self.floor;
         let is_eligible = |seat: &usize| match self.wheelchair {
@@ -158,7 +156,7 @@ impl FreeSeats<'_> {
         self.vacancy.is_free_ordinary(self.floor, seat)
     }
 
-    /// Whether it is free, not meant for everybody, and open to everybody now.
+    /// Whether `seat` is a free special seat that anyone may currently hold.
     pub(super) fn is_unrestricted_special(&self, seat: usize) -> bool {
         !self.floor.is_ordinary(seat)
             && self.is_free(seat)

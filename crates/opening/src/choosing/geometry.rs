@@ -1,4 +1,4 @@
-//! Where a hall's seats stand, as far as choosing among them needs it.
+//! The hall geometry that automatic seat selection needs.
 
 use std::num::NonZeroU32;
 use std::ops::Range;
@@ -9,37 +9,37 @@ use usher_events::text;
 
 use super::Seat;
 
-/// How far the farthest seat of a hall is from its focal point.
+/// The normalized distance of the seat that is farthest from the hall's focal point.
 pub(super) const MAX_DISTANCE: u16 = 10_000;
-/// Beyond this many times the usual gap of its zone there is an aisle.
+/// A gap counts as an aisle if it exceeds the zone's median seat gap by this factor.
 const AISLE_GAP_FACTOR: f64 = 1.5;
-/// Beyond this many times the distance of two rows a seat is not behind another.
+/// A seat counts as behind another only within this multiple of the distance between their rows.
 const MAX_BEHIND_FACTOR: f64 = 1.25;
 
-/// The seats of a hall in the order of its plan: 24 bytes each.
+/// The positions and adjacency of a hall's seats, in plan order, at 24 bytes per seat.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 pub(crate) struct SeatGeometry {
     spots: Vec<SeatPosition>,
-    /// How far each seat is from the focal point, up to [`FARTHEST`].
+    /// Each seat's distance from the focal point, up to [`MAX_DISTANCE`].
     far: Vec<u16>,
     /// The first seat of each row, in the order of the plan.
     rows: Vec<u32>,
-    /// The category of each row, where all of its seats have one.
+    /// Each row's category, if all its seats share one.
     row_categories: Vec<Option<u16>>,
-    /// The seats that are not for everybody.
+    /// The wheelchair, companion and house seats.
     reserved: Vec<usize>,
     categories: Vec<String>,
 }
 
-/// Where one seat stands.
+/// One seat's coordinates, neighbours, category and kind.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 struct SeatPosition {
     x: f32,
     y: f32,
-    /// The seat behind it in the next row of its zone; never the plan's first.
+    /// The seat behind this one in the zone's next row. It is never seat 0, hence `NonZeroU32`.
     behind: Option<NonZeroU32>,
     category: u16,
-    /// Whether the seat before it in the plan is its neighbour.
+    /// Whether the previous seat in the plan is adjacent to this one.
     beside: bool,
     kind: Option<SeatKind>,
 }
@@ -88,13 +88,13 @@ impl SeatGeometry {
         }
     }
 
-    /// How far each seat is from the focal point: in the middle across, two
-    /// thirds of the way to the back. A restricted view is as bad as it gets.
+    /// Computes each seat's distance from the focal point, which is centred and two thirds of the way back.
+    /// Restricted-view seats get the maximum distance.
     fn compute_focal_distances(&mut self, front: Option<Front>) {
         let (left, right) = extent(self.spots.iter().map(|spot| spot.x));
         let (top, bottom) = extent(self.spots.iter().map(|spot| spot.y));
         let front = front.unwrap_or_else(|| {
-            // Where the first row is, above or below in the drawing.
+            // Assume that the first row is at the front.
             let row = |row: Option<&u32>| row.map(|seat| self.spots[*seat as usize].y);
             if row(self.rows.first()) <= row(self.rows.last()) { Front::Top } else { Front::Bottom }
         });
@@ -115,8 +115,8 @@ impl SeatGeometry {
         }
     }
 
-    /// How far the seats that matter are from `from`, the farthest of all at
-    /// [`FARTHEST`], where the others are, too.
+    /// Each seat's distance from `from`, scaled so that the farthest seat is at [`MAX_DISTANCE`]. Seats that
+    /// the predicate rejects get the maximum.
     fn distances(&self, from: Point, is_relevant: impl Fn(usize) -> bool) -> Vec<u16> {
         let squares = self.spots.iter().map(|spot| distance_squared(from, spot.point()));
         let farthest = squares.fold(0.0, f64::max).sqrt().max(f64::MIN_POSITIVE);
@@ -131,17 +131,17 @@ impl SeatGeometry {
         self.spots.len()
     }
 
-    /// How far each seat is from the focal point.
+    /// Each seat's distance from the focal point.
     pub(super) fn far(&self) -> &[u16] {
         &self.far
     }
 
-    /// How many rows there are.
+    /// The number of rows.
     pub(super) fn rows(&self) -> usize {
         self.rows.len()
     }
 
-    /// The seats of a row; what is behind it in its zone is the next one.
+    /// The index range of a row's seats. Within a zone, `row + 1` is the row behind.
     pub(super) fn row(&self, row: usize) -> Range<usize> {
         let end = self.rows.get(row + 1).map_or(self.len(), |first| *first as usize);
         self.rows[row] as usize..end
@@ -157,7 +157,7 @@ impl SeatGeometry {
         self.row_categories[row].is_none_or(|all| all == category)
     }
 
-    /// The free ones of some seats, side by side.
+    /// Groups the free seats in `seats` into runs of adjacent ones.
     pub(super) fn free_runs(
         &self,
         seats: Range<usize>,
@@ -178,18 +178,18 @@ impl SeatGeometry {
         self.spots[seat].beside
     }
 
-    /// The seat behind it in the next row.
+    /// The seat behind `seat` in the next row, if any.
     pub(super) fn behind(&self, seat: usize) -> Option<usize> {
         self.spots[seat].behind.map(|behind| behind.get() as usize)
     }
 
-    /// The number of a category that the hall has.
+    /// Looks up a price category's index by name.
     pub(crate) fn category(&self, name: &str) -> Option<u16> {
         let known = self.categories.iter().position(|known| text::eq_normalized(known, name));
         known.and_then(|at| u16::try_from(at).ok())
     }
 
-    /// How many categories the hall names.
+    /// The number of price categories.
     pub(super) fn categories(&self) -> usize {
         self.categories.len()
     }
@@ -198,7 +198,7 @@ impl SeatGeometry {
         self.spots[seat].category
     }
 
-    /// The category of all of `seats`, if they are of one.
+    /// The category that all `seats` share, if any.
     pub(super) fn common_category(&self, seats: &[impl Seat]) -> Option<u16> {
         self.category_of_all(seats.iter().map(|seat| seat.position()))
     }
@@ -209,7 +209,7 @@ impl SeatGeometry {
         categories.all(|category| category == first).then_some(first)
     }
 
-    /// How far the seats that matter are from the middle of `seats`.
+    /// Each relevant seat's distance from the centre of `seats`.
     pub(super) fn distances_from_seats(
         &self,
         seats: &[impl Seat],
@@ -225,7 +225,7 @@ impl SeatGeometry {
         self.spots[seat].kind
     }
 
-    /// Whether a seat is neither special nor the house's.
+    /// Whether a seat is not a wheelchair, companion or house seat.
     pub(super) fn is_ordinary(&self, seat: usize) -> bool {
         !self.is_special(seat) && !self.is_house_seat(seat)
     }
@@ -234,18 +234,17 @@ impl SeatGeometry {
         self.kind(seat) == Some(SeatKind::House)
     }
 
-    /// The seats of the row of `seat`, and of those in front and behind.
+    /// The seats in the row of `seat` and in the rows directly before and after it.
     pub(super) fn nearby_rows(&self, seat: usize) -> Range<usize> {
         let row = self.row_of(seat);
         self.row(row.saturating_sub(1)).start..self.row((row + 1).min(self.rows() - 1)).end
     }
 
-    /// The seats that are not for everybody.
+    /// The wheelchair, companion and house seats.
     pub(super) fn reserved(&self) -> &[usize] {
         &self.reserved
     }
 
-    /// The places for wheelchairs.
     pub(super) fn wheelchair_places(&self) -> impl Iterator<Item = usize> {
         self.reserved.iter().copied().filter(|seat| self.is_wheelchair_place(*seat))
     }
@@ -254,13 +253,13 @@ impl SeatGeometry {
         self.kind(seat) == Some(SeatKind::Wheelchair)
     }
 
-    /// Whether a seat is a wheelchair place, or one for who comes along.
+    /// Whether a seat is a wheelchair space or a companion seat.
     pub(crate) fn is_special(&self, seat: usize) -> bool {
         matches!(self.kind(seat), Some(SeatKind::Wheelchair | SeatKind::Companion))
     }
 
-    /// The special places side by side with `seat`, which is one: a companion's
-    /// goes with a wheelchair place among them.
+    /// The run of adjacent wheelchair and companion seats that contains `seat`. A companion seat belongs to a
+    /// wheelchair space in the same run.
     pub(super) fn accessible_group(&self, seat: usize) -> Range<usize> {
         let before = (0..seat).rev().take_while(|at| self.beside(at + 1) && self.is_special(*at));
         let after = (seat + 1..self.len()).take_while(|at| self.beside(*at) && self.is_special(*at));
@@ -279,21 +278,20 @@ fn seat_points(zone: &Zone, row: &Row) -> Vec<Point> {
     row.seats.iter().map(|seat| Point { x: x + seat.position.x, y: y + seat.position.y }).collect()
 }
 
-/// Whether a plan says where its seats stand.
+/// Whether the plan gives its seats distinct positions.
 fn has_positions(plan: &Plan) -> bool {
     let rows = plan.seating.zones.iter().flat_map(|zone| zone.rows.iter().map(|row| seat_points(zone, row)));
     let places: Vec<Point> = rows.flatten().collect();
     places.windows(2).any(|pair| pair[0] != pair[1])
 }
 
-/// The seats of a hall that is not drawn: in straight rows, as the page shows
-/// them.
+/// Lays out a row on a regular grid, as the seat map does for plans without positions.
 fn grid_points(r: usize, row: &Row) -> Vec<Point> {
     (0..row.seats.len()).map(|s| Point { x: s as f64, y: r as f64 }).collect()
 }
 
-/// The median of the gaps from seat to seat: whatever the drawing's units are,
-/// most neighbours have no aisle between them.
+/// The median gap between consecutive seats. Most neighbours have no aisle between them, so this is the
+/// normal spacing in any drawing unit.
 fn median_gap(rows: &[Vec<Point>]) -> f64 {
     let gaps = rows.iter().flat_map(|row| row.windows(2).map(|pair| distance(pair[0], pair[1])));
     let mut gaps: Vec<f64> = gaps.collect();
@@ -301,8 +299,8 @@ fn median_gap(rows: &[Vec<Point>]) -> f64 {
     gaps.get(gaps.len().saturating_sub(1) / 2).copied().unwrap_or_default()
 }
 
-/// For each seat of a row the one of the next row that is behind it. Walks
-/// along the next row with the first, so that long rows cost no square.
+/// For each seat in `row`, finds the seat behind it in `next`. Both rows are walked together to avoid
+/// quadratic time.
 fn seats_behind(row: &[Point], next: &[Point]) -> Vec<Option<usize>> {
     if next.is_empty() {
         return vec![None; row.len()];
@@ -337,7 +335,6 @@ fn distance(a: Point, b: Point) -> f64 {
     distance_squared(a, b).sqrt()
 }
 
-/// The distance's square.
 fn distance_squared(a: Point, b: Point) -> f64 {
     let (x, y) = (a.x - b.x, a.y - b.y);
     x * x + y * y

@@ -1,7 +1,6 @@
-//! Choosing seats: where they stand, and which are the best of the free ones.
+//! Automatic seat selection: hall geometry, seat rules and the search for the best free seats.
 //!
-//! Pure, and the same every time: an event lists the seats that were chosen,
-//! so no fold ever chooses again.
+//! The search is pure and deterministic. Events list the chosen seats, so replay never repeats it.
 
 mod free;
 mod geometry;
@@ -25,8 +24,8 @@ pub(super) use rules::SeatRules;
 pub(super) use search::SEATS_SCANNED;
 pub(super) use vacancy::Vacancy;
 
-/// The most seats that are chosen at once: as many as a policy lets one
-/// visitor have.
+/// The maximum number of seats in one automatic selection. It equals the highest `max_seats` that a policy
+/// allows.
 pub(super) const MAX_BEST_SEATS: usize = 100;
 
 /// A seat, as a [`SeatIndex`] or as the plain number that the search computes with.
@@ -46,30 +45,29 @@ impl Seat for u32 {
     }
 }
 
-/// How far the best seats may be from what people like, step by step: each
-/// step allows what is before it, too.
+/// How far automatic seat selection may compromise. Each level also allows the earlier ones.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Default, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Relaxation {
-    /// Side by side in one row, and no single free seat is left beside them.
+    /// The seats are adjacent in one row and leave no isolated free seat.
     #[default]
     Nothing,
-    /// A single free seat may be left.
+    /// The seats may leave an isolated free seat.
     Single,
-    /// In two neighbouring rows, one part behind the other.
+    /// The seats may be split across two adjacent rows, one group behind the other.
     Split,
 }
 
-/// Seats that are asked for by what they should be, not by their names.
+/// A request for the best available seats, described by criteria instead of ids.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct BestSeatsRequest {
-    /// How many.
+    /// The number of seats.
     pub count: u32,
-    /// All of them in this category.
+    /// If set, all seats must be in this price category.
     pub category: Option<String>,
-    /// How far they may be from what people like.
+    /// The largest acceptable compromise.
     pub relax: Relaxation,
-    /// Whether one of them is a wheelchair place, and the others with it.
+    /// Whether one seat must be a wheelchair space, with the others next to it.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub wheelchair: bool,
 }

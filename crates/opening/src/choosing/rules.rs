@@ -7,23 +7,22 @@ use usher_events::time::Timestamp;
 
 use super::{Seat, SeatGeometry, Vacancy};
 
-/// A rule about seats that an opening's policy switches on.
+/// A restriction on which seats a visitor may hold.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum SeatRule {
-    /// No single free seat is left while another choice of the same size
-    /// leaves none.
+    /// A hold must not leave an isolated free seat if another selection of the same size would not.
     NoSingleSeat,
-    /// Wheelchair places are kept for who needs them.
+    /// Wheelchair spaces are reserved for wheelchair users.
     WheelchairKept,
-    /// A companion place is held only with its wheelchair place.
+    /// A companion seat can be held only with its wheelchair space.
     CompanionWithWheelchair,
-    /// The house's seats are held by operators.
+    /// Only operators can hold house seats.
     HouseKept,
 }
 
 impl SeatRule {
-    /// The rule as people read it.
+    /// The error message for a violation of this rule.
     pub(crate) fn message(self) -> &'static str {
         match self {
             Self::NoSingleSeat => "the selection leaves a single free seat, and another selection would not",
@@ -46,8 +45,8 @@ pub(crate) struct SeatRules {
 }
 
 impl SeatRules {
-    /// What `policy` says `now`. Once wheelchair places are for everybody, the
-    /// places beside them are.
+    /// The rules that `policy` imposes at `now`. Companion seats go on general sale together with wheelchair
+    /// spaces.
     pub(crate) fn in_force(policy: &Policy, showing: &Showing, now: Timestamp) -> Self {
         let reserved = policy.wheelchair_until(showing.starts_at).map(|until| now < until);
         Self {
@@ -58,12 +57,13 @@ impl SeatRules {
         }
     }
 
-    /// The house makes the rules; there is none for it.
+    /// The rules for the venue's own holds, which have no restrictions.
     pub(crate) fn unrestricted() -> Self {
         Self::default()
     }
 
-    /// Which of `seats` are not for who asks for all of them, and by which rule.
+    /// The seats in the selection `seats` that the requester may not hold, each with the rule that forbids
+    /// it.
     pub(crate) fn violations<S: Seat>(
         &self,
         floor: &SeatGeometry,
@@ -90,7 +90,7 @@ impl SeatRules {
         seats.iter().filter_map(broken).collect()
     }
 
-    /// Whether whoever wants to may have a seat, and no other with it.
+    /// Whether any visitor may hold `seat` on its own.
     pub(super) fn is_open_to_anyone(&self, floor: &SeatGeometry, vacancy: &Vacancy, seat: usize) -> bool {
         u32::try_from(seat).is_ok_and(|seat| self.violations(floor, vacancy, &[seat], false).is_empty())
     }

@@ -1,9 +1,7 @@
-//! The best of the free seats: side by side, or parted, one part behind the
-//! other.
+//! Finds the best free seats, either adjacent in one row or split across two rows.
 //!
-//! Parted seats cost some passes over the hall for each way to part them that
-//! the longest run allows, and no look at each pair of parts: the time grows
-//! with the hall and with the party, and not with the party's third power.
+//! Each feasible split takes a few passes over the seats and never compares all pairs of blocks, so the time
+//! grows with the hall and the party size, not with the cube of the party size.
 
 use std::ops::Range;
 
@@ -12,25 +10,24 @@ use crate::indexes::SeatIndex;
 
 #[cfg(test)]
 thread_local! {
-    /// How many seats this thread's searches looked at.
+    /// The number of seats that this thread's searches have scanned.
     pub(crate) static SEATS_SCANNED: std::cell::Cell<usize> = const { std::cell::Cell::new(0) };
 }
 
-/// What tells one choice from a better one, the most important first; the
-/// least is best.
+/// Ranks seat choices. Fields are compared in order, and lower is better.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) struct Score {
-    /// What had to be relaxed.
+    /// The relaxation level that the choice needs.
     pub(super) relaxed: Relaxation,
-    /// Who would sit alone in a row.
+    /// The number of guests who would sit alone in their row.
     pub(super) lone_guests: u32,
-    /// The single free seats that are left beside them.
+    /// The number of isolated free seats that the choice leaves.
     pub(super) singles: u32,
-    /// The sum of the distances.
+    /// The sum of the seats' distances from the focal point.
     pub(super) distance: u32,
 }
 
-/// Some free seats.
+/// A candidate selection of seats, with its score.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) struct SeatChoice {
     pub(crate) score: Score,
@@ -38,7 +35,7 @@ pub(crate) struct SeatChoice {
 }
 
 impl SeatChoice {
-    /// What had to be relaxed for it.
+    /// The relaxation level that this choice needs.
     pub(crate) fn relaxed(&self) -> Relaxation {
         self.score.relaxed
     }
@@ -48,25 +45,25 @@ impl SeatChoice {
     }
 }
 
-/// The free seats of a showing, as one who may hold them sees them.
+/// A search over a range of seats, with precomputed free runs and prefix sums.
 pub(super) struct SeatSearch<'a> {
     floor: &'a SeatGeometry,
-    /// The seats that were looked at.
+    /// The range of seats to search.
     seats: Range<usize>,
-    /// The free ones of them, side by side.
+    /// The runs of adjacent free seats.
     runs: Vec<Range<usize>>,
-    /// Of those before each: how far they are together.
+    /// Prefix sums of the seats' distances.
     distance_sums: Vec<u32>,
-    /// Of those before each: how many are not of the asked category.
+    /// Prefix counts of the seats outside the requested category.
     mismatch_sums: Vec<u32>,
-    /// The seat that must be among those that are chosen, if one must.
+    /// A seat that every choice must include, if any.
     required_seat: Option<usize>,
-    /// Where a part of each choice is: in that seat's run, or anywhere.
+    /// Every choice has a block in this range: the required seat's run, or else all seats.
     anchor_range: Range<usize>,
 }
 
-/// Some seats side by side in one number, of which the least is the best: the
-/// single seats left beside them, how far they are together, where they begin.
+/// A block of adjacent seats, packed into an integer so that lower is better. From the high bits down, it
+/// holds the isolated seats left, the total distance and the first seat.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 struct SeatBlock(u64);
 
@@ -92,7 +89,7 @@ impl SeatBlock {
 }
 
 impl<'a> SeatSearch<'a> {
-    /// Looks around `seat`, which is free, for choices with it among them.
+    /// Prepares a search of the nearby rows for choices that include the free seat `seat`.
     pub(super) fn around(
         seat: usize,
         floor: &'a SeatGeometry,
@@ -105,8 +102,7 @@ impl<'a> SeatSearch<'a> {
         Self { required_seat: Some(seat), anchor_range: home, ..survey }
     }
 
-    /// Looks at those of `seats` for which `is_free`, to choose from `category`
-    /// the ones that are the least far.
+    /// Prepares a search for the closest free seats of `category` in the range `seats`.
     pub(super) fn over_range(
         floor: &'a SeatGeometry,
         seats: Range<usize>,
@@ -139,15 +135,14 @@ impl<'a> SeatSearch<'a> {
         }
     }
 
-    /// The best `count` seats with no more relaxed than `relax`. Of equal
-    /// choices it is the one that comes first in the plan.
+    /// The best `count` seats within the relaxation level `relax`. Ties go to the seats that come first in
+    /// the plan.
     pub(super) fn best(&self, count: usize, relax: Relaxation) -> Option<SeatChoice> {
         let together = self.best_in_one_row(count).filter(|choice| choice.score.relaxed <= relax);
         together.or_else(|| if relax >= Relaxation::Split { self.split(count) } else { None })
     }
 
-    /// The free seats that would be without a free neighbour if `seats` were
-    /// taken, and are not now.
+    /// The free seats that taking `seats` would newly leave without a free neighbour.
     pub(super) fn singles_left(&self, seats: &[impl Seat]) -> Vec<u32> {
         let stays = |seat: usize, run: &Range<usize>| {
             run.contains(&seat) && seats.iter().all(|taken| taken.position() != seat)
@@ -164,13 +159,13 @@ impl<'a> SeatSearch<'a> {
         singles
     }
 
-    /// The free seats side by side of which `seat` is one.
+    /// The run of adjacent free seats that contains `seat`.
     fn run_containing(&self, seat: usize) -> Option<&Range<usize>> {
         let next = self.runs.partition_point(|run| run.end <= seat);
         self.runs.get(next).filter(|run| run.contains(&seat))
     }
 
-    /// Every `count` free seats side by side that may be chosen.
+    /// Every eligible block of `count` adjacent free seats.
     fn blocks(&self, count: usize) -> impl Iterator<Item = SeatBlock> {
         let long = self.runs.iter().filter(move |run| run.len() >= count);
         let parts = long.flat_map(move |run| {
@@ -179,8 +174,8 @@ impl<'a> SeatSearch<'a> {
         parts.filter(|part| *part != SeatBlock::NONE)
     }
 
-    /// Some seats of a run; none if one of them is not of the asked category,
-    /// or the one is missing that must be among them.
+    /// Scores the block `seats` within `run`. Returns `NONE` if a seat has the wrong category, or if the run
+    /// contains the required seat and the block does not.
     fn block(&self, run: &Range<usize>, seats: Range<usize>) -> SeatBlock {
         let of = |sums: &[u32]| sums[seats.end - self.seats.start] - sums[seats.start - self.seats.start];
         let misses = self.required_seat.is_some_and(|seat| run.contains(&seat) && !seats.contains(&seat));
@@ -207,12 +202,12 @@ impl<'a> SeatSearch<'a> {
         (1..count).filter(fits).filter_map(|front| self.best_split_into(front, count - front)).min()
     }
 
-    /// The best `front` seats with `back` ones of which one is behind one of
-    /// them.
+    /// The best pair of blocks with `front` and `back` seats, where at least one back seat is directly behind
+    /// a front seat.
     fn best_split_into(&self, front: usize, back: usize) -> Option<SeatChoice> {
         let first = self.seats.start;
-        // Each part is noted at its last seat: the least from a seat on is then
-        // the best part that the seat is in.
+        // Store each block at its last seat. The sliding minimum then gives, for each seat, the best block
+        // that contains it.
         let mut parts = vec![SeatBlock::NONE; self.seats.len()];
         for part in self.blocks(back) {
             parts[part.seats(back).end - 1 - first] = part;
@@ -237,8 +232,7 @@ impl<'a> SeatSearch<'a> {
     }
 }
 
-/// Makes each part the least of the `count` that begin with it, in as many
-/// passes as `count` has binary digits.
+/// Replaces each element with the minimum of the `count` elements that start at it, in O(log `count`) passes.
 fn sliding_minimum(count: usize, parts: &mut [SeatBlock]) {
     let mut seen = 1;
     while seen < count {

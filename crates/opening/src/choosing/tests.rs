@@ -1,5 +1,4 @@
-//! The search against one that looks at every set of seats there is, and
-//! knows nothing of its code.
+//! Compares the seat search with an independent brute-force implementation.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -24,10 +23,10 @@ struct SeatSpec {
 #[derive(Debug, Clone)]
 struct Hall {
     rows: Vec<Vec<SeatSpec>>,
-    /// How far each row is set off to the right, in steps by which no seat
-    /// comes to be as near to one of the next row as to another.
+    /// Each row's horizontal offset. The step size ensures that no seat is equally far from two seats of the
+    /// next row.
     offsets: Vec<u8>,
-    /// Whether the first row, where the screen is, is the lowest in the drawing.
+    /// Whether the screen, and so the first row, is at the bottom of the drawing.
     screen_below: bool,
 }
 
@@ -44,7 +43,7 @@ fn any_seat_spec() -> impl Strategy<Value = SeatSpec> {
 }
 
 fn any_small_hall() -> impl Strategy<Value = Hall> {
-    // Taken one by one or hardly ever: full of holes, or almost empty.
+    // Generate both heavily fragmented halls and mostly empty ones.
     let rows = vec(vec(any_seat_spec(), 1..=5), 1..=3);
     (rows, vec(0u8..8, 3), any::<[bool; 2]>()).prop_map(|(mut rows, offsets, [early, screen_below])| {
         for seat in rows.iter_mut().flatten() {
@@ -54,7 +53,7 @@ fn any_small_hall() -> impl Strategy<Value = Hall> {
     })
 }
 
-/// A seat as whoever looks at the drawing sees it.
+/// A generated seat with its row and coordinates.
 struct PlacedSeat {
     row: usize,
     x: f64,
@@ -107,10 +106,10 @@ fn seat_distance(a: &PlacedSeat, b: &PlacedSeat) -> f64 {
     (a.x - b.x).hypot(a.y - b.y)
 }
 
-/// Every set of free seats, with its score if it is one that may be chosen.
+/// The reference implementation, which scores every combination of free seats.
 struct BruteForce {
     seats: Vec<PlacedSeat>,
-    /// Which are free for who asks.
+    /// For each seat, whether the requester may choose it.
     open: Vec<bool>,
     usual_gap: f64,
     far: Vec<u32>,
@@ -187,12 +186,12 @@ impl BruteForce {
         is_left(seat) && beside.iter().any(|s| chosen.contains(s)) && !beside.iter().any(|s| is_left(*s))
     }
 
-    /// The least score of all sets of `count` seats.
+    /// The best score among all combinations of `count` seats.
     fn best(&self, count: usize, prime: bool, relax: Relaxation) -> Option<Score> {
         self.best_with(count, prime, relax, |_| true)
     }
 
-    /// The least score of those of them that `may` be chosen.
+    /// The best score among the combinations that `may` accepts.
     fn best_with(
         &self,
         count: usize,
@@ -211,7 +210,7 @@ impl BruteForce {
     }
 }
 
-/// Every set of `count` of the items, in their order.
+/// All combinations of `count` items, preserving order.
 fn combinations(items: &[usize], count: usize) -> Vec<Vec<usize>> {
     match (count, items) {
         (0, _) => vec![vec![]],
@@ -248,7 +247,7 @@ proptest! {
     #![proptest_config(ProptestConfig::with_cases(4_000))]
 
     #[test]
-    fn the_best_seats_are_as_good_as_any_set_of_seats_and_special_ones_come_last(
+    fn best_seats_match_brute_force_and_use_special_seats_last(
         hall in any_small_hall(), count in 1usize..=4, prime in any::<bool>(), relax in any_relaxation(), rules in any_rules(),
     ) {
         let mut exhaustive = BruteForce::new(&hall);
@@ -277,8 +276,8 @@ proptest! {
     }
 }
 
-/// The seats that go with a wheelchair place, by the drawing: side by side with
-/// it, with nothing but such places between.
+/// The companion seats of a wheelchair space: those connected to it by adjacent wheelchair or companion
+/// seats.
 fn companions_of(hall: &BruteForce, place: usize) -> Vec<usize> {
     let kind = |s: usize| hall.seats[s].any_seat_spec.kind;
     let special = |s: usize| matches!(kind(s), Some(SeatKind::Wheelchair | SeatKind::Companion));
@@ -294,7 +293,7 @@ proptest! {
     #![proptest_config(ProptestConfig::with_cases(4_000))]
 
     #[test]
-    fn the_best_seats_with_a_wheelchair_place_are_as_good_as_any_set_with_one(
+    fn best_seats_with_a_wheelchair_space_match_brute_force(
         hall in any_small_hall(), count in 1usize..=4, prime in any::<bool>(), relax in any_relaxation(),
     ) {
         let floor = SeatGeometry::new(&hall.plan());
@@ -323,7 +322,7 @@ proptest! {
     }
 }
 
-/// The rules by the drawing: which seats of `chosen` are not for who asks.
+/// Reference implementation of the seat rules. Returns the seats in `chosen` that the requester may not hold.
 fn expected_violations(
     hall: &BruteForce,
     rules: SeatRules,
@@ -332,7 +331,7 @@ fn expected_violations(
 ) -> Vec<(u32, SeatRule)> {
     let kind = |s: usize| hall.seats[s].any_seat_spec.kind;
     let special = |s: usize| matches!(kind(s), Some(SeatKind::Wheelchair | SeatKind::Companion));
-    // Side by side with nothing but special places between.
+    // Whether two seats are connected by adjacent wheelchair or companion seats.
     let linked = |a: usize, b: usize| {
         let (a, b) = (a.min(b), a.max(b));
         (a..=b).all(special) && (a..b).all(|s| hall.neighbours(s, s + 1))
@@ -363,7 +362,7 @@ proptest! {
     #![proptest_config(ProptestConfig::with_cases(2_000))]
 
     #[test]
-    fn the_rules_about_seats_are_as_whoever_looks_at_the_hall_sees_them(
+    fn seat_rules_match_the_reference_implementation(
         hall in any_small_hall(), picks in vec(any::<prop::sample::Index>(), 1..=4), rules in any_rules(), wheelchair in any::<bool>(),
     ) {
         let exhaustive = BruteForce::new(&hall);
@@ -399,7 +398,7 @@ proptest! {
             exhaustive.score(set).is_some_and(|score| score.relaxed == Relaxation::Nothing)
         };
         let another = combinations(&candidates, free.len()).iter().any(clean);
-        // Only seats for everybody have neighbours that anybody could take.
+        // Only ordinary seats count for the single-seat rule.
         let taken_now: Vec<usize> = free.iter().copied().filter(|seat| is_free(*seat)).collect();
         let left = all.filter(|s| exhaustive.is_left_single(*s, &taken_now)).map(|s| s as u32);
         let expected: Vec<u32> = if rules.no_single_seat && another { left.collect() } else { vec![] };
@@ -409,7 +408,7 @@ proptest! {
     }
 }
 
-/// A hall that is too large to look at every set of seats in it.
+/// Generates a hall that is too large for brute force.
 fn any_large_hall() -> impl Strategy<Value = Hall> {
     let row = prop_oneof![20 => vec(any_seat_spec(), 1..=40), 1 => vec(any_seat_spec(), 257..=300)];
     let rows = vec(row, 1..=12);
@@ -424,7 +423,7 @@ proptest! {
     #![proptest_config(ProptestConfig::with_cases(500))]
 
     #[test]
-    fn a_look_at_some_rows_finds_the_seats_that_a_look_at_the_whole_hall_does(
+    fn pruned_search_finds_the_same_seats_as_a_full_scan(
         hall in any_large_hall(), count in 1usize..=12, prime in any::<bool>(), relax in any_relaxation(), rules in any_rules(),
     ) {
         let floor = SeatGeometry::new(&hall.plan());
@@ -442,7 +441,7 @@ proptest! {
     }
 
     #[test]
-    fn what_a_hall_has_room_for_is_known_as_seats_are_taken_and_come_free(
+    fn incremental_vacancy_updates_match_a_rebuild(
         hall in any_large_hall(), changes in vec((vec(any::<prop::sample::Index>(), 1..=4), any::<bool>()), 1..=8),
     ) {
         let floor = SeatGeometry::new(&hall.plan());

@@ -1,7 +1,6 @@
-//! Which seats of a showing are free, and what its rows have room for.
+//! An index of a showing's free seats and of the party sizes that each row can fit.
 //!
-//! Kept as seats change, so that nobody has to look at a whole hall for seats
-//! that it does not have, or at rows that have no better ones.
+//! It is updated as seats change, so a search can skip rows that are full or cannot beat its best choice.
 
 use std::collections::BTreeSet;
 use std::ops::Range;
@@ -12,56 +11,53 @@ use serde::{Deserialize, Serialize};
 use super::geometry::MAX_DISTANCE;
 use super::{Relaxation, Seat, SeatGeometry, SeatRules};
 
-/// So many free seats side by side are told from more.
+/// Run lengths are tracked exactly below this size. Longer runs share one bit.
 const MAX_TRACKED_RUN: usize = 31;
-/// Of longer rows, like the places to stand, nothing is kept: it would cost a
-/// look at the whole row for each hold. They are looked at by whoever asks.
+/// Longer rows, such as standing areas, are not summarized, because each hold would rescan the whole row.
+/// Searches scan them directly.
 const MAX_INDEXED_ROW_SEATS: usize = 256;
 
-/// The free seats of a showing: a bit for each, and 18 bytes for each row.
+/// A showing's free seats, stored in one bit per seat and 18 bytes per row.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 pub(crate) struct Vacancy {
     free: Vec<u64>,
     rows: Vec<RowSummary>,
-    /// How far the nearest free seat for everybody of each row is from the
-    /// focal point.
+    /// For each row, the distance from the focal point to its nearest free ordinary seat.
     near: Vec<u16>,
-    /// How many are free of those for everybody, by category; the last ones
-    /// have none.
+    /// Free ordinary seats per category. The last entry counts seats without a category.
     by_category: Vec<u32>,
-    /// The house's seats that are on sale all the same.
+    /// House seats that were released for public sale.
     pub(crate) released: BTreeSet<usize>,
 }
 
-/// How far seats are from a point, up to [`FARTHEST`].
+/// Distances of seats and rows from a point, up to [`MAX_DISTANCE`].
 #[derive(Debug, Clone, Copy)]
 pub(super) struct Distances<'a> {
     pub(super) seats: &'a [u16],
-    /// The nearest free seat for everybody of each row.
+    /// For each row, the distance of its nearest free ordinary seat.
     pub(super) rows: &'a [u16],
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Serialize, Deserialize)]
 struct RowSummary {
-    /// Among the seats for everybody.
+    /// The row's capacity, counting only ordinary seats.
     for_all: RowCapacity,
-    /// Among all seats.
+    /// The row's capacity, counting special seats too.
     for_any: RowCapacity,
 }
 
-/// What a row has room for.
+/// The party sizes that a row can fit.
 #[derive(Debug, Clone, Copy, PartialEq, Default, Serialize, Deserialize)]
 pub(super) struct RowCapacity {
-    /// A bit for each number of free seats that are side by side, the last one
-    /// for [`LONG`] and more.
+    /// Bit `n` is set if the row has a run of exactly `n` free seats. Bit [`MAX_TRACKED_RUN`] also covers
+    /// longer runs.
     together: u32,
-    /// How many are free side by side here and in the next row, one part behind
-    /// the other; 255 may be more.
+    /// The largest party that fits when split across this row and the next. Saturates at 255.
     parted: u8,
 }
 
 impl Vacancy {
-    /// A hall of which only some seats are taken.
+    /// Builds the index with every seat free except those in `taken`.
     pub(crate) fn new(floor: &SeatGeometry, taken: &[u32]) -> Self {
         let mut free = vec![u64::MAX; floor.len().div_ceil(64)];
         for seat in taken {
@@ -80,8 +76,7 @@ impl Vacancy {
         vacancy
     }
 
-    /// Some seats become free, or taken. Others may go on looking at what was
-    /// free before.
+    /// Marks seats as free or taken. Copies on write, so other holders of the `Arc` keep their snapshot.
     pub(crate) fn set(shared: &mut Arc<Self>, floor: &SeatGeometry, seats: &[impl Seat], free: bool) {
         if seats.iter().any(|seat| shared.is_free(seat.position()) != free) {
             Arc::make_mut(shared).change(floor, seats, free);
@@ -100,7 +95,7 @@ impl Vacancy {
                 *count = if free { *count + 1 } else { *count - 1 };
             }
             let row = floor.row_of(seat);
-            // The row in front has this one behind it.
+            // The previous row's split capacity depends on this row too.
             rows.extend(row.checked_sub(1).into_iter().chain([row]));
         }
         rows.sort_unstable();
@@ -118,7 +113,7 @@ impl Vacancy {
         }
     }
 
-    /// How far the nearest free seat for everybody of each row is.
+    /// For each row, the distance of its nearest free ordinary seat.
     pub(super) fn nearest_per_row(&self, floor: &SeatGeometry, far: &[u16]) -> Vec<u16> {
         (0..floor.rows()).map(|row| self.nearest_in_row(floor, row, far)).collect()
     }
@@ -144,7 +139,7 @@ impl Vacancy {
         self.is_free(seat) && floor.is_ordinary(seat)
     }
 
-    /// How many seats for everybody are free, of one category or of all.
+    /// The number of free ordinary seats, in one category or in all.
     pub(super) fn count(&self, category: Option<u16>) -> u32 {
         match category {
             Some(category) => self.by_category[usize::from(category)],
@@ -152,23 +147,23 @@ impl Vacancy {
         }
     }
 
-    /// How many are free of the seats that whoever wants to may have.
+    /// The number of free seats that any visitor may hold.
     pub(crate) fn available_count(&self, floor: &SeatGeometry, rules: SeatRules) -> usize {
         let free = floor.reserved().iter().filter(|seat| self.is_free(**seat));
         self.count(None) as usize + free.filter(|seat| rules.is_open_to_anyone(floor, self, **seat)).count()
     }
 
-    /// Whether [`Self::left`] is above zero.
+    /// Whether [`Self::available_count`] is above zero.
     pub(crate) fn has_available(&self, floor: &SeatGeometry, rules: SeatRules) -> bool {
         self.count(None) > 0 || self.available_count(floor, rules) > 0
     }
 
-    /// What a row has room for, with the seats that are reserved or without.
+    /// A row's capacity, with or without its special seats.
     pub(super) fn capacity(&self, row: usize, reserved: bool) -> RowCapacity {
         if reserved { self.rows[row].for_any } else { self.rows[row].for_all }
     }
 
-    /// How far all is from the focal point.
+    /// The distances of all seats and rows from the focal point.
     pub(super) fn distances<'a>(&'a self, floor: &'a SeatGeometry) -> Distances<'a> {
         Distances { seats: floor.far(), rows: &self.near }
     }
@@ -196,8 +191,8 @@ impl RowCapacity {
         Self { together, parted: u8::try_from(parted).unwrap_or(u8::MAX) }
     }
 
-    /// Whether `count` seats may be had here with this relaxed. Where the
-    /// category does not matter, and none is longer than is told apart, they may.
+    /// Whether `count` seats may fit at this relaxation level. False positives occur only with a category
+    /// filter or with runs and rows that are too long to track.
     pub(super) fn may_fit(self, count: usize, relaxed: Relaxation) -> bool {
         let as_many = 1 << count.min(MAX_TRACKED_RUN);
         match relaxed {

@@ -8,18 +8,17 @@ use super::Command;
 
 /// Where a command's id comes from.
 enum IdSource {
-    /// It is that of what the client named.
+    /// The id that the client chose for the resource.
     Resource(Uuid),
-    /// The sender chose it: an `Idempotency-Key`.
+    /// The sender's `Idempotency-Key`.
     Sender,
-    /// It is made from what is asked.
+    /// Derived from the request's digest.
     Digest,
-    /// It is made from the opening's id, by [`schedule_id`].
+    /// Derived from the opening's id by [`schedule_id`].
     Opening,
 }
 
 impl Command {
-    /// Where its id comes from.
     fn id_source(&self) -> IdSource {
         match self {
             Self::Schedule(_) => IdSource::Opening,
@@ -88,8 +87,8 @@ impl Command {
         }
     }
 
-    /// The id of a command whose resource the client named, or that can
-    /// happen only once to it; none where an `Idempotency-Key` is needed.
+    /// The command's id, if it comes from the client's resource id or from the request's digest. `None` if it
+    /// needs an `Idempotency-Key`, or for `Schedule`.
     pub fn own_id(&self, digest: &Hash) -> Option<CommandId> {
         match self.id_source() {
             IdSource::Resource(id) => Some(CommandId(id)),
@@ -98,19 +97,18 @@ impl Command {
         }
     }
 
-    /// Whether its id was chosen by whoever sent it, and so is taken for
-    /// whatever else comes with it. Ids that are made from what is asked can
-    /// be foreseen: who takes one of them first must be in nobody's way.
+    /// Whether the sender chose the id, so that reusing it with other content is refused. Derived ids are
+    /// predictable, so claiming one first must not block anyone.
     pub(crate) fn has_chosen_id(&self) -> bool {
         matches!(self.id_source(), IdSource::Resource(_) | IdSource::Sender)
     }
 
-    /// A timer's id: made from what is due and when.
+    /// A timer command's id, derived from the opening, the command's name and its due time.
     pub fn timer_id(&self, opening: &OpeningId, due: Timestamp) -> CommandId {
         let mut hasher = blake3::Hasher::new();
         hasher.update(opening.as_str().as_bytes()).update(b"\0").update(self.name().as_bytes());
         hasher.update(&due.0.to_le_bytes());
-        // All bookings of a showing are due at once.
+        // All bookings of a cancelled showing share one due time, so include the booking id.
         if let Self::CallOff { booking } = self {
             hasher.update(booking.0.as_bytes());
         }
@@ -191,8 +189,8 @@ impl Command {
         }
     }
 
-    /// Whether an accepted one is remembered by its id. What a ticket's own
-    /// state tells, and what timers do, need not be.
+    /// Whether the command behind `event` must be stored for deduplication. Timer commands, and retries that
+    /// a ticket's or hold's state reveals, need no record.
     pub(crate) fn needs_deduplication(event: &usher_events::event::Event) -> bool {
         use usher_events::event::Event::*;
         !matches!(
@@ -223,8 +221,8 @@ impl Command {
     }
 }
 
-/// The id of the command that schedules `opening`: an opening's id is never
-/// reused, so it is made from that alone.
+/// The id of the command that schedules `opening`. Opening ids are never reused, so it is derived from the id
+/// alone.
 pub fn schedule_id(opening: &OpeningId) -> CommandId {
     derived_id(&Hash(blake3::hash(opening.as_str().as_bytes()).into()))
 }

@@ -13,7 +13,7 @@ use crate::{Command, DrawResult, Numbering};
 /// The inputs from which a seed is derived.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct SeedInputs {
-    /// The key's id in the key ring.
+    /// The draw key's id in the key ring.
     pub draw_key_id: String,
     /// The command that scheduled the opening.
     pub scheduled_by: CommandId,

@@ -16,7 +16,7 @@ use crate::{Command, Decision, Numbering, Opening, Refusal};
 /// A draw that has not been held yet.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct PendingDraw {
-    /// The key's id in the key ring.
+    /// The draw key's id in the key ring.
     pub draw_key_id: String,
     /// The command that scheduled the opening.
     pub scheduled_by: CommandId,
@@ -47,7 +47,7 @@ impl Opening {
         }
     }
 
-    /// How many tickets a draw would hash now.
+    /// The number of tickets in the draw so far.
     pub fn to_be_drawn(&self) -> usize {
         self.queue.cohort_len() as usize
     }
@@ -71,7 +71,7 @@ impl Opening {
         Ok(Decision::Accepted(LobbyClosed { at: now, cohort_root, count }.into()))
     }
 
-    // --- fold -------------------------------------------------------------
+    // --- applying events ---
 
     pub(crate) fn lobby_closed(&mut self, event: &LobbyClosed) {
         self.lifecycle.state_changed(OpeningState::Drawing, event.at);

@@ -74,7 +74,8 @@ impl Draw {
         Some(HashJob::draw(queue.cohort(), needed, cohort_root, beacon))
     }
 
-    /// New times must leave the beacon round between them.
+    /// Refuses new times unless the beacon round is published after `opens_at` and, until the draw is held,
+    /// before `closes_at`.
     pub(crate) fn check_times(&self, opens_at: Timestamp, closes_at: Timestamp) -> Result<(), Refusal> {
         let Some(Beacon { round_at, .. }) = self.beacon else { return Ok(()) };
         if round_at <= opens_at {
@@ -140,7 +141,7 @@ impl Draw {
         Ok(Decision::Accepted(DrawHeld { at: now, seed, beacon: beacon.cloned(), order_root }.into()))
     }
 
-    // --- fold -------------------------------------------------------------
+    // --- applying events ---
 
     pub(super) fn lobby_closed(&mut self, event: &LobbyClosed) {
         self.cohort_root = Some(event.cohort_root);

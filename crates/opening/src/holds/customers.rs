@@ -10,7 +10,7 @@ use crate::joining::Person;
 #[derive(Debug, Clone, Default, Serialize, Deserialize)]
 pub(crate) struct Customers {
     by_person: HashMap<Person, Customer>,
-    /// How many of them have a hold that ends with their visit. The house is not counted.
+    /// The number of people with a hold that ends with their visit, excluding the venue's own ticket.
     holding: u32,
 }
 
@@ -46,7 +46,7 @@ impl Customers {
         self.by_person.get(&person).is_some_and(|customer| customer.lost_showing)
     }
 
-    // --- fold -------------------------------------------------------------
+    // --- applying events ---
 
     /// Adds a hold that `person` made with `ticket`.
     pub(super) fn add_visit_hold(&mut self, person: Person, ticket: Ticket, id: HoldId) {

@@ -15,7 +15,7 @@ use crate::indexes::{SeatIndex, ShowingIndex};
 use crate::inventory::{Inventory, Reseating};
 use crate::{CommandResult, Refusal};
 
-/// A hold is kept after it ends, because a payment for it can still arrive.
+/// One hold. It is retained after it ends, because a payment for it can still arrive.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 pub(crate) struct Hold {
     ticket: Ticket,
@@ -25,18 +25,19 @@ pub(crate) struct Hold {
     expires_at: Timestamp,
     /// The policy's limit per person when the seats were chosen.
     max_seats: u32,
-    /// The payments under way.
+    /// The payments in progress.
     payments: Vec<PaymentId>,
-    /// Whether the seats were swapped since the latest payment began, or since the start if none has.
+    /// Whether the seats were swapped since the latest payment began, or since the hold began if there was
+    /// none.
     swapped: bool,
     /// Whether a payment has ever begun.
     was_paying: bool,
-    /// Since the first payment began, or since the start if none has.
+    /// How swaps changed the total since the first payment began, or since the hold began if there was none.
     repriced: Repriced,
     fares: Fares,
     /// Set while a payment with a deadline of its own is under way.
     slow: Option<Box<SlowPayments>>,
-    /// Its seats, if the showing has left their hall. `seats` is then empty.
+    /// The hold's seat labels, saved if the showing moved to another hall. `seats` is then empty.
     former_labels: Box<[SeatLabel]>,
 }
 
@@ -45,7 +46,7 @@ pub(crate) struct Hold {
 enum Repriced {
     No,
     ByOtherSeats,
-    /// Even the seats of a payment do not determine its amount.
+    /// A seat's ticket type changed, so even a payment's seat list does not determine its amount.
     ByTicketType,
 }
 
@@ -98,18 +99,18 @@ impl Hold {
         }
     }
 
-    /// Its seats with their prices in the plan, even if the showing has left that plan.
+    /// The hold's seat labels with the plan's prices, even if the showing has moved to another plan.
     pub(crate) fn labels(&self, inventory: &Inventory) -> Vec<SeatLabel> {
         let hall = inventory.hall_of(self.showing).filter(|_| !self.seats.is_empty());
         hall.map_or_else(|| self.former_labels.to_vec(), |hall| hall.labels(self.seats.iter().copied()))
     }
 
-    /// Its seats' ids, even if the showing has left their hall.
+    /// The hold's seat ids, even if the showing has moved to another hall.
     pub(crate) fn payable_seats(&self, inventory: &Inventory) -> Vec<SeatId> {
         self.labels(inventory).into_iter().map(|label| label.seat).collect()
     }
 
-    /// The total price of any seats in its showing.
+    /// The total price of `seats`, which may be any seats of the hold's showing.
     pub(crate) fn total(&self, seats: &[SeatId], fares: &Fares, inventory: &Inventory) -> Option<Money> {
         fares.total(seats, |seat| match self.former_labels.iter().find(|label| label.seat == *seat) {
             Some(former) => former.price.clone(),
@@ -117,14 +118,15 @@ impl Hold {
         })
     }
 
-    /// Whether its seats and its owner's `booked` ones are within the limit per person. The limit from when the
-    /// seats were chosen applies if it is higher, so a stricter policy takes nothing from someone who is paying.
+    /// Whether the hold's seats plus its owner's `booked` seats are within the limit per person. The limit at
+    /// the time of selection applies if it is higher, so a stricter policy takes nothing from someone who is
+    /// paying.
     pub(super) fn fits_limit(&self, booked: u32, policy: &Policy) -> bool {
         let max_seats = self.max_seats.max(policy.max_seats);
         self.ticket == Ticket::HOUSE || booked as usize + self.seats.len() <= max_seats as usize
     }
 
-    /// Its deadline if a slow payment may take until `pay_by`. It never gets earlier.
+    /// The hold's deadline for a slow payment that is due by `pay_by`. The deadline never moves earlier.
     pub(super) fn slow_deadline(
         &self,
         now: Timestamp,
@@ -152,9 +154,9 @@ impl Hold {
         self.payments.contains(&payment).then_some(ended)
     }
 
-    /// Whether a payment for the `paid` seats books this hold: `Ok(true)` if it does so late, or else why it must be
-    /// refunded. Only the owner's `booked` seats count against the limit, not their other holds, so that a late
-    /// payer keeps what they paid for.
+    /// Decides whether a payment for the `paid` seats books this hold. Returns whether the booking is late,
+    /// or the reason for a refund. Only the owner's `booked` seats count against the limit, not their other
+    /// holds, so that a late payer keeps what they paid for.
     pub(crate) fn settle(
         &self,
         now: Timestamp,
@@ -166,7 +168,7 @@ impl Hold {
         match self.state {
             HoldState::Booked => Err(RefundReason::AlreadyBooked),
             HoldState::Released => Err(RefundReason::HoldReleased),
-            // A hold without seats had them in a hall that the showing has left.
+            // A hold has no seats if its showing moved to another hall.
             _ if inventory.showing(self.showing).cancelled || self.seats.is_empty() => {
                 Err(RefundReason::TooLate)
             }
@@ -226,7 +228,7 @@ impl Hold {
         }
     }
 
-    // --- fold: only `Holds` has mutable access ----------------------------
+    // --- applying events: only `Holds` has mutable access ---
 
     pub(super) fn new(
         event: &SeatsHeld,
@@ -279,7 +281,8 @@ impl Hold {
         }
     }
 
-    /// Call this before moving the deadline, which a slow payment saves.
+    /// Records a started payment. Call this before moving the deadline, because a slow payment saves the old
+    /// one.
     pub(super) fn payment_started(&mut self, event: &PaymentStarted) {
         self.payments.push(event.payment);
         if !self.was_paying {

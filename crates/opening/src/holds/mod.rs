@@ -24,7 +24,8 @@ use crate::choosing::{BestSeatsRequest, MAX_BEST_SEATS};
 use crate::indexes::SeatIndex;
 use crate::{CommandResult, Decision, MAX_MEMBERS, Opening, Refusal, take_within_event_limit};
 
-/// The most seats in one hold, even the house's. One event can then list both sides of a complete swap.
+/// The maximum seats in one hold, even for the venue's own. It lets one event list both sides of a complete
+/// swap.
 pub(crate) const MAX_SEATS_PER_HOLD: usize = MAX_MEMBERS / 2;
 
 /// The seats that a hold or a swap requests.
@@ -37,8 +38,9 @@ pub(crate) struct Selection<'a> {
 impl Opening {
     /// Holds `seats` for `ticket`, all or none.
     ///
-    /// Refuses if the visitor is not inside the seat window, a seat is not free (all such seats are listed), a
-    /// seating rule is broken, or the policy's limit is exceeded. The house needs no visit and has no limit.
+    /// Refuses if the visitor is not inside the seat window, a seat is not free (all such seats are listed),
+    /// a seating rule is broken, or the policy's limit is exceeded. The venue's own ticket needs no visit and
+    /// has no limit.
     pub(crate) fn hold(
         &self,
         now: Timestamp,
@@ -107,7 +109,8 @@ impl Opening {
         self.queue.get(ticket).map_or(expires_at, |entry| entry.deadline.max(expires_at))
     }
 
-    /// Visitors choose seats while inside and until the close. The box office sells after the close, too.
+    /// Refuses unless the visitor is inside the seat window and the opening is not closed. The box office may
+    /// always choose seats.
     fn check_may_choose(&self, ticket: &Ticket) -> Result<(), Refusal> {
         if *ticket == Ticket::HOUSE {
             return Ok(());
@@ -125,8 +128,8 @@ impl Opening {
         self.visits.check_time_limit(now, ticket)
     }
 
-    /// Refuses unless the person may have `asked` more seats. All that they hold and have booked count, except for
-    /// the hold that is being `replaced`.
+    /// Refuses unless the person may have `requested` more seats. All their held and booked seats count,
+    /// except those of the `replaced` hold.
     pub(crate) fn check_seat_limit(
         &self,
         ticket: &Ticket,
@@ -188,10 +191,11 @@ impl Opening {
         if has_same_seats && fares == *found.fares() {
             return Ok(Decision::Already);
         }
-        // Seats may be given back after the sale, too.
+        // A swap that only drops seats is allowed after the sale has ended.
         if indexes.iter().any(|seat| !held.contains(seat)) {
             self.inventory.check_on_sale(at, ticket, now, &self.policy)?;
-            // Returned seats wait for the visits under way, which a hold's extensions must not outlast.
+            // Returned seats are withheld until current visits end, so an extended hold must not take new
+            // seats after its visit's time limit.
             if self.policy.return_within_s.is_some() {
                 self.check_may_hold(now, &ticket)?;
             }
@@ -284,7 +288,7 @@ impl Opening {
     }
 }
 
-/// Refuses a list of no seats, or of more than `most`.
+/// Refuses a seat count of zero or above `max`.
 pub(crate) fn check_size(field: &str, seats: usize, max: usize) -> Result<(), Refusal> {
     match seats {
         0 => Err(Refusal::invalid(field, "expected at least one seat")),

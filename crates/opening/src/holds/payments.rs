@@ -1,4 +1,4 @@
-//! Payments under way. A hold's seats cannot change until its payments or the hold itself have ended.
+//! Payments in progress. A hold's seats cannot change until its payments or the hold itself have ended.
 
 use usher_events::event::PaymentStarted;
 use usher_events::ids::{Actor, ExtensionId, HoldId, PaymentId};
@@ -20,7 +20,7 @@ impl Opening {
         let ticket = self.holds.visible_to(actor, hold)?.ticket();
         let found = self.holds.live_and_owned_by(ticket, hold)?;
         if matches!(actor, Actor::Visitor(_)) && !self.visits.contains(&ticket) {
-            // The hold has outlasted the visit, whose limit of choices would bound these.
+            // After the visit, its selection limit no longer bounds how many payments a visitor could start.
             return Err(Refusal::Gone { state: self.queue.require(&ticket)?.state });
         }
         self.visits.check_choices(&ticket)?;

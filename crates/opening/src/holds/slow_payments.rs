@@ -10,9 +10,10 @@ use crate::Refusal;
 /// The slow payments of one hold.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 pub(super) struct SlowPayments {
-    /// When the first began. The policy's limit counts from here, so further payments cannot prolong it.
+    /// When the first slow payment began. The policy's limit counts from here, so further payments cannot
+    /// prolong it.
     since: Timestamp,
-    /// The hold's deadline before that.
+    /// The hold's deadline before the first slow payment.
     ordinary_deadline: Timestamp,
     payments: Vec<PaymentId>,
 }

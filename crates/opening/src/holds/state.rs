@@ -15,7 +15,7 @@ use crate::indexes::{SeatIndex, ShowingIndex};
 use crate::inventory::{Inventory, Reseating};
 use crate::{ApplyError, Refusal};
 
-/// `deadlines` lists exactly the live holds, each under its current deadline.
+/// All holds of an opening. `deadlines` lists exactly the live ones, each under its current deadline.
 #[derive(Debug, Clone, Default, Serialize, Deserialize)]
 pub(crate) struct Holds {
     by_id: HashMap<HoldId, Hold>,
@@ -31,8 +31,8 @@ impl Holds {
         ids.iter().filter_map(|id| Some((*id, self.get(*id)?)))
     }
 
-    /// The hold, unless it is another visitor's. They must not learn that it exists, even by guessing how it was
-    /// settled.
+    /// Looks up a hold for `actor`. Another visitor's hold is reported as unknown, so that neither its
+    /// existence nor its settlement leaks.
     pub(crate) fn visible_to(&self, actor: &Actor, id: HoldId) -> Result<&Hold, Refusal> {
         match actor {
             Actor::Visitor(ticket) => self.owned_by(*ticket, id),
@@ -71,7 +71,7 @@ impl Holds {
         due.filter_map(|(_, id)| Some((*id, self.get(*id)?)))
     }
 
-    // --- fold -------------------------------------------------------------
+    // --- applying events ---
 
     fn require_mut(&mut self, id: HoldId) -> Result<&mut Hold, ApplyError> {
         self.by_id.get_mut(&id).ok_or(ApplyError::Hold(id))
@@ -92,7 +92,7 @@ impl Holds {
         self.require_mut(event.hold).map(|hold| hold.swapped(event, seats, inventory, policy))
     }
 
-    /// Returns the hold's owner.
+    /// Changes a hold's deadline and returns the hold's owner.
     pub(super) fn move_deadline(&mut self, id: HoldId, expires_at: Timestamp) -> Result<Ticket, ApplyError> {
         let hold = self.by_id.get_mut(&id).ok_or(ApplyError::Hold(id))?;
         self.deadlines.remove(&(hold.expires_at(), id));

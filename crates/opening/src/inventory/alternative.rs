@@ -19,7 +19,7 @@ use crate::indexes::SeatIndex;
 pub enum Alternative {
     /// The search has not run.
     Unsought(Arc<Search>),
-    /// The search, if there was one, and its result.
+    /// A finished search: its inputs, if any, and its result.
     Sought(Option<Arc<Search>>, Option<Vec<SeatId>>),
 }
 
@@ -38,7 +38,7 @@ pub struct Search {
 }
 
 impl Alternative {
-    /// Returns the seats, which may take a search of the whole hall.
+    /// Returns the alternative seats, searching the whole hall if that has not been done yet.
     pub fn seek(&self) -> Option<Vec<SeatId>> {
         match self {
             Self::Unsought(search) => search.run(),
@@ -46,7 +46,7 @@ impl Alternative {
         }
     }
 
-    /// A copy that stores the search's result.
+    /// Returns a copy that stores the search's result.
     pub fn with_result(&self, found: Option<Vec<SeatId>>) -> Self {
         Self::Sought(self.search().cloned(), found)
     }

@@ -10,8 +10,9 @@ use super::{Inventory, ShowingSeats};
 use crate::choosing::SeatRules;
 use crate::indexes::ShowingIndex;
 
-/// The showings that have available seats, at each of [`EARLY_AND_LATE`]. Availability is checked after every
-/// event, which must not scan thousands of sold-out showings. Built on first use, and not serialised.
+/// The showings that have available seats, before and after wheelchair spaces go on general sale.
+/// Availability is checked after every event, which must not scan thousands of sold-out showings. Built on
+/// first use, and not serialised.
 #[derive(Debug, Clone, Default)]
 pub(super) struct AvailableShowings(OnceLock<[ShowingsByStart; 2]>);
 
@@ -80,14 +81,15 @@ impl Inventory {
         hall.is_some_and(|hall| seats.vacancy.has_available(&hall.floor, rules))
     }
 
-    // --- fold -------------------------------------------------------------
+    // --- applying events ---
 
-    /// For rare changes: of the policy, or of a showing's time, hall or cancellation.
+    /// Discards the availability index. Used for rare changes: to the policy, or to a showing's time, hall or
+    /// cancellation.
     pub(crate) fn invalidate_availability(&mut self) {
         self.available.0.take();
     }
 
-    /// For a showing that is new, or whose seats have changed.
+    /// Updates the availability index for a showing that is new or whose seats changed.
     pub(super) fn update_availability(&mut self, at: ShowingIndex, policy: &Policy) {
         let Some(mut available) = self.available.0.take() else { return };
         let seats = self.seats(at);

@@ -1,4 +1,4 @@
-//! Taking seats off sale, and putting them on sale by hand or at a set time.
+//! Blocking seats, and unblocking them manually or at a set time.
 
 use std::collections::HashSet;
 use std::sync::Arc;
@@ -96,12 +96,12 @@ impl Inventory {
         self.sold_later.first_key_value().map(|(start, _)| *start)
     }
 
-    /// Whether any seats are still waiting for `start`.
+    /// Whether any blocked seats are scheduled to go on sale at `start`.
     pub(crate) fn is_scheduled(&self, start: &SaleStart) -> bool {
         self.sold_later.contains_key(start)
     }
 
-    /// Puts the seats that wait for `start` on sale, if it is due, and as many as one event can list.
+    /// If `start` is due, builds the event that unblocks its seats, up to as many as one event can list.
     pub(crate) fn start_sale(&self, now: Timestamp, start: SaleStart) -> Option<SeatsUnblocked> {
         let (time, at) = start;
         let seats = self.sold_later.get(&start).filter(|_| time <= now)?;
@@ -109,9 +109,9 @@ impl Inventory {
         Some(SeatsUnblocked { at: now, showing: self.showing_id(at), seats, by_hand: false })
     }
 
-    // --- fold -------------------------------------------------------------
+    // --- applying events ---
 
-    /// Schedules the sale of the seats that the plan sells later, if they are new to the showing.
+    /// Schedules the sale of the seats that have an `opens_at` in the plan and are new to the showing.
     pub(super) fn schedule_sales(
         &mut self,
         at: ShowingIndex,
@@ -123,7 +123,7 @@ impl Inventory {
         }
     }
 
-    /// Returns when the seats go on sale again, if the event says.
+    /// Blocks the event's seats. Returns when they go on sale again, if the block is temporary.
     pub(crate) fn apply_blocked(
         &mut self,
         event: &SeatsBlocked,
@@ -177,7 +177,7 @@ impl Inventory {
     }
 }
 
-/// The `seats` whose index matches. `indexes` has the index of each.
+/// Returns the `seats` whose corresponding entry in `indexes` satisfies `matches`.
 fn filter_by_index(
     seats: &[SeatId],
     indexes: &[SeatIndex],

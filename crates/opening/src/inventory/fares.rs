@@ -1,4 +1,4 @@
-//! What seats cost. A hold takes the current price, and keeps it from then on.
+//! Seat pricing. A hold locks in the price that is current when it is made.
 
 use std::collections::BTreeMap;
 

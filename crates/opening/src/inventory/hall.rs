@@ -15,11 +15,11 @@ use crate::Refusal;
 use crate::choosing::{SeatGeometry, Vacancy};
 use crate::indexes::SeatIndex;
 
-/// The most seats with a price of their own in a showing. Every waiting page loads these.
+/// The maximum number of per-seat price overrides in a showing. Every waiting room page loads them.
 const MAX_SEAT_PRICES: usize = 2_000;
 
-/// The seats of a plan. Of its drawing, only the seats' positions are kept. Immutable, and shared between showings
-/// and openings.
+/// A plan's seats, indexed for lookup and search. It stores seat positions but no other drawing data.
+/// Immutable, and shared between showings and openings.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 pub struct Hall {
     plan: Hash,
@@ -44,7 +44,8 @@ impl Hall {
         let find = |seat: &SeatId| index.get(seat).copied();
         let blocked = plan.details.initially_blocked().into_iter().filter_map(find);
         let mut blocked: Vec<u32> = blocked.map(u32::from).collect();
-        // They come as an unordered set, and the same plan must give the same hall on every instance.
+        // The blocked seats come from an unordered set. Sort them so that every instance builds the same
+        // hall.
         blocked.sort_unstable();
         let opens = plan.details.opens_at.iter();
         let opens = opens.filter_map(|(seat, OpensAt(at))| Some((*at, find(seat)?))).collect();
@@ -57,7 +58,7 @@ impl Hall {
         Self { plan, seats, index, blocked, opens, names, prices, floor, vacancy }
     }
 
-    /// The digest of its plan. Halls with the same digest are equal.
+    /// The digest of the hall's plan. Halls with the same digest are equal.
     pub fn plan(&self) -> Hash {
         self.plan
     }
@@ -123,7 +124,7 @@ pub struct NamedSeats {
 }
 
 impl NamedSeats {
-    /// Builds the labels.
+    /// Builds the seat labels, with their ticket types and prices.
     pub fn places(&self) -> Vec<SeatLabel> {
         let labels = self.hall.as_ref().map(|hall| hall.labels(self.seats.iter().copied()));
         self.fares.priced(labels.unwrap_or_default())

@@ -31,8 +31,8 @@ use crate::indexes::{SeatIndex, ShowingIndex};
 use crate::schedule::checks::{check_plan, check_plans, check_showings};
 use crate::{ApplyError, CommandResult, Decision, Refusal};
 
-/// Every seat of every showing is free, held, booked or blocked. All changes go through [`Self::set_seats`], which
-/// keeps the search and availability indexes in step.
+/// The state of every seat in every showing. All changes go through [`Self::set_seats`], which keeps the
+/// search and availability indexes consistent.
 #[derive(Debug, Clone, Default, Serialize, Deserialize)]
 pub(crate) struct Inventory {
     halls: BTreeMap<PlanName, Arc<Hall>>,
@@ -94,7 +94,7 @@ impl Inventory {
         self.showing(at).showing.clone()
     }
 
-    /// `None` only while [`Self::exchange_halls`] has taken the halls away.
+    /// The showing's hall. `None` only while [`Self::exchange_halls`] has removed the halls.
     pub(crate) fn hall_of(&self, at: ShowingIndex) -> Option<&Arc<Hall>> {
         self.halls.get(&self.showing(at).plan)
     }
@@ -192,7 +192,7 @@ impl Inventory {
         halls: BTreeMap<PlanName, Arc<Hall>>,
     ) -> BTreeMap<PlanName, Arc<Hall>> {
         for seats in &mut self.showings {
-            // An untouched showing shares its hall's vacancy.
+            // A showing with no seat changes shares its hall's initial vacancy index.
             if let Some(hall) = halls.get(&seats.showing.plan)
                 && !Arc::ptr_eq(&seats.vacancy, &hall.vacancy)
                 && seats.vacancy == hall.vacancy
@@ -203,13 +203,14 @@ impl Inventory {
         std::mem::replace(&mut self.halls, halls)
     }
 
-    // --- fold -------------------------------------------------------------
+    // --- applying events ---
 
     fn resolve_showing(&self, showing: &ShowingId) -> Result<ShowingIndex, ApplyError> {
         self.find(showing).ok_or_else(|| ApplyError::Showing(showing.clone()))
     }
 
-    /// Resolves the seats of an event. The rules for new commands do not apply to what has already happened.
+    /// Resolves an event's seat ids to indexes. It skips command validation, because the event has already
+    /// happened.
     pub(crate) fn resolve_seats(
         &self,
         showing: &ShowingId,

@@ -1,4 +1,5 @@
-//! Moving a showing to another hall: to any while nothing is sold, and later only to one that adds seats.
+//! Moving a showing to another hall. An unsold showing may move to any hall. Otherwise the new hall may only
+//! add seats.
 
 use std::collections::HashSet;
 use std::sync::Arc;
@@ -68,7 +69,7 @@ impl Inventory {
         Ok(Decision::Accepted(HallChanged { at: now, showing, fresh: is_unsold }.into()))
     }
 
-    // --- fold -------------------------------------------------------------
+    // --- applying events ---
 
     pub(crate) fn hall_changed(
         &mut self,

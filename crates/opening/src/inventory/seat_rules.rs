@@ -28,7 +28,8 @@ impl Inventory {
         }
     }
 
-    /// Refuses if the showing is cancelled, or the policy has ended its sale. The house may hold seats after the sale.
+    /// Refuses if the showing is cancelled or its sale has ended. The venue's own ticket may hold seats after
+    /// the sale.
     pub(crate) fn check_on_sale(
         &self,
         at: ShowingIndex,

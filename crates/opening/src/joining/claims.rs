@@ -14,11 +14,12 @@ impl Opening {
         self.subjects.person(ticket, &self.queue)
     }
 
-    /// The pseudonyms of a join that enter the log: only those that a rule needs.
+    /// The pseudonyms of a join to record in the log: only those that a policy rule needs.
     pub(super) fn recorded_pseudonyms(&self, joiner: &Joiner) -> Result<Pseudonyms, Refusal> {
         let policy = &self.policy;
         let wants_source = policy.max_per_source.is_some();
-        // Once some people are known, their limit holds whether or not claims are still required.
+        // Once any person is identified, per-person limits keep applying even if claims are no longer
+        // required.
         let knows_people = policy.uses_claims() || policy.rejoin || wants_source || self.subjects.count() > 0;
         let wants_subject = knows_people && joiner.groups.is_some();
         let is_claim_needed = policy.join == Join::Claim;
@@ -77,12 +78,12 @@ impl Opening {
                 return Err(Refusal::TooManyTickets { max_tickets: MAX_TICKETS_PER_SUBJECT.into() });
             }
             _ if may_rejoin => return Ok(None),
-            // Their payment arrived after they had left.
+            // The person's payment arrived after they had left.
             TicketState::Left if self.booked_seats(&from) > 0 => {
                 return Err(Refusal::AlreadyServed { state: TicketState::Done });
             }
             TicketState::Left => return Ok(None),
-            // The join shows that they are present.
+            // Joining again shows that the person is present.
             TicketState::Away if number.is_some() => TicketState::Waiting,
             TicketState::Away => TicketState::Lobby,
             state => state,

@@ -16,21 +16,23 @@ use usher_events::time::Timestamp;
 pub(crate) use self::subjects::{Person, Subjects};
 use crate::{CommandResult, Decision, Opening, Refusal};
 
-/// What is known about a join besides its ticket.
+/// The claim and network source of a join.
 #[derive(Debug, Clone, Default, PartialEq)]
 pub struct Joiner {
-    /// The groups in its claim; none without a claim.
+    /// The groups in the entry claim, or `None` without a claim.
     pub groups: Option<Vec<String>>,
-    /// None until the opening's key was looked up. An opening that needs them refuses with `KeyNeeded`.
+    /// `None` until the opening's subject key has been looked up. An opening that needs pseudonyms then
+    /// refuses with `KeyNeeded`.
     pub pseudonyms: Option<Pseudonyms>,
 }
 
-/// What the opening's key makes of a join. Both are missing if the key is unavailable.
+/// A join's identity and address, hashed with the opening's subject key. Both are missing if the key is
+/// unavailable.
 #[derive(Debug, Clone, Copy, Default, PartialEq)]
 pub struct Pseudonyms {
-    /// The person in its claim.
+    /// The keyed hash of the person in the entry claim.
     pub subject: Option<Hash>,
-    /// Its address, unless that is in an exempt network.
+    /// The keyed hash of the client's address, unless it is in an exempt network.
     pub source: Option<Source>,
 }
 
@@ -133,7 +135,7 @@ impl Opening {
         matches: impl Fn(TicketState) -> bool,
     ) -> Result<Vec<Ticket>, Refusal> {
         let tickets = self.queue.select_watched_tickets(indexes, matches);
-        // Presence ends with the opening.
+        // A closed opening no longer tracks presence.
         let nothing = tickets.is_empty() || self.lifecycle.is_closed();
         if nothing { Err(Refusal::NotDue) } else { Ok(tickets) }
     }

@@ -1,4 +1,4 @@
-//! What whoever watches who is there needs of an opening.
+//! The data that presence tracking needs from an opening.
 
 use usher_events::event::TicketState;
 use usher_events::ids::Ticket;
@@ -8,42 +8,42 @@ use crate::Opening;
 pub use crate::deprecated::Outlook;
 pub use crate::deprecated::presence::*;
 
-/// How many intervals may pass in silence.
+/// The number of heartbeat intervals that may pass before a visitor is marked away.
 pub const MAX_MISSED_HEARTBEATS: u32 = 3;
 
-/// The longest time between two signs of life, in seconds.
+/// The longest interval between two heartbeats, in seconds.
 pub fn max_heartbeat_interval_s(away_after_s: u32) -> u32 {
     (away_after_s / MAX_MISSED_HEARTBEATS).max(1)
 }
 
-/// A ticket as it is now.
+/// A queue ticket's current status.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct TicketSnapshot {
-    /// Where it is in the queue's list of tickets; that never changes.
+    /// The ticket's permanent index in joining order.
     pub index: u32,
-    /// Which.
+    /// The queue ticket.
     pub ticket: Ticket,
-    /// 0: none.
+    /// The ticket's number, or 0 if it has none yet.
     pub number: u32,
-    /// Where it stands.
+    /// The ticket's state.
     pub state: TicketState,
-    /// Whether it stays present without heartbeats.
+    /// Whether the ticket is on the waitlist, and so present without heartbeats.
     pub waitlisted: bool,
 }
 
-/// An opening's rules and state, as far as they say who is watched.
+/// The policy and state that govern an opening's presence tracking.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct PresenceRules {
-    /// The longest silence of who is present.
+    /// Seconds without a heartbeat before a visitor is marked away.
     pub away_after_s: u32,
     /// The greatest number admitted so far.
     pub serving_number: u32,
-    /// Nobody is watched any more.
+    /// Whether the opening is closed, which ends presence tracking.
     pub over: bool,
 }
 
 impl Opening {
-    /// Who is watched.
+    /// The current rules for presence tracking.
     pub fn presence_rules(&self) -> PresenceRules {
         PresenceRules {
             away_after_s: self.policy.away_after_s,

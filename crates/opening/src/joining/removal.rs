@@ -59,7 +59,7 @@ impl Opening {
         visit
     }
 
-    // --- fold -------------------------------------------------------------
+    // --- applying events ---
 
     pub(crate) fn tickets_removed(&mut self, event: &TicketsRemoved) -> Result<(), ApplyError> {
         event.visits.iter().try_for_each(|visit| {

@@ -19,7 +19,7 @@ pub(crate) struct Person(Ticket);
 #[derive(Debug, Clone, Default, Serialize, Deserialize)]
 pub(crate) struct Subjects {
     newest: NewestTickets,
-    /// Has no entry for a first ticket.
+    /// Maps each later ticket to the person's first one. First tickets have no entry.
     first_tickets: HashMap<TicketIndex, TicketIndex>,
 }
 
@@ -53,8 +53,8 @@ impl Subjects {
     }
 }
 
-/// The first half of a subject, to save memory with two million of them. Subjects are keyed hashes that nobody can
-/// choose, so 128 bits do not collide.
+/// The first half of a subject hash, which saves memory with two million subjects. Nobody can choose these
+/// keyed hashes, so 128 bits do not collide.
 type SubjectKey = [u8; 16];
 
 #[derive(Debug, Clone, Default, Serialize, Deserialize)]
@@ -79,7 +79,7 @@ impl NewestTickets {
         found.map(|index| *index as usize)
     }
 
-    /// Returns the subject's previous ticket.
+    /// Records `at` as the subject's newest ticket and returns the previous one.
     fn replace(&mut self, subject: SubjectKey, at: TicketIndex) -> Option<TicketIndex> {
         if let Some(index) = self.find(&subject) {
             let entry = &mut self.entries[index];
@@ -110,7 +110,7 @@ impl From<NewestTickets> for Vec<SubjectEntry> {
     }
 }
 
-/// A subject is already a keyed hash, so its first bytes will do.
+/// A subject is already a keyed hash, so its first bytes serve as the table hash.
 fn hash(subject: &SubjectKey) -> u64 {
     subject.iter().take(8).fold(0, |hash, byte| hash << 8 | u64::from(*byte))
 }

@@ -15,7 +15,7 @@ use crate::indexes::TicketIndex;
 pub(crate) struct Entry {
     /// The deadline to enter or to leave. Valid only while admitted or inside.
     pub(crate) deadline: Timestamp,
-    /// 0 in the lobby.
+    /// The ticket's number, or 0 in the lobby.
     pub(crate) number: u32,
     pub(crate) state: TicketState,
     pub(crate) misses: u8,
@@ -85,7 +85,7 @@ impl ByNumber {
         self.later[later] = at;
     }
 
-    /// `number` must have been assigned.
+    /// The index of the ticket with `number`, which must have been assigned.
     pub(super) fn at(&self, number: u32) -> TicketIndex {
         match number.checked_sub(self.lobby + 1) {
             Some(later) => self.later[later as usize],

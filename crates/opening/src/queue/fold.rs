@@ -85,7 +85,7 @@ impl Queue {
         }
     }
 
-    /// Does nothing unless the ticket is admitted or inside.
+    /// Sets a ticket's deadline. Does nothing unless the ticket is admitted or inside.
     fn set_deadline(&mut self, at: TicketIndex, deadline: Timestamp) {
         let order = match self.entries.states[at.position()] {
             TicketState::Admitted => &mut self.entering,

@@ -8,7 +8,8 @@ use usher_events::ids::Ticket;
 use super::tickets::Tickets;
 use crate::indexes::TicketIndex;
 
-/// The hasher has a random key in each process, because clients choose their tickets.
+/// Maps tickets to their indexes. The hasher is randomly keyed per process, because clients choose their
+/// tickets.
 #[derive(Debug, Clone, Default)]
 pub(super) struct TicketLookup {
     table: HashTable<Slot>,

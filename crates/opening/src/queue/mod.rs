@@ -43,9 +43,9 @@ pub struct Queue {
     present: Ranks,
     /// The number of tickets in each state.
     counts: [u32; 8],
-    /// The admitted tickets.
+    /// The admitted tickets, by their deadline to enter.
     entering: Deadlines,
-    /// The tickets inside the seat window.
+    /// The tickets inside the seat window, by their deadline to leave.
     leaving: Deadlines,
     /// Transfers of tickets that had no number yet, from old to new. The drawn numbers follow them.
     moved: HashMap<TicketIndex, TicketIndex>,
@@ -142,7 +142,7 @@ impl Queue {
 
     /// A ticket's current status.
     pub fn ticket_status(&self, ticket: &Ticket) -> Option<TicketSnapshot> {
-        // The ticket has often just joined, which saves the lookup.
+        // Fast path: the ticket is often the one that has just joined.
         let at = match self.tickets.last().filter(|last| *last == ticket) {
             Some(_) => TicketIndex::new(self.tickets.len() - 1),
             None => self.find(ticket)?,

@@ -13,21 +13,21 @@ use usher_events::time::Timestamp;
 use crate::indexes::TicketIndex;
 use crate::{Decision, Refusal};
 
-/// How many sources a report lists by size, and how many more because they have a rule.
+/// A report lists this many of the largest sources, plus up to as many that are exempt or blocked.
 const MAX_REPORTED_SOURCES: usize = 20;
 
-/// One source's tickets.
+/// The ticket counts and rule of one source.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct SourceFigures {
-    /// Which source.
+    /// The source that the counts belong to.
     pub source: Source,
-    /// Live tickets without a claim. The limit counts these.
+    /// Live tickets without an entry claim. The per-source limit counts these.
     pub tickets: u32,
     /// Live tickets with a claim.
     pub signed_in: u32,
     /// Tickets that operators removed.
     pub removed: u32,
-    /// How its joins are treated.
+    /// How the source's joins are treated.
     pub rule: SourceRule,
 }
 
@@ -39,7 +39,8 @@ pub struct ReportedSource {
     held_seats: usize,
 }
 
-/// A ticket's source as its index plus one, above a bit for whether it has a claim. Zero is no source.
+/// Packs a ticket's source index plus one into the high bits, and whether it has a claim into bit 0. Zero
+/// means no source.
 #[derive(Debug, Clone, Copy, Default, Serialize, Deserialize)]
 struct Origin(u32);
 
@@ -53,12 +54,12 @@ impl Origin {
     }
 }
 
-/// Takes no memory unless the policy limits sources.
+/// Per-source ticket counts. Takes no memory unless the policy limits sources.
 #[derive(Debug, Clone, Default, Serialize, Deserialize)]
 pub(crate) struct Sources {
     figures: Vec<SourceFigures>,
     index: HashMap<Source, u32>,
-    /// By the ticket's index in the queue.
+    /// Each ticket's source, by ticket index.
     origins: Vec<Origin>,
 }
 
@@ -149,7 +150,7 @@ impl Sources {
         reported.collect()
     }
 
-    // --- fold -------------------------------------------------------------
+    // --- applying events ---
 
     pub(super) fn apply_joined(&mut self, ticket: TicketIndex, source: Source, has_claim: bool) {
         let figures = &mut self.figures;

@@ -99,7 +99,7 @@ impl IndexSet {
         }
     }
 
-    /// In ascending order.
+    /// Iterates over the indexes in ascending order.
     pub(super) fn iter(&self) -> impl Iterator<Item = u32> {
         (0..).zip(&self.words).flat_map(|(at, word)| {
             let ones = std::iter::successors(Some(*word), |rest| Some(rest & rest.wrapping_sub(1)));
@@ -144,7 +144,7 @@ mod tests {
     }
 
     #[test]
-    fn the_list_keeps_its_order_over_many_chunks_also_as_a_snapshot() {
+    fn ticket_list_keeps_its_order_across_chunks_and_snapshots() {
         let count = TICKETS_PER_CHUNK as u32 * 2 + 7;
         let mut tickets = Tickets::default();
         for i in 0..count {
@@ -158,7 +158,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_added_later_is_not_in_a_copy() {
+    fn pushing_a_ticket_does_not_affect_an_earlier_clone() {
         let mut tickets = Tickets::default();
         tickets.push(ticket(1));
         let copy = tickets.clone();
@@ -167,7 +167,7 @@ mod tests {
     }
 
     #[test]
-    fn a_set_of_places_is_listed_in_order_and_counts_each_once() {
+    fn index_set_iterates_in_order_and_ignores_duplicates() {
         let mut places = IndexSet::default();
         for place in [700, 0, 63, 64, 64, 5, 700] {
             places.insert(place);

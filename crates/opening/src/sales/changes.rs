@@ -45,7 +45,7 @@ impl Opening {
         self.cancel(now, &Actor::Timer("call-off"), &Cancellation { booking, seat: None, block: None })
     }
 
-    // --- fold -------------------------------------------------------------
+    // --- applying events ---
 
     pub(crate) fn booking_cancelled(&mut self, event: &BookingCancelled) -> Result<(), ApplyError> {
         let (showing, freed) = self.inventory.resolve_seats(&event.showing, &event.freed)?;

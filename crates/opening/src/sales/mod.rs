@@ -26,7 +26,7 @@ pub(crate) struct PaymentReport<'a> {
 }
 
 impl PaymentReport<'_> {
-    /// The seats that it lists, in `seats` or in `amounts`.
+    /// The seats that the report lists, in `seats` or in `amounts`.
     fn listed_seats(&self) -> Result<Option<Vec<SeatId>>, Refusal> {
         let priced: Vec<SeatId> = self.amounts.keys().cloned().collect();
         let Some(seats) = self.seats else {
@@ -83,7 +83,7 @@ impl Opening {
         match actor {
             Actor::Merchant(_) => {}
             Actor::Visitor(_) if self.policy.payment == Payment::None => {}
-            // Staff confirm the house's own holds.
+            // Operators confirm the venue's own holds.
             Actor::Operator(_) if found.ticket() == Ticket::HOUSE => {}
             _ => return Err(Refusal::MerchantConfirms),
         }
@@ -160,8 +160,8 @@ impl Opening {
         self.policy.books_again && has_time && booked < self.policy.max_seats as usize
     }
 
-    /// Without a payment there is nothing to refund, so a hold that cannot be booked is refused. A late booking
-    /// then counts against the limit like a new hold.
+    /// Refuses an unpaid confirmation that cannot be booked, since there is nothing to refund. A late booking
+    /// counts against the seat limit like a new hold.
     fn check_unpaid(
         &self,
         id: HoldId,
@@ -180,7 +180,7 @@ impl Opening {
         }
     }
 
-    // --- fold -------------------------------------------------------------
+    // --- applying events ---
 
     pub(crate) fn booking_confirmed(
         &mut self,

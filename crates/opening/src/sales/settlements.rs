@@ -11,7 +11,7 @@ use usher_events::time::Timestamp;
 
 use crate::{ApplyError, CommandResult, Decision, Refusal};
 
-/// A payment is settled once, with a booking or a refund, and a refund is paid once.
+/// Tracks payments and refunds, so that each payment is settled once and each refund is paid once.
 #[derive(Debug, Clone, Default, Serialize, Deserialize)]
 pub(crate) struct Settlements {
     #[serde(with = "crate::as_pairs")]
@@ -22,7 +22,7 @@ pub(crate) struct Settlements {
 #[derive(Debug, Clone, Serialize, Deserialize)]
 struct Settlement {
     booking: BookingId,
-    /// The reason and the amount, if the payment booked nothing.
+    /// The refund's reason and amount, if the payment did not become a booking.
     refund: Option<(RefundReason, Option<Money>)>,
 }
 
@@ -66,7 +66,7 @@ impl Settlements {
         Some(CommandResult::PaidBack { refund, paid_at: self.refunds.get(&refund)?.paid_at? })
     }
 
-    // --- fold -------------------------------------------------------------
+    // --- applying events ---
 
     pub(super) fn booking_confirmed(&mut self, event: &BookingConfirmed) {
         let settlement = Settlement { booking: event.booking, refund: None };

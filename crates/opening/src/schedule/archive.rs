@@ -11,19 +11,19 @@ impl Opening {
         self.lifecycle.over_at(self.inventory.last_start())
     }
 
-    /// The number of tickets and seats that it stores.
+    /// The number of tickets and seats that the opening stores.
     pub fn size(&self) -> usize {
         self.queue.len() + self.inventory.seat_count()
     }
 
-    /// When it is archived. `None` until it is closed and has no pending timer, such as a hold that expires after
-    /// an outage.
+    /// When the opening becomes archived. `None` until it is closed and has no pending timer, such as a hold
+    /// that expires after an outage.
     pub fn archived_from(&self) -> Option<Timestamp> {
         let closed_at = self.lifecycle.closed_at().filter(|at| self.next_due(*at).is_none())?;
         Some(self.over_at().max(closed_at).plus_s(ARCHIVED_AFTER_S))
     }
 
-    /// Whether it is archived at `now`.
+    /// Whether the opening is archived at `now`.
     pub fn is_archived(&self, now: Timestamp) -> bool {
         // Every command calls this, so scan the showings only if they could matter.
         self.lifecycle.may_be_archived(now) && self.archived_from().is_some_and(|from| now >= from)

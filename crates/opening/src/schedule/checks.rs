@@ -1,4 +1,4 @@
-//! What an opening's texts, times, plans and policy must be when they are given.
+//! Input validation for an opening's texts, times, plans and policy.
 
 use garde::Validate;
 use jiff::tz::TimeZone;
@@ -10,16 +10,16 @@ use usher_events::time::Timestamp;
 
 use crate::{Refusal, quicknet};
 
-/// The most showings of one opening: a blockbuster's first week in a cinema chain.
+/// The maximum showings per opening, enough for a blockbuster's first week in a cinema chain.
 const MAX_SHOWINGS: usize = 5_000;
-/// The most plans of one opening: each of its showings may have a hall of its own.
+/// The maximum plans per opening. Every showing may have its own hall.
 const MAX_PLANS: usize = MAX_SHOWINGS;
-/// The most seats of all plans of one opening: 150 houses with eight halls each.
+/// The maximum seats across an opening's plans, enough for 150 cinemas with eight halls each.
 const MAX_TOTAL_PLAN_SEATS: usize = 500_000;
-/// The most seats of all its showings, each with those of its plan: a season
-/// of a hundred games in the largest stadium. Each takes some ten bytes.
+/// The maximum seats across an opening's showings, enough for a hundred games in the largest stadium. Each
+/// seat takes about ten bytes.
 const MAX_TOTAL_SHOWING_SEATS: usize = 10_000_000;
-/// The most languages that a title is in.
+/// The maximum number of translations of a title.
 const MAX_LANGUAGES: usize = 20;
 /// The longest title or message, in characters.
 const MAX_TEXT_CHARS: usize = 2_000;
@@ -38,7 +38,7 @@ pub(crate) fn check_time(field: &str, time: Timestamp) -> Result<(), Refusal> {
     time.validation_error().map_or(Ok(()), |problem| Err(Refusal::invalid(field, problem)))
 }
 
-/// `path` is where the request has the showing's fields.
+/// Validates a showing. `path` is the prefix of its fields in the request.
 pub(crate) fn check_showing(path: &str, showing: &Showing) -> Result<(), Refusal> {
     let field = |name: &str| format!("{path}{name}");
     check_text(&field("title"), &showing.title)?;
@@ -57,7 +57,7 @@ pub(crate) fn check_showing(path: &str, showing: &Showing) -> Result<(), Refusal
     places.try_for_each(|(name, text)| text.as_ref().map_or(Ok(()), |text| check_text(&field(name), text)))
 }
 
-/// Pages load images only over HTTPS.
+/// Requires an HTTPS URL, because pages load images only over HTTPS.
 pub(crate) fn check_poster(url: Option<&String>) -> Result<(), Refusal> {
     let Some(url) = url else { return Ok(()) };
     check_text("poster", url)?;
@@ -71,7 +71,7 @@ pub(crate) fn check_poster(url: Option<&String>) -> Result<(), Refusal> {
     Ok(())
 }
 
-/// Each is named by its language, as browsers name them: `ko`, `zh-Hant`.
+/// Validates translated titles, whose keys must be language tags such as `ko` or `zh-Hant`.
 pub(crate) fn check_titles(field: &str, titles: &Titles) -> Result<(), Refusal> {
     check_max(field, titles.len(), "languages", MAX_LANGUAGES)?;
     for (tag, title) in titles {
@@ -89,7 +89,7 @@ pub(crate) fn check_titles(field: &str, titles: &Titles) -> Result<(), Refusal> 
     Ok(())
 }
 
-/// Browsers and calendars know the names of the time zone database alone.
+/// Requires an IANA time zone name, because browsers and calendars accept no others.
 fn check_time_zone(field: &str, showing: &Showing) -> Result<(), Refusal> {
     let Some(name) = &showing.time_zone else { return Ok(()) };
     let known = TimeZone::get(name).is_ok_and(|zone| zone.iana_name().is_some());
@@ -116,8 +116,7 @@ pub(crate) fn check_times(
     Ok(())
 }
 
-/// Only what can be verified is taken, and only what nobody knows before the
-/// lobby is closed.
+/// Requires a beacon that usher can verify, and a round that is published only after the lobby closes.
 pub(crate) fn check_beacon(
     beacon: &Beacon,
     opens_at: Timestamp,
@@ -141,15 +140,14 @@ pub(crate) fn check_beacon(
     Ok(())
 }
 
-/// What an opening costs in memory, in its writer and in the views, follows
-/// from the seats of its plans and of its showings. Each start needs it again,
-/// so it is bounded where it is asked for; folding takes what there is.
+/// Limits an opening's plans and their seats, which determine its memory use in the writer and the views at
+/// every start. The limits apply only to commands; replay accepts any size.
 pub(crate) fn check_plans(field: &str, plans: usize, seats: usize) -> Result<(), Refusal> {
     check_max(field, plans, "plans", MAX_PLANS)?;
     check_max(field, seats, "seats in all its plans", MAX_TOTAL_PLAN_SEATS)
 }
 
-/// The same of its showings.
+/// Limits an opening's showings and their total seats.
 pub(crate) fn check_showings(field: &str, showings: usize, seats: usize) -> Result<(), Refusal> {
     check_max(field, showings, "showings", MAX_SHOWINGS)?;
     check_max(field, seats, "seats in all its showings", MAX_TOTAL_SHOWING_SEATS)
@@ -165,7 +163,7 @@ fn check_max(field: &str, count: usize, what: &str, max: usize) -> Result<(), Re
     if count > max { Err(Refusal::invalid(field, problem())) } else { Ok(()) }
 }
 
-/// `seating` and `details` are where the request has the two parts of a plan.
+/// Validates a plan. `seating` and `details` are the paths of its two parts in the request.
 pub(crate) fn check_plan(plan: &Plan, seating: &str, details: &str) -> Result<(), Refusal> {
     plan.check().map_err(|error| {
         let field = match error.path.strip_prefix("details") {
@@ -199,7 +197,8 @@ pub(crate) fn check_policy(policy: &Policy) -> Result<(), Refusal> {
         let problem = "requires a `max_per_source` that is not greater";
         return Err(Refusal::invalid("policy.max_per_source_after_draw", problem));
     }
-    // Otherwise the queue runs through the sold-out hall, and nobody waits for returned seats.
+    // Without `only_while_seats_last`, the whole queue is admitted to a sold-out hall, and nobody is left
+    // waiting for returned seats.
     for (field, rule) in [
         ("policy.return_within_s", policy.return_within_s),
         ("policy.waitlist_enter_within_s", policy.waitlist_enter_within_s),

@@ -68,7 +68,7 @@ impl Lifecycle {
         last_showing_at.unwrap_or(self.closes_at)
     }
 
-    /// Whether it has been closed for long enough to be archived.
+    /// Whether the opening has been closed for long enough to be archived.
     pub(super) fn may_be_archived(&self, now: Timestamp) -> bool {
         self.is_closed() && now >= self.closed_at.plus_s(ARCHIVED_AFTER_S)
     }
@@ -82,7 +82,7 @@ impl Lifecycle {
         self.drains_at.filter(|_| matches!(self.state, OpeningState::Open | OpeningState::Paused))
     }
 
-    /// When it closes by itself: at `closes_at`, or immediately once it is draining and empty.
+    /// When the opening closes automatically: at `closes_at`, or immediately once it is draining and empty.
     pub(crate) fn close_due(&self, is_empty: impl FnOnce() -> bool) -> Option<Timestamp> {
         match self.state {
             OpeningState::Closed | OpeningState::Scheduled => None,
@@ -191,7 +191,7 @@ impl Lifecycle {
         }
     }
 
-    // --- fold -------------------------------------------------------------
+    // --- applying events ---
 
     pub(super) fn apply_scheduled(&mut self, command_id: CommandId, event: &OpeningScheduled) {
         self.scheduled_by = Some(command_id);

@@ -120,7 +120,7 @@ impl Opening {
         Ok(Decision::Accepted(PolicyChanged { at: now, policy, changed }.into()))
     }
 
-    // --- fold -------------------------------------------------------------
+    // --- applying events ---
 
     pub(crate) fn apply_scheduled(
         &mut self,
@@ -136,7 +136,7 @@ impl Opening {
         event.showings.iter().try_for_each(|showing| self.inventory.showing_added(showing, &self.policy))
     }
 
-    /// Existing deadlines do not move.
+    /// Applies a new policy. Existing deadlines do not move.
     pub(crate) fn policy_changed(&mut self, event: &PolicyChanged) {
         self.policy = event.policy.clone();
         self.admissions.policy_changed(event);

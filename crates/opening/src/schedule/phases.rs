@@ -22,7 +22,7 @@ impl Opening {
     }
 }
 
-/// Phases that are new must be in the future and in order.
+/// Refuses new phases unless they are in the future and in order.
 pub(super) fn check_phases(policy: &Policy, now: Timestamp) -> Result<(), Refusal> {
     let mut after = (now, "must be in the future; the policy itself is the current phase");
     for (i, phase) in policy.phases.iter().enumerate() {

@@ -19,20 +19,20 @@ use crate::{ApplyError, Decision, Opening, Refusal};
 /// Changes to a showing. Fields that are `None` keep their values.
 #[derive(Debug, Clone, Default, PartialEq, Serialize)]
 pub struct ShowingPatch {
-    /// The title.
+    /// The new title.
     pub title: Option<String>,
     /// The title in other languages.
     pub titles: Option<Titles>,
-    /// When it starts.
+    /// The new start time.
     pub starts_at: Option<Timestamp>,
     /// The venue's time zone; `Some(None)` removes it.
     pub time_zone: Option<Option<String>>,
-    /// Whether it is cancelled.
+    /// Whether the showing is cancelled.
     pub cancelled: Option<bool>,
-    /// Its hall's plan.
+    /// The name of the new hall's plan.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub plan: Option<PlanName>,
-    /// When it ends; `Some(None)` removes it. Otherwise it moves with the start.
+    /// The new end time; `Some(None)` removes it. If omitted, the end moves with the start.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub ends_at: Option<Option<Timestamp>>,
     /// The cinema or theatre; `Some(None)` removes it.
@@ -41,7 +41,7 @@ pub struct ShowingPatch {
     /// The venue's region; `Some(None)` removes it.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub region: Option<Option<String>>,
-    /// Its id in the operator's own system; `Some(None)` removes it.
+    /// The showing's id in the operator's own system; `Some(None)` removes it.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub external_id: Option<Option<String>>,
     /// Replaces the prices that override the plan's.
@@ -95,7 +95,8 @@ impl Opening {
         let at = self.inventory.require(showing)?;
         let before = self.inventory.showing(at);
         let after = patch.clone().apply(before.clone());
-        // What an earlier release accepted must not keep the showing from being cancelled.
+        // Skip validation for a pure cancellation, so that data accepted by an earlier release cannot block
+        // it.
         if after != (Showing { cancelled: after.cancelled, ..before.clone() }) {
             check_showing("", &after)?;
         }
@@ -129,7 +130,7 @@ impl Opening {
         Ok(Decision::Accepted(unblocked.ok_or(Refusal::NotDue)?.into()))
     }
 
-    // --- fold -------------------------------------------------------------
+    // --- applying events ---
 
     pub(crate) fn showing_changed(&mut self, event: &ShowingChanged) -> Result<(), ApplyError> {
         let Some(cancelled) = self.inventory.showing_changed(&event.showing)? else { return Ok(()) };

@@ -15,10 +15,11 @@ use crate::indexes::{SeatIndex, ShowingIndex};
 use crate::inventory::{Inventory, SaleStart};
 use crate::{Decision, Queue, Refusal, take_within_event_limit};
 
-/// The reason that staff see for such seats.
+/// The block reason that staff see for withheld seats.
 const WITHHOLD_REASON: &str = "returned; on sale again after a random delay";
 
-/// After each event, the pending seats are free, and in a showing that is on sale.
+/// Tracks returned seats to withhold. After each event, all pending seats are free and in a showing that is
+/// on sale.
 #[derive(Debug, Clone, Default, Serialize, Deserialize)]
 pub(crate) struct Returns {
     /// The seats that the current event frees from visitors' holds, and how many it frees from all holds.
@@ -27,7 +28,7 @@ pub(crate) struct Returns {
     /// The seats to withhold.
     #[serde(with = "crate::as_pairs")]
     pending: BTreeMap<ShowingIndex, Vec<SeatIndex>>,
-    /// The inventory's scheduled sales that are returns.
+    /// The inventory's scheduled sales that are for returned seats.
     scheduled: BTreeSet<SaleStart>,
 }
 
@@ -48,7 +49,8 @@ impl Returns {
         let due = self.pending.first_key_value().zip(policy.return_within_s);
         let ((showing, seats), within_s) = due.ok_or(Refusal::NotDue)?;
         let hall = inventory.hall_of(*showing).ok_or(Refusal::NotDue)?;
-        // A partner who is inside already could otherwise poll until the seats are back.
+        // Wait for current visits to end. A partner who is already inside could otherwise poll until the
+        // seats are back.
         let from = queue.last_visit_end(policy.stay_for_s).map_or(now, |end| end.max(now));
         let delay_ms = 1 + ((i64::from(within_s) * 1_000 * i64::from(random)) >> u32::BITS);
         let withheld = SeatsBlocked {
@@ -67,9 +69,10 @@ impl Returns {
         self.scheduled.iter().copied().find(|start| inventory.is_scheduled(start))
     }
 
-    // --- fold -------------------------------------------------------------
+    // --- applying events ---
 
-    /// A hold of `owner` has freed seats. The house's are not withheld, but the showing was sold out without them.
+    /// Records seats freed by a hold of `owner`. The venue's own are never withheld, but they count when
+    /// deciding whether the showing was sold out.
     pub(crate) fn seats_released(
         &mut self,
         showing: ShowingIndex,
@@ -84,12 +87,13 @@ impl Returns {
         }
     }
 
-    /// A booking has freed seats.
+    /// Records seats freed by a cancellation.
     pub(crate) fn seats_cancelled(&mut self, showing: ShowingIndex, seats: &[SeatIndex]) {
         self.pending.entry(showing).or_default().extend(seats);
     }
 
-    /// The inventory has blocked seats, which are returns if they go on sale again at `start`.
+    /// Records that the inventory blocked seats. If `start` is set, they are returned seats that go on sale
+    /// again then.
     pub(super) fn seats_blocked(&mut self, start: Option<SaleStart>, inventory: &Inventory) {
         self.scheduled.retain(|start| inventory.is_scheduled(start));
         self.scheduled.extend(start);

@@ -1,4 +1,4 @@
-//! Who is admitted, by the timer and by hand, and who misses it.
+//! Automatic, manual and missed admissions.
 
 use usher_events::event::*;
 use usher_events::ids::Ticket;
@@ -19,7 +19,7 @@ fn the_smallest_present_numbers_are_admitted_up_to_the_capacity() {
 }
 
 #[test]
-fn who_is_away_is_skipped_and_keeps_the_place() {
+fn an_away_visitor_is_skipped_and_keeps_their_place() {
     let queue = given(four_queued()).and(went_away(at(1), &[ANN]));
     queue.when(admit_next()).then(admitted(at(1), &[(BEN, 2), (CAT, 3)]));
     let back = queue.and(admitted(at(2), &[(BEN, 2)])).and(returned(at(3), &[ANN]));
@@ -35,7 +35,7 @@ fn admission(event: Event) -> VisitorsAdmitted {
 }
 
 #[test]
-fn admitted_and_inside_both_take_a_slot() {
+fn admitted_and_inside_visitors_both_count_against_capacity() {
     let one_free = given(ann_inside()).at(at(2));
     one_free.when(admit_next()).then(admitted(at(2), &[(BEN, 2)]));
     let full = one_free.and(admitted(at(2), &[(BEN, 2)])).at(at(3));
@@ -45,7 +45,7 @@ fn admitted_and_inside_both_take_a_slot() {
 }
 
 #[test]
-fn a_capacity_below_those_inside_admits_nobody_and_throws_nobody_out() {
+fn lowering_capacity_stops_admissions_but_ends_no_visit() {
     let policy = Policy { capacity: 1, ..policy() };
     let smaller =
         given(ann_and_ben_inside()).and(PolicyChanged { at: at(2), policy, changed: Vec::new() }.into());
@@ -56,7 +56,7 @@ fn a_capacity_below_those_inside_admits_nobody_and_throws_nobody_out() {
 }
 
 #[test]
-fn an_event_admits_at_most_4096_and_the_next_follows_a_moment_later() {
+fn admissions_above_4096_are_split_across_events() {
     let mut crowd = given(open_with(Policy { capacity: 10_000, ..policy() }));
     for number in 1..=5_000 {
         crowd.apply_event(joined(visitor(number), number));
@@ -80,7 +80,7 @@ fn nobody_is_admitted_while_the_opening_is_not_open() {
 }
 
 #[test]
-fn who_is_in_line_when_the_opening_drains_is_still_admitted() {
+fn queued_visitors_are_still_admitted_while_draining() {
     let draining = given(four_queued()).and(drained(at(1)));
     draining.when(admit_next()).then(admitted(at(1), &[(ANN, 1), (BEN, 2)]));
 }
@@ -91,7 +91,7 @@ fn a_visitor_alone_is_admitted_at_once() {
     assert!(queue.opening.due(ms(5)).is_some());
 }
 
-// --- by hand ----------------------------------------------------------------
+// --- manual admissions ---
 
 fn manual_admission(now: usher_events::time::Timestamp, visitors: &[(Ticket, u32)]) -> VisitorsAdmitted {
     let next_admission_at = at(0);
@@ -103,7 +103,7 @@ fn manual_admission(now: usher_events::time::Timestamp, visitors: &[(Ticket, u32
 }
 
 #[test]
-fn by_hand_admits_what_was_asked_while_there_are_slots_and_visitors() {
+fn manual_admission_is_limited_by_free_slots_and_waiting_visitors() {
     let queue = given(four_queued_with(Policy { capacity: 3, ..policy() })).at(at(1));
     queue.when(admit(1, 1)).then(manual_admission(at(1), &[(ANN, 1)]));
     queue.when(admit(1, 9)).then(manual_admission(at(1), &[(ANN, 1), (BEN, 2), (CAT, 3)]));
@@ -112,14 +112,14 @@ fn by_hand_admits_what_was_asked_while_there_are_slots_and_visitors() {
 }
 
 #[test]
-fn by_hand_ignores_the_rate_and_a_pause_and_leaves_the_rate_alone() {
+fn manual_admission_ignores_pause_and_rate_and_does_not_consume_the_rate() {
     let slow = Policy { admissions_per_minute: Some(1), ..policy() };
     let queue = given(four_queued_with(slow)).and(paused(at(1)));
     queue.when(admit(1, 2)).then(manual_admission(at(1), &[(ANN, 1), (BEN, 2)]));
 }
 
 #[test]
-fn by_hand_with_nothing_to_admit_is_refused_with_the_reason() {
+fn manual_admission_is_refused_if_nobody_can_be_admitted() {
     let full = given(ann_and_ben_inside());
     full.when(admit(1, 1)).then_refused(Refusal::NothingToAdmit { free_slots: 0, present: 2 });
     let nobody = given(open());
@@ -127,7 +127,7 @@ fn by_hand_with_nothing_to_admit_is_refused_with_the_reason() {
 }
 
 #[test]
-fn by_hand_takes_1_to_4096_at_once_and_only_while_the_opening_is_open() {
+fn manual_admission_needs_a_count_of_1_to_4096_and_an_open_opening() {
     let queue = given(four_queued());
     queue.when(admit(1, 0)).then_invalid("count");
     queue.when(admit(1, 4_097)).then_invalid("count");
@@ -139,7 +139,7 @@ fn by_hand_takes_1_to_4096_at_once_and_only_while_the_opening_is_open() {
 }
 
 #[test]
-fn an_admission_by_hand_that_comes_again_admits_nobody_else() {
+fn retrying_a_manual_admission_admits_nobody_else() {
     let mut queue = given(four_queued()).at(at(1));
     queue.execute(admit(1, 1));
     queue.when(admit(1, 1)).then_repeated();
@@ -148,14 +148,14 @@ fn an_admission_by_hand_that_comes_again_admits_nobody_else() {
     queue.when(admit(1, 2)).then_refused(Refusal::IdReused);
 }
 
-// --- missed -----------------------------------------------------------------
+// --- missed admissions ---
 
 fn expire() -> Command {
     Command::ExpireAdmissions
 }
 
 #[test]
-fn who_does_not_enter_in_time_is_away_and_the_slot_goes_to_the_next_at_once() {
+fn an_expired_admission_marks_the_visitor_away_and_admits_the_next() {
     let mut queue = given(four_queued()).and(admitted(at(1), &[(ANN, 1), (BEN, 2)])).and(entered(BEN, at(2)));
     queue.now = super::just_before(at(121));
     queue.when(expire()).then_refused(Refusal::NotDue);
@@ -167,7 +167,7 @@ fn who_does_not_enter_in_time_is_away_and_the_slot_goes_to_the_next_at_once() {
 }
 
 #[test]
-fn the_admission_missed_after_those_that_the_policy_forgives_spends_the_ticket() {
+fn missing_more_admissions_than_allowed_spends_the_ticket() {
     let missed_once = |now| {
         let missed = AdmissionsExpired { at: now, away: vec![ANN], spent: vec![] };
         let queue = given(four_queued()).and(admitted(at(1), &[(ANN, 1)])).and(missed.into());
@@ -184,14 +184,14 @@ fn the_admission_missed_after_those_that_the_policy_forgives_spends_the_ticket()
 }
 
 #[test]
-fn a_policy_without_misses_spends_the_first_one() {
+fn with_zero_misses_allowed_the_first_miss_spends_the_ticket() {
     let strict = four_queued_with(Policy { misses: 0, ..policy() });
     let queue = given(strict).and(admitted(at(1), &[(ANN, 1)])).at(at(121));
     queue.when(expire()).then(AdmissionsExpired { at: at(121), away: vec![], spent: vec![ANN] });
 }
 
 #[test]
-fn a_policy_change_moves_no_deadline_that_was_given() {
+fn a_policy_change_does_not_move_existing_admission_deadlines() {
     let policy = Policy { enter_within_s: 10, ..policy() };
     let queue = given(four_queued()).and(admitted(at(1), &[(ANN, 1)]));
     let mut queue = queue.and(PolicyChanged { at: at(2), policy, changed: Vec::new() }.into()).at(at(60));

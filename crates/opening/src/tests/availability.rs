@@ -1,4 +1,4 @@
-//! Who is called in when little is left.
+//! Admissions when few seats are left.
 
 use usher_events::event::*;
 use usher_events::plan::{SeatKind, Showing};
@@ -8,13 +8,13 @@ use super::fixtures::*;
 use super::{Refusal, Scenario, at, given};
 use crate::{Command, Schedule};
 
-/// One hall of seven seats, and room for ten.
+/// One hall of seven seats, with a seat window capacity of ten.
 fn seven_seat_schedule() -> Schedule {
     let policy = Policy { capacity: 10, max_seats: 7, only_while_seats_last: true, ..policy() };
     Schedule { policy, showings: vec![showing(EVENING)], ..schedule() }
 }
 
-/// Four in line, of whom Ann is inside and holds these seats.
+/// Four visitors have joined. Ann is inside and holds the given seats.
 fn ann_holds(schedule: Schedule, names: &[&str]) -> Scenario {
     let mut events = open_as(schedule);
     events.extend([joined(ANN, 1), joined(BEN, 2), joined(CAT, 3), joined(DAN, 4)]);
@@ -25,7 +25,7 @@ fn ann_holds(schedule: Schedule, names: &[&str]) -> Scenario {
 const ALL_SEATS: [&str; 7] = ["A1", "A2", "A3", "A4", "B1", "B2", "B3"];
 
 #[test]
-fn nobody_is_called_into_a_hall_that_is_sold_out() {
+fn nobody_is_admitted_automatically_when_sold_out() {
     let sold_out = ann_holds(seven_seat_schedule(), &ALL_SEATS).at(at(3));
     sold_out.when(Command::AdmitNext).then_refused(Refusal::NotDue);
     assert_eq!(sold_out.opening.next_due(at(3)), Some(at(302)), "what is held may come back");
@@ -36,7 +36,7 @@ fn nobody_is_called_into_a_hall_that_is_sold_out() {
 }
 
 #[test]
-fn when_seats_come_back_as_many_are_called_as_there_are_seats() {
+fn one_visitor_is_admitted_per_freed_seat() {
     let swap = swapped(at(3), 1, ANN, &ALL_SEATS[..2], &ALL_SEATS[2..]);
     let two_free = ann_holds(seven_seat_schedule(), &ALL_SEATS).and(swap);
     two_free.when(Command::AdmitNext).then(admitted(at(3), &[(BEN, 2), (CAT, 3)]));
@@ -47,7 +47,7 @@ fn when_seats_come_back_as_many_are_called_as_there_are_seats() {
 }
 
 #[test]
-fn when_the_sale_is_over_nobody_is_called_any_more() {
+fn nobody_is_admitted_after_the_showings_sale_ends() {
     let mut schedule = seven_seat_schedule();
     schedule.policy.sold_until_s = -86_300;
     let queue = ann_holds(schedule, &ALL_SEATS[..1]);
@@ -56,7 +56,7 @@ fn when_the_sale_is_over_nobody_is_called_any_more() {
 }
 
 #[test]
-fn places_for_wheelchairs_call_nobody_before_they_are_for_everybody_and_the_houses_never() {
+fn reserved_wheelchair_spaces_and_house_seats_do_not_trigger_admissions() {
     let mut schedule = seven_seat_schedule();
     schedule.policy.wheelchair_until_s = Some(86_300);
     let kinds = [("B2", SeatKind::House), ("B3", SeatKind::Wheelchair)];
@@ -69,7 +69,7 @@ fn places_for_wheelchairs_call_nobody_before_they_are_for_everybody_and_the_hous
 }
 
 #[test]
-fn an_opening_that_sells_no_seats_itself_calls_whoever_has_room() {
+fn an_opening_without_showings_admits_up_to_its_capacity() {
     let requested = Schedule { showings: vec![], plans: [].into(), ..seven_seat_schedule() };
     let queue = given(open_as(requested)).and(joined(ANN, 1)).and(joined(BEN, 2));
     queue.when(Command::AdmitNext).then(admitted(at(0), &[(ANN, 1), (BEN, 2)]));

@@ -1,4 +1,4 @@
-//! Draws that take the round of a public beacon.
+//! Draws that use a public randomness beacon.
 
 use usher_events::draw::{drawn_order, merkle_root};
 use usher_events::event::*;
@@ -11,8 +11,7 @@ use crate::{Command, Opening, Schedule};
 
 const LOBBY: [usher_events::ids::Ticket; 4] = [DAN, BEN, ANN, CAT];
 
-/// An opening whose draw takes the round that comes out a minute after it
-/// opens; its lobby is closed.
+/// An opening whose lobby is closed, and whose beacon round is published a minute after it opens.
 fn awaiting_beacon() -> Scenario {
     let requested = Schedule { beacon: Some(beacon_at(60)), ..schedule() };
     let lobby = LOBBY.iter().fold(given([scheduled_as(requested)]), |given, who| given.and(in_lobby(*who)));
@@ -28,7 +27,7 @@ fn announced_round() -> BeaconValue {
     beacon_value(beacon_at(60).round)
 }
 
-/// The round with its hashes, as the writer makes them.
+/// Builds a `BringBeacon` command with its precomputed draw, as the writer does.
 fn bring_beacon_command(opening: &Opening, beacon: BeaconValue) -> Command {
     let command = Command::BringBeacon { beacon, drawn: None };
     match opening.hashes_for(&command) {
@@ -45,14 +44,14 @@ fn drawn_with_round() -> Event {
 }
 
 #[test]
-fn the_named_round_draws_the_order_at_once() {
+fn the_announced_beacon_round_triggers_the_draw() {
     let waiting = awaiting_beacon().at(at(60));
     let command = bring_beacon_command(&waiting.opening, announced_round());
     waiting.when(command).then(drawn_with_round());
 }
 
 #[test]
-fn the_order_depends_on_the_round() {
+fn the_drawn_order_depends_on_the_beacon_round() {
     let mut with = awaiting_beacon();
     with.execute(bring_beacon_command(&with.opening, announced_round()));
     let order = drawn_order(&SEED, &cohort_root(&LOBBY), Some(&announced_round().randomness), &LOBBY);
@@ -63,7 +62,7 @@ fn the_order_depends_on_the_round() {
 }
 
 #[test]
-fn no_other_round_is_ever_taken() {
+fn any_beacon_round_but_the_announced_one_is_refused() {
     let waiting = awaiting_beacon().at(at(60));
     let named = beacon_at(60).round;
     for round in [named - 1, named + 1, 1, u64::MAX] {
@@ -74,7 +73,7 @@ fn no_other_round_is_ever_taken() {
 }
 
 #[test]
-fn a_round_is_not_taken_while_the_lobby_is_open_or_when_the_opening_is_over() {
+fn a_beacon_round_is_refused_during_the_lobby_and_after_the_close() {
     let requested = Schedule { beacon: Some(beacon_at(60)), ..schedule() };
     let lobby = given([scheduled_as(requested), in_lobby(ANN)]).at(at(-1));
     let refused = Refusal::WrongState { state: OpeningState::Scheduled };
@@ -85,13 +84,13 @@ fn a_round_is_not_taken_while_the_lobby_is_open_or_when_the_opening_is_over() {
 }
 
 #[test]
-fn a_draw_without_a_beacon_takes_none() {
+fn a_beacon_round_is_refused_if_the_opening_has_no_beacon() {
     let drawing = given([scheduled(), in_lobby(ANN), lobby_closed(&[ANN])]);
     drawing.when(bring_beacon_command(&drawing.opening, announced_round())).then_refused(Refusal::NoBeacon);
 }
 
 #[test]
-fn the_round_again_changes_nothing_also_when_the_opening_is_over() {
+fn resending_the_beacon_round_changes_nothing_even_after_the_close() {
     let drawn = awaiting_beacon().and(drawn_with_round());
     drawn.when(bring_beacon_command(&drawn.opening, announced_round())).then_repeated();
     drawn.when(bring_beacon_command(&drawn.opening, beacon_value(7))).then_invalid("round");
@@ -104,7 +103,7 @@ fn an_opening_with_a_beacon_is_never_drawn_without_it() {
     let waiting = awaiting_beacon().at(at(3_600));
     assert!(waiting.opening.due(waiting.now).is_none());
     assert_eq!(waiting.opening.awaited_beacon(), Some(&beacon_at(60)));
-    // Nor by a timer of the same hashes without the round, nor without hashes.
+    // Neither a timer's draw without the round, nor the round without a precomputed draw, is accepted.
     let without = given([scheduled(), lobby_closed(&[])]);
     let Some(crate::DueTimer::Hash(job)) = without.opening.due(at(0)) else { panic!("a draw is due") };
     waiting.when(job.run(Some(SEED))).then_refused(Refusal::NotDue);
@@ -114,7 +113,7 @@ fn an_opening_with_a_beacon_is_never_drawn_without_it() {
 }
 
 #[test]
-fn a_seed_that_does_not_open_the_commitment_draws_nothing() {
+fn a_seed_that_does_not_match_the_commitment_is_refused() {
     let waiting = awaiting_beacon().at(at(60));
     let command = Command::BringBeacon { beacon: announced_round(), drawn: None };
     let job = waiting.opening.hashes_for(&command).expect("the round is taken");
@@ -122,7 +121,7 @@ fn a_seed_that_does_not_open_the_commitment_draws_nothing() {
 }
 
 #[test]
-fn who_comes_while_the_round_is_awaited_is_numbered_at_once_behind_the_lobby() {
+fn a_join_while_awaiting_the_beacon_is_numbered_behind_the_lobby() {
     let mut waiting = awaiting_beacon().at(at(10));
     let late = visitor(5);
     waiting.execute(Command::Join { ticket: late });
@@ -132,14 +131,14 @@ fn who_comes_while_the_round_is_awaited_is_numbered_at_once_behind_the_lobby() {
 }
 
 #[test]
-fn an_opening_whose_round_never_comes_closes_on_time() {
+fn an_opening_closes_on_time_if_its_beacon_round_never_arrives() {
     let mut waiting = awaiting_beacon().at(at(36_000));
     assert_eq!(waiting.run_due_timers(), [closed(at(36_000))]);
     assert_eq!(waiting.opening.awaited_beacon(), None);
 }
 
 #[test]
-fn what_was_hashed_is_no_part_of_what_was_asked() {
+fn the_command_digest_excludes_the_precomputed_draw() {
     let waiting = awaiting_beacon();
     let (bare, hashed) = (
         Command::BringBeacon { beacon: announced_round(), drawn: None },

@@ -1,4 +1,4 @@
-//! Holding the best of the free seats.
+//! Tests of automatic best-seat selection.
 
 use serde_json::json;
 use usher_events::event::*;
@@ -12,9 +12,8 @@ use super::{Refusal, Scenario, at, given};
 use crate::choosing::SEATS_SCANNED;
 use crate::{BestSeatsRequest, Command, Relaxation, Schedule};
 
-/// Five rows of ten, A in front; in each an aisle after seat 5, a wheelchair
-/// place at the end of E. The middle two thirds back are the seats 5 and 6 of
-/// row D.
+/// Five rows of ten seats with row A in front, an aisle after seat 5, and a wheelchair space at the end of
+/// row E. The focal point is between D5 and D6.
 pub(super) fn cinema() -> Plan {
     let seat = |row: &str, number: i32| {
         let x = number * 20 + if number > 5 { 20 } else { 0 };
@@ -40,12 +39,12 @@ fn cinema_where_ben_has(names: &[&str]) -> Scenario {
     cinema_with(policy(), names)
 }
 
-/// Ann is inside, and Ben has these seats of the cinema already.
+/// Ann and Ben are inside the seat window, and Ben holds the given cinema seats.
 pub(super) fn cinema_with(policy: Policy, names: &[&str]) -> Scenario {
     inside_with(policy, cinema(), names)
 }
 
-/// As in the cinema, in another hall.
+/// Like `cinema_with`, but for any plan.
 pub(super) fn inside_with(policy: Policy, plan: Plan, names: &[&str]) -> Scenario {
     let plans = [(plan_name("hall"), plan)].into();
     let mut events = open_as(Schedule { plans, policy, ..schedule() });
@@ -58,7 +57,7 @@ pub(super) fn inside_with(policy: Policy, plan: Plan, names: &[&str]) -> Scenari
 }
 
 #[test]
-fn the_best_seats_are_those_where_one_sees_the_stage_wherever_it_is_drawn() {
+fn best_seats_depend_on_which_side_the_stage_is() {
     // Row A is at the top of the drawing: with the stage below, B is two thirds back.
     for (front, middle) in [
         (Front::Top, ["D5", "D6"]),
@@ -97,7 +96,7 @@ fn only_free(names: &[&str]) -> Scenario {
     only_free_with(policy(), names)
 }
 
-/// Everything is taken but these.
+/// The cinema with only the given seats free.
 pub(super) fn only_free_with(policy: Policy, names: &[&str]) -> Scenario {
     let taken: Vec<String> = "ABCDE"
         .chars()
@@ -112,13 +111,13 @@ fn no_such_choice(count: u32, free: u32, would_do: Option<Relaxation>) -> Refusa
 }
 
 #[test]
-fn the_best_seats_are_together_in_the_middle_two_thirds_back() {
+fn best_seats_are_adjacent_central_and_two_thirds_back() {
     cinema_where_ben_has(&[]).when(hold_best(2)).then(held_by_ann(&["D4", "D5"]));
     cinema_where_ben_has(&["D4", "D5"]).when(hold_best(2)).then(held_by_ann(&["D6", "D7"]));
 }
 
 #[test]
-fn an_aisle_is_between_no_seats_that_are_together() {
+fn seats_across_an_aisle_are_not_adjacent() {
     only_free(&["D5", "D6"]).when(hold_best(2)).then_refused(no_such_choice(2, 2, None));
 }
 
@@ -132,7 +131,7 @@ fn the_best_seats_leave_no_single_seat_unless_it_is_allowed() {
 }
 
 #[test]
-fn the_best_seats_are_split_over_two_rows_one_behind_the_other_if_it_is_allowed() {
+fn best_seats_are_split_across_adjacent_rows_only_if_allowed() {
     let in_pairs = only_free(&["B1", "B2", "C2", "C3", "D9", "D10", "A9", "A10"]);
     in_pairs.when(hold_best_with(4, None, Relaxation::Single)).then_refused(no_such_choice(
         4,
@@ -146,13 +145,13 @@ fn the_best_seats_are_split_over_two_rows_one_behind_the_other_if_it_is_allowed(
 }
 
 #[test]
-fn nothing_is_relaxed_that_need_not_be() {
+fn best_seats_use_the_lowest_possible_relaxation_level() {
     let some = only_free(&["D1", "D2", "D3", "A1", "A2"]);
     some.when(hold_best_with(2, None, Relaxation::Split)).then(held_by_ann(&["A1", "A2"]));
 }
 
 #[test]
-fn the_best_seats_are_of_the_category_that_is_asked_for() {
+fn best_seats_are_in_the_requested_category() {
     let front = || hold_best_with(2, Some("Front"), Relaxation::Nothing);
     cinema_where_ben_has(&[]).when(front()).then(held_by_ann(&["A4", "A5"]));
     only_free(&["D1", "D2", "A1"]).when(front()).then_refused(no_such_choice(2, 1, None));
@@ -162,7 +161,7 @@ fn the_best_seats_are_of_the_category_that_is_asked_for() {
 }
 
 #[test]
-fn wheelchair_and_companion_places_that_are_kept_are_nobodys_best_seats() {
+fn best_seats_exclude_reserved_wheelchair_and_companion_seats() {
     let reserved = Policy { companion_with_wheelchair: true, ..wheelchair_reserved_policy() };
     only_free_with(reserved.clone(), &["E9", "E10"])
         .when(hold_best(2))
@@ -172,7 +171,7 @@ fn wheelchair_and_companion_places_that_are_kept_are_nobodys_best_seats() {
 }
 
 #[test]
-fn wheelchair_and_companion_places_that_are_for_everybody_are_the_last_ones_to_be_chosen() {
+fn unreserved_wheelchair_and_companion_seats_are_chosen_last() {
     only_free(&["E7", "E8", "E9", "E10"]).when(hold_best(2)).then(held_by_ann(&["E7", "E8"]));
     only_free(&["E9", "E10", "A1", "B1"])
         .when(hold_best_with(2, None, Relaxation::Split))
@@ -181,7 +180,7 @@ fn wheelchair_and_companion_places_that_are_for_everybody_are_the_last_ones_to_b
 }
 
 #[test]
-fn a_hall_whose_plan_says_not_where_its_seats_stand_is_set_out_in_straight_rows() {
+fn a_plan_without_seat_positions_is_treated_as_a_grid() {
     let mut undrawn = cinema();
     for row in &mut undrawn.seating.zones[0].rows {
         row.position = Point::default();
@@ -191,7 +190,7 @@ fn a_hall_whose_plan_says_not_where_its_seats_stand_is_set_out_in_straight_rows(
 }
 
 #[test]
-fn the_front_is_where_the_first_row_is_also_when_the_drawing_has_it_below() {
+fn the_first_row_is_the_front_even_if_drawn_at_the_bottom() {
     let mut upside_down = cinema();
     for row in &mut upside_down.seating.zones[0].rows {
         row.position.y = 120.0 - row.position.y;
@@ -201,7 +200,7 @@ fn the_front_is_where_the_first_row_is_also_when_the_drawing_has_it_below() {
 }
 
 #[test]
-fn the_best_seats_with_a_wheelchair_have_one_place_for_it_and_the_others_with_that() {
+fn a_wheelchair_request_gets_one_wheelchair_space_and_adjacent_seats() {
     let with = |count, relax| {
         let best = BestSeatsRequest { count, category: None, relax, wheelchair: true };
         Command::HoldBest {
@@ -228,7 +227,7 @@ fn the_best_seats_with_a_wheelchair_have_one_place_for_it_and_the_others_with_th
 }
 
 #[test]
-fn who_asks_for_the_best_seats_may_hold_as_many_as_anybody() {
+fn a_best_seats_request_has_the_same_limits_as_a_normal_hold() {
     cinema_where_ben_has(&[]).when(hold_best(0)).then_invalid("best.count");
     let refusal = Refusal::TooManySeats { max_seats: 4, held: 0, booked: 0 };
     cinema_where_ben_has(&[]).when(hold_best(5)).then_refused(refusal.clone());
@@ -252,14 +251,14 @@ fn who_asks_for_the_best_seats_may_hold_as_many_as_anybody() {
 }
 
 #[test]
-fn the_same_ask_again_keeps_no_other_seats() {
+fn retrying_a_best_seats_request_holds_no_more_seats() {
     let mut inside = cinema_where_ben_has(&[]);
     inside.execute(hold_best(2));
     inside.when(hold_best(2)).then_repeated();
     inside.when(hold_best(1)).then_refused(Refusal::IdReused);
 }
 
-/// A hundred rows of forty, in each second one of which the middle pair is free.
+/// A hall of 100 rows of 40 seats, in which only the middle pair of every second row is free.
 fn arena() -> Scenario {
     let name = |row: usize, number: usize| format!("{row}-{number}");
     let seat =
@@ -274,7 +273,7 @@ fn arena() -> Scenario {
     inside_with(policy(), serde_json::from_value(plan).unwrap(), &taken)
 }
 
-/// What is decided, and at how many seats one looks for it.
+/// Decides `command`, and also returns the number of seats that the search scanned.
 fn decide_counting_scans(given: &Scenario, command: Command) -> (super::Outcome, usize) {
     let before = SEATS_SCANNED.get();
     let outcome = given.when(command);
@@ -282,7 +281,7 @@ fn decide_counting_scans(given: &Scenario, command: Command) -> (super::Outcome,
 }
 
 #[test]
-fn best_seats_that_there_are_not_are_refused_without_a_look_at_the_hall() {
+fn an_impossible_best_seats_request_is_refused_without_scanning_seats() {
     let arena = arena();
     for relax in [Relaxation::Nothing, Relaxation::Split] {
         let (refused, seats) = decide_counting_scans(&arena, hold_best_with(3, None, relax));
@@ -292,7 +291,7 @@ fn best_seats_that_there_are_not_are_refused_without_a_look_at_the_hall() {
 }
 
 #[test]
-fn the_best_seats_are_found_by_a_look_at_the_rows_that_may_have_better_ones() {
+fn best_seats_search_skips_rows_that_cannot_be_better() {
     let (found, seats) = decide_counting_scans(&arena(), hold_best(2));
     found.then(held_by_ann(&["66-19", "66-20"]));
     assert_eq!(seats, 40, "one row");

@@ -1,4 +1,4 @@
-//! One person, one place: who joins with a claim.
+//! Joining with an entry claim, which gives each person one place.
 
 use usher_events::event::*;
 use usher_events::ids::{Hash, Ticket};
@@ -28,8 +28,7 @@ fn moved(from: Ticket, to: Ticket, number: Option<u32>, state: TicketState) -> T
     TicketMoved { at: at(1), from, to, number, state, subject: KIM }
 }
 
-/// An opening for claims that is open: Kim is number 1 with Ann's ticket, Lee
-/// number 2 with Ben's.
+/// An open opening that requires claims. Kim is number 1 with Ann's ticket, and Lee is number 2 with Ben's.
 fn two_queued() -> Scenario {
     let mut events = open_with(claim_policy());
     events.extend([joined_as(ANN, Some(1), KIM), joined_as(BEN, Some(2), LEE)]);
@@ -42,7 +41,7 @@ fn lobby() -> Scenario {
 }
 
 #[test]
-fn an_opening_for_claims_takes_nobody_without_one() {
+fn joining_without_a_required_claim_is_refused() {
     two_queued().when(Command::Join { ticket: CAT }).then_refused(Refusal::ClaimNeeded);
     let third =
         VisitorJoined { at: at(1), ticket: CAT, number: Some(3), subject: Some(Hash([3; 32])), source: None };
@@ -50,19 +49,19 @@ fn an_opening_for_claims_takes_nobody_without_one() {
 }
 
 #[test]
-fn who_has_a_place_already_hears_of_it_without_a_claim() {
+fn retrying_a_join_needs_no_claim() {
     two_queued().when(Command::Join { ticket: ANN }).then_repeated();
     two_queued().when(join_as(ANN, LEE)).then_repeated();
 }
 
 #[test]
-fn an_opening_for_anyone_keeps_no_subject() {
+fn no_subject_is_recorded_if_anyone_may_join() {
     let third = VisitorJoined { at: at(0), ticket: visitor(5), number: Some(5), subject: None, source: None };
     given(four_queued()).when(join_as(visitor(5), KIM)).then(third);
 }
 
 #[test]
-fn a_second_ticket_of_the_same_person_takes_the_place_over_with_its_number() {
+fn a_persons_second_ticket_takes_over_their_place_and_number() {
     let expected = moved(ANN, CAT, Some(1), TicketState::Waiting);
     two_queued().when(join_as(CAT, KIM)).then(expected.clone());
     let after = two_queued().and(expected.into());
@@ -70,12 +69,12 @@ fn a_second_ticket_of_the_same_person_takes_the_place_over_with_its_number() {
     assert_eq!(after.ticket(CAT), (TicketState::Waiting, Some(1)));
     assert_eq!(after.opening.queue().present(), 2);
     after.when(join_as(CAT, KIM)).then_repeated();
-    // The place is where it went, not where it was.
+    // A further transfer starts from the newest ticket.
     after.when(join_as(DAN, KIM)).then(moved(CAT, DAN, Some(1), TicketState::Waiting));
 }
 
 #[test]
-fn who_was_away_is_there_with_the_new_ticket() {
+fn an_away_visitor_is_present_again_after_a_ticket_transfer() {
     let away = two_queued().and(went_away(at(1), &[ANN]));
     away.when(join_as(CAT, KIM)).then(moved(ANN, CAT, Some(1), TicketState::Waiting));
     let away = lobby().and(went_away(at(-5), &[ANN]));
@@ -84,7 +83,7 @@ fn who_was_away_is_there_with_the_new_ticket() {
 }
 
 #[test]
-fn an_admission_goes_along_with_its_deadline() {
+fn a_ticket_transfer_keeps_the_admission_and_its_deadline() {
     let mut admitted = two_queued().and(admitted(at(1), &[(ANN, 1)]));
     let expected = moved(ANN, CAT, Some(1), TicketState::Admitted);
     admitted.when(join_as(CAT, KIM)).then(expected.clone());
@@ -94,7 +93,7 @@ fn an_admission_goes_along_with_its_deadline() {
 }
 
 #[test]
-fn in_the_lobby_only_the_new_ticket_is_drawn() {
+fn after_a_transfer_in_the_lobby_only_the_new_ticket_is_drawn() {
     let expected = TicketMoved { at: at(-5), ..moved(ANN, CAT, None, TicketState::Lobby) };
     lobby().when(join_as(CAT, KIM)).then(expected.clone());
     let mut lobby = lobby().and(expected.into()).at(at(0));
@@ -102,7 +101,7 @@ fn in_the_lobby_only_the_new_ticket_is_drawn() {
 }
 
 #[test]
-fn after_the_lobby_closed_the_cohort_keeps_the_old_ticket_and_the_new_one_gets_its_number() {
+fn a_transfer_after_the_lobby_closed_inherits_the_old_tickets_drawn_number() {
     let closed = lobby().and(lobby_closed(&[ANN, BEN])).at(at(1));
     let expected = moved(ANN, CAT, None, TicketState::Lobby);
     closed.when(join_as(CAT, KIM)).then(expected.clone());
@@ -113,13 +112,13 @@ fn after_the_lobby_closed_the_cohort_keeps_the_old_ticket_and_the_new_one_gets_i
 }
 
 #[test]
-fn a_visit_does_not_move() {
+fn a_ticket_inside_the_seat_window_cannot_be_transferred() {
     let inside = two_queued().and(admitted(at(1), &[(ANN, 1)])).and(entered(ANN, at(1)));
     inside.when(join_as(CAT, KIM)).then_refused(Refusal::InsideElsewhere);
 }
 
 #[test]
-fn who_had_their_turn_or_spent_it_does_not_join_again() {
+fn a_person_with_a_done_or_spent_ticket_cannot_join_again() {
     for state in [TicketState::Done, TicketState::Spent] {
         let inside = two_queued().and(admitted(at(1), &[(ANN, 1)])).and(entered(ANN, at(1)));
         let after = inside.and(visit_ended(at(1), ANN, state));
@@ -131,7 +130,7 @@ fn who_had_their_turn_or_spent_it_does_not_join_again() {
 }
 
 #[test]
-fn who_left_may_join_again_at_the_end_of_the_line() {
+fn a_person_who_left_may_rejoin_at_the_back() {
     let after = two_queued().and(left(at(1), ANN));
     let third = VisitorJoined { at: at(1), ticket: CAT, number: Some(3), subject: Some(KIM), source: None };
     after.when(join_as(CAT, KIM)).then(third.clone());
@@ -139,7 +138,7 @@ fn who_left_may_join_again_at_the_end_of_the_line() {
 }
 
 #[test]
-fn nobody_makes_tickets_without_end() {
+fn a_person_is_limited_to_16_tickets() {
     let mut queue = two_queued();
     let mut from = ANN;
     for number in 100..115 {
@@ -155,7 +154,7 @@ fn nobody_makes_tickets_without_end() {
 }
 
 #[test]
-fn a_full_or_draining_opening_still_lets_a_place_move_and_a_closed_one_does_not() {
+fn ticket_transfers_work_while_full_or_draining_but_not_after_the_close() {
     let full = Policy { max_tickets: 2, ..claim_policy() };
     let mut events = open_with(full);
     events.extend([joined_as(ANN, Some(1), KIM), joined_as(BEN, Some(2), LEE)]);
@@ -172,7 +171,7 @@ fn a_full_or_draining_opening_still_lets_a_place_move_and_a_closed_one_does_not(
 }
 
 #[test]
-fn people_are_told_apart_and_a_snapshot_remembers_them() {
+fn subjects_survive_a_snapshot_and_similar_hashes_stay_distinct() {
     let queue = two_queued();
     let snapshot = serde_json::to_string(&queue.opening).unwrap();
     let queue = Scenario { opening: serde_json::from_str(&snapshot).unwrap(), ..queue };

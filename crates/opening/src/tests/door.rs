@@ -13,7 +13,7 @@ fn id(id: u128) -> CheckInId {
     CheckInId(Uuid::from_u128(0x5000 + id))
 }
 
-/// The guests of these seats of Ann's booking, or all of them.
+/// A check-in for the given seats of Ann's booking, or for all of them if none are given.
 fn check_in_command(scan: u128, names: &[&str], offline_s: Option<i64>) -> Command {
     let (showing, door) = (Some(showing_id(EVENING)), format!("Door {scan}"));
     let arrival = Arrival {
@@ -27,7 +27,7 @@ fn check_in_command(scan: u128, names: &[&str], offline_s: Option<i64>) -> Comma
 }
 
 impl Scenario {
-    /// The door by which guests came in whom `command` is refused for.
+    /// Asserts that `command` is refused as already checked in, and returns the door of the first check-in.
     #[track_caller]
     fn already_checked_in_at(&self, actor: Actor, command: Command) -> String {
         match self.when_by(actor, command).decided {
@@ -42,10 +42,10 @@ fn staff() -> Actor {
 }
 
 #[test]
-fn a_booking_comes_in_once_and_a_door_without_a_network_shows_who_came_twice() {
+fn a_second_check_in_is_refused_online_but_recorded_if_offline() {
     let mut doors = with_booking_and_hold().and(closed(at(100)));
     doors.execute(check_in_command(1, &[], None));
-    // Its answer was lost, so the door let them in by itself.
+    // The response was lost, so the scanner admitted the guests offline and resends the same id.
     doors.when(check_in_command(1, &[], Some(100))).then_repeated();
     assert_eq!(doors.already_checked_in_at(staff(), check_in_command(2, &[], None)), "Door 1");
     doors.execute(check_in_command(3, &[], Some(90)));
@@ -61,7 +61,7 @@ fn a_booking_comes_in_once_and_a_door_without_a_network_shows_who_came_twice() {
 }
 
 #[test]
-fn a_party_arrives_seat_by_seat_also_after_a_move() {
+fn seats_check_in_separately_and_stay_checked_in_after_a_move() {
     let mut doors = with_booking_and_hold();
     assert!(matches!(
         doors.when(check_in_command(1, &["A3"], None)).decided,
@@ -77,7 +77,7 @@ fn a_party_arrives_seat_by_seat_also_after_a_move() {
 }
 
 #[test]
-fn guests_come_in_again_after_their_check_in_was_undone() {
+fn guests_can_check_in_again_after_an_undo() {
     let mut doors = with_booking_and_hold();
     let undo = || Command::UndoCheckIn { check_in: id(1) };
     doors.when(undo()).then_refused(Refusal::UnknownCheckIn);
@@ -101,7 +101,7 @@ fn a_visitor_cancels_only_seats_that_are_not_checked_in_and_staff_cancel_any() {
 }
 
 #[test]
-fn a_replaced_code_or_a_cancelled_booking_admits_nobody_but_offline_entries_are_recorded() {
+fn replaced_codes_and_cancelled_bookings_allow_only_offline_check_ins() {
     let (mut replaced, mut cancelled) = (with_booking_and_hold(), with_booking_and_hold());
     let event = replaced.execute_with_fresh_id(Command::ReplaceCode { booking: booking_id(1) });
     assert!(matches!(event, Event::CodeReplaced(new) if new.reference == nth_reference(1)));

@@ -1,4 +1,4 @@
-//! The lobby's end and its draw.
+//! Tests of closing the lobby and of the draw.
 
 use usher_events::draw::{commitment, merkle_root};
 use usher_events::event::*;
@@ -40,7 +40,7 @@ fn the_lobby_closes_when_the_opening_opens_and_not_before() {
 }
 
 #[test]
-fn the_cohort_is_who_joined_and_did_not_leave_in_ascending_order() {
+fn the_lobby_root_covers_the_remaining_tickets_in_ascending_order() {
     let lobby = given(full_lobby()).and(left(at(-10), BEN)).at(at(0));
     let job = due_hash_job(&lobby);
     assert_eq!((job.len(), job.needs_seed()), (3, None));
@@ -49,7 +49,7 @@ fn the_cohort_is_who_joined_and_did_not_leave_in_ascending_order() {
 }
 
 #[test]
-fn hashes_of_another_lobby_do_not_close_this_one() {
+fn closing_the_lobby_with_a_stale_root_is_refused() {
     let lobby = given(full_lobby()).at(at(0));
     let stale = due_hash_job(&lobby).run(None);
     lobby.and(left(at(0), ANN)).when(stale).then_refused(Refusal::NotDue);
@@ -75,7 +75,7 @@ fn the_draw_numbers_the_cohort_in_the_order_of_keyed_hashes() {
 }
 
 #[test]
-fn the_order_is_the_same_whether_it_was_hashed_before_or_in_the_fold() {
+fn precomputed_and_replayed_draws_give_the_same_numbers() {
     let mut with = given(drawing());
     let command = due_hash_job(&with).run(Some(SEED));
     with.execute(command);
@@ -86,7 +86,7 @@ fn the_order_is_the_same_whether_it_was_hashed_before_or_in_the_fold() {
 }
 
 #[test]
-fn a_seed_that_does_not_open_the_commitment_is_refused() {
+fn a_seed_that_does_not_match_the_commitment_is_refused() {
     let drawing = given(drawing());
     let forged = due_hash_job(&drawing).run(Some(Hash([8; 32])));
     drawing.when(forged).then_refused(Refusal::WrongSeed);
@@ -100,7 +100,7 @@ fn a_draw_is_held_once_and_never_before_the_lobby_is_closed() {
 }
 
 #[test]
-fn who_leaves_between_lobby_and_draw_has_a_number_but_stays_left() {
+fn a_visitor_who_leaves_just_before_the_draw_is_numbered_but_does_not_queue() {
     let drawn = given(drawing()).and(left(at(0), ANN)).and(drawn(&LOBBY));
     let (state, number) = drawn.ticket(ANN);
     assert_eq!((state, number.is_some()), (TicketState::Left, true));
@@ -108,7 +108,7 @@ fn who_leaves_between_lobby_and_draw_has_a_number_but_stays_left() {
 }
 
 #[test]
-fn who_is_away_in_the_lobby_is_drawn_but_not_present() {
+fn an_away_visitor_gets_a_number_in_the_draw_and_stays_away() {
     let lobby = given(full_lobby()).and(went_away(at(-5), &[ANN]));
     let drawn = lobby.and(lobby_closed(&LOBBY)).and(drawn(&LOBBY));
     let (state, number) = drawn.ticket(ANN);
@@ -117,7 +117,7 @@ fn who_is_away_in_the_lobby_is_drawn_but_not_present() {
 }
 
 #[test]
-fn who_joined_while_the_order_was_drawn_waits_behind_it() {
+fn a_visitor_who_joins_during_the_draw_queues_behind_the_lobby() {
     let mut opened = given(drawing()).and(joined(visitor(5), 5)).and(drawn(&LOBBY));
     opened.run_due_timers();
     let first = expected_order(&LOBBY);
@@ -127,7 +127,7 @@ fn who_joined_while_the_order_was_drawn_waits_behind_it() {
 }
 
 #[test]
-fn a_place_taken_over_before_the_draw_gets_the_number_of_the_cohorts_ticket() {
+fn chained_transfers_before_the_draw_inherit_the_original_tickets_number() {
     let (from, to, subject) = (ANN, visitor(9), Hash([9; 32]));
     let moved = TicketMoved { at: at(0), from, to, number: None, state: TicketState::Lobby, subject };
     let again = TicketMoved { from: to, to: visitor(10), ..moved.clone() };
@@ -139,7 +139,7 @@ fn a_place_taken_over_before_the_draw_gets_the_number_of_the_cohorts_ticket() {
 }
 
 #[test]
-fn whoever_watches_hears_the_number_of_who_took_a_place_over_before_the_draw() {
+fn the_queue_reports_tickets_transferred_before_the_draw_with_their_numbers() {
     let (from, to, subject) = (expected_order(&LOBBY)[2], visitor(9), Hash([9; 32]));
     let moved = TicketMoved { at: at(0), from, to, number: None, state: TicketState::Lobby, subject };
     let after = given(drawing()).and(moved.into()).and(drawn(&LOBBY));
@@ -150,7 +150,7 @@ fn whoever_watches_hears_the_number_of_who_took_a_place_over_before_the_draw() {
 }
 
 #[test]
-fn who_took_a_drawn_place_over_is_admitted_in_its_turn() {
+fn a_ticket_transferred_after_the_draw_is_admitted_by_the_original_number() {
     let (from, to, subject) = (expected_order(&LOBBY)[0], visitor(9), Hash([9; 32]));
     let moved = TicketMoved { at: at(0), from, to, number: Some(1), state: TicketState::Waiting, subject };
     let mut opened = given(drawing()).and(drawn(&LOBBY)).and(moved.into());
@@ -160,7 +160,7 @@ fn who_took_a_drawn_place_over_is_admitted_in_its_turn() {
 }
 
 #[test]
-fn a_place_taken_over_in_the_lobby_is_drawn_as_the_new_ticket() {
+fn a_transfer_in_the_lobby_puts_the_new_ticket_into_the_draw() {
     let (from, to, subject) = (ANN, visitor(9), Hash([9; 32]));
     let moved = TicketMoved { at: at(-5), from, to, number: None, state: TicketState::Lobby, subject };
     let lobby = given(full_lobby()).and(moved.into()).at(at(0));
@@ -176,7 +176,7 @@ fn an_empty_lobby_is_drawn_too_and_the_opening_opens() {
 }
 
 #[test]
-fn a_draw_is_to_come_until_it_is_held_or_the_opening_is_closed() {
+fn a_draw_is_pending_until_it_is_held_or_the_opening_closes() {
     let undrawn = given(drawing()).opening.pending_draw().expect("not drawn yet");
     assert_eq!(undrawn.seed_commitment, commitment(&SEED));
     assert_eq!(given(drawing()).and(drawn(&LOBBY)).opening.pending_draw(), None);

@@ -1,4 +1,4 @@
-//! Ticket types, changed prices, and what was really paid.
+//! Tests of ticket types, price changes and reported amounts.
 
 use std::collections::BTreeMap;
 
@@ -65,7 +65,7 @@ fn reprice(prices: Value) -> Command {
 }
 
 impl Scenario {
-    /// The seats of a command's hold or booking.
+    /// Formats the seat, ticket type and price of each seat in a command's hold or booking.
     fn describe_fares(&self, command: &Command) -> String {
         let (CommandResult::Hold { places, .. } | CommandResult::Booking { places, .. }) =
             self.resource(command)
@@ -78,7 +78,7 @@ impl Scenario {
         lines.collect::<Vec<_>>().join(", ")
     }
 
-    /// The amount that a payment has to be refunded with.
+    /// Executes a payment that must end in a refund, and returns the refund's amount.
     #[track_caller]
     fn refund_of(&mut self, command: Command) -> Option<u64> {
         self.execute(command.clone());
@@ -88,7 +88,7 @@ impl Scenario {
 }
 
 #[test]
-fn a_seat_has_the_chosen_ticket_type_or_the_first_and_none_that_its_category_lacks() {
+fn ticket_type_defaults_to_the_first_and_must_be_sold_in_the_category() {
     let mut sale = on_sale();
     for (seat, name) in [("B1", "Martian"), ("A1", "Youth"), ("B3", "Youth")] {
         sale.when(with_ticket_types(hold(1, ANN, &["A1", "B1"]), &[(seat, name)]))
@@ -101,7 +101,7 @@ fn a_seat_has_the_chosen_ticket_type_or_the_first_and_none_that_its_category_lac
 }
 
 #[test]
-fn holds_and_bookings_keep_their_prices_when_the_showing_gets_others() {
+fn holds_and_bookings_keep_their_prices_after_repricing() {
     let mut sale = on_sale();
     sale.execute(hold(1, ANN, &["B1"]));
     sale.execute_with_fresh_id(reprice(json!({"category_prices": {"Standard": won(12_000)}})));
@@ -114,7 +114,7 @@ fn holds_and_bookings_keep_their_prices_when_the_showing_gets_others() {
 }
 
 #[test]
-fn stated_amounts_follow_their_guests_through_a_move_and_a_free_seat_is_not_refunded() {
+fn paid_amounts_survive_a_move_and_zero_amounts_are_not_refunded() {
     let mut sale = on_sale();
     sale.execute(with_ticket_types(hold(1, ANN, &["A1", "B1"]), &[("B1", "Youth")]));
     sale.execute(confirm_with_amounts(1, [("A1", won(18_000)), ("B1", won(0))]));
@@ -125,7 +125,7 @@ fn stated_amounts_follow_their_guests_through_a_move_and_a_free_seat_is_not_refu
 }
 
 #[test]
-fn no_refund_is_due_for_what_a_visitor_confirmed_but_for_what_a_shop_did_under_the_same_policy() {
+fn cancelling_refunds_shop_confirmed_bookings_but_not_visitor_confirmed_ones() {
     let mut sale = on_sale();
     sale.execute_with_fresh_id(change_policy(json!({"payment": "none"})));
     sale.execute(hold(1, ANN, &["A1"]));
@@ -137,7 +137,7 @@ fn no_refund_is_due_for_what_a_visitor_confirmed_but_for_what_a_shop_did_under_t
 }
 
 #[test]
-fn a_refund_is_what_was_paid_or_unknown_and_never_the_price_of_other_seats() {
+fn a_refund_amount_is_either_what_was_paid_or_unknown() {
     let mut sale = on_sale();
     sale.execute(hold(1, ANN, &["B1"]));
     let payment = usher_events::ids::PaymentId(uuid::Uuid::from_u128(0x6000));
@@ -161,7 +161,7 @@ fn a_refund_is_what_was_paid_or_unknown_and_never_the_price_of_other_seats() {
 }
 
 #[test]
-fn a_refund_is_unknown_if_a_swap_changed_the_total_even_where_no_payment_was_started() {
+fn a_refund_amount_is_unknown_if_a_swap_changed_the_total() {
     let by_swap = [
         (with_ticket_types(swap(1, ANN, &["B2"]), &[("B2", "Youth")]), [Some(8_000), Some(8_000)], "B2"),
         (swap(1, ANN, &["A1"]), [None, Some(20_000)], "A1"),
@@ -193,7 +193,7 @@ fn a_hold_never_has_two_currencies() {
 }
 
 #[test]
-fn absurd_amounts_currencies_types_and_dates_are_refused_by_their_field() {
+fn invalid_amounts_currencies_types_and_dates_are_refused_with_the_field() {
     let mut sale = on_sale();
     sale.execute(hold(1, ANN, &["A1"]));
     let money = |currency: &str| Money { amount: 1, currency: currency.to_owned() };
@@ -217,7 +217,7 @@ fn absurd_amounts_currencies_types_and_dates_are_refused_by_their_field() {
 }
 
 #[test]
-fn a_sale_at_the_prices_of_its_plan_stays_readable_for_the_first_release() {
+fn a_sale_at_plan_prices_is_written_in_log_format_1() {
     let mut sale = given(ann_inside());
     let events = [hold(1, ANN, &["A1"]), confirm(1, 1, "card"), cancel(1), confirm(2, 1, "again")]
         .map(|it| sale.execute(it));

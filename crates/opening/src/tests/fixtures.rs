@@ -1,4 +1,4 @@
-//! Short names for what happened, and for what may be asked.
+//! Short constructors for the events and commands that the tests use.
 
 use usher_events::draw::{commitment, drawn_order, merkle_root};
 use usher_events::event::*;
@@ -24,9 +24,9 @@ pub(super) const DAN: Ticket = Ticket([4; 32]);
 
 pub(super) const EVENING: &str = "evening";
 
-// --- names ------------------------------------------------------------------
+// --- ids ---
 
-/// A visitor beyond the four with names.
+/// The ticket of a numbered visitor, distinct from Ann, Ben, Cat and Dan.
 pub(super) fn visitor(number: u32) -> Ticket {
     let mut ticket = [0xee; 32];
     ticket[..4].copy_from_slice(&number.to_be_bytes());
@@ -99,7 +99,7 @@ pub(super) fn showing(name: &str) -> Showing {
     }
 }
 
-/// Room for two, two minutes to enter, ten to stay, five to hold.
+/// A capacity of two, with two minutes to enter, ten-minute visits and five-minute holds.
 pub(super) fn policy() -> Policy {
     Policy { capacity: 2, ..Policy::default() }
 }
@@ -121,8 +121,7 @@ pub(super) fn schedule() -> Schedule {
     }
 }
 
-/// Quicknet's round that comes out `seconds`, of which three make a round,
-/// after the opening opens.
+/// The quicknet round published `seconds` after the opening opens. `seconds` must be a multiple of three.
 pub(super) fn beacon_at(seconds: i64) -> Beacon {
     let round = 35_732_212u64.saturating_add_signed(seconds / 3);
     Beacon { source: "drand-quicknet".to_owned(), round, round_at: at(seconds) }
@@ -151,8 +150,7 @@ pub(super) fn scheduled() -> Event {
     scheduled_as(schedule())
 }
 
-/// Scheduled with other rules, and opened with an empty lobby: visitors who
-/// join are numbered 1, 2, 3, ...
+/// The events of an opening with `policy` that opened with an empty lobby, so joins are numbered from 1.
 pub(super) fn open_with(policy: Policy) -> Vec<Event> {
     open_as(Schedule { policy, ..schedule() })
 }
@@ -165,7 +163,7 @@ pub(super) fn open() -> Vec<Event> {
     open_with(policy())
 }
 
-/// Open, with the four visitors in line: Ann 1, Ben 2, Cat 3, Dan 4.
+/// An open opening with four queued visitors: Ann 1, Ben 2, Cat 3 and Dan 4.
 pub(super) fn four_queued() -> Vec<Event> {
     four_queued_with(policy())
 }
@@ -252,7 +250,7 @@ pub(super) fn drawn(cohort: &[Ticket]) -> Event {
     DrawHeld { at: at(0), seed: SEED, beacon: None, order_root }.into()
 }
 
-/// Admitted by the timer, with two minutes to enter and the rate in no way.
+/// An automatic admission with two minutes to enter and no rate limit.
 pub(super) fn admitted(now: Timestamp, visitors: &[(Ticket, u32)]) -> Event {
     let admitted: Vec<_> = visitors.iter().map(|&(ticket, number)| Admitted { ticket, number }).collect();
     VisitorsAdmitted {
@@ -281,7 +279,7 @@ pub(super) fn released_hold(hold: u8, names: &[&str]) -> ReleasedHold {
     ReleasedHold { hold: hold_id(hold), showing: showing_id(EVENING), seats: seats(names) }
 }
 
-/// Held for five minutes in the evening showing, by a visit until `at(601)`.
+/// A five-minute hold in the evening showing, during a visit that lasts until `at(601)`.
 pub(super) fn held(now: Timestamp, hold: u8, ticket: Ticket, names: &[&str]) -> Event {
     SeatsHeld {
         at: now,
@@ -296,7 +294,7 @@ pub(super) fn held(now: Timestamp, hold: u8, ticket: Ticket, names: &[&str]) -> 
     .into()
 }
 
-/// Swapped for seats until the end that a hold at `at(2)` has.
+/// A swap of a hold that was made at `at(2)` and so expires at `at(302)`.
 pub(super) fn swapped(now: Timestamp, hold: u8, ticket: Ticket, freed: &[&str], names: &[&str]) -> Event {
     HoldSwapped {
         at: now,
@@ -319,7 +317,7 @@ pub(super) fn expired(now: Timestamp, hold: u8, ticket: Ticket, names: &[&str]) 
     HoldsExpired { at: now, holds: vec![ExpiredHold { ticket, released: released_hold(hold, names) }] }.into()
 }
 
-/// All of booking `id` was cancelled, which was paid with `p-1`.
+/// The full cancellation of booking `id`, which was paid with `p-1`.
 pub(super) fn cancelled(now: Timestamp, id: u8, ticket: Ticket, names: &[&str]) -> BookingCancelled {
     BookingCancelled {
         at: now,
@@ -423,7 +421,7 @@ pub(super) fn confirm(booking: u8, hold: u8, reference: &str) -> Command {
     }
 }
 
-/// A payment that says which seats it was for.
+/// A confirmation that lists the seats that were paid for.
 pub(super) fn confirm_for(booking: u8, hold: u8, reference: &str, names: &[&str]) -> Command {
     let (booking, hold, payment_reference) = (booking_id(booking), hold_id(hold), payment(reference));
     Command::Confirm { booking, hold, payment_reference, seats: Some(seats(names)), paid: Default::default() }
@@ -445,7 +443,7 @@ pub(super) fn change_policy(patch: serde_json::Value) -> Command {
     Command::ChangePolicy { patch }
 }
 
-/// The command that leads to `event`, where its id is remembered.
+/// The command that produces `event`, for events whose command ids are stored for deduplication.
 pub(super) fn command_for_event(event: &Event) -> Option<Command> {
     Some(match event.clone() {
         Event::OpeningScheduled(_) => Command::Schedule(Box::new(schedule())),
@@ -472,7 +470,7 @@ pub(super) fn command_for_event(event: &Event) -> Option<Command> {
     })
 }
 
-/// A whole second is a long time: what the last millisecond before shows.
+/// One millisecond before `time`.
 pub(super) fn just_before(time: Timestamp) -> Timestamp {
     ms(time.0 - OPENS_AT.0 - 1)
 }

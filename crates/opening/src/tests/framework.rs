@@ -73,6 +73,6 @@ fn a_confirmed_hold_becomes_a_booking() {
 
 #[test]
 #[should_panic(expected = "cannot apply SeatsHeld: the showing `evening` has no seat `Z9`")]
-fn no_command_is_decided_on_top_of_an_event_that_does_not_apply() {
+fn the_aggregate_panics_on_an_event_that_cannot_be_applied() {
     when([ann_inside(), vec![held(at(2), 1, ANN, &["Z9"])]].concat(), at(3), Command::AdmitNext);
 }

@@ -21,12 +21,12 @@ fn seats_taken(conflicts: &[(&str, SeatProblem)], alternative: Option<&[&str]>) 
 }
 
 #[test]
-fn a_visitor_inside_holds_free_seats_until_the_policys_time_is_over() {
+fn a_visitor_inside_holds_free_seats_for_the_policys_hold_time() {
     given(ann_inside()).when(hold(1, ANN, &["A2", "A1"])).then(held(at(1), 1, ANN, &["A2", "A1"]));
 }
 
 #[test]
-fn a_hold_of_taken_seats_names_each_seat_and_why() {
+fn holding_taken_seats_is_refused_with_a_reason_for_each() {
     let held_and_booked = given(ann_and_ben_inside())
         .and(held(at(2), 1, BEN, &["A1", "A2"]))
         .and(held(at(2), 2, BEN, &["B1"]))
@@ -50,7 +50,7 @@ fn a_refused_hold_changes_nothing_and_its_id_may_be_used_again() {
 }
 
 #[test]
-fn the_same_seat_of_another_showing_is_another_seat() {
+fn a_held_seat_is_still_free_in_another_showing() {
     let inside = given(ann_and_ben_inside()).and(held(at(2), 1, BEN, &["A1"]));
     let showing = showing_id("matinee");
     inside
@@ -82,7 +82,7 @@ fn a_closed_opening_takes_no_new_holds_but_a_paused_or_draining_one_does() {
 }
 
 #[test]
-fn a_showing_is_sold_until_the_policy_says_and_by_the_house_after_that() {
+fn after_the_sale_deadline_only_the_box_office_can_hold_seats() {
     // The showing begins a day after the opening.
     for (sold_until_s, until) in [(-86_300, 100), (-86_000, 400)] {
         let policy = Policy { sold_until_s, ..policy() };
@@ -109,7 +109,7 @@ fn a_showing_is_sold_until_the_policy_says_and_by_the_house_after_that() {
 }
 
 #[test]
-fn who_holds_seats_when_the_sale_ends_may_give_some_back_but_take_no_others() {
+fn after_the_sale_deadline_a_swap_may_drop_seats_but_not_add_any() {
     let policy = Policy { sold_until_s: -86_390, ..policy() };
     let changed = PolicyChanged { at: at(1), policy, changed: vec!["sold_until_s".to_owned()] };
     let holding = given(ann_inside()).and(changed.into()).and(held(at(2), 1, ANN, &["A1", "A2"])).at(at(10));
@@ -120,7 +120,7 @@ fn who_holds_seats_when_the_sale_ends_may_give_some_back_but_take_no_others() {
 }
 
 #[test]
-fn a_hold_names_seats_that_exist_each_once_and_at_least_one() {
+fn a_hold_with_no_seats_or_duplicate_or_unknown_ones_is_refused() {
     let inside = given(ann_inside());
     inside.when(hold(1, ANN, &[])).then_invalid("seats");
     inside.when(hold(1, ANN, &["A1", "A2", "A1"])).then_invalid("seats[2]");
@@ -140,7 +140,7 @@ fn a_hold_names_seats_that_exist_each_once_and_at_least_one() {
 }
 
 #[test]
-fn live_holds_and_booked_seats_count_towards_the_most_that_one_may_have() {
+fn held_and_booked_seats_count_towards_the_seat_limit() {
     let inside = given(ann_inside())
         .and(held(at(2), 1, ANN, &["A1", "A2"]))
         .and(held(at(2), 2, ANN, &["A3"]))
@@ -153,7 +153,7 @@ fn live_holds_and_booked_seats_count_towards_the_most_that_one_may_have() {
 }
 
 #[test]
-fn seats_of_a_cancelled_booking_do_not_count_any_more() {
+fn cancelled_seats_do_not_count_towards_the_seat_limit() {
     let cancelled = cancelled(at(4), 1, ANN, &["A1", "A2", "A3"]);
     let inside = given(ann_inside())
         .and(held(at(2), 1, ANN, &["A1", "A2", "A3"]))
@@ -165,7 +165,7 @@ fn seats_of_a_cancelled_booking_do_not_count_any_more() {
 // --- extending --------------------------------------------------------------
 
 #[test]
-fn an_extension_adds_the_policys_time_and_the_visit_lasts_with_it() {
+fn an_extension_prolongs_both_the_hold_and_the_visit() {
     let inside = given(ann_inside()).and(held(at(100), 1, ANN, &["A1"]));
     let extended = HoldExtended {
         at: at(150),
@@ -187,7 +187,7 @@ fn an_extension_adds_the_policys_time_and_the_visit_lasts_with_it() {
 }
 
 #[test]
-fn an_extension_that_comes_again_extends_nothing() {
+fn retrying_an_extension_does_not_extend_the_hold_again() {
     let mut inside = given(ann_inside()).and(held(at(2), 1, ANN, &["A1"]));
     inside.execute(extend(1, ANN, 1));
     inside.when(extend(1, ANN, 1)).then_repeated();
@@ -198,10 +198,10 @@ fn an_extension_that_comes_again_extends_nothing() {
 }
 
 #[test]
-fn the_shop_extends_its_customers_hold_within_the_same_bounds() {
+fn the_shop_can_extend_a_hold_within_the_visitors_extension_limit() {
     let shop = || Actor::Merchant("shop".into());
     let mut inside = given(ann_inside()).and(held(at(2), 1, ANN, &["A1"]));
-    // The shop does not say whose hold it is.
+    // The shop does not send the owner's ticket.
     let event = inside.when_by(shop(), extend(1, Ticket::HOUSE, 1)).event();
     assert!(
         matches!(&event, Event::HoldExtended(event) if event.ticket == ANN && event.expires_at == at(602))
@@ -213,7 +213,7 @@ fn the_shop_extends_its_customers_hold_within_the_same_bounds() {
 }
 
 #[test]
-fn a_payment_under_way_is_not_overtaken_by_the_holds_end_while_there_are_extensions() {
+fn a_hold_being_paid_is_extended_automatically_while_extensions_remain() {
     let start = PaymentStarted {
         at: at(3),
         hold: hold_id(1),
@@ -233,7 +233,7 @@ fn a_payment_under_way_is_not_overtaken_by_the_holds_end_while_there_are_extensi
 }
 
 #[test]
-fn who_releases_and_holds_again_has_no_new_extensions() {
+fn a_new_hold_does_not_reset_the_extension_count() {
     let left = |inside: &super::Scenario, id| match inside.resource(&release(id, ANN)) {
         CommandResult::Hold { extensions_left, .. } => extensions_left,
         other => panic!("{other:?}"),
@@ -252,7 +252,7 @@ fn who_releases_and_holds_again_has_no_new_extensions() {
 }
 
 #[test]
-fn holds_that_are_over_are_not_extended() {
+fn an_ended_hold_cannot_be_extended() {
     let over = |event: Event| given(ann_inside()).and(held(at(2), 1, ANN, &["A1"])).and(event);
     let refusal = Refusal::HoldOver { hold: hold_id(1), expired_at: Some(at(302)) };
     over(released(at(3), 1, ANN, &["A1"])).when(extend(1, ANN, 1)).then_refused(refusal.clone());
@@ -281,7 +281,7 @@ fn a_booked_hold_is_not_released() {
 }
 
 #[test]
-fn other_visitors_holds_are_nobodys_to_touch_or_to_know() {
+fn another_visitors_hold_is_reported_as_unknown() {
     let inside = given(ann_and_ben_inside()).and(held(at(2), 1, ANN, &["A1"]));
     inside.when(release(1, BEN)).then_refused(Refusal::UnknownHold);
     inside.when(extend(1, BEN, 1)).then_refused(Refusal::UnknownHold);
@@ -317,7 +317,7 @@ fn holds_expire_on_time_and_their_seats_are_free_again() {
 }
 
 #[test]
-fn a_policy_change_moves_no_holds_end() {
+fn a_policy_change_does_not_move_hold_deadlines() {
     let policy = Policy { hold_for_s: 5, ..policy() };
     let inside = given(ann_inside()).and(held(at(2), 1, ANN, &["A1"]));
     let inside =
@@ -326,7 +326,7 @@ fn a_policy_change_moves_no_holds_end() {
 }
 
 #[test]
-fn a_swapped_hold_has_the_new_seats_and_keeps_its_end() {
+fn a_swapped_hold_has_the_new_seats_and_the_same_deadline() {
     let swapped = swapped(at(3), 1, ANN, &["A1"], &["A2", "A3"]);
     let mut inside = given(ann_and_ben_inside()).and(held(at(2), 1, ANN, &["A1", "A2"])).and(swapped);
     inside.when(hold(2, BEN, &["A1"])).event();
@@ -337,7 +337,7 @@ fn a_swapped_hold_has_the_new_seats_and_keeps_its_end() {
 }
 
 #[test]
-fn seats_that_are_blocked_later_are_not_held_and_unblocked_ones_are() {
+fn a_blocked_seat_cannot_be_held_until_it_is_unblocked() {
     let (showing, blocked) = (showing_id(EVENING), seats(&["A1"]));
     let block = SeatsBlocked {
         at: at(2),

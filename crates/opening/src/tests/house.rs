@@ -1,4 +1,4 @@
-//! Seats that the house keeps for its guests, and seats that are sold later.
+//! Tests of seats reserved for the venue, and of seats that go on sale later.
 
 use std::collections::BTreeMap;
 
@@ -18,8 +18,7 @@ fn operator() -> Actor {
     Actor::Operator("desk".into())
 }
 
-/// Ann is inside, A1 is the house's, and A4 and B1 are sold from some seconds
-/// after the opening on.
+/// Ann is inside, A1 is a house seat, and A4 and B1 go on sale the given seconds after the opening opens.
 fn hall_with_sale_times(a4: i64, b1: i64) -> Scenario {
     let mut plan = hall();
     plan.details.kinds = BTreeMap::from([(seats(&["A1"]).remove(0), SeatKind::House)]);
@@ -40,22 +39,22 @@ fn conflict(name: &str, why: SeatProblem) -> SeatConflict {
     SeatConflict { seat: seats(&[name]).remove(0), why }
 }
 
-// --- the house -----------------------------------------------------------------
+// --- house seats and box office holds ---
 
 #[test]
-fn a_seat_of_the_house_is_not_for_visitors_and_they_are_told_of_others() {
+fn a_visitor_is_refused_a_house_seat_and_offered_an_alternative() {
     let refusal = rule_violations(&[("A1", SeatRule::HouseKept)], Some(&["A2"]));
     hall_with_house_seat().when(hold(1, ANN, &["A1"])).then_refused(refusal);
     hall_with_house_seat().when(hold(1, ANN, &["A2"])).event();
 }
 
 #[test]
-fn the_house_holds_its_seats_and_others_without_a_visit_and_without_a_limit() {
+fn the_box_office_holds_any_free_seat_without_a_visit_or_limit() {
     let held =
         hall_with_house_seat().when_by(operator(), hold(1, HOUSE, &["A1", "A2", "A3", "B2", "B3"])).event();
     let Event::SeatsHeld(held) = held else { panic!("{held:?}") };
     assert_eq!((held.ticket, held.leave_by), (HOUSE, held.expires_at));
-    // Before the opening opens, too.
+    // The box office can also hold seats before the opening opens.
     given([scheduled()]).when_by(operator(), hold(1, HOUSE, &["A2"])).event();
 }
 
@@ -69,7 +68,7 @@ fn the_box_office_sells_after_the_online_sale_has_closed() {
 }
 
 #[test]
-fn the_house_does_not_take_what_somebody_has() {
+fn the_box_office_cannot_hold_held_or_blocked_seats() {
     let taken = hall_with_house_seat().and(held(at(2), 9, ANN, &["A2"]));
     let refusal = Refusal::SeatsTaken {
         showing: showing_id(EVENING),
@@ -80,7 +79,7 @@ fn the_house_does_not_take_what_somebody_has() {
 }
 
 #[test]
-fn an_operator_books_extends_swaps_and_releases_what_the_house_holds_and_nothing_else() {
+fn an_operator_manages_box_office_holds_but_not_visitors_holds() {
     let both = hall_with_house_seat().and(held(at(2), 1, HOUSE, &["A1"])).and(held(at(2), 2, ANN, &["A2"]));
     let booked = both.when_by(operator(), confirm(1, 1, "guest")).event();
     assert!(matches!(booked, Event::BookingConfirmed(BookingConfirmed { visit_ended: false, .. })));
@@ -92,7 +91,7 @@ fn an_operator_books_extends_swaps_and_releases_what_the_house_holds_and_nothing
 }
 
 #[test]
-fn the_house_makes_its_holds_last_longer_as_often_as_it_likes() {
+fn box_office_holds_have_unlimited_extensions() {
     let mut held = hall_with_house_seat().and(held(at(2), 1, HOUSE, &["A1"]));
     for extension in 1..=3 {
         let event = held.when_by(operator(), extend(1, HOUSE, extension)).event();
@@ -105,7 +104,7 @@ fn the_house_makes_its_holds_last_longer_as_often_as_it_likes() {
 }
 
 #[test]
-fn a_hold_is_never_larger_than_what_an_event_lists_and_the_largest_runs_out_on_time() {
+fn a_hold_is_limited_to_2048_seats_and_expires_in_one_event() {
     let mut arena = arena(json!({}));
     let seats = |from: usize, count: usize| -> Vec<String> {
         (from..from + count).map(|i| format!("S{i}")).collect()
@@ -123,7 +122,7 @@ fn a_hold_is_never_larger_than_what_an_event_lists_and_the_largest_runs_out_on_t
 }
 
 #[test]
-fn a_hold_of_the_house_runs_out_and_its_seats_are_the_houses_again() {
+fn house_seats_stay_reserved_after_a_box_office_hold_expires() {
     let mut held = hall_with_house_seat().and(held(at(2), 1, HOUSE, &["A1"])).at(at(350));
     let happened = held.run_due_timers();
     assert!(matches!(&happened[0], Event::HoldsExpired(event) if event.holds[0].ticket == HOUSE));
@@ -132,7 +131,7 @@ fn a_hold_of_the_house_runs_out_and_its_seats_are_the_houses_again() {
 }
 
 #[test]
-fn nobody_joins_as_the_house() {
+fn joining_with_the_reserved_house_ticket_is_refused() {
     given(open()).when(Command::Join { ticket: HOUSE }).then_invalid("ticket");
 }
 
@@ -144,7 +143,7 @@ fn unblocked_at(seconds: i64, names: &[&str]) -> Event {
 }
 
 #[test]
-fn a_seat_is_blocked_until_it_is_sold_and_then_it_opens_by_itself() {
+fn a_seat_with_a_sale_time_is_blocked_until_then() {
     let mut hall = hall_with_sale_times(100, 200).at(just_before(at(100)));
     let refusal = Refusal::SeatsTaken {
         showing: showing_id(EVENING),
@@ -161,7 +160,7 @@ fn a_seat_is_blocked_until_it_is_sold_and_then_it_opens_by_itself() {
 }
 
 #[test]
-fn a_snapshot_knows_what_is_sold_later() {
+fn scheduled_seat_sales_survive_a_snapshot() {
     let hall = hall_with_sale_times(100, 200);
     let snapshot = serde_json::to_string(&hall.opening).unwrap();
     let mut again = Scenario { opening: serde_json::from_str(&snapshot).unwrap(), ..hall }.at(at(100));
@@ -169,7 +168,7 @@ fn a_snapshot_knows_what_is_sold_later() {
 }
 
 #[test]
-fn seats_whose_time_passed_while_nobody_was_there_open_at_once() {
+fn overdue_seat_sales_start_immediately() {
     let mut hall = hall_with_sale_times(50, 50).at(at(60));
     assert_eq!(hall.run_due_timers(), [unblocked_at(60, &["A4", "B1"])]);
     assert_eq!(hall.run_due_timers(), []);
@@ -186,7 +185,7 @@ fn arena(opens_at: serde_json::Value) -> Scenario {
 }
 
 #[test]
-fn seats_that_open_together_are_listed_4096_in_an_event() {
+fn a_scheduled_sale_unblocks_at_most_4096_seats_per_event() {
     let when = at(100).to_rfc3339();
     let opens_at: serde_json::Map<_, _> = (0..9_000).map(|i| (format!("S{i}"), json!(when))).collect();
     let mut arena = arena(opens_at.into()).at(at(100));
@@ -202,7 +201,7 @@ fn seats_that_open_together_are_listed_4096_in_an_event() {
 }
 
 #[test]
-fn nothing_is_sold_later_in_an_opening_that_is_closed() {
+fn scheduled_seat_sales_do_not_start_after_the_close() {
     let mut over = hall_with_sale_times(100, 200).and(closed(at(10))).at(at(300));
     assert_eq!(over.run_due_timers(), []);
 }

@@ -1,4 +1,4 @@
-//! Commands that come again, and ids that come with something else.
+//! Tests of retried commands and reused command ids.
 
 use std::collections::HashSet;
 
@@ -11,7 +11,7 @@ use super::{Refusal, at, given, opening_id};
 use crate::{Command, schedule_id};
 
 #[test]
-fn an_accepted_command_that_comes_again_has_no_second_effect() {
+fn retrying_an_accepted_command_has_no_second_effect() {
     let mut inside = given(ann_and_ben_inside());
     inside.execute(hold(1, ANN, &["A1"]));
     inside.when(hold(1, ANN, &["A1"])).then_repeated();
@@ -20,13 +20,13 @@ fn an_accepted_command_that_comes_again_has_no_second_effect() {
 }
 
 #[test]
-fn an_own_id_with_other_content_is_reused() {
+fn reusing_an_own_id_with_other_content_is_refused() {
     let inside = given(ann_and_ben_inside()).and(held(at(2), 1, ANN, &["A1"]));
     inside.when(hold(1, ANN, &["A2"])).then_refused(Refusal::IdReused);
 }
 
 #[test]
-fn another_visitors_id_is_in_use() {
+fn another_visitors_command_id_is_refused_as_in_use() {
     let mut inside = given(ann_and_ben_inside()).and(held(at(2), 1, ANN, &["A1"]));
     inside.execute(extend(1, ANN, 1));
     inside.apply_event(held(at(3), 2, BEN, &["A2"]));
@@ -35,7 +35,7 @@ fn another_visitors_id_is_in_use() {
 }
 
 #[test]
-fn an_operators_id_is_in_use_for_every_visitor() {
+fn an_operators_command_id_is_refused_as_in_use_for_visitors() {
     let mut inside = given(ann_inside());
     inside.execute(admit(1, 1));
     let id = admission_id(1).0.as_u128();
@@ -43,7 +43,7 @@ fn an_operators_id_is_in_use_for_every_visitor() {
 }
 
 #[test]
-fn a_booking_id_is_used_for_one_settlement() {
+fn a_booking_id_cannot_be_reused_for_another_hold_or_payment() {
     let inside = given(ann_inside())
         .and(held(at(2), 1, ANN, &["A1"]))
         .and(held(at(2), 2, ANN, &["A2"]))
@@ -53,7 +53,7 @@ fn a_booking_id_is_used_for_one_settlement() {
 }
 
 #[test]
-fn an_idempotency_key_is_used_for_one_change() {
+fn an_idempotency_key_cannot_be_reused_for_another_change() {
     let mut open = given(open());
     let raise = change_policy(serde_json::json!({"capacity": 9}));
     open.execute(raise.clone());
@@ -63,7 +63,7 @@ fn an_idempotency_key_is_used_for_one_change() {
 }
 
 #[test]
-fn a_pause_that_comes_again_after_the_resume_pauses_nothing() {
+fn retrying_a_pause_after_a_resume_does_not_pause_again() {
     let mut open = given(open());
     open.execute(Command::Pause);
     let resumed = open.and(resumed(at(5)));
@@ -72,7 +72,7 @@ fn a_pause_that_comes_again_after_the_resume_pauses_nothing() {
 }
 
 #[test]
-fn scheduling_again_is_a_repeat_and_with_other_content_it_is_not() {
+fn scheduling_again_is_a_retry_unless_the_content_differs() {
     let lobby = given([scheduled()]);
     lobby.when(Command::Schedule(Box::new(schedule()))).then_repeated();
     let mut other = schedule();
@@ -81,7 +81,7 @@ fn scheduling_again_is_a_repeat_and_with_other_content_it_is_not() {
 }
 
 #[test]
-fn what_the_writer_adds_to_a_schedule_does_not_make_it_another() {
+fn a_schedule_retry_ignores_server_supplied_fields() {
     let mut again = schedule();
     again.draw_key_id = "key-2".to_owned();
     again.seed_commitment = Default::default();
@@ -89,7 +89,7 @@ fn what_the_writer_adds_to_a_schedule_does_not_make_it_another() {
 }
 
 #[test]
-fn a_digest_depends_on_the_opening_the_verb_and_all_of_the_content() {
+fn a_digest_depends_on_the_opening_the_command_and_its_fields() {
     let other = OpeningId::new("second-night").unwrap();
     let mut digests = HashSet::new();
     for command in [
@@ -126,7 +126,7 @@ fn a_digest_depends_on_the_opening_the_verb_and_all_of_the_content() {
 }
 
 #[test]
-fn resources_bring_their_own_ids_and_changes_need_a_key() {
+fn resource_commands_supply_their_ids_and_updates_need_an_idempotency_key() {
     let id = |command: &Command| command.own_id(&command.digest(&opening_id())).map(|id| id.0);
     assert_eq!(id(&hold(1, ANN, &["A1"])), Some(hold_id(1).0));
     assert_eq!(id(&extend(1, ANN, 2)), Some(extension_id(2).0));
@@ -149,7 +149,7 @@ fn resources_bring_their_own_ids_and_changes_need_a_key() {
 }
 
 #[test]
-fn a_timers_id_is_made_of_the_opening_what_is_due_and_when() {
+fn a_timer_id_depends_on_the_opening_the_command_and_the_due_time() {
     let id = |command: &Command, due| command.timer_id(&opening_id(), due);
     let expire = Command::ExpireHolds;
     assert_eq!(id(&expire, at(1)), id(&expire, at(1)));
@@ -160,7 +160,7 @@ fn a_timers_id_is_made_of_the_opening_what_is_due_and_when() {
 }
 
 #[test]
-fn a_visitor_who_is_nobodys_does_not_pass_for_the_owner() {
+fn an_unknown_visitor_is_not_treated_as_the_owner_of_a_command_id() {
     let mut open = given(open());
     open.execute(Command::Pause);
     let stranger = Actor::Visitor(visitor(99));
@@ -169,7 +169,7 @@ fn a_visitor_who_is_nobodys_does_not_pass_for_the_owner() {
 }
 
 #[test]
-fn whoever_takes_a_timers_id_stops_no_timer() {
+fn using_a_timers_id_for_a_hold_does_not_block_the_timer() {
     let mut inside = given(ann_and_ben_inside()).and(held(at(2), 1, ANN, &["A1"])).at(at(3));
     for (timer, due) in
         [(Command::ExpireHolds, at(302)), (Command::EndVisits, at(601)), (Command::CloseOnTime, at(36_000))]
@@ -196,7 +196,7 @@ fn whoever_takes_a_timers_id_stops_no_timer() {
 }
 
 #[test]
-fn whoever_takes_the_id_of_anothers_command_keeps_nobody_out() {
+fn using_another_visitors_derived_id_does_not_block_their_command() {
     let mut queue = given(ann_and_ben_inside())
         .and(held(at(2), 1, ANN, &["A1"]))
         .and(booked(at(3), 1, ANN, &["A1"]).into())

@@ -1,4 +1,4 @@
-//! Getting in line, leaving it, being away and coming back.
+//! Tests of joining and leaving the queue.
 
 use usher_events::event::*;
 use usher_events::policy::Policy;
@@ -13,7 +13,7 @@ fn join(ticket: usher_events::ids::Ticket) -> Command {
 }
 
 #[test]
-fn who_joins_before_the_opening_is_in_the_lobby_without_a_number() {
+fn a_join_before_the_opening_enters_the_lobby_without_a_number() {
     let lobby = given([scheduled(), in_lobby(ANN)]).at(at(-30));
     lobby.when(join(BEN)).then(VisitorJoined {
         at: at(-30),
@@ -26,7 +26,7 @@ fn who_joins_before_the_opening_is_in_the_lobby_without_a_number() {
 }
 
 #[test]
-fn who_joins_after_the_lobby_closed_is_numbered_behind_all_of_it() {
+fn a_join_after_the_lobby_closed_is_numbered_behind_the_lobby() {
     let drawing = given([scheduled(), in_lobby(ANN), in_lobby(BEN), lobby_closed(&[ANN, BEN])]);
     let third = VisitorJoined { at: at(0), ticket: CAT, number: Some(3), subject: None, source: None };
     drawing.when(join(CAT)).then(third.clone());
@@ -41,7 +41,7 @@ fn who_joins_after_the_lobby_closed_is_numbered_behind_all_of_it() {
 }
 
 #[test]
-fn who_joins_an_open_or_paused_opening_is_last_in_line() {
+fn a_join_to_an_open_or_paused_opening_gets_the_next_number() {
     let fifth =
         |now| VisitorJoined { at: now, ticket: visitor(5), number: Some(5), subject: None, source: None };
     given(four_queued()).at(at(1)).when(join(visitor(5))).then(fifth(at(1)));
@@ -49,7 +49,7 @@ fn who_joins_an_open_or_paused_opening_is_last_in_line() {
 }
 
 #[test]
-fn numbers_of_those_who_left_are_not_given_again() {
+fn numbers_of_visitors_who_left_are_not_reused() {
     let queue = given(four_queued()).and(left(at(1), DAN));
     queue.when(join(visitor(5))).then(VisitorJoined {
         at: at(1),
@@ -61,7 +61,7 @@ fn numbers_of_those_who_left_are_not_given_again() {
 }
 
 #[test]
-fn joining_again_changes_nothing_and_tells_what_the_ticket_is_now() {
+fn joining_again_changes_nothing_and_returns_the_tickets_state() {
     let inside = given(ann_inside());
     inside.when(join(ANN)).then_repeated();
     let ticket = CommandResult::Ticket { ticket: ANN, state: TicketState::Inside, number: Some(1) };
@@ -69,7 +69,7 @@ fn joining_again_changes_nothing_and_tells_what_the_ticket_is_now() {
 }
 
 #[test]
-fn who_left_gets_no_new_place_with_the_same_ticket() {
+fn a_visitor_who_left_cannot_rejoin_with_the_same_ticket() {
     let queue = given(four_queued()).and(left(at(1), ANN));
     queue.when(join(ANN)).then_repeated();
     assert_eq!(queue.ticket(ANN), (TicketState::Left, Some(1)));
@@ -83,20 +83,20 @@ fn nobody_joins_an_opening_that_drains_or_is_closed() {
 }
 
 #[test]
-fn an_opening_takes_no_more_visitors_at_once_than_its_policy_says() {
+fn joins_are_refused_while_max_tickets_are_live() {
     let small = Schedule { policy: Policy { max_tickets: 2, ..policy() }, ..schedule() };
     let lobby = given([scheduled_as(small.clone()), in_lobby(ANN), in_lobby(BEN)]);
     lobby.when(join(CAT)).then_refused(Refusal::Full { max_tickets: 2 });
     lobby.when(join(ANN)).then_repeated();
     let away = given([scheduled_as(small.clone()), in_lobby(ANN), in_lobby(BEN), went_away(at(-50), &[ANN])]);
     away.when(join(CAT)).then_refused(Refusal::Full { max_tickets: 2 });
-    // Who joins and leaves again and again closes it to nobody.
+    // Tickets that left do not count, so repeatedly joining and leaving cannot fill the opening.
     let one_left = given([scheduled_as(small), in_lobby(ANN), in_lobby(BEN), left(at(-50), BEN)]);
     one_left.when(join(CAT)).event();
 }
 
 #[test]
-fn leaving_gives_the_place_up_for_good() {
+fn a_visitor_can_leave_the_lobby_or_the_queue() {
     let lobby = given([scheduled(), in_lobby(ANN)]);
     lobby.when(Command::Leave { ticket: ANN }).then(left(at(-60), ANN));
     let queue = given(four_queued());
@@ -104,7 +104,7 @@ fn leaving_gives_the_place_up_for_good() {
 }
 
 #[test]
-fn leaving_twice_is_leaving_once() {
+fn leaving_the_queue_is_idempotent() {
     given(four_queued()).and(left(at(1), ANN)).when(Command::Leave { ticket: ANN }).then_repeated();
 }
 
@@ -123,7 +123,7 @@ fn an_unknown_ticket_can_neither_leave_nor_enter_nor_hold() {
 }
 
 #[test]
-fn a_place_that_was_taken_over_goes_on_where_it_was() {
+fn a_transferred_ticket_keeps_its_number_state_and_deadline() {
     let moved = |number, state| {
         let subject = usher_events::ids::Hash([9; 32]);
         TicketMoved { at: at(2), from: ANN, to: visitor(9), number, state, subject }

@@ -1,4 +1,4 @@
-//! Given events, when a command, then an event or a refusal.
+//! Given/when/then tests of the aggregate: given past events, a command yields an event or a refusal.
 
 mod admission;
 mod availability;
@@ -55,21 +55,21 @@ fn opening_id() -> OpeningId {
     OpeningId::new("premiere").unwrap()
 }
 
-/// An opening with a history, at a moment.
+/// An opening built from past events, with a test clock.
 struct Scenario {
     opening: Opening,
     now: Timestamp,
     folded: u128,
 }
 
-/// An opening that `events` happened to, at the time of the last one.
+/// Builds an opening from `events`, and sets the clock to the last event's time.
 fn given(events: impl IntoIterator<Item = Event>) -> Scenario {
     let nothing = Scenario { opening: Opening::default(), now: at(-3_600), folded: 0 };
     events.into_iter().fold(nothing, Scenario::and)
 }
 
 impl Scenario {
-    /// And then this happened, too.
+    /// Applies one more event.
     fn and(mut self, event: Event) -> Self {
         self.apply_event(event);
         self
@@ -101,19 +101,19 @@ impl Scenario {
         self.opening.fold(&fact).unwrap();
     }
 
-    /// The clock shows `now`.
+    /// Sets the clock to `now`.
     fn at(mut self, now: Timestamp) -> Self {
         self.now = now;
         self
     }
 
-    /// A new writer takes the partition over now.
+    /// Simulates a writer takeover at the current time.
     fn after_takeover(mut self) -> Self {
         self.opening.apply_takeover(self.now);
         self
     }
 
-    /// Decides `command`, sent by who may.
+    /// Decides `command`, sent by its default actor.
     fn when(&self, command: Command) -> Outcome {
         let actor = default_actor(&command);
         self.when_by(actor, command)
@@ -143,7 +143,7 @@ impl Scenario {
         Request { id, digest, actor, now: self.now, command }
     }
 
-    /// Decides `command` and lets its event happen.
+    /// Decides `command`, which must be accepted, and applies its event.
     fn execute(&mut self, command: Command) -> Event {
         self.execute_as(default_actor(&command), command)
     }
@@ -169,7 +169,7 @@ impl Scenario {
         }
     }
 
-    /// Lets every timer that is due happen, and says what did.
+    /// Runs all due timers and returns their events.
     fn run_due_timers(&mut self) -> Vec<Event> {
         let mut happened = Vec::new();
         while let Some(due) = self.opening.due(self.now) {
@@ -187,7 +187,7 @@ impl Scenario {
         happened
     }
 
-    /// What a ticket is now.
+    /// A ticket's current state and number.
     fn ticket(&self, ticket: usher_events::ids::Ticket) -> (usher_events::event::TicketState, Option<u32>) {
         self.opening.queue().ticket(&ticket).unwrap()
     }
@@ -197,7 +197,7 @@ impl Scenario {
     }
 }
 
-/// What a command led to.
+/// A request with its decision, for assertions.
 struct Outcome {
     request: Request,
     decided: Result<Decision, Refusal>,
@@ -214,7 +214,7 @@ impl Outcome {
         assert_eq!(self.decided, Err(refusal), "{:?}", self.request.command);
     }
 
-    /// Refused because of this field of the request.
+    /// Asserts that the command was refused as invalid in the field `expected`.
     #[track_caller]
     fn then_invalid(self, expected: &str) {
         match self.decided {
@@ -233,7 +233,7 @@ impl Outcome {
         assert_eq!(self.decided, Ok(Decision::Already), "{:?}", self.request.command);
     }
 
-    /// Accepted, and this is the event.
+    /// Asserts that the command was accepted, and returns its event.
     #[track_caller]
     fn event(self) -> Event {
         match self.decided {
@@ -243,7 +243,7 @@ impl Outcome {
     }
 }
 
-/// Who usually sends a command.
+/// The kind of actor that normally sends `command`.
 fn default_actor(command: &Command) -> Actor {
     match command {
         Command::Join { ticket }

@@ -55,7 +55,7 @@ fn a_presale_is_for_its_groups_until_the_next_phase_starts() {
 }
 
 #[test]
-fn a_persons_limit_holds_across_phases() {
+fn a_persons_seat_limit_applies_across_phases() {
     let sale = kim_booked(presale());
     sale.when(join_as_kim(BEN, &["members"])).then_refused(ALREADY_SERVED);
     let mut general = sale.at(at(100));

@@ -1,4 +1,4 @@
-//! Who is away and who is back: what presence noticed, if it still applies.
+//! Tests of marking visitors as away or returned.
 
 use usher_events::event::*;
 
@@ -15,7 +15,7 @@ fn come_back(indexes: &[u32]) -> Command {
 }
 
 #[test]
-fn who_fell_silent_is_away_with_the_place_kept() {
+fn a_visitor_without_heartbeats_is_marked_away_and_keeps_their_number() {
     let mut queue = given(four_queued()).at(at(1));
     queue.when(go_away(&[0, 2])).then(went_away(at(1), &[ANN, CAT]));
     queue.execute(go_away(&[0, 2]));
@@ -24,7 +24,7 @@ fn who_fell_silent_is_away_with_the_place_kept() {
 }
 
 #[test]
-fn only_who_waits_and_is_present_goes_away() {
+fn only_waiting_visitors_can_be_marked_away() {
     let queue = given(four_queued()).and(admitted(at(1), &[(ANN, 1)])).and(left(at(1), BEN));
     queue.when(go_away(&[0, 1, 2])).then(went_away(at(1), &[CAT]));
     queue.when(go_away(&[0, 1])).then_refused(Refusal::NotDue);
@@ -34,7 +34,7 @@ fn only_who_waits_and_is_present_goes_away() {
 }
 
 #[test]
-fn who_was_away_returns_to_the_old_place() {
+fn an_away_visitor_returns_with_the_same_number() {
     let mut away = given(four_queued()).and(went_away(at(5), &[ANN]));
     away.when(come_back(&[0, 1])).then(returned(at(5), &[ANN]));
     away.execute(come_back(&[0]));
@@ -43,13 +43,13 @@ fn who_was_away_returns_to_the_old_place() {
 }
 
 #[test]
-fn nobody_returns_who_was_not_away() {
+fn only_away_visitors_can_be_marked_as_returned() {
     let queue = given(four_queued()).and(admitted(at(1), &[(ANN, 1)])).and(left(at(1), BEN));
     queue.when(come_back(&[0, 1, 2, 3, 99])).then_refused(Refusal::NotDue);
 }
 
 #[test]
-fn who_returns_goes_first() {
+fn a_returning_visitor_is_admitted_before_higher_numbers() {
     let mut queue = given(four_queued()).and(admitted(at(1), &[(ANN, 1), (BEN, 2)]));
     let missed = AdmissionsExpired { at: at(121), away: vec![ANN, BEN], spent: vec![] };
     queue = queue.and(missed.into()).at(at(121));
@@ -62,7 +62,7 @@ fn who_returns_goes_first() {
 }
 
 #[test]
-fn presence_counts_in_the_lobby_and_who_is_away_in_it_is_drawn_all_the_same() {
+fn lobby_visitors_can_be_away_and_still_take_part_in_the_draw() {
     let lobby = [scheduled(), in_lobby(ANN), in_lobby(BEN)];
     let mut lobby = given(lobby).at(at(-50));
     lobby.execute(go_away(&[0]));
@@ -79,7 +79,7 @@ fn presence_counts_in_the_lobby_and_who_is_away_in_it_is_drawn_all_the_same() {
 }
 
 #[test]
-fn an_event_names_at_most_4096_who_went_away() {
+fn a_presence_event_lists_at_most_4096_tickets() {
     let mut crowd = given(open()).and(paused(at(0)));
     for number in 1..=5_000 {
         crowd.apply_event(joined(visitor(number), number));
@@ -94,7 +94,7 @@ fn an_event_names_at_most_4096_who_went_away() {
 }
 
 #[test]
-fn presence_ends_with_the_opening() {
+fn presence_changes_are_refused_after_the_close() {
     let over = given(four_queued()).and(went_away(at(1), &[ANN])).and(closed(at(2)));
     over.when(come_back(&[0])).then_refused(Refusal::NotDue);
     over.when(go_away(&[1])).then_refused(Refusal::NotDue);

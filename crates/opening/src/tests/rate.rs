@@ -1,4 +1,4 @@
-//! How fast the timer admits.
+//! Tests of the admission rate.
 
 use proptest::prelude::*;
 use usher_events::event::*;
@@ -8,7 +8,7 @@ use usher_events::time::Timestamp;
 use super::fixtures::*;
 use super::{Scenario, at, given, ms};
 
-/// An opening with room for all of a long line.
+/// An opening with 3,000 queued visitors and capacity for all of them.
 fn long_queue(per_minute: Option<u32>) -> Scenario {
     let policy = Policy { capacity: 1_000_000, admissions_per_minute: per_minute, ..policy() };
     let mut queue = given(open_with(policy));
@@ -18,7 +18,7 @@ fn long_queue(per_minute: Option<u32>) -> Scenario {
     queue
 }
 
-/// When how many were admitted, with a timer that fires on time until `end`.
+/// Fires each timer on time until `end`. Returns each admission's time in milliseconds and its size.
 fn run_admissions_until(queue: &mut Scenario, end: Timestamp) -> Vec<(i64, usize)> {
     let mut admissions = Vec::new();
     while let Some(due) = queue.opening.next_due(queue.now).filter(|due| *due <= end) {
@@ -50,11 +50,11 @@ fn without_a_rate_only_the_capacity_limits() {
 }
 
 #[test]
-fn the_rate_holds_over_a_minute() {
+fn admissions_over_a_minute_match_the_rate() {
     for per_minute in [1, 7, 59, 60, 61, 90, 601, 2_999] {
         let admitted: usize =
             run_admissions_until(&mut long_queue(Some(per_minute)), at(60)).iter().map(|(_, n)| n).sum();
-        // The first one goes at once, and intervals are rounded up to a millisecond.
+        // The first visitor is admitted immediately, and intervals are rounded up to a millisecond.
         let max = per_minute as usize + 1;
         assert!((max - max / 50 - 1..=max).contains(&admitted), "{per_minute}: {admitted}");
     }
@@ -72,7 +72,7 @@ fn a_timer_that_fires_late_catches_up_but_never_more_than_a_second() {
 }
 
 #[test]
-fn a_pause_is_followed_by_no_burst() {
+fn resuming_after_a_pause_causes_no_admission_burst() {
     let mut queue = long_queue(Some(600));
     run_admissions_until(&mut queue, at(1));
     queue.apply_event(paused(ms(1_050)));
@@ -84,7 +84,7 @@ fn a_pause_is_followed_by_no_burst() {
 }
 
 #[test]
-fn a_faster_rate_counts_at_once() {
+fn a_faster_admission_rate_takes_effect_immediately() {
     let mut queue = long_queue(Some(1));
     assert_eq!(run_admissions_until(&mut queue, at(1)), [(0, 1)]);
     let policy = Policy { admissions_per_minute: Some(60), ..queue.opening.policy().clone() };
@@ -93,7 +93,7 @@ fn a_faster_rate_counts_at_once() {
 }
 
 #[test]
-fn who_joins_an_idle_opening_does_not_wait_for_a_tick() {
+fn a_visitor_who_joins_an_idle_opening_is_admitted_immediately() {
     let mut idle = given(open()).and(joined(ANN, 1));
     idle.run_due_timers();
     let later = idle.and(
@@ -105,10 +105,10 @@ fn who_joins_an_idle_opening_does_not_wait_for_a_tick() {
 proptest! {
     #![proptest_config(ProptestConfig { cases: 64, failure_persistence: None, ..ProptestConfig::default() })]
 
-    /// However irregularly timers fire, no window of time sees more than the
-    /// rate and the burst of one second.
+    /// However irregularly timers fire, no interval has more admissions than the rate plus a one-second
+    /// burst.
     #[test]
-    fn no_window_sees_more_than_the_rate_and_one_second(
+    fn admissions_in_any_interval_stay_within_the_rate_plus_a_one_second_burst(
         per_minute in 1u32..20_000,
         waits in prop::collection::vec(0i64..2_500, 1..60),
     ) {

@@ -1,4 +1,4 @@
-//! Seats that come back during a sale, and the waitlist for them.
+//! Tests of seats returned during a sale, and of the waitlist.
 
 use serde_json::json;
 use usher_events::event::*;
@@ -29,7 +29,7 @@ fn sold_out() -> Scenario {
     ann_holds(&ALL_SEATS).and(booked(at(3), 1, ANN, &ALL_SEATS).into())
 }
 
-/// The seats that the timers withhold now, and until when.
+/// Runs the due timers. Returns how many seats they withheld, and until when in milliseconds.
 fn withheld(given: &mut Scenario) -> Option<(usize, i64)> {
     given.run_due_timers().into_iter().find_map(|event| match event {
         Event::SeatsBlocked(event) => Some((event.seats.len(), event.until?.ms_since(at(0)))),
@@ -72,7 +72,7 @@ fn the_seats_of_a_hold_are_withheld_only_in_a_sold_out_showing() {
 }
 
 #[test]
-fn nothing_is_withheld_without_the_rule_or_in_a_cancelled_showing() {
+fn no_seats_are_withheld_if_the_policy_is_off_or_the_showing_is_cancelled() {
     let cancelled = crate::ShowingPatch { cancelled: Some(true), ..Default::default() };
     let mut called_off = sold_out();
     called_off.execute(Command::ChangeShowing { showing: showing_id(EVENING), patch: cancelled });
@@ -93,7 +93,7 @@ fn withheld_seats_come_back_for_the_box_office_after_the_close() {
 }
 
 #[test]
-fn seats_that_staff_block_do_not_come_back() {
+fn returned_seats_that_staff_block_stay_blocked() {
     let (mut sale, reason) = (sold_out(), "broken".to_owned());
     let seat = seats(&["A1"]).pop();
     sale.execute(Command::CancelAndBlock { booking: booking_id(1), seat, reason: reason.clone() });
@@ -120,7 +120,7 @@ fn a_visitor_on_the_waitlist_never_goes_away_and_has_longer_to_enter() {
 }
 
 #[test]
-fn the_waitlist_is_for_those_who_wait_while_no_seat_is_left() {
+fn only_waiting_visitors_can_join_the_waitlist_and_only_when_sold_out() {
     let refused = |given: Scenario, ticket, reason| {
         given.when(Command::JoinWaitlist { ticket }).then_refused(Refusal::NoWaitlist { reason });
     };

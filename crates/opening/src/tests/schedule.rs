@@ -21,12 +21,12 @@ fn schedule_command(change: impl FnOnce(&mut Schedule)) -> Command {
 }
 
 #[test]
-fn an_opening_is_scheduled_with_all_that_was_asked() {
+fn scheduling_records_every_field_of_the_request() {
     unscheduled().when(schedule_command(|_| {})).then(scheduled());
 }
 
 #[test]
-fn an_opening_that_was_never_scheduled_knows_no_command() {
+fn commands_to_an_unscheduled_opening_are_refused() {
     for command in [
         Command::Pause,
         Command::Join { ticket: ANN },
@@ -39,7 +39,7 @@ fn an_opening_that_was_never_scheduled_knows_no_command() {
 }
 
 #[test]
-fn a_draw_takes_a_round_that_comes_out_while_the_opening_is_open() {
+fn a_beacon_round_between_open_and_close_is_accepted() {
     let request = Schedule { beacon: Some(beacon_at(3)), ..schedule() };
     match unscheduled().when(Command::Schedule(Box::new(request))).event() {
         Event::OpeningScheduled(event) => assert_eq!(event.beacon, Some(beacon_at(3))),
@@ -48,7 +48,7 @@ fn a_draw_takes_a_round_that_comes_out_while_the_opening_is_open() {
 }
 
 #[test]
-fn a_schedule_that_cannot_be_is_refused_with_the_field() {
+fn an_invalid_schedule_is_refused_with_the_field() {
     let refused = |field: &str, change: fn(&mut Schedule)| {
         unscheduled().when(schedule_command(change)).then_invalid(field);
     };
@@ -87,7 +87,7 @@ fn a_schedule_that_cannot_be_is_refused_with_the_field() {
 }
 
 #[test]
-fn an_opening_may_begin_empty_and_at_once() {
+fn an_opening_may_have_no_showings_and_open_immediately() {
     let command = schedule_command(|request| {
         request.plans.clear();
         request.showings.clear();
@@ -123,7 +123,7 @@ fn as_scheduled(now: Timestamp) -> OpeningRescheduled {
 }
 
 #[test]
-fn what_a_change_does_not_name_stays() {
+fn rescheduling_keeps_omitted_fields() {
     let lobby = given([scheduled()]);
     let event = OpeningRescheduled { opens_at: at(60), ..as_scheduled(at(-3_600)) };
     lobby.when(reschedule_to(Some(at(60)), None)).then(event);
@@ -158,7 +158,7 @@ fn what_a_change_does_not_name_stays() {
 }
 
 #[test]
-fn a_change_that_changes_nothing_is_so_already() {
+fn rescheduling_to_the_same_times_is_a_no_op() {
     given([scheduled()]).when(reschedule_to(Some(OPENS_AT), None)).then_already_applied();
 }
 
@@ -170,7 +170,7 @@ fn the_time_of_opening_is_fixed_once_the_lobby_is_closed() {
 }
 
 #[test]
-fn a_change_of_times_that_cannot_be_is_refused() {
+fn rescheduling_to_invalid_times_is_refused() {
     given([scheduled()]).when(reschedule_to(None, Some(at(-60)))).then_invalid("closes_at");
     given(open()).at(at(500)).when(reschedule_to(None, Some(at(400)))).then_invalid("closes_at");
     let waiting = given([scheduled_as(Schedule { beacon: Some(beacon_at(60)), ..schedule() })]);
@@ -231,7 +231,7 @@ fn a_plan_or_showing_is_added_once() {
 }
 
 #[test]
-fn a_plan_or_showing_that_cannot_be_is_refused() {
+fn an_invalid_plan_or_showing_is_refused() {
     let open = given(open());
     let mut plan = hall();
     plan.seating.zones.clear();
@@ -248,15 +248,14 @@ fn a_plan_or_showing_that_cannot_be_is_refused() {
     open.when(Command::AddShowing { showing: untitled }).then_invalid("title");
 }
 
-/// A hall of so many seats in one row.
+/// A plan with `seats` seats in one row.
 fn hall_of(seats: usize) -> Plan {
     let seats: Vec<_> = (0..seats).map(|i| serde_json::json!({"seat_guid": i.to_string()})).collect();
     let seating = serde_json::json!({"name": "Stadium", "zones": [{"rows": [{"seats": seats}]}]});
     Plan { seating: serde_json::from_value(seating).unwrap(), details: SeatDetails::default() }
 }
 
-/// An opening with one showing each of so many halls of so many seats, and
-/// `more` of the first.
+/// Schedules `halls` halls of `seats` seats with one showing each, plus `more` showings in the first hall.
 fn schedule_with_halls(halls: usize, seats: usize, more: usize) -> Command {
     let (plan, name) = (hall_of(seats), |i: usize| plan_name(&format!("hall-{i}")));
     schedule_command(|request| {
@@ -275,14 +274,14 @@ fn assert_over_limit(given: &Scenario, command: Command, field: &str, problem: &
 }
 
 #[test]
-fn what_people_bring_is_scheduled() {
-    // A chain with halls of its own, and a season in a stadium.
+fn a_cinema_chain_and_a_stadium_season_fit_within_the_limits() {
+    // A cinema chain with many different halls, and a season in a stadium.
     unscheduled().when(schedule_with_halls(1_300, 200, 3_700)).event();
     unscheduled().when(schedule_with_halls(1, 60_000, 80)).event();
 }
 
 #[test]
-fn who_asks_for_more_than_an_opening_may_have_is_told_which_limit_it_is_and_what_to_do() {
+fn an_oversized_opening_is_refused_with_the_limit_and_a_remedy() {
     let refused = |command, field, problem| assert_over_limit(&unscheduled(), command, field, problem);
     refused(schedule_with_halls(5_001, 1, 0), "plans", "5001 plans, but the limit is 5000");
     refused(schedule_with_halls(1, 1, 5_000), "showings", "5001 showings, but the limit is 5000");
@@ -296,7 +295,7 @@ fn who_asks_for_more_than_an_opening_may_have_is_told_which_limit_it_is_and_what
 }
 
 #[test]
-fn what_is_added_later_counts_with_what_there_is() {
+fn size_limits_include_existing_plans_and_showings() {
     let add_plan = |plan| Command::AddPlan { name: plan_name("roof"), plan: Box::new(plan) };
     let midnight =
         |plan| Command::AddShowing { showing: Showing { plan: plan_name(plan), ..showing("midnight") } };
@@ -317,7 +316,7 @@ fn what_is_added_later_counts_with_what_there_is() {
 }
 
 #[test]
-fn an_opening_from_before_the_limits_stays_as_it_is() {
+fn an_existing_opening_over_the_size_limits_still_works() {
     let mut open = given(open());
     for i in 0..5_100 {
         let name = plan_name(&format!("hall-{i}"));
@@ -337,7 +336,7 @@ fn an_opening_from_before_the_limits_stays_as_it_is() {
 // --- the policy and the message ---------------------------------------------
 
 #[test]
-fn a_policy_change_lists_the_rules_as_they_are_then_and_names_those_that_changed() {
+fn a_policy_change_records_the_whole_policy_and_the_changed_fields() {
     let changed = PolicyChanged {
         at: at(0),
         policy: Policy { capacity: 9, ..policy() },
@@ -348,7 +347,7 @@ fn a_policy_change_lists_the_rules_as_they_are_then_and_names_those_that_changed
 }
 
 #[test]
-fn null_brings_a_default_back() {
+fn null_in_a_policy_patch_restores_the_default() {
     let limited = Policy { admissions_per_minute: Some(60), ..policy() };
     let patch = serde_json::json!({"admissions_per_minute": null, "capacity": null});
     let changed = vec!["admissions_per_minute".to_owned(), "capacity".to_owned()];
@@ -357,7 +356,7 @@ fn null_brings_a_default_back() {
 }
 
 #[test]
-fn a_policy_that_cannot_be_is_refused() {
+fn an_invalid_policy_patch_is_refused() {
     let open = given(open());
     open.when(change_policy(serde_json::json!({"capacity": 0}))).then_invalid("policy.capacity");
     open.when(change_policy(serde_json::json!({"capacity": "many"}))).then_invalid("policy");
@@ -366,7 +365,7 @@ fn a_policy_that_cannot_be_is_refused() {
 }
 
 #[test]
-fn every_rule_has_its_bounds() {
+fn policy_values_outside_their_range_are_refused() {
     let open = given(open());
     for (field, min, max) in [
         ("capacity", 1_u64, 1_000_000_u64),
@@ -392,12 +391,12 @@ fn every_rule_has_its_bounds() {
 }
 
 #[test]
-fn a_policy_that_is_in_force_is_so_already() {
+fn a_policy_patch_that_changes_nothing_is_a_no_op() {
     given(open()).when(change_policy(serde_json::json!({"capacity": 2}))).then_already_applied();
 }
 
 #[test]
-fn the_word_to_everybody_is_set_and_taken_away() {
+fn the_announcement_can_be_set_and_cleared() {
     let set_message = |message: Option<&str>| Command::SetMessage { message: message.map(str::to_owned) };
     let message = Some("Back in five minutes".to_owned());
     let open = given(open());
@@ -414,7 +413,7 @@ fn the_word_to_everybody_is_set_and_taken_away() {
 }
 
 #[test]
-fn a_closed_opening_changes_no_more_except_for_its_message() {
+fn a_closed_opening_refuses_setup_changes_except_for_its_message() {
     let over = given(open()).and(closed(at(1)));
     let refusal = || Refusal::WrongState { state: OpeningState::Closed };
     over.when(reschedule_to(None, Some(at(90_000)))).then_refused(refusal());

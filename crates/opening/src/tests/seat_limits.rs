@@ -1,5 +1,4 @@
-//! Shares: nobody ends with more seats than one person may have, and nobody
-//! gets other seats than they paid for.
+//! Tests that nobody exceeds the per-person seat limit, or gets seats that they did not pay for.
 
 use usher_events::event::*;
 use usher_events::ids::{Actor, Hash, PaymentId};
@@ -24,7 +23,7 @@ fn end_payment(hold: u8, payment: u8) -> Command {
     Command::EndPayment { hold: hold_id(hold), payment: payment_id(payment) }
 }
 
-/// Ann let four seats run out at `at(302)`, and holds two others until `at(603)`.
+/// Ann's hold of four seats expired at `at(302)`, and she holds two others until `at(603)`.
 fn ann_holds_twice() -> Scenario {
     let events =
         [held(at(2), 1, ANN, &ROW), expired(at(302), 1, ANN, &ROW), held(at(303), 2, ANN, &["B1", "B2"])];
@@ -36,7 +35,7 @@ fn late_booking(hold: u8, names: &[&str]) -> BookingConfirmed {
 }
 
 #[test]
-fn who_pays_late_keeps_the_seats_and_other_payments_go_back_whole() {
+fn a_late_payment_books_and_a_later_one_over_the_seat_limit_is_refunded() {
     let mut ann = ann_holds_twice();
     ann.when(confirm(1, 1, "p-1")).then(late_booking(1, &ROW));
     ann.apply_event(late_booking(1, &ROW).into());
@@ -47,20 +46,20 @@ fn who_pays_late_keeps_the_seats_and_other_payments_go_back_whole() {
         RefundReason::TooManySeats,
         &["B1", "B2"],
     ));
-    // Whoever asks before the money moves is spared the way back.
+    // Starting the payment is refused, which avoids a refund.
     let refusal = Refusal::TooManySeats { max_seats: 4, held: 0, booked: 4 };
     ann.when_by(Actor::Visitor(ANN), start_payment(2, 1)).then_refused(refusal);
 }
 
 #[test]
-fn what_is_held_does_not_count_against_a_payment() {
+fn other_holds_do_not_count_towards_the_seat_limit_at_payment() {
     let mut ann = ann_holds_twice();
     ann.execute(confirm(2, 2, "p-1"));
     ann.when(confirm(1, 1, "p-1")).then(refund_due(at(303), 1, ANN, RefundReason::TooManySeats));
 }
 
 #[test]
-fn a_cancelled_booking_makes_room_again() {
+fn cancelling_a_booking_restores_the_seat_allowance() {
     let mut ann = ann_holds_twice();
     ann.execute(confirm(1, 1, "p-1"));
     ann.execute(cancel(1));
@@ -70,7 +69,7 @@ fn a_cancelled_booking_makes_room_again() {
 }
 
 #[test]
-fn a_stricter_rule_takes_nothing_from_who_is_paying() {
+fn lowering_the_seat_limit_does_not_affect_an_existing_hold() {
     let mut ann = given(ann_inside()).and(held(at(2), 1, ANN, &["A1", "A2"]));
     ann.execute(change_policy(serde_json::json!({"max_seats": 1})));
     ann.when(start_payment(1, 1)).event();
@@ -78,15 +77,15 @@ fn a_stricter_rule_takes_nothing_from_who_is_paying() {
 }
 
 #[test]
-fn the_house_has_no_share() {
+fn the_box_office_has_no_seat_limit() {
     let house = given(open()).and(held(at(2), 1, usher_events::ids::Ticket::HOUSE, &ROW));
     let mut house = house.and(held(at(2), 2, usher_events::ids::Ticket::HOUSE, &["B1"]));
     house.execute(confirm(1, 1, "p-1"));
     assert!(matches!(house.when(confirm(2, 2, "p-1")).event(), Event::BookingConfirmed(_)));
 }
 
-/// Kim, by a claim, lets four seats run out with Ann's ticket, leaves, and is
-/// inside again with Ben's.
+/// Kim joined with a claim and Ann's ticket, let a hold of four seats expire and left. Kim is inside again
+/// with Ben's ticket.
 fn kim_rejoined() -> Scenario {
     let joined = |ticket, number| {
         VisitorJoined { at: at(0), ticket, number: Some(number), subject: Some(KIM), source: None }.into()
@@ -100,7 +99,7 @@ fn kim_rejoined() -> Scenario {
 }
 
 #[test]
-fn all_tickets_of_one_person_have_one_share() {
+fn all_tickets_of_one_person_share_one_seat_limit() {
     let mut kim = kim_rejoined();
     kim.execute(confirm(1, 1, "p-1"));
     let refusal = Refusal::TooManySeats { max_seats: 4, held: 0, booked: 4 };
@@ -112,7 +111,7 @@ fn all_tickets_of_one_person_have_one_share() {
 }
 
 #[test]
-fn who_left_and_then_booked_late_had_their_turn() {
+fn a_person_who_left_and_then_booked_late_cannot_rejoin() {
     let mut kim = kim_rejoined().and(visit_ended(at(303), BEN, TicketState::Left));
     kim.when(Command::JoinAs { ticket: CAT, subject: KIM }).event();
     kim.execute(confirm(1, 1, "p-1"));
@@ -121,7 +120,7 @@ fn who_left_and_then_booked_late_had_their_turn() {
 }
 
 #[test]
-fn seats_stay_as_they_are_while_somebody_pays_for_them() {
+fn a_hold_cannot_be_swapped_during_a_payment() {
     let mut ann = given(ann_inside()).and(held(at(2), 1, ANN, &["A1", "A2"]));
     let started =
         PaymentStarted { at: at(2), hold: hold_id(1), ticket: ANN, payment: payment_id(1), pay_by: None };
@@ -132,7 +131,7 @@ fn seats_stay_as_they_are_while_somebody_pays_for_them() {
     assert!(matches!(ann.resource(&start_payment(1, 1)), CommandResult::Hold { paying: true, .. }));
     let refusal = Refusal::PaymentUnderWay { hold: hold_id(1) };
     ann.when(swap(1, ANN, &["B1"])).then_refused(refusal.clone());
-    // One of two ended: the other may still bring money.
+    // One of the two payments failed, but the other may still succeed.
     ann.execute(end_payment(1, 1));
     ann.when(end_payment(1, 1)).then_repeated();
     ann.when(start_payment(1, 1)).then_repeated();
@@ -153,7 +152,7 @@ fn a_payment_ends_with_its_hold() {
 }
 
 #[test]
-fn a_booking_tells_of_seats_that_were_swapped_before_anybody_began_to_pay() {
+fn a_booking_is_flagged_as_swapped_if_no_payment_started_after_the_swap() {
     let was_swapped = |ann: &Scenario| {
         let CommandResult::Booking { swapped, .. } = ann.resource(&confirm(1, 1, "p-1")) else {
             panic!("booked")
@@ -173,7 +172,7 @@ fn a_booking_tells_of_seats_that_were_swapped_before_anybody_began_to_pay() {
 }
 
 #[test]
-fn where_the_rules_ask_for_it_a_payment_names_its_seats() {
+fn a_payment_must_list_its_seats_if_the_policy_requires_it() {
     let strict = Policy { booking_names_seats: true, ..policy() };
     let ann = given(ann_inside_with(strict)).and(held(at(2), 1, ANN, &["A1"]));
     ann.when(confirm(1, 1, "p-1")).then_invalid("seats");

@@ -1,4 +1,4 @@
-//! Rules about seats, and what is offered instead.
+//! Tests of seat rules and of suggested alternative seats.
 
 use usher_events::plan::SeatKind;
 use usher_events::policy::Policy;
@@ -13,7 +13,7 @@ fn no_single_seat() -> Policy {
     Policy { no_single_seat: true, ..policy() }
 }
 
-/// Until 100 seconds after the opening opens, a day before the showing.
+/// Reserves wheelchair spaces until 100 seconds after the opening opens. The showing is a day later.
 pub(super) fn wheelchair_reserved_policy() -> Policy {
     Policy { wheelchair_until_s: Some(86_300), ..policy() }
 }
@@ -39,7 +39,7 @@ fn rule_violation(rule: SeatRule, names: &[&str], alternative: Option<&[&str]>) 
     rule_violations(&rules, alternative)
 }
 
-/// Refused by these rules, each about its seat.
+/// The refusal for the given seats, each with the rule that it violates.
 pub(super) fn rule_violations(rules: &[(&str, SeatRule)], alternative: Option<&[&str]>) -> Refusal {
     let reserved =
         |(name, rule): &(&str, SeatRule)| RestrictedSeat { seat: seats(&[name]).remove(0), rule: *rule };
@@ -54,18 +54,18 @@ pub(super) fn rule_violations(rules: &[(&str, SeatRule)], alternative: Option<&[
 // --- no single seat ---------------------------------------------------------
 
 #[test]
-fn a_hold_that_leaves_a_single_seat_is_refused_with_the_nearest_that_leaves_none() {
+fn a_hold_that_isolates_a_seat_is_refused_with_an_alternative() {
     let refusal = rule_violation(SeatRule::NoSingleSeat, &["D1"], Some(&["D1", "D2"]));
     cinema_with(no_single_seat(), &[]).when(hold(1, ANN, &["D2", "D3"])).then_refused(refusal);
 }
 
 #[test]
-fn a_single_seat_that_was_there_before_is_nobodys_fault() {
+fn an_already_isolated_seat_does_not_block_a_hold() {
     cinema_with(no_single_seat(), &["D2"]).when(hold(1, ANN, &["D3", "D4", "D5"])).event();
 }
 
 #[test]
-fn a_single_seat_may_be_left_when_no_choice_of_that_size_and_category_leaves_none() {
+fn a_hold_may_isolate_a_seat_if_every_comparable_selection_would() {
     only_free_with(no_single_seat(), &["D1", "D2", "D3"]).when(hold(1, ANN, &["D1", "D2"])).event();
     let in_front_too = only_free_with(no_single_seat(), &["D1", "D2", "D3", "A1", "A2"]);
     in_front_too.when(hold(1, ANN, &["D1", "D2"])).event();
@@ -84,7 +84,7 @@ fn without_the_rules_every_free_seat_may_be_held() {
 // --- wheelchair and companion places ----------------------------------------
 
 #[test]
-fn wheelchair_places_are_kept_for_who_needs_them() {
+fn wheelchair_spaces_are_reserved_for_wheelchair_users() {
     let refusal = rule_violation(SeatRule::WheelchairKept, &["E10"], Some(&["D10"]));
     let reserved = cinema_with(wheelchair_reserved_policy(), &[]);
     reserved.when(hold(1, ANN, &["E10"])).then_refused(refusal);
@@ -92,7 +92,7 @@ fn wheelchair_places_are_kept_for_who_needs_them() {
 }
 
 #[test]
-fn wheelchair_places_are_for_everybody_from_the_policys_time_on() {
+fn wheelchair_spaces_go_on_general_sale_at_the_policys_time() {
     let reserved = || cinema_with(wheelchair_reserved_policy(), &[]);
     let refusal = rule_violation(SeatRule::WheelchairKept, &["E10"], Some(&["D10"]));
     reserved().at(just_before(at(100))).when(hold(1, ANN, &["E10"])).then_refused(refusal);
@@ -108,14 +108,14 @@ fn a_companion_place_is_held_only_with_its_wheelchair_place() {
 }
 
 #[test]
-fn a_companion_place_is_for_everybody_when_its_wheelchair_place_is() {
+fn a_companion_seat_goes_on_general_sale_with_its_wheelchair_space() {
     let policy = Policy { companion_with_wheelchair: true, ..wheelchair_reserved_policy() };
     let inside = cinema_with(policy, &[]).at(at(100));
     inside.when(hold(1, ANN, &["E9"])).event();
 }
 
 #[test]
-fn a_refusal_names_every_seat_that_a_rule_keeps_with_its_rule() {
+fn a_refusal_lists_every_restricted_seat_with_its_rule() {
     let policy = Policy { companion_with_wheelchair: true, ..wheelchair_reserved_policy() };
     let mut hall = cinema();
     hall.details.kinds.insert(seats(&["D10"]).remove(0), SeatKind::Wheelchair);
@@ -124,10 +124,10 @@ fn a_refusal_names_every_seat_that_a_rule_keeps_with_its_rule() {
     inside_with(policy, hall, &[]).when(hold(1, ANN, &["E9", "D10"])).then_refused(refusal);
 }
 
-// --- what is offered instead ------------------------------------------------
+// --- alternative seats ---
 
 #[test]
-fn a_conflict_names_what_is_taken_and_what_is_for_others_and_the_nearest_seats_that_are_not() {
+fn a_conflict_lists_taken_and_reserved_seats_and_the_nearest_alternative() {
     let conflict = |name, why| SeatConflict { seat: seats(&[name]).remove(0), why };
     let refusal = Refusal::SeatsTaken {
         showing: showing_id(EVENING),
@@ -139,7 +139,7 @@ fn a_conflict_names_what_is_taken_and_what_is_for_others_and_the_nearest_seats_t
 }
 
 #[test]
-fn who_comes_in_a_wheelchair_is_offered_another_place_for_it_with_seats_beside_or_nothing() {
+fn an_alternative_for_a_wheelchair_user_always_has_a_wheelchair_space() {
     let offered = |other: &str, taken: &[&str], requested: &[&str]| {
         let mut hall = cinema();
         hall.details.kinds.insert(seats(&[other]).remove(0), SeatKind::Wheelchair);
@@ -151,22 +151,22 @@ fn who_comes_in_a_wheelchair_is_offered_another_place_for_it_with_seats_beside_o
     };
     assert_eq!(offered("A1", &["E10"], &["E10"]), Some(seats(&["A1"])));
     assert_eq!(offered("A1", &["E10"], &["E8", "E9", "E10"]), Some(seats(&["A1", "A2", "A3"])));
-    // The same place with somebody beside it, where a seat beside it is gone.
+    // If an adjacent seat is taken, the same wheelchair space is offered with other neighbours.
     assert_eq!(offered("A1", &["E8"], &["E8", "E9", "E10"]), Some(seats(&["D10", "E9", "E10"])));
-    // None is left, or not two.
+    // No alternative if too few wheelchair spaces are left.
     assert_eq!(offered("E10", &["E10"], &["E10"]), None);
     assert_eq!(offered("A1", &["E10"], &["A1", "E10"]), None);
 }
 
 #[test]
-fn a_party_with_a_wheelchair_leaves_a_single_seat_when_no_other_place_leaves_none() {
+fn a_wheelchair_party_may_isolate_a_seat_if_it_has_no_other_option() {
     let policy = Policy { no_single_seat: true, ..wheelchair_reserved_policy() };
     let one_place = cinema_with(policy, &["E6"]);
     one_place.when(with_a_wheelchair(&["E8", "E9", "E10"])).event();
 }
 
 #[test]
-fn a_refusal_looks_for_no_other_seats_until_it_is_asked_for_them() {
+fn the_search_for_alternative_seats_is_lazy() {
     let inside = cinema_with(no_single_seat(), &["D5"]);
     let looked = SEATS_SCANNED.get();
     let refused = inside.when(hold(1, ANN, &["D5"])).decided;
@@ -177,7 +177,7 @@ fn a_refusal_looks_for_no_other_seats_until_it_is_asked_for_them() {
 }
 
 #[test]
-fn what_is_offered_was_free_when_the_seats_were_refused_whatever_happened_since() {
+fn alternative_seats_reflect_the_state_at_the_time_of_refusal() {
     let mut inside = cinema_with(policy(), &["D5"]);
     let refused = inside.when(hold(1, ANN, &["D5"])).decided;
     inside.execute(hold(2, ANN, &["D4"]));

@@ -1,4 +1,4 @@
-//! Payments: each ends in a booking or in a refund that is due, for good.
+//! Tests of payment settlement. Each payment ends permanently in a booking or a refund.
 
 use usher_events::event::*;
 use usher_events::ids::Actor;
@@ -15,7 +15,7 @@ fn ann_holds() -> Scenario {
     given(ann_inside()).and(held(at(2), 1, ANN, &["A1", "A2"]))
 }
 
-/// Her hold expired at `at(302)`.
+/// Ann's hold expired at `at(302)`.
 fn anns_hold_expired() -> Scenario {
     ann_holds().and(expired(at(302), 1, ANN, &["A1", "A2"]))
 }
@@ -49,7 +49,7 @@ fn a_booking_with_another_live_hold_does_not_end_the_visit() {
 }
 
 #[test]
-fn a_settlement_that_comes_again_under_any_booking_id_gets_its_result() {
+fn a_repeated_payment_report_returns_the_first_result_under_any_booking_id() {
     let done = ann_holds().and(booked(at(3), 1, ANN, &["A1", "A2"]).into());
     done.when(confirm(1, 1, "p-1")).then_repeated();
     done.when(confirm(9, 1, "p-1")).then_repeated();
@@ -58,7 +58,7 @@ fn a_settlement_that_comes_again_under_any_booking_id_gets_its_result() {
 }
 
 #[test]
-fn another_payment_of_a_booked_hold_goes_back() {
+fn a_second_payment_for_a_booked_hold_is_refunded() {
     let done = ann_holds().and(booked(at(3), 1, ANN, &["A1", "A2"]).into()).at(at(4));
     let refund = refund_due(at(4), 2, ANN, RefundReason::AlreadyBooked);
     let refund = RefundDue { hold: hold_id(1), payment_reference: payment("p-2"), ..refund };
@@ -78,7 +78,7 @@ fn another_payment_of_a_booked_hold_goes_back() {
 }
 
 #[test]
-fn a_payment_of_a_released_hold_goes_back() {
+fn a_payment_for_a_released_hold_is_refunded() {
     let released = ann_holds().and(released(at(3), 1, ANN, &["A1", "A2"]));
     released.when(confirm(1, 1, "p-1")).then(refund_due(at(3), 1, ANN, RefundReason::HoldReleased));
 }
@@ -107,13 +107,13 @@ fn a_late_payment_of_a_visitor_who_is_gone_books_without_ending_a_visit() {
 }
 
 #[test]
-fn a_payment_after_the_grace_goes_back_though_the_seats_are_free() {
+fn a_payment_after_the_grace_period_is_refunded_even_if_the_seats_are_free() {
     let late = anns_hold_expired().at(ms(902_001));
     late.when(confirm(1, 1, "p-1")).then(refund_due(ms(902_001), 1, ANN, RefundReason::TooLate));
 }
 
 #[test]
-fn a_late_payment_goes_back_when_one_seat_was_taken() {
+fn a_late_payment_is_refunded_if_any_seat_was_taken() {
     let queue = anns_hold_expired().and(admitted(at(303), &[(BEN, 2)])).and(entered(BEN, at(303)));
     let taken = queue.and(held(at(304), 2, BEN, &["A2"]));
     taken.when(confirm(1, 1, "p-1")).then(refund_due(at(304), 1, ANN, RefundReason::SeatsTaken));
@@ -152,7 +152,7 @@ fn payments_are_settled_after_pause_and_close_and_the_end_of_the_visit() {
 // --- who confirms -----------------------------------------------------------
 
 #[test]
-fn where_the_merchant_is_paid_the_visitor_does_not_confirm() {
+fn only_the_merchant_confirms_holds_in_a_paid_opening() {
     let confirmed_by = |actor| ann_holds().when_by(actor, confirm(1, 1, "p-1"));
     confirmed_by(Actor::Visitor(ANN)).then_refused(Refusal::MerchantConfirms);
     confirmed_by(Actor::Operator("desk".into())).then_refused(Refusal::MerchantConfirms);
@@ -160,7 +160,7 @@ fn where_the_merchant_is_paid_the_visitor_does_not_confirm() {
 }
 
 #[test]
-fn where_nothing_is_paid_the_visitor_confirms_the_own_hold() {
+fn visitors_confirm_their_own_holds_in_an_unpaid_opening() {
     let free = Policy { payment: Payment::None, ..policy() };
     let inside = given(ann_inside_with(free)).and(held(at(2), 1, ANN, &["A1"]));
     inside.when_by(Actor::Visitor(ANN), confirm(1, 1, "p-1")).event();
@@ -169,7 +169,7 @@ fn where_nothing_is_paid_the_visitor_confirms_the_own_hold() {
 }
 
 #[test]
-fn where_nothing_is_paid_what_cannot_be_booked_is_refused_and_no_refund_is_due() {
+fn an_unpaid_confirmation_that_cannot_book_is_refused_without_a_refund() {
     let free = Policy { payment: Payment::None, ..policy() };
     let holds = || given(ann_inside_with(free.clone())).and(held(at(2), 1, ANN, &["A1"]));
     let again = |given: Scenario| given.when_by(Actor::Visitor(ANN), confirm(2, 1, "p-2"));
@@ -184,14 +184,14 @@ fn where_nothing_is_paid_what_cannot_be_booked_is_refused_and_no_refund_is_due()
 }
 
 #[test]
-fn who_confirms_late_without_a_payment_has_no_more_seats_than_anybody() {
+fn a_late_unpaid_confirmation_is_subject_to_the_seat_limit() {
     let free = Policy { payment: Payment::None, ..policy() };
     let four = given(ann_inside_with(free)).and(held(at(2), 1, ANN, &["A1", "A2", "A3", "A4"]));
     let fifth =
         four.and(expired(at(302), 1, ANN, &["A1", "A2", "A3", "A4"])).and(held(at(303), 2, ANN, &["B1"]));
     let refusal = Refusal::TooManySeats { max_seats: 4, held: 1, booked: 0 };
     fifth.when_by(Actor::Visitor(ANN), confirm(1, 1, "p-1")).then_refused(refusal);
-    // What was paid for is booked all the same.
+    // The same hold is booked if the shop reports a payment.
     fifth.when(confirm(1, 1, "p-1")).event();
     let four = fifth.and(released(at(304), 2, ANN, &["B1"]));
     four.when_by(Actor::Visitor(ANN), confirm(1, 1, "p-1")).event();
@@ -200,7 +200,7 @@ fn who_confirms_late_without_a_payment_has_no_more_seats_than_anybody() {
 // --- what was paid for ------------------------------------------------------
 
 #[test]
-fn a_payment_for_other_seats_than_the_hold_has_by_then_goes_back() {
+fn a_payment_for_seats_that_differ_from_the_holds_is_refunded() {
     let mut swapped = ann_holds().and(swapped(at(3), 1, ANN, &["A1"], &["A2", "A3"]));
     for paid in [&["A1", "A2"][..], &["A2"], &["Z9"]] {
         let mut refund = refund_for(at(3), 1, ANN, RefundReason::OtherSeats, paid);
@@ -215,14 +215,14 @@ fn a_payment_for_other_seats_than_the_hold_has_by_then_goes_back() {
 }
 
 #[test]
-fn a_visitor_who_confirms_other_seats_than_they_hold_is_told_so() {
+fn a_visitor_confirming_seats_that_they_do_not_hold_is_refused() {
     let free = Policy { payment: Payment::None, ..policy() };
     let inside = given(ann_inside_with(free)).and(held(at(2), 1, ANN, &["A1"]));
     inside.when_by(Actor::Visitor(ANN), confirm_for(1, 1, "p-1", &["A2"])).then_invalid("seats");
 }
 
 #[test]
-fn who_guesses_anothers_settlement_learns_nothing() {
+fn confirming_another_visitors_hold_does_not_reveal_its_settlement() {
     let done = ann_holds().and(booked(at(3), 1, ANN, &["A1", "A2"]).into());
     done.when_by(Actor::Visitor(BEN), confirm(1, 1, "p-1")).then_refused(Refusal::UnknownHold);
     done.when_by(Actor::Visitor(ANN), confirm(1, 1, "p-1")).then_repeated();
@@ -266,7 +266,7 @@ fn one_seat_of_a_booking_may_be_cancelled_and_the_others_stay_booked() {
 }
 
 #[test]
-fn a_seat_that_was_never_of_the_booking_is_not_cancelled() {
+fn cancelling_a_seat_outside_the_booking_is_refused() {
     let done = ann_holds().and(booked(at(3), 1, ANN, &["A1", "A2"]).into());
     let unknown = |name| Refusal::UnknownSeats { showing: showing_id(EVENING), seats: seats(&[name]) };
     for name in ["A3", "Z9"] {
@@ -276,7 +276,7 @@ fn a_seat_that_was_never_of_the_booking_is_not_cancelled() {
 }
 
 #[test]
-fn each_booking_of_an_opening_has_a_reference_of_its_own_also_after_cancelling() {
+fn a_cancelled_bookings_reference_is_not_reused() {
     let mut done = ann_holds().and(booked(at(3), 1, ANN, &["A1", "A2"]).into());
     done.apply_event(cancelled(at(3), 1, ANN, &["A1", "A2"]).into());
     let inside = done.and(admitted(at(4), &[(BEN, 2)])).and(entered(BEN, at(4)));
@@ -303,7 +303,7 @@ fn an_unknown_booking_is_not_cancelled() {
 }
 
 #[test]
-fn who_may_book_again_stays_until_the_time_or_the_seats_are_used_up() {
+fn with_books_again_a_visit_lasts_until_its_time_or_seat_limit() {
     let policy = Policy { books_again: true, ..policy() };
     let holding = |names: &[&str]| given(ann_inside_with(policy.clone())).and(held(at(2), 1, ANN, names));
     let first = BookingConfirmed { visit_ended: false, ..booked(at(3), 1, ANN, &["A1", "A2"]) };
@@ -318,7 +318,7 @@ fn who_may_book_again_stays_until_the_time_or_the_seats_are_used_up() {
 }
 
 #[test]
-fn visitors_cancel_their_own_bookings_where_and_as_long_as_the_rules_let_them() {
+fn visitors_can_cancel_their_own_bookings_only_until_the_policys_deadline() {
     let until = |cancel_until_s| {
         let events = ann_inside_with(Policy { cancel_until_s, ..policy() });
         let seats = ["A1", "A2"];

@@ -1,4 +1,4 @@
-//! Showings that are corrected, postponed or called off, and seats that go on sale or off it.
+//! Tests of changing and cancelling showings, and of blocking seats.
 
 use usher_events::event::{Event, RefundReason, SeatsBlocked, SeatsUnblocked, ShowingChanged};
 use usher_events::plan::Showing;
@@ -37,7 +37,7 @@ fn blocked(names: &[&str]) -> Event {
 }
 
 #[test]
-fn a_showing_is_corrected_and_postponed_and_keeps_what_is_not_named() {
+fn changing_a_showing_keeps_omitted_fields() {
     let patch = ShowingPatch { starts_at: Some(at(900_000)), ..ShowingPatch::default() };
     let postponed = Showing { starts_at: at(900_000), ..showing(EVENING) };
     let event = ShowingChanged { at: at(0), showing: postponed };
@@ -48,7 +48,7 @@ fn a_showing_is_corrected_and_postponed_and_keeps_what_is_not_named() {
 }
 
 #[test]
-fn what_people_read_of_a_showing_is_checked_as_when_it_was_added() {
+fn changes_to_a_showings_titles_and_time_zone_are_validated() {
     let refused = |patch, field| given(open()).when(change(patch)).then_invalid(field);
     refused(ShowingPatch { title: Some(" ".to_owned()), ..ShowingPatch::default() }, "title");
     let zone = Some(Some("Seoul".to_owned()));
@@ -61,7 +61,7 @@ fn what_people_read_of_a_showing_is_checked_as_when_it_was_added() {
     given(open()).when(change(ShowingPatch { titles, ..ShowingPatch::default() })).event();
 }
 
-/// Ann has booked A1 and A2, and Ben holds A3, when the evening is called off.
+/// The evening showing is cancelled while Ann has booked A1 and A2 and Ben holds A3.
 fn after_showing_cancelled() -> (Scenario, Vec<Event>) {
     let both = given(ann_and_ben_inside()).and(held(at(2), 1, ANN, &["A1", "A2"]));
     let both = both.and(booked(at(3), 1, ANN, &["A1", "A2"]).into()).and(held(at(4), 2, BEN, &["A3"]));
@@ -72,7 +72,7 @@ fn after_showing_cancelled() -> (Scenario, Vec<Event>) {
 }
 
 #[test]
-fn what_is_called_off_gives_everybody_their_money_back_once() {
+fn cancelling_a_showing_refunds_each_payment_once() {
     let (off, happened) = after_showing_cancelled();
     let [Event::HoldsExpired(_), Event::BookingCancelled(cancelled), ..] = &happened[..] else {
         panic!("{happened:?}");
@@ -85,7 +85,7 @@ fn what_is_called_off_gives_everybody_their_money_back_once() {
 }
 
 #[test]
-fn nobody_chooses_seats_of_what_does_not_take_place_until_it_is_back_on() {
+fn a_cancelled_showing_refuses_holds_until_it_is_reinstated() {
     let (mut off, _) = after_showing_cancelled();
     let over = Refusal::SaleOver { showing: showing_id(EVENING), until: at(5) };
     off.when(hold(3, BEN, &["B1"])).then_refused(over);
@@ -98,7 +98,7 @@ fn nobody_chooses_seats_of_what_does_not_take_place_until_it_is_back_on() {
 }
 
 #[test]
-fn seats_go_off_sale_while_nobody_has_them_and_back_on_at_any_time() {
+fn free_seats_can_be_blocked_and_unblocked_but_held_ones_cannot() {
     let ann = given(ann_inside()).and(held(at(2), 1, ANN, &["A1"]));
     let conflicts = vec![SeatConflict { seat: seats(&["A1"]).remove(0), why: SeatProblem::Held }];
     let taken =

@@ -34,7 +34,7 @@ fn holding() -> Scenario {
     sale
 }
 
-/// She has a day for her bank transfer.
+/// Ann has a day to complete her bank transfer.
 fn awaiting_bank_transfer() -> Scenario {
     let mut sale = holding();
     sale.execute_as(shop(), pay_by(1, DAY_S));
@@ -62,7 +62,7 @@ fn the_seats_stay_held_when_the_visitor_leaves_and_the_next_one_is_admitted() {
 }
 
 #[test]
-fn the_visit_ends_on_time_and_the_hold_at_its_deadline_without_any_extension() {
+fn a_slow_payment_outlasts_the_visit_and_cannot_be_extended() {
     let mut sale = awaiting_bank_transfer();
     sale.when(extend(1, ANN, 1)).then_refused(Refusal::PaymentUnderWay { hold: hold_id(1) });
     assert_eq!((sale.hold_state_at(601), sale.ticket(ANN).0), (HoldState::Live, TicketState::Spent));
@@ -70,7 +70,7 @@ fn the_visit_ends_on_time_and_the_hold_at_its_deadline_without_any_extension() {
 }
 
 #[test]
-fn only_the_shop_sets_a_deadline_and_further_payments_do_not_pass_the_policys_limit() {
+fn only_the_shop_sets_a_payment_deadline_and_only_within_the_policys_limit() {
     let off = given(ann_inside()).and(held(at(2), 1, ANN, &["A1"]));
     off.when_by(shop(), pay_by(1, 900)).then_invalid("pay_by");
     holding().when_by(Actor::Visitor(ANN), pay_by(1, 900)).then_invalid("pay_by");
@@ -87,7 +87,7 @@ fn seats_that_wait_for_a_transfer_count_towards_the_limit() {
 }
 
 #[test]
-fn a_failed_transfer_restores_the_deadline_or_frees_the_seats_of_who_has_left() {
+fn a_failed_slow_payment_restores_the_deadline_or_expires_the_hold() {
     let (mut inside, mut gone) = (awaiting_bank_transfer(), awaiting_bank_transfer());
     inside.execute_as(shop(), pay_by(2, 900));
     inside.execute(fail_payment(1));

@@ -25,7 +25,7 @@ fn join_with_claim(source: Source, number: u8) -> Command {
     join(visitor(number.into()), source, Some(Hash([number; 32])))
 }
 
-/// A lobby with two tickets of the script, which is its limit until the draw. Then it is three.
+/// A lobby in which the bot's source has reached its limit of two tickets. The limit is three after the draw.
 fn lobby() -> Scenario {
     let policy = Policy { max_per_source: Some(2), max_per_source_after_draw: Some(3), ..policy() };
     let mut lobby = given([scheduled_as(Schedule { policy, ..schedule() })]).at(at(-5));
@@ -53,7 +53,7 @@ fn a_source_over_its_limit_gets_a_place_behind_the_draw_up_to_the_later_limit() 
 }
 
 #[test]
-fn only_live_tickets_without_a_claim_count() {
+fn only_live_tickets_without_a_claim_count_towards_the_source_limit() {
     let mut lobby = lobby();
     lobby.execute(join_with_claim(BOT_SOURCE, 3));
     lobby.execute(Command::Leave { ticket: visitor(1) });
@@ -62,7 +62,7 @@ fn only_live_tickets_without_a_claim_count() {
 }
 
 #[test]
-fn one_claim_is_one_place_although_anyone_may_join() {
+fn a_claim_gets_one_place_even_if_claims_are_optional() {
     let mut lobby = lobby();
     lobby.execute(join_with_claim(BOT_SOURCE, 3));
     let again = lobby.execute(join(visitor(4), BOT_SOURCE, Some(Hash([3; 32]))));
@@ -142,7 +142,7 @@ fn the_report_lists_the_largest_sources_and_those_with_a_rule() {
 }
 
 #[test]
-fn a_ticket_that_has_ended_by_itself_cannot_be_removed() {
+fn a_ticket_in_a_final_state_cannot_be_removed() {
     let remove = |ticket| Command::Remove { ticket, reason: "script".to_owned() };
     let mut queue = given(four_queued()).and(left(at(1), ANN));
     queue.when(remove(ANN)).then_refused(Refusal::Gone { state: TicketState::Left });

@@ -1,4 +1,4 @@
-//! What staff do after the sale has begun: other seats, other halls, refunds.
+//! Tests of staff actions during a sale: moving bookings, changing halls and recording refunds.
 
 use usher_events::event::{Event, RefundReason};
 use usher_events::ids::RefundId;
@@ -9,7 +9,7 @@ use super::{Command, Refusal, Scenario, at, given};
 use crate::ShowingPatch;
 
 impl Scenario {
-    /// Staff do this, under an id of its own.
+    /// Executes `command` without using up the default idempotency key.
     #[track_caller]
     pub(super) fn execute_with_fresh_id(&mut self, command: Command) -> Event {
         let event = self.when(command).event();
@@ -17,7 +17,7 @@ impl Scenario {
         event
     }
 
-    /// The showing may get this plan from now on, by the command that comes back.
+    /// Adds a modified plan, and returns the command that switches the evening showing to it.
     pub(super) fn prepare_hall_change(&mut self, name: &str, change: impl FnOnce(&mut Plan)) -> Command {
         let mut plan = hall();
         change(&mut plan);
@@ -26,7 +26,7 @@ impl Scenario {
         Command::ChangeShowing { showing: showing_id(EVENING), patch }
     }
 
-    /// Which of some seats Ben may hold.
+    /// Filters a space-separated list of seats to those that Ben may hold.
     fn holdable_by_ben(&self, names: &str) -> String {
         names
             .split(' ')
@@ -46,7 +46,7 @@ pub(super) fn move_to(names: &[&str], block: Option<&str>) -> Command {
     Command::Move { booking: booking_id(1), seats: seats(names), block: block.map(str::to_owned) }
 }
 
-/// Row Z in front of the others: every seat has another place in the plan.
+/// Inserts row Z before the others, which shifts every seat's index.
 fn with_row_z(plan: &mut Plan) {
     let row = serde_json::json!({"row_number": "Z", "seats": [{"seat_guid": "Z1"}, {"seat_guid": "Z2"}]});
     plan.seating.zones[0].rows.insert(0, serde_json::from_value(row).unwrap());
@@ -59,7 +59,7 @@ fn set_premium_price(plan: &mut Plan, name: &str) {
 }
 
 #[test]
-fn a_booking_moves_to_as_many_free_seats_and_a_broken_one_is_not_sold_again() {
+fn a_booking_moves_to_equally_many_free_seats_and_can_block_the_old_ones() {
     let mut sold = with_booking_and_hold();
     for taken in ["A3", "B4"] {
         assert!(matches!(sold.when(move_to(&["A1", taken], None)).decided, Err(Refusal::SeatsTaken { .. })));
@@ -75,7 +75,7 @@ fn a_booking_moves_to_as_many_free_seats_and_a_broken_one_is_not_sold_again() {
 }
 
 #[test]
-fn a_move_changes_no_payment() {
+fn moving_a_booking_to_a_seat_with_another_price_is_refused() {
     let mut sold = with_booking_and_hold();
     let more = sold.prepare_hall_change("more", |plan| {
         with_row_z(plan);
@@ -87,7 +87,7 @@ fn a_move_changes_no_payment() {
 }
 
 #[test]
-fn a_cancellation_that_comes_again_after_a_move_cancels_nothing_more() {
+fn retrying_a_cancellation_after_a_move_cancels_nothing_more() {
     let mut sold = with_booking_and_hold();
     sold.execute(cancel_seat(1, "A1"));
     sold.when(move_to(&["A1"], None)).then_invalid("seats");
@@ -97,7 +97,7 @@ fn a_cancellation_that_comes_again_after_a_move_cancels_nothing_more() {
 }
 
 #[test]
-fn a_hall_on_sale_gets_more_seats_and_everybody_keeps_theirs() {
+fn enlarging_a_hall_during_the_sale_preserves_holds_and_bookings() {
     let mut sold = with_booking_and_hold();
     let more = sold.prepare_hall_change("more", |plan| {
         with_row_z(plan);
@@ -115,7 +115,7 @@ fn a_hall_on_sale_gets_more_seats_and_everybody_keeps_theirs() {
 }
 
 #[test]
-fn no_seat_goes_or_costs_something_else_once_any_is_held_or_was_sold() {
+fn a_hall_change_cannot_remove_or_reprice_seats_once_any_is_held_or_sold() {
     for mut busy in [with_booking_and_hold(), given(ann_inside()).and(held(at(2), 1, ANN, &["A1"]))] {
         let fewer = busy.prepare_hall_change("fewer", |plan| drop(plan.seating.zones[0].rows.remove(0)));
         let dearer = busy.prepare_hall_change("dearer", |plan| set_premium_price(plan, "A1"));
@@ -129,7 +129,7 @@ fn no_seat_goes_or_costs_something_else_once_any_is_held_or_was_sold() {
 }
 
 #[test]
-fn before_anything_is_sold_any_hall_will_do_and_a_late_payment_for_the_old_one_goes_back() {
+fn an_unsold_showing_can_change_hall_and_late_payments_are_then_refunded() {
     let tried = given(ann_and_ben_inside()).and(held(at(2), 1, ANN, &["B1"]));
     let mut tried = tried.and(expired(at(302), 1, ANN, &["B1"]));
     let other = tried.prepare_hall_change("other", |plan| {
@@ -144,7 +144,7 @@ fn before_anything_is_sold_any_hall_will_do_and_a_late_payment_for_the_old_one_g
 }
 
 #[test]
-fn a_showings_id_is_used_again_only_where_it_was_called_off_with_nothing_sold() {
+fn a_showing_id_is_reusable_only_if_it_was_cancelled_unsold() {
     let again =
         || Command::AddShowing { showing: Showing { title: "Another".to_owned(), ..showing(EVENING) } };
     let (mut unsold, mut sold) = (given(ann_and_ben_inside()), with_booking_and_hold());
@@ -160,7 +160,7 @@ fn a_showings_id_is_used_again_only_where_it_was_called_off_with_nothing_sold() 
 }
 
 #[test]
-fn the_houses_seats_go_on_sale_and_stay_on_sale_in_a_larger_hall() {
+fn released_house_seats_stay_on_sale_after_a_hall_change() {
     let keep = |plan: &mut Plan| {
         plan.details.kinds.extend(seats(&["B1", "B2"]).into_iter().map(|seat| (seat, SeatKind::House)))
     };
@@ -181,7 +181,7 @@ fn the_houses_seats_go_on_sale_and_stay_on_sale_in_a_larger_hall() {
 }
 
 #[test]
-fn each_cancellation_and_each_payment_in_vain_is_paid_back_once() {
+fn each_refund_is_recorded_as_paid_only_once() {
     let mut sold = with_booking_and_hold();
     let unknown = RefundId { booking: booking_id(1), seats_left: 0 };
     sold.when(Command::PayBack { refund: unknown }).then_refused(Refusal::UnknownRefund);

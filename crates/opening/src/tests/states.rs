@@ -1,4 +1,4 @@
-//! Pausing, resuming, draining, closing by hand.
+//! Tests of manually pausing, resuming, draining and closing.
 
 use usher_events::event::*;
 use usher_events::states::OpeningState;
@@ -28,8 +28,8 @@ const ALL_STATES: [OpeningState; 6] = [
     OpeningState::Closed,
 ];
 
-/// From which states `command` leads to an event of `kind`, and in which it
-/// is so already; from all others it is refused.
+/// Asserts that `command` yields an event of `kind` in the `from` states, is a no-op in the `already` state,
+/// and is refused in all others.
 fn assert_transitions(command: &Command, kind: &str, from: &[OpeningState], already: OpeningState) {
     for state in ALL_STATES {
         let outcome = in_state(state).when(command.clone());
@@ -56,7 +56,7 @@ fn an_open_or_paused_opening_is_drained() {
 }
 
 #[test]
-fn an_opening_is_closed_from_every_state() {
+fn an_opening_can_be_closed_from_every_state() {
     assert_transitions(&Command::Close, "OpeningClosed", &ALL_STATES[..5], OpeningState::Closed);
 }
 

@@ -20,7 +20,7 @@ fn ann_swapped(freed: &[&str], now: &[&str]) -> Event {
 }
 
 #[test]
-fn seats_are_swapped_for_others_until_the_same_time() {
+fn a_swap_replaces_seats_and_keeps_the_deadline() {
     ann_holds().when(swap(1, ANN, &["B1", "B2"])).then(ann_swapped(&["A1", "A2"], &["B1", "B2"]));
     ann_holds().when(swap(1, ANN, &["A2", "A3"])).then(ann_swapped(&["A1"], &["A2", "A3"]));
     ann_holds().when(swap(1, ANN, &["A2"])).then(ann_swapped(&["A1"], &["A2"]));
@@ -28,7 +28,7 @@ fn seats_are_swapped_for_others_until_the_same_time() {
 }
 
 #[test]
-fn who_cannot_have_the_new_seats_keeps_the_old_ones() {
+fn a_refused_swap_keeps_the_old_seats() {
     let both_hold = ann_holds().and(held(at(2), 2, BEN, &["A3"]));
     let taken = SeatConflict { seat: seats(&["A3"]).remove(0), why: SeatProblem::Held };
     let alternative = Some(seats(&["A1", "A2"])).into();
@@ -38,12 +38,12 @@ fn who_cannot_have_the_new_seats_keeps_the_old_ones() {
 }
 
 #[test]
-fn a_swap_that_changes_nothing_is_no_event() {
+fn a_swap_to_the_same_seats_is_a_no_op() {
     ann_holds().when(swap(1, ANN, &["A2", "A1"])).then_already_applied();
 }
 
 #[test]
-fn a_swap_that_comes_again_swaps_nothing_back() {
+fn retrying_a_swap_has_no_second_effect() {
     let mut holds = ann_holds();
     holds.execute(swap(1, ANN, &["B1", "B2"]));
     holds.when(swap(1, ANN, &["B1", "B2"])).then_repeated();
@@ -51,7 +51,7 @@ fn a_swap_that_comes_again_swaps_nothing_back() {
 }
 
 #[test]
-fn only_the_seats_after_a_swap_count_towards_the_most_that_one_may_have() {
+fn only_the_seats_after_a_swap_count_towards_the_seat_limit() {
     let holds = ann_holds().and(held(at(2), 2, ANN, &["A4"]));
     holds.when(swap(1, ANN, &["B1", "B2", "B3"])).event();
     let refusal = Refusal::TooManySeats { max_seats: 4, held: 1, booked: 0 };
@@ -59,7 +59,7 @@ fn only_the_seats_after_a_swap_count_towards_the_most_that_one_may_have() {
 }
 
 #[test]
-fn the_rules_about_seats_are_for_swaps_too_and_see_the_old_seats_as_free() {
+fn seat_rules_apply_to_swaps_and_treat_the_old_seats_as_free() {
     let policy = Policy { no_single_seat: true, ..policy() };
     let holds = cinema_with(policy, &[]).and(held(at(2), 1, ANN, &["D1", "D2"]));
     holds.when(swap(1, ANN, &["D4", "D5"])).event();
@@ -68,7 +68,7 @@ fn the_rules_about_seats_are_for_swaps_too_and_see_the_old_seats_as_free() {
 }
 
 #[test]
-fn only_live_holds_of_ones_own_are_swapped_by_who_may_hold_seats() {
+fn visitors_can_swap_only_their_own_live_holds_before_the_close() {
     ann_holds().when(swap(1, BEN, &["B1"])).then_refused(Refusal::UnknownHold);
     ann_holds().when(swap(1, ANN, &[])).then_invalid("seats");
     let over = ann_holds().and(released(at(3), 1, ANN, &["A1", "A2"]));

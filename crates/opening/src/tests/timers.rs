@@ -1,4 +1,4 @@
-//! What happens by itself, in which order, and what a new writer spares.
+//! Tests of timers, their order, and the grace period after a writer takeover.
 
 use usher_events::event::*;
 use usher_events::policy::Policy;
@@ -19,14 +19,14 @@ fn an_opening_that_does_not_exist_has_no_timers() {
 }
 
 #[test]
-fn at_its_time_the_lobby_closes_the_order_is_drawn_and_the_first_are_admitted() {
+fn at_opening_time_timers_close_the_lobby_draw_and_admit() {
     let mut lobby = given([scheduled(), in_lobby(ANN), in_lobby(BEN), in_lobby(CAT)]).at(at(0));
     let happened = lobby.run_due_timers();
     assert_eq!(kinds(&happened), ["LobbyClosed", "DrawHeld", "OpeningOpened", "VisitorsAdmitted"]);
 }
 
 #[test]
-fn an_open_opening_opens_no_more() {
+fn the_open_timer_is_refused_unless_the_draw_has_just_been_held() {
     given(open()).when(Command::Open).then_refused(Refusal::NotDue);
     given([scheduled()]).at(at(1)).when(Command::Open).then_refused(Refusal::NotDue);
 }
@@ -43,7 +43,7 @@ fn after_an_outage_slots_are_freed_before_anyone_is_admitted() {
 }
 
 #[test]
-fn after_an_outage_beyond_the_end_nobody_is_admitted_any_more() {
+fn nobody_is_admitted_after_an_outage_past_closing_time() {
     let mut late = given(four_queued()).at(at(40_000));
     assert_eq!(kinds(&late.run_due_timers()), ["OpeningClosed"]);
     let mut slept_through = given([scheduled(), in_lobby(ANN)]).at(at(40_000));
@@ -103,13 +103,13 @@ fn live_holds_expire_after_the_close() {
 }
 
 #[test]
-fn nothing_to_admit_and_nothing_to_end_wait_for_nothing() {
+fn a_paused_opening_without_deadlines_has_only_its_close_timer() {
     let queue = given(four_queued()).and(paused(at(1)));
     assert_eq!(queue.opening.next_due(queue.now), Some(at(36_000)));
 }
 
 #[test]
-fn a_timers_deadline_is_told_for_its_id() {
+fn due_at_returns_the_deadline_of_each_timer_command() {
     let inside = given(ann_inside()).and(held(at(2), 1, ANN, &["A1"]));
     assert_eq!(inside.opening.due_at(&Command::ExpireHolds, inside.now), Some(at(302)));
     assert_eq!(inside.opening.due_at(&Command::EndVisits, inside.now), Some(at(601)));
@@ -120,7 +120,7 @@ fn a_timers_deadline_is_told_for_its_id() {
 }
 
 #[test]
-fn refusals_are_counted_as_they_are_told() {
+fn refusal_counts_are_recorded_unchanged() {
     let by_reason = [("seats-taken".to_owned(), 3)].into();
     let by_seat =
         vec![SeatRefusals { showing: showing_id(EVENING), seat: seats(&["A1"]).remove(0), count: 3 }];
@@ -131,10 +131,10 @@ fn refusals_are_counted_as_they_are_told() {
     given(open()).at(at(61)).when(command).then(RefusalsCounted { at: at(61), since, by_reason, by_seat });
 }
 
-// --- a new writer -----------------------------------------------------------
+// --- writer takeover ---
 
 #[test]
-fn after_a_takeover_nobody_has_less_than_half_a_minute() {
+fn a_takeover_postpones_deadlines_to_at_least_30_seconds_later() {
     let mut queue = given(four_queued_with(Policy { capacity: 3, ..policy() }))
         .and(admitted(at(1), &[(ANN, 1), (BEN, 2)]))
         .and(entered(BEN, at(1)))
@@ -157,7 +157,7 @@ fn a_takeover_shortens_no_deadline() {
 }
 
 #[test]
-fn the_grace_for_late_payments_counts_from_the_end_that_the_takeover_gave() {
+fn late_payment_grace_starts_at_the_deadline_postponed_by_a_takeover() {
     let inside = given(ann_inside()).and(held(at(2), 1, ANN, &["A1"])).at(at(1_000)).after_takeover();
     let expired = inside.and(expired(at(1_030), 1, ANN, &["A1"])).at(at(1_030 + 600));
     let booking = BookingConfirmed { late: true, ..booked(at(1_630), 1, ANN, &["A1"]) };
@@ -165,7 +165,7 @@ fn the_grace_for_late_payments_counts_from_the_end_that_the_takeover_gave() {
 }
 
 #[test]
-fn hashes_are_made_for_the_lobby_and_the_draw_only() {
+fn closing_the_lobby_needs_a_hash_job_but_opening_does_not() {
     let lobby = given([scheduled(), in_lobby(ANN)]).at(at(0));
     assert!(matches!(lobby.opening.due(at(0)), Some(DueTimer::Hash(_))));
     let drawn = lobby.and(lobby_closed(&[ANN])).and(drawn(&[ANN]));

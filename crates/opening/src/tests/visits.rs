@@ -22,13 +22,13 @@ fn ended(state: TicketState, holds: Vec<ReleasedHold>) -> EndedVisit {
 }
 
 #[test]
-fn an_admitted_visitor_enters_until_the_policys_time_is_over() {
+fn entering_starts_a_visit_of_the_policys_length() {
     let admitted = given(four_queued()).and(admitted(at(1), &[(ANN, 1)])).at(at(2));
     admitted.when(enter(ANN)).then(VisitorEntered { at: at(2), ticket: ANN, leave_by: at(602) });
 }
 
 #[test]
-fn entering_again_while_inside_is_answered_from_the_owners_state() {
+fn entering_again_while_inside_returns_the_current_visit() {
     let inside = given(ann_inside());
     inside.when(enter(ANN)).then_already_applied();
     let entry = CommandResult::Entry {
@@ -41,7 +41,7 @@ fn entering_again_while_inside_is_answered_from_the_owners_state() {
 }
 
 #[test]
-fn whose_turn_it_is_not_learns_the_position_among_the_present() {
+fn entering_too_early_is_refused_with_the_queue_position() {
     let queue = given(four_queued()).and(went_away(at(1), &[BEN])).and(admitted(at(2), &[(ANN, 1)]));
     queue.when(enter(DAN)).then_refused(Refusal::NotYourTurn {
         state: TicketState::Waiting,
@@ -70,13 +70,13 @@ fn in_the_lobby_and_before_the_draw_there_is_no_position() {
 }
 
 #[test]
-fn a_pause_keeps_nobody_out_who_was_admitted() {
+fn an_admitted_visitor_can_enter_during_a_pause() {
     let paused = given(four_queued()).and(admitted(at(1), &[(ANN, 1)])).and(paused(at(2)));
     paused.when(enter(ANN)).event();
 }
 
 #[test]
-fn nobody_enters_a_closed_opening_but_who_is_inside_may_stay() {
+fn closing_stops_entries_but_not_visits_in_progress() {
     let refusal = Refusal::WrongState { state: OpeningState::Closed };
     let over = given(four_queued()).and(admitted(at(1), &[(ANN, 1)])).and(closed(at(2)));
     over.when(enter(ANN)).then_refused(refusal);
@@ -84,7 +84,7 @@ fn nobody_enters_a_closed_opening_but_who_is_inside_may_stay() {
 }
 
 #[test]
-fn after_the_visit_there_is_no_way_back() {
+fn a_visitor_cannot_enter_or_hold_after_the_visit_ended() {
     for state in [TicketState::Done, TicketState::Left, TicketState::Spent] {
         let over = given(ann_inside()).and(visit_ended(at(5), ANN, state));
         over.when(enter(ANN)).then_refused(Refusal::Gone { state });
@@ -105,7 +105,7 @@ fn leaving_the_seat_window_releases_the_holds_in_the_same_event() {
 }
 
 #[test]
-fn who_booked_before_leaving_is_done() {
+fn leaving_after_a_booking_marks_the_ticket_done() {
     let booking = BookingConfirmed { visit_ended: false, ..booked(at(3), 1, ANN, &["A1"]) };
     let inside = given(ann_inside())
         .and(held(at(2), 1, ANN, &["A1"]))
@@ -125,7 +125,7 @@ fn a_booking_that_was_cancelled_does_not_make_the_ticket_done() {
 }
 
 #[test]
-fn who_is_not_inside_has_no_seat_window_to_leave() {
+fn leaving_the_seat_window_is_refused_unless_inside() {
     let queue = given(four_queued());
     queue.when(leave_window(ANN)).then_refused(Refusal::NotInside { state: TicketState::Waiting });
 }
@@ -159,7 +159,7 @@ fn a_visit_with_a_booking_ends_on_time_and_the_ticket_is_done() {
 }
 
 #[test]
-fn a_hold_taken_late_lets_the_visit_last_as_long_as_the_hold() {
+fn a_late_hold_prolongs_the_visit_until_it_expires() {
     let mut inside = given(ann_inside()).and(held(at(600), 1, ANN, &["A1"])).at(at(899));
     assert_eq!(inside.run_due_timers().iter().filter(|event| event.kind() == "VisitsEnded").count(), 0);
     inside.now = at(900);
@@ -172,7 +172,7 @@ fn a_hold_taken_late_lets_the_visit_last_as_long_as_the_hold() {
 }
 
 #[test]
-fn a_visit_that_a_hold_keeps_going_begins_no_other() {
+fn a_visit_prolonged_by_a_hold_cannot_start_new_holds() {
     let late = || given(ann_inside()).and(held(at(600), 1, ANN, &["A1"]));
     late().at(just_before(at(601))).when(hold(2, ANN, &["A2"])).event();
     let refusal = Refusal::TooLateToHold { until: at(601) };
@@ -193,7 +193,7 @@ fn a_visit_that_a_hold_keeps_going_begins_no_other() {
 }
 
 #[test]
-fn an_outage_takes_no_time_for_new_holds_away() {
+fn a_takeover_postpones_the_deadline_for_new_holds() {
     let mut back = given(ann_inside()).and(held(at(600), 1, ANN, &["A1"])).at(at(650)).after_takeover();
     back.now = just_before(at(680));
     back.when(hold(2, ANN, &["A2"])).event();
@@ -202,7 +202,7 @@ fn an_outage_takes_no_time_for_new_holds_away() {
 }
 
 #[test]
-fn one_visit_chooses_seats_200_times_and_keeps_what_it_has() {
+fn a_visit_is_limited_to_200_seat_selections_but_can_still_book() {
     let mut restless = given(ann_inside());
     for id in 1..=99 {
         restless.apply_event(held(at(2), id, ANN, &["A1"]));
@@ -221,7 +221,7 @@ fn one_visit_chooses_seats_200_times_and_keeps_what_it_has() {
 }
 
 #[test]
-fn a_policy_change_moves_no_visits_end() {
+fn a_policy_change_does_not_move_visit_deadlines() {
     let policy = Policy { stay_for_s: 20, ..policy() };
     let mut inside =
         given(ann_inside()).and(PolicyChanged { at: at(2), policy, changed: Vec::new() }.into()).at(at(600));

@@ -1,5 +1,5 @@
-//! Greedy visitors: people with several devices, who pay for every seat that
-//! they ever held and try all combinations of the commands that they have.
+//! Simulates greedy visitors who use several devices, pay for every seat that they ever held, and try every
+//! combination of commands.
 
 use rand::rngs::StdRng;
 use rand::seq::IndexedRandom;
@@ -22,16 +22,16 @@ use uuid::Uuid;
 use crate::simulation::Simulation;
 use crate::steps::{SEED, Step, at};
 
-/// What one evening's people do, all together.
+/// The total number of actions in one simulated sale.
 const ACTIONS_PER_SALE: usize = 400;
-/// The last of them come after the close of a protected sale.
+/// The number of final actions that follow the close of a protected sale.
 const ACTIONS_AFTER_CLOSE: usize = 60;
 const SHOWINGS: [&str; 2] = ["evening", "matinee"];
 
 /// The kind of sale.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Sale {
-    /// Two people, and more seats than they may have.
+    /// Two people, and more seats than their limit.
     Plain,
     /// A presale and a general sale that sell out, with source limits, withheld returns, a waitlist, and staff
     /// who step in.
@@ -43,13 +43,13 @@ impl Sale {
         if self == Self::Plain { 2 } else { 5 }
     }
 
-    /// The seats of each showing.
+    /// The number of seats per showing.
     fn seats(self) -> usize {
         if self == Self::Plain { 30 } else { 5 }
     }
 }
 
-/// What somebody may do, or wait for.
+/// An action that a simulated person can take.
 #[derive(Debug, Clone, Copy)]
 enum Action {
     Join,
@@ -66,26 +66,26 @@ enum Action {
     Wait,
     Waitlist,
     GoAway,
-    /// Staff do something about them.
+    /// Staff intervene, for example by removing the person or blocking seats.
     Staff,
 }
 
-/// One person, with all that they have.
+/// A simulated person with their tickets, holds and bookings.
 struct Person {
     name: u8,
     sale: Sale,
     claims: bool,
-    /// As long as it takes until a hold has run out.
+    /// How long a hold takes to expire.
     hold_for_ms: i64,
-    /// How much they like each act: others in each evening, so that some
-    /// collect holds and pay for all of them at last.
+    /// The weight of each action. Weights vary by seed, so that some people collect holds and pay for all of
+    /// them at the end.
     action_weights: Vec<(Action, u32)>,
     devices: Vec<Ticket>,
     holds: Vec<(HoldId, Ticket)>,
     bookings: Vec<BookingId>,
 }
 
-/// Plays one evening; says which rule was broken.
+/// Simulates one sale. Returns an error that describes the first violated invariant.
 pub(crate) fn simulate_sale(sale: Sale, seed: u64) -> Result<Simulation, String> {
     let mut random = StdRng::seed_from_u64(seed);
     let mut life = Simulation::new();
@@ -179,7 +179,7 @@ impl Person {
         let acts =
             [Join, Enter, LeaveWindow, Leave, Hold, Swap, StartPayment, Extend, Release, Pay, Cancel, Wait];
         let tastes = acts.map(|act| {
-            // Without these nothing comes of an evening.
+            // These actions need a nonzero weight, or nothing would ever be booked.
             let min_weight_index = usize::from(matches!(act, Enter | Hold | Pay | Wait));
             (act, [0, 1, 4, 16][random.random_range(min_weight_index..4)])
         });
@@ -191,7 +191,7 @@ impl Person {
         Self { name, sale, claims, hold_for_ms, action_weights: tastes, devices, holds, bookings }
     }
 
-    /// They keep in mind what may still become a booking.
+    /// Retains only the holds that can still become a booking.
     fn forget_finished_holds(&mut self, opening: &Opening) {
         self.holds.retain(|(hold, ticket)| {
             let release = Command::Release { hold: *hold, ticket: *ticket };
@@ -233,7 +233,7 @@ impl Person {
         Step::SendCommand { actor: Actor::Visitor(ticket), key: random.random(), command }
     }
 
-    /// One more device.
+    /// Joins with a new ticket, as if from another device.
     fn join(&mut self, random: &mut StdRng) -> Step {
         let device = u8::try_from(self.devices.len() % 250).unwrap();
         let mut ticket = [self.name; 32];
@@ -254,7 +254,7 @@ impl Person {
         self.send_as_visitor(ticket, command, random)
     }
 
-    /// People share two addresses.
+    /// The person's network source. All people share two addresses.
     fn source(&self) -> Source {
         Source([self.name % 2; 8])
     }
@@ -303,7 +303,7 @@ impl Person {
         }
     }
 
-    /// Does something else with a hold that they have or had.
+    /// Swaps, extends, releases or starts paying for one of the person's current or expired holds.
     fn change(&mut self, act: Action, random: &mut StdRng) -> Option<Command> {
         let (hold, ticket) = *self.holds.choose(random)?;
         Some(match act {
@@ -319,7 +319,7 @@ impl Person {
         })
     }
 
-    /// The shop has the money for a hold, or gives some back.
+    /// The shop confirms a payment for a hold, or cancels a booking.
     fn pay(&mut self, act: Action, random: &mut StdRng) -> Step {
         let command = match (act, self.bookings.choose(random).copied()) {
             (Action::Cancel, Some(booking)) => Command::Cancel { booking, seat: None },

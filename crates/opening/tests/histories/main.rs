@@ -1,5 +1,5 @@
-//! Random histories of one opening, hostile ones too, straight through the
-//! aggregate; every event is judged by the rules that know nothing of it.
+//! Property tests that run random, partly hostile command sequences through the aggregate. An independent
+//! rule checker validates every event.
 
 #![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic)]
 
@@ -24,9 +24,8 @@ use crate::greedy::Sale;
 use crate::simulation::{HistoryEntry, Simulation, opening_id};
 use crate::steps::Step;
 
-/// Evenings in which one person got 16 seats where 4 are the most, as long as
-/// late payments were not counted: with claims and several tickets; 17 and 12
-/// where anyone may join.
+/// Seeds that exceeded the limit of 4 seats when late payments were not counted: 16 seats with claims and
+/// several tickets, and 17 and 12 without claims.
 const REGRESSION_SEEDS: [u64; 3] = [876, 12_466, 6_679];
 
 thread_local! {
@@ -49,17 +48,17 @@ proptest! {
     #![proptest_config(config())]
 
     #[test]
-    fn no_command_at_no_time_breaks_a_rule(steps in steps::history(150)) {
+    fn random_command_sequences_violate_no_invariant(steps in steps::history(150)) {
         run_history(steps)?;
     }
 
     #[test]
-    fn a_history_folded_from_scratch_is_the_state_that_lived_it(steps in steps::history(80)) {
+    fn replaying_a_history_reproduces_the_live_state(steps in steps::history(80)) {
         let life = run_history(steps)?;
         let mut again = Opening::default();
         for happened in &life.history {
             match happened {
-                // As it comes from the log, without the numbers that were hashed.
+                // Drop the precomputed numbering, which events read from the log do not have.
                 HistoryEntry::Fact(fact) => again.fold(&EventEnvelope { numbering: None, ..fact.clone() }).unwrap(),
                 HistoryEntry::Takeover(at) => again.apply_takeover(*at),
             }
@@ -68,7 +67,7 @@ proptest! {
     }
 
     #[test]
-    fn one_that_was_on_a_shelf_goes_on_exactly_as_what_it_was_taken_of(
+    fn an_opening_restored_from_a_spill_file_behaves_like_the_original(
         before in steps::history(60),
         after in steps::history(60),
     ) {
@@ -84,7 +83,7 @@ proptest! {
     }
 
     #[test]
-    fn the_frameworks_handle_is_decide_and_what_is_refused_changes_nothing(steps in steps::history(60)) {
+    fn cqrs_handle_matches_decide_and_refusals_change_nothing(steps in steps::history(60)) {
         let mut life = Simulation::new();
         for step in steps {
             if let Some(request) = life.request(&step) {
@@ -128,7 +127,7 @@ fn handle(
 }
 
 #[test]
-fn greedy_visitors_end_with_no_more_than_their_share() {
+fn greedy_visitors_never_exceed_the_seat_limit() {
     for seed in REGRESSION_SEEDS.into_iter().chain(0..600) {
         if let Err(broken) = greedy::simulate_sale(Sale::Plain, seed) {
             panic!("seed {seed}: {broken}");
@@ -137,7 +136,7 @@ fn greedy_visitors_end_with_no_more_than_their_share() {
 }
 
 #[test]
-fn greedy_visitors_get_around_no_rule_of_a_protected_sale() {
+fn greedy_visitors_cannot_bypass_the_anti_abuse_rules() {
     let mut counts = BTreeMap::new();
     for seed in 0..300 {
         let simulation = greedy::simulate_sale(Sale::Protected, seed)
@@ -161,7 +160,7 @@ fn greedy_visitors_get_around_no_rule_of_a_protected_sale() {
     }
 }
 
-/// Counts the events of a life by their kind, and again by special cases.
+/// Counts a simulation's events by type, and separately by special case.
 fn count_event_kinds(simulation: &Simulation, counts: &mut BTreeMap<String, usize>) {
     let (mut newest, mut is_closed) = (BTreeMap::new(), false);
     for happened in &simulation.history {
@@ -196,9 +195,9 @@ fn count_event_kinds(simulation: &Simulation, counts: &mut BTreeMap<String, usiz
     }
 }
 
-/// Without this, the others could pass on histories in which nothing happens.
+/// Ensures that the other property tests do not pass on trivial histories.
 #[test]
-fn random_histories_reach_everything_that_an_opening_can_come_to() {
+fn random_histories_cover_the_main_event_types() {
     use proptest::strategy::ValueTree;
     use proptest::test_runner::TestRunner;
     let mut runner = TestRunner::deterministic();

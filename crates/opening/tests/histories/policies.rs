@@ -35,7 +35,7 @@ pub(crate) fn patch() -> impl Strategy<Value = Value> {
     field.boxed()
 }
 
-/// Wheelchair places are kept until some time in a history, or for all of it.
+/// Generates seat rule settings. Wheelchair spaces stay reserved for part or all of a history.
 fn seat_rule_settings() -> impl Strategy<Value = (bool, Option<u32>, bool)> {
     (any::<bool>(), prop::option::of(8_000..9_000_u32), any::<bool>())
 }
@@ -72,7 +72,7 @@ fn basic_policy() -> impl Strategy<Value = Policy> {
     )
 }
 
-/// Half of all policies have some of the rules against scripts and resellers, or phases.
+/// Generates a policy. Half of them have anti-abuse rules or phases.
 pub(crate) fn policy() -> impl Strategy<Value = Policy> {
     let sources = prop::option::of((1..3_u32, prop::option::of(0..3_u32)));
     let sold_out = (prop::option::weighted(0.8, 1..60_u32), prop::option::weighted(0.8, 5..120_u32));
@@ -98,7 +98,7 @@ pub(crate) fn policy() -> impl Strategy<Value = Policy> {
     })
 }
 
-/// Who may join.
+/// Generates a join mode with its required groups.
 fn join_requirement() -> impl Strategy<Value = (Join, Vec<String>)> {
     prop_oneof![
         3 => Just((Join::Anyone, vec![])),

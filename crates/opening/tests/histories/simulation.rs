@@ -1,5 +1,4 @@
-//! One opening's life, driven as its writer does: timers first, then the
-//! command.
+//! Drives one opening as its writer does: due timers first, then the command.
 
 use std::collections::HashMap;
 
@@ -18,10 +17,10 @@ use uuid::Uuid;
 use crate::faults::Checked;
 use crate::steps::{SEED, START_TIME, Step, audited_actor, holder, join};
 
-/// The most timers that may be due at once.
+/// The maximum number of timers that may be due at once.
 const MAX_DUE_TIMERS: usize = 200;
 
-/// What an opening's state is made of.
+/// An input to an opening's state: an event or a writer takeover.
 #[derive(Debug, Clone, PartialEq)]
 #[allow(clippy::large_enum_variant, reason = "nearly all are facts")]
 pub(crate) enum HistoryEntry {
@@ -29,7 +28,7 @@ pub(crate) enum HistoryEntry {
     Takeover(Timestamp),
 }
 
-/// An opening and all that happened to it.
+/// An opening with its full history and the rule checker's state.
 #[derive(Debug)]
 pub(crate) struct Simulation {
     /// What the rule checker was given, except takeovers.
@@ -39,11 +38,11 @@ pub(crate) struct Simulation {
     now: Timestamp,
     rules: HistoryChecker,
     accepted: Vec<Request>,
-    /// Ids that stay taken: by which content, and by whom.
+    /// Reserved command ids, each with its request digest and owning visitor.
     reserved_ids: HashMap<CommandId, (Hash, Option<Ticket>)>,
 }
 
-/// What a step led to.
+/// A step's decision and result.
 #[derive(Debug, Clone, PartialEq)]
 pub(crate) struct StepOutcome {
     decided: Option<Result<Decision, Refusal>>,
@@ -67,7 +66,7 @@ impl Simulation {
         }
     }
 
-    /// The request that a step leads to, now.
+    /// Builds the request for `step` at the current time.
     pub(crate) fn request(&self, step: &Step) -> Option<Request> {
         let (actor, id, command) = match step {
             Step::AdvanceTime(_) | Step::Takeover | Step::PresenceChange(_) => return None,
@@ -109,7 +108,7 @@ impl Simulation {
                 (again.actor.clone(), again.id, again.command.clone())
             }
             Step::ReuseId(index, actor, command) => {
-                // What names its resource cannot come with another id.
+                // A command that derives its own id cannot be sent with another one.
                 let digest = command.digest(&opening_id());
                 let names = !matches!(command, Command::Schedule(_)) && command.own_id(&digest).is_some();
                 if names {
@@ -125,12 +124,12 @@ impl Simulation {
         Some(Request { id, digest: command.digest(&opening_id()), actor, now: self.now, command })
     }
 
-    /// An id that came with nothing before.
+    /// An id that has not been used before.
     fn fresh_id(&self, kind: u128) -> Uuid {
         Uuid::from_u128(kind << 16 | self.history.len() as u128)
     }
 
-    /// What a visitor does next, or the merchant for them.
+    /// The natural next command for a visitor, sent by them or by the merchant.
     fn next_action(&self, ticket: Ticket, pick: u8) -> Option<(Actor, Command)> {
         let state = self.opening.queue().ticket(&ticket).map(|(state, _)| state);
         let id = |kind| self.fresh_id(kind);
@@ -219,8 +218,7 @@ impl Simulation {
         Some((Actor::Visitor(ticket), command))
     }
 
-    /// Ids of commands to come that anybody can work out: of timers, and of
-    /// another visitor.
+    /// The predictable ids of future commands from timers and from another visitor.
     fn predictable_ids(&self, ticket: Ticket) -> Vec<CommandId> {
         use Command::*;
         let timers =
@@ -233,7 +231,7 @@ impl Simulation {
         timers.chain(others).collect()
     }
 
-    /// Lets one thing happen; says which rule it broke.
+    /// Runs one step. Returns an error that describes any violated invariant.
     pub(crate) fn step(&mut self, step: &Step) -> Result<StepOutcome, String> {
         match step {
             Step::AdvanceTime(ms) => self.now = Timestamp(self.now.0 + ms),
@@ -257,7 +255,7 @@ impl Simulation {
         }
     }
 
-    /// What presence notices leads to an event that says it, or to nothing.
+    /// Applies a presence change, which must yield an event or be refused as not due.
     fn apply_presence_change(&mut self, command: &Command) -> Result<(), String> {
         let digest = command.digest(&opening_id());
         let id = command.timer_id(&opening_id(), self.now);
@@ -307,7 +305,7 @@ impl Simulation {
             Command::HoldBest { best, .. } => best.wheelchair,
             _ => false,
         };
-        // A claim's groups are in no event.
+        // Events do not record a claim's groups, so check them here.
         if let (Event::VisitorJoined(_), Command::JoinWith { joiner, .. }) = (&event, &request.command) {
             let required = &self.opening.policy().groups;
             let is_member = joiner.groups.iter().flatten().any(|group| required.contains(group));
@@ -350,7 +348,7 @@ impl Simulation {
         Ok(StepOutcome { decided: Some(decided), resource })
     }
 
-    /// A payment that is done ended as it is told, and else there is none.
+    /// Checks that a payment's result matches its recorded settlement, and that no valid payment is refused.
     fn check_settlement(&self, request: &Request, result: Option<&CommandResult>) -> Result<(), String> {
         let Command::Confirm { hold, payment_reference, .. } = &request.command else { return Ok(()) };
         let settled = self.rules.settlement(*hold, payment_reference);
@@ -399,14 +397,14 @@ impl Simulation {
         Ok(())
     }
 
-    /// An id stays its command's: with other content it is refused.
+    /// Checks that a reused command id with other content is refused.
     fn check_id_rules(&self, request: &Request, decided: &Result<Decision, Refusal>) -> Result<(), String> {
         let Some((digest, owner)) = self.reserved_ids.get(&request.id) else {
             rule!(decided != &Err(Refusal::IdInUse), "the id is nobody's, and was said to be in use");
             return Ok(());
         };
-        // Whose hold it is, is nobody else's to know; and a payment is
-        // settled under whichever booking id comes.
+        // Two exceptions: another visitor's hold is reported as unknown, and a settled payment is a retry
+        // under any booking id.
         let hidden = matches!(decided, Err(Refusal::UnknownHold));
         let settled =
             matches!((&request.command, decided), (Command::Confirm { .. }, Ok(Decision::Repeated)));
@@ -417,7 +415,7 @@ impl Simulation {
             );
             return Ok(());
         }
-        // Ids that are made from what is asked are in nobody's way.
+        // Claiming a derived id first must not block the command that derives it.
         if request.command.own_id(&request.digest) == Some(request.id)
             && !has_client_chosen_id(&request.command)
         {
@@ -437,7 +435,8 @@ impl Simulation {
     }
 }
 
-/// Who sends `command`: what is about a visitor takes the visitor's secret.
+/// The actor that sends `command`. Visitor commands need that visitor's secret, so `actor` is ignored for
+/// them.
 fn sender(actor: &Actor, command: &Command) -> Actor {
     match command {
         Command::Join { ticket }
@@ -455,7 +454,7 @@ fn sender(actor: &Actor, command: &Command) -> Actor {
     }
 }
 
-/// Whether it asks for a state, and so acts again once that state has changed.
+/// Whether `command` requests a state, so that a retry takes effect again after that state changes.
 fn is_state_setting(command: &Command) -> bool {
     matches!(
         command,
@@ -463,13 +462,14 @@ fn is_state_setting(command: &Command) -> bool {
     )
 }
 
-/// Whether whoever sends it chooses its id.
+/// Whether the sender chooses the command's id.
 fn has_client_chosen_id(command: &Command) -> bool {
     use Command::*;
     matches!(command, Hold { .. } | HoldBest { .. } | Extend { .. } | Confirm { .. } | AdmitByHand { .. })
 }
 
-/// Ids of what people name, and of what needs a key.
+/// Whether the command behind `event` permanently reserves its id, as client-chosen ids and idempotency keys
+/// do.
 fn reserves_its_id(event: &Event) -> bool {
     use Event::*;
     !matches!(
@@ -492,7 +492,7 @@ fn reserves_its_id(event: &Event) -> bool {
     )
 }
 
-/// The visitor whom an id belongs to.
+/// The visitor who owns the command id behind `event`.
 fn id_owner(event: &Event) -> Option<Ticket> {
     match event {
         Event::SeatsHeld(event) => Some(event.ticket),

@@ -1,5 +1,4 @@
-//! What happens at random: time passes, writers take over, and people and
-//! machines ask for whatever there is to ask for.
+//! Generators of random steps: elapsed time, writer takeovers, and commands from every kind of actor.
 
 use proptest::prelude::*;
 use serde_json::{Value, json};
@@ -19,9 +18,9 @@ use uuid::Uuid;
 
 use crate::policies::{patch, policy};
 
-/// When the first history begins.
+/// The start time of every history.
 pub(crate) const START_TIME: Timestamp = Timestamp(1_692_806_304_000);
-/// A real round of drand's quicknet, a minute after [`BEGIN`], because the audit verifies its signature.
+/// A real round of drand's quicknet, a minute after [`START_TIME`], because the audit verifies its signature.
 const ROUND: u64 = 1_000;
 const SIGNATURE: &str =
     "b44679b9a59af2ec876b1a6b1ad52ea9b1615fc3982b19576350f93447cb1125e342b73a8dd2bacbe47e4b6b63ed5e39";
@@ -29,28 +28,28 @@ const RANDOMNESS: &str = "fe290beca10872ef2fb164d2aa4442de4566183ec51c56ff3cd603
 /// The seed of the draw.
 pub(crate) const SEED: Hash = Hash([7; 32]);
 
-/// One thing that happens.
+/// One step of a random history.
 #[derive(Debug, Clone)]
 pub(crate) enum Step {
     /// Time passes, in milliseconds.
     AdvanceTime(i64),
-    /// A writer takes the partition over.
+    /// Another writer takes over the partition.
     Takeover,
-    /// Somebody asks; the key is for commands that bring no id of their own.
+    /// An actor sends a command. `key` is the idempotency key for commands without an id of their own.
     SendCommand { actor: Actor, key: u8, command: Command },
-    /// A visitor does what comes next; for the seats and ids see `pick`.
+    /// A visitor takes the natural next action for their state. `pick` selects the variant and the seats.
     NextAction { ticket: Ticket, pick: u8 },
-    /// A command that was accepted comes again.
+    /// An accepted command is retried.
     Retry(prop::sample::Index),
-    /// The id of one that was accepted comes with another command.
+    /// An accepted command's id is reused for another command.
     ReuseId(prop::sample::Index, Actor, Command),
-    /// Presence notices that some are away or back, rightly or not.
+    /// Presence tracking reports visitors as away or returned, possibly wrongly.
     PresenceChange(Command),
-    /// A hold takes an id that a timer, or another visitor, will come with.
+    /// A hold claims an id that a timer or another visitor will use later.
     ClaimPredictableId { ticket: Ticket, other: Ticket, seat: u8 },
 }
 
-/// Steps of which at most `most` are asks, after an opening was scheduled.
+/// Generates a history that schedules an opening and then has fewer than `max_steps` steps.
 pub(crate) fn history(max_steps: usize) -> impl Strategy<Value = Vec<Step>> {
     (schedule(), prop::collection::vec(step(), 20..max_steps)).prop_map(|(schedule, mut steps)| {
         let command = Command::Schedule(Box::new(schedule));
@@ -82,7 +81,7 @@ fn step() -> impl Strategy<Value = Step> {
     ]
 }
 
-/// What visitors and the merchant do.
+/// Generates commands from visitors and the merchant.
 fn visitor_step() -> impl Strategy<Value = Step> {
     let visitor = |command: fn(Ticket) -> Command| {
         (ticket(), Just(command))
@@ -114,7 +113,7 @@ pub(crate) fn join(ticket: Ticket, pick: u8) -> Command {
     Command::JoinWith { ticket, joiner: Joiner { groups, pseudonyms: Some(Pseudonyms { subject, source }) } }
 }
 
-/// What operators do against scripts and resellers.
+/// Generates operator commands against bots and resellers.
 fn moderation() -> impl Strategy<Value = Command> {
     let source = || (0..3_u8).prop_map(|source| Source([source; 8]));
     let reason = || prop_oneof![9 => Just("a script"), 1 => Just(" ")].prop_map(str::to_owned);
@@ -130,7 +129,7 @@ fn moderation() -> impl Strategy<Value = Command> {
     ]
 }
 
-/// Sent by who holds the seats that it is about.
+/// Sends a hold command as the hold's owner.
 fn sent_by_holder(command: Command) -> Step {
     let (Command::Hold { ticket, .. }
     | Command::HoldBest { ticket, .. }
@@ -143,7 +142,7 @@ fn sent_by_holder(command: Command) -> Step {
     send_step(holder(*ticket), command)
 }
 
-/// Who holds seats as `ticket`: its visitor, or an operator for the house.
+/// The actor for `ticket`'s holds: its visitor, or an operator for the venue's own ticket.
 pub(crate) fn holder(ticket: Ticket) -> Actor {
     if ticket == Ticket::HOUSE { Actor::Operator("desk".into()) } else { Actor::Visitor(ticket) }
 }
@@ -168,7 +167,7 @@ fn send_step(actor: Actor, command: Command) -> Step {
     Step::SendCommand { actor, key: 0, command }
 }
 
-/// Of tickets by their index, and of some that are none.
+/// Generates presence changes by ticket index, including indexes that do not exist.
 fn presence_change() -> impl Strategy<Value = Command> {
     let indexes = || prop::collection::vec(0..10_u32, 1..5);
     prop_oneof![
@@ -177,7 +176,7 @@ fn presence_change() -> impl Strategy<Value = Command> {
     ]
 }
 
-/// What operators do.
+/// Generates operator commands.
 fn operator_step() -> impl Strategy<Value = Step> {
     (any::<u8>(), operation()).prop_map(|(key, command)| {
         let actor = Actor::Operator("desk".into());
@@ -210,7 +209,7 @@ fn operation() -> impl Strategy<Value = Command> {
     ]
 }
 
-/// Anything by anybody, and timers that nobody set.
+/// Generates any command from any actor, including timer commands that are not due.
 fn hostile() -> impl Strategy<Value = Step> {
     (actor(), any::<u8>(), command()).prop_map(|(actor, key, command)| Step::SendCommand {
         actor,
@@ -342,7 +341,7 @@ fn reschedule() -> impl Strategy<Value = Command> {
     )
 }
 
-/// Few, so that they meet: also those of different kinds.
+/// Draws ids from a small range so that they collide, even across resource types.
 fn id() -> impl Strategy<Value = Uuid> {
     prop_oneof![4 => 1..12_u128, 1 => 12..60_u128].prop_map(Uuid::from_u128)
 }
@@ -351,7 +350,7 @@ fn ticket() -> impl Strategy<Value = Ticket> {
     prop_oneof![6 => 1..5_u8, 2 => 5..14_u8].prop_map(|visitor| Ticket([visitor; 32]))
 }
 
-/// A visitor, or the house.
+/// Generates a visitor's ticket or the venue's own.
 fn holder_ticket() -> impl Strategy<Value = Ticket> {
     prop_oneof![9 => ticket(), 1 => Just(Ticket::HOUSE)]
 }
@@ -384,7 +383,7 @@ fn showing() -> impl Strategy<Value = Showing> {
     })
 }
 
-/// Called off now and then, and back on.
+/// Generates changes that reschedule, cancel or reinstate a showing.
 fn change_showing() -> impl Strategy<Value = Command> {
     let starts_at = prop::option::weighted(0.3, (8_000..10_000_i64).prop_map(at));
     let cancelled = prop_oneof![4 => Just(None), 2 => Just(Some(false)), 1 => Just(Some(true))];
@@ -399,7 +398,8 @@ fn plan_name() -> impl Strategy<Value = PlanName> {
         .prop_map(|name| PlanName::new(name).unwrap())
 }
 
-/// Six seats, of which the last may be blocked; or none, or one twice.
+/// Generates a plan of six seats, the last possibly blocked, or an invalid plan that is empty or has a
+/// duplicate seat.
 fn plan() -> impl Strategy<Value = Plan> {
     plan_of(prop_oneof![8 => Just(6), 1 => Just(0), 1 => Just(7)])
 }
@@ -422,7 +422,7 @@ fn plan_of(count: impl Strategy<Value = usize>) -> impl Strategy<Value = Plan> {
     )
 }
 
-/// Kinds of some seats, and one that is sold later.
+/// Generates seat details with special seat kinds and one seat that goes on sale later.
 fn special_seat_details() -> impl Strategy<Value = Value> {
     let kind = prop_oneof![Just("wheelchair"), Just("companion"), Just("house"), Just("restricted_view")];
     let kinds = prop::collection::btree_map((1..=6_u8).prop_map(|i| format!("A{i}")), kind, 0..4);
@@ -473,12 +473,12 @@ fn schedule() -> impl Strategy<Value = Schedule> {
     )
 }
 
-/// The round that comes out a minute after the beginning.
+/// The beacon round published a minute after the start time.
 fn beacon() -> Beacon {
     Beacon { source: quicknet::SOURCE.to_owned(), round: ROUND, round_at: at(60) }
 }
 
-/// That round, or one of its neighbours.
+/// Generates the value of the announced beacon round plus an offset from `off`.
 fn round(off: std::ops::Range<u64>) -> impl Strategy<Value = BeaconValue> {
     off.prop_map(|off| BeaconValue {
         source: quicknet::SOURCE.to_owned(),
@@ -488,7 +488,7 @@ fn round(off: std::ops::Range<u64>) -> impl Strategy<Value = BeaconValue> {
     })
 }
 
-/// So many seconds after the beginning.
+/// The time `seconds` after the start time.
 pub(crate) fn at(seconds: i64) -> Timestamp {
     Timestamp(START_TIME.0 + seconds * 1_000)
 }

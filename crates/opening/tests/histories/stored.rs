@@ -1,5 +1,4 @@
-//! Openings as they were kept by a version: what a later one reads back is only
-//! right if it makes the same of their events.
+//! Checks that stored snapshots of the current version still equal a replay of their events.
 
 use std::collections::BTreeMap;
 use std::path::Path;
@@ -15,7 +14,7 @@ use crate::greedy::{self, Sale};
 use crate::simulation::HistoryEntry;
 use crate::{count_event_kinds, run_history, steps};
 
-/// What happened to an opening, and what it came to.
+/// An opening's history and its resulting state.
 #[derive(Serialize, Deserialize)]
 struct StoredOpening {
     happened: Vec<(Option<EventEnvelope>, Timestamp)>,
@@ -33,7 +32,7 @@ fn replay(happened: &[(Option<EventEnvelope>, Timestamp)]) -> Opening {
     opening
 }
 
-/// Few evenings on which everything happens that there is.
+/// A small set of histories that together cover every event type and special case generated.
 fn sample_openings() -> Vec<StoredOpening> {
     let (mut runner, mut counts, mut openings) = (TestRunner::deterministic(), BTreeMap::new(), Vec::new());
     let random =
@@ -57,11 +56,10 @@ fn sample_openings() -> Vec<StoredOpening> {
     openings
 }
 
-/// Should folding give another result, or an opening be written otherwise,
-/// `VERSION` goes up: else an usher that was updated would go on with what the
-/// last one thought.
+/// Fails if `fold` or the serialised layout changes without a new `VERSION`. An upgraded usher would
+/// otherwise continue from stale snapshots.
 #[test]
-fn what_this_version_kept_of_openings_is_what_it_makes_of_their_events() {
+fn stored_snapshots_of_this_version_match_a_replay_of_their_events() {
     let name = format!("tests/histories/kept/{VERSION}.snapshot");
     let file = Path::new(env!("CARGO_MANIFEST_DIR")).join(name);
     if !file.exists() {

@@ -1,4 +1,4 @@
-//! By Amazon's own library.
+//! The AWS client, implemented with the official SDK.
 
 use std::time::{Duration, SystemTime};
 
@@ -16,11 +16,11 @@ use super::AwsError;
 use crate::token::Token;
 use crate::trust;
 
-/// How long a question may take with all of its attempts, and one of them.
+/// The timeouts for an AWS request including retries, and for a single attempt.
 const OPERATION_TIMEOUT: Duration = Duration::from_secs(10);
 const ATTEMPT_TIMEOUT: Duration = Duration::from_secs(3);
 
-/// An account at Amazon Web Services.
+/// A client for Amazon Web Services.
 #[derive(Debug)]
 pub struct Aws {
     config: SdkConfig,
@@ -28,7 +28,7 @@ pub struct Aws {
 }
 
 impl Aws {
-    /// The account that this process runs with.
+    /// Creates a client with the credentials of this process's environment.
     pub async fn new() -> Self {
         let trusted = TrustStore::empty().with_pem_certificate(trust::authorities_in_pem());
         let tls = TlsContext::builder().with_trust_store(trusted).build().unwrap_or_default();
@@ -50,7 +50,7 @@ impl Aws {
         Self { config, secrets }
     }
 
-    /// The secret of this name or ARN, as it is now.
+    /// Fetches the current value of the secret with this name or ARN.
     pub async fn secret(&self, name: &str) -> Result<SecretString, AwsError> {
         let response = self.secrets.get_secret_value().secret_id(name).send().await.map_err(|error| {
             let message = error.message().map(str::to_owned);
@@ -64,8 +64,8 @@ impl Aws {
         text.map(SecretString::from).ok_or(AwsError::NoText)
     }
 
-    /// A token for Amazon's Kafka: a request that is signed, and never sent. An
-    /// empty region is the account's.
+    /// Generates an Amazon MSK token, which is a presigned request that is never sent. An empty `region`
+    /// selects the default region.
     pub async fn kafka_token(&self, region: &str) -> Result<Token, AwsError> {
         let default_region = self.config.region().cloned();
         let region =
@@ -107,8 +107,8 @@ mod tests {
         mac.finalize().into_bytes().to_vec()
     }
 
-    /// The signature of a request that is all in its address, reckoned as Amazon
-    /// describes it. `scope` is like `20130524/us-east-1/s3`.
+    /// Computes the SigV4 signature of a presigned URL as Amazon documents it. `scope` is like
+    /// `20130524/us-east-1/s3`.
     fn sigv4_signature(host: &str, path: &str, query: &str, payload: &str, at: &str, scope: &str) -> String {
         let request = format!("GET\n{path}\n{query}\nhost:{host}\n\nhost\n{payload}");
         let text = format!("AWS4-HMAC-SHA256\n{at}\n{scope}/aws4_request\n{}", hex(Sha256::digest(request)));
@@ -117,7 +117,7 @@ mod tests {
     }
 
     #[test]
-    fn our_reckoning_comes_to_the_signature_of_amazons_own_example() {
+    fn the_reference_sigv4_implementation_matches_amazons_example() {
         // https://docs.aws.amazon.com/AmazonS3/latest/API/sigv4-query-string-auth.html
         let query = "X-Amz-Algorithm=AWS4-HMAC-SHA256&X-Amz-Credential=AKIAIOSFODNN7EXAMPLE%2F20130524%2Fus-east-1\
                      %2Fs3%2Faws4_request&X-Amz-Date=20130524T000000Z&X-Amz-Expires=86400&X-Amz-SignedHeaders=host";
@@ -134,7 +134,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn a_token_for_kafka_is_signed_by_the_same_reckoning() {
+    async fn an_msk_token_has_a_valid_sigv4_signature() {
         let account =
             aws_sdk_secretsmanager::config::Credentials::new("AKIDEXAMPLE", SECRET, None, None, "test");
         let config = SdkConfig::builder()

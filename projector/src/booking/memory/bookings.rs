@@ -20,13 +20,13 @@ use super::shared_plans::{PlanCache, SharedPlan};
 use crate::memory_store::OpeningView;
 use crate::memory_store::cow_map::CowMap;
 
-/// An opening as lists show it.
+/// The part of an opening's booking view that lists need, which stays in memory after eviction.
 #[derive(Debug, Clone, Default, Serialize, Deserialize)]
 pub(crate) struct BookingSummary {
     pub(super) showings: Vec<ShowingSummary>,
-    /// Its plans, each by the key of its house.
+    /// The content hash of each of the opening's plans, by name.
     plans: BTreeMap<PlanName, Hash>,
-    /// Where each showing is in the list. Built on first use.
+    /// Each showing's index in `showings`. Built on first use.
     #[serde(skip)]
     index: OnceLock<HashMap<ShowingId, usize>>,
 }
@@ -46,7 +46,7 @@ impl BookingSummary {
     }
 }
 
-/// A showing with how many of its seats are what.
+/// A showing and its number of seats in each state.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 pub(super) struct ShowingSummary {
     pub(super) showing: Showing,
@@ -57,18 +57,17 @@ pub(super) struct ShowingSummary {
 #[derive(Debug, Clone, Default, Serialize, Deserialize)]
 pub(crate) struct Bookings {
     pub(super) brief: BookingSummary,
-    /// By the names of its plans. Other openings have the same, so they are not
-    /// written with this one.
+    /// The opening's plans by name. They are shared with other openings, so they are serialised separately.
     #[serde(skip)]
     pub(super) houses: HashMap<PlanName, Arc<SharedPlan>>,
-    /// Of each showing, in their order.
+    /// The seats of each showing, in the order of the summary's showings.
     seats: Vec<Arc<ShowingSeats>>,
     pub(super) holds: CowMap<HoldId, HoldView>,
     pub(super) bookings: CowMap<BookingId, BookingView>,
     pub(super) references: CowMap<String, BookingId>,
     pub(super) settlements: CowMap<(HoldId, PaymentReference), SettlementView>,
     pub(super) refunds: CowMap<RefundId, Refund>,
-    /// The newest acts of operators, newest first.
+    /// The most recent operator actions, newest first.
     pub(super) operated: VecDeque<StaffAction>,
 }
 
@@ -119,7 +118,7 @@ pub(super) enum ChangeError {
 }
 
 impl Bookings {
-    /// Says which of `changes` cannot be applied, before any is.
+    /// Validates all `changes` before any is applied, and describes the first that is invalid.
     pub(super) fn check(&self, changes: &[Change]) -> Result<(), ChangeError> {
         let require_absent = |exists: bool, what: &dyn std::fmt::Display| {
             if exists { Err(ChangeError::Exists(what.to_string())) } else { Ok(()) }
@@ -175,8 +174,8 @@ impl Bookings {
         Ok(())
     }
 
-    /// Applies one change that was checked; `bumped` lists the showings whose
-    /// version this event has raised already.
+    /// Applies one validated change. `bumped` lists the showings whose version the current event has already
+    /// incremented.
     pub(super) fn apply(&mut self, change: Change, houses: &PlanCache, bumped: &mut Vec<ShowingId>) {
         match change {
             Change::Plan(name, plan) => {

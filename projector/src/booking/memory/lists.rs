@@ -1,4 +1,4 @@
-//! What is read from all of an opening's bookings in memory.
+//! Queries that scan all of an opening's in-memory bookings.
 
 use std::collections::BTreeMap;
 
@@ -9,7 +9,7 @@ use super::super::{GuestCounts, Refund, RefundView};
 use super::bookings::Bookings;
 
 impl Bookings {
-    /// All refunds, in no order.
+    /// Returns all refunds, in arbitrary order.
     pub(super) fn refund_views(&self) -> impl Iterator<Item = RefundView> {
         self.refunds.iter().filter_map(|(_, refund)| self.refund_view(refund))
     }

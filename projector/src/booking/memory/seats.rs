@@ -1,4 +1,4 @@
-//! The seats of a showing: those of its hall, and what became of them.
+//! The current state and history of a showing's seats, in memory.
 
 use serde::{Deserialize, Serialize};
 use usher_events::ids::SeatId;
@@ -9,21 +9,20 @@ use super::super::hall::Hall;
 use super::super::{MAX_SEAT_HISTORY_ENTRIES, SeatHistoryEntry, SeatView};
 use crate::memory_store::cow_map::CowMap;
 
-/// A showing's seats. Before one changes they cost nothing, however large the
-/// hall is.
+/// A showing's seat states. Allocates nothing until a seat changes, however large the hall is.
 #[derive(Debug, Clone, Default, Serialize, Deserialize)]
 pub(super) struct ShowingSeats {
     pub(super) version: u64,
-    /// What each seat is, in the hall's order; empty while all are as at first.
+    /// Each seat's state, in the hall's order; empty while all seats are in their initial state.
     states: Vec<SeatState>,
-    /// The version that changed each seat last, likewise.
+    /// The version in which each seat last changed, parallel to `states`.
     versions: Vec<u64>,
-    /// What happened to which seats, by the version that it led to.
+    /// History entries and their seats, keyed by the version that they produced.
     steps: CowMap<u64, Vec<(Vec<SeatId>, SeatHistoryEntry)>>,
 }
 
 impl ShowingSeats {
-    /// In the present version these seats made `step`.
+    /// Applies `step` to `seats` in the current version, and updates `counts`.
     pub(super) fn set(
         &mut self,
         hall: &Hall,
@@ -46,8 +45,8 @@ impl ShowingSeats {
         }
     }
 
-    /// The showing goes to the hall `new`, with what its seats are in `old` or anew. Every seat
-    /// has changed then, so that who asks for changes gets the whole hall.
+    /// Moves the showing to hall `new`, carrying over seat states from `old` if given. Marks every seat as
+    /// changed, so that clients polling for changes receive the whole hall.
     pub(super) fn change_hall(&mut self, new: &Hall, old: Option<&Hall>) -> SeatStateCounts {
         self.states = new.states_with(&old.map(|old| self.all(old)).unwrap_or_default());
         self.version += 1;
@@ -58,7 +57,7 @@ impl ShowingSeats {
         self.states.iter().copied().collect()
     }
 
-    /// The newest that happened to `seat`, in order.
+    /// Returns the latest history entries of `seat`, oldest first.
     pub(super) fn history_of(&self, seat: &SeatId) -> Vec<SeatHistoryEntry> {
         let all = (1..=self.version).filter_map(|version| self.steps.get(&version)).flatten();
         let own = all.rev().filter(|(seats, _)| seats.contains(seat)).take(MAX_SEAT_HISTORY_ENTRIES);
@@ -67,7 +66,7 @@ impl ShowingSeats {
         steps
     }
 
-    /// All seats, by id.
+    /// Returns all seats, ordered by id.
     pub(super) fn all(&self, hall: &Hall) -> Vec<SeatView> {
         let mut all = hall.initial_seat_views();
         for (view, (state, version)) in all.iter_mut().zip(self.states.iter().zip(&self.versions)) {
@@ -76,7 +75,7 @@ impl ShowingSeats {
         all
     }
 
-    /// Those that changed after version `since`, by id.
+    /// Returns the seats that changed after version `since`, ordered by id.
     pub(super) fn changed_since(&self, hall: &Hall, since: u64) -> Vec<SeatView> {
         let changed = self.versions.iter().enumerate().filter(|(_, version)| **version > since);
         let view = |(at, version): (usize, &u64)| SeatView {

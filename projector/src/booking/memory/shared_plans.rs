@@ -1,4 +1,4 @@
-//! Plans, each kept once: most openings have the halls that others have.
+//! Deduplicates seating plans in memory, since most openings use the same halls as others.
 
 use std::collections::HashMap;
 use std::sync::{Arc, Weak};
@@ -11,10 +11,10 @@ use usher_shelf::{Extent, SpillError, SpillFile, SpillHandle};
 
 use super::super::hall::Hall;
 
-/// A plan with its seats by id.
+/// A plan shared between openings, with its seats indexed by id.
 #[derive(Debug)]
 pub(super) struct SharedPlan {
-    /// The same for plans that are equal, and for no others.
+    /// The hash of the plan's content.
     pub(super) content_hash: Hash,
     pub(super) plan: Plan,
     pub(super) hall: Hall,
@@ -27,19 +27,19 @@ impl SharedPlan {
 }
 
 fn content_hash(plan: &Plan) -> Hash {
-    // A plan was JSON, so it can be that again.
+    // Serialisation should not fail, because the plan was parsed from JSON.
     let text = serde_json::to_vec(plan).unwrap_or_else(|_| format!("{plan:?}").into_bytes());
     Hash(Sha256::digest(text).into())
 }
 
-/// All plans of the views. One is in memory as long as an opening there needs it.
+/// The plans of all booking views, by content hash. A plan stays in memory while a resident opening uses it.
 #[derive(Debug, Default)]
 pub(crate) struct PlanCache(Mutex<HashMap<Hash, PlanCacheEntry>>);
 
 #[derive(Debug, Default)]
 struct PlanCacheEntry {
     plan: Weak<SharedPlan>,
-    /// Where it is read from for openings that rested.
+    /// The plan's location in the spill file, for reloading evicted openings.
     spilled: Option<SpillHandle>,
 }
 
@@ -48,7 +48,7 @@ impl PlanCache {
         self.0.lock()
     }
 
-    /// The house of `plan`; the same for all plans that are equal.
+    /// Returns the shared copy of `plan`, creating it if no equal plan is in memory.
     pub(super) fn intern(&self, plan: Plan) -> Arc<SharedPlan> {
         let key = content_hash(&plan);
         let mut all = self.entries();
@@ -60,7 +60,7 @@ impl PlanCache {
         })
     }
 
-    /// The house that was put on a shelf under `key`.
+    /// Returns the plan with hash `key`, loading it from the spill file if necessary.
     pub(super) fn get(&self, key: &Hash) -> Result<Arc<SharedPlan>, SpillError> {
         let handle = match self.entries().get(key) {
             Some(entry) => match entry.plan.upgrade() {
@@ -73,7 +73,7 @@ impl PlanCache {
         Ok(self.intern(plan))
     }
 
-    /// Puts a house on `shelf`, if it is on none.
+    /// Writes a plan to `spill_file`, unless it has already been spilled.
     pub(super) fn spill(&self, shared_plan: &SharedPlan, spill_file: &SpillFile) -> Result<(), SpillError> {
         let is_spilled = |entry: &PlanCacheEntry| entry.spilled.is_some();
         if self.entries().get(&shared_plan.content_hash).is_some_and(is_spilled) {
@@ -84,7 +84,7 @@ impl PlanCache {
         Ok(())
     }
 
-    /// Puts the house under `key` on another shelf, too.
+    /// Copies the plan with hash `key` to another spill file.
     pub(super) fn copy(&self, key: &Hash, spill_file: &SpillFile) -> Result<Extent, SpillError> {
         let handle = self.entries().get(key).and_then(|entry| entry.spilled.clone());
         let copy = match handle {
@@ -94,7 +94,7 @@ impl PlanCache {
         Ok(copy.extent())
     }
 
-    /// Notes where the house under `key` is.
+    /// Records where the plan with hash `key` is spilled, unless a location is already known.
     pub(super) fn set_spill_handle(&self, key: Hash, handle: SpillHandle) {
         self.entries().entry(key).or_default().spilled.get_or_insert(handle);
     }

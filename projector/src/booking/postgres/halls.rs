@@ -1,4 +1,4 @@
-//! The halls whose seats change, as the tables have them.
+//! A cache of the halls stored in the `plans` table.
 
 use std::collections::HashMap;
 use std::sync::Arc;
@@ -13,11 +13,11 @@ use super::read::seat_state;
 use crate::tables::TableWriteError;
 use crate::view_queries::decode_id;
 
-/// How many seats the halls may have that are kept.
+/// The maximum total number of seats in the cached halls.
 const MAX_CACHED_SEATS: usize = 1_000_000;
 
-/// Halls by plan, so that a change of two seats does not read a stadium. A
-/// plan never changes. Cheap to clone.
+/// Caches halls by plan, so that changing two seats does not read a whole stadium. Plans are immutable. Cheap
+/// to clone.
 #[derive(Debug, Clone, Default)]
 pub(super) struct HallCache(Arc<Mutex<CachedHalls>>);
 
@@ -32,7 +32,7 @@ impl HallCache {
         self.0.lock()
     }
 
-    /// The hall of a plan that is in the tables.
+    /// Returns a plan's hall, loading it from Postgres on a cache miss.
     pub(super) async fn get(
         &self,
         connection: &mut PgConnection,
@@ -49,7 +49,7 @@ impl HallCache {
         Ok(self.insert(key, hall_from_row(&row)?))
     }
 
-    /// Keeps the hall of a plan; those from before when there is room.
+    /// Caches a plan's hall, first clearing the cache if it would exceed its limit.
     pub(super) fn insert(&self, key: (OpeningId, PlanName), hall: Hall) -> Arc<Hall> {
         let hall = Arc::new(hall);
         let mut cache = self.lock();
@@ -62,7 +62,7 @@ impl HallCache {
     }
 }
 
-/// The hall in a row with the `seats` of a plan and what each is at `first`.
+/// Decodes a hall from a row's `seats` column and its initial states in the `first` column.
 pub(super) fn hall_from_row(row: &PgRow) -> Result<Hall, sqlx::Error> {
     let (seats, first): (Vec<String>, Vec<i16>) = (row.try_get("seats")?, row.try_get("first")?);
     let seat = |(seat, first): (&String, i16)| {

@@ -1,4 +1,4 @@
-//! The statements that look through all bookings, holds or refunds of an opening.
+//! SQL queries that scan all of an opening's bookings, holds or refunds.
 
 use sqlx::Row;
 use sqlx::postgres::PgRow;
@@ -20,7 +20,7 @@ use crate::checkpoints::{from_bigint, to_bigint};
 use crate::page::Paging;
 use crate::view_queries::{Query, decode_id, decode_json, decode_ticket, paged, with_checkpoint};
 
-/// Whose lists.
+/// Builds list queries for one opening and its partition.
 pub(super) struct ListQueries<'a>(pub(super) &'a OpeningId, pub(super) Partition);
 
 fn optional_text(value: &Option<impl ToString>) -> Option<String> {
@@ -28,7 +28,7 @@ fn optional_text(value: &Option<impl ToString>) -> Option<String> {
 }
 
 impl<'a> ListQueries<'a> {
-    /// With the seven parameters that all lists begin with.
+    /// Binds the first seven parameters, which all list queries share.
     fn bind_common(
         self,
         query: Query<'a>,

@@ -48,7 +48,7 @@ pub(super) fn former_plan_from_row(row: &PgRow) -> Result<Option<PlanName>, sqlx
     decode_id(row.try_get::<Option<&str>, _>("former_plan")?.map(PlanName::new).transpose())
 }
 
-/// A column of JSON that is null for the default.
+/// Decodes a JSON column in which null means the default value.
 pub(super) fn json_or_default<T: DeserializeOwned + Default>(
     row: &PgRow,
     column: &str,
@@ -113,9 +113,9 @@ fn hold_state(code: i16) -> Result<HoldState, sqlx::Error> {
     }
 }
 
-/// The seats that a row has in `changed`, each with its state and version.
+/// Decodes the seats in a row's `changed` array, each with its state and version.
 pub(super) fn changed_seats_from_row(row: &PgRow) -> Result<Vec<SeatView>, sqlx::Error> {
-    // Null where there is none.
+    // The aggregated arrays are null if no seat changed.
     let seats: Vec<String> = row.try_get::<Option<_>, _>("changed")?.unwrap_or_default();
     let states: Vec<i16> = row.try_get::<Option<_>, _>("states")?.unwrap_or_default();
     let versions: Vec<i64> = row.try_get::<Option<_>, _>("versions")?.unwrap_or_default();
@@ -226,7 +226,7 @@ impl BookingReader for PostgresBookings {
         showing: &ShowingId,
         since: u64,
     ) -> Result<AsOf<Option<SeatChanges>>, ViewError> {
-        // Where nothing changed, the last condition spares a look at the seats.
+        // The last condition of the subquery avoids scanning the seats when the showing has not changed.
         let query = with_checkpoint!(
             "SELECT true AS found, plan, showings.version, changes.*
              FROM showings CROSS JOIN LATERAL (

@@ -1,7 +1,7 @@
-//! Writing plans, showings and their seats.
+//! Writes plans, showings and their seats to Postgres.
 //!
-//! A seat has a row once something happened to it: until then it is as its
-//! plan says. So a season is a row for each showing, and no more.
+//! A seat gets a row only when it first changes; until then it has its plan's initial state. So scheduling a
+//! whole season costs only one row per showing.
 
 use std::collections::BTreeMap;
 
@@ -21,7 +21,7 @@ use crate::checkpoints::to_bigint;
 use crate::tables::TableWriteError;
 use crate::view_queries::decode_id;
 
-/// A seat's state as the tables hold it.
+/// Returns the code under which a seat state is stored.
 fn seat_code(state: SeatState) -> i16 {
     match state {
         SeatState::Free => 0,
@@ -95,7 +95,7 @@ pub(super) async fn add_showings(
     Ok(())
 }
 
-/// All of a showing but its id and its seats.
+/// Updates every column of a showing except its id and its seat data.
 pub(super) async fn change_showing(
     connection: &mut PgConnection,
     opening: &OpeningId,
@@ -116,8 +116,8 @@ pub(super) async fn change_showing(
     require_row_count(update.execute(connection).await?.rows_affected(), 1, "showing")
 }
 
-/// Sets `$3` of the showings `$1`, `$2`, and raises the showings `$7`, `$8`.
-/// A seat's row knows what it was, so that no other look at it is needed.
+/// Upserts the seats `$3` of the showings (`$1`, `$2`), and updates the versions and counts of the showings
+/// (`$7`, `$8`). Each seat row stores its previous state in `was`, so the counts need no second lookup.
 const UPDATE_SEATS_SQL: &str = "
 WITH changed AS (
     INSERT INTO changed_seats AS seats (opening, showing, seat, was, state, version)
@@ -141,7 +141,7 @@ FROM UNNEST($7::text[], $8::text[], $9::bigint[]) AS risen (opening, showing, ve
 LEFT JOIN more USING (opening, showing)
 WHERE showings.opening = risen.opening AND showings.showing = risen.showing";
 
-/// Sets the seats, and raises their showings' versions and counts.
+/// Sets the seats' states, and updates their showings' versions and counts.
 pub(super) async fn update_seats(
     connection: &mut PgConnection,
     halls: &HallCache,
@@ -149,7 +149,7 @@ pub(super) async fn update_seats(
 ) -> Result<(), TableWriteError> {
     let (of_openings, of_showings): (Vec<&str>, Vec<&str>) =
         rows.keys().map(|(opening, showing)| (opening.as_str(), showing.as_str())).unzip();
-    // Whoever has the checkpoint is alone with the rows.
+    // No row lock is needed: holding the checkpoint's lock excludes other writers.
     let query = sqlx::query(
         "SELECT plan, version FROM UNNEST($1::text[], $2::text[]) WITH ORDINALITY AS asked (opening, showing, nth)
          JOIN showings USING (opening, showing) ORDER BY nth",
@@ -203,7 +203,8 @@ pub(super) async fn add_seat_history(
     Ok(())
 }
 
-/// Gives every seat of the new hall a row, so that who asks for changes gets all of them.
+/// Changes a showing's hall. Writes a row for every seat, so that clients polling for changes receive the
+/// whole hall.
 pub(super) async fn change_hall(
     connection: &mut PgConnection,
     halls: &HallCache,

@@ -1,4 +1,4 @@
-//! Writing the rows of a batch, a statement for each kind.
+//! Writes a batch's booking rows to Postgres, with one statement per kind of row.
 
 use std::collections::HashMap;
 
@@ -19,7 +19,7 @@ use crate::checkpoints::to_bigint;
 use crate::tables::TableWriteError;
 use crate::view_queries::decode_id;
 
-/// A hold's state as the table holds it.
+/// Returns the code under which a hold state is stored.
 pub(super) fn hold_code(state: HoldState) -> i16 {
     match state {
         HoldState::Live => 0,
@@ -29,7 +29,7 @@ pub(super) fn hold_code(state: HoldState) -> i16 {
     }
 }
 
-/// Writes all rows; the transaction is the caller's.
+/// Writes all rows within the caller's transaction.
 pub(super) async fn write_rows(
     connection: &mut PgConnection,
     halls: &HallCache,
@@ -63,7 +63,7 @@ pub(super) async fn write_rows(
     if !rows.refunds.is_empty() {
         add_refunds(connection, &rows.refunds).await?;
     }
-    // A refund that is older than its table may have no row: that stops no view.
+    // A refund that predates the `refunds` table may have no row, which must not halt the view.
     for (opening, refund, at) in &rows.refunds_paid {
         let update =
             "UPDATE refunds SET paid_at = $4 WHERE opening = $1 AND booking = $2 AND seats_left = $3";
@@ -103,7 +103,7 @@ pub(super) fn json_column<R, T: Serialize + ?Sized>(
     rows.iter().map(|row| serde_json::to_string(extract(row))).collect()
 }
 
-/// Fares as the tables hold them: null for the plan's prices, as nearly always.
+/// Encodes fares for storage: null when the plan's prices apply, which is the usual case.
 fn fares_text(fares: &Fares) -> Result<Option<String>, serde_json::Error> {
     (!fares.is_empty()).then(|| serde_json::to_string(fares)).transpose()
 }
@@ -211,7 +211,7 @@ async fn add_bookings(
     Ok(())
 }
 
-/// Reads the bookings, edits them as the views in memory do, and writes them back.
+/// Reads the bookings, applies the same edits as the in-memory view, and writes them back.
 async fn edit_bookings(
     connection: &mut PgConnection,
     mut edits: HashMap<(OpeningId, BookingId), Vec<BookingEdit>>,
@@ -243,7 +243,8 @@ async fn edit_bookings(
               AS new (opening, booking, seats, cancelled, reference, check_ins, fares, seats_in, scans, former)
          WHERE bookings.opening = new.opening AND bookings.booking = new.booking",
     );
-    // A projector of 0.2.0 may still add check-ins of whole bookings, and would leave these counts stale.
+    // Store the counts only for per-seat check-ins. A 0.2.0 projector may still add whole-booking check-ins
+    // without updating them.
     let if_by_seat = |count: fn(&BookingView) -> usize| {
         column(&rows, |(_, booking)| {
             booking

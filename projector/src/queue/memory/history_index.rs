@@ -1,5 +1,5 @@
-//! Where the log tells of each ticket: its newest event, and from each the one
-//! before. A crowd's is large, so each takes little.
+//! The log offsets of each ticket's events, as compact linked lists from newest to oldest. Links are small
+//! because a large queue has millions.
 
 use std::sync::Arc;
 
@@ -9,9 +9,9 @@ use usher_log::record::Offset;
 
 use super::packed::{read_blocks, write_blocks};
 
-/// Copies share all chunks but those that are written after.
+/// Clones share every chunk that is not modified afterwards.
 const LINKS_PER_CHUNK: usize = 4_096;
-/// An offset, and the place of the step before.
+/// Size of a packed link: a log offset and the id of the previous link.
 const LINK_BYTES: usize = 8 + 4;
 
 #[derive(Debug, Clone, Copy)]
@@ -20,7 +20,7 @@ struct HistoryLink {
     previous: u32,
 }
 
-/// Steps of all tickets, in the order of the log.
+/// The history links of all tickets, in log order.
 #[derive(Debug, Clone, Default)]
 pub(super) struct HistoryIndex(Vec<Arc<Vec<HistoryLink>>>);
 
@@ -30,8 +30,7 @@ impl HistoryIndex {
         self.0.len().saturating_sub(1) * LINKS_PER_CHUNK + last
     }
 
-    /// Notes what is at `offset` after the step at `before`, 0 for none. Gives back
-    /// its place, from 1.
+    /// Appends a link to `offset` after link `previous` (0 for none), and returns its id, counted from 1.
     pub(super) fn add(&mut self, offset: Offset, previous: u32) -> u32 {
         if self.0.last().is_none_or(|chunk| chunk.len() == LINKS_PER_CHUNK) {
             self.0.push(Arc::new(Vec::with_capacity(if self.0.is_empty() { 16 } else { LINKS_PER_CHUNK })));
@@ -42,7 +41,7 @@ impl HistoryIndex {
         u32::try_from(self.len()).unwrap_or(u32::MAX)
     }
 
-    /// The offsets from the step at `last` on back, newest first.
+    /// Returns the offsets in the list that ends at link `last`, newest first.
     pub(super) fn offsets_from(&self, last: u32) -> impl Iterator<Item = Offset> {
         let step = |link_id: u32| {
             let at = (link_id as usize).checked_sub(1)?;
@@ -80,7 +79,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn each_ticket_s_steps_are_found_from_its_newest_one_in_a_copy_too() {
+    fn each_tickets_offsets_survive_cloning_and_serialisation() {
         let (mut index, mut last) = (HistoryIndex::default(), [0; 3]);
         for offset in 0..20_000 {
             let ticket = offset as usize % 3;

@@ -1,5 +1,5 @@
-//! Tickets in snapshots: blocks of fixed-size records, which are read back many times
-//! faster than a million texts. Only one block at a time is encoded in memory.
+//! Serialises tickets in snapshots as blocks of fixed-size records, which load many times faster than a
+//! million strings. Only one block at a time is encoded in memory.
 
 use serde::de::Error;
 use serde::ser::SerializeSeq;
@@ -15,10 +15,10 @@ use crate::store::Deadline;
 
 const TICKET_BYTES: usize = 32;
 const TICKETS_PER_BLOCK: usize = 1_024;
-/// A ticket, its state, its number, its deadline, and where its trail ends.
+/// Size of a packed ticket with its state, number, deadline and latest history link.
 const ENTRY_BYTES: usize = TICKET_BYTES + 1 + 4 + 8 + 8 + 4;
 
-/// Each state's byte is its place here.
+/// A state is encoded as its index in this array.
 const STATES: [TicketState; 8] = [
     TicketState::Lobby,
     TicketState::Waiting,
@@ -64,7 +64,7 @@ pub(super) fn read_blocks<'de, const N: usize, D: Deserializer<'de>>(
     Vec::<&[u8]>::deserialize(deserializer)?.into_iter().map(records).collect()
 }
 
-/// A list of tickets.
+/// Serde adapter for a list of tickets.
 pub(super) mod tickets {
     use std::sync::Arc;
 
@@ -84,7 +84,7 @@ pub(super) mod tickets {
     }
 }
 
-/// Tickets with what is known of each.
+/// Serde adapter for a map of tickets to their entries.
 pub(super) mod entries {
     use super::*;
 

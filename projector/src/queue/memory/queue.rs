@@ -22,19 +22,19 @@ use crate::memory_store::cow_map::CowMap;
 use crate::queue::change::StepError;
 use crate::store::{Deadline, PositionedEvent};
 
-/// One ticket.
+/// The stored state of one queue ticket.
 #[derive(Debug, Clone, Copy)]
 pub(super) struct TicketEntry {
-    /// Of who was drawn, still `Lobby` until it changes.
+    /// For a drawn ticket, this remains `Lobby` until its next change.
     pub(super) state: TicketState,
-    /// 0: none. A drawn number stands here before anybody may see it.
+    /// The queue number, or 0 for none. Drawn numbers are stored here before they are published.
     pub(super) number: u32,
     pub(super) deadline: Deadline,
-    /// The newest step of its trail.
+    /// The link to the ticket's latest history event.
     pub(super) history_head: u32,
 }
 
-/// An opening as lists show it.
+/// The part of an opening's queue view that lists need, which stays in memory after eviction.
 #[derive(Debug, Clone, Default, Serialize, Deserialize)]
 pub(super) struct QueueSummary {
     pub(super) status: OpeningStatus,
@@ -55,7 +55,7 @@ pub(super) struct Queue {
     moved_from: CowMap<Ticket, Ticket>,
     moved_to: CowMap<Ticket, Ticket>,
     trail: HistoryIndex,
-    /// The newest step of what happened to all who wait.
+    /// The link to the latest event that affected all waiting visitors.
     told_all: u32,
     pub(super) tally: FunnelTracker,
 }
@@ -71,26 +71,25 @@ impl OpeningView for Queue {
     }
 }
 
-/// What a large event leads to, computed where nobody waits for it.
+/// The result of a lobby close or draw, computed outside the view's lock.
 pub(super) enum PreparedDraw {
-    /// Of a small event.
+    /// The event needs no precomputation.
     NotNeeded,
-    /// The lobby in ascending order.
+    /// The lobby's tickets in ascending order.
     Cohort(Arc<[Ticket]>),
-    /// The drawn order, and the numbers of those who do not wait.
+    /// The drawn order, and the numbers of visitors who are no longer waiting.
     Drawn { order: Arc<[Ticket]>, absent: Vec<u32> },
 }
 
 impl Queue {
-    /// The queue of an opening that came to be by a step that leads to `to`.
+    /// Creates the queue of an opening whose scheduling event ends at position `to`.
     pub(super) fn new(status: OpeningStatus, halls: Vec<HallChangeScope>, to: Offset) -> Self {
         let mut brief = QueueSummary { status, halls: HallChanges::default() };
         halls.into_iter().for_each(|scope| brief.halls.record(scope, to));
         Self { brief, ..Self::default() }
     }
 
-    /// Applies a step that leads to position `to`, or says why it cannot be and
-    /// changes nothing.
+    /// Applies a change that ends at position `to`. On error, returns the reason and changes nothing.
     pub(super) fn apply(
         &mut self,
         step: QueueChange,
@@ -132,7 +131,7 @@ impl Queue {
         Ok(())
     }
 
-    /// Notes where the log tells of whom, and how far they got.
+    /// Adds an event to the histories of the tickets that it concerns, and to the funnel statistics.
     pub(super) fn record_history(&mut self, located: &PositionedEvent) {
         self.tally.record_event(&located.event);
         let Self { tickets, trail, told_all, .. } = self;
@@ -148,8 +147,8 @@ impl Queue {
         });
     }
 
-    /// Where the log tells of a ticket and, since it came, of all who wait, in order;
-    /// the newest `most`.
+    /// Returns the offsets of a ticket's latest `limit` events, oldest first, including those that affected
+    /// all waiting visitors since it joined.
     pub(super) fn history_offsets(&self, ticket: &Ticket, limit: usize) -> Vec<Offset> {
         let own = self.tickets.get(ticket).map_or(0, |entry| entry.history_head);
         let mut offsets: Vec<Offset> = self.trail.offsets_from(own).collect();
@@ -159,13 +158,13 @@ impl Queue {
         offsets.split_off(offsets.len().saturating_sub(limit))
     }
 
-    /// All places, each under its last ticket, in no order.
+    /// Returns every visitor's latest ticket and funnel stage, in arbitrary order.
     pub(super) fn visitor_stages(&self) -> impl Iterator<Item = (Ticket, FunnelStage)> {
         let last = self.tickets.iter().filter(|(ticket, _)| !self.moved_to.contains_key(ticket));
         last.map(|(ticket, _)| (*ticket, self.tally.stage(ticket)))
     }
 
-    /// The lobby in ascending order.
+    /// Returns the lobby's tickets in ascending order.
     pub(super) fn lobby(&self) -> Arc<[Ticket]> {
         let unnumbered = |entry: &TicketEntry| entry.number == 0 && !entry.state.is_final();
         let lobby = yield_periodically(self.tickets.iter()).filter(|(_, entry)| unnumbered(entry));
@@ -174,15 +173,15 @@ impl Queue {
         cohort.into()
     }
 
-    /// What the drawn order is computed from, once the lobby is closed.
+    /// Returns the inputs of the draw; `None` until the lobby has closed.
     pub(super) fn draw_input(&self, seed: &Hash, beacon: Option<&BeaconValue>) -> Option<DrawInput> {
         let root = self.brief.status.draw.cohort_root?;
         let randomness = beacon.map(|value| value.randomness);
         Some(DrawInput { seed: *seed, root, randomness, cohort: Arc::clone(&self.cohort) })
     }
 
-    /// Notes drawn numbers, which nobody sees before the draw, and adds those
-    /// of who does not wait to `absent`.
+    /// Stores drawn numbers, which stay hidden until the draw is applied. Adds the numbers of visitors who
+    /// are no longer waiting to `absent`.
     pub(super) fn assign_drawn_numbers(&mut self, first: u32, drawn: &[Ticket], absent: &mut Vec<u32>) {
         for (number, ticket) in (first..).zip(drawn) {
             let entry = self.tickets.get_mut(ticket);
@@ -194,8 +193,8 @@ impl Queue {
         }
     }
 
-    /// The draw is held: the numbers are there for everybody, and so for who
-    /// took a place over since.
+    /// Makes the drawn numbers visible, and passes them on to tickets that took over a place since the lobby
+    /// closed.
     fn publish_numbers(&mut self, absent: Vec<u32>) {
         let drawn = u32::try_from(self.order.len()).unwrap_or(u32::MAX);
         let waiting = drawn.saturating_sub(u32::try_from(absent.len()).unwrap_or(u32::MAX));
@@ -218,7 +217,7 @@ impl Queue {
         }
     }
 
-    /// An entry as everybody may see it: drawn numbers only after the draw.
+    /// Returns an entry as readers may see it: drawn numbers are hidden until the draw is applied.
     fn visible_entry(&self, entry: TicketEntry) -> TicketEntry {
         let draw = &self.brief.status.draw;
         if draw.seed.is_some() {
@@ -296,7 +295,7 @@ impl Queue {
     }
 }
 
-/// What a drawn order is computed from.
+/// The inputs from which the drawn order is computed.
 pub(super) struct DrawInput {
     seed: Hash,
     root: Hash,

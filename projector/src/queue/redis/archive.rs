@@ -1,9 +1,8 @@
 //! Moves the per-visitor data of archived openings from Redis to Postgres.
 //!
-//! The status stays in Redis, so lists of openings and everything about live
-//! openings work without Postgres. Its field `archived` sends readers to the
-//! archive. Archives are written from the log, so either store can be emptied
-//! without the other one being rebuilt.
+//! The status stays in Redis, so lists of openings and all reads of live openings work without Postgres. Its
+//! `archived` field directs readers to the archive. Archives are written from the log, so either store can be
+//! emptied without rebuilding the other.
 
 mod replay;
 mod tables;
@@ -27,7 +26,7 @@ use crate::store::{Checkpoint, StoreError, ViewError};
 
 /// How often to look for openings to archive.
 const ARCHIVE_INTERVAL: Duration = Duration::from_secs(10);
-/// The same after repeated failures, each of which may have read much of the log.
+/// Maximum delay between archive passes after repeated failures, each of which may have read much of the log.
 const BACKOFF: Backoff = Backoff::new(ARCHIVE_INTERVAL, Duration::from_secs(80));
 
 #[derive(Debug, thiserror::Error)]
@@ -44,18 +43,19 @@ enum ArchiveError {
     View(#[from] ViewError),
 }
 
-/// A closed opening as Redis has it.
+/// A closed opening, as stored in Redis.
 struct ClosedOpening {
     opening: OpeningId,
     closes_at: Timestamp,
-    /// The checkpoint that its archive must be made from, as stored and parsed.
+    /// The checkpoint that the archive must be built from, as stored in Redis. `checkpoint` is its parsed
+    /// form.
     source: String,
     checkpoint: Checkpoint,
     is_evicted: bool,
 }
 
 impl RedisQueues {
-    /// Keeps the tickets and draws of archived openings in `database` instead of Redis.
+    /// Stores the tickets and draws of archived openings in `database` instead of Redis.
     #[must_use]
     pub fn with_archive(self, database: Database) -> Self {
         Self { archive: Some(Archive::new(database)), ..self }
@@ -99,7 +99,7 @@ impl RedisQueues {
             return Ok(());
         }
         let Ok(end) = log.end(partition).await else { return Ok(()) };
-        // Compared with the previous pass, because a busy partition always lags a little.
+        // Compare with the log's end at the previous pass, because a busy partition always lags a little.
         let caught_up = position >= log_end.replace(end).unwrap_or(end);
         let (status, mut missing) = (archive.look_up(partition, &closed).await?, Vec::new());
         for (closed, status) in closed.into_iter().zip(status) {
@@ -114,7 +114,8 @@ impl RedisQueues {
         self.archive_from_log(archive, log, partition, missing).await
     }
 
-    /// Leaves out those with visitors still admitted or inside, whose timers are yet to fire.
+    /// Returns the partition's closed openings, except those with visitors still admitted or inside, whose
+    /// timers have yet to fire.
     async fn closed_openings(&self, partition: Partition) -> Result<Vec<ClosedOpening>, ArchiveError> {
         type Fields = (Option<String>, Option<i64>, Option<String>, Option<String>, Option<u32>, Option<u32>);
         let names: Vec<String> = self.connection.clone().hkeys(self.positions_key(partition)).await?;

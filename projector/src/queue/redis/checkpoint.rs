@@ -1,4 +1,4 @@
-//! Places, stops and acts in Redis.
+//! Stores the queue projection's checkpoints, halts and operator actions in Redis.
 
 use ::redis::{AsyncCommands, ErrorKind, Pipeline, RedisError, RedisResult};
 use usher_events::ids::OpeningId;
@@ -12,16 +12,16 @@ use crate::store::{
     Batch, Checkpoint, Halt, MAX_LISTED_OPERATOR_ACTIONS, OperatorAction, Skip, StoreError, ViewError,
 };
 
-/// How many openings are asked about at once.
+/// Maximum number of openings queried in one Redis pipeline.
 pub(super) const OPENINGS_PER_PIPELINE: usize = 1_000;
 
-/// A checkpoint as it is stored; the first when there is none.
+/// Parses a stored checkpoint. A missing one means the start of the log.
 pub(super) fn parse_checkpoint(text: Option<&str>) -> RedisResult<Checkpoint> {
     let invalid = |_| RedisError::from((ErrorKind::Parse, "a checkpoint is unreadable"));
     text.map_or(Ok(Checkpoint::default()), |text| serde_json::from_str(text).map_err(invalid))
 }
 
-/// An opening whose steps are lost, with its checkpoint now.
+/// An opening whose latest changes Redis has lost, with its current checkpoint.
 struct StaleOpening {
     opening: OpeningId,
     checkpoint: Checkpoint,
@@ -32,13 +32,12 @@ impl RedisQueues {
         format!("{}:partitions", self.prefix)
     }
 
-    /// Notes of how many partitions the log is that these views are made of:
-    /// whoever reads them must find an opening's partition by the same number.
+    /// Stores the log's partition count, which readers must use too in order to find an opening's partition.
     pub async fn set_partition_count(&self, partitions: u32) -> Result<(), StoreError> {
         self.connection.clone().set(self.partitions_key(), partitions).await.map_err(store_error)
     }
 
-    /// The number that was noted, if one was.
+    /// Returns the stored partition count, if any.
     pub async fn partitions(&self) -> Result<Option<u32>, StoreError> {
         self.connection.clone().get(self.partitions_key()).await.map_err(store_error)
     }
@@ -47,7 +46,7 @@ impl RedisQueues {
         format!("{}:place:{{{partition}}}", self.prefix)
     }
 
-    /// The positions of a partition's openings, as they were at its checkpoint.
+    /// The key of the hash with each opening's position as of the partition's checkpoint.
     pub(super) fn positions_key(&self, partition: Partition) -> String {
         format!("{}:positions:{{{partition}}}", self.prefix)
     }
@@ -72,7 +71,7 @@ impl RedisQueues {
         Ok(position.unwrap_or(0))
     }
 
-    /// Keeps where the log ends, with each partition's checkpoint.
+    /// Stores the log's end offsets next to each partition's checkpoint.
     pub(super) async fn save_end_offsets(&self, ends: &EndOffsets) -> RedisResult<()> {
         let mut pipeline = Pipeline::new();
         for (partition, end) in (0..).zip(&ends.offsets) {
@@ -82,7 +81,7 @@ impl RedisQueues {
         pipeline.query_async(&mut self.connection.clone()).await
     }
 
-    /// How far the views of `partition` are behind the log.
+    /// Returns the queue view's position and the last observed end of `partition`.
     pub(crate) async fn progress(&self, partition: Partition) -> Result<Progress, ViewError> {
         type Fields = (Option<Offset>, Option<Offset>, Option<i64>);
         let fields = ["position", "log_end", "seen_at"];
@@ -92,7 +91,7 @@ impl RedisQueues {
         Ok(Progress { projection: "queue".to_owned(), position: position.unwrap_or(0), end })
     }
 
-    /// Moves the checkpoint after a batch whose openings are applied.
+    /// Advances the partition's checkpoint after a batch has been applied to its openings.
     pub(super) async fn move_checkpoint(
         &self,
         batch: &Batch,
@@ -105,8 +104,8 @@ impl RedisQueues {
         self.set_checkpoint(batch.partition, batch.follows.position, &batch.to, &openings).await
     }
 
-    /// Sets the checkpoint, with openings: the position of each, and what changes in
-    /// the list of those that are on or to come.
+    /// Sets the checkpoint, together with the given openings' positions and their changes to the set of
+    /// unclosed openings.
     async fn set_checkpoint(
         &self,
         partition: Partition,
@@ -126,8 +125,8 @@ impl RedisQueues {
         if response == "OK" { Ok(()) } else { Err(StoreError::Refused) }
     }
 
-    /// The checkpoint to go on from. When openings lost steps that the checkpoint says
-    /// they have, it goes back to before the first of those.
+    /// Returns the checkpoint to resume from. If openings lost changes that the checkpoint covers, rewinds it
+    /// to before the earliest of those.
     pub(super) async fn recover_checkpoint(&self, partition: Partition) -> Result<Checkpoint, StoreError> {
         self.clear_cached_positions(partition);
         let checkpoint = self.read_checkpoint(partition).await.map_err(store_error)?;
@@ -157,7 +156,8 @@ impl RedisQueues {
         Ok(earliest)
     }
 
-    /// Notes the positions of openings; those that are behind what was noted.
+    /// Caches the openings' actual positions, and returns the openings that are behind their `recorded`
+    /// position.
     async fn find_stale_openings(
         &self,
         partition: Partition,

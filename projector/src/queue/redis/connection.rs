@@ -1,8 +1,8 @@
-//! The connection to Redis, which is left when its server is of no use.
+//! A Redis connection that is replaced when its server becomes unusable.
 //!
-//! The client connects again when a connection breaks. After a failover it may
-//! stay open: to a server that answers nothing any more, or that is a replica
-//! now and takes no writes. The address leads to its successor by then.
+//! The client library reconnects when a connection breaks. After a failover, however, the connection may stay
+//! open to a server that no longer responds, or that has become a read-only replica, while the address
+//! already points to the new primary.
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU32, Ordering};
@@ -17,18 +17,16 @@ use parking_lot::{Mutex, MutexGuard};
 use tracing::warn;
 use usher_reach::rotation::Rotating;
 
-/// How long one answer may take.
 const RESPONSE_TIMEOUT: Duration = Duration::from_secs(5);
-/// How long connecting may take.
 const CONNECT_TIMEOUT: Duration = Duration::from_secs(2);
-/// A connection is left after so many requests without any answer.
+/// A connection is replaced after this many consecutive requests have timed out.
 const MAX_CONSECUTIVE_TIMEOUTS: u32 = 2;
-/// A connection is kept for so long at least, however it answers.
+/// A connection is never replaced sooner than this after it was created.
 const MIN_CONNECTION_LIFETIME: Duration = Duration::from_secs(1);
-/// How often it is said that one was left.
+/// Minimum time between warnings about replaced connections.
 const WARNING_INTERVAL: Duration = Duration::from_secs(60);
 
-/// A connection that replaces itself. Cheap to clone.
+/// A Redis connection that replaces itself after a failover. Cheap to clone.
 #[derive(Clone)]
 pub(super) struct Connection(Arc<SharedConnection>);
 
@@ -47,9 +45,9 @@ struct ConnectionState {
 #[derive(Clone)]
 struct ActiveConnection {
     manager: ConnectionManager,
-    /// How its server is reached.
+    /// The address and credentials that the connection was created with.
     client: Arc<Client>,
-    /// How many requests in a row got no answer.
+    /// The number of consecutive requests that timed out.
     timeouts: Arc<AtomicU32>,
 }
 
@@ -64,18 +62,18 @@ impl ActiveConnection {
     }
 }
 
-/// Whether an error says that the server is not, or not yet, the one to ask.
+/// Whether an error means that the server is not a usable primary, or not yet.
 fn is_not_primary(kind: ServerErrorKind) -> bool {
     matches!(kind, ServerErrorKind::ReadOnly | ServerErrorKind::BusyLoading | ServerErrorKind::MasterDown)
 }
 
-/// The same of an answer that came, which may hold errors.
+/// Whether a response value contains an error that means the server is not a usable primary.
 fn is_not_primary_response(value: &Value) -> bool {
     matches!(value, Value::ServerError(error) if error.kind().is_some_and(is_not_primary))
 }
 
 impl Connection {
-    /// Connects when it is needed.
+    /// Creates a connection that connects on first use.
     pub(super) fn new(server: Rotating<Client>) -> RedisResult<Self> {
         let state = ConnectionState {
             current: ActiveConnection::new(server.get())?,
@@ -89,7 +87,7 @@ impl Connection {
         self.0.state.lock()
     }
 
-    /// The connection in use; a new one where the server is reached otherwise now.
+    /// Returns the active connection, first replacing it if the address or credentials have changed.
     fn current(&self) -> ActiveConnection {
         let mut state = self.state();
         if self.0.server.is_stale(&state.current.client) {
@@ -101,8 +99,8 @@ impl Connection {
         state.current.clone()
     }
 
-    /// Whether a request that was answered so was never carried out, and may be
-    /// by a connection with another password.
+    /// Whether the request was rejected for authentication and newer credentials are available, so that it is
+    /// safe to retry.
     async fn should_retry_with_new_credentials<T>(
         &self,
         used: &ActiveConnection,
@@ -112,7 +110,7 @@ impl Connection {
             && self.0.server.wait_for_replacement(&used.client).await
     }
 
-    /// Takes note of what a request over `used` came to.
+    /// Inspects the result of a request on `used`, and replaces the connection if its server is unusable.
     fn observe_response<T>(
         &self,
         used: &ActiveConnection,
@@ -133,7 +131,7 @@ impl Connection {
         }
     }
 
-    /// Takes a new connection in place of `used`, unless somebody has already.
+    /// Replaces the connection `used`, unless another task already has.
     fn replace_connection(&self, used: &ActiveConnection, why: &str) {
         let mut state = self.state();
         let is_current = Arc::ptr_eq(&state.current.timeouts, &used.timeouts);
@@ -152,16 +150,16 @@ impl Connection {
     }
 }
 
-/// Whether the server does not take who we say that we are.
+/// Whether the server rejected the credentials.
 pub(super) fn is_authentication_error(error: &RedisError) -> bool {
     error.kind() == ErrorKind::AuthenticationFailed || matches!(error.code(), Some("NOAUTH" | "WRONGPASS"))
 }
 
-/// Whether another connection may lead to a server that does better.
+/// Whether a new connection might avoid this error.
 fn requires_reconnect(error: &RedisError) -> bool {
     match error.kind() {
         ErrorKind::Server(kind) => is_not_primary(kind),
-        // The client keeps a connection that could not be made for such a reason.
+        // The client library does not reconnect by itself after an authentication failure.
         ErrorKind::AuthenticationFailed => true,
         _ => false,
     }

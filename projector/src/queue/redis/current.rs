@@ -1,9 +1,9 @@
-//! The openings that are on or to come, listed by partition: who asks for them
-//! does not wait for all that ever were.
+//! A set per partition of the openings that have not closed, so that listing them does not scan all past
+//! openings.
 //!
-//! A list moves with its partition's checkpoint. The empty name among its members
-//! says that it is whole. Where it is not there, as in views that are older than
-//! these lists, each opening is asked, until a projector begins and makes it.
+//! The set is updated together with its partition's checkpoint. An empty string among its members marks it as
+//! complete. Views that predate these sets have none, so readers check each opening's state until a projector
+//! starts and builds the set.
 
 use std::collections::HashMap;
 
@@ -18,11 +18,11 @@ use super::checkpoint::parse_checkpoint;
 use super::{RedisQueues, store_error, view_error};
 use crate::store::{AsOf, Batch, PositionedEvent, StoreError, ViewError};
 
-/// How many openings are asked about at once.
+/// Maximum number of openings queried in one Redis pipeline.
 const OPENINGS_PER_PIPELINE: usize = 1_000;
 
-/// What a batch changes in the lists, as the script of checkpoints takes it: `+` or
-/// `-` for an opening. What is not here stays.
+/// Returns a batch's changes to the set of unclosed openings, as the checkpoint script takes them: `+` to add
+/// and `-` to remove.
 pub(super) fn changes(batch: &Batch) -> HashMap<&OpeningId, &'static str> {
     let mut changes = HashMap::new();
     for PositionedEvent { opening, event, .. } in &batch.events {
@@ -38,10 +38,10 @@ impl RedisQueues {
         format!("{}:current:{{{partition}}}", self.prefix)
     }
 
-    /// The openings of `partition` that are on or to come, in order.
+    /// Returns the openings of `partition` that have not closed, ordered by id.
     pub(super) async fn read_current(&self, partition: Partition) -> Result<AsOf<Vec<OpeningId>>, ViewError> {
         let mut pipeline = Pipeline::new();
-        // In this order the answer has at least what the checkpoint says.
+        // Read the checkpoint first, so that the set is at least as recent as it.
         pipeline.hget(self.checkpoint_key(partition), "place").smembers(self.current_key(partition));
         let (checkpoint, names): (Option<String>, Vec<String>) =
             pipeline.query_async(&mut self.connection.clone()).await.map_err(view_error)?;
@@ -56,8 +56,8 @@ impl RedisQueues {
         Ok(AsOf { position: checkpoint.position, takeover: checkpoint.takeover, value: current })
     }
 
-    /// Makes the list anew, unless the checkpoint is another than `position` by then:
-    /// whoever moved it keeps the list.
+    /// Rebuilds the set of unclosed openings, unless the checkpoint has moved from `position`, in which case
+    /// the projector that moved it maintains the set.
     pub(super) async fn rebuild_current_set(
         &self,
         partition: Partition,
@@ -70,7 +70,7 @@ impl RedisQueues {
         Ok(())
     }
 
-    /// Asks each opening of `partition` whether it is over.
+    /// Finds the unclosed openings of `partition` by reading each opening's state.
     async fn scan_current_openings(&self, partition: Partition) -> RedisResult<Vec<String>> {
         let mut names: Vec<String> = self.connection.clone().hkeys(self.positions_key(partition)).await?;
         let closed = serde_json::to_string(&OpeningState::Closed).ok();
@@ -79,7 +79,7 @@ impl RedisQueues {
             let chunk = names.split_off(names.len().saturating_sub(OPENINGS_PER_PIPELINE));
             let mut pipeline = Pipeline::new();
             for name in &chunk {
-                // A name that is none of ours has no status either.
+                // An invalid opening id gets an empty key, which has no status.
                 let status = OpeningId::new(name).map(|opening| self.keys(&opening).status);
                 pipeline.hget(status.unwrap_or_default(), "state");
             }

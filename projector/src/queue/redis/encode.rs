@@ -1,4 +1,4 @@
-//! How queue views are written down in Redis.
+//! The encoding of queue views in Redis.
 
 use std::collections::{BTreeMap, HashSet};
 
@@ -12,14 +12,14 @@ use usher_log::record::Offset;
 use super::super::{BUCKET_MS, BUCKETS, HallChangeScope, QueueChange, StatusPatch, TicketChange};
 use crate::store::{Deadline, PositionedEvent};
 
-/// The most tickets after which a step takes no further event, so that a
-/// script never keeps the server from others for long.
+/// A group with this many ticket changes takes no more events, so that its script never blocks Redis for
+/// long.
 const MAX_TICKETS_PER_GROUP: usize = 1_024;
 
-/// How long a bucket of inflow or outflow is kept, in milliseconds.
+/// How long join and admission rate buckets are retained, in milliseconds.
 pub(super) const FLOW_WINDOW_MS: i64 = BUCKET_MS * BUCKETS as i64;
 
-/// A ticket's state as one letter.
+/// Encodes a ticket state as one letter.
 pub(super) fn encode_state(state: TicketState) -> u8 {
     match state {
         TicketState::Lobby => b'L',
@@ -33,7 +33,7 @@ pub(super) fn encode_state(state: TicketState) -> u8 {
     }
 }
 
-/// The state of a letter.
+/// Decodes a ticket state from its letter.
 pub(super) fn decode_state(letter: u8) -> Option<TicketState> {
     Some(match letter {
         b'L' => TicketState::Lobby,
@@ -48,17 +48,17 @@ pub(super) fn decode_state(letter: u8) -> Option<TicketState> {
     })
 }
 
-/// A deadline of an entry.
+/// Decodes the deadline stored in a ticket's entry.
 pub(super) fn decode_deadline(bytes: &[u8]) -> Option<Deadline> {
     let (at, given) = bytes.split_first_chunk::<8>()?;
     let at = Timestamp(i64::from_be_bytes(*at));
     Some(Deadline { at, given: u64::from_be_bytes(given.try_into().ok()?) })
 }
 
-/// A field of the status with its value as JSON.
+/// The name and JSON value of a field in an opening's status hash.
 pub(super) type StatusField = (&'static str, String);
 
-/// A field's value as JSON.
+/// Encodes a status field's value as JSON.
 pub(super) fn status_field(
     name: &'static str,
     value: &impl Serialize,
@@ -66,38 +66,38 @@ pub(super) fn status_field(
     Ok((name, serde_json::to_string(value)?))
 }
 
-/// The small changes of some events of one opening, as one step.
+/// The ordinary changes of consecutive events of one opening, which one script call applies.
 #[derive(Debug)]
 pub(super) struct ChangeGroup<'a> {
-    /// Whose changes they are, in order; never empty.
+    /// The group's events, in order; never empty.
     pub(super) events: Vec<&'a PositionedEvent>,
-    /// Whether the opening begins here.
+    /// Whether the group includes the event that schedules the opening.
     pub(super) creates_opening: bool,
-    /// The changes of tickets, packed for the script.
+    /// The ticket changes, packed for the script.
     pub(super) packed: Vec<u8>,
-    /// The changes of the status, as the script's arguments.
+    /// The status changes, as script arguments.
     pub(super) arguments: Vec<String>,
-    /// How many joined, by bucket.
+    /// The number of joins, by rate bucket.
     pub(super) inflow: BTreeMap<i64, u32>,
     tickets: usize,
-    /// The tickets that join here, as long as nothing else happens.
+    /// The joining tickets, or `None` once the group has any other kind of ticket change.
     joining: Option<HashSet<Ticket>>,
 }
 
-/// New tickets that join, packed for the script.
+/// Joining tickets, packed for the join script.
 #[derive(Debug, Default)]
 pub(super) struct PackedJoins {
-    /// 32 bytes each.
+    /// The concatenated tickets, 32 bytes each.
     pub(super) tickets: Vec<u8>,
-    /// Who joins with a number has an entry: state, marks, number.
+    /// One entry (state, flags, number) for each ticket that joins with a number.
     pub(super) entries: Vec<u8>,
 }
 
-/// How many bytes a joining ticket is packed in: kind, ticket, state, number.
+/// Size of a packed join: kind, ticket, state and number.
 const PACKED_JOIN_BYTES: usize = 38;
 
 impl<'a> ChangeGroup<'a> {
-    /// The group that begins with `located`.
+    /// Creates a group whose first event is `located`.
     pub(super) fn starting_with(located: &'a PositionedEvent) -> Self {
         Self {
             events: vec![located],
@@ -110,17 +110,17 @@ impl<'a> ChangeGroup<'a> {
         }
     }
 
-    /// The position after it.
+    /// Returns the log position after the group's last event.
     pub(super) fn end(&self) -> Offset {
         self.events.last().map_or(0, |located| located.checkpoint_after().position)
     }
 
-    /// Whether it takes no further event.
+    /// Whether the group is too large to take another event.
     pub(super) fn is_full(&self) -> bool {
         self.tickets >= MAX_TICKETS_PER_GROUP
     }
 
-    /// Adds what the group's newest event changes.
+    /// Adds the change made by the group's latest event.
     pub(super) fn add(&mut self, step: QueueChange) -> Result<(), serde_json::Error> {
         let QueueChange::Small { tickets, status, halls } = step else { return Ok(()) };
         if let Some(patch) = status {
@@ -129,15 +129,15 @@ impl<'a> ChangeGroup<'a> {
         tickets.iter().for_each(|ticket| self.pack_ticket(ticket));
         let to = self.end().to_string();
         for scope in halls {
-            // No showing is called so.
+            // The empty string stands for the list of showings, since no showing has that id.
             let name = if let HallChangeScope::Seats(showing) = &scope { showing.as_str() } else { "" };
             self.arguments.extend(["H".to_owned(), name.to_owned(), to.clone()]);
         }
         Ok(())
     }
 
-    /// The tickets, where the group is joins and nothing else, each of another
-    /// ticket, and all with a number or all without.
+    /// Returns the packed joins if the group contains only joins of distinct tickets, either all with a
+    /// number or all without.
     pub(super) fn joins(&self) -> Option<PackedJoins> {
         let joining = self.joining.as_ref().filter(|_| self.arguments.is_empty())?;
         let (packed, _) = self.packed.as_chunks::<PACKED_JOIN_BYTES>();
@@ -180,14 +180,14 @@ impl<'a> ChangeGroup<'a> {
         }
     }
 
-    /// Sets fields of the status.
+    /// Sets fields of the opening's status hash.
     pub(super) fn set_fields(&mut self, fields: impl IntoIterator<Item = StatusField>) {
         for (name, value) in fields {
             self.arguments.extend(["S".to_owned(), name.to_owned(), value]);
         }
     }
 
-    /// Shows the drawn numbers, which were written down in advance.
+    /// Makes the drawn numbers, which were written in advance, visible to readers.
     pub(super) fn publish_numbers(&mut self) {
         self.arguments.push("D".to_owned());
     }
@@ -243,12 +243,12 @@ impl<'a> ChangeGroup<'a> {
     }
 }
 
-/// Tickets of 32 bytes, one after the other.
+/// Concatenates tickets, 32 bytes each.
 pub(super) fn pack_tickets(tickets: &[Ticket]) -> Vec<u8> {
     tickets.iter().flat_map(|ticket| ticket.0).collect()
 }
 
-/// Numbers of 4 bytes, one after the other.
+/// Concatenates numbers as 4 big-endian bytes each.
 pub(super) fn pack_numbers(numbers: &[u32]) -> Vec<u8> {
     numbers.iter().flat_map(|number| number.to_be_bytes()).collect()
 }
@@ -258,7 +258,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_state_has_a_letter_of_its_own() {
+    fn every_ticket_state_round_trips_through_its_letter() {
         use TicketState::*;
         for expected in [Lobby, Waiting, Away, Admitted, Inside, Done, Left, Spent] {
             assert_eq!(decode_state(encode_state(expected)), Some(expected));
@@ -267,7 +267,7 @@ mod tests {
     }
 
     #[test]
-    fn a_deadline_that_is_cut_short_is_none() {
+    fn a_truncated_deadline_decodes_to_none() {
         assert_eq!(decode_deadline(b""), None);
         assert_eq!(decode_deadline(&[0; 15]), None);
     }

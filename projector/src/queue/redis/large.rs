@@ -1,9 +1,9 @@
-//! Large changes: written in chunks where nobody sees them, then shown at once.
+//! Large changes (closing the lobby and the draw), which are written in hidden chunks and then published
+//! atomically.
 //!
-//! What is written in advance follows from the log alone and is the same
-//! whoever writes it, so that it may be written twice, or by two at once, and
-//! what a crash leaves behind is the beginning of the next attempt. Each chunk
-//! names the position that the step follows: nobody writes after the step.
+//! The chunks depend only on the log, so they may be written twice or by two projectors at once, and whatever
+//! a crash leaves behind is reused by the next attempt. Each chunk checks the position that the change
+//! follows, so none is written after publication.
 
 use ::redis::AsyncCommands;
 use usher_events::background::run_exclusively;
@@ -19,12 +19,12 @@ use super::lobby::Lobby;
 use super::{ApplyOutcome, OpeningKeys, RedisQueues, poison_error, store_error, unexpected_response};
 use crate::store::{PositionedEvent, StoreError};
 
-/// Numbers that one script notes as absent.
+/// Maximum number of queue numbers that one script call marks as not waiting.
 const ABSENT_NUMBERS_PER_SCRIPT: usize = 1_000;
-/// Tickets of a list that are written or read at once.
+/// Maximum number of tickets written or read in one Redis command.
 const TICKETS_PER_CHUNK: usize = 32_768;
 
-/// Ends a large change early: another position is stored.
+/// Why a large change was abandoned: Redis has a different position, or the store failed.
 enum LargeChangeError {
     PositionMismatch(Offset),
     Failed(StoreError),
@@ -36,7 +36,7 @@ impl From<StoreError> for LargeChangeError {
     }
 }
 
-/// Where a large change belongs.
+/// The opening, event and position to which a large change applies.
 struct LargeChangeContext<'a> {
     opening: &'a OpeningId,
     located: &'a PositionedEvent,
@@ -69,7 +69,7 @@ impl RedisQueues {
         }
     }
 
-    /// Lists the cohort, then closes the lobby.
+    /// Writes the cohort list, then publishes that the lobby has closed.
     async fn close_lobby(
         &self,
         context: &LargeChangeContext<'_>,
@@ -94,7 +94,7 @@ impl RedisQueues {
         Ok(self.run_change_script(context.opening, &group, context.follows).await?)
     }
 
-    /// Lists the order and everybody's number, then holds the draw.
+    /// Writes the drawn order and each ticket's number, then publishes the draw.
     async fn hold_draw(
         &self,
         context: &LargeChangeContext<'_>,
@@ -110,7 +110,7 @@ impl RedisQueues {
             self.read_ticket_list(&context.keys.cohort, count as usize).await.map_err(store_error)?;
         let lobby = self.read_lobby(&context.keys).await?;
         let randomness = beacon.as_ref().map(|value| value.randomness);
-        // A million hashes take a second: not on the threads that answer.
+        // Hashing a million tickets takes a second, so keep it off the async threads.
         let drawn = move || {
             run_exclusively(|| {
                 let order = drawn_order(&seed, &root, randomness.as_ref(), &cohort);
@@ -132,8 +132,8 @@ impl RedisQueues {
         Ok(self.run_change_script(context.opening, &group, context.follows).await?)
     }
 
-    /// What was read in several steps may be wrong only because another
-    /// projector was faster.
+    /// Reports a poison event only if the position is unchanged. Otherwise the inconsistency may come from
+    /// another projector's progress between reads.
     async fn poison_or_position_mismatch(
         &self,
         context: &LargeChangeContext<'_>,
@@ -147,7 +147,7 @@ impl RedisQueues {
         })
     }
 
-    /// Notes drawn numbers that nobody waits with.
+    /// Records the drawn numbers whose visitors are no longer waiting.
     async fn save_absent_numbers(
         &self,
         context: &LargeChangeContext<'_>,
@@ -163,8 +163,8 @@ impl RedisQueues {
         Ok(())
     }
 
-    /// Who came without a number. Another projector that holds the draw in the
-    /// meantime takes the list away: what follows from this is refused then.
+    /// Reads the tickets that joined without a number. If another projector publishes the draw meanwhile, the
+    /// list is deleted and later writes are refused.
     async fn read_lobby(&self, keys: &OpeningKeys) -> Result<Lobby, StoreError> {
         let states = self.connection.clone().get(&keys.lobby_states).await.map_err(store_error)?;
         let mut tickets = Vec::new();
@@ -180,7 +180,7 @@ impl RedisQueues {
         }
     }
 
-    /// Writes what nobody sees yet.
+    /// Writes data that is not visible to readers yet.
     async fn write_in_chunks(
         &self,
         context: &LargeChangeContext<'_>,
@@ -197,7 +197,7 @@ impl RedisQueues {
         Ok(())
     }
 
-    /// The first `count` tickets of a list.
+    /// Reads the first `count` tickets of a list.
     pub(super) async fn read_ticket_list(
         &self,
         key: &str,
@@ -215,7 +215,7 @@ impl RedisQueues {
         Ok(tickets)
     }
 
-    /// At most `count` tickets of a list, from `first` on.
+    /// Reads at most `count` tickets of a list, starting at index `first`.
     async fn read_ticket_range(
         &self,
         key: &str,
@@ -237,7 +237,7 @@ impl RedisQueues {
     }
 }
 
-/// A chunk's answer: it is written, or something is otherwise than thought.
+/// Fails unless the script's response confirms that the chunk was written.
 fn check_chunk_response(response: &str, context: &LargeChangeContext<'_>) -> Result<(), LargeChangeError> {
     match ApplyOutcome::from_response(response, context.located, context.follows)? {
         ApplyOutcome::Applied(_) => Ok(()),

@@ -1,7 +1,7 @@
-//! Who came to an opening's lobby, by place: in the order in which they came.
+//! An opening's lobby, indexed in join order.
 //!
-//! Their tickets keep the place, and the draw writes one list of numbers by
-//! place, instead of a number into each ticket.
+//! Each ticket stores its lobby index, so the draw writes one list of numbers by index instead of updating
+//! every ticket.
 
 use hashbrown::HashMap;
 use usher_events::background::{sort_in_buckets, yield_periodically};
@@ -10,12 +10,11 @@ use usher_events::ids::Ticket;
 
 use super::encode;
 
-/// Who came without a number.
+/// The tickets that joined before the draw, without a number.
 pub(super) struct Lobby {
-    /// By place.
+    /// The tickets in join order.
     pub(super) tickets: Vec<Ticket>,
-    /// The letters of their states by place; where there is none, or a zero,
-    /// nothing happened since they came.
+    /// Each ticket's state letter, by lobby index. A missing or zero byte means unchanged since the join.
     pub(super) states: Vec<u8>,
 }
 
@@ -25,7 +24,7 @@ impl Lobby {
         changed.unwrap_or(TicketState::Lobby)
     }
 
-    /// Who of them takes part in the draw, in ascending order.
+    /// Returns the tickets that take part in the draw, in ascending order.
     pub(super) fn cohort(&self) -> Vec<Ticket> {
         let joined = yield_periodically((0..).zip(&self.tickets));
         let remaining = joined.filter(|(index, _)| !self.state(*index).is_final());
@@ -34,13 +33,13 @@ impl Lobby {
         cohort
     }
 
-    /// The numbers by place that were drawn with `order`; 0 where none was.
+    /// Returns each lobby ticket's number in the drawn `order`, or 0 if it was not drawn.
     pub(super) fn drawn_numbers(&self, order: &[Ticket]) -> Vec<u32> {
         let drawn: HashMap<&Ticket, u32> = yield_periodically(order.iter().zip(1..)).collect();
         yield_periodically(&self.tickets).map(|ticket| drawn.get(ticket).copied().unwrap_or(0)).collect()
     }
 
-    /// Those of the `numbers` by place that nobody waits with.
+    /// Returns the drawn `numbers` whose visitors are no longer waiting.
     pub(super) fn absent_numbers(&self, numbers: &[u32]) -> Vec<u32> {
         let drawn = numbers.iter().copied().enumerate().filter(|(_, number)| *number > 0);
         drawn

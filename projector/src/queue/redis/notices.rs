@@ -1,4 +1,4 @@
-//! Telling other processes that a view changed, by Redis's publish.
+//! Notifies other processes of view changes through Redis pub/sub.
 
 use std::io;
 use std::time::Duration;
@@ -15,20 +15,18 @@ use super::{RedisQueues, with_layout};
 use crate::projection::Announcer;
 use crate::store::ViewChange;
 
-/// How long to wait before listening again.
 const RESUBSCRIBE_DELAY: Duration = Duration::from_secs(1);
-/// How long subscribing may take.
 const SUBSCRIBE_TIMEOUT: Duration = Duration::from_secs(5);
-/// After such a silence the subscription is made anew.
+/// A subscription that receives nothing for this long is recreated.
 const IDLE_TIMEOUT: Duration = Duration::from_secs(30);
 
 fn channel(prefix: &str) -> String {
     format!("{prefix}:changes")
 }
 
-/// Passes what `announcer` announces on to other processes, for ever.
+/// Forwards the notifications from `announcer` to other processes, indefinitely.
 ///
-/// A notice that is lost costs a second: answers are kept no longer.
+/// A lost notification delays readers by at most a second, which is how long responses are cached.
 pub async fn publish(queues: RedisQueues, announcer: Announcer) {
     let (mut changes, channel) = (announcer.listen(), channel(&queues.prefix));
     loop {
@@ -47,13 +45,13 @@ pub async fn publish(queues: RedisQueues, announcer: Announcer) {
 
 /// How a subscription ended.
 enum SubscriptionEnd {
-    /// The server ended it.
+    /// The server closed the subscription.
     Closed,
-    /// Nothing came for a while: maybe because its server is gone.
+    /// No message arrived for a while, possibly because the server has disappeared.
     Idle,
 }
 
-/// Announces what other processes publish, for ever.
+/// Forwards other processes' notifications to `announcer`, indefinitely.
 pub async fn listen(client: impl Into<Rotating<Client>>, prefix: String, announcer: Announcer) {
     let (server, channel, mut is_disconnected) = (client.into(), channel(&with_layout(&prefix)), false);
     loop {

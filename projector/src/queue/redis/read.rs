@@ -1,4 +1,4 @@
-//! Reading queue views from Redis, each answer in one round trip.
+//! Reads queue views from Redis, with one round trip per query.
 
 use std::collections::{BTreeMap, HashMap};
 use std::sync::Arc;
@@ -16,14 +16,14 @@ use super::checkpoint::parse_checkpoint;
 use super::{RedisQueues, encode, view_error};
 use crate::store::{AsOf, Checkpoint, Takeover, ViewError};
 
-/// What was counted, by the start of its bucket.
+/// Counts keyed by the start of their rate bucket.
 type Buckets = BTreeMap<i64, u32>;
 
 pub(super) fn corrupt_view_error(what: &str) -> ViewError {
     ViewError { view: "queue view", reason: format!("Redis: {what}") }
 }
 
-/// How far an answer is: the later of the opening's and its partition's checkpoint.
+/// The log position of a read: the later of the opening's and its partition's checkpoints.
 pub(super) struct ReadPosition {
     position: Offset,
     takeover: Option<Takeover>,
@@ -44,15 +44,15 @@ impl ReadPosition {
     }
 }
 
-/// A checkpoint as it is stored, not parsed yet.
+/// A checkpoint as stored in Redis, not yet parsed.
 pub(super) struct StoredCheckpoint {
     pub(super) position: Offset,
     pub(super) checkpoint: Option<String>,
 }
 
 impl RedisQueues {
-    /// Runs a script after reading the partition's checkpoint, in one round trip:
-    /// in this order the answer has at least what the checkpoint says.
+    /// Reads the partition's checkpoint and then runs a script, in one round trip. This order ensures that
+    /// the result is at least as recent as the checkpoint.
     pub(super) async fn run_with_checkpoint<T: FromRedisValue>(
         &self,
         invocation: &ScriptInvocation<'_>,
@@ -64,7 +64,7 @@ impl RedisQueues {
         let mut connection = self.connection.clone();
         let response: Result<(Checkpoint, T), RedisError> = pipeline.query_async(&mut connection).await;
         let ((position, checkpoint), value) = match response {
-            // A server that was started anew forgot its scripts.
+            // A restarted server has lost its script cache.
             Err(error) if is_unknown_script(&error) => {
                 invocation.load_async(&mut connection).await.map_err(view_error)?;
                 pipeline.query_async(&mut connection).await.map_err(view_error)?
@@ -93,7 +93,7 @@ impl RedisQueues {
 
 fn is_unknown_script(error: &RedisError) -> bool {
     error.kind() == ::redis::ErrorKind::Server(ServerErrorKind::NoScript)
-        // Inside a pipeline's failure only the text says so.
+        // A pipeline error reveals NOSCRIPT only in its message.
         || error.to_string().to_ascii_lowercase().contains("noscript")
 }
 
@@ -209,7 +209,7 @@ impl QueueReader for RedisQueues {
         let mut invocation = self.scripts.nth.key(&keys.status);
         invocation.key(keys.absent).arg(skip);
         let number: u32 = invocation.invoke_async(&mut self.connection.clone()).await.map_err(view_error)?;
-        // Asked afterwards, in case the opening was archived in between.
+        // Check the archive flag afterwards, in case the opening was archived in between.
         let archived: Option<String> =
             self.connection.clone().hget(&keys.status, "archived").await.map_err(view_error)?;
         match archived {

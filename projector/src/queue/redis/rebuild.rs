@@ -19,7 +19,7 @@ use crate::repair::{Generation, Rebuild};
 use crate::store::{Checkpoint, StoreError};
 
 impl RedisQueues {
-    /// The partition's openings by ascending checkpoint, including those of a half-applied batch.
+    /// Returns the partition's openings by ascending checkpoint, including those of a half-applied batch.
     async fn opening_checkpoints(
         &self,
         partition: Partition,
@@ -58,7 +58,7 @@ impl RedisQueues {
         if self.run_opening_operation("delete", opening, tag).await? {
             let mut connection = self.connection.clone();
             let () = connection.srem(self.openings_key(), opening.as_str()).await?;
-            // Another projector may have rebuilt it since the deletion.
+            // Another projector may have rebuilt the opening since it was deleted.
             if connection.exists(self.keys(opening).status).await? {
                 let () = connection.sadd(self.openings_key(), opening.as_str()).await?;
             }

@@ -1,4 +1,4 @@
-//! Small changes: many events in one script.
+//! Applies ordinary changes, grouping many events into one script call.
 
 use std::collections::BTreeMap;
 use std::mem;
@@ -14,14 +14,13 @@ use super::encode::{ChangeGroup, FLOW_WINDOW_MS, PackedJoins};
 use super::{ApplyOutcome, OpeningKeys, RedisQueues, poison_error, store_error, unexpected_response};
 use crate::store::{PositionedEvent, StoreError};
 
-/// What the script of joins answers when it cannot tell what they change.
+/// The join script's response when it cannot apply the joins, so that the general script must.
 const MIXED_RESPONSE: &str = "MIXED";
 
-/// How many groups are under way at once: while the server works on one, the
-/// next one is put together and sent.
+/// Two groups are in flight, so that the next is built and sent while Redis applies the current one.
 const MAX_GROUPS_IN_FLIGHT: usize = 2;
 
-/// Takes the next group off the events; none before a large step or the end.
+/// Takes the next group from the front of `events`; `None` if they are empty or start with a large change.
 fn next_group<'a>(events: &mut &[&'a PositionedEvent]) -> Result<Option<ChangeGroup<'a>>, StoreError> {
     let mut group: Option<ChangeGroup<'a>> = None;
     while let Some((located, rest)) = events.split_first() {
@@ -45,7 +44,7 @@ fn next_group<'a>(events: &mut &[&'a PositionedEvent]) -> Result<Option<ChangeGr
     Ok(group)
 }
 
-/// Takes a large step off the events, if they begin with one.
+/// Takes the large change from the front of `events`, if there is one.
 fn next_large<'a>(events: &mut &[&'a PositionedEvent]) -> Option<(&'a PositionedEvent, QueueChange)> {
     let (located, rest) = events.split_first()?;
     *events = rest;
@@ -53,7 +52,7 @@ fn next_large<'a>(events: &mut &[&'a PositionedEvent]) -> Option<(&'a Positioned
 }
 
 impl RedisQueues {
-    /// Applies those events that are not before `position`.
+    /// Applies the events at or after `position`.
     pub(super) async fn apply_from(
         &self,
         opening: &OpeningId,
@@ -76,7 +75,7 @@ impl RedisQueues {
                     position = new_position;
                     continue;
                 }
-                // It may have been sent before the one that it follows was applied.
+                // The group may have reached Redis before the one that it follows.
                 Some(ApplyOutcome::PositionMismatch(stored)) => {
                     return Ok(ApplyOutcome::PositionMismatch(stored.max(position)));
                 }
@@ -92,8 +91,7 @@ impl RedisQueues {
         }
     }
 
-    /// Applies a group; when something in it is poison, one event after the
-    /// other up to that one.
+    /// Applies a group. If it contains a poison event, applies the events one at a time up to that one.
     async fn apply_group(
         &self,
         opening: &OpeningId,
@@ -119,7 +117,7 @@ impl RedisQueues {
         }
     }
 
-    /// Runs the step's script.
+    /// Runs the Lua script that applies a group.
     pub(super) async fn run_change_script(
         &self,
         opening: &OpeningId,
@@ -130,7 +128,8 @@ impl RedisQueues {
             return Ok(ApplyOutcome::Applied(follows));
         };
         if group.creates_opening {
-            // Beside the step, as it is not the opening's own key; twice is once.
+            // The set of openings is in another hash slot, so it is updated outside the script. Adding is
+            // idempotent.
             let added = self.connection.clone().sadd(self.openings_key(), opening.as_str()).await;
             let () = added.map_err(store_error)?;
         }
@@ -161,7 +160,7 @@ impl RedisQueues {
         ApplyOutcome::from_response(&response, first, after.position)
     }
 
-    /// Runs the script of a step that is joins and nothing else.
+    /// Runs the faster script for a group that contains only joins.
     async fn run_join_script(
         &self,
         keys: &OpeningKeys,

@@ -1,5 +1,5 @@
-//! What only these views keep beside the answers that `tests/views` compares.
-//! Redis is a real one: run through `compose/stack run`.
+//! Tests of Redis-specific bookkeeping that `tests/views` does not compare. They need a real Redis: run them
+//! through `compose/stack run`.
 
 use std::collections::BTreeMap;
 
@@ -58,7 +58,7 @@ fn released_event(showing: &str) -> Event {
     HoldReleased { at: AT, ticket: Ticket([1; 32]), released }.into()
 }
 
-/// Keys of a test, removed afterwards.
+/// A unique key prefix for one test. Its keys are deleted on drop.
 struct RedisFixture(String);
 
 impl RedisFixture {
@@ -71,7 +71,7 @@ impl RedisFixture {
         client(&url.expect("USHER_REDIS__URL is not set: run through compose/stack run")).unwrap()
     }
 
-    /// The views as one more process sees them.
+    /// Returns a new client of the views, as another process would have.
     fn queues(&self) -> RedisQueues {
         RedisQueues::new(Self::client(), &self.0).unwrap()
     }
@@ -86,7 +86,7 @@ impl Drop for RedisFixture {
     }
 }
 
-/// Applies what happened next, in steps of so many events.
+/// Applies further events in batches of `size`.
 async fn apply_events(store: &dyn Store, events: &[(&str, Event)], size: usize) {
     for events in events.chunks(size) {
         let follows = store.recover(PARTITION).await.unwrap();
@@ -114,7 +114,7 @@ async fn current_openings(queues: &dyn QueueReader) -> Vec<String> {
 }
 
 #[tokio::test]
-async fn the_current_openings_and_the_changes_in_halls_are_those_of_the_view_in_memory() {
+async fn current_openings_and_hall_changes_match_the_in_memory_view() {
     let history = [
         ("premiere", scheduled_event()),
         ("encore", scheduled_event()),
@@ -148,8 +148,7 @@ async fn the_current_openings_and_the_changes_in_halls_are_those_of_the_view_in_
     }
 }
 
-/// Makes views look as those did that a projector wrote before there were
-/// lists of current openings and notes of halls.
+/// Deletes the set of current openings and the hall changes, to mimic views written before those existed.
 async fn strip_newer_keys(queues: &RedisQueues, openings: &[&str]) {
     let mut keys = vec![queues.current_key(PARTITION)];
     keys.extend(openings.iter().map(|name| queues.keys(&opening(name)).halls));
@@ -158,7 +157,7 @@ async fn strip_newer_keys(queues: &RedisQueues, openings: &[&str]) {
 }
 
 #[tokio::test]
-async fn a_view_without_a_list_of_current_openings_answers_and_gets_one_when_a_projector_begins() {
+async fn missing_current_set_is_scanned_by_readers_and_rebuilt_on_recovery() {
     let fixture = RedisFixture::new();
     let queues = fixture.queues();
     let history =
@@ -178,7 +177,7 @@ async fn a_view_without_a_list_of_current_openings_answers_and_gets_one_when_a_p
 }
 
 #[tokio::test]
-async fn a_view_without_notes_of_halls_says_so_until_a_step_notes_that_anything_may_have_changed() {
+async fn missing_hall_changes_read_as_unknown_until_the_next_seat_change() {
     let fixture = RedisFixture::new();
     let queues = fixture.queues();
     apply_events(&queues, &[("premiere", scheduled_event()), ("premiere", released_event("evening"))], 1)

@@ -1,6 +1,5 @@
-//! Reading tickets. A crowd asks for its places at the same time: while some
-//! are read, those of one opening that are asked for next wait and are read
-//! together, which costs a part of one call each.
+//! Batches ticket reads. Many visitors poll their positions at once, so while some reads are in flight,
+//! further requests for the same opening wait and then share one script call.
 
 use std::collections::HashMap;
 use std::sync::Arc;
@@ -20,20 +19,18 @@ use super::read::{ReadPosition, StoredCheckpoint, corrupt_view_error};
 use super::{RedisQueues, encode};
 use crate::store::{AsOf, ViewError};
 
-/// The most tickets that are read together, so that a script never keeps the
-/// server from others for long.
+/// Maximum number of tickets in one read, so that its script never blocks Redis for long.
 const MAX_TICKETS_PER_READ: usize = 256;
-/// How many such readings are under way at once, of all openings.
+/// Maximum number of batched reads in flight, across all openings.
 const MAX_CONCURRENT_READS: usize = 2;
 
-/// What was read, in the order in which it was asked for. A ticket that cannot
-/// be understood is nobody else's fault.
+/// The results of a batched read, in request order. One undecodable ticket does not fail the others.
 type TicketResults = Arc<AsOf<Vec<Result<Option<TicketView>, ViewError>>>>;
-/// A reading for all who asked for it.
+/// A batched read that all of its callers await.
 type SharedRead = Shared<BoxFuture<'static, Result<TicketResults, ViewError>>>;
 type RequestedTickets = Arc<Mutex<Vec<Ticket>>>;
 
-/// The readings that have not begun, by opening.
+/// Holds each opening's batched read that has not started yet.
 #[derive(Debug)]
 pub(super) struct TicketReadBatcher {
     pending: Mutex<HashMap<OpeningId, (RequestedTickets, SharedRead)>>,
@@ -47,7 +44,7 @@ impl Default for TicketReadBatcher {
 }
 
 impl TicketReadBatcher {
-    /// Nobody is added to what is read now.
+    /// Closes the batch to further requests, and returns its tickets.
     fn close_batch(&self, opening: &OpeningId, requested: &RequestedTickets) -> Vec<Ticket> {
         let mut next = self.pending.lock();
         if next.get(opening).is_some_and(|(next, _)| Arc::ptr_eq(next, requested)) {
@@ -58,7 +55,7 @@ impl TicketReadBatcher {
 }
 
 impl RedisQueues {
-    /// One ticket, read together with others.
+    /// Reads one ticket as part of a batch.
     pub(super) async fn read_ticket(
         &self,
         opening: &OpeningId,
@@ -72,7 +69,7 @@ impl RedisQueues {
         Ok(AsOf { position: all.position, takeover: all.takeover, value })
     }
 
-    /// The next reading of `opening`, and the ticket's place in it.
+    /// Adds a ticket to the opening's pending read, and returns its index and that read.
     fn enqueue_read(&self, opening: &OpeningId, partition: Partition, ticket: Ticket) -> (usize, SharedRead) {
         let mut next = self.ticket_reads.pending.lock();
         if let Some((requested, shared_read)) = next.get(opening) {
@@ -86,7 +83,7 @@ impl RedisQueues {
         let shared_read =
             self.clone().read_batch(opening.clone(), partition, Arc::clone(&requested)).boxed().shared();
         next.insert(opening.clone(), (requested, shared_read.clone()));
-        // Also when all who asked are gone, or it would keep its turn.
+        // Drive the read even if all callers are cancelled; otherwise it would never release its permit.
         tokio::spawn(shared_read.clone());
         (0, shared_read)
     }
@@ -116,7 +113,7 @@ impl RedisQueues {
             (Offset, String, Option<String>, Vec<Value>),
         ) = self.run_with_checkpoint(&invocation, partition).await?;
         let own = StoredCheckpoint { position, checkpoint: Some(own) };
-        // Live openings must not wait for Postgres.
+        // Release the permit first, so that reads of live openings never wait for Postgres.
         drop(permit);
         let views = match archived {
             Some(source) => {
@@ -128,7 +125,7 @@ impl RedisQueues {
     }
 }
 
-/// A ticket's part of the script's answer.
+/// One ticket's fields in the script's response.
 type RawTicket = (String, u32, i64, Vec<u8>, Vec<u8>, Vec<u8>);
 
 fn decode_ticket_view(found: Value) -> Result<Option<TicketView>, ViewError> {

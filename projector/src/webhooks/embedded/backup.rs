@@ -1,4 +1,4 @@
-//! The outbox in one file as a whole: read beside its process, restored and rewound.
+//! Backs up, restores and rewinds the single-file outbox.
 
 use std::path::Path;
 
@@ -20,7 +20,7 @@ use crate::webhooks::orphans;
 use crate::webhooks::outbox::OutboxError;
 
 impl EmbeddedOutbox {
-    /// All that the outbox in `file` has; its process may go on meanwhile.
+    /// Reads the whole outbox in `file`, even while another process is using it.
     ///
     /// # Errors
     /// The file cannot be read, or is damaged.
@@ -28,13 +28,13 @@ impl EmbeddedOutbox {
         if let Ok(database) = database_builder().open_read_only(file) {
             return read_contents(&database.begin_read().map_err(outbox_error)?);
         }
-        // Its process ended without tidying up, which takes a right to write.
+        // The file was not closed cleanly, and repairing it requires write access.
         let database = database_builder().open(file).map_err(outbox_error)?;
         read_contents(&database.begin_read().map_err(outbox_error)?)
     }
 
-    /// Makes an outbox in `file` that has `contents`. Messages that are there
-    /// already and newer than `contents` stay.
+    /// Restores `contents` into the outbox in `file`. Existing messages that are newer than `contents` are
+    /// retained as dead letters.
     ///
     /// # Errors
     /// The file cannot be written, or a process has it open.
@@ -85,8 +85,8 @@ impl EmbeddedOutbox {
             checkpoints.insert(partition, to_json(&to)?.as_slice()).map_err(outbox_error)?;
         }
         insert_messages(&transaction, &orphans::messages_after_rewind(messages, to.position))?;
-        // Leases end with the commit: a delivery under way would acknowledge its
-        // message by an offset that is reused.
+        // End the leases together with the commit; otherwise a delivery in progress would acknowledge its
+        // message by an offset that is being reused.
         let mut state = self.state();
         transaction.commit().map_err(outbox_error)?;
         for (_, queue) in state.queues.iter_mut().filter(|((_, opening), _)| is_affected(opening)) {

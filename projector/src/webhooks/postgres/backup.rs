@@ -1,4 +1,4 @@
-//! The outbox in Postgres as a whole: read, restored and rewound.
+//! Backs up, restores and rewinds the outbox in Postgres.
 
 use async_trait::async_trait;
 use sqlx::postgres::PgRow;
@@ -18,7 +18,6 @@ use crate::webhooks::contents::{OutboxContents, UndeliveredMessage};
 use crate::webhooks::outbox::OutboxError;
 use crate::webhooks::{PROJECTION_NAME, orphans};
 
-/// Messages per statement.
 const MESSAGES_PER_INSERT: usize = 1_000;
 
 fn undelivered_from_row(row: &PgRow) -> Result<UndeliveredMessage, sqlx::Error> {
@@ -35,8 +34,8 @@ fn outbox_checkpoints(pool: &Database) -> Checkpoints {
 }
 
 impl PostgresOutbox {
-    /// All that the outbox in the database of `pool` has of a log with so many
-    /// partitions, while couriers and the projection go on.
+    /// Reads the whole outbox of a log with `partitions` partitions, while dispatchers and the projection
+    /// keep running.
     ///
     /// # Errors
     /// The database cannot be read.
@@ -55,7 +54,7 @@ impl PostgresOutbox {
         for row in messages.fetch_all(pool).await.map_err(outbox_error)? {
             let undelivered = undelivered_from_row(&row).map_err(outbox_error)?;
             let read_to = contents.checkpoints.get(&partition_of(&undelivered.opening, partitions));
-            // What came meanwhile is made of the log again, behind the checkpoint.
+            // Skip messages created after the checkpoint was read; they will be recreated from the log.
             if read_to.is_some_and(|read_to| undelivered.message.order.offset < read_to.position) {
                 contents.messages.push(undelivered);
             }
@@ -63,12 +62,11 @@ impl PostgresOutbox {
         Ok(contents)
     }
 
-    /// Makes the outbox in the database of `pool` one that has `contents`. Messages
-    /// that are there already and newer than `contents` stay.
+    /// Restores `contents` into the outbox in the database of `pool`. Existing messages that are newer than
+    /// `contents` are retained as dead letters.
     ///
-    /// `openings` are those whose records were copied, with their partitions: of
-    /// what was told of them before, nobody is told again, also if the views and
-    /// their checkpoints are made anew.
+    /// `openings` lists the copied openings with their partitions. Their earlier webhooks are not sent again,
+    /// even if the views and their checkpoints are rebuilt.
     ///
     /// # Errors
     /// The database cannot be written.
@@ -156,7 +154,7 @@ pub(super) async fn save_checkpoint(
     upsert.bind(PROJECTION_NAME).bind(partition.cast_signed()).execute(connection).await.map(drop)
 }
 
-/// Frees the offsets from `step.to` on for new events.
+/// Frees the offsets from `batch.to` onwards for new events.
 async fn rewind_messages(
     connection: &mut PgConnection,
     batch: &Batch,
@@ -165,7 +163,8 @@ async fn rewind_messages(
     let openings = sqlx::query_scalar("SELECT DISTINCT opening FROM usher_webhooks.lines");
     let mut openings: Vec<String> = openings.fetch_all(&mut *connection).await?;
     openings.retain(|opening| is_in_partition(opening, batch.partition, partitions));
-    // Leases end: a delivery under way would acknowledge its message by an offset that is reused.
+    // End the leases; otherwise a delivery in progress would acknowledge its message by an offset that is
+    // being reused.
     let update = sqlx::query(
         "UPDATE usher_webhooks.lines SET written_to = $2 - 1, lease = NULL, leased_until = NULL
          WHERE opening = ANY($1)",
@@ -179,7 +178,8 @@ async fn rewind_messages(
     insert_messages(connection, &orphans::messages_after_rewind(messages, batch.to.position)).await
 }
 
-/// Empties the outbox and returns what it had. Locks rows in the same order as a projection step.
+/// Empties the outbox and returns its contents. Locks rows in the same order as the projection, to avoid
+/// deadlocks.
 async fn take_all(connection: &mut PgConnection) -> Result<OutboxContents, sqlx::Error> {
     let mut contents = OutboxContents::default();
     for take in [
@@ -221,7 +221,7 @@ async fn insert_messages(
             row.push_bind(message.attempts.cast_signed()).push_bind(message.refusals.cast_signed());
             row.push_bind(&message.fault).push(if *dead { "now()" } else { "NULL" });
         });
-        // A message without its line would never be sent.
+        // Also create each message's delivery queue, without which it would never be sent.
         insert.push(
             " RETURNING receiver, opening)
              INSERT INTO usher_webhooks.lines (receiver, opening) SELECT * FROM inserted ON CONFLICT DO NOTHING",

@@ -1,4 +1,4 @@
-//! What analysts read of the log, and what they cannot.
+//! The analytics views' contents, and the analyst role's permissions.
 
 use std::collections::BTreeMap;
 
@@ -21,7 +21,7 @@ use crate::support::servers::PostgresDatabase;
 
 const VIEWS: [&str; 5] = ["funnel_v1", "holds_v1", "conflicts_v1", "refusals_v1", "sell_through_v1"];
 
-/// What a view says, its rows in order of their text.
+/// Returns a view's rows as JSON, sorted by their text.
 async fn view_rows(pool: &PgPool, view: &str) -> Vec<Value> {
     let query = format!("SELECT to_jsonb(v) FROM analytics.{view} v ORDER BY to_jsonb(v)::text");
     sqlx::query_scalar(AssertSqlSafe(query)).fetch_all(pool).await.unwrap()
@@ -35,7 +35,6 @@ async fn all_view_rows(pool: &PgPool) -> BTreeMap<&'static str, Vec<Value>> {
     all
 }
 
-/// For a role that nobody else has.
 fn unique_role_name() -> String {
     format!("test_{}", Uuid::new_v4().simple())
 }
@@ -46,12 +45,12 @@ async fn execute_all(pool: &PgPool, statements: &[String]) {
     }
 }
 
-/// The named columns of each row.
+/// Selects the named columns from each row.
 fn columns(rows: &[Value], names: &[&str]) -> Vec<Vec<Value>> {
     rows.iter().map(|row| names.iter().map(|name| row[*name].clone()).collect()).collect()
 }
 
-/// What the views say after `events`, in steps of `size` records.
+/// Returns the rows of all views after applying `events` in batches of `size` records.
 async fn views_after(
     events: impl IntoIterator<Item = Event>,
     size: usize,
@@ -64,7 +63,7 @@ async fn views_after(
 }
 
 #[tokio::test]
-async fn the_funnel_counts_each_place_in_line_once_at_each_step_that_it_reached() {
+async fn funnel_counts_each_visitor_once_per_stage_reached() {
     let moved = TicketMoved {
         at: at(75),
         from: BEN,
@@ -79,10 +78,10 @@ async fn the_funnel_counts_each_place_in_line_once_at_each_step_that_it_reached(
         joined(CAT, Some(3)),
         visitor_admitted(ANN, 1, 70),
         visitor_admitted(BEN, 2, 71),
-        // Whose turn came twice counts once.
+        // A visitor who is admitted twice counts once.
         visitor_admitted(BEN, 2, 73),
         moved.into(),
-        // Nor does whose turn came with the old ticket and with the new one.
+        // A visitor admitted under both the old and the new ticket also counts once.
         visitor_admitted(visitor(7), 2, 77),
         entered(ANN),
         entered(visitor(7)),
@@ -102,7 +101,7 @@ async fn the_funnel_counts_each_place_in_line_once_at_each_step_that_it_reached(
 }
 
 #[tokio::test]
-async fn a_hold_has_an_outcome_and_a_duration() {
+async fn holds_view_reports_each_holds_outcome_and_duration() {
     let release =
         |hold, names: &[&str]| ReleasedHold { hold: hold_id(hold), showing: evening(), seats: seats(names) };
     let swapped = hold_swapped(&["A2", "A3", "A4"]);
@@ -167,7 +166,7 @@ async fn a_hold_has_an_outcome_and_a_duration() {
 }
 
 #[tokio::test]
-async fn a_showing_s_sales_are_told_by_the_minute_against_what_is_for_sale() {
+async fn sell_through_reports_sales_and_sellable_seats_per_minute() {
     let cancelled = BookingCancelled {
         at: at(175),
         booking: booking_id(1),
@@ -223,7 +222,7 @@ async fn a_showing_s_sales_are_told_by_the_minute_against_what_is_for_sale() {
 }
 
 #[tokio::test]
-async fn a_showing_that_was_added_sells_the_seats_of_the_plan_that_was_added() {
+async fn showing_added_with_a_new_plan_appears_in_sell_through() {
     let plan = PlanAdded { at: at(1), name: PlanName::new("annex").unwrap(), plan: hall() };
     let added = ShowingAdded { at: at(2), showing: showing("extra", "annex") };
     for size in [1, 100] {
@@ -234,7 +233,7 @@ async fn a_showing_that_was_added_sells_the_seats_of_the_plan_that_was_added() {
 }
 
 #[tokio::test]
-async fn refusals_are_told_by_reason_and_conflicts_by_seat() {
+async fn refusals_are_reported_by_reason_and_conflicts_by_seat() {
     let refused = |count| SeatRefusals { showing: evening(), seat: seats(&["A1"])[0].clone(), count };
     let counted = |since, until, count| RefusalsCounted {
         at: at(until),
@@ -252,7 +251,7 @@ async fn refusals_are_told_by_reason_and_conflicts_by_seat() {
 }
 
 #[test]
-fn the_same_log_says_the_same_in_whatever_steps_and_again_from_its_beginning() {
+fn replaying_the_log_in_other_batch_sizes_gives_the_same_analytics() {
     let runtime = tokio::runtime::Runtime::new().unwrap();
     let mut runner = proptest::test_runner::TestRunner::new(ProptestConfig::with_cases(6));
     let case = |(choices, size): (Vec<_>, usize)| {
@@ -277,7 +276,7 @@ fn the_same_log_says_the_same_in_whatever_steps_and_again_from_its_beginning() {
 }
 
 #[tokio::test]
-async fn the_house_is_no_visitor_of_the_funnel() {
+async fn house_holds_are_not_counted_as_visitors_in_the_funnel() {
     let database = PostgresDatabase::new().await;
     let events = events_until_ann_holds().into_iter().chain([held(Ticket::HOUSE, hold_id(2), &["B1"])]);
     apply_history(&PostgresAnalytics::new(database.pool.clone()), &to_history(events), 100).await;
@@ -288,7 +287,7 @@ async fn the_house_is_no_visitor_of_the_funnel() {
 }
 
 #[tokio::test]
-async fn the_newest_event_is_the_same_when_a_takeover_ends_a_step() {
+async fn as_of_time_includes_a_final_takeover_for_any_batch_size() {
     let mut history = to_history(events_until_ann_holds());
     history.push(LogEntry::Takeover(at(200)));
     let mut newest = Vec::new();
@@ -302,7 +301,7 @@ async fn the_newest_event_is_the_same_when_a_takeover_ends_a_step() {
 }
 
 #[tokio::test]
-async fn each_view_and_each_of_its_columns_is_explained_and_says_as_of_when_it_is() {
+async fn every_view_has_column_comments_and_an_as_of_column() {
     let database = PostgresDatabase::new().await;
     let undocumented: Vec<String> = sqlx::query_scalar(
         "SELECT c.relname || '.' || a.attname FROM pg_class c JOIN pg_attribute a ON a.attrelid = c.oid
@@ -333,7 +332,7 @@ async fn each_view_and_each_of_its_columns_is_explained_and_says_as_of_when_it_i
 }
 
 #[tokio::test]
-async fn an_analyst_reads_the_views_and_nothing_else_writes_nothing_and_not_for_long() {
+async fn analyst_role_can_only_read_the_views_and_has_a_statement_timeout() {
     let database = PostgresDatabase::new().await;
     apply_history(&PostgresAnalytics::new(database.pool.clone()), &to_history(events_until_ann_holds()), 100)
         .await;
@@ -363,7 +362,7 @@ async fn an_analyst_reads_the_views_and_nothing_else_writes_nothing_and_not_for_
     }
     assert_eq!(refusal("CREATE TABLE mine ()").await, read_only);
     assert_eq!(refusal("UPDATE analytics.openings SET title = ''").await, read_only);
-    // The setting is there against accidents, the rights against the rest.
+    // The read-only setting only prevents accidents; privileges must stop a user who turns it off.
     let mut session = analyst.acquire().await.unwrap();
     sqlx::query("SET default_transaction_read_only = off").execute(&mut *session).await.unwrap();
     for statement in ["CREATE TEMPORARY TABLE mine ()", "SELECT lo_create(0)", "CREATE SCHEMA mine"] {
@@ -384,7 +383,7 @@ async fn an_analyst_reads_the_views_and_nothing_else_writes_nothing_and_not_for_
 }
 
 #[tokio::test]
-async fn a_role_that_was_there_before_is_refused_and_stays_as_it_is() {
+async fn existing_role_not_created_by_usher_is_refused_and_unchanged() {
     let database = PostgresDatabase::new().await;
     let role = unique_role_name();
     execute_all(&database.pool, &[format!("CREATE ROLE {role} LOGIN CREATEDB CONNECTION LIMIT 3")]).await;
@@ -401,7 +400,7 @@ async fn a_role_that_was_there_before_is_refused_and_stays_as_it_is() {
 }
 
 #[tokio::test]
-async fn the_tables_and_the_role_are_made_by_whoever_may_create_them_and_is_no_superuser() {
+async fn database_owner_without_superuser_can_migrate_and_create_the_analyst_role() {
     let database = PostgresDatabase::empty().await;
     let (owner, role) = (unique_role_name(), unique_role_name());
     let owns = format!("ALTER DATABASE {} OWNER TO {owner}", database.name);

@@ -45,7 +45,7 @@ impl Log for StampedeLog {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn only_history_and_analytics_wait_for_a_stampede_to_pass_and_then_they_catch_up() {
+async fn only_history_and_analytics_are_deferred_under_peak_load_and_catch_up_after() {
     let (redis, database) = (RedisFixture::new(), PostgresDatabase::new().await);
     let records = records(&every_event().0);
     let (before, during) = records.split_at(10);

@@ -12,7 +12,7 @@ use crate::support::history::{PARTITION, records};
 use crate::support::servers::PostgresDatabase;
 
 #[tokio::test]
-async fn history_rows_that_exist_are_kept_and_the_rest_of_the_step_is_written() {
+async fn history_skips_existing_rows_and_writes_the_rest_of_the_batch() {
     let database = PostgresDatabase::new().await;
     let history = PostgresHistory::new(database.pool.clone());
     let facts = to_history([opening_scheduled(), joined(ANN, None), joined(BEN, None)]);
@@ -27,7 +27,7 @@ async fn history_rows_that_exist_are_kept_and_the_rest_of_the_step_is_written() 
 }
 
 #[tokio::test]
-async fn a_visitor_who_joins_again_keeps_one_analytics_row_with_the_first_time() {
+async fn repeated_join_keeps_one_analytics_row_with_the_earliest_time() {
     let database = PostgresDatabase::new().await;
     let analytics = PostgresAnalytics::new(database.pool.clone());
     let join =

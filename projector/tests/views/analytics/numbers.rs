@@ -22,7 +22,7 @@ pub(crate) async fn query_json_rows(database: &PostgresDatabase, query: &str) ->
     sqlx::query_scalar(AssertSqlSafe(query)).fetch_all(&database.pool).await.unwrap()
 }
 
-/// Applies a log to all projections of the schema, in steps of so many records.
+/// Applies a log to all projections of the `analytics` schema, in batches of `size` records.
 pub(crate) async fn project_analytics(database: &PostgresDatabase, log: &[StoredRecord], size: usize) {
     let pool = || database.pool.clone();
     let stores: [&dyn Store; 3] =
@@ -37,7 +37,7 @@ pub(crate) async fn project_analytics(database: &PostgresDatabase, log: &[Stored
     }
 }
 
-/// The evening, in steps of so many records.
+/// Returns a database with the sample opening, projected in batches of `size` records.
 async fn database_with_sample_opening(size: usize) -> PostgresDatabase {
     let database = PostgresDatabase::new().await;
     project_analytics(&database, &small_sale().log, size).await;
@@ -45,7 +45,7 @@ async fn database_with_sample_opening(size: usize) -> PostgresDatabase {
 }
 
 #[tokio::test]
-async fn a_view_of_visitors_reports_the_lag_of_analytics_when_the_other_projections_are_current() {
+async fn visitor_views_report_lag_when_only_the_analytics_projection_is_behind() {
     let (database, log) = (PostgresDatabase::new().await, small_sale().log);
     let pool = || database.pool.clone();
     let batch = |records| validate_records(0, Checkpoint::default(), records).batch;
@@ -65,7 +65,7 @@ async fn a_view_of_visitors_reports_the_lag_of_analytics_when_the_other_projecti
 }
 
 #[tokio::test]
-async fn every_number_is_that_of_the_opening() {
+async fn analytics_views_match_the_hand_computed_figures() {
     for size in [1, 7, 1_000] {
         let database = database_with_sample_opening(size).await;
         let sales = "SELECT category, currency, seats, sold, revenue, rehearsal FROM analytics.sales_v1";
@@ -139,7 +139,7 @@ async fn every_number_is_that_of_the_opening() {
     }
 }
 
-/// What an export is made from, for a log with one opening.
+/// Builds the data from which an export is written, for a log with one opening.
 pub(crate) fn export_source(log: &[StoredRecord]) -> TableSource {
     let (mut judge, mut recorded) = (LogValidator::new(None, Vec::new()), TableSource::default());
     for stored in log {
@@ -150,7 +150,7 @@ pub(crate) fn export_source(log: &[StoredRecord]) -> TableSource {
     recorded
 }
 
-/// As the views say it: JSON is no text there, and a time has an offset.
+/// Converts an exported cell to the form that views return: JSON text is parsed, and times are normalised.
 fn cell_to_json(cell: Cell) -> Value {
     match cell {
         Cell::None => Value::Null,
@@ -180,17 +180,17 @@ fn normalise_view_row(row: Value) -> Vec<(String, Value)> {
 }
 
 #[tokio::test]
-async fn an_export_says_what_the_views_say() {
+async fn export_matches_the_analytics_views() {
     let (database, recorded) = (database_with_sample_opening(1_000).await, export_source(&small_sale().log));
     assert_exported(&database, recorded.tables(), "").await;
     database.remove().await;
 }
 
 #[tokio::test]
-async fn an_export_says_the_same_of_seats_after_halls_changed_and_a_booking_moved() {
+async fn seat_export_matches_the_views_after_hall_changes_and_a_booking_move() {
     let (log, database) = (records(&every_event().0), PostgresDatabase::new().await);
     project_analytics(&database, &log, 100).await;
-    // Not the holds: an export does not name seats that their hall has no more.
+    // Holds are not compared, because an export omits seats that their hall no longer has.
     let seat_tables = ["seats_v1", "sales_v1", "sell_through_v2", "changes_v1"];
     assert_exported(
         &database,
@@ -240,7 +240,7 @@ async fn every_table_and_chart_of_the_dashboard_has_rows() {
     });
     let mut titles = Vec::new();
     for (title, query) in queries {
-        // What Grafana puts there is the range that is looked at.
+        // Grafana would substitute the selected time range for these macros.
         let query = query.replace("$__timeFrom()", "'-infinity'").replace("$__timeTo()", "'infinity'");
         assert!(!query_json_rows(&database, &query).await.is_empty(), "{title} is empty");
         titles.push(title);

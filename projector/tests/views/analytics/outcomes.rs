@@ -26,10 +26,9 @@ use crate::support::random_history::box_office::generate_box_office_history;
 use crate::support::servers::PostgresDatabase;
 
 const TABLES: [&str; 5] = ["visitors_v1", "bookings_v1", "refunds_v1", "check_ins_v1", "showings_v1"];
-/// The last migration without these views.
 const LAST_MIGRATION_BEFORE_OUTCOMES: i64 = 22;
 
-/// The result of the query in `docs/analytics.md` that follows this comment, as lists of the named columns.
+/// Runs the query that follows `comment` in `docs/analytics.md`, and returns the named columns of each row.
 async fn run_documented_query(database: &PostgresDatabase, comment: &str, columns: &[&str]) -> Value {
     let (_, query) = include_str!("../../../../docs/analytics.md").split_once(comment).unwrap();
     let query = query.split_once(';').unwrap().0.replace("'premiere'", "'lights'");
@@ -38,7 +37,7 @@ async fn run_documented_query(database: &PostgresDatabase, comment: &str, column
 }
 
 #[tokio::test]
-async fn the_documented_queries_say_who_gave_up_where_who_did_not_turn_up_and_what_is_owed() {
+async fn documented_queries_report_drop_offs_no_shows_and_refunds_due() {
     let mut house = ScriptedSale::new(
         json!({"capacity": 5, "enter_within_s": 30, "stay_for_s": 120, "hold_for_s": 60,
                                       "only_while_seats_last": true, "return_within_s": 600, "waitlist_enter_within_s": 600}),
@@ -66,7 +65,7 @@ async fn the_documented_queries_say_who_gave_up_where_who_did_not_turn_up_and_wh
     let (reference, door) = (booked.reference.clone().unwrap(), "Kim's phone".to_owned());
     let arrival = Arrival { reference, showing: None, door, seats: seats("A1"), entered_at: None };
     house.submit(staff(), Command::CheckIn { check_in: CheckInId(Uuid::max()), arrival });
-    // The guest who came in stays checked in on another seat.
+    // A checked-in guest stays checked in after being moved to another seat.
     house.submit(staff(), Command::UnblockSeats { showing: evening_showing(), seats: seats("A6") });
     house.submit(staff(), Command::Move { booking, seats: seats("A6 A2"), block: Some("broken".to_owned()) });
 
@@ -107,7 +106,7 @@ async fn the_documented_queries_say_who_gave_up_where_who_did_not_turn_up_and_wh
 }
 
 #[tokio::test]
-async fn exports_and_views_agree_after_random_histories_and_name_nobody() {
+async fn exports_match_views_and_contain_no_personal_data_for_random_histories() {
     let (database, mut seen) = (PostgresDatabase::new().await, BTreeSet::new());
     for seed in 0..12 {
         let mut random = StdRng::seed_from_u64(seed);
@@ -136,7 +135,7 @@ async fn exports_and_views_agree_after_random_histories_and_name_nobody() {
     database.remove().await;
 }
 
-/// What the random histories must contain for the comparison to mean something.
+/// Columns that some random history must set, or the comparison would prove little.
 const REQUIRED_COLUMNS: [&str; 7] =
     ["amount", "paid_at", "undone_at", "no_shows", "withheld", "held", "house_booked"];
 const REQUIRED_VALUES: [&str; 14] = [
@@ -157,7 +156,7 @@ const REQUIRED_VALUES: [&str; 14] = [
 ];
 
 #[tokio::test]
-async fn after_an_upgrade_analysts_read_the_new_views_of_openings_that_were_projected_before() {
+async fn outcome_views_cover_openings_projected_before_the_upgrade() {
     let (database, log) = (PostgresDatabase::empty().await, records(&every_event().0));
     let (pool, role) = (&database.pool, format!("test_{}", Uuid::new_v4().simple()));
     MIGRATIONS.run_to(LAST_MIGRATION_BEFORE_OUTCOMES, &**pool).await.unwrap();

@@ -19,7 +19,7 @@ use crate::support::queries::{QuerySet, assert_same};
 use crate::support::random_history::{hall, showing, visitor};
 use crate::support::servers::{PostgresFixture, RedisFixture};
 
-/// A history with every type of event, and a ticket that most happens to.
+/// Returns a history with every type of event, and the ticket that most of them concern.
 pub(crate) fn every_event() -> (Vec<LogEntry>, Ticket) {
     let cohort = [BEN, CAT];
     let release = |hold: u128, names: &[&str]| ReleasedHold {
@@ -176,7 +176,7 @@ pub(crate) fn every_event() -> (Vec<LogEntry>, Ticket) {
 }
 
 #[test]
-fn the_history_with_every_event_has_every_event() {
+fn fixture_history_contains_every_event_type() {
     let (facts, _) = every_event();
     let named: Vec<&str> = facts
         .iter()
@@ -193,7 +193,7 @@ fn the_history_with_every_event_has_every_event() {
 }
 
 #[tokio::test]
-async fn every_event_means_the_same_in_redis_and_postgres_however_the_log_is_cut() {
+async fn redis_and_postgres_match_memory_for_every_event_type_and_batch_size() {
     let (facts, _) = every_event();
     let views = views_after_history(&facts).await;
     let questions = QuerySet::for_history(&facts);

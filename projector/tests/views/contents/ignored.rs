@@ -18,7 +18,7 @@ use crate::support::queries::assert_same;
 use crate::support::servers::PostgresDatabase;
 use crate::webhooks::outbox::receivers;
 
-/// Every projection in Postgres.
+/// Returns the store of every Postgres projection.
 async fn postgres_stores(database: &PostgresDatabase) -> [Arc<dyn Store>; 6] {
     let pool = &database.pool;
     let insert_receiver = "INSERT INTO usher_webhooks.receivers (name, since) VALUES ('shop', 0)";
@@ -39,7 +39,7 @@ async fn postgres_stores(database: &PostgresDatabase) -> [Arc<dyn Store>; 6] {
 async fn skipping_ignored_events_changes_no_row_of_any_view() {
     let (mut facts, _) = every_event();
     for fact in &mut facts {
-        // Only these admissions cause a webhook.
+        // Only waitlist admissions cause a webhook.
         if let LogEntry::Event(_, Event::VisitorsAdmitted(VisitorsAdmitted { waitlist, .. })) = fact {
             *waitlist = true;
         }
@@ -66,7 +66,7 @@ async fn skipping_ignored_events_changes_no_row_of_any_view() {
     skipping.remove().await;
 }
 
-/// Judges a takeover and a join that `change` has altered, for a view that ignores joins.
+/// Validates a takeover and a join that `change` has altered, for a view that ignores joins.
 fn validate_altered_join(change: impl FnOnce(&mut StoredRecord)) -> ValidatedBatch {
     let mut records = records(&to_history([joined(ANN, None)]));
     change(&mut records[1]);
@@ -89,12 +89,12 @@ fn an_unknown_version_of_an_ignored_event_stops_the_view() {
 }
 
 #[test]
-fn an_ignored_event_without_an_opening_is_still_poison() {
+fn an_ignored_event_without_an_opening_is_still_a_decoding_error() {
     assert!(validate_altered_join(|join| join.record.key = None).poison.is_some());
 }
 
 #[test]
-fn an_event_that_staff_caused_is_never_skipped() {
+fn an_event_caused_by_an_operator_is_never_skipped() {
     let validated = validate_altered_join(|join| join.record.headers.actor = "operator:box-office".into());
     assert_eq!(validated.batch.events.len(), 1);
 }

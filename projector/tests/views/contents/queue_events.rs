@@ -14,7 +14,7 @@ use crate::support::history::{LogEntry, PARTITION};
 use crate::support::random_history::{schedule, visitor};
 
 #[tokio::test]
-async fn a_scheduled_opening_is_shown_with_its_title_times_rules_and_commitment() {
+async fn scheduled_opening_shows_its_title_times_policy_and_seed_commitment() {
     let status = views_after([opening_scheduled()]).await.status().await;
     let expected = schedule();
     assert_eq!(
@@ -32,7 +32,7 @@ async fn a_join_before_the_opening_is_in_the_lobby_without_number_or_position() 
 }
 
 #[tokio::test]
-async fn the_draw_numbers_the_lobby_in_drawn_order_and_nobody_sees_a_position_before() {
+async fn draw_assigns_numbers_in_drawn_order_and_positions_are_hidden_until_then() {
     let cohort = [ANN, BEN, CAT];
     let (order, draw) = drawn(&cohort);
     let late = visitor(9);
@@ -55,7 +55,7 @@ async fn the_draw_numbers_the_lobby_in_drawn_order_and_nobody_sees_a_position_be
 }
 
 #[tokio::test]
-async fn who_fell_silent_in_the_lobby_is_drawn_too_and_stays_away() {
+async fn visitor_who_is_away_in_the_lobby_gets_a_number_and_stays_away() {
     let cohort = [ANN, BEN];
     let silent = VisitorsWentAway { at: at(5), tickets: vec![ANN] };
     let events = [
@@ -74,7 +74,7 @@ async fn who_fell_silent_in_the_lobby_is_drawn_too_and_stays_away() {
 }
 
 #[tokio::test]
-async fn a_place_taken_over_in_the_lobby_gets_the_drawn_number_of_the_ticket_that_was_drawn() {
+async fn ticket_transferred_during_the_draw_inherits_the_drawn_number() {
     let cohort = [ANN, BEN];
     let (order, draw) = drawn(&cohort);
     let moved = TicketMoved {
@@ -102,7 +102,7 @@ async fn a_place_taken_over_in_the_lobby_gets_the_drawn_number_of_the_ticket_tha
 }
 
 #[tokio::test]
-async fn a_place_taken_over_while_admitted_keeps_its_deadline() {
+async fn ticket_transferred_while_admitted_keeps_its_deadline() {
     let moved = TicketMoved {
         at: at(75),
         from: ANN,
@@ -118,7 +118,7 @@ async fn a_place_taken_over_while_admitted_keeps_its_deadline() {
 }
 
 #[tokio::test]
-async fn positions_count_only_those_present_and_the_away_keep_their_place() {
+async fn positions_skip_away_visitors_who_keep_their_place() {
     let away = VisitorsWentAway { at: at(65), tickets: vec![ANN] };
     let back = VisitorsReturned { at: at(66), tickets: vec![ANN] };
     let queue_events =
@@ -131,7 +131,7 @@ async fn positions_count_only_those_present_and_the_away_keep_their_place() {
 }
 
 #[tokio::test]
-async fn an_admission_raises_the_serving_number_and_the_outflow_and_gives_a_deadline() {
+async fn admission_updates_serving_number_admission_rate_and_deadline() {
     let views = views_after(open_queue_with([
         joined(ANN, Some(1)),
         joined(BEN, Some(2)),
@@ -146,7 +146,7 @@ async fn an_admission_raises_the_serving_number_and_the_outflow_and_gives_a_dead
 }
 
 #[tokio::test]
-async fn admissions_older_than_five_minutes_before_the_newest_are_forgotten() {
+async fn admission_rate_buckets_expire_after_five_minutes() {
     let queue_events = [
         joined(ANN, Some(1)),
         joined(BEN, Some(2)),
@@ -158,7 +158,7 @@ async fn admissions_older_than_five_minutes_before_the_newest_are_forgotten() {
 }
 
 #[tokio::test]
-async fn joins_older_than_five_minutes_before_the_newest_are_forgotten_but_counted() {
+async fn join_rate_buckets_expire_after_five_minutes_but_the_total_remains() {
     let join = |ticket, seconds| VisitorJoined {
         at: at(seconds),
         ticket,
@@ -173,7 +173,7 @@ async fn joins_older_than_five_minutes_before_the_newest_are_forgotten_but_count
 }
 
 #[tokio::test]
-async fn totals_count_joins_admissions_entries_and_misses_but_no_place_that_was_taken_over() {
+async fn totals_count_joins_admissions_entries_and_misses_but_not_transfers() {
     let moved = TicketMoved {
         at: at(65),
         from: CAT,
@@ -186,7 +186,7 @@ async fn totals_count_joins_admissions_entries_and_misses_but_no_place_that_was_
     let admissions = [visitor_admitted(ANN, 1, 70), visitor_admitted(BEN, 2, 70)];
     let entered = VisitorEntered { at: at(71), ticket: ANN, leave_by: at(131) };
     let missed = AdmissionsExpired { at: at(95), away: vec![BEN], spent: Vec::new() };
-    // Who stayed to the end without a booking is spent, but missed nothing.
+    // A visit that ends without a booking makes the ticket spent, but is not a missed admission.
     let visit = EndedVisit { ticket: ANN, state: TicketState::Spent, released: Vec::new() };
     let ended = VisitsEnded { at: at(131), visits: vec![visit] };
     let rest = [entered.into(), missed.into(), ended.into()];
@@ -199,7 +199,7 @@ async fn totals_count_joins_admissions_entries_and_misses_but_no_place_that_was_
 }
 
 #[tokio::test]
-async fn a_missed_admission_makes_away_and_one_too_many_spends() {
+async fn expired_admissions_mark_tickets_as_away_or_spent() {
     let missed = AdmissionsExpired { at: at(95), away: vec![ANN], spent: vec![BEN] };
     let queue_events = [
         joined(ANN, Some(1)),
@@ -213,7 +213,7 @@ async fn a_missed_admission_makes_away_and_one_too_many_spends() {
 }
 
 #[tokio::test]
-async fn a_takeover_raises_the_deadlines_given_before_it_and_no_others() {
+async fn writer_takeover_extends_only_deadlines_set_before_it() {
     let mut before = to_history(open_queue_with([
         joined(ANN, Some(1)),
         joined(BEN, Some(2)),
@@ -229,7 +229,7 @@ async fn a_takeover_raises_the_deadlines_given_before_it_and_no_others() {
 }
 
 #[tokio::test]
-async fn what_an_operator_changes_is_shown() {
+async fn status_reflects_rescheduling_policy_and_message_changes() {
     let policy = Policy { capacity: 9, ..Policy::default() };
     let events = [
         opening_scheduled(),
@@ -252,7 +252,7 @@ async fn what_an_operator_changes_is_shown() {
 }
 
 #[tokio::test]
-async fn each_state_of_an_opening_is_entered_by_its_event() {
+async fn each_lifecycle_event_sets_the_opening_state() {
     let steps: [(Event, OpeningState); 5] = [
         (OpeningOpened { at: at(62) }.into(), OpeningState::Open),
         (OpeningPaused { at: at(63) }.into(), OpeningState::Paused),
@@ -269,7 +269,7 @@ async fn each_state_of_an_opening_is_entered_by_its_event() {
 }
 
 #[tokio::test]
-async fn counts_tell_how_many_tickets_are_in_each_state() {
+async fn status_counts_the_tickets_in_each_state() {
     let left = VisitorLeft { at: at(67), ticket: CAT, state: TicketState::Left, released: Vec::new() };
     let queue_events = [
         joined(ANN, Some(1)),

@@ -1,5 +1,5 @@
-//! Every number that a view shows recomputes from what is published of the
-//! draw: the seed, the root and the cohort.
+//! Checks that every queue number in a view can be recomputed from the draw's published seed, root and
+//! cohort.
 
 use std::collections::HashMap;
 
@@ -9,7 +9,7 @@ use usher_events::ids::{Hash, Ticket};
 
 use crate::support::fixtures::*;
 
-/// More than are numbered in one go.
+/// More visitors than the view numbers in one chunk.
 const VISITORS: u32 = 20_000;
 
 fn ticket(kind: u8, i: u32) -> Ticket {
@@ -24,7 +24,7 @@ fn moved_event(from: Ticket, to: Ticket, number: Option<u32>, state: TicketState
     TicketMoved { at: at(seconds), from, to, number, state, subject: Hash([9; 32]) }.into()
 }
 
-/// The published cohort in the order of SHA-256(seed, root, ticket), by hand.
+/// Independently numbers the published cohort in the order of SHA-256(seed, root, ticket).
 fn recompute_numbers(seed: &Hash, root: &Hash, cohort: &[Ticket]) -> HashMap<Ticket, u32> {
     let key = |ticket: &Ticket| -> [u8; 32] {
         Sha256::new().chain_update(seed.0).chain_update(root.0).chain_update(ticket.0).finalize().into()
@@ -35,11 +35,11 @@ fn recompute_numbers(seed: &Hash, root: &Hash, cohort: &[Ticket]) -> HashMap<Tic
 }
 
 #[tokio::test]
-async fn every_number_is_the_place_in_the_order_that_anyone_can_compute() {
+async fn queue_numbers_match_the_order_recomputed_from_the_published_draw() {
     let mut cohort: Vec<Ticket> = (0..VISITORS).map(|i| ticket(b'v', i)).collect();
     let mut events = vec![opening_scheduled()];
     events.extend(cohort.iter().map(|ticket| joined(*ticket, None)));
-    // In the lobby: one leaves, one's place is taken over, one falls silent.
+    // In the lobby, one visitor leaves, one transfers their ticket and one goes away.
     let (gone, given_away, taken) = (cohort.remove(0), cohort.remove(0), ticket(b't', 0));
     cohort.push(taken);
     cohort.sort_unstable();
@@ -50,7 +50,7 @@ async fn every_number_is_the_place_in_the_order_that_anyone_can_compute() {
         VisitorsWentAway { at: at(12), tickets: vec![silent] }.into(),
         lobby_closed(&cohort),
     ]);
-    // While it is drawn: one leaves, one's place is taken over twice.
+    // During the draw, one visitor leaves and one transfers their ticket twice.
     let (leaver, first, second, third) = (cohort[100], cohort[200], ticket(b't', 1), ticket(b't', 2));
     let late = ticket(b'l', 0);
     let count = u32::try_from(cohort.len()).unwrap();

@@ -1,4 +1,4 @@
-//! How many seats are free, held, booked and blocked.
+//! Tests the counts of free, held, booked and blocked seats.
 
 use proptest::prelude::*;
 use usher_events::ids::OpeningId;
@@ -16,7 +16,7 @@ use crate::support::random_history::{Choice, generate_history};
 use crate::support::servers::PostgresFixture;
 
 #[test]
-fn through_any_opening_both_stores_say_how_many_seats_are_in_each_state() {
+fn seat_counts_are_correct_in_both_stores_after_every_batch() {
     let runtime = runtime();
     let case = |(choices, sizes): (Vec<Choice>, Vec<usize>)| {
         runtime.block_on(async {
@@ -39,7 +39,7 @@ fn through_any_opening_both_stores_say_how_many_seats_are_in_each_state() {
 }
 
 #[tokio::test]
-async fn a_seat_that_nothing_happened_to_takes_no_row() {
+async fn unchanged_seats_have_no_row_in_postgres() {
     let fixture = PostgresFixture::new().await;
     let store = PostgresBookings::new(fixture.pool.clone());
     let rows = async || -> Vec<String> {

@@ -12,7 +12,7 @@ use crate::support::history::PARTITION;
 use crate::support::random_history::{hall, showing};
 
 #[tokio::test]
-async fn a_new_showing_has_all_seats_of_its_plan_free_but_for_the_blocked() {
+async fn new_showing_has_all_seats_free_except_those_blocked_in_the_plan() {
     let views = views_after([opening_scheduled()]).await;
     assert_eq!(
         (views.seat_state("A1").await, views.seat_state("B4").await),
@@ -27,7 +27,7 @@ async fn a_new_showing_has_all_seats_of_its_plan_free_but_for_the_blocked() {
 }
 
 #[tokio::test]
-async fn a_seat_that_is_sold_later_is_blocked_at_first() {
+async fn seat_with_a_later_release_time_starts_blocked() {
     let mut later = hall();
     later.details.opens_at = [(seats(&["A1"]).remove(0), OpensAt(at(100)))].into();
     let plan = PlanAdded { at: at(1), name: PlanName::new("annex").unwrap(), plan: later };
@@ -45,7 +45,7 @@ async fn a_seat_that_is_sold_later_is_blocked_at_first() {
 }
 
 #[tokio::test]
-async fn what_the_house_holds_puts_nobody_in_line() {
+async fn house_hold_creates_no_queue_ticket() {
     let views = views_after([opening_scheduled(), held(Ticket::HOUSE, hold_id(1), &["A1"])]).await;
     assert_eq!(views.seat_state("A1").await, SeatState::Held);
     let ticket = views.queues.ticket(&opening(), PARTITION, &Ticket::HOUSE).await.unwrap();
@@ -53,7 +53,7 @@ async fn what_the_house_holds_puts_nobody_in_line() {
 }
 
 #[tokio::test]
-async fn seats_may_be_taken_out_of_sale_and_given_back() {
+async fn blocked_seats_become_free_when_unblocked() {
     let block = SeatsBlocked {
         at: at(1),
         showing: evening(),
@@ -72,7 +72,7 @@ async fn seats_may_be_taken_out_of_sale_and_given_back() {
 }
 
 #[tokio::test]
-async fn a_hold_keeps_its_seats_and_its_visitor_inside() {
+async fn hold_marks_its_seats_held_and_extends_the_visit() {
     let views = views_after(events_until_ann_holds()).await;
     assert_eq!(
         (views.seat_state("A1").await, views.seat_state("A3").await),
@@ -92,7 +92,7 @@ async fn a_swap_frees_the_old_seats_and_holds_the_new_ones() {
 }
 
 #[tokio::test]
-async fn an_extension_moves_the_end_of_the_hold_and_of_the_visit() {
+async fn extension_moves_the_hold_and_visit_deadlines() {
     let extended = hold_extended(at(145));
     let views = views_after(events_until_ann_holds().into_iter().chain([extended])).await;
     let hold = views.bookings.hold(&opening(), PARTITION, hold_id(1)).await.unwrap().value.unwrap();
@@ -101,7 +101,7 @@ async fn an_extension_moves_the_end_of_the_hold_and_of_the_visit() {
 }
 
 #[tokio::test]
-async fn however_a_hold_ends_its_seats_are_free_again() {
+async fn released_or_expired_hold_frees_its_seats() {
     let released = ReleasedHold { hold: hold_id(1), showing: evening(), seats: seats(&["A1", "A2"]) };
     let expired = ExpiredHold { ticket: ANN, released: released.clone() };
     let visit = EndedVisit { ticket: ANN, state: TicketState::Left, released: vec![released.clone()] };
@@ -139,7 +139,7 @@ async fn a_booking_sells_the_seats_settles_the_payment_and_may_end_the_visit() {
 }
 
 #[tokio::test]
-async fn a_cancellation_frees_the_seats_and_with_the_last_one_the_booking_is_cancelled() {
+async fn cancelling_frees_seats_and_cancelling_the_last_cancels_the_booking() {
     let cancelled = |freed: &[&str], remaining: &[&str]| -> Event {
         BookingCancelled {
             at: at(110),
@@ -187,7 +187,7 @@ async fn a_refund_that_is_due_is_shown_with_its_reason() {
 }
 
 #[tokio::test]
-async fn each_event_that_changes_seats_raises_the_version_once_and_changes_since_are_gap_free() {
+async fn each_seat_event_increments_the_version_once_and_deltas_are_complete() {
     let mut events = events_until_ann_holds();
     events.push(held(ANN, hold_id(2), &["C1", "C2", "C3"]));
     let views = views_after(events).await;

@@ -1,4 +1,4 @@
-//! What staff do to halls and bookings, and what they ask of the views.
+//! Operators' changes to halls and bookings, and their queries of the views.
 
 use serde_json::json;
 use usher_events::event::*;
@@ -27,8 +27,8 @@ fn matinee() -> ShowingId {
     ShowingId::new("matinee").unwrap()
 }
 
-/// After Ann is left with A3, and the house holds C1: the evening gets a row D, to which she moves,
-/// and the matinee begins anew with two rows.
+/// Events for when Ann has only seat A3 and the house holds C1. The evening showing gains a row D, to which
+/// she moves, and the matinee is reset with two rows.
 pub(crate) fn staff_events() -> Vec<Event> {
     let (mut larger, mut smaller, at) = (hall(), hall(), at(115));
     let row =
@@ -131,7 +131,7 @@ pub(crate) fn staff_events() -> Vec<Event> {
     ]
 }
 
-/// All refunds that are asked for, by pages of one.
+/// Fetches all matching refunds, one per page.
 pub(crate) async fn all_refunds(view: &dyn BookingReader, filter: &RefundFilter) -> Vec<RefundView> {
     let (mut all, mut paging) = (Vec::new(), Paging::first(1));
     while let Some(next) = view.refunds(&opening(), PARTITION, filter, paging).await.unwrap().value.rows.pop()
@@ -142,7 +142,7 @@ pub(crate) async fn all_refunds(view: &dyn BookingReader, filter: &RefundFilter)
     all
 }
 
-/// What staff may ask, with each filter; each answer as a line.
+/// Runs every operator query with every filter, and returns each result as a line of text.
 pub(crate) async fn query_results(view: &dyn BookingReader) -> Vec<String> {
     let (opening_id, seat) =
         (&opening(), |name| CommonFilter { seat: seats(&[name]).pop(), ..CommonFilter::default() });
@@ -194,11 +194,11 @@ pub(crate) async fn query_results(view: &dyn BookingReader) -> Vec<String> {
 }
 
 #[tokio::test]
-async fn analysts_count_the_seats_that_are_there_after_halls_changed_and_a_booking_moved() {
+async fn analytics_seat_counts_are_correct_after_hall_changes_and_a_booking_move() {
     let (facts, _) = every_event();
     let counts =
         views_after_history(&facts).await.bookings.counts(&opening(), PARTITION).await.unwrap().value;
-    // Of 15 seats B4 stays blocked, D2 begins so, and A3 is broken; of 8 it is B4 and A2.
+    // Of the evening's 15 seats, B4, D2 and A3 are blocked. Of the matinee's 8, B4 and A2 are.
     let (free, booked, blocked) = (SeatState::Free, SeatState::Booked, SeatState::Blocked);
     assert_eq!(counts[&evening()], [(free, 10), (booked, 2), (blocked, 3)].into());
     assert_eq!(counts[&matinee()], [(free, 6), (blocked, 2)].into());
@@ -225,14 +225,14 @@ async fn analysts_count_the_seats_that_are_there_after_halls_changed_and_a_booki
 }
 
 #[tokio::test]
-async fn a_report_without_a_database_says_what_the_analysts_tables_say() {
+async fn in_memory_funnel_matches_the_analytics_tables() {
     let choice = |i: u32| {
         Choice::from(i.wrapping_mul(0x9e37_79b9).rotate_left(13).wrapping_mul(0x85eb_ca6b).to_be_bytes())
     };
     let by_reason = [("seats-taken".to_owned(), 3)].into();
     let refused =
         Event::from(RefusalsCounted { at: at(9_000), since: at(0), by_reason, by_seat: Vec::new() });
-    // Without leaps in time and operators, so that people get as far as booking.
+    // Exclude time jumps and operator actions, so that visitors get as far as booking.
     let mut history =
         generate_history(&(0..900).map(choice).filter(|(what, ..)| what % 32 < 27).collect::<Vec<_>>());
     history.extend(to_history([refused.clone(), refused]));

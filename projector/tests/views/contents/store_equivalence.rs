@@ -1,4 +1,4 @@
-//! The same log gives the same answers, whatever the store.
+//! The same log produces the same query results in every store.
 
 use std::cell::RefCell;
 use std::collections::BTreeSet;
@@ -34,7 +34,7 @@ pub(crate) fn test_runner(cases: u32) -> TestRunner {
     TestRunner::new(Config { cases, failure_persistence: None, ..Config::default() })
 }
 
-/// The same each time: for tests that ask whether enough happened, too.
+/// A runner with a fixed seed, for tests that also assert that enough happened.
 pub(crate) fn deterministic_runner(cases: u32) -> TestRunner {
     let config = Config { cases, failure_persistence: None, ..Config::default() };
     TestRunner::new_with_rng(config, TestRng::deterministic_rng(RngAlgorithm::ChaCha))
@@ -50,10 +50,9 @@ pub(crate) async fn apply(store: &dyn Store, facts: &[LogEntry], sizes: &[usize]
     }
 }
 
-/// Without this, the other tests could agree about histories in which
-/// nothing happens.
+/// Without this check, the other tests could pass on histories in which nothing happens.
 #[test]
-fn random_histories_have_draws_moves_holds_bookings_refunds_and_ends() {
+fn random_histories_cover_all_common_event_types() {
     let seen = RefCell::new(BTreeSet::new());
     let case = |choices: Vec<Choice>| {
         let facts = generate_history(&choices);
@@ -71,9 +70,9 @@ fn random_histories_have_draws_moves_holds_bookings_refunds_and_ends() {
         Ok(())
     };
     test_runner(300).run(&choices(250), case).unwrap();
-    // These come seldom or never; the history with every event has them.
+    // Random histories rarely or never have these events; the `every_event` fixture covers them.
     let covered_by_fixture = [
-        // Belongs to no opening, so no view sees it.
+        // `KeysChanged` belongs to no opening, so no view sees it.
         "KeysChanged",
         "SeatsBlocked",
         "ShowingChanged",
@@ -97,7 +96,7 @@ fn random_histories_have_draws_moves_holds_bookings_refunds_and_ends() {
 }
 
 #[test]
-fn any_history_gives_the_same_answers_from_redis_as_from_memory() {
+fn redis_queue_view_matches_memory_for_random_histories() {
     let runtime = runtime();
     let case = |(choices, sizes): (Vec<Choice>, Vec<usize>)| {
         runtime.block_on(async {
@@ -127,9 +126,9 @@ fn moved_event_with_number(number: Option<u32>, from: Ticket, to: Ticket, second
     TicketMoved { at: at(seconds), from, to, number, state, subject }.into()
 }
 
-/// While it is drawn, and of those whose numbers nobody waits with any more.
+/// Covers changes during the draw, and drawn numbers whose visitors are no longer waiting.
 #[tokio::test]
-async fn who_leaves_falls_silent_or_gives_their_place_away_after_the_lobby_closed_is_drawn_all_the_same() {
+async fn redis_matches_memory_when_visitors_leave_or_transfer_during_the_draw() {
     let mut cohort: Vec<_> = [ANN, BEN, CAT].into_iter().chain((0..9).map(visitor)).collect();
     cohort.sort_unstable();
     let away = |ticket| -> Event { VisitorsWentAway { at: at(60), tickets: vec![ticket] }.into() };
@@ -163,9 +162,9 @@ async fn who_leaves_falls_silent_or_gives_their_place_away_after_the_lobby_close
     }
 }
 
-/// However the log is cut into steps.
+/// The result must not depend on where the log is split into batches.
 #[tokio::test]
-async fn who_changes_devices_to_and_fro_during_the_draw_waits_with_the_last_one() {
+async fn redis_matches_memory_for_repeated_ticket_transfers_during_the_draw() {
     let cohort = [ANN, CAT];
     let changes = [moved_event(ANN, BEN, 60), moved_event(BEN, ANN, 60), moved_event(ANN, BEN, 60)];
     let joins = [opening_scheduled(), joined(ANN, None), joined(CAT, None), lobby_closed(&cohort)];
@@ -176,7 +175,7 @@ async fn who_changes_devices_to_and_fro_during_the_draw_waits_with_the_last_one(
 }
 
 #[tokio::test]
-async fn who_gets_their_place_back_in_the_lobby_is_drawn_with_the_ticket_that_they_had_first() {
+async fn redis_matches_memory_when_a_lobby_ticket_is_transferred_back() {
     let cohort = [ANN, CAT];
     let events = [
         opening_scheduled(),
@@ -190,18 +189,18 @@ async fn who_gets_their_place_back_in_the_lobby_is_drawn_with_the_ticket_that_th
     assert_redis_matches_memory(&to_history(events), &[1]).await;
 }
 
-/// Redis is sent the next joins before it has answered to the ones before.
+/// The next group of joins is sent to Redis before it has responded to the previous one.
 #[tokio::test]
-async fn joins_that_follow_some_which_redis_must_look_at_twice_are_applied_with_them() {
+async fn pipelined_joins_are_applied_after_a_group_with_a_duplicate_join() {
     let crowd = (0..5_000).map(|number| joined(visitor(number), None));
     let known_already = joined(visitor(0), None);
     let events = [opening_scheduled(), known_already].into_iter().chain(crowd);
     assert_redis_matches_memory(&to_history(events), &[3, 10_000]).await;
 }
 
-/// Those who ask at the same time are answered together, at most 256 of them.
+/// Concurrent reads are batched, at most 256 per script call.
 #[tokio::test]
-async fn each_of_a_crowd_that_asks_at_once_gets_their_own_place() {
+async fn concurrent_ticket_reads_each_return_the_requested_ticket() {
     let cohort: Vec<_> = (0..600).map(visitor).collect();
     let joins = cohort.iter().map(|ticket| joined(*ticket, None));
     let events: Vec<_> = [opening_scheduled()]
@@ -214,7 +213,7 @@ async fn each_of_a_crowd_that_asks_at_once_gets_their_own_place() {
     let facts = to_history(events);
     apply(&memory, &facts, &[1_000]).await;
     apply(&redis, &facts, &[1_000]).await;
-    // Some of them nobody knows.
+    // The last 100 tickets do not exist.
     let tickets: Vec<_> = (0..700).map(visitor).collect();
     let opening = opening();
     let results = join_all(tickets.iter().map(|ticket| redis.ticket(&opening, PARTITION, ticket))).await;
@@ -224,7 +223,7 @@ async fn each_of_a_crowd_that_asks_at_once_gets_their_own_place() {
 }
 
 #[tokio::test]
-async fn a_ticket_that_is_broken_in_redis_keeps_nobody_else_from_an_answer() {
+async fn corrupt_ticket_in_redis_does_not_fail_other_ticket_reads() {
     let fixture = RedisFixture::new();
     let redis = fixture.queues();
     apply(&redis, &to_history([opening_scheduled(), joined(ANN, None), joined(BEN, None)]), &[10]).await;
@@ -241,7 +240,7 @@ async fn a_ticket_that_is_broken_in_redis_keeps_nobody_else_from_an_answer() {
 }
 
 #[test]
-fn any_history_gives_the_same_answers_from_postgres_as_from_memory() {
+fn postgres_booking_view_matches_memory_for_random_histories() {
     let runtime = runtime();
     let case = |(choices, sizes): (Vec<Choice>, Vec<usize>)| {
         runtime.block_on(async {
@@ -261,7 +260,7 @@ fn any_history_gives_the_same_answers_from_postgres_as_from_memory() {
 }
 
 #[tokio::test]
-async fn a_ticket_s_history_lists_what_happened_to_it_and_meanwhile_to_all() {
+async fn ticket_history_lists_its_own_events_and_opening_wide_events() {
     let fixture = PostgresFixture::new().await;
     let history = PostgresHistory::new(fixture.pool.clone());
     let (facts, ticket) = crate::contents::every_event::every_event();

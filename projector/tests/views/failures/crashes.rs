@@ -1,4 +1,4 @@
-//! Projectors that are killed, doubled, or cut off give the same views.
+//! Projectors that are killed, duplicated or disconnected still produce the same views.
 
 use std::sync::Arc;
 
@@ -19,7 +19,7 @@ use crate::support::queries::{QuerySet, assert_same};
 use crate::support::random_history::{Choice, generate_history};
 use crate::support::servers::{PostgresFixture, RedisFixture};
 
-/// What the views in memory answer, which nothing disturbed.
+/// The query results of in-memory views built without any faults.
 struct ExpectedResults {
     questions: QuerySet,
     queue: Vec<String>,
@@ -59,7 +59,7 @@ fn stores(redis: &RedisFixture, postgres: &PostgresFixture, fates: &[CallOutcome
     ]
 }
 
-/// A projector in a process of its own: a runtime with its own connections.
+/// Simulates a projector process, as a runtime with its own connections.
 struct ProjectorProcess(tokio::runtime::Runtime);
 
 impl ProjectorProcess {
@@ -73,7 +73,7 @@ impl ProjectorProcess {
         Self(process)
     }
 
-    /// Ends everything wherever it is, in the middle of a step too.
+    /// Aborts all tasks immediately, even in the middle of a batch.
     fn kill(self) {
         self.0.shutdown_background();
     }
@@ -89,7 +89,7 @@ fn call_outcomes() -> impl Strategy<Value = Vec<CallOutcome>> {
     prop::collection::vec(fate, 0..4)
 }
 
-/// How a projector sees its surroundings: records at once, its store's calls.
+/// A projector's simulated conditions: records per log read, and the outcomes of its store calls.
 type FaultProfile = (usize, Vec<CallOutcome>);
 
 fn test_runner(cases: u32) -> TestRunner {
@@ -101,7 +101,7 @@ fn runtime() -> tokio::runtime::Runtime {
 }
 
 #[test]
-fn a_projector_that_is_killed_anywhere_and_started_again_leaves_the_same_views() {
+fn views_are_correct_after_a_projector_is_killed_and_restarted() {
     let runtime = runtime();
     let case = |(choices, records_per_read, kills): (Vec<Choice>, usize, Vec<u64>)| {
         runtime.block_on(async {
@@ -131,7 +131,7 @@ fn a_projector_that_is_killed_anywhere_and_started_again_leaves_the_same_views()
 }
 
 #[test]
-fn two_projectors_at_once_that_lose_calls_and_answers_leave_the_same_views() {
+fn views_are_correct_with_two_projectors_that_lose_requests_and_responses() {
     let runtime = runtime();
     let case = |(choices, first, second): (Vec<Choice>, FaultProfile, FaultProfile)| {
         runtime.block_on(async {
@@ -157,7 +157,7 @@ fn two_projectors_at_once_that_lose_calls_and_answers_leave_the_same_views() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn views_in_memory_are_rebuilt_from_the_log_and_say_when_they_have_it() {
+async fn in_memory_views_are_rebuilt_from_the_log_and_report_catching_up() {
     let (facts, _) = crate::contents::every_event::every_event();
     let log = throttled_log(&facts, 4).await;
     let (queues, bookings) = (MemoryQueues::new(1), MemoryBookings::new(1));
@@ -172,7 +172,7 @@ async fn views_in_memory_are_rebuilt_from_the_log_and_say_when_they_have_it() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn a_change_is_announced_when_the_view_has_it() {
+async fn change_notification_is_sent_only_after_the_view_is_updated() {
     let (facts, _) = crate::contents::every_event::every_event();
     let disk = Arc::new(TempLog::new());
     let log: Arc<dyn Log> = disk.clone();

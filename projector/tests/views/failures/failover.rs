@@ -1,11 +1,11 @@
-//! A Redis that another one takes over from, at the same address.
+//! Redis failover, where another server takes over at the same address.
 
 use usher_projector::queue::redis::{self, RedisQueues};
 use usher_testing::{RedisServer, TcpProxy};
 
 use crate::support::harness::WAIT;
 
-/// Views over a way to a server, with something in them.
+/// Connects views through the proxy and writes one value.
 async fn connected_views(proxy: &TcpProxy) -> RedisQueues {
     let client = redis::client(&format!("redis://{}", proxy.address)).unwrap();
     let views = RedisQueues::new(client, "test").unwrap();
@@ -14,7 +14,7 @@ async fn connected_views(proxy: &TcpProxy) -> RedisQueues {
 }
 
 #[tokio::test]
-async fn a_primary_that_became_a_replica_is_left_though_it_keeps_its_clients() {
+async fn reconnects_when_the_primary_becomes_a_replica_without_disconnecting() {
     let (old, new) = (RedisServer::start(), RedisServer::start());
     let proxy = TcpProxy::to(&old.address);
     let views = connected_views(&proxy).await;
@@ -26,7 +26,7 @@ async fn a_primary_that_became_a_replica_is_left_though_it_keeps_its_clients() {
 }
 
 #[tokio::test]
-async fn a_replica_that_has_lost_its_primary_is_left() {
+async fn reconnects_when_a_replica_has_lost_its_primary() {
     let (old, new) = (RedisServer::start(), RedisServer::start());
     let proxy = TcpProxy::to(&old.address);
     let views = connected_views(&proxy).await;
@@ -37,7 +37,7 @@ async fn a_replica_that_has_lost_its_primary_is_left() {
 }
 
 #[tokio::test]
-async fn a_server_that_does_not_answer_any_more_is_left() {
+async fn reconnects_when_the_server_stops_responding() {
     let (old, new) = (RedisServer::start(), RedisServer::start());
     let proxy = TcpProxy::to(&old.address);
     let views = connected_views(&proxy).await;

@@ -1,4 +1,4 @@
-//! A Redis that lost what it had heals, as the log has it still.
+//! Redis views that lose data are repaired from the log.
 
 use std::sync::Arc;
 
@@ -16,7 +16,7 @@ use crate::support::queries::{QuerySet, assert_same};
 use crate::support::random_history::generate_history;
 use crate::support::servers::RedisFixture;
 
-/// Keys as they were.
+/// A dump of a test's Redis keys and their values.
 struct RedisDump(Vec<(Vec<u8>, Vec<u8>)>);
 
 impl RedisDump {
@@ -29,7 +29,7 @@ impl RedisDump {
         )
     }
 
-    /// Makes the keys that `concern` selects as they were, at one moment.
+    /// Atomically restores the keys that `is_affected` selects.
     fn restore(&self, fixture: &RedisFixture, is_affected: impl Fn(&str) -> bool) {
         let mut connection = fixture.client().get_connection().unwrap();
         let affects = |key: &[u8]| is_affected(std::str::from_utf8(key).unwrap());
@@ -45,7 +45,7 @@ impl RedisDump {
     }
 }
 
-/// A history of two openings, long enough to lose something of.
+/// A history of several openings, long enough for part of it to be lost.
 fn history() -> Vec<LogEntry> {
     let choices: Vec<_> = (0..400u32)
         .map(|i| {
@@ -55,7 +55,7 @@ fn history() -> Vec<LogEntry> {
         })
         .collect();
     let mut facts = generate_history(&choices);
-    // Both openings take part to the end.
+    // Add a third opening, so that several are active until the end.
     let other = OpeningId::new("encore").unwrap();
     let more = generate_history(&choices[..200]);
     facts.extend(more.into_iter().filter_map(|fact| match fact {
@@ -107,27 +107,27 @@ async fn assert_recovers(is_affected: impl Fn(&str) -> bool, while_running: bool
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn a_redis_that_lost_its_newest_writes_is_brought_up_to_date_again() {
+async fn redis_recovers_writes_lost_while_the_projector_runs() {
     assert_recovers(|_| true, true).await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn a_redis_that_lost_its_newest_writes_while_nobody_projected_is_brought_up_to_date_again() {
+async fn redis_recovers_writes_lost_while_the_projector_is_stopped() {
     assert_recovers(|_| true, false).await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn an_opening_that_lost_steps_which_its_partition_noted_gets_them_again() {
+async fn opening_that_is_behind_its_partition_checkpoint_is_replayed() {
     assert_recovers(|key| key.contains("{premiere}"), false).await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn a_partition_that_lost_its_place_but_not_its_openings_changes_nothing_twice() {
+async fn lost_partition_checkpoint_does_not_apply_events_twice() {
     assert_recovers(|key| !key.contains("{premiere}") && !key.contains("{third}"), true).await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn a_redis_that_lost_everything_is_filled_again() {
+async fn emptied_redis_is_rebuilt_from_the_log() {
     let (fixture, facts) = (RedisFixture::new(), history());
     let disk = Arc::new(TempLog::new());
     disk.append(&records(&facts)).await;
@@ -147,9 +147,9 @@ async fn a_redis_that_lost_everything_is_filled_again() {
     projections.stop().await;
 }
 
-/// Nothing can be drawn from a lobby that Redis does not know any more.
+/// The draw cannot be applied once Redis has lost the lobby.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn a_redis_that_loses_everything_before_a_draw_is_filled_again_and_no_record_is_blamed() {
+async fn redis_emptied_before_a_draw_is_rebuilt_without_dead_letters() {
     let (fixture, facts) = (RedisFixture::new(), history());
     let closing = |fact: &LogEntry| matches!(fact, LogEntry::Event(_, Event::LobbyClosed { .. }));
     let before = records(&facts[..facts.iter().position(closing).unwrap()]).len();
@@ -173,7 +173,7 @@ async fn a_redis_that_loses_everything_before_a_draw_is_filled_again_and_no_reco
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn notices_of_changes_reach_other_processes() {
+async fn change_notifications_reach_other_processes() {
     let fixture = RedisFixture::new();
     let (local, remote) = (
         usher_projector::projection::Announcer::default(),
@@ -183,7 +183,7 @@ async fn notices_of_changes_reach_other_processes() {
     let publishing = tokio::spawn(redis::publish(fixture.queues(), local.clone()));
     let listening = tokio::spawn(redis::listen(fixture.client(), fixture.prefix().to_owned(), remote));
     let changed = usher_projector::store::ViewChange { partition: 3, position: 7, openings: Vec::new() };
-    // Whoever listens later than a notice misses it: announce until it is heard.
+    // A notification sent before the subscription starts is lost, so repeat it until it arrives.
     let notice = loop {
         local.announce(changed.clone());
         let timeout = std::time::Duration::from_millis(50);

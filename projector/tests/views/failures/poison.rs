@@ -1,4 +1,4 @@
-//! A record that cannot be applied stops its projection until someone acts.
+//! A record that cannot be applied halts its projection until an operator intervenes.
 
 use std::sync::Arc;
 
@@ -25,7 +25,7 @@ use crate::support::history::{LogEntry, PARTITION, batches, records};
 use crate::support::queries::{QuerySet, assert_same};
 use crate::support::servers::{PostgresDatabase, PostgresFixture, RedisFixture};
 
-/// Where the poison stands among the facts, and so in the log.
+/// The index at which the poison record is inserted into the history.
 const POISON_INDEX: usize = 20;
 const POISON_OFFSET: Offset = POISON_INDEX as Offset + 1;
 
@@ -39,7 +39,7 @@ fn history_with_garbage() -> Vec<LogEntry> {
     with_poison(LogEntry::Garbage(opening()))
 }
 
-/// Understood, but about a ticket, a hold and a seat that never were.
+/// Histories with a decodable event about a ticket, a hold or a seat that does not exist.
 fn inconsistent_histories() -> [Vec<LogEntry>; 3] {
     let (at, ticket) = (Timestamp(5), Ticket([0xab; 32]));
     let entered = VisitorEntered { at, ticket, leave_by: at };
@@ -69,8 +69,8 @@ async fn wait_for_halt(store: &dyn Store) {
     WAIT.until("the stop", async || store.stopped(PARTITION).await.unwrap().is_some()).await;
 }
 
-/// The whole life of a stop, in one store; `again` is the store as another
-/// process opens it.
+/// Checks halting, resuming and skipping in one store. `reopened` is the same store as another process would
+/// open it.
 async fn assert_halt_resume_and_skip(
     facts: &[LogEntry],
     records_per_read: usize,
@@ -96,14 +96,14 @@ async fn assert_halt_resume_and_skip(
         assert_eq!(letter.reason, inspected.stop.unwrap().reason);
     }
 
-    // Stays stopped over a restart; resuming only tries the record again.
+    // The halt survives a restart, and resuming only retries the record.
     let projections = start_projections(&log, vec![Arc::clone(&reopened)], &dead_letters);
     let resumed = resume(&*reopened, PARTITION, "ann").await.unwrap().unwrap();
     assert_eq!(resumed.offset, POISON_OFFSET);
     wait_for_halt(&*reopened).await;
     assert_eq!(reopened.position(PARTITION).await.unwrap(), POISON_OFFSET);
 
-    // A skip names its record.
+    // A skip must name the offset of the failed record.
     let wrong = skip(&*log, &*reopened, PARTITION, POISON_OFFSET + 1, "ann", "why").await;
     assert_eq!(wrong, Err(StoreError::Refused));
     skip(&*log, &*reopened, PARTITION, POISON_OFFSET, "ann", "ticket 17").await.unwrap();
@@ -117,10 +117,10 @@ async fn assert_halt_resume_and_skip(
     assert_eq!(resume(&*reopened, PARTITION, "ann").await, Ok(None), "nothing is stopped any more");
 }
 
-/// The answers of views that never met the poison. Offsets move by one.
+/// Returns the query results of in-memory views that skip the poison record.
 async fn results_without_poison(facts: &[LogEntry]) -> (QuerySet, Vec<String>, Vec<String>) {
     let mut records = records(facts);
-    // What does not count takes the poison's place, so that all others keep theirs.
+    // A placeholder replaces the poison record, so that all other records keep their offsets.
     let void = &mut records[POISON_INDEX + 1].record;
     void.value = bytes::Bytes::from_static(b"{}").into();
     let (queues, bookings) = (MemoryQueues::new(1), MemoryBookings::new(1));
@@ -148,7 +148,7 @@ async fn results_without_poison(facts: &[LogEntry]) -> (QuerySet, Vec<String>, V
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn a_record_that_nobody_understands_stops_every_projection_until_it_is_skipped() {
+async fn undecodable_record_halts_every_projection_until_it_is_skipped() {
     let facts = history_with_garbage();
     for records_per_read in [1, 7, 100] {
         let (redis, postgres) = (RedisFixture::new(), PostgresFixture::new().await);
@@ -171,9 +171,9 @@ async fn a_record_that_nobody_understands_stops_every_projection_until_it_is_ski
     }
 }
 
-/// Older logs have such ones.
+/// Older logs can contain NUL characters.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn a_text_with_a_nul_stops_no_view_and_all_show_the_same_in_its_place() {
+async fn nul_in_a_title_halts_no_view_and_becomes_the_replacement_character() {
     let renamed = OpeningRescheduled {
         titles: Default::default(),
         at: Timestamp(5),
@@ -205,9 +205,9 @@ async fn a_text_with_a_nul_stops_no_view_and_all_show_the_same_in_its_place() {
     database.remove().await;
 }
 
-/// Projectors of two builds run beside each other while one replaces the other.
+/// During a rolling upgrade, projectors of two builds share the store.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn an_event_of_a_newer_build_stops_this_process_and_no_newer_one_beside_it() {
+async fn unknown_event_halts_only_this_process_and_stores_no_halt() {
     let facts = with_poison(LogEntry::UnknownEvent(opening()));
     let (log, dead_letters) = (throttled_log(&facts, 7).await, Arc::new(RecordedDeadLetters::default()));
     let database = PostgresDatabase::new().await;
@@ -229,9 +229,9 @@ async fn an_event_of_a_newer_build_stops_this_process_and_no_newer_one_beside_it
     database.remove().await;
 }
 
-/// a9d1706 notes in the store that it does not know an event.
+/// Build a9d1706 stores a halt when it reads an unknown event.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn a_stop_of_a_build_that_was_too_old_is_over_with_the_first_that_is_not() {
+async fn projection_halted_on_unknown_event_resumes_after_upgrade() {
     let (facts, _) = every_event();
     let (log, database) = (throttled_log(&facts, 100).await, PostgresDatabase::new().await);
     let store: Arc<dyn Store> = Arc::new(PostgresBookings::new(database.pool.clone()));
@@ -247,7 +247,7 @@ async fn a_stop_of_a_build_that_was_too_old_is_over_with_the_first_that_is_not()
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn an_event_that_cannot_have_happened_stops_the_projection_that_it_concerns() {
+async fn inconsistent_event_halts_the_affected_projection() {
     let [unknown_ticket, unknown_hold, unknown_seat] = inconsistent_histories();
     for records_per_read in [1, 7, 100] {
         let redis = RedisFixture::new();
@@ -286,7 +286,7 @@ async fn one_stopped_projection_does_not_stop_the_others() {
 }
 
 #[tokio::test]
-async fn nothing_is_skipped_that_has_not_stopped() {
+async fn skip_is_refused_unless_the_projection_has_halted() {
     let (facts, _) = every_event();
     let log = throttled_log(&facts, 100).await;
     let store = MemoryQueues::new(1);

@@ -1,4 +1,4 @@
-//! How far views are behind the log, for those who do not know the log.
+//! The lag that views report to processes without access to the log.
 
 use std::sync::Arc;
 
@@ -16,7 +16,7 @@ use crate::support::history::{PARTITION, batches, records};
 use crate::support::servers::{PostgresFixture, RedisFixture};
 
 #[tokio::test]
-async fn a_view_that_stands_still_is_behind_the_log_and_not_only_behind_the_others() {
+async fn stalled_views_report_lag_against_the_end_of_the_log() {
     let (redis, postgres) = (RedisFixture::new(), PostgresFixture::new().await);
     let records = records(&every_event().0);
     let disk = TempLog::new();
@@ -26,7 +26,7 @@ async fn a_view_that_stands_still_is_behind_the_log_and_not_only_behind_the_othe
         Arc::new(PostgresBookings::new(postgres.pool.clone())),
         Arc::new(PostgresHistory::new(postgres.pool.clone())),
     ];
-    // Two got as far as each other, and the history nowhere.
+    // The queue and booking views apply one batch; the history applies none.
     let first = &batches(&records, &[7])[0];
     for store in &stores[..2] {
         store.apply(first).await.unwrap();

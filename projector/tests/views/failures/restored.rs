@@ -1,4 +1,4 @@
-//! Views in Redis and Postgres belong to their log: over another one they are rebuilt.
+//! Views in Redis and Postgres are rebuilt when the log is replaced by a different one.
 
 use std::sync::Arc;
 
@@ -53,7 +53,7 @@ impl Deployment {
         ]
     }
 
-    /// Runs projectors until they are ready.
+    /// Runs `instances` projectors until they have caught up.
     async fn project(&self, records: &[StoredRecord], instances: usize) {
         let log: Arc<dyn Log> = log_of(records).await;
         let all: Vec<_> =
@@ -74,7 +74,8 @@ impl Deployment {
         all
     }
 
-    /// Redis' answers and opening keys, and the rows of every table, including tables added later.
+    /// Returns the Redis query results and keys, and the rows of every table, including tables added in
+    /// future.
     async fn contents(&self, history: &[LogEntry]) -> Vec<String> {
         let (queues, pool) = (self.redis.queues(), &self.database.pool);
         let mut lines = QuerySet::for_history(history).query_queue_view(&queues).await;
@@ -113,12 +114,12 @@ async fn views_that_are_ahead_of_a_restored_log_are_rebuilt() {
 }
 
 #[tokio::test]
-async fn views_are_emptied_over_an_empty_partition() {
+async fn views_are_cleared_when_the_restored_partition_is_empty() {
     assert_rebuilt(&every_event().0, &[], 1).await;
 }
 
 #[tokio::test]
-async fn three_projectors_rebuild_views_whose_checkpoint_the_restored_log_has_grown_past() {
+async fn three_projectors_rebuild_views_after_the_restored_log_grew_past_them() {
     let sold =
         [joined(BEN, Some(1)), visitor_admitted(BEN, 1, 70), entered(BEN), held(BEN, hold_id(2), &["A3"])];
     let new = continued_after_restore(&records(&to_history(open_queue_with([]))), at(65), &to_history(sold));
@@ -163,7 +164,7 @@ async fn a_half_applied_batch_of_lost_records_is_removed_from_redis() {
 }
 
 #[tokio::test]
-async fn a_stop_ends_when_its_record_is_not_in_the_restored_log() {
+async fn halt_is_cleared_when_its_record_is_not_in_the_restored_log() {
     let old = records(&[to_history(events_until_ann_holds()), vec![LogEntry::Garbage(opening())]].concat());
     let deployment = Deployment::built_from(&[]).await;
     for lost in [1, 3] {
@@ -184,7 +185,7 @@ async fn a_stop_ends_when_its_record_is_not_in_the_restored_log() {
 }
 
 #[tokio::test]
-async fn an_unfinished_rebuild_stays_marked_and_a_skipped_record_is_no_mismatch() {
+async fn halted_rebuild_stays_marked_and_completes_after_the_record_is_skipped() {
     let deployment = Deployment::built_from(&records(&to_history(events_until_ann_holds()))).await;
     let new = continued_after_restore(
         &[],

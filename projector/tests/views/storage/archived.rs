@@ -1,4 +1,4 @@
-//! Queue views of archived openings leave Redis, and answer as before.
+//! Queue views of archived openings move out of Redis and return the same results as before.
 
 use std::sync::Arc;
 
@@ -56,7 +56,7 @@ fn sale_history(name: &str, days_ago: i64, closed_after_days: u32) -> Vec<LogEnt
     let shifted = events.iter().map(|event| {
         let mut value = serde_json::to_value(event).unwrap();
         shift_timestamps(&mut value, by_ms);
-        // The tag must come first.
+        // The decoder requires the `type` tag to come first.
         let fields = value.as_object_mut().unwrap();
         let (kind, version) = (fields.remove("type").unwrap(), fields.remove("v").unwrap());
         serde_json::from_str::<Event>(&format!(
@@ -75,7 +75,7 @@ struct Deployment {
 }
 
 impl Deployment {
-    /// Only `premiere` is due. The views are filled as a release without the archive does.
+    /// Fills the views as a release without archiving would, then archives. Only `premiere` is old enough.
     async fn upgraded() -> Self {
         let facts = [
             sale_history("shown-late", 180, 0),
@@ -106,7 +106,7 @@ impl Deployment {
         projections.stop().await;
     }
 
-    /// Runs two projectors until `premiere` is archived, and checks every answer.
+    /// Runs two projectors until `premiere` is archived, and checks every query result.
     async fn archive(&self) {
         let (log, queues): (Arc<dyn Log>, _) = (log_of(&records(&self.facts)).await, self.queues());
         let projections =
@@ -131,7 +131,7 @@ impl Deployment {
 }
 
 #[tokio::test]
-async fn only_the_tickets_of_archived_openings_need_postgres() {
+async fn only_ticket_reads_of_archived_openings_fail_without_postgres() {
     let deployment = Deployment::upgraded().await;
     let closed = deployment.postgres.other_pool();
     closed.close().await;
@@ -146,7 +146,7 @@ async fn only_the_tickets_of_archived_openings_need_postgres() {
 }
 
 #[tokio::test]
-async fn an_archived_opening_leaves_a_rebuilt_redis_again() {
+async fn archived_opening_is_evicted_again_after_redis_is_rebuilt() {
     let deployment = Deployment { redis: RedisFixture::new(), ..Deployment::upgraded().await };
     deployment.fill().await;
     deployment.archive().await;
@@ -164,7 +164,7 @@ async fn a_lost_archive_is_unavailable_until_it_is_rebuilt_from_the_log() {
 }
 
 #[tokio::test]
-async fn an_event_after_archiving_is_applied_all_the_same() {
+async fn event_after_archiving_is_still_applied() {
     let mut deployment = Deployment::upgraded().await;
     deployment.facts.extend(to_history([VisitorsWentAway { at: at(200), tickets: vec![ANN] }.into()]));
     deployment.fill().await;

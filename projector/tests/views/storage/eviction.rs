@@ -1,4 +1,4 @@
-//! Openings that are over leave memory, and answer as if they had not.
+//! Closed openings are evicted from memory without changing any query result.
 
 use std::cell::Cell;
 
@@ -17,11 +17,11 @@ use crate::support::history::{LogEntry, PARTITION, batches, records};
 use crate::support::queries::{QuerySet, assert_same};
 use crate::support::random_history::{Choice, generate_history};
 
-/// What happens, how much of it before the end, how much at once, and when
-/// somebody asks.
+/// Random choices, the index at which the openings close, batch sizes, and per batch the idle minutes and
+/// whether to query.
 type EvictionCase = (Vec<Choice>, usize, Vec<usize>, Vec<(usize, bool)>);
 
-/// So often it is looked before an opening rests again that was read back.
+/// The number of eviction passes before a reloaded opening is evicted again.
 const PASSES_PER_HOUR: usize = 60;
 
 struct EvictionFixture {
@@ -36,7 +36,7 @@ impl EvictionFixture {
         Self { views, spill_file: SpillFile::temporary(directory.path()).unwrap(), _directory: directory }
     }
 
-    /// Minutes pass.
+    /// Runs one eviction pass for each of `minutes`.
     fn evict(&self, minutes: usize) {
         for _ in 0..minutes {
             self.views.queues.evict(&self.spill_file).unwrap();
@@ -53,8 +53,8 @@ fn closed_event() -> Event {
     OpeningClosed { at: at(200) }.into()
 }
 
-/// What happens after an opening is over happens to it all the same: payments
-/// come late, bookings are cancelled.
+/// Closes the openings early in the history. Later events, such as late payments and cancellations, must
+/// still be applied.
 pub(crate) fn close_openings_at(facts: &mut Vec<LogEntry>, at: usize) {
     let openings = ["premiere", "encore"].map(|name| usher_events::ids::OpeningId::new(name).unwrap());
     for opening in openings {
@@ -67,7 +67,7 @@ pub(crate) fn close_openings_at(facts: &mut Vec<LogEntry>, at: usize) {
 }
 
 #[test]
-fn whatever_is_asked_or_happens_after_an_opening_rested_is_answered_as_if_it_had_not() {
+fn eviction_does_not_change_query_results_for_random_histories() {
     let (runtime, evictions) = (runtime(), Cell::new(0));
     let case = |(choices, closes, sizes, pauses): EvictionCase| {
         let mut facts = generate_history(&choices);
@@ -115,14 +115,14 @@ fn whatever_is_asked_or_happens_after_an_opening_rested_is_answered_as_if_it_had
 }
 
 #[tokio::test]
-async fn an_opening_that_is_on_stays_in_memory_however_quiet_it_is() {
+async fn unclosed_opening_is_never_evicted() {
     let fixture = EvictionFixture::new(views_after(events_until_ann_holds()).await);
     fixture.evict(2 * PASSES_PER_HOUR);
     assert_eq!(fixture.resident_counts(), (1, 1));
 }
 
 #[tokio::test]
-async fn lists_show_an_opening_that_rests_without_waking_it() {
+async fn lists_include_an_evicted_opening_without_reloading_it() {
     let events = events_until_ann_holds().into_iter().chain([closed_event()]);
     let (fixture, expected) =
         (EvictionFixture::new(views_after(events.clone()).await), views_after(events).await);
@@ -146,7 +146,7 @@ async fn lists_show_an_opening_that_rests_without_waking_it() {
 }
 
 #[tokio::test]
-async fn an_opening_that_somebody_asked_for_stays_for_an_hour() {
+async fn reloaded_opening_stays_in_memory_for_an_hour() {
     let fixture =
         EvictionFixture::new(views_after(events_until_ann_holds().into_iter().chain([closed_event()])).await);
     fixture.evict(2);
@@ -160,7 +160,7 @@ async fn an_opening_that_somebody_asked_for_stays_for_an_hour() {
 }
 
 #[tokio::test]
-async fn where_nothing_can_be_written_all_stays_in_memory() {
+async fn openings_stay_in_memory_when_the_spill_directory_is_unwritable() {
     let views = views_after(events_until_ann_holds().into_iter().chain([closed_event()])).await;
     let directory = tempfile::tempdir().unwrap();
     let no_directory = directory.path().join("a file");

@@ -1,4 +1,4 @@
-//! What an earlier usher stored in Postgres, after `usher migrate`.
+//! Data that earlier releases stored in Postgres, after `usher migrate`.
 
 use sqlx::AssertSqlSafe;
 use usher_events::event::Event;
@@ -18,7 +18,7 @@ use crate::support::servers::PostgresFixture;
 /// The last migration under which each seat of each showing had a row.
 const LAST_ROW_PER_SEAT_MIGRATION: i64 = 7;
 
-/// The tables as they were when each seat had a row, with what `facts` say.
+/// Builds the old schema with one row per seat, filled from `facts`.
 async fn row_per_seat_schema(facts: &[LogEntry]) -> PostgresFixture {
     let (now, before) = (PostgresFixture::new().await, PostgresFixture::empty().await);
     MIGRATIONS.run_to(LAST_ROW_PER_SEAT_MIGRATION, &before.pool).await.unwrap();
@@ -47,14 +47,14 @@ async fn row_per_seat_schema(facts: &[LogEntry]) -> PostgresFixture {
     before
 }
 
-/// Without when bookings were made, which those tables did not know.
+/// Removes `booked_at`, which the old tables did not store.
 fn without_booking_times(lines: Vec<String>) -> Vec<String> {
     let strip = |line: String| line.split(", ").filter(|field| !field.starts_with("booked_at")).collect();
     lines.into_iter().map(strip).collect()
 }
 
 #[tokio::test]
-async fn money_that_was_due_before_there_was_a_list_is_on_it() {
+async fn migration_backfills_refunds_that_were_already_due() {
     let (mut facts, _) = every_event();
     let is_cancellation = |fact: &LogEntry| matches!(fact, LogEntry::Event(_, Event::BookingCancelled(_)));
     facts.truncate(facts.iter().position(is_cancellation).unwrap() + 1);
@@ -71,7 +71,7 @@ async fn money_that_was_due_before_there_was_a_list_is_on_it() {
 }
 
 #[test]
-fn seats_that_all_had_rows_are_answered_about_as_before_and_go_on() {
+fn row_per_seat_data_reads_the_same_after_migration_and_accepts_new_events() {
     let runtime = runtime();
     let case = |choices: Vec<_>| {
         runtime.block_on(async {
@@ -99,9 +99,9 @@ fn seats_that_all_had_rows_are_answered_about_as_before_and_go_on() {
     test_runner(12).run(&choices(250), case).unwrap();
 }
 
-/// Its views say 503 or wait meanwhile, and say nothing wrong.
+/// During an upgrade, the old release's views return 503 or lag, but never return wrong data.
 #[tokio::test]
-async fn a_projector_from_before_changes_nothing_and_does_not_stop_for_good() {
+async fn old_projectors_seat_writes_fail_with_a_retryable_error() {
     let fixture = PostgresFixture::new().await;
     apply(&PostgresBookings::new(fixture.pool.clone()), &to_history(events_until_ann_holds()), &[100]).await;
     for statement in [
@@ -110,7 +110,7 @@ async fn a_projector_from_before_changes_nothing_and_does_not_stop_for_good() {
     ] {
         let error = sqlx::query(statement).execute(&fixture.pool).await.unwrap_err();
         let code = error.as_database_error().unwrap().code().unwrap();
-        // What begins with 22 or 23 was taken for poison.
+        // The old projector would treat SQLSTATE classes 22 and 23 as poison and halt.
         assert_eq!(code, "55000", "{error}");
     }
     fixture.remove().await;

@@ -1,4 +1,4 @@
-//! In which modes Redis and Postgres are of use, behind a pooler too.
+//! Detection of supported Redis and Postgres deployment modes, including poolers.
 
 use usher_projector::checkpoints;
 use usher_projector::history::postgres::PostgresHistory;
@@ -12,7 +12,7 @@ use crate::support::history::{PARTITION, batches, records};
 use crate::support::servers::PostgresDatabase;
 
 #[tokio::test]
-async fn a_pooler_of_sessions_takes_our_connections_and_the_same_limits_hold() {
+async fn session_pooler_works_and_preserves_the_timeouts() {
     let (database, pooler) = (PostgresDatabase::new().await, PgBouncer::start("session"));
     let url = pooler.url(&database.name);
     let pool = checkpoints::pool(&url, 2).unwrap();
@@ -31,7 +31,7 @@ async fn a_pooler_of_sessions_takes_our_connections_and_the_same_limits_hold() {
 }
 
 #[tokio::test]
-async fn a_pooler_of_transactions_is_told_from_one_of_sessions_and_from_none() {
+async fn only_a_transaction_pooler_is_detected_as_sharing_sessions() {
     let (database, mut pooler) = (PostgresDatabase::new().await, PgBouncer::start("transaction"));
     let pooled = checkpoints::pool(&pooler.url(&database.name), 2).unwrap();
     assert!(checkpoints::shares_sessions(&pooled).await.unwrap());
@@ -42,7 +42,7 @@ async fn a_pooler_of_transactions_is_told_from_one_of_sessions_and_from_none() {
 }
 
 #[tokio::test]
-async fn a_redis_of_several_shards_is_told_from_one_that_has_all_keys() {
+async fn shard_count_distinguishes_a_redis_cluster_from_a_standalone_server() {
     let (alone, shards) = (RedisServer::start(), RedisServer::start_shards());
     let queues = |server: &RedisServer| {
         let client = redis::client(&format!("redis://{}", server.address)).unwrap();

@@ -1,5 +1,5 @@
-//! Passwords that are changed while views are in use: on the server first, and
-//! a moment later where we have them from.
+//! Password rotation while views are in use: first on the server, and a moment later in usher's secret
+//! source.
 
 use sqlx::AssertSqlSafe;
 use usher_projector::checkpoints;
@@ -9,7 +9,7 @@ use usher_reach::rotation::{Rotating, RotationListener};
 use usher_testing::{RedisServer, stack_env};
 use uuid::Uuid;
 
-/// Has `server` replaced by `new` when somebody asks for it.
+/// Replaces `server`'s credentials with `new` as soon as a reload is requested.
 fn rotate_on_request<T: Send + Sync + 'static>(asking: RotationListener, server: Rotating<T>, new: T) {
     tokio::spawn(async move {
         asking.wait_for_request().await;
@@ -18,7 +18,7 @@ fn rotate_on_request<T: Send + Sync + 'static>(asking: RotationListener, server:
 }
 
 #[tokio::test]
-async fn a_statement_waits_for_the_password_that_postgres_takes_now() {
+async fn postgres_query_succeeds_after_waiting_for_a_rotated_password() {
     let (url, role) = (stack_env("USHER_POSTGRES__URL"), format!("test_{}", Uuid::new_v4().simple()));
     let operator = checkpoints::pool(&url, 1).unwrap();
     let execute = async |statement: String| {
@@ -41,7 +41,7 @@ async fn a_statement_waits_for_the_password_that_postgres_takes_now() {
 }
 
 #[tokio::test]
-async fn a_request_waits_for_the_password_that_redis_takes_now() {
+async fn redis_request_succeeds_after_waiting_for_a_rotated_password() {
     let redis_server = RedisServer::start();
     redis_server.execute(&["ACL", "SETUSER", "usher", "on", ">n@w: 1", "~*", "&*", "+@all"]);
     let client = |password| {

@@ -1,5 +1,4 @@
-//! Views in memory that begin with a snapshot answer as if they had read all of
-//! the log.
+//! In-memory views that resume from a snapshot return the same results as after replaying the whole log.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -24,7 +23,7 @@ use crate::support::history::{LogEntry, PARTITION, records};
 use crate::support::queries::{QuerySet, assert_same};
 use crate::support::random_history::{Choice, generate_history, visitor};
 
-/// Views of a log, with their snapshots in a directory.
+/// In-memory views of a log, with their snapshots in a directory.
 struct SnapshotFixture {
     log: Arc<TempLog>,
     directory: PathBuf,
@@ -32,7 +31,7 @@ struct SnapshotFixture {
 }
 
 impl SnapshotFixture {
-    /// Starts, and says how far the snapshots are.
+    /// Starts the views, and returns the positions at which the queue and booking views resumed.
     async fn start(log: &Arc<TempLog>, directory: &Path) -> (Self, [Offset; 2]) {
         let queues = MemoryQueues::in_directory(1, directory.to_owned(), log.clone());
         let bookings = MemoryBookings::in_directory(1, directory.to_owned(), log.clone());
@@ -44,7 +43,7 @@ impl SnapshotFixture {
         (Self { log: Arc::clone(log), directory: directory.to_owned(), views }, start_positions)
     }
 
-    /// Reads these records, but for what it has.
+    /// Applies those of `records` that the views do not have yet.
     async fn apply_new_records(&self, records: &[StoredRecord]) {
         for store in [&self.views.queues as &dyn Store, &self.views.bookings] {
             let checkpoint = store.checkpoint(PARTITION).await.unwrap();
@@ -73,7 +72,7 @@ pub(crate) async fn log_of(records: &[StoredRecord]) -> Arc<TempLog> {
     log
 }
 
-/// Ann's holds, in an opening that is over; what was written when it stopped.
+/// Writes shutdown snapshots of a closed opening in which Ann holds seats.
 async fn snapshots_of_closed_opening() -> (Vec<LogEntry>, Arc<TempLog>, tempfile::TempDir) {
     let facts =
         to_history(events_until_ann_holds().into_iter().chain([OpeningClosed { at: at(200) }.into()]));
@@ -86,7 +85,7 @@ async fn snapshots_of_closed_opening() -> (Vec<LogEntry>, Arc<TempLog>, tempfile
 }
 
 #[test]
-fn whenever_it_is_stopped_a_view_goes_on_where_it_was_with_the_same_answers() {
+fn view_resumes_from_a_snapshot_at_any_position_with_the_same_results() {
     let runtime = runtime();
     let case = |(choices, closes, stops): (Vec<Choice>, usize, Vec<prop::sample::Index>)| {
         let mut facts = generate_history(&choices);
@@ -116,7 +115,7 @@ fn whenever_it_is_stopped_a_view_goes_on_where_it_was_with_the_same_answers() {
 }
 
 #[tokio::test]
-async fn an_opening_that_is_over_stays_in_the_file_until_somebody_asks() {
+async fn closed_opening_is_loaded_from_the_snapshot_only_on_demand() {
     let (facts, log, directory) = snapshots_of_closed_opening().await;
     let (fixture, start_positions) = SnapshotFixture::start(&log, directory.path()).await;
     assert_eq!(start_positions, [records(&facts).len() as Offset; 2]);
@@ -127,7 +126,7 @@ async fn an_opening_that_is_over_stays_in_the_file_until_somebody_asks() {
 }
 
 #[tokio::test]
-async fn a_snapshot_that_is_torn_or_of_another_version_or_log_is_not_used() {
+async fn snapshot_is_ignored_if_truncated_or_from_another_version_or_log() {
     let (facts, log, directory) = snapshots_of_closed_opening().await;
     let files = ["queue-0.snapshot", "booking-0.snapshot"].map(|name| directory.path().join(name));
     let whole = files.each_ref().map(|file| fs::read(file).unwrap());
@@ -162,7 +161,7 @@ async fn a_snapshot_that_is_torn_or_of_another_version_or_log_is_not_used() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn a_snapshot_that_is_taken_while_a_crowd_comes_is_of_one_moment() {
+async fn snapshot_taken_during_concurrent_joins_is_consistent() {
     let crowd = (0..20_000).map(|number| joined(visitor(number), None));
     let facts = to_history([opening_scheduled()].into_iter().chain(crowd));
     let (records, directory) = (records(&facts), tempfile::tempdir().unwrap());
@@ -190,16 +189,16 @@ async fn a_snapshot_that_is_taken_while_a_crowd_comes_is_of_one_moment() {
 }
 
 #[tokio::test]
-async fn who_was_killed_while_a_snapshot_was_written_leaves_nothing_for_long() {
+async fn unfinished_snapshot_file_is_deleted_at_startup() {
     let (_, log, directory) = snapshots_of_closed_opening().await;
     fs::write(directory.path().join("queue-0.4711"), "half a snapshot").unwrap();
     SnapshotFixture::start(&log, directory.path()).await;
     assert_eq!(fs::read_dir(directory.path()).unwrap().count(), 2);
 }
 
-/// Nobody looked at it for months, and then it cannot be read.
+/// Corruption of a closed opening may only be discovered months later, when it is first read.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn an_opening_that_is_damaged_in_its_file_is_made_anew_from_the_log() {
+async fn opening_that_is_corrupt_in_its_snapshot_is_rebuilt_from_the_log() {
     let (facts, log, directory) = snapshots_of_closed_opening().await;
     for name in ["queue-0.snapshot", "booking-0.snapshot"] {
         let file = directory.path().join(name);
@@ -217,7 +216,7 @@ async fn an_opening_that_is_damaged_in_its_file_is_made_anew_from_the_log() {
         use usher_projector::{booking::BookingReader, queue::QueueReader};
         let ann = queues.ticket(&opening(), PARTITION, &ANN).await;
         let hold = bookings.hold(&opening(), PARTITION, hold_id(1)).await;
-        // Never as if nobody had been there.
+        // A read may fail, but must never report that the ticket or hold does not exist.
         assert!(ann.as_ref().is_ok_and(|ann| ann.value.is_some()) || ann.is_err());
         assert!(hold.as_ref().is_ok_and(|hold| hold.value.is_some()) || hold.is_err());
         ann.is_ok() && hold.is_ok()
@@ -228,11 +227,10 @@ async fn an_opening_that_is_damaged_in_its_file_is_made_anew_from_the_log() {
     fixture.assert_matches_full_replay(&facts).await;
 }
 
-/// What this version makes of a log is kept in `kept/`. Should the views make
-/// something else of it, or write it otherwise, `VERSION` goes up: else an
-/// usher that was updated would go on with what the last one thought.
+/// `kept/` contains this version's snapshots of a fixed log. If the views' logic or layout changes, `VERSION`
+/// must be incremented, or an upgraded usher would resume from the previous release's state.
 #[tokio::test]
-async fn a_snapshot_of_this_version_is_what_this_version_makes_of_the_log() {
+async fn committed_snapshot_of_the_current_version_matches_a_full_replay() {
     let (facts, _) = every_event();
     let records = records(&facts);
     let log = log_of(&records).await;

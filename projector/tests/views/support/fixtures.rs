@@ -1,4 +1,4 @@
-//! Short names for what happened, and for what the views in memory say of it.
+//! Helpers that build test events and read them back from in-memory views.
 
 use usher_events::draw::commitment;
 use usher_events::event::*;
@@ -45,7 +45,7 @@ pub(crate) fn opening_scheduled() -> Event {
     .into()
 }
 
-/// Scheduled, and drawn with an empty lobby: who joins now has a number.
+/// Prepends the events that open an opening with an empty lobby, so that joins in `events` get numbers.
 pub(crate) fn open_queue_with(events: impl IntoIterator<Item = Event>) -> Vec<Event> {
     let prefix = [opening_scheduled(), lobby_closed(&[]), drawn(&[]).1, OpeningOpened { at: at(62) }.into()];
     prefix.into_iter().chain(events).collect()
@@ -81,7 +81,7 @@ pub(crate) fn booking_confirmed(ticket: Ticket, hold: HoldId, names: &[&str], vi
     .into()
 }
 
-/// Ann's first hold has `names` now, and no A1 any more.
+/// Swaps Ann's first hold to the seats `names`, giving up A1.
 pub(crate) fn hold_swapped(names: &[&str]) -> Event {
     HoldSwapped {
         at: at(91),
@@ -96,7 +96,7 @@ pub(crate) fn hold_swapped(names: &[&str]) -> Event {
     .into()
 }
 
-/// Ann's first hold, and her visit, last until then.
+/// Extends Ann's first hold and her visit to `until`.
 pub(crate) fn hold_extended(until: Timestamp) -> Event {
     HoldExtended {
         at: at(92),
@@ -109,7 +109,7 @@ pub(crate) fn hold_extended(until: Timestamp) -> Event {
     .into()
 }
 
-/// Ann inside, with a hold of A1 and A2.
+/// Returns the events after which Ann is inside and holds A1 and A2.
 pub(crate) fn events_until_ann_holds() -> Vec<Event> {
     open_queue_with([
         joined(ANN, Some(1)),
@@ -129,7 +129,7 @@ pub(crate) async fn apply_history(store: &dyn Store, facts: &[LogEntry], size: u
     }
 }
 
-/// Applies what the store does not have yet.
+/// Applies the part of the history that the store does not have yet.
 pub(crate) async fn apply_remaining(store: &dyn Store, facts: &[LogEntry]) {
     let checkpoint = store.checkpoint(PARTITION).await.unwrap();
     store.apply(&validate_records(PARTITION, checkpoint, &records(facts)).batch).await.unwrap();
@@ -140,7 +140,7 @@ pub(crate) struct MemoryViews {
     pub(crate) bookings: MemoryBookings,
 }
 
-/// The views after `facts`.
+/// Returns in-memory views that have applied `facts`.
 pub(crate) async fn views_after_history(facts: &[LogEntry]) -> MemoryViews {
     let views = MemoryViews { queues: MemoryQueues::new(1), bookings: MemoryBookings::new(1) };
     apply_history(&views.queues, facts, 100).await;

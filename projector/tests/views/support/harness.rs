@@ -1,4 +1,4 @@
-//! A log on disk, and ways to disturb those who read it.
+//! A temporary log, and fault injection for the projections that read it.
 
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::sync::{Arc, Mutex};
@@ -16,10 +16,10 @@ use usher_testing::Wait;
 
 use crate::support::history::PARTITION;
 
-/// How long anything may take before a test gives up.
+/// How long a test waits for a condition before it fails.
 pub(crate) const WAIT: Wait = Wait::up_to(Duration::from_secs(30)).every_ms(5);
 
-/// The embedded log in a directory of its own.
+/// An embedded log in a temporary directory.
 pub(crate) struct TempLog {
     log: EmbeddedLog,
     _dir: TempDir,
@@ -31,7 +31,7 @@ impl TempLog {
         Self { log: EmbeddedLog::open(&dir.path().join("log.usher"), 1).unwrap(), _dir: dir }
     }
 
-    /// Appends records, which must land where they stand.
+    /// Appends records and waits until all are acknowledged.
     pub(crate) async fn append(&self, records: &[StoredRecord]) {
         let records: Vec<Record> = records.iter().map(|stored| stored.record.clone()).collect();
         let (count, appended) = (records.len(), Arc::new(AtomicUsize::new(0)));
@@ -60,7 +60,7 @@ impl Log for TempLog {
     }
 }
 
-/// Reads a log a few records at a time, each batch twice.
+/// Wraps a log so that readers get a few records at a time, and each batch twice.
 pub(crate) struct ThrottledLog {
     pub(crate) log: Arc<dyn Log>,
     pub(crate) records_per_read: usize,
@@ -100,18 +100,18 @@ impl LogReader for ThrottledReader {
     }
 }
 
-/// What happens to one call of `apply`.
+/// The injected outcome of one call to `apply`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum CallOutcome {
-    /// It works.
+    /// The call succeeds.
     Success,
-    /// The store is not reached.
+    /// The request never reaches the store.
     RequestLost,
-    /// The store does it, but the answer is lost.
+    /// The store applies the batch, but the response is lost.
     ResponseLost,
 }
 
-/// A store that is disturbed on the way; afterwards it works.
+/// Wraps a store so that its first `apply` calls have the given outcomes; later calls succeed.
 pub(crate) struct FaultyStore<S> {
     store: S,
     outcomes: Mutex<Vec<CallOutcome>>,
@@ -177,7 +177,7 @@ impl<S: Store> Store for FaultyStore<S> {
     }
 }
 
-/// Keeps dead letters for a test to look at.
+/// Collects dead letters for a test to inspect.
 #[derive(Default)]
 pub(crate) struct RecordedDeadLetters(pub(crate) Mutex<Vec<DeadLetter>>);
 
@@ -189,7 +189,7 @@ impl DeadLetters for RecordedDeadLetters {
     }
 }
 
-/// Starts the loops of `stores`.
+/// Starts the projections of `stores` on a single partition.
 pub(crate) fn start_projections(
     log: &Arc<dyn Log>,
     stores: Vec<Arc<dyn Store>>,
@@ -199,7 +199,7 @@ pub(crate) fn start_projections(
     Projections::start(log, 1, stores, &dead_letters, &Announcer::default())
 }
 
-/// Waits until all `stores` have everything of the log.
+/// Waits until all `stores` have reached the end of the log.
 pub(crate) async fn wait_until_caught_up(log: &Arc<dyn Log>, stores: &[Arc<dyn Store>]) {
     let end = log.end(PARTITION).await.unwrap();
     for store in stores {

@@ -1,4 +1,4 @@
-//! What happened, as records of one partition.
+//! Builds the log records of one partition from a test history.
 
 use bytes::Bytes;
 use usher_events::event::{Event, WriterClaimed};
@@ -10,25 +10,25 @@ use usher_projector::store::{Batch, Checkpoint};
 use usher_projector::validation::validate_records;
 use uuid::Uuid;
 
-/// The partition of all tests.
+/// The partition that all tests use.
 pub(crate) const PARTITION: u32 = 0;
 
-/// Something in the log.
+/// One entry of a test history.
 #[derive(Debug, Clone)]
 pub(crate) enum LogEntry {
     /// An event of an opening.
     Event(OpeningId, Event),
     /// A writer's takeover.
     Takeover(Timestamp),
-    /// A record that does not count; the next counting one needs a takeover.
+    /// A void (fenced-off) record. The next valid record needs a takeover.
     Void(OpeningId, Event),
-    /// A record that counts, but that nobody understands.
+    /// A valid record that cannot be decoded.
     Garbage(OpeningId),
-    /// A record that counts, of a newer build.
+    /// A valid record with an event type from a newer build.
     UnknownEvent(OpeningId),
 }
 
-/// The records that say `facts`, after a first takeover.
+/// Encodes a history as log records, after an initial takeover.
 pub(crate) fn records(facts: &[LogEntry]) -> Vec<StoredRecord> {
     let mut builder = RecordBuilder::default();
     builder.take_over(Timestamp(0));
@@ -122,7 +122,7 @@ impl RecordBuilder {
     }
 }
 
-/// Whether an operator causes such events here.
+/// Whether test histories attribute this event to an operator.
 fn is_operator_event(event: &Event) -> bool {
     matches!(
         event,
@@ -138,7 +138,7 @@ fn is_operator_event(event: &Event) -> bool {
     )
 }
 
-/// The records as steps of at most so many records each, in turn.
+/// Splits records into batches, cycling through `sizes`.
 pub(crate) fn batches(records: &[StoredRecord], sizes: &[usize]) -> Vec<Batch> {
     let (mut rest, mut checkpoint, mut batches) = (records, Checkpoint::default(), Vec::new());
     for size in sizes.iter().cycle() {

@@ -1,4 +1,4 @@
-//! Everything that a history's views can be asked.
+//! Runs every possible query against a history's views, so that stores can be compared.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -13,7 +13,7 @@ use usher_projector::queue::QueueReader;
 
 use crate::support::history::{LogEntry, PARTITION};
 
-/// What there is to ask about in one opening.
+/// The ids that can be queried in one opening.
 #[derive(Debug, Default)]
 struct OpeningIds {
     tickets: BTreeSet<Ticket>,
@@ -24,12 +24,12 @@ struct OpeningIds {
     settlements: BTreeSet<(HoldId, PaymentReference)>,
 }
 
-/// What there is to ask about in a history.
+/// The ids that can be queried in a history, by opening.
 #[derive(Debug, Default)]
 pub(crate) struct QuerySet(BTreeMap<OpeningId, OpeningIds>);
 
 impl QuerySet {
-    /// About everything that `facts` name, and about what they don't.
+    /// Collects every id in `facts`, plus some that do not exist.
     pub(crate) fn for_history(facts: &[LogEntry]) -> Self {
         let mut queries = Self::default();
         for fact in facts {
@@ -46,7 +46,7 @@ impl QuerySet {
         queries
     }
 
-    /// The queue views' answers, each as a line.
+    /// Returns the queue view's query results, one per line.
     pub(crate) async fn query_queue_view(&self, view: &dyn QueueReader) -> Vec<String> {
         let mut lines = vec![format!("reached {:?}", view.reached(PARTITION).await.unwrap())];
         for (opening, ids) in &self.0 {
@@ -66,7 +66,7 @@ impl QuerySet {
         lines
     }
 
-    /// The booking views' answers, each as a line.
+    /// Returns the booking view's query results, one per line.
     pub(crate) async fn query_booking_view(&self, view: &dyn BookingReader) -> Vec<String> {
         let mut lines = vec![format!("reached {:?}", view.reached(PARTITION).await.unwrap())];
         for (opening, ids) in &self.0 {
@@ -106,7 +106,7 @@ impl QuerySet {
         lines
     }
 
-    /// What happened to each ticket, each as a line.
+    /// Returns each ticket's history, one per line.
     pub(crate) async fn query_history(&self, view: &dyn HistoryReader) -> Vec<String> {
         let mut lines = Vec::new();
         for (opening, ids) in &self.0 {
@@ -118,7 +118,7 @@ impl QuerySet {
         lines
     }
 
-    /// All bookings of an opening by pages of two, and those of one kind.
+    /// Lists an opening's bookings in pages of two, and then filtered by state.
     async fn query_booking_lists(view: &dyn BookingReader, opening: &OpeningId, lines: &mut Vec<String>) {
         let mut paging = Paging::first(2);
         loop {
@@ -177,7 +177,7 @@ impl OpeningIds {
     }
 }
 
-/// Fails if a view says other numbers of seats than who counts them.
+/// Asserts that a view's seat counts match those counted from its seat maps.
 pub(crate) async fn assert_seat_counts_match_map(view: &dyn BookingReader, opening: &OpeningId) {
     let mut by_showing = BTreeMap::new();
     for Showing { showing, .. } in view.showings(opening, PARTITION).await.unwrap().value {
@@ -194,7 +194,7 @@ pub(crate) async fn assert_seat_counts_match_map(view: &dyn BookingReader, openi
     assert_eq!(view.counts_of(opening, PARTITION, &rest).await.unwrap().value, by_showing);
 }
 
-/// Fails with the first lines that differ.
+/// Asserts that two lists of results are equal, reporting the first line that differs.
 pub(crate) fn assert_same(name: &str, found: &[String], expected: &[String]) {
     let pairs = found.iter().zip(expected);
     for (found, expected) in pairs {

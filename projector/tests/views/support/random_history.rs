@@ -1,4 +1,4 @@
-//! Histories that the opening itself decided, from random choices.
+//! Generates valid histories by running random commands through the real `Opening` aggregate.
 
 pub(crate) mod box_office;
 
@@ -23,10 +23,10 @@ use crate::support::history::LogEntry;
 const SEED: Hash = Hash([7; 32]);
 const START: Timestamp = Timestamp(1_800_000_000_000);
 
-/// One random choice: what, who, which, and how many seconds later.
+/// One random choice: the action, the visitor, a variant, and the seconds that pass first.
 pub(crate) type Choice = (u8, u8, u8, u8);
 
-/// What two openings decide on `choices`.
+/// Returns the events that two openings produce for `choices`.
 pub(crate) fn generate_history(choices: &[Choice]) -> Vec<LogEntry> {
     let mut generator = HistoryGenerator::new(["premiere", "encore"]);
     for choice in choices {
@@ -40,7 +40,7 @@ struct HistoryGenerator {
     now: Timestamp,
     ids: u128,
     facts: Vec<LogEntry>,
-    /// By opening.
+    /// Each hold with the index of its opening and its ticket.
     holds: Vec<(usize, HoldId, Ticket)>,
     bookings: Vec<(usize, BookingId)>,
 }
@@ -64,7 +64,7 @@ pub(crate) fn hall() -> Plan {
     .unwrap()
 }
 
-/// The same hall; one of its seats is sold later.
+/// The standard test hall, with one seat that goes on sale later.
 fn hall_with_later_release() -> Plan {
     let mut hall = hall();
     hall.details.opens_at = BTreeMap::from([(SeatId::new("C4").unwrap(), OpensAt(START.plus_s(300)))]);
@@ -113,7 +113,7 @@ pub(crate) fn schedule() -> Schedule {
     }
 }
 
-/// The one payment that is begun for a hold.
+/// Derives the id of the single payment that is started for a hold.
 fn payment_of(hold: HoldId) -> PaymentId {
     PaymentId(Uuid::from_u128(hold.0.as_u128() + 1))
 }
@@ -191,7 +191,7 @@ impl HistoryGenerator {
         self.run_due_timers();
     }
 
-    /// A visitor in `state`, if one is.
+    /// Returns a visitor in `state`, if there is one.
     fn find_visitor_in_state(&self, at: usize, visitor_pick: u8, state: TicketState) -> Option<Ticket> {
         let queue = self.openings[at].1.queue();
         let all = (0..24).map(|i| visitor((u32::from(visitor_pick) + i) % 24));
@@ -291,7 +291,7 @@ impl HistoryGenerator {
         self.command(at, Actor::Operator("op".into()), command);
     }
 
-    /// Presence notices something of a visitor, if they ever joined.
+    /// Sends a presence command about a visitor, if they have joined.
     fn presence_command(&mut self, at: usize, ticket: Ticket, command: impl Fn(Vec<u32>) -> Command) {
         if let Some(index) = self.openings[at].1.queue().index_of(&ticket) {
             self.command(at, Actor::Timer("presence"), command(vec![index]));

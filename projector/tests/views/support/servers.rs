@@ -1,4 +1,4 @@
-//! Redis and Postgres, a corner of its own for each test.
+//! Isolated Redis and Postgres fixtures for each test.
 
 use sqlx::postgres::PgPool;
 use usher_projector::checkpoints;
@@ -7,7 +7,7 @@ use usher_reach::database::Database;
 use usher_testing::stack_env;
 use uuid::Uuid;
 
-/// Keys of a test in Redis, removed afterwards.
+/// A unique Redis key prefix for one test. Its keys are deleted on drop.
 pub(crate) struct RedisFixture {
     prefix: String,
     client: ::redis::Client,
@@ -19,7 +19,7 @@ impl RedisFixture {
         Self { prefix: format!("test-{}", Uuid::new_v4().simple()), client }
     }
 
-    /// A projector's or a query's own connection to the same views.
+    /// Returns a new connection to the views, as a separate process would have.
     pub(crate) fn queues(&self) -> RedisQueues {
         RedisQueues::new(self.client(), &self.prefix).unwrap()
     }
@@ -32,7 +32,7 @@ impl RedisFixture {
         self.client.clone()
     }
 
-    /// The names of all keys.
+    /// Returns the names of all of the test's keys.
     pub(crate) fn keys(&self, connection: &mut ::redis::Connection) -> Vec<Vec<u8>> {
         ::redis::cmd("KEYS").arg(format!("{}*", self.prefix)).query(connection).unwrap()
     }
@@ -47,7 +47,7 @@ impl Drop for RedisFixture {
     }
 }
 
-/// A schema of a test in Postgres, removed by [`PostgresCorner::remove`].
+/// A Postgres schema for one test, dropped by [`PostgresFixture::remove`].
 pub(crate) struct PostgresFixture {
     pub(crate) schema: String,
     url: String,
@@ -55,14 +55,14 @@ pub(crate) struct PostgresFixture {
 }
 
 impl PostgresFixture {
-    /// The tables, made anew.
+    /// Creates a migrated schema.
     pub(crate) async fn new() -> Self {
         let fixture = Self::empty().await;
         checkpoints::migrate(&fixture.pool).await.unwrap();
         fixture
     }
 
-    /// No tables yet.
+    /// Creates a schema without tables.
     pub(crate) async fn empty() -> Self {
         let schema = format!("test_{}", Uuid::new_v4().simple());
         let url = stack_env("USHER_POSTGRES__URL");
@@ -77,7 +77,7 @@ impl PostgresFixture {
         Self { schema, url, pool }
     }
 
-    /// Another process's connections.
+    /// Returns a separate pool, as another process would have.
     pub(crate) fn other_pool(&self) -> Database {
         checkpoints::pool(&self.url, 2).unwrap()
     }
@@ -89,7 +89,7 @@ impl PostgresFixture {
     }
 }
 
-/// A database of a test, for what is there once in each; removed by
+/// A whole database for one test, for tests that use fixed schema names. Dropped by
 /// [`PostgresDatabase::remove`].
 pub(crate) struct PostgresDatabase {
     pub(crate) name: String,
@@ -98,7 +98,7 @@ pub(crate) struct PostgresDatabase {
 }
 
 impl PostgresDatabase {
-    /// With the tables, made anew.
+    /// Creates a migrated database.
     pub(crate) async fn new() -> Self {
         let database = Self::empty().await;
         checkpoints::migrate(&database.pool).await.unwrap();
@@ -116,13 +116,13 @@ impl PostgresDatabase {
         Self { name, admin_pool, pool }
     }
 
-    /// Every row of every table, as text and in a stable order.
+    /// Returns every row of every table, as text and in a stable order.
     pub(crate) async fn rows(&self) -> Vec<String> {
         let tables = "SELECT relid::regclass::text FROM pg_stat_user_tables ORDER BY 1";
         let tables: Vec<String> = sqlx::query_scalar(tables).fetch_all(&self.pool).await.unwrap();
         let mut rows = Vec::new();
         for table in tables.iter().filter(|table| *table != "_sqlx_migrations") {
-            // `due_at` is the database's time of the insert.
+            // Exclude `due_at`, which is the database's time of the insert.
             let select =
                 format!("SELECT '{table} ' || (to_jsonb(it) - 'due_at')::text FROM {table} it ORDER BY 1");
             let select = sqlx::query_scalar::<_, String>(sqlx::AssertSqlSafe(select));
@@ -131,7 +131,7 @@ impl PostgresDatabase {
         rows
     }
 
-    /// Connections of the role `role`, which is given a password.
+    /// Sets a password for `role` and connects as it.
     pub(crate) async fn as_role(&self, role: &str) -> PgPool {
         let set_password = format!("ALTER ROLE {role} PASSWORD 'given'");
         sqlx::query(sqlx::AssertSqlSafe(set_password)).execute(&self.pool).await.unwrap();

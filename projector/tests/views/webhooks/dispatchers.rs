@@ -1,5 +1,5 @@
-//! Webhooks to receivers that fail, are slow, are away, or answer twice: each
-//! message comes at least once, in order, under one id, with a valid signature.
+//! Webhook delivery to receivers that fail, are slow, are down or respond twice. Each message arrives at
+//! least once, in order, with one id and a valid signature.
 
 use std::sync::{Arc, Mutex};
 use std::time::{Duration, Instant};
@@ -26,28 +26,28 @@ use crate::support::harness::WAIT;
 use crate::support::history::LogEntry;
 use crate::webhooks::outbox::{OutboxFixture, SECRET, receivers};
 
-/// How a receiver answers its `nth` request, which has this id.
+/// Chooses a receiver's response from the request's index and webhook id.
 type ResponseScript = Box<dyn Fn(usize, &str) -> MockResponse + Send + Sync>;
 
 #[derive(Clone, Copy)]
 enum MockResponse {
     Status(u16),
-    /// Nothing, for longer than the courier waits.
+    /// Never responds, so that the dispatcher times out.
     Hang,
-    /// Come again in so many seconds.
+    /// Responds with 503 and `Retry-After` in seconds.
     RetryAfterSeconds(u16),
-    /// Come again at a time that is so many seconds away.
+    /// Responds with 503 and a `Retry-After` date this many seconds ahead.
     RetryAfterDate(u64),
 }
 
-/// A shop as it listens to webhooks.
+/// A mock webhook receiver that records its requests.
 struct MockReceiver {
     script: ResponseScript,
-    /// The ids in the order in which they came, and when.
+    /// The webhook ids in order of arrival, with their arrival times.
     received: Mutex<Vec<(String, Instant)>>,
-    /// Those that it had taken.
+    /// The ids of the webhooks that got a success response.
     accepted: Mutex<Vec<String>>,
-    /// What it was told.
+    /// The bodies of all requests.
     deliver_via_each_outbox: Mutex<Vec<Value>>,
 }
 
@@ -133,7 +133,7 @@ impl Dispatchers {
     }
 }
 
-/// Two openings in each of which Ann holds, swaps and extends.
+/// Two openings, in each of which Ann holds seats, swaps them and extends the hold.
 fn two_openings() -> Vec<LogEntry> {
     let events =
         || events_until_ann_holds().into_iter().chain([hold_swapped(&["A2", "A3"]), hold_extended(at(150))]);
@@ -142,7 +142,7 @@ fn two_openings() -> Vec<LogEntry> {
     to_history(events()).into_iter().chain(others).collect()
 }
 
-/// Each message once, in order, by opening.
+/// Returns the expected webhook ids in order, for each opening.
 fn expected_ids() -> [Vec<String>; 2] {
     let ids = |opening: &str, offsets: [u32; 3]| {
         offsets.iter().map(|offset| format!("{opening}-{offset}-0")).collect()
@@ -150,8 +150,7 @@ fn expected_ids() -> [Vec<String>; 2] {
     [ids("premiere", [8, 9, 10]), ids("matinee", [18, 19, 20])]
 }
 
-/// By opening, without repeats of a message right after itself. An id ends in
-/// what tells it from that of another log.
+/// Groups ids by opening, dropping consecutive repeats and the suffix that distinguishes logs.
 fn by_opening(ids: &[String]) -> [Vec<String>; 2] {
     let place = |id: &String| id.rsplit_once('-').unwrap().0.to_owned();
     ["premiere", "matinee"].map(|opening| {
@@ -174,7 +173,7 @@ async fn wait_until_drained(outbox: &dyn Outbox) {
     WAIT.until("the last webhook", async || pending_count(outbox).await == 0).await;
 }
 
-/// What `shop` got of two openings, over each outbox.
+/// Delivers two openings' webhooks through each outbox implementation, and returns the receivers.
 async fn deliver_via_each_outbox(
     shop: impl Fn() -> Arc<MockReceiver>,
     policy: RetryPolicy,
@@ -198,7 +197,7 @@ async fn deliver_via_each_outbox(
 }
 
 #[tokio::test]
-async fn a_receiver_that_is_well_gets_each_once_in_order() {
+async fn healthy_receiver_gets_each_webhook_once_in_order() {
     for shop in
         deliver_via_each_outbox(|| MockReceiver::new(|_, _| MockResponse::Status(204)), policy()).await
     {
@@ -208,7 +207,7 @@ async fn a_receiver_that_is_well_gets_each_once_in_order() {
 }
 
 #[tokio::test]
-async fn a_receiver_that_fails_gets_each_in_order_under_one_id() {
+async fn failed_webhooks_are_retried_in_order_with_the_same_id() {
     let fails = |nth, _: &str| MockResponse::Status(if nth % 3 == 2 { 200 } else { 500 });
     for shop in deliver_via_each_outbox(|| MockReceiver::new(fails), policy()).await {
         assert_eq!(by_opening(&shop.received()), expected_ids());
@@ -218,7 +217,7 @@ async fn a_receiver_that_fails_gets_each_in_order_under_one_id() {
 }
 
 #[tokio::test]
-async fn a_receiver_that_is_slow_gets_each_in_order() {
+async fn timed_out_webhooks_are_retried_in_order() {
     let slow = |nth, _: &str| if nth % 2 == 0 { MockResponse::Hang } else { MockResponse::Status(200) };
     for shop in deliver_via_each_outbox(|| MockReceiver::new(slow), policy()).await {
         assert_eq!(by_opening(&shop.received()), expected_ids());
@@ -227,7 +226,7 @@ async fn a_receiver_that_is_slow_gets_each_in_order() {
 }
 
 #[tokio::test]
-async fn a_receiver_that_is_away_gets_each_in_order_when_it_is_back() {
+async fn unreachable_receiver_gets_all_webhooks_in_order_after_recovering() {
     for fixture in OutboxFixture::all().await {
         let address = format!("127.0.0.1:{}", free_port());
         let receivers = receivers(&format!("http://{address}/hook"));
@@ -251,7 +250,7 @@ async fn a_receiver_that_is_away_gets_each_in_order_when_it_is_back() {
     }
 }
 
-/// Reads a request, and says its webhook's id.
+/// Reads one HTTP request and returns its webhook id.
 async fn read_request(stream: &mut tokio::net::TcpStream) -> Option<String> {
     let (mut bytes, mut part) = (Vec::new(), [0; 4_096]);
     loop {
@@ -267,7 +266,7 @@ async fn read_request(stream: &mut tokio::net::TcpStream) -> Option<String> {
 }
 
 #[tokio::test]
-async fn a_receiver_that_answers_twice_gets_each_in_order() {
+async fn duplicate_http_responses_do_not_skip_or_reorder_webhooks() {
     for fixture in OutboxFixture::all().await {
         let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
         let receivers = receivers(&format!("http://{}/hook", listener.local_addr().unwrap()));
@@ -298,7 +297,7 @@ async fn a_receiver_that_answers_twice_gets_each_in_order() {
 }
 
 #[tokio::test]
-async fn a_message_that_is_refused_three_times_is_a_dead_letter_and_the_others_pass() {
+async fn webhook_rejected_three_times_is_dead_lettered_and_later_ones_are_sent() {
     for fixture in OutboxFixture::all().await {
         let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
         let receivers = receivers(&format!("http://{}/hook", listener.local_addr().unwrap()));
@@ -336,7 +335,7 @@ async fn a_message_that_is_refused_three_times_is_a_dead_letter_and_the_others_p
 }
 
 #[tokio::test]
-async fn a_message_that_waited_too_long_is_a_dead_letter_however_it_fails() {
+async fn webhook_pending_too_long_is_dead_lettered_even_on_server_errors() {
     let fixture = OutboxFixture::File(tempfile::tempdir().unwrap());
     let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
     let receivers = receivers(&format!("http://{}/hook", listener.local_addr().unwrap()));
@@ -344,7 +343,7 @@ async fn a_message_that_waited_too_long_is_a_dead_letter_however_it_fails() {
     let listening = shop.listen(listener);
     let outbox = fixture.open(&receivers).await;
     apply_history(&*outbox, &two_openings(), 4).await;
-    // Redriven, they wait since now.
+    // Redrive the messages first, which resets their pending time to now.
     let give_up_after = Duration::from_millis(100);
     for queue in outbox.take("shop", 9, Duration::ZERO).await.unwrap() {
         for message in outbox.next(&queue, 9).await.unwrap() {
@@ -364,8 +363,8 @@ async fn a_message_that_waited_too_long_is_a_dead_letter_however_it_fails() {
 }
 
 #[tokio::test]
-async fn a_receiver_that_says_when_to_come_again_is_left_alone_until_then() {
-    // Dates have whole seconds: one of two is left at least.
+async fn retry_waits_for_the_receivers_retry_after_header() {
+    // HTTP dates have whole seconds, so a date two seconds ahead leaves at least one.
     for retry_after in [MockResponse::RetryAfterSeconds(1), MockResponse::RetryAfterDate(2)] {
         let later = move |nth, _: &str| if nth == 0 { retry_after } else { MockResponse::Status(200) };
         for shop in deliver_via_each_outbox(|| MockReceiver::new(later), policy()).await {
@@ -379,7 +378,7 @@ async fn a_receiver_that_says_when_to_come_again_is_left_alone_until_then() {
 }
 
 #[tokio::test]
-async fn who_is_gone_for_good_is_sent_nothing_more_where_that_is_wished_and_loses_nothing() {
+async fn status_410_suspends_delivery_without_loss_when_stop_when_gone_is_set() {
     let fixture = OutboxFixture::Database(crate::support::servers::PostgresDatabase::new().await);
     let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
     let receivers = receivers(&format!("http://{}/hook", listener.local_addr().unwrap()));
@@ -406,7 +405,7 @@ async fn who_is_gone_for_good_is_sent_nothing_more_where_that_is_wished_and_lose
 }
 
 #[tokio::test]
-async fn a_webhook_says_what_people_call_its_seats_as_soon_as_the_views_know() {
+async fn webhook_waits_for_the_booking_view_and_includes_seat_labels() {
     let fixture = OutboxFixture::File(tempfile::tempdir().unwrap());
     let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
     let receivers = receivers(&format!("http://{}/hook", listener.local_addr().unwrap()));
@@ -441,7 +440,7 @@ async fn a_webhook_says_what_people_call_its_seats_as_soon_as_the_views_know() {
 }
 
 #[tokio::test]
-async fn two_instances_tell_a_receiver_in_order_and_each_once() {
+async fn two_instances_deliver_each_webhook_once_in_order() {
     let fixture = OutboxFixture::Database(crate::support::servers::PostgresDatabase::new().await);
     let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
     let receivers = receivers(&format!("http://{}/hook", listener.local_addr().unwrap()));

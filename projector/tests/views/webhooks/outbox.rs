@@ -1,4 +1,4 @@
-//! What waits for merchants: the rules of an outbox, for each of its adapters.
+//! The outbox contract, tested on each implementation.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -19,7 +19,7 @@ use crate::support::servers::PostgresDatabase;
 pub(crate) const SECRET: &str = "whsec_MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw";
 const LEASE: Duration = Duration::from_mins(1);
 
-/// An outbox, and where it is.
+/// The storage behind a test's outbox.
 pub(crate) enum OutboxFixture {
     File(TempDir),
     Database(PostgresDatabase),
@@ -30,7 +30,7 @@ impl OutboxFixture {
         [Self::File(tempfile::tempdir().unwrap()), Self::Database(PostgresDatabase::new().await)]
     }
 
-    /// The outbox as a process opens it.
+    /// Opens the outbox as a starting process would.
     pub(crate) async fn open(&self, receivers: &Arc<Vec<Receiver>>) -> Arc<dyn Outbox> {
         let outbox: Arc<dyn Outbox> = match self {
             Self::File(dir) => {
@@ -73,7 +73,7 @@ async fn outbox_with_history(fixture: &OutboxFixture, facts: &[LogEntry]) -> Arc
     outbox
 }
 
-/// Ann holds A1 and A2, then others instead, and then for longer.
+/// A history in which Ann holds A1 and A2, swaps them and extends the hold.
 fn three_messages() -> Vec<LogEntry> {
     to_history(
         events_until_ann_holds().into_iter().chain([hold_swapped(&["A2", "A3"]), hold_extended(at(150))]),
@@ -93,7 +93,7 @@ async fn pending_ids(outbox: &dyn Outbox) -> Vec<String> {
     messages.into_iter().map(|message| message.id).collect()
 }
 
-/// Where a message stands, by its id: the end tells it from that of another log.
+/// Strips the suffix that distinguishes logs from a message id.
 fn id_without_suffix(id: &str) -> &str {
     id.rsplit_once('-').unwrap().0
 }
@@ -103,7 +103,7 @@ fn failure(fault: &str, refused: bool) -> DeliveryFailure {
 }
 
 #[tokio::test]
-async fn everything_that_happens_to_holds_and_bookings_is_told_in_order() {
+async fn every_hold_and_booking_event_produces_a_webhook_in_order() {
     let (history, _) = every_event();
     let mut by_outbox = Vec::new();
     for fixture in OutboxFixture::all().await {
@@ -136,7 +136,7 @@ async fn everything_that_happens_to_holds_and_bookings_is_told_in_order() {
 }
 
 #[tokio::test]
-async fn an_event_that_ends_several_holds_tells_of_each() {
+async fn event_that_ends_several_holds_produces_a_webhook_for_each() {
     let released = |hold: u128, names: &[&str]| ReleasedHold {
         hold: hold_id(hold),
         showing: evening(),
@@ -171,7 +171,7 @@ async fn an_event_that_ends_several_holds_tells_of_each() {
 }
 
 #[tokio::test]
-async fn a_receiver_is_told_nothing_that_is_older_than_its_first_start() {
+async fn receiver_gets_no_events_from_before_its_registration() {
     let long_ago = |event: Event| match event {
         Event::SeatsHeld(mut held) => {
             held.at = usher_events::time::Timestamp(1_000);
@@ -189,7 +189,7 @@ async fn a_receiver_is_told_nothing_that_is_older_than_its_first_start() {
 }
 
 #[tokio::test]
-async fn an_id_is_never_that_of_another_logs_message_at_the_same_place() {
+async fn webhook_ids_differ_between_logs_at_the_same_offset() {
     let fixture = OutboxFixture::File(tempfile::tempdir().unwrap());
     let first = pending_ids(&*outbox_with_history(&fixture, &three_messages()).await).await;
     let later = |event: Event| match event {
@@ -209,7 +209,7 @@ async fn an_id_is_never_that_of_another_logs_message_at_the_same_place() {
 }
 
 #[tokio::test]
-async fn one_courier_at_a_time_has_a_line() {
+async fn delivery_queue_is_leased_to_one_dispatcher_at_a_time() {
     for fixture in OutboxFixture::all().await {
         let outbox = outbox_with_history(&fixture, &three_messages()).await;
         let queue = lease_only_queue(&*outbox).await;
@@ -217,7 +217,7 @@ async fn one_courier_at_a_time_has_a_line() {
         assert_eq!(outbox.take("somebody", 9, LEASE).await.unwrap(), []);
         let message = outbox.next(&queue, 1).await.unwrap().pop().unwrap();
         outbox.give_back(&queue).await.unwrap();
-        // Who gave it back has it no more.
+        // The released lease is no longer valid.
         assert_eq!(outbox.delivered(&queue, &message, LEASE).await, Err(OutboxError::Lost));
         assert_eq!(outbox.give_back(&queue).await, Err(OutboxError::Lost));
         let next = lease_only_queue(&*outbox).await;
@@ -227,7 +227,7 @@ async fn one_courier_at_a_time_has_a_line() {
 }
 
 #[tokio::test]
-async fn a_couriers_line_is_anothers_when_its_lease_is_over() {
+async fn expired_lease_passes_the_queue_to_another_dispatcher() {
     for fixture in OutboxFixture::all().await {
         let outbox = outbox_with_history(&fixture, &three_messages()).await;
         let expired_lease = outbox.take("shop", 1, Duration::ZERO).await.unwrap().pop().unwrap();
@@ -249,7 +249,7 @@ async fn a_couriers_line_is_anothers_when_its_lease_is_over() {
 }
 
 #[tokio::test]
-async fn a_message_that_failed_waits_and_keeps_its_place() {
+async fn failed_message_stays_first_in_its_queue_during_the_retry_delay() {
     for fixture in OutboxFixture::all().await {
         let outbox = outbox_with_history(&fixture, &three_messages()).await;
         let all = pending_ids(&*outbox).await;
@@ -267,7 +267,7 @@ async fn a_message_that_failed_waits_and_keeps_its_place() {
 }
 
 #[tokio::test]
-async fn a_message_that_failed_may_go_again_when_its_time_has_come() {
+async fn failed_message_is_due_again_after_the_retry_delay() {
     for fixture in OutboxFixture::all().await {
         let outbox = outbox_with_history(&fixture, &three_messages()).await;
         let queue = lease_only_queue(&*outbox).await;
@@ -282,7 +282,7 @@ async fn a_message_that_failed_may_go_again_when_its_time_has_come() {
 }
 
 #[tokio::test]
-async fn a_dead_letter_lets_the_others_pass_until_it_is_redriven() {
+async fn dead_letter_does_not_block_the_queue_and_is_first_again_when_redriven() {
     for fixture in OutboxFixture::all().await {
         let outbox = outbox_with_history(&fixture, &three_messages()).await;
         let all = pending_ids(&*outbox).await;
@@ -308,7 +308,7 @@ async fn a_dead_letter_lets_the_others_pass_until_it_is_redriven() {
 }
 
 #[tokio::test]
-async fn what_waits_and_what_is_dead_is_there_after_a_restart() {
+async fn pending_messages_and_dead_letters_survive_a_restart() {
     for fixture in OutboxFixture::all().await {
         let outbox = outbox_with_history(&fixture, &three_messages()).await;
         let all = pending_ids(&*outbox).await;
@@ -330,7 +330,7 @@ async fn what_waits_and_what_is_dead_is_there_after_a_restart() {
 }
 
 #[tokio::test]
-async fn a_step_that_follows_another_place_tells_nothing() {
+async fn batch_with_a_stale_checkpoint_is_refused_and_adds_no_messages() {
     for fixture in OutboxFixture::all().await {
         let outbox = outbox_with_history(&fixture, &three_messages()).await;
         let all = pending_ids(&*outbox).await;
@@ -342,7 +342,7 @@ async fn a_step_that_follows_another_place_tells_nothing() {
 }
 
 #[tokio::test]
-async fn views_that_are_made_again_tell_nobody_anything_again() {
+async fn rebuilding_views_does_not_resend_webhooks() {
     let database = PostgresDatabase::new().await;
     let pool = database.pool.clone();
     let fixture = OutboxFixture::Database(database);
@@ -362,7 +362,7 @@ async fn views_that_are_made_again_tell_nobody_anything_again() {
 }
 
 #[tokio::test]
-async fn two_projectors_that_are_killed_write_each_message_once() {
+async fn two_restarting_projectors_write_each_message_once() {
     for fixture in OutboxFixture::all().await {
         let disk = TempLog::new();
         disk.append(&records(&every_event().0)).await;

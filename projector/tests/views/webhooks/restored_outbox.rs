@@ -23,12 +23,12 @@ use crate::webhooks::outbox::{OutboxFixture, receivers};
 
 const LEASE: Duration = Duration::from_mins(1);
 
-/// Far ahead, because a receiver gets nothing from before its first start.
+/// Returns a time far in the future, because a receiver gets nothing from before its registration.
 fn future_time(second: u32) -> usher_events::time::Timestamp {
     at(2_000_000_000 + second)
 }
 
-/// One webhook each, named by the second in which it happened.
+/// Returns one hold event per second given. Its seat is named after that second, to identify its webhook.
 fn hold_events(seconds: &[u32]) -> Vec<LogEntry> {
     to_history(seconds.iter().map(|second| {
         let Event::SeatsHeld(event) = held(ANN, hold_id((*second).into()), &[&second.to_string()]) else {
@@ -54,7 +54,7 @@ async fn project(outbox: &Arc<dyn Outbox>, records: &[StoredRecord]) {
     projections.stop().await;
 }
 
-/// Delivers up to `most` webhooks, and returns their names.
+/// Delivers up to `limit` webhooks, and returns the seconds that identify them.
 async fn deliver(outbox: &Arc<dyn Outbox>, limit: usize) -> Vec<u32> {
     let mut delivered = Vec::new();
     for queue in outbox.take("shop", 9, LEASE).await.unwrap() {
@@ -92,7 +92,7 @@ async fn restore(fixture: &OutboxFixture, contents: &OutboxContents) {
 }
 
 #[tokio::test]
-async fn new_events_at_reused_offsets_are_sent_and_those_of_lost_events_become_dead_letters() {
+async fn after_a_restore_new_events_are_sent_and_lost_ones_are_dead_lettered() {
     for fixture in OutboxFixture::all().await {
         let (outbox, old) = (open_outbox(&fixture).await, records(&hold_events(&[1, 2, 3, 4, 5])));
         project(&outbox, &old).await;
@@ -116,7 +116,7 @@ async fn new_events_at_reused_offsets_are_sent_and_those_of_lost_events_become_d
 }
 
 #[tokio::test]
-async fn history_that_a_restore_appends_under_a_running_projector_is_not_sent_again() {
+async fn history_restored_under_a_running_projector_is_not_sent_again() {
     let takeover = |second| vec![LogEntry::Takeover(future_time(second))];
     let old = records(
         &[hold_events(&[1]), takeover(2), hold_events(&[3, 4]), takeover(5), hold_events(&[6])].concat(),
@@ -165,7 +165,7 @@ async fn new_events_are_sent_when_the_views_were_dropped_during_the_restore() {
 }
 
 #[tokio::test]
-async fn a_full_and_an_incremental_backup_restore_into_an_empty_outbox_and_over_a_newer_one() {
+async fn full_and_incremental_backups_restore_into_an_empty_or_newer_outbox() {
     let old = records(&hold_events(&[1, 2, 3, 4, 5, 6, 7]));
     for (original, empty) in OutboxFixture::all().await.into_iter().zip(OutboxFixture::all().await) {
         let full = backup(&original, &old[..3], 1).await;

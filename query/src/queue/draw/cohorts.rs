@@ -1,5 +1,4 @@
-//! Cohorts with their trees, built once and kept: a million may ask for their
-//! proof.
+//! Caches cohorts with their Merkle trees, because a million visitors may request their proofs.
 
 use std::future::Future;
 use std::sync::Arc;
@@ -11,28 +10,27 @@ use usher_http::problem::Problem;
 
 use super::tree::MerkleTree;
 
-/// The most tickets of cohorts that are kept together; one that is larger
-/// than this is kept alone.
+/// Maximum total number of tickets in the cached cohorts. A larger cohort is cached alone.
 const MAX_CACHED_TICKETS: usize = 4_000_000;
 /// A read outlives its request and blocks other builds, so it needs a timeout of its own.
 const READ_TIMEOUT: Duration = Duration::from_secs(60);
 
-/// The cohort's root, and the drawn order's once it is drawn.
+/// The Merkle root of the cohort, and that of the drawn order once the draw is held.
 pub(super) type DrawRoots = (Hash, Option<Hash>);
-/// The cohort in ascending order, and in drawn order once it is drawn. Both may
-/// be empty: nobody came before the opening opened.
+/// The cohort in ascending order, and in drawn order once the draw is held. Both are empty if nobody joined
+/// the lobby.
 pub(super) type DrawLists = (Arc<[Ticket]>, Option<Arc<[Ticket]>>);
 
-/// A leaf's place in a tree, and the proof of it.
+/// A leaf's index in a Merkle tree, and its audit path.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(super) struct InclusionProof {
-    /// From 0.
+    /// The leaf's index, from 0.
     pub(super) index: usize,
     /// Sibling hashes from the leaf up.
     pub(super) path: Vec<Hash>,
 }
 
-/// A closed lobby, and its order once it is drawn.
+/// The tickets of a closed lobby, and their drawn order once the draw is held.
 #[derive(Debug)]
 pub(super) struct Cohort {
     tickets: Arc<[Ticket]>,
@@ -42,9 +40,9 @@ pub(super) struct Cohort {
 
 #[derive(Debug)]
 struct DrawnOrder {
-    /// The drawn order, each ticket by its index in the cohort.
+    /// The drawn order, as indexes into the cohort.
     order: Vec<u32>,
-    /// The place in the drawn order, by index in the cohort.
+    /// Each cohort ticket's position in the drawn order.
     positions: Vec<u32>,
     tree: MerkleTree,
 }
@@ -63,7 +61,7 @@ impl Cohort {
         self.tickets.len()
     }
 
-    /// In ascending order.
+    /// Returns the tickets in ascending order.
     pub(super) fn tickets(&self) -> Arc<[Ticket]> {
         Arc::clone(&self.tickets)
     }
@@ -72,8 +70,8 @@ impl Cohort {
         self.tickets.binary_search(ticket).is_ok()
     }
 
-    /// The proofs of a ticket: in the cohort and, once it is drawn, in the
-    /// drawn order. None when it is not in the cohort.
+    /// Returns a ticket's inclusion proofs for the cohort and, after the draw, for the drawn order. `None` if
+    /// it is not in the cohort.
     pub(super) fn prove(&self, ticket: &Ticket) -> Option<(InclusionProof, Option<InclusionProof>)> {
         let index = self.tickets.binary_search(ticket).ok()?;
         let path = self.tree.path(index, |at| self.tickets[at]);
@@ -106,17 +104,17 @@ struct CachedCohort {
     cohort: Arc<Cohort>,
 }
 
-/// The cohorts that were asked for last.
+/// A least-recently-used cache of cohorts.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct CohortCache {
-    /// Those asked for last come last.
+    /// Ordered from least to most recently used.
     entries: Arc<Mutex<Vec<CachedCohort>>>,
     build_lock: Arc<tokio::sync::Mutex<()>>,
 }
 
 impl CohortCache {
-    /// The cohort of `opening` with these roots, from the lists that `read`
-    /// tells; one is built at a time, for all who ask.
+    /// Returns the cohort of `opening` with these roots, building it from `read` on a miss. Only one cohort
+    /// is built at a time, and concurrent callers share it.
     pub(super) async fn get<F>(
         &self,
         opening: &OpeningId,
@@ -133,7 +131,7 @@ impl CohortCache {
         if let Some(cohort) = self.find(opening, roots) {
             return Ok(cohort);
         }
-        // In a task, so that the work is not lost if this request times out or its client disconnects.
+        // Build in a task, so that the work is not lost if this request times out or its client disconnects.
         let (cohorts, opening, lists) = (self.clone(), opening.clone(), read());
         let task = tokio::spawn(async move {
             let _building = building;
@@ -150,7 +148,7 @@ impl CohortCache {
     ) -> Result<Arc<Cohort>, Problem> {
         let unavailable = || Problem::unavailable("view-unavailable", "the cohort cannot be read now");
         let lists = tokio::time::timeout(READ_TIMEOUT, lists).await.map_err(|_| unavailable())??;
-        // Hashing a million tickets takes a second: not on the threads that answer.
+        // Hashing a million tickets takes a second, so keep it off the async threads.
         let built = tokio::task::spawn_blocking(move || Cohort::new(&lists)).await;
         let cohort = Arc::new(built.map_err(Problem::internal)?);
         if cohort.roots() != roots {
@@ -171,7 +169,7 @@ impl CohortCache {
 
     fn insert(&self, entry: CachedCohort) {
         let mut entries = self.entries.lock();
-        // A cohort that was drawn now takes the place of itself before.
+        // A cohort with its drawn order replaces the opening's entry from before the draw.
         entries.retain(|other| other.opening != entry.opening);
         entries.push(entry);
         while entries.len() > 1
@@ -203,7 +201,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn a_cohort_is_built_once_for_all_who_ask() {
+    async fn concurrent_requests_build_a_cohort_only_once() {
         let (cohorts, reads, lists) = (CohortCache::default(), AtomicUsize::new(0), sample_lists());
         let order = lists.1.clone().unwrap();
         let roots = (merkle_root(&lists.0), Some(merkle_root(&order)));
@@ -244,7 +242,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn a_cohort_that_is_not_the_published_one_is_not_answered() {
+    async fn cohort_that_does_not_match_the_published_root_is_not_served() {
         let lists = sample_lists();
         let wrong = (merkle_root(lists.1.as_ref().unwrap()), None);
         let got = CohortCache::default().get(&opening("a"), wrong, || async { Ok(lists) }).await;
@@ -252,7 +250,7 @@ mod tests {
     }
 
     #[test]
-    fn those_that_nobody_asked_for_lately_are_forgotten_first() {
+    fn least_recently_used_cohorts_are_evicted_first() {
         let cohorts = CohortCache::default();
         let cohort = |tickets: usize| {
             let tree = MerkleTree::new(&[]);

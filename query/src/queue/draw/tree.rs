@@ -1,17 +1,17 @@
-//! A Merkle tree that is built once and then proves any of its leaves.
+//! A Merkle tree that is built once and then gives inclusion proofs for any leaf.
 
 use sha2::{Digest, Sha256};
 use usher_events::ids::{Hash, Ticket};
 
-/// So many leaves are hashed again for each proof, a power of two: what lies
-/// below is not kept, which is nine tenths of a tree.
+/// Each proof rehashes one block of this many leaves (a power of two). The levels inside blocks are not
+/// stored, which saves nine tenths of the memory.
 pub(super) const LEAVES_PER_BLOCK: usize = 8;
 
-/// The tree of RFC 6962, section 2.1, over tickets in some order.
+/// The Merkle tree of RFC 6962, section 2.1, over a sequence of tickets.
 #[derive(Debug)]
 pub(super) struct MerkleTree {
     leaves: usize,
-    /// From the roots of the blocks up to the root.
+    /// The stored levels, from the blocks' roots up to the tree's root.
     levels: Vec<Vec<Hash>>,
 }
 
@@ -32,8 +32,8 @@ impl MerkleTree {
         root.unwrap_or_else(|| Hash(Sha256::digest([]).into()))
     }
 
-    /// The audit path of RFC 6962, section 2.1.1, for the leaf at `index`:
-    /// sibling hashes from the leaf up. `leaf` tells the ticket at an index.
+    /// Returns the audit path of RFC 6962, section 2.1.1, for the leaf at `index`: sibling hashes from the
+    /// leaf up. `leaf` returns the ticket at an index.
     pub(super) fn path(&self, index: usize, leaf: impl Fn(usize) -> Ticket) -> Vec<Hash> {
         let first = index / LEAVES_PER_BLOCK * LEAVES_PER_BLOCK;
         let block = first..self.leaves.min(first + LEAVES_PER_BLOCK);
@@ -65,7 +65,7 @@ fn leaf_hash(ticket: &Ticket) -> Hash {
     Hash(Sha256::new().chain_update([0]).chain_update(ticket.0).finalize().into())
 }
 
-/// A lone last node moves up as it is.
+/// Hashes a level in pairs. An unpaired last node moves up unchanged.
 fn parent_level(level: &[Hash]) -> Vec<Hash> {
     let parent = |pair: &[Hash]| match pair {
         [left, right] => {
@@ -83,7 +83,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn it_has_the_root_and_the_paths_of_the_draws_own_tree() {
+    fn root_and_audit_paths_match_the_reference_implementation() {
         for count in (0..70).chain([511, 512, 513]) {
             let tickets: Vec<Ticket> =
                 (0..count).map(|i: u32| Ticket::from_secret(&[i as u8 ^ (i >> 8) as u8; 32])).collect();

@@ -1,4 +1,4 @@
-//! Who sits where, and who came in.
+//! The staff list of bookings and their check-ins.
 
 use serde::{Deserialize, Serialize};
 use usher_events::ids::{BookingId, CheckInId, OpeningId, PaymentReference, SeatId, ShowingId, Ticket};
@@ -93,7 +93,7 @@ impl ListedBooking {
         }
     }
 
-    /// A door without network may tell the earlier one later.
+    /// Returns the earliest check-in by time, since an offline door may report its check-ins late.
     fn first_check_in(&self) -> Option<&CheckInDocument> {
         self.check_ins.iter().min_by_key(|check_in| check_in.at)
     }
@@ -112,7 +112,7 @@ pub(crate) struct CheckInDocument {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(value_type = Option<uuid::Uuid>)]
     check_in: Option<CheckInId>,
-    /// The seats that came in; empty for the whole booking.
+    /// The seats that were checked in; empty for the whole booking.
     #[schema(value_type = Vec<String>, example = json!(["G7"]))]
     seats: Vec<SeatId>,
 }
@@ -123,7 +123,7 @@ impl From<CheckIn> for CheckInDocument {
     }
 }
 
-/// A reference as somebody typed it.
+/// A booking reference parsed from user input.
 #[derive(Debug, Clone, Copy, Deserialize)]
 #[serde(try_from = "String")]
 struct ReferenceParam(BookingReference);
@@ -137,7 +137,7 @@ impl TryFrom<String> for ReferenceParam {
 }
 
 impl BookingList {
-    /// The one that has this seat.
+    /// Returns a filter for the booking that has this seat.
     pub(crate) fn for_seat(showing: &ShowingId, seat: &SeatId) -> Self {
         Self { showing: Some(showing.clone()), seat: Some(seat.clone()), ..Self::default() }
     }

@@ -1,4 +1,4 @@
-//! Who holds which seats, or did.
+//! The staff list of current and past holds.
 
 use serde::{Deserialize, Serialize};
 use usher_events::ids::{BookingId, HoldId, OpeningId, SeatId, ShowingId, Ticket};
@@ -58,7 +58,7 @@ pub(crate) struct ListedHold {
 }
 
 impl HoldList {
-    /// The live one that has this seat.
+    /// Returns a filter for the live hold that has this seat.
     pub(crate) fn for_seat(showing: &ShowingId, seat: &SeatId) -> Self {
         Self {
             showing: Some(showing.clone()),

@@ -1,4 +1,4 @@
-//! Which money must go back, and which has.
+//! The staff list of due and paid refunds.
 
 use serde::{Deserialize, Serialize};
 use usher_events::ids::{BookingId, OpeningId, PaymentReference, RefundId, SeatId, ShowingId, Ticket};

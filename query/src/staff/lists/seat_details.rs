@@ -1,4 +1,4 @@
-//! What bookings, holds and refunds have in common: seats of a showing, with names and prices.
+//! The fields that listed bookings, holds and refunds share: a showing's seats, with labels and prices.
 
 use std::collections::HashMap;
 
@@ -36,7 +36,7 @@ impl PricedSeats {
         self.places.iter().map(SeatLabel::text).collect::<Vec<_>>().join(", ")
     }
 
-    /// In the order of the seats.
+    /// Returns the seats' ticket types, comma-separated and in seat order.
     pub(super) fn ticket_types(&self) -> String {
         self.places.iter().filter_map(|place| place.ticket_type.as_deref()).collect::<Vec<_>>().join(", ")
     }
@@ -50,11 +50,11 @@ impl PricedSeats {
     }
 }
 
-/// A showing, seats of it, their fares, and their plan if that is not the showing's any more.
+/// Extracts a row's showing, seats and fares, and its plan if the showing has changed plan since.
 type SeatExtractor<View> = fn(&View) -> (&ShowingId, &[SeatId], &Fares, Option<&PlanName>);
 
 impl QueryState {
-    /// A page of a view as rows, each with what its seats are called.
+    /// Converts a page of view rows to list rows, adding seat labels and prices.
     pub(super) async fn with_priced_seats<View, Row>(
         &self,
         opening: &OpeningId,

@@ -1,4 +1,4 @@
-//! Who came, and how far each got.
+//! The staff list of visitors and the stage that each reached.
 
 use futures::future::try_join_all;
 use serde::{Deserialize, Serialize};
@@ -39,7 +39,7 @@ pub(crate) struct ListedVisitor {
     reached: FunnelStage,
 }
 
-/// So many tickets are asked for at once: visitors who ask for their own come between.
+/// Tickets are read in chunks of this size, so that visitors' own requests can run in between.
 const MAX_CONCURRENT_TICKET_READS: usize = 256;
 
 impl StaffList for VisitorList {

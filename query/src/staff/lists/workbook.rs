@@ -1,4 +1,5 @@
-//! A list as a workbook, in which text stays text: a long payment reference is not rounded, and seat `3-7` is no date.
+//! Exports a list as an xlsx workbook, which preserves text: a long payment reference is not rounded, and
+//! seat `3-7` does not become a date.
 
 use axum::http::header;
 use axum::response::{IntoResponse, Response};
@@ -11,11 +12,11 @@ use super::{EXPORT_PAGE_SIZE, StaffList, next_cursor};
 use crate::staff::spreadsheet::DecimalSeparator;
 use crate::state::{QueryState, view_unavailable};
 
-/// A workbook cannot be streamed, so its rows are in memory at once.
+/// A workbook cannot be streamed, so all of its rows must fit in memory.
 const MAX_ROWS: usize = 200_000;
-/// The columns to calculate with.
+/// The columns that are written as numbers rather than text.
 const NUMERIC_COLUMNS: [&str; 2] = ["amount", "check_ins"];
-/// The longest text of a cell, in characters.
+/// Excel's limit on the length of a cell's text.
 const MAX_CELL_CHARS: usize = 32_767;
 const MEDIA_TYPE: &str = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet";
 

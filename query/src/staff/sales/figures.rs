@@ -1,4 +1,4 @@
-//! How many seats are what, and what the booked ones are worth.
+//! Seat counts by state, and the value of the booked seats.
 
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 
@@ -35,7 +35,7 @@ pub(super) struct Figures {
     /// Booked by staff.
     #[schema(example = 2)]
     house_booked: u64,
-    /// The same for the seats booked by staff.
+    /// Total of the seats booked by staff, by currency.
     house_value: Vec<Money>,
 }
 
@@ -84,7 +84,7 @@ pub(super) struct CategoryFigures {
     pub(super) figures: Figures,
 }
 
-/// Counts a showing, whose seats are as its hall says but for those that `changed`.
+/// Counts a showing's seats by category. Seats have their hall's initial state unless they are in `changed`.
 pub(super) fn count_by_category(
     showing: &Showing,
     hall: &NamedHall,
@@ -95,7 +95,7 @@ pub(super) fn count_by_category(
     let is_reserved = |seat: &&SeatId| {
         hall.details.kinds.get(*seat) == Some(&SeatKind::House) && !showing.released.contains(*seat)
     };
-    // Only the seats that are not simply free are visited: an opening may have millions of others.
+    // Visit only the seats that are not simply free, because an opening may have millions of free ones.
     let reserved = hall.details.kinds.keys().filter(is_reserved).map(|seat| (seat, SeatState::Free));
     let blocked = hall.details.initially_blocked().into_iter().map(|seat| (seat, SeatState::Blocked));
     let states: HashMap<_, _> =

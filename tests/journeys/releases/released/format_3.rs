@@ -18,11 +18,11 @@ pub(super) const OPENING: &str = "fares";
 pub(super) const EXTRACT: &str = "extract.usher";
 const SCRIPT_ADDRESS: &str = "203.0.113.7";
 
-/// What the released build handed out.
+/// The codes, receipt and responses that the released build issued.
 #[derive(Serialize, Deserialize)]
 pub(super) struct RecordedFormat3 {
     replaced_code: String,
-    /// Its seat S1 is checked in, and S2 is not.
+    /// A door code whose seat S1 is checked in and whose seat S2 is not.
     code: String,
     receipt: String,
     as_of: String,
@@ -34,7 +34,7 @@ fn won(amount: u32) -> Value {
     json!({"amount": amount, "currency": "KRW"})
 }
 
-/// S0 is a house seat.
+/// A plan and its details, in which S0 is a house seat.
 fn hall(seats: u32) -> (Value, Value) {
     let details = json!({
         "kinds": {"S0": "house"},
@@ -69,7 +69,8 @@ async fn schedule(doors: &ApiClient) {
     as_operator(doors, "PUT ", opening).await;
 }
 
-/// Books two seats, one as a Youth, after a swap and a failed slow payment. A second payment is due back.
+/// Books two seats, one as a Youth, after a swap and a failed slow payment. A second payment then causes a
+/// refund.
 async fn sell(doors: &ApiClient, merchant: &str, visitor: &Visitor, [first, second]: [&str; 2]) -> Uuid {
     let (hold, payment, booking) = (Uuid::new_v4(), Uuid::new_v4(), Uuid::new_v4());
     visitor.join(doors).await;
@@ -89,7 +90,8 @@ async fn sell(doors: &ApiClient, merchant: &str, visitor: &Visitor, [first, seco
     booking
 }
 
-/// Writes every event type and version that format 3 added, but for key changes, which `staff` makes.
+/// Writes every event type and version that format 3 added, except key changes, which the `staff` module
+/// covers.
 pub(super) async fn record_scenario(doors: &ApiClient) -> RecordedFormat3 {
     schedule(doors).await;
     let key = json!({"name": "merchant-2", "role": "merchant"});
@@ -100,7 +102,7 @@ pub(super) async fn record_scenario(doors: &ApiClient) -> RecordedFormat3 {
     as_operator(doors, &format!("PATCH /bookings/{booking}"), json!({"seats": ["S1", "S2"]})).await;
     let cancelled = sell(doors, &merchant, &bob, ["S3", "S4"]).await;
 
-    // The hall is sold out, so these wait.
+    // The hall is sold out, so these visitors stay in the queue.
     waitlisted.join(doors).await;
     let waitlist = format!("PUT /tickets/{}/waitlist", waitlisted.ticket);
     command(doors, &waitlist, &waitlisted.secret, None).await;
@@ -152,7 +154,7 @@ pub(super) async fn record_scenario(doors: &ApiClient) -> RecordedFormat3 {
 }
 
 impl RecordedFormat3 {
-    /// Everything behaves as it did under the released build.
+    /// Asserts that everything behaves as it did under the released build.
     pub(super) async fn check(&self, doors: &ApiClient) {
         doors.caught_up(&self.as_of).await;
         for (path, then) in &self.responses {

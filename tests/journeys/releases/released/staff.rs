@@ -21,7 +21,7 @@ pub(super) fn retired_key_setting() -> (String, String) {
     ("USHER_AUTH__KEYS".to_owned(), keys)
 }
 
-/// What the released build handed out.
+/// The keys, codes, receipt and responses that the released build issued.
 #[derive(Serialize, Deserialize)]
 pub(super) struct RecordedStaff {
     door_key: String,
@@ -48,7 +48,7 @@ pub(super) async fn call(doors: &ApiClient, route: &str, key: &str, body: Option
     response.json().await.unwrap()
 }
 
-/// The same with a path below the opening.
+/// Like `call`, but the path is relative to the opening.
 pub(super) async fn command(doors: &ApiClient, route: &str, key: &str, body: Option<Value>) -> Value {
     call(doors, &route.replace(' ', &format!(" /v1/openings/{}", doors.opening)), key, body).await
 }
@@ -140,7 +140,7 @@ pub(super) async fn record_scenario(doors: &ApiClient, halfway: impl FnOnce()) -
 }
 
 impl RecordedStaff {
-    /// Everything behaves as it did under the released build. `log` is for `usher audit`.
+    /// Asserts that everything behaves as it did under the released build. `log` is passed to `usher audit`.
     pub(super) async fn check(&self, doors: &ApiClient, log: &str, environment: &[(String, String)]) {
         doors.caught_up(&self.as_of).await;
         for (path, then) in &self.responses {

@@ -1,4 +1,4 @@
-//! Each figure as every source has it.
+//! Compares each sales figure across all the sources that report it.
 
 use std::collections::BTreeMap;
 use std::fmt::Debug;
@@ -38,7 +38,7 @@ fn is_house(row: &Value) -> bool {
     row["ticket"] == Ticket::HOUSE.to_string()
 }
 
-/// Sums by key, without zeros.
+/// Sums counts by key, omitting zeros.
 fn sum_by_key(pairs: impl Iterator<Item = (String, u64)>) -> BTreeMap<String, u64> {
     let mut sums = BTreeMap::new();
     pairs.filter(|(_, count)| *count > 0).for_each(|(key, count)| *sums.entry(key).or_default() += count);
@@ -78,7 +78,7 @@ impl FigureSources {
         self.webhooks.iter().filter(|(kind, _)| kinds.contains(&kind.as_str())).map(|(_, data)| data)
     }
 
-    /// The bookings, as a shop knows them from webhooks.
+    /// Reconstructs the bookings from webhooks, as a shop would.
     fn bookings_from_webhooks(&self) -> Vec<Value> {
         let mut bookings = BTreeMap::new();
         for data in self.webhook_data(&["booking.confirmed", "booking.moved", "booking.cancelled"]) {
@@ -94,7 +94,7 @@ impl FigureSources {
         bookings.into_values().collect()
     }
 
-    /// By showing and category.
+    /// Compares seats and revenue by showing and category.
     fn compare_seats(&self, found: &mut Disagreements) {
         let key =
             |showing: &Value, category: &Value| format!("{} {}", showing["showing"], category["category"]);
@@ -232,7 +232,8 @@ impl FigureSources {
                 &[("/refunds", sum(listed, "/amount/amount")), ("audit", sum([audit], "/amounts/KRW"))],
             );
         }
-        // Each payment is booked or refunded, to the last won. A refund without an amount is the whole payment.
+        // Every payment must be fully accounted for as booked or refunded. A refund without an amount is the
+        // whole payment.
         let reference = |row: &Value| row["payment_reference"].as_str().unwrap().to_owned();
         let whole = |refund: &Value| history.payments_taken.get(&reference(refund)).copied().unwrap_or(1);
         let refunded =
@@ -251,7 +252,7 @@ impl FigureSources {
         );
     }
 
-    /// Times are left out, because SQL and JSON write them differently.
+    /// Compares exports with SQL views. Times are left out, because SQL and JSON format them differently.
     fn compare_tables(&self, found: &mut Disagreements) {
         let columns: [&[&str]; 9] = [
             &["showing", "category", "currency", "seats", "sold", "revenue"],

@@ -1,4 +1,4 @@
-//! A random sale, as its visitors, its shop and its staff play it. Many of the commands are refused.
+//! A random sale driven by visitors, a shop and staff. Many of its commands are refused.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -14,9 +14,9 @@ use super::{Api, MERCHANT_KEY};
 
 const STEPS: usize = 300;
 const SHOWINGS: [&str; 3] = ["early", "late", "spare"];
-/// The change of a showing that ends every history, so that the last webhook is known.
+/// The showing title that the last command of every sale sets, so that the last webhook is recognisable.
 pub(super) const LAST_TITLE: &str = "The end";
-/// With how often each is tried.
+/// The commands that a sale tries, with their relative weights.
 pub(super) const COMMANDS: [(&str, u32); 23] = [
     ("hold", 16),
     ("hold best", 3),
@@ -44,7 +44,7 @@ pub(super) const COMMANDS: [(&str, u32); 23] = [
 ];
 
 struct TrackedHold {
-    /// As it was last returned.
+    /// The hold as the API last returned it.
     state: Value,
     key: String,
     ticket: Option<String>,
@@ -61,9 +61,9 @@ pub(super) struct RandomSale {
     holds: Vec<TrackedHold>,
     bookings: Vec<(Value, String)>,
     check_ins: Vec<Uuid>,
-    /// What the shop and the box office took, by payment reference.
+    /// The amounts that the shop and the box office collected, by payment reference.
     pub(super) payments_taken: BTreeMap<String, u64>,
-    /// The problems `refund-due`.
+    /// The `refund-due` problems that were returned.
     pub(super) refund_problems: Vec<Value>,
     pub(super) accepted: BTreeSet<&'static str>,
     pub(super) as_of: String,
@@ -117,7 +117,7 @@ impl RandomSale {
         sale
     }
 
-    /// The response, unless the command was refused.
+    /// Returns the response, or `None` if the command was refused.
     async fn send(&self, key: &str, route: &str, body: Value) -> Option<Value> {
         let (status, body) = self.api.send(key, route, body).await;
         (status < 300).then_some(body)
@@ -158,7 +158,8 @@ impl RandomSale {
         assert_eq!(status, 201, "{body}");
     }
 
-    /// Holds to pay for late, also after their showing has another hall. No timer is due after this.
+    /// Creates expired holds to pay for late, some after their showing changes hall. No timer is due after
+    /// this.
     async fn let_holds_expire(&mut self) {
         for (showing, seat) in
             [("spare", "B2"), ("spare", "C3"), ("early", "B3"), ("late", "A1"), ("late", "C5")]
@@ -201,7 +202,7 @@ impl RandomSale {
             .collect()
     }
 
-    /// Some seats, with ticket types if there are any.
+    /// Adds random seats to a request body, with ticket types if the sale has any.
     fn with_random_seats(&mut self, mut body: Value) -> Value {
         let count = self.rng.random_range(1..=3);
         let seats = self.random_seats(count);
@@ -213,7 +214,7 @@ impl RandomSale {
         body
     }
 
-    /// One of the last few, so that commands meet.
+    /// Picks an index, usually among the last three, so that commands often affect the same item.
     fn pick_recent_index(&mut self, count: usize) -> Option<usize> {
         let back = if self.rng.random_bool(0.85) { 3 } else { count };
         (count > 0).then(|| self.rng.random_range(count.saturating_sub(back)..count))
@@ -231,7 +232,7 @@ impl RandomSale {
             places.map(|place| (text(&place["seat"]), place["price"]["amount"].as_u64().unwrap())).collect();
         if self.rng.random_bool(0.08) {
             paid = BTreeMap::from([(self.random_seats(1).remove(0), 1_000)]);
-            // With a seat that no hall has, so that they are never the hold's.
+            // Add a seat that no hall has, so that the paid seats never match the hold's.
             body["seats"] = json!(paid.keys().chain([&"Z9".to_owned()]).collect::<Vec<_>>());
             paid.insert("Z9".to_owned(), 500);
         }

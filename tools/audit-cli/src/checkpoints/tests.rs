@@ -31,13 +31,13 @@ fn verify_folder(folder: &Path) -> Result<(), CheckpointError> {
 }
 
 #[tokio::test]
-async fn a_checkpoint_is_of_all_heads_so_far_and_earlier_ones_stay_true() {
+async fn a_checkpoint_covers_all_heads_and_earlier_checkpoints_stay_valid() {
     let (folder, key) = (tempfile::tempdir().unwrap(), SecretString::from(generate_secret()));
     let mut publishing = publisher(folder.path(), &key, None).unwrap();
     assert!(publishing.publish([head("a", 1), head("b", 4)].into_iter()).await.unwrap());
     fs::copy(folder.path().join(CHECKPOINT_FILE), folder.path().join("checkpoint-of-monday")).unwrap();
     assert!(!publishing.publish([head("a", 1), head("b", 4)].into_iter()).await.unwrap(), "nothing is new");
-    // Another process goes on, with another key.
+    // A new process resumes publishing with a different key.
     let mut publishing = publisher(folder.path(), &SecretString::from(generate_secret()), None).unwrap();
     assert!(publishing.publish([head("a", 1), head("b", 9)].into_iter()).await.unwrap());
     let (published, keys) =
@@ -51,7 +51,7 @@ async fn a_checkpoint_is_of_all_heads_so_far_and_earlier_ones_stay_true() {
 }
 
 #[tokio::test]
-async fn heads_that_were_changed_after_they_were_signed_are_found_out() {
+async fn heads_modified_after_signing_fail_verification() {
     let (folder, key) = (tempfile::tempdir().unwrap(), SecretString::from(generate_secret()));
     let mut publishing = publisher(folder.path(), &key, None).unwrap();
     publishing.publish([head("a", 1), head("b", 4)].into_iter()).await.unwrap();
@@ -64,7 +64,7 @@ async fn heads_that_were_changed_after_they_were_signed_are_found_out() {
     fs::write(&file, honest.lines().next().unwrap().to_owned() + "\n").unwrap();
     let message = verify_folder(folder.path()).unwrap_err().to_string();
     assert!(message.contains("more heads than are published"), "{message}");
-    // Half a line is what a power cut leaves, and was never signed.
+    // A power cut can leave an incomplete last line. It was never signed, so it is ignored.
     fs::write(&file, honest + "{\"opening\":").unwrap();
     verify_folder(folder.path()).unwrap();
     let mut publishing = publisher(folder.path(), &key, None).unwrap();
@@ -72,7 +72,7 @@ async fn heads_that_were_changed_after_they_were_signed_are_found_out() {
     verify_folder(folder.path()).unwrap();
 }
 
-/// A witness that signs what goes on from what it knows, and begins with nothing known.
+/// Starts a mock witness that cosigns checkpoints consistent with `known_tree`, and returns its URL.
 async fn start_mock_witness(known_tree: Arc<Mutex<(u64, Hash)>>) -> String {
     let (secret, _) = signed_note::generate_key(&mut rand_core::OsRng, "witness.example");
     let signer = StandardSigner::new(&secret).unwrap();
@@ -105,7 +105,7 @@ async fn start_mock_witness(known_tree: Arc<Mutex<(u64, Hash)>>) -> String {
 }
 
 #[tokio::test]
-async fn a_witness_signs_each_checkpoint_that_goes_on_from_the_last() {
+async fn a_witness_cosigns_only_checkpoints_that_extend_the_previous_one() {
     let (folder, key) = (tempfile::tempdir().unwrap(), SecretString::from(generate_secret()));
     let known_tree = Arc::new(Mutex::new((0, tlog_tiles::EMPTY_HASH)));
     let url = start_mock_witness(Arc::clone(&known_tree)).await;
@@ -118,12 +118,12 @@ async fn a_witness_signs_each_checkpoint_that_goes_on_from_the_last() {
         publishing.publish([head("a", seq)].into_iter()).await.unwrap();
         assert_eq!((signatures(), known_tree.lock().unwrap().0), (2, seq));
     }
-    // Who begins again learns from the witness what it knows.
+    // A restarted publisher learns the witness's tree size from the witness.
     let mut publishing = publisher(folder.path(), &key, Some(url.clone())).unwrap();
     assert!(publishing.publish([head("a", 3)].into_iter()).await.unwrap(), "it asks although nothing is new");
     publishing.publish([head("b", 1), head("c", 1)].into_iter()).await.unwrap();
     assert_eq!((signatures(), known_tree.lock().unwrap().0), (2, 5));
-    // Another log under the same name gets no signature.
+    // The witness refuses to cosign a different log with the same name.
     let other = tempfile::tempdir().unwrap();
     let mut impostor = publisher(other.path(), &key, Some(url)).unwrap();
     let refused = impostor.publish([head("a", 1)].into_iter()).await.unwrap_err().to_string();

@@ -19,14 +19,14 @@ use super::{
     RECORD_TAG, TRAILER_TAG, Trailer, read_magic,
 };
 
-/// The most that `log.partitions` can be.
+/// The maximum allowed value of `log.partitions`.
 const MAX_PARTITIONS: u32 = 1_024;
 const BATCH_RECORDS: usize = 1_024;
 const BATCH_BYTES: usize = 4 * 1024 * 1024;
 /// The value of a placeholder: an event that belongs to no opening and changes nothing.
 const PLACEHOLDER: &[u8] = br#"{"type":"WriterAlive","v":1,"at":0}"#;
 
-/// Why an extract cannot be read.
+/// An error in reading an extract.
 #[derive(Debug, thiserror::Error)]
 #[error("{}: {cause}", path.display())]
 pub struct ReadError {
@@ -52,17 +52,18 @@ impl From<io::Error> for ReadErrorCause {
     }
 }
 
-/// An extract whose checksum was verified, so that no command prints a result for a part of it.
+/// An extract whose checksum has been verified, so that no command reports results for a damaged or partial
+/// file.
 pub struct Extract {
     pub header: Header,
     pub trailer: Trailer,
     path: PathBuf,
-    /// Positioned after the header.
+    /// The open file, positioned after the header.
     file: BufReader<File>,
 }
 
 impl Extract {
-    /// `None` if `path` is something else.
+    /// Opens and verifies an extract. Returns `None` if `path` is not an extract.
     pub fn open(path: &Path) -> Result<Option<Self>, ReadError> {
         let Ok(magic) = read_magic(path) else { return Ok(None) };
         let verified = match magic.strip_prefix(MAGIC_PREFIX) {
@@ -111,7 +112,7 @@ impl Extract {
     }
 }
 
-/// The next item's kind and content.
+/// Reads the next item's tag and content.
 fn read_item(file: &mut impl Read) -> Result<(u8, Bytes), ReadErrorCause> {
     let mut head = [0; 5];
     file.read_exact(&mut head)?;
@@ -128,7 +129,7 @@ fn read_item(file: &mut impl Read) -> Result<(u8, Bytes), ReadErrorCause> {
 /// An extract's records, with a placeholder for each omitted one.
 pub struct ExtractSource {
     extract: Extract,
-    /// The placeholders that are still to come.
+    /// The omitted records for which placeholders have yet to be produced.
     run: OmittedRun,
     /// The offset after the last item.
     next_offset: Offset,
@@ -160,7 +161,7 @@ impl ExtractSource {
         let ([offset, time, ..], _) = content.as_chunks::<8>() else { return Err(invalid()) };
         let opening = &self.extract.header.opening;
         let record = wire::read(&content.slice(16..), Some(opening)).map_err(|_| invalid())?;
-        // An audit of one opening would skip it unchecked.
+        // Reject a record of another opening, because an audit of one opening would skip it unchecked.
         if record.key.as_ref().is_some_and(|key| key != opening) {
             return Err(ReadErrorCause::Damaged("it has a record of another opening"));
         }
@@ -173,7 +174,7 @@ impl ExtractSource {
         let invalid = || ReadErrorCause::Damaged("a run of omitted records is invalid");
         let (&[offset, tenure, n, count], []) = content.as_chunks::<8>() else { return Err(invalid()) };
         let [offset, tenure, n, count] = [offset, tenure, n, count].map(u64::from_be_bytes);
-        // Rank 0 is a takeover, which is never omitted.
+        // A record with `n` = 0 is a takeover, which is never omitted.
         if n == 0 || !(1..=MAX_RUN_RECORDS).contains(&count) || n.checked_add(count - 1).is_none() {
             return Err(invalid());
         }
@@ -213,7 +214,8 @@ impl Source for ExtractSource {
         Ok((!records.is_empty()).then(|| Appended { partition: self.extract.header.partition(), records }))
     }
 
-    /// It keeps Kafka's offsets. Records that a file lacks are refused when the extract is made.
+    /// An extract keeps Kafka's offsets, which can have gaps. Records missing from a log file are rejected
+    /// when the extract is written.
     fn has_gaps(&self) -> bool {
         true
     }

@@ -46,7 +46,8 @@ fn record_of(opening: &str, offset: Offset, (tenure, n): (u64, u64), seq: u64) -
     stored
 }
 
-/// A failover with late records of both openings, and an offset that Kafka used for itself.
+/// Returns a partition with a failover, void records of both openings, and an offset taken by a Kafka control
+/// record.
 fn sample_partition() -> Vec<StoredRecord> {
     let second = tenure_id(20, 7);
     vec![
@@ -61,7 +62,7 @@ fn sample_partition() -> Vec<StoredRecord> {
         record_of("theirs", 8, (second, 1), 3),
         record_of("theirs", 10, (second, 2), 4),
         record_of("ours", 11, (second, 3), 2),
-        // Neighbours that differ only in their tenure, then only by a gap in rank.
+        // Adjacent records that must not share a run: first with different tenures, then with a gap in `n`.
         record_of("theirs", 12, (second, 4), 5),
         record_of("theirs", 13, (7, 5), 5),
         takeover(14, 30),
@@ -108,7 +109,7 @@ fn verdicts(records: &[StoredRecord]) -> Vec<(Offset, Verdict)> {
 }
 
 #[tokio::test]
-async fn an_extract_has_the_logs_positions_and_verdicts_but_only_its_own_records() {
+async fn an_extract_keeps_offsets_and_fencing_results_but_only_one_openings_records() {
     let log = sample_partition();
     let bytes = write_chunks(&log, None, true).await.unwrap().concat();
     let (trailer, records) = read_extract(&bytes).await.unwrap();
@@ -140,7 +141,7 @@ async fn an_extract_ends_at_the_requested_position_and_needs_every_record_before
 }
 
 #[tokio::test]
-async fn a_long_stretch_of_other_records_takes_a_few_bytes_and_keeps_chunks_coming() {
+async fn long_runs_of_omitted_records_are_compact_and_still_produce_chunks() {
     let (last, other) = (2 * MAX_RUN_RECORDS + 20, record_of("theirs", 0, (7, 0), 0));
     let mut log = vec![takeover(0, 7)];
     for offset in 1..last {

@@ -1,4 +1,4 @@
-//! Makes an extract chunk by chunk, so that it can be sent while the log is read.
+//! Writes an extract in chunks, so that it can be sent while the log is being read.
 
 use std::time::Duration;
 
@@ -18,7 +18,7 @@ const CHUNK_BYTES: usize = 256 * 1024;
 /// How long a source may take to deliver records that it is known to have.
 const READ_TIMEOUT: Duration = Duration::from_secs(30);
 
-/// Why no extract could be made.
+/// An error in writing an extract.
 #[derive(Debug, thiserror::Error)]
 pub enum WriteError {
     #[error("the log has no records of opening `{0}`")]
@@ -40,11 +40,11 @@ pub enum WriteError {
 /// The next bytes of an extract.
 pub struct Chunk {
     pub bytes: Vec<u8>,
-    /// Set in the last chunk.
+    /// The extract's trailer, set only in the last chunk.
     pub trailer: Option<Trailer>,
 }
 
-/// An extract in the making.
+/// Converts a partition's records into an extract, one chunk at a time.
 pub struct ExtractWriter {
     header: Header,
     partition: Partition,
@@ -58,8 +58,8 @@ pub struct ExtractWriter {
 }
 
 impl ExtractWriter {
-    /// Extracts the records before `until`, or all of them. Those of `pass_over` that are the opening's
-    /// are listed in the trailer.
+    /// Creates a writer for the records before `until`, or for all. The entries of `pass_over` that belong to
+    /// the opening are listed in the trailer.
     pub fn new(
         header: Header,
         until: Option<Offset>,
@@ -80,8 +80,8 @@ impl ExtractWriter {
         Ok(extraction)
     }
 
-    /// Reads on in `source`, which starts at the beginning of the partition. A chunk also ends after
-    /// a long stretch of omitted records, so that a download never falls silent.
+    /// Reads more from `source`, which must start at the beginning of the partition, and returns the next
+    /// chunk. A chunk also ends after a long run of omitted records, so that a download never stalls.
     pub async fn next_chunk(&mut self, source: &mut dyn Source) -> Result<Chunk, WriteError> {
         let begin = self.trailer.end;
         while self.buffer.len() < CHUNK_BYTES
@@ -121,7 +121,8 @@ impl ExtractWriter {
             self.put_record(stored, record);
         } else if verdict == Verdict::Takeover {
             let event = record.event().map_err(|error| WriteError::Takeover(offset, error))?;
-            // The rules depend on the writer's version, but its address is internal to the deployment.
+            // Keep the writer's version, on which the rules depend, but drop its address, which is internal
+            // to the deployment.
             let version =
                 if let Event::WriterClaimed(claim) = &*event { &claim.version } else { "" }.to_owned();
             let (address, partitions) = (String::new(), self.header.partitions);
@@ -184,7 +185,8 @@ impl ExtractWriter {
 
     fn finish(&mut self) -> Result<Chunk, WriteError> {
         let trailer = self.trailer.clone();
-        // A position may follow a marker that Kafka wrote after the last record.
+        // Allow `until` to be one past the end, because Kafka may have written a control record after the
+        // last record.
         if let Some(until) = self.until.filter(|until| trailer.end + 1 < *until) {
             return Err(WriteError::EndsEarly { partition: self.partition, end: trailer.end, until });
         }

@@ -1,4 +1,4 @@
-//! Why a copy failed.
+//! The errors of `usher log copy`.
 
 use std::io;
 use std::path::{Path, PathBuf};

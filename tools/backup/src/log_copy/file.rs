@@ -1,4 +1,4 @@
-//! Backup files: a log file in which every completed run ends with a trailer.
+//! The backup file format: a log file in which every completed copy run ends with a trailer.
 
 use std::collections::BTreeMap;
 use std::io;
@@ -19,23 +19,23 @@ use super::state::BackupState;
 
 pub(super) const BACKUP_FORMAT: u32 = 2;
 
-/// What a backup says about itself. Format 1 has none.
+/// A backup's metadata. Backups in format 1 have no manifest.
 #[derive(Clone, Serialize, Deserialize)]
 pub(super) struct Manifest {
     pub(super) format: u32,
     pub(super) partitions: u32,
-    /// The end of the backup that it continues; empty in a full backup.
+    /// The partition ends of the backup that this one continues. It is empty in a full backup.
     pub(super) base: BTreeMap<Partition, PartitionTip>,
 }
 
-/// What one pass over a log file found.
+/// The result of scanning a log file from start to end.
 #[derive(Default)]
 pub(super) struct FileScan {
     /// The newest trailer. The live log of `serve` has none.
     pub(super) trailer: Option<BackupState>,
-    /// Where each partition begins.
+    /// The position at which each partition begins in this file.
     pub(super) base: BTreeMap<Partition, PartitionTip>,
-    /// Where each partition ends.
+    /// The end offset of each partition.
     pub(super) ends: BTreeMap<Partition, u64>,
     /// Whether records follow the newest trailer.
     pub(super) has_records_after_trailer: bool,
@@ -43,7 +43,7 @@ pub(super) struct FileScan {
 }
 
 impl FileScan {
-    /// Reads and checks every frame. The last write to a `live` file may be under way.
+    /// Reads and checks every frame. If the file is live, its last write may still be in progress.
     pub(super) fn scan(path: &Path, is_live: bool) -> Result<Self, Error> {
         let contents = Self::read(path, is_live).map_err(|error| Error::File(path.to_owned(), error))?;
         match contents.manifest() {
@@ -95,7 +95,7 @@ impl FileScan {
     }
 }
 
-/// Describes damage in the middle of a file, and what is lost behind it.
+/// Describes damage in the middle of a file, and which records after it are lost.
 fn describe_damage(frames: &mut Frames, at: u64, later: u64) -> Result<String, FramesError> {
     let mut lost = BTreeMap::new();
     for part in

@@ -1,4 +1,4 @@
-//! Every check that can be made before the first write, so that a refused copy changes nothing.
+//! Performs every check that is possible before the first write, so that a refused copy changes nothing.
 
 use usher_config::Config;
 use usher_keys::KeyRegister;
@@ -12,16 +12,16 @@ use super::{CopyOptions, Error};
 use crate::inventory::StateKind;
 use crate::logs::{Location, LogStorage};
 
-/// A copy that is known to fit.
+/// A copy whose source and destination have been checked to be compatible.
 pub(super) struct CopyPlan {
     pub(super) from: CopyEndpoint,
     pub(super) to: CopyEndpoint,
     pub(super) manifest: Manifest,
-    /// The destination as it is.
+    /// The tally of the destination before the copy.
     pub(super) before: Tally,
-    /// The destination as it must be afterwards.
+    /// The tally that the destination must have after the copy.
     pub(super) expected: Tally,
-    /// How far the source is copied.
+    /// The offsets up to which the source is copied.
     pub(super) ends: EndOffsets,
     /// The source's state, merged with the destination's.
     pub(super) state: BackupState,
@@ -43,7 +43,7 @@ impl CopyPlan {
 
         to.ensure_unlocked()?;
         if !to.is_new() {
-            // The next run discards a write that a crash interrupted.
+            // Tolerate a damaged end, because this run discards a write that a crash interrupted.
             to.inspect(true)?;
         }
         if let LogStorage::Cluster(cluster) = &to.origin {
@@ -82,13 +82,14 @@ impl CopyPlan {
         let keeps_outbox = from.shares_database(&to) || options.state_only && state.shares_outbox(&existing);
         let restores_outbox = state.webhooks.is_some() && !keeps_outbox;
         if options.state_only {
-            // The deployment is newer than its backup.
+            // Prefer the deployment's own state, because it is newer than the backup's.
             existing.webhooks.take_if(|_| restores_outbox);
             std::mem::swap(&mut state, &mut existing);
         }
         let logged: KeyRegister = expected.key_changes.iter().map(|(_, change)| change.clone()).collect();
         state.register.add(logged.changes());
-        // As with a full backup that is appended to, the newest file has every key, even one lost since.
+        // Merge the earlier backup's keys, so that the newest file has every key, even one lost since. A full
+        // backup that is appended to does the same.
         state.merge(&earlier_keys)?;
         state.merge(&existing).map_err(|error| match error {
             Error::Conflict(key) if options.state_only => Error::Regenerated(key),
@@ -105,7 +106,7 @@ impl CopyPlan {
     }
 }
 
-/// The copy that `--since` names, with the keys in it; or an empty log.
+/// Returns the tally and the keys of the copy that `--since` names, or empty ones without that option.
 async fn read_since_backup(
     config: &Config,
     options: &CopyOptions,
@@ -122,7 +123,7 @@ async fn read_since_backup(
     Ok((Tally { partitions, ..tally }, keys))
 }
 
-/// `before`, continued with the source.
+/// Returns the tally that results from continuing `before` with the source's records.
 async fn expected_tally(
     from: &CopyEndpoint,
     ends: &EndOffsets,
@@ -163,7 +164,7 @@ async fn ensure_same_log(from: &CopyEndpoint, to: &CopyEndpoint, before: &Tally)
     }
 }
 
-/// The count on which all that state one agree.
+/// Returns the partition count on which all given values agree, or an error if they differ.
 fn partition_count(stated: impl IntoIterator<Item = Option<u32>>) -> Result<Option<u32>, Error> {
     let mut stated = stated.into_iter().flatten();
     let Some(actual) = stated.next() else { return Ok(None) };
@@ -172,8 +173,9 @@ fn partition_count(stated: impl IntoIterator<Item = Option<u32>>) -> Result<Opti
         .map_or(Ok(Some(actual)), |other| Err(Error::Partitions { actual, other }))
 }
 
-/// Format 1 does not record what it continues. But every partition of a whole log has a
-/// takeover, and the outbox says how far the log went at least.
+/// Checks that a format 1 backup is complete. That format does not record which backup it continues, but
+/// every partition of a complete log has a takeover, and the outbox's checkpoints give a lower bound for the
+/// log's end.
 fn check_format_1(state: &BackupState, expected: &Tally, partitions: u32) -> Result<(), Error> {
     if let Some(partition) = (0..partitions).find(|partition| expected.end(*partition) == 0) {
         return Err(Error::NotFull(partition));

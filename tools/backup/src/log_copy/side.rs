@@ -1,4 +1,4 @@
-//! One side of a copy, as it is found. Nothing here writes.
+//! Read-only access to the source or the destination of a copy.
 
 use std::collections::BTreeMap;
 use std::fs::{File, TryLockError};
@@ -23,7 +23,8 @@ pub(super) type EndOffsets = BTreeMap<Partition, Offset>;
 pub(super) struct CopyEndpoint {
     pub(super) location: Location,
     pub(super) origin: LogStorage,
-    /// Empty for a topic, and until [`Side::inspect`].
+    /// The result of scanning the file. It is empty for a topic, and until [`CopyEndpoint::inspect`] is
+    /// called.
     pub(super) file: FileScan,
 }
 
@@ -38,7 +39,7 @@ impl CopyEndpoint {
         Ok(Self { location: location.clone(), origin, file: FileScan::default() })
     }
 
-    /// Whether it is a file that has yet to be written.
+    /// Returns whether this is a file that is missing or empty.
     pub(super) fn is_new(&self) -> bool {
         matches!(&self.origin, LogStorage::File(path, _) if !path.metadata().is_ok_and(|file| file.len() > 0))
     }
@@ -55,7 +56,7 @@ impl CopyEndpoint {
         }
     }
 
-    /// Checks a file from beginning to end.
+    /// Scans a file from beginning to end, and fails on damage unless `accepts_damage` is set.
     pub(super) fn inspect(&mut self, accepts_damage: bool) -> Result<(), Error> {
         let LogStorage::File(path, dir) = &self.origin else { return Ok(()) };
         self.file = FileScan::scan(path, dir.is_some())?;
@@ -65,7 +66,7 @@ impl CopyEndpoint {
         }
     }
 
-    /// The partition count that its settings or its manifest state.
+    /// Returns the partition count from the settings or the backup's manifest.
     pub(super) fn partitions(&self) -> Option<u32> {
         match &self.origin {
             LogStorage::Cluster(cluster) => Some(cluster.partitions()),
@@ -97,7 +98,7 @@ impl CopyEndpoint {
         Ok(())
     }
 
-    /// Reads on from the last record that `tally` has, which is read again for comparison.
+    /// Opens a reader at the last record in `tally`, which is read again for comparison.
     pub(super) fn reader_after(&self, tally: &Tally) -> Result<RecordReader, Error> {
         let partitions = 0..self.partitions().unwrap_or(0);
         Ok(RecordReader::new(
@@ -106,13 +107,13 @@ impl CopyEndpoint {
         )?)
     }
 
-    /// Where its partitions end now, or ended when the file was inspected.
+    /// Returns the partitions' end offsets: current ones for Kafka, and those at inspection for a file.
     pub(super) async fn ends(&self) -> Result<EndOffsets, Error> {
         let LogStorage::Cluster(cluster) = &self.origin else { return Ok(self.file.ends.clone()) };
         Ok(cluster.ends().await?)
     }
 
-    /// Continues `tally` with its records before `ends`.
+    /// Adds this log's records before `ends` to `tally`.
     pub(super) async fn continue_tally(&self, mut tally: Tally, ends: &EndOffsets) -> Result<Tally, Error> {
         if ends.values().any(|end| *end > 0) {
             let mut source = self.bounded_source(&tally, ends)?;
@@ -121,7 +122,7 @@ impl CopyEndpoint {
         Ok(tally)
     }
 
-    /// Counts all of it.
+    /// Tallies the whole log.
     pub(super) async fn tally(&self) -> Result<Tally, Error> {
         self.continue_tally(Tally { tips: self.file.base.clone(), ..Tally::default() }, &self.ends().await?)
             .await
@@ -134,7 +135,7 @@ impl CopyEndpoint {
     }
 }
 
-/// A log up to fixed offsets: several passes over a growing log see the same records.
+/// A log source that stops at fixed offsets, so that several passes over a growing log see the same records.
 pub(super) struct BoundedSource {
     reader: RecordReader,
     unread: EndOffsets,

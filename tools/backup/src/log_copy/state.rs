@@ -1,4 +1,4 @@
-//! Reads and restores the state that the log cannot rebuild, item by item of [`STATE`].
+//! Reads and restores each item of [`STATE`]: the state that the log cannot rebuild.
 
 use std::collections::BTreeMap;
 use std::fs;
@@ -28,11 +28,11 @@ use crate::inventory::{DRAW_KEY, PASS_KEY, RECEIPT_KEY, STATE, StateItem, StateK
 
 type BoxError = Box<dyn std::error::Error + Send + Sync>;
 
-/// Where a deployment keeps its state.
+/// Where a deployment stores the state that the log cannot rebuild: a data directory or a database.
 #[derive(Clone, Copy)]
 pub(crate) enum Home<'a> {
     Directory(&'a Path),
-    /// With the log's partition count.
+    /// A Postgres database, with the log's partition count.
     #[cfg(feature = "servers")]
     Database(&'a Database, u32),
 }
@@ -66,7 +66,7 @@ impl Home<'_> {
     }
 }
 
-/// The state, in the form that a backup's trailer has.
+/// The state that the log cannot rebuild, in the form stored in a backup's trailer.
 #[derive(Default, Clone, Serialize, Deserialize)]
 #[serde(default)]
 pub(super) struct BackupState {
@@ -126,7 +126,7 @@ impl BackupState {
         Ok(())
     }
 
-    /// Restores every item. `openings` are all of the log, with their partitions.
+    /// Restores every state item. `openings` lists all openings in the log, with their partitions.
     pub(super) async fn write(
         &self,
         home: Home<'_>,
@@ -186,8 +186,8 @@ impl BackupState {
         files.into_iter().filter_map(|(file, purpose)| Some((purpose, public(file)?))).collect()
     }
 
-    /// Adds what only `older` has, so that a copy never loses a key or undoes a removal. Refuses
-    /// keys that events depend on, if they differ.
+    /// Adds whatever only `older` has, so that a copy never loses a key or undoes a removal. Fails if the two
+    /// differ in a key that events depend on.
     pub(super) fn merge(&mut self, older: &Self) -> Result<(), Error> {
         if self.keys.get(DRAW_KEY).zip(older.keys.get(DRAW_KEY)).is_some_and(|(own, other)| own != other) {
             return Err(Error::Conflict(DRAW_KEY.to_owned()));
@@ -216,15 +216,16 @@ impl BackupState {
         Ok(())
     }
 
-    /// Whether both have the same outbox, at whatever age. One that was recreated after a loss
-    /// has known its receivers for a shorter time.
+    /// Returns whether both states have the same webhook outbox, possibly at different times. An outbox that
+    /// was recreated after a loss has later registration times for its receivers.
     pub(super) fn shares_outbox(&self, other: &Self) -> bool {
         self.webhooks.as_ref().zip(other.webhooks.as_ref()).is_some_and(|(own, other)| {
             own.receivers.iter().any(|(receiver, since)| other.receivers.get(receiver) == Some(since))
         })
     }
 
-    /// Whether it has anything beyond the `logged` key changes.
+    /// Returns whether the state has anything beyond the `logged` key changes, which only a database can
+    /// store.
     pub(super) fn needs_database(&self, logged: &KeyRegister) -> bool {
         self.subjects.values().any(Option::is_some)
             || self.webhooks.is_some()

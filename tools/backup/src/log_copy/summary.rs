@@ -1,4 +1,4 @@
-//! What a copy reports: what it verified, and what it lacks.
+//! Prints what a copy verified, and warns about what it lacks.
 
 use tracing::warn;
 use usher_config::Config;

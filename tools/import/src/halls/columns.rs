@@ -1,4 +1,4 @@
-//! Which column of a seat list holds what. Where that is not evident, the user chooses.
+//! Detects the role of each column in a seat list. If that is ambiguous, the user must choose.
 
 use std::collections::BTreeMap;
 
@@ -23,7 +23,7 @@ pub(super) enum ColumnRole {
     Y,
 }
 
-/// Each role's headings. The first is its name.
+/// The known headings for each column role. The first one is the role's name.
 const HEADINGS: [(ColumnRole, &str); 11] = [
     (ColumnRole::Floor, "floor level etage ebene 층 층수"),
     (ColumnRole::Section, "section sectionname sector block zone area bereich sektor 구역 구역명 블록 블럭"),
@@ -44,7 +44,8 @@ const HEADINGS: [(ColumnRole, &str); 11] = [
     (ColumnRole::X, "x posx positionx xposition xcoordinate x좌표"),
     (ColumnRole::Y, "y posy positiony yposition ycoordinate y좌표"),
 ];
-/// These may also number the table's lines, so they count only without a better heading.
+/// Headings that may mean the seat number or just a line number, so they are used only if there is no better
+/// heading.
 const NUMBER_HEADINGS: &str = "number no nr nummer 번호 번";
 
 impl ColumnRole {
@@ -66,8 +67,9 @@ fn role_of(heading: &str) -> Option<ColumnRole> {
     HEADINGS.iter().find(|(_, known)| is_in_word_list(&term, known)).map(|(role, _)| *role)
 }
 
-/// Grids have rows named `X` and `Y`, a `Row` above their row names, and cells like `Floor`. So a heading needs
-/// a column of seats, or two different terms and no numbers.
+/// Scores how likely a row is to be a seat list's heading; 0 means that it is not. Grids have rows named `X`
+/// and `Y`, a `Row` above their row names, and cells like `Floor`. So a heading must have no numbers, and
+/// either a seat column or two different known terms.
 fn heading_score(row: &Row) -> usize {
     let cells = || row.non_empty_cells().take(SAMPLE_ROWS).filter(|cell| cell.len() < 100);
     let mut roles: Vec<ColumnRole> =
@@ -93,7 +95,7 @@ pub(super) struct SeatListColumns<'a> {
     /// The index of the first row of seats.
     pub(super) start: usize,
     first_seat_row: &'a Row,
-    /// None for a role that the user has ruled out.
+    /// The column index of each role. `None` means that the user has ruled the role out.
     roles: BTreeMap<ColumnRole, Option<usize>>,
 }
 
@@ -112,7 +114,7 @@ impl<'a> SeatListColumns<'a> {
         }
         let has = |columns: &Self, role| columns.index_of(role).is_some();
         if !has(&columns, ColumnRole::Seat) {
-            // An id such as `A7` names the seat as well.
+            // Without a seat column, an id such as `A7` can name the seat.
             let id =
                 columns.index_of(ColumnRole::Id).filter(|at| split_label(example.cell(*at), true).is_some());
             let id = id.ok_or_else(|| columns.which_column_error(ColumnRole::Seat, columns.unused()))?;
@@ -127,7 +129,8 @@ impl<'a> SeatListColumns<'a> {
             (false, true) => return Err(columns.which_column_error(ColumnRole::X, columns.unused())),
             _ => {}
         }
-        // An unknown column may hold the categories, and all seats would then cost the same.
+        // Ask about unknown text columns: one may hold the categories, and ignoring it would give all seats
+        // the same price.
         let unknown = columns.unused();
         if !columns.roles.contains_key(&ColumnRole::Category)
             && unknown.iter().any(|at| columns.has_text(*at))
@@ -149,7 +152,7 @@ impl<'a> SeatListColumns<'a> {
         self.heading_row.map_or("", |head| head.cell(at))
     }
 
-    /// A column's heading, or its number.
+    /// Returns a column's heading, or its number if it has none.
     pub(super) fn title(&self, at: usize) -> String {
         if self.heading(at).is_empty() { (at + 1).to_string() } else { self.heading(at).to_owned() }
     }
@@ -253,7 +256,8 @@ impl<'a> SeatListColumns<'a> {
     }
 }
 
-/// Where the seats start, and their heading. Unknown headings are a row without digits above the first with some.
+/// Returns the index of the first seat row, and the heading row. Without known headings, that is the row
+/// above the first one with numbers.
 fn start(rows: &[Row]) -> Option<(usize, Option<&Row>)> {
     let sample = || rows.iter().take(SAMPLE_ROWS).enumerate();
     if let Some((at, head)) =

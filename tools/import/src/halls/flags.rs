@@ -1,4 +1,5 @@
-//! Reads a seat list's columns of yes and no. `X` and `O` can be either, so the whole column decides.
+//! Reads a seat list's yes/no columns. `X` and `O` can mean either, so their meaning is inferred from the
+//! whole column.
 
 use std::collections::HashSet;
 
@@ -15,9 +16,9 @@ const CIRCLE_MARKS: &str = "o ○";
 pub(super) struct FlagColumn {
     column_index: Option<usize>,
     title: String,
-    /// What `X` means. None if that is uncertain.
+    /// Whether `X` means yes, or `None` if that is ambiguous.
     cross_meaning: Option<bool>,
-    /// The same for `O`.
+    /// Whether `O` means yes, or `None` if that is ambiguous.
     circle_meaning: Option<bool>,
 }
 
@@ -31,13 +32,14 @@ impl FlagColumn {
         let other = if role == ColumnRole::Blocked { ColumnRole::Wheelchair } else { ColumnRole::Blocked };
         let (own, beside) = (marks(role), marks(other));
         let (cross, circle) = if columns.is_korean(role) {
-            // X means no, but alone among empty cells it may be a tick.
+            // In Korean, X means no, but as the only mark among empty cells it may be a tick.
             let may_tick = (own.contains("") || has(&own, NO_WORDS))
                 && !has(&own, CIRCLE_MARKS)
                 && !has(&own, YES_WORDS);
             ((!may_tick).then_some(false), Some(true))
         } else {
-            // A mark is a tick only if it sets some seats apart and nothing else says yes.
+            // A mark means yes only if it distinguishes some seats from others and the column has no other
+            // word for yes.
             let ticks = own.len() > 1 && !has(&own, YES_WORDS);
             let has_circles = has(&own, CIRCLE_MARKS) || has(&beside, CIRCLE_MARKS);
             let cross = ticks && !has_circles && !(columns.is_korean(other) && beside.contains("x"));

@@ -1,4 +1,4 @@
-//! Reads a table that looks like the hall: a cell for each seat, and empty cells for aisles.
+//! Reads a table that is laid out like the hall: one cell per seat, and empty cells for aisles.
 
 use std::collections::HashSet;
 
@@ -12,10 +12,10 @@ use crate::sheet::Row;
 
 const STAGE_WORDS: &str = "stage screen bühne leinwand 무대 스크린";
 const GAP_WORDS: &str = "- _ . aisle gang 통로";
-/// Some people mark seats with these, and others gaps.
+/// Marks that some people use for seats and others for gaps.
 const AMBIGUOUS_MARKS: &str = "x × 0";
 
-/// None if the table is no grid.
+/// Reads the table as a grid. Returns `None` if it is not one.
 pub(super) fn read(rows: &[Row]) -> Option<Result<ParsedSeats, ImportError>> {
     let mut grid = GridParser {
         parsed: ParsedSeats::default(),
@@ -27,7 +27,7 @@ pub(super) fn read(rows: &[Row]) -> Option<Result<ParsedSeats, ImportError>> {
         grid.add_row(row)?;
     }
     let ParsedSeats { entries, errors: faults, .. } = &grid.parsed;
-    // A list has one seat in each line, and other cells beside it.
+    // With no more seats than unreadable cells, this is a seat list, which has one seat per line.
     if entries.len() <= faults.len() {
         return None;
     }
@@ -58,15 +58,15 @@ pub(super) fn read(rows: &[Row]) -> Option<Result<ParsedSeats, ImportError>> {
 
 struct GridParser<'a> {
     parsed: ParsedSeats,
-    /// A heading of seat numbers.
+    /// The heading row of seat numbers, if there is one.
     number_heading: Option<&'a Row>,
-    /// The row names that lines have started with.
+    /// The row names seen so far at the start of lines.
     row_names: HashSet<String>,
-    /// The line and position of the previous row.
+    /// The line number and y position of the previous row.
     previous_row: Option<(usize, f64)>,
 }
 
-/// A cell's category, its seat, and whether that is a wheelchair space: `Prime:A7+`.
+/// Splits a cell such as `Prime:A7+` into its category, its seat, and whether it is a wheelchair space.
 fn split_cell(cell: &str) -> (&str, &str, bool) {
     let (category, seat) = cell.rsplit_once(':').unwrap_or(("", cell));
     let plain = seat.trim_end_matches(['+', '♿', '\u{fe0f}']);
@@ -78,7 +78,7 @@ fn is_labelled(cell: &str) -> bool {
 }
 
 impl<'a> GridParser<'a> {
-    /// None if the line shows that the table is a list.
+    /// Adds one line of the grid. Returns `None` if the line shows that the table is a seat list.
     fn add_row(&mut self, row: &'a Row) -> Option<()> {
         let is_gap = |cell: &str| cell.is_empty() || is_in_word_list(&cell.to_lowercase(), GAP_WORDS);
         let mut cells = Vec::from_iter(row.cells.iter().enumerate().filter(|(_, cell)| !is_gap(cell)));
@@ -106,7 +106,7 @@ impl<'a> GridParser<'a> {
             });
             self.row_names.insert(name.clone()).then_some(())?;
         }
-        // Any number of empty lines is one aisle.
+        // Any number of empty lines counts as one aisle.
         let y = self.previous_row.map_or(0.0, |(line, y)| y + if row.line > line + 1 { 2.0 } else { 1.0 });
         self.previous_row = Some((row.line, y));
         for (at, cell) in cells {
@@ -128,7 +128,7 @@ impl<'a> GridParser<'a> {
     }
 }
 
-/// Seat numbers above the columns, with nothing or a heading above the row names.
+/// Returns whether the cells are a heading of seat numbers, with nothing or a title above the row names.
 fn is_numbering(cells: &[(usize, &str)]) -> bool {
     let corner = cells
         .first()
@@ -141,7 +141,7 @@ fn is_numbering(cells: &[(usize, &str)]) -> bool {
             .all(|(at, cell)| *at > 0 && parse_whole_number(cell).is_some_and(|number| seen.insert(number)))
 }
 
-/// A seat, in a line that may have a `row` name and a column that may have a `number`.
+/// Parses a seat cell. `row` is its line's row name and `number` its column's seat number, if they exist.
 fn parse_seat(cell: &str, row: Option<&str>, number: Option<u32>) -> Result<SeatEntry, ImportError> {
     let (category, seat, is_wheelchair) = split_cell(cell);
     let labelled = split_label(seat, true).filter(|(named, _)| row.is_none_or(|row| row == named));

@@ -9,16 +9,16 @@ use super::{SeatEntry, parse_whole_number};
 use crate::cause::Cause;
 use crate::files::ImportError;
 
-/// The distance of two seats, in the drawing's units.
+/// The distance between adjacent seats, in the plan's units.
 const SEAT_PITCH: f64 = 30.0;
-/// Around each section, in seats. It leaves room for the section's name.
+/// The margin around each section, in seat widths. It leaves room for the section's name.
 const SECTION_MARGIN_SEATS: f64 = 5.0;
 /// The width of the drawing relative to its height.
 const ASPECT_RATIO: f64 = 1.3;
 
 type IdentifiedSeat<'a> = (&'a SeatEntry, &'a SeatId);
 
-/// Groups in the order of their first members.
+/// Groups seats by `key`, in order of first appearance.
 fn group_by<'a>(members: &[IdentifiedSeat<'a>], key: fn(&SeatEntry) -> &str) -> Vec<Vec<IdentifiedSeat<'a>>> {
     let (mut groups, mut indices) = (Vec::<Vec<_>>::new(), HashMap::new());
     for member in members {
@@ -57,7 +57,8 @@ fn build_zone(members: &[IdentifiedSeat<'_>]) -> Zone {
         seats: members.iter().map(seat).collect(),
     };
     let mut rows = Vec::from_iter(group_by(members, |entry| &entry.row).iter().map(row));
-    // Other names keep the table's order: `AA` may be before `A` or after `Z`.
+    // Sort only numeric or single-letter row names. Others keep the table's order, because `AA` may come
+    // before `A` or after `Z`.
     if rows.iter().all(|row| parse_whole_number(&row.row_number).is_some()) {
         rows.sort_by_key(|row| parse_whole_number(&row.row_number));
     } else if rows.iter().all(|row| row.row_number.chars().count() == 1) {
@@ -66,7 +67,7 @@ fn build_zone(members: &[IdentifiedSeat<'_>]) -> Zone {
     Zone { name: members[0].0.section.clone(), position: Point::default(), rows, areas: Vec::new() }
 }
 
-/// Brings coordinates in any unit to the usual distance of seats.
+/// Scales coordinates in any unit so that the median distance between seats is `SEAT_PITCH`.
 fn normalize_spacing(zones: &mut [Zone]) {
     let mut gaps = Vec::new();
     for row in zones.iter_mut().flat_map(|zone| &mut zone.rows) {
@@ -84,14 +85,14 @@ fn normalize_spacing(zones: &mut [Zone]) {
     }
 }
 
-/// A row's numbers, unless its order in the table says more: `5 3 1 2 4 6` are neighbours.
+/// Returns a row's seat numbers, or `None` if the table's order should be kept, as in `5 3 1 2 4 6`.
 fn sortable_numbers(row: &Row) -> Option<Vec<u32>> {
     let numbers: Vec<u32> =
         row.seats.iter().map(|seat| parse_whole_number(&seat.seat_number)).collect::<Option<_>>()?;
     odd_even_sides(&numbers).is_none().then_some(numbers)
 }
 
-/// The odd and the even numbers, if a row lists them one after the other.
+/// Splits a row into its odd and even numbers, if it lists one group after the other.
 fn odd_even_sides(numbers: &[u32]) -> Option<[&[u32]; 2]> {
     let sides: [&[u32]; 2] = Vec::from_iter(numbers.chunk_by(|a, b| a % 2 == b % 2)).try_into().ok()?;
     let is_side =
@@ -99,8 +100,8 @@ fn odd_even_sides(numbers: &[u32]) -> Option<[&[u32]; 2]> {
     sides.iter().all(is_side).then_some(sides)
 }
 
-/// Rejects `1 3 5 2 4 6` without positions. Sides that mirror each other are in the hall's order, but these may
-/// only be sorted.
+/// Rejects a row such as `1 3 5 2 4 6` without positions. Mirrored sides (`5 3 1 2 4 6`) must be in the
+/// hall's order, but these may merely have been sorted.
 pub(super) fn check_order(entries: &[SeatEntry], ids: &[SeatId]) -> Result<(), ImportError> {
     let members = Vec::from_iter(entries.iter().zip(ids).filter(|(entry, _)| entry.position.is_none()));
     let sections = group_by(&members, |entry| &entry.section);
@@ -120,7 +121,8 @@ pub(super) fn check_order(entries: &[SeatEntry], ids: &[SeatId]) -> Result<(), I
     Ok(())
 }
 
-/// A column for each number, and an aisle where numbers are skipped. A block may have only odd or even ones.
+/// Assigns a column to each seat number, with an aisle where numbers are skipped. A block may have only odd
+/// or only even numbers.
 fn number_columns(numbers: &BTreeSet<u32>) -> BTreeMap<u32, f64> {
     let is_one_side =
         numbers.iter().all(|number| numbers.first().is_some_and(|first| first % 2 == number % 2));
@@ -137,7 +139,8 @@ fn max_or_zero(values: impl Iterator<Item = f64>) -> f64 {
     values.fold(0.0, f64::max)
 }
 
-/// Puts equal numbers behind each other. Rows with their own ranges, such as 101 to 120, are centred instead.
+/// Positions rows so that equal seat numbers line up. Rows with their own ranges, such as 101 to 120, are
+/// centred instead.
 fn place_rows(rows: &mut [Row]) {
     let numbered = Vec::from_iter(rows.iter().map(sortable_numbers));
     let shared = number_columns(&numbered.iter().flatten().flatten().copied().collect());
@@ -165,7 +168,7 @@ fn place_rows(rows: &mut [Row]) {
     }
 }
 
-/// Sets the sections out like words in centred lines, each under its name.
+/// Arranges the sections in centred, wrapping lines, each below its name.
 fn place_sections(zones: &mut [Zone]) {
     if zones.len() < 2 {
         return;

@@ -48,21 +48,22 @@ pub(super) fn read(rows: &[Row], columns: &SeatListColumns<'_>) -> Result<Parsed
     if found.entries.len() > 1 && is_one_per_row && found.entries.iter().any(|entry| entry.number != "1") {
         return Err(ImportError::new(Cause::SeatCounts, &[]));
     }
-    // A total has no coordinates.
+    // Look for totals only in lists without coordinates, because a line with coordinates is never a total.
     if columns.index_of(ColumnRole::X).is_none() {
         found.add_misfit_errors(misfits::suspected_totals(&found.entries).collect());
     }
     Ok(found)
 }
 
-/// `Row A total` or `A열 소계` in place of a row or seat.
+/// Returns whether the row or seat cell has a subtotal label, such as `Row A total` or `A열 소계`.
 fn is_subtotal(row: &Row, columns: &SeatListColumns<'_>) -> bool {
     let says_total =
         |role| words(columns.cell(row, role)).iter().any(|word| is_in_word_list(word, TOTAL_WORDS));
     says_total(ColumnRole::Row) || says_total(ColumnRole::Seat)
 }
 
-/// A total or a footnote. A lone row name, or a line with another separator, is an incomplete seat.
+/// Returns whether a line is a total or a footnote. A lone row name, or a line with another separator, is an
+/// incomplete seat instead.
 fn is_note(row: &Row) -> bool {
     let first = row.non_empty_cells().next().unwrap_or("");
     let is_sentence = first.split_whitespace().count() > 2 && !first.contains([';', '\t', '|']);
@@ -105,7 +106,7 @@ fn parse_seat(
     })
 }
 
-/// The row's name and the seat's number. A seat's cell may repeat the row, or be alone in giving it.
+/// Returns the row name and the seat number. The seat cell may repeat the row name, or be its only source.
 fn parse_row_and_number(row: &str, seat: &str) -> Result<(String, String), ImportError> {
     let bad_seat = || ImportError::new(Cause::BadSeat, &[&seat]);
     let split = split_label(seat, true);
@@ -113,14 +114,14 @@ fn parse_row_and_number(row: &str, seat: &str) -> Result<(String, String), Impor
         return split.or_else(|| Some((String::new(), parse_seat_number(seat)?))).ok_or_else(bad_seat);
     }
     let row = parse_label(row, '열').ok_or_else(|| ImportError::new(Cause::BadRow, &[&row]))?;
-    // Beside the row `1`, `1-20` is more likely a range.
+    // Accept a repeated row name only if it has letters: in row `1`, `1-20` is more likely a range.
     let repeated = split.filter(|(named, _)| *named == row && named.contains(char::is_alphabetic));
     let number =
         repeated.map(|(_, number)| number).or_else(|| parse_seat_number(seat)).ok_or_else(bad_seat)?;
     Ok((row, number))
 }
 
-/// The seat's kind, and whether it is blocked.
+/// Parses a seat kind cell into the kind and whether the seat is blocked.
 fn parse_kind(cell: &str) -> Result<(Option<SeatKind>, bool), ImportError> {
     let word = words(cell).concat();
     match KIND_WORDS.iter().find(|(_, known)| is_in_word_list(&word, known)) {
@@ -132,7 +133,7 @@ fn parse_kind(cell: &str) -> Result<(Option<SeatKind>, bool), ImportError> {
 }
 
 fn parse_coordinate(cell: &str) -> Result<f64, ImportError> {
-    // `1,200` may be 1.2 or 1200.
+    // Reject a coordinate such as `1,200`, which may mean 1.2 or 1200.
     let is_doubtful = cell.split_once(',').is_some_and(|(_, decimals)| decimals.len() == 3);
     let number = cell.replace(',', ".").replace('−', "-").parse::<f64>().ok();
     number

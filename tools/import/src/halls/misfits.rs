@@ -1,4 +1,4 @@
-//! Finds what reads as a seat but does not fit the other seats, such as a subtotal or a pillar.
+//! Finds cells that parse as seats but do not fit the other seats, such as subtotals or pillars.
 
 use std::collections::{HashMap, HashSet};
 
@@ -6,23 +6,24 @@ use super::{SeatEntry, parse_whole_number};
 use crate::cause::Cause;
 use crate::files::ImportError;
 
-/// So many equal cells side by side are a block of seats.
+/// Minimum number of equal adjacent cells that count as a block of seats.
 const MIN_BLOCK_SEATS: usize = 3;
 
-/// The form of a row's name: `A` and `BB` have the same, unlike `7`, `All` and `전체`.
+/// Classifies a row name, so that `A` and `BB` have the same pattern, unlike `7`, `All` and `전체`.
 fn name_pattern(name: &str) -> (bool, bool, bool) {
     let is_word = name.chars().filter(|c| !c.is_ascii_digit()).count() > if name.is_ascii() { 2 } else { 1 };
     (is_word, name.is_ascii(), name.contains(|c: char| c.is_ascii_digit()))
 }
 
-/// Totals in any language: a line that stands alone, in a row named unlike the others or a section of its own.
+/// Finds likely totals in any language: a lone line whose row is named unlike the others, or that has a
+/// section to itself.
 pub(super) fn suspected_totals(entries: &[SeatEntry]) -> impl Iterator<Item = ImportError> {
     let runs = || entries.chunk_by(|a, b| a.section == b.section && a.row == b.row);
     let rows = || runs().filter(|run| run.len() > 1).map(|run| &run[0]);
     let forms: HashSet<_> = rows().map(|entry| name_pattern(&entry.row)).collect();
     let mut sizes = HashMap::<&str, usize>::new();
     entries.iter().for_each(|entry| *sizes.entry(&entry.section).or_default() += 1);
-    // A list that is sorted by seat number has no two lines of a row together.
+    // `forms` is empty if the list is sorted by seat number, where no two lines of a row are adjacent.
     let is_misfit = move |entry: &&SeatEntry| {
         !forms.is_empty()
             && entry.number != "1"
@@ -34,7 +35,7 @@ pub(super) fn suspected_totals(entries: &[SeatEntry]) -> impl Iterator<Item = Im
     })
 }
 
-/// In a grid, numbers at either end of a line that count its seats instead of continuing them.
+/// Finds numbers at either end of a grid line that count its seats instead of continuing their sequence.
 pub(super) fn suspected_counts(entries: &[SeatEntry]) -> impl Iterator<Item = ImportError> {
     entries.chunk_by(|a, b| a.line == b.line).filter_map(|line| {
         let end = leading_count(line.iter().rev()).or_else(|| leading_count(line.iter()))?;
@@ -42,7 +43,7 @@ pub(super) fn suspected_counts(entries: &[SeatEntry]) -> impl Iterator<Item = Im
     })
 }
 
-/// The first of a line's `seats`, if it is the number of the others and out of their sequence.
+/// Returns the first of `seats` if its number equals the count of the others and is out of their sequence.
 fn leading_count<'a>(mut seats: impl ExactSizeIterator<Item = &'a SeatEntry>) -> Option<&'a SeatEntry> {
     let end = seats.next()?;
     let others = seats.len();
@@ -54,7 +55,8 @@ fn leading_count<'a>(mut seats: impl ExactSizeIterator<Item = &'a SeatEntry>) ->
     (own as usize == others && (own.abs_diff(second) > 2 || (is_apart && turns))).then_some(end)
 }
 
-/// In a grid of categories, words that nowhere fill a block or half a row, unless they are `stated` as categories.
+/// Finds likely obstacles in a grid of categories: words that never fill a block or half a row, and are not
+/// `stated` as categories.
 pub(super) fn suspected_obstacles(entries: &[SeatEntry], stated: &HashSet<String>) -> Vec<ImportError> {
     let mut settled = stated.clone();
     for line in entries.chunk_by(|a, b| a.line == b.line) {

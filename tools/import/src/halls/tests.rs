@@ -13,7 +13,7 @@ fn import_hall(table: impl AsRef<[u8]>, columns: &str) -> ImportResult {
     ImportResult::with_mapping(table.as_ref().to_vec(), None, &PriceHints::default(), &mapping)
 }
 
-/// The rows as the CLI draws them, or the first fault.
+/// Returns the hall's rows as the CLI draws them, or the first error.
 fn drawn_rows(table: impl AsRef<[u8]>, columns: &str) -> String {
     let ImportResult { plan, faults, .. } = import_hall(table, columns);
     let Some(plan) = plan else { return faults[0].to_string() };
@@ -52,7 +52,7 @@ fn lists_and_grids_of_the_same_hall_give_the_same_seats() {
 }
 
 #[test]
-fn seats_without_positions_are_neighbours_as_their_numbering_implies() {
+fn seats_without_positions_are_placed_by_their_numbers() {
     let list = |seats: &str| format!("Seat\n{}", seats.replace(' ', "\n"));
     assert_eq!(seat_ids(&list("A5 A3 A1 A2 A4 A6")), "A5 A3 A1 A2 A4 A6");
     assert_eq!(seat_ids(&list("10-1 10-10 10-2 2-1")), "2-1 10-1 10-2 10-10");
@@ -74,7 +74,7 @@ fn unusual_seats_are_not_mistaken_for_totals_or_obstacles() {
 }
 
 #[test]
-fn crosses_and_circles_are_read_only_where_their_column_shows_what_they_mean() {
+fn x_and_o_marks_are_accepted_only_if_their_column_is_unambiguous() {
     for (heading, [one, two], expected) in [
         ("Blocked", ["X", ""], Ok("A1")),
         ("Blocked", ["no", "O"], Ok("A2")),
@@ -113,7 +113,7 @@ fn sections_are_named_and_do_not_overlap() {
 }
 
 #[test]
-fn uncertain_columns_are_asked_for_until_the_list_can_be_read() {
+fn ambiguous_columns_give_errors_with_candidates_until_all_are_chosen() {
     let table = "Fila,Butaca,Zona\nA,1,Platea\nA,2,Palco";
     assert!(
         drawn_rows(table, "")
@@ -129,7 +129,7 @@ fn uncertain_columns_are_asked_for_until_the_list_can_be_read() {
 }
 
 #[test]
-fn legacy_encodings_are_read_only_where_the_bytes_show_which_one_it_is() {
+fn legacy_encodings_are_accepted_only_if_they_can_be_detected() {
     let category = |encoding: &'static encoding_rs::Encoding, name: &str| {
         let plan = import_hall(encoding.encode(&format!("Seat,Category\nA1,{name}")).0, "").plan;
         plan.map(|plan| plan.seating.categories[0].name.clone())
@@ -140,7 +140,7 @@ fn legacy_encodings_are_read_only_where_the_bytes_show_which_one_it_is() {
 }
 
 #[test]
-fn files_that_cannot_be_read_for_certain_are_refused_with_their_cause() {
+fn ambiguous_or_invalid_hall_files_are_rejected_with_their_cause() {
     for (table, start) in [
         ("", "no seats were found"),
         ("1,2,3\n4,5,6", "no seats were found"),

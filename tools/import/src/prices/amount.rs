@@ -1,4 +1,4 @@
-//! An amount of money as people write it.
+//! Parses amounts of money as people write them in spreadsheets.
 
 use serde::{Deserialize, Serialize};
 use usher_events::plan::Money;
@@ -7,7 +7,7 @@ use super::Unit;
 use crate::cause::Cause;
 use crate::files::ImportError;
 
-/// What groups thousands wherever it stands.
+/// Characters that can only be thousands separators, never decimal separators.
 const THOUSANDS_SEPARATORS: [char; 6] = [' ', '\u{a0}', '\u{202f}', '\u{2009}', '\'', '’'];
 
 /// Decimal separator.
@@ -31,13 +31,13 @@ fn not_an_amount_error(text: &str) -> ImportError {
     ImportError::new(Cause::NotAnAmount, &[&text])
 }
 
-/// A cell's number, with the currency that stands before or after it.
+/// Splits a cell into a leading currency sign, the number, and a trailing currency sign.
 pub(super) fn split_amount(cell: &str) -> Result<(&str, &str, &str), ImportError> {
     let is_digit = |c: char| c.is_ascii_digit();
     let (first, last) =
         cell.find(is_digit).zip(cell.rfind(is_digit)).ok_or_else(|| not_an_amount_error(cell))?;
     let (before, after) = (cell[..first].trim(), cell[last + 1..].trim_end_matches(['*', '※', '†']));
-    // "50,-" is fifty and no cents.
+    // Strip a trailing dash: "50,-" means fifty and no cents.
     let after =
         [",-", ".-", ",–", ".–"].iter().find_map(|dash| after.strip_prefix(dash)).unwrap_or(after).trim();
     let fits = [before, after].iter().all(|sign| sign.is_empty() || !currency_codes(sign).is_empty());
@@ -56,12 +56,12 @@ pub(super) fn is_blank(cell: &str) -> bool {
     cell.chars().all(|c| "-‐–—―−－".contains(c))
 }
 
-/// The currencies that a sign or a code may mean.
+/// Returns the currency codes that a sign or a code may stand for.
 pub(super) fn currency_codes(sign: &str) -> Vec<String> {
     let sign = sign.to_uppercase();
     let codes = match sign.as_str() {
         "€" | "EURO" | "EUROS" | "유로" => "EUR",
-        // Korean Windows draws the backslash as the won's sign, and saves that as one.
+        // Korean Windows displays the backslash as the won sign, and saves the won sign as a backslash.
         "₩" | "￦" | "\\" | "원" | "WON" => "KRW",
         "£" | "POUNDS" => "GBP",
         "$" | "DOLLAR" | "DOLLARS" | "달러" => "USD CAD AUD NZD SGD HKD TWD MXN ARS CLP COP",
@@ -73,7 +73,8 @@ pub(super) fn currency_codes(sign: &str) -> Vec<String> {
     codes.split_whitespace().map(str::to_owned).collect()
 }
 
-/// The one currency that fits all that is `said`; the `usual` one where that leaves it open.
+/// Returns the one currency that fits all `stated` signs, or `fallback` if they leave a choice that includes
+/// it.
 pub(super) fn resolve_currency(stated: &[&str], fallback: Option<&str>) -> Result<String, ImportError> {
     let stated: Vec<&str> = stated.iter().copied().filter(|sign| !sign.is_empty()).collect();
     let mut fitting = stated.first().copied().or(fallback).map(currency_codes).unwrap_or_default();
@@ -87,7 +88,7 @@ pub(super) fn resolve_currency(stated: &[&str], fallback: Option<&str>) -> Resul
     fitting.into_iter().find(|code| Some(code.as_str()) == fallback).ok_or(error)
 }
 
-/// What `number` is, unless that depends on a decimal mark that nobody has `said`.
+/// Parses `number` as an amount. Fails if the result depends on a decimal separator that was not `stated`.
 pub(super) fn parse_amount(
     number: &str,
     currency: &str,
@@ -96,7 +97,7 @@ pub(super) fn parse_amount(
 ) -> Result<Money, ImportError> {
     let digits = unit.decimals(Money::digits(currency));
     let doubtful = ambiguous_separator(number);
-    // Where there are no cents, everybody writes 27,000.
+    // In a currency without minor units, the comma in 27,000 is a thousands separator.
     let stated = stated.or((digits == 0 && doubtful == Some(',')).then_some(Decimal::Point));
     let reading = |decimal| {
         let amount = minor_units(number, decimal, digits)?;
@@ -121,7 +122,7 @@ pub(super) fn parse_amount(
     })
 }
 
-/// The only mark of a number, where it may as well group thousands.
+/// Returns a number's only separator, if it could be either a decimal or a thousands separator.
 fn ambiguous_separator(number: &str) -> Option<char> {
     [',', '.'].into_iter().find(|mark| {
         let groups: Vec<&str> = number.split(*mark).collect();

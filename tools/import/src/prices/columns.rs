@@ -1,4 +1,5 @@
-//! Which columns hold names, prices and ticket types. Where several could, the user chooses.
+//! Detects which columns of a price table hold names, prices and ticket types. If that is ambiguous, the user
+//! must choose.
 
 use std::collections::HashSet;
 
@@ -12,10 +13,10 @@ use crate::sheet::{Row, is_hangul};
 
 pub(super) struct Column<'a> {
     pub(super) index: usize,
-    /// May be empty.
+    /// The column's heading, which may be empty.
     pub(super) heading: &'a str,
     pub(super) role: ColumnRole,
-    /// Its filled cells, in the rows that name something of the plan.
+    /// The column's non-empty cells, from the rows that name a category or seat of the plan.
     cells: Vec<&'a str>,
 }
 
@@ -24,7 +25,8 @@ impl Column<'_> {
         self.cells.iter().any(|cell| amount::is_amount(cell))
     }
 
-    /// Headings are optional.
+    /// Returns whether the heading fits a price column. A missing heading does, because headings are
+    /// optional.
     fn has_price_heading(&self) -> bool {
         self.heading.is_empty()
             || self.role == ColumnRole::TypePrice
@@ -53,15 +55,15 @@ pub(super) fn table_columns<'a>(table: &'a PriceTable, names: &PlanNames) -> Vec
 
 type ColumnRefs<'a> = Vec<&'a Column<'a>>;
 
-/// The columns that matter.
+/// The columns of a price table that hold names, prices, ticket types and currencies.
 pub(super) struct PriceLayout<'a> {
     table: &'a PriceTable,
     columns: &'a [Column<'a>],
-    /// In each row, the first that is filled counts.
+    /// The columns of category or seat names. In each row, the first non-empty one is used.
     pub(super) names: ColumnRefs<'a>,
-    /// Several are ticket types.
+    /// The price columns. If there are several, each is for one ticket type.
     pub(super) prices: ColumnRefs<'a>,
-    /// Names the ticket type, in a table with a row for each.
+    /// The column that names the ticket type, in a table with one row per type.
     pub(super) ticket_type: Option<&'a Column<'a>>,
     pub(super) currency: Option<&'a Column<'a>>,
 }
@@ -126,7 +128,7 @@ impl<'a> PriceLayout<'a> {
         error.with_candidates(candidates).at_line(self.heading_line())
     }
 
-    /// The column with this number or heading.
+    /// Returns the unused column with the number or heading `wanted`.
     fn find_chosen(&self, field: MappingField, wanted: &str) -> Result<&'a Column<'a>, ImportError> {
         let (unused, folded_wanted) = (self.unused(), normalize_name(wanted));
         let number = wanted.parse().ok().filter(|number| (1..=self.columns.len()).contains(number));
@@ -151,7 +153,8 @@ impl<'a> PriceLayout<'a> {
             unused.iter().copied().filter(|column| roles.contains(&column.role)).collect()
         };
         let has_names = |column: &&Column<'_>| column.cells.iter().any(|cell| names.has(cell));
-        // A column of misspelt seats must fail, not leave its prices to their categories.
+        // Always keep seat columns, so that misspelt seats cause errors instead of pricing their whole
+        // category.
         let mut seats = with(&[ColumnRole::Seat]);
         let mut found = with(&[ColumnRole::Category, ColumnRole::Name]);
         found.retain(has_names);
@@ -159,7 +162,7 @@ impl<'a> PriceLayout<'a> {
             found = with(&[ColumnRole::Type, ColumnRole::Note, ColumnRole::Unknown]);
             found.retain(has_names);
         }
-        // Row numbers and amounts may equal the ids of seats.
+        // Prefer non-numeric columns, because row numbers and amounts may equal seat ids.
         if found.iter().any(|column| !column.is_numeric()) {
             found.retain(|column| !column.is_numeric());
         }
@@ -174,7 +177,8 @@ impl<'a> PriceLayout<'a> {
         }
         seats.append(&mut found);
         if seats.is_empty() {
-            // No name is right. Each row will say so.
+            // No cell matches a name in the plan. Take the likeliest column, so that each row reports an
+            // error.
             let likely = [
                 with(&[ColumnRole::Category, ColumnRole::Name]),
                 with(&[ColumnRole::Type, ColumnRole::Unknown]),
@@ -206,7 +210,7 @@ impl<'a> PriceLayout<'a> {
             _ => false,
         });
         if found.is_empty() {
-            // No amount is right. Each row will say so.
+            // No cell is a valid amount. Take the likely columns, so that each row reports an error.
             found = columns_where(&|column| {
                 matches!(column.role, ColumnRole::Unknown | ColumnRole::TypePrice) && !column.cells.is_empty()
             });
@@ -250,7 +254,8 @@ impl<'a> PriceLayout<'a> {
         self.ambiguity_error(MappingField::PriceColumns, error, found).at_line(row.line)
     }
 
-    /// `Type` may as well be a type of seat, so the cells decide too.
+    /// Finds the ticket type column. A heading `Type` may also mean the type of seat, so the cells are
+    /// considered too.
     fn find_ticket_type(&self) -> Option<&'a Column<'a>> {
         let mut seen = HashSet::new();
         let repeats = !self.table.rows.iter().all(|row| seen.insert(normalize_name(self.row_name(row).0)));
@@ -264,13 +269,13 @@ impl<'a> PriceLayout<'a> {
         })
     }
 
-    /// A row's category or seat, which may be empty, and the role of its column.
+    /// Returns a row's category or seat name, which may be empty, and the role of its column.
     pub(super) fn row_name<'r>(&self, row: &'r Row) -> (&'r str, ColumnRole) {
         let mut cells = self.names.iter().map(|column| (row.cell(column.index), column.role));
         cells.find(|(name, _)| !name.is_empty()).unwrap_or(("", ColumnRole::Name))
     }
 
-    /// The ticket type of each column of prices. Empty for a single column that names none.
+    /// Returns the ticket type of each price column, or an empty list for a single column that names none.
     pub(super) fn column_types(&self) -> Result<Vec<String>, ImportError> {
         if self.ticket_type.is_some() || matches!(self.prices[..], [one] if one.role != ColumnRole::TypePrice)
         {
@@ -292,7 +297,7 @@ impl<'a> PriceLayout<'a> {
         Ok(types)
     }
 
-    /// The currency signs in the headings of prices, in titles and in footnotes.
+    /// Returns the currency signs in the price headings, titles and footnotes.
     pub(super) fn currencies(&self) -> Vec<String> {
         let of_notes = self.table.notes.iter().filter_map(|note| {
             if note.is_heading {
@@ -312,7 +317,8 @@ impl<'a> PriceLayout<'a> {
         signs
     }
 
-    /// The unit that was `chosen`. Without one, major units, unless the table mentions another.
+    /// Returns the `chosen` unit, or else major units. Fails if none was chosen and the table mentions a
+    /// unit.
     pub(super) fn unit(&self, chosen: Option<Unit>) -> Result<Unit, ImportError> {
         let headed: Vec<_> =
             self.prices.iter().filter_map(|column| unit::unit_in_heading(column.heading)).collect();
@@ -337,7 +343,7 @@ impl<'a> PriceLayout<'a> {
         let Some(((likely, text), line)) = mentions.next() else { return Ok(Unit::Major) };
         let likely =
             likely.ok_or_else(|| ImportError::new(Cause::UnsupportedUnit, &[&text]).at_line(line))?;
-        // `x100` may multiply or divide.
+        // Offer both units for `x100`, which may mean multiplied or divided by 100.
         let units = [Some(likely), (text == "100").then_some(Unit::Minor), Some(Unit::Major)];
         let candidates = units.into_iter().flatten().map(Unit::name_and_example).map(|(value, label)| {
             MappingCandidate { field: MappingField::Unit, value: value.to_owned(), label: label.to_owned() }
@@ -345,7 +351,8 @@ impl<'a> PriceLayout<'a> {
         Err(ImportError::new(Cause::WhichUnit, &[&text]).with_candidates(candidates.collect()).at_line(line))
     }
 
-    /// `Prime,19,50` must not cost 19, unless the next column is known to hold numbers.
+    /// Rejects an unquoted decimal comma, so that `Prime,19,50` is not read as 19, unless the next column is
+    /// known to hold numbers.
     pub(super) fn check_commas(&self, row: &Row) -> Result<(), ImportError> {
         let is_wider = self.table.heading_row.as_ref().is_some_and(|head| row.len() > head.len());
         for column in self.prices.iter().filter(|_| self.table.separator == b',') {

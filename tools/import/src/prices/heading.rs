@@ -1,13 +1,13 @@
-//! What a column's heading says about its cells, in English, German and Korean.
+//! Infers a price table column's contents from its heading, in English, German and Korean.
 
 use super::{amount, normalize_name};
 
-/// What a column holds, by its heading.
+/// What a price table column holds, according to its heading.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum ColumnRole {
     Category,
     Seat,
-    /// Categories or seats.
+    /// Names that may be categories or seats.
     Name,
     Price,
     /// The prices of one ticket type.
@@ -25,7 +25,7 @@ const CATEGORY_WORDS: &str = "category categories class grade tier level band zo
     preiskategorie preisgruppe 등급 구분 구역";
 const PRICE_WORDS: &str = "amount price prices cost fare preis preise betrag prix precio prezzo preço prijs pris cena \
     가격 금액 요금 판매가 정가 단가 관람료 입장료 価格 料金 价格 票价";
-/// Of these, only the word before them says what they are an amount of.
+/// Generic words for an amount. Only the preceding word says whether they mean a price.
 const AMOUNT_WORDS: &str = "amount betrag 금액";
 pub(crate) const TOTAL_WORDS: &str =
     "total totals subtotal grandtotal sum summe gesamt 합계 총계 소계 계 총합 총액";
@@ -34,14 +34,14 @@ const NOTE_WORDS: &str =
     "note notes comment comments description remark remarks bemerkung beschreibung 비고 설명 메모";
 const OTHER_NUMBER_WORDS: &str = "no nr number # id code seats row rows count capacity quantity qty sold revenue color \
     colour date anzahl plätze reihe 번호 순번 연번 코드 좌석수 수량 매수 인원 매출 날짜";
-/// Not prices on their own, but `Price + fee` is one.
+/// Words for surcharges. They do not mean a price on their own, but `Price + fee` does.
 const SURCHARGE_WORDS: &str = "fee fees tax vat gst gebühr mwst 수수료 부가세";
 const TICKET_TYPE_WORDS: &str = "adult adults standard regular full general normal youth teen junior child children \
     kid kids infant student students senior seniors concession concessions reduced disabled member members \
     veteran veterans erwachsene erwachsener vollpreis normalpreis ermäßigt ermässigt jugendliche kind kinder \
     schüler studenten senioren 성인 일반 어른 대인 청소년 학생 대학생 중고생 어린이 아동 소인 유아 경로 시니어 우대 \
     경로우대 장애인 국가유공자 유공자 군인 회원";
-/// May accompany a type's name, as in `Child under 12`.
+/// Words that may accompany a ticket type's name, as in `Child under 12`.
 const QUALIFIER_WORDS: &str = "under over and or to years ticket tickets ab bis 만 이상 이하 미만";
 const DISCOUNT_WORDS: &str = "% discount off rabatt 할인 할인액 할인율";
 /// ISO 4217 codes that are also English words or abbreviations.
@@ -56,7 +56,7 @@ const WHOLE_HEADINGS: [(ColumnRole, &str); 6] = [
     (ColumnRole::Currency, "currency währung 통화"),
 ];
 
-/// The words of `text`, in lower case. `priceCents` has two.
+/// Splits `text` into lower-case words, also at camel case: `priceCents` has two.
 pub(crate) fn words(text: &str) -> Vec<String> {
     let (mut spaced, mut after_lower) = (String::new(), false);
     for c in text.chars() {
@@ -73,18 +73,18 @@ pub(crate) fn is_in_word_list(word: &str, known: &str) -> bool {
     known.split(' ').any(|known| known == word)
 }
 
-/// Korean compounds end in their noun: 좌석등급 is a 등급.
+/// Returns whether `word` is in the list, or is a Korean compound that ends in a listed noun: 좌석등급 is a 등급.
 fn matches_word_list(word: &str, known: &str) -> bool {
     known.split(' ').any(|known| known == word || (!known.is_ascii() && word.ends_with(known)))
 }
 
-/// The text before a bracket, and the text in it.
+/// Splits a cell into the text before a bracket and the text inside it.
 fn split_bracket(cell: &str) -> (&str, &str) {
     let (outer, inner) = cell.split_once(['(', '[', '（']).unwrap_or((cell, ""));
     (outer.trim(), inner.trim().trim_end_matches([')', ']', '）']))
 }
 
-/// The role of a heading that is one known term and nothing else.
+/// Returns the role of a heading that consists of exactly one known term.
 pub(super) fn exact_role(cell: &str) -> Option<ColumnRole> {
     let whole = words(split_bracket(cell).0).concat();
     WHOLE_HEADINGS.iter().find(|(_, known)| is_in_word_list(&whole, known)).map(|(role, _)| *role)
@@ -136,14 +136,15 @@ pub(super) fn is_price_heading(cell: &str) -> bool {
                     || ["price", "preis", "preise"].iter().any(|noun| word.ends_with(noun))
             }
         };
-    // `incl. 19% VAT` is no percentage.
+    // A percent sign after a number, as in `incl. 19% VAT`, does not make the column a percentage.
     let is_percentage =
         cell.match_indices('%').any(|(at, _)| !cell[..at].trim_end().ends_with(char::is_numeric));
     let is_currency = !amount::currency_codes(cell.trim_matches(['(', ')', '[', ']'])).is_empty();
     !is_percentage && (is_currency || outer.iter().enumerate().any(is_price))
 }
 
-/// A heading as the name of a ticket type: `Youth` for `Youth price (EUR)` and `Price (Youth)`. May be empty.
+/// Extracts a ticket type's name from a heading: `Youth` from `Youth price (EUR)` and `Price (Youth)`. The
+/// result may be empty.
 pub(super) fn ticket_type_name(cell: &str) -> String {
     let without_money = |text: &str| {
         let tokens = text.split(|c: char| c.is_whitespace() || "_,".contains(c));
@@ -166,7 +167,8 @@ pub(super) fn ticket_type_name(cell: &str) -> String {
     }
 }
 
-/// The known ticket types that `cell` names. Empty if it says more, as `Adult weekend` and `Youth discount` do.
+/// Returns the known ticket types that `cell` names, or none if it has other words, as `Adult weekend` and
+/// `Youth discount` do.
 pub(super) fn ticket_type_words(cell: &str) -> Vec<String> {
     let name = ticket_type_name(cell);
     let (outer, inner) = split_bracket(&name);

@@ -1,4 +1,4 @@
-//! Puts a table's prices into a plan.
+//! Merges a price table's prices into a plan.
 
 use usher_events::plan::Plan;
 use usher_events::prices::TicketType;
@@ -7,7 +7,8 @@ use super::{ParsedPrices, PriceLine, PriceTarget, currencies, normalize_name};
 use crate::cause::Cause;
 use crate::files::ImportError;
 
-/// The plan with the table's prices. Categories and seats that the table does not name keep theirs.
+/// Returns the plan with the table's prices. Categories and seats that the table does not name keep their
+/// prices.
 pub(crate) fn apply_prices(mut plan: Plan, parsed: &ParsedPrices) -> Result<Plan, ImportError> {
     let mut types = merged_ticket_types(&plan.details.ticket_types, parsed)?;
     for PriceLine { of: target, price, ticket_type, .. } in &parsed.lines {
@@ -19,7 +20,7 @@ pub(crate) fn apply_prices(mut plan: Plan, parsed: &ParsedPrices) -> Result<Plan
             (PriceTarget::Category(name), None) => plan.details.category_prices.insert(name, price.clone()),
         };
     }
-    // A type that is sold nowhere is left out.
+    // Drop ticket types, other than the default, that have no price in any category.
     let sold =
         types.into_iter().enumerate().filter(|(nth, one)| *nth == 0 || !one.category_prices.is_empty());
     plan.details.ticket_types = sold.map(|(_, one)| one).collect();
@@ -34,8 +35,8 @@ fn has_name(ticket_type: &TicketType, name: &str) -> bool {
     normalize_name(&ticket_type.name) == normalize_name(name)
 }
 
-/// The table's types replace the `old` ones. One that stays keeps its name, its translations, and its prices in the
-/// categories that the table does not name.
+/// Replaces the `old` ticket types with the table's. A type that remains keeps its name, its translations,
+/// and its prices in the categories that the table does not name.
 fn merged_ticket_types(old: &[TicketType], parsed: &ParsedPrices) -> Result<Vec<TicketType>, ImportError> {
     let Some(first) = parsed.ticket_types.first() else { return Ok(old.to_vec()) };
     let is_alone = parsed.ticket_types.len() == 1;

@@ -13,14 +13,14 @@ use crate::cause::Cause;
 use crate::files::{ImportError, MAX_ERRORS};
 use crate::sheet::{Row, Sheet};
 
-/// As many as a plan may have.
+/// Maximum number of ticket types, the same as a plan may have.
 const MAX_TICKET_TYPES: usize = 20;
 
 pub(super) struct PriceReader<'a> {
     pub(super) names: PlanNames,
     pub(super) hints: &'a PriceHints,
     pub(super) mapping: &'a TableMapping,
-    /// The currency of the prices that the plan has already.
+    /// The currency of the plan's existing prices.
     pub(super) plan_currency: Option<&'a str>,
 }
 
@@ -66,9 +66,9 @@ struct RowParser<'a> {
     layout: PriceLayout<'a>,
     unit: Unit,
     currencies: Vec<String>,
-    /// What the previous row priced.
+    /// The category or seat of the previous row.
     previous_target: Option<PriceTarget>,
-    /// The line of each name and ticket type.
+    /// The line in which each category or seat was priced, per ticket type, for detecting duplicates.
     seen: HashMap<(PriceTarget, usize), usize>,
     parsed: ParsedPrices,
 }
@@ -111,7 +111,8 @@ impl RowParser<'_> {
 
     fn row_target(&mut self, row: &Row) -> Result<PriceTarget, ImportError> {
         let found = match (self.layout.row_name(row), self.previous_target.take()) {
-            // A cell that is merged across a category's ticket types is saved in the first row only.
+            // Reuse the previous row's name, because a cell merged across a category's ticket types is saved
+            // in its first row only.
             (("", _), Some(above)) if self.layout.ticket_type.is_some() => above,
             (("", _), _) => return Err(ImportError::new(Cause::NoName, &[&self.table.row_text(row)])),
             ((name, role), _) => self.reader.names.find(name, role)?,
@@ -147,7 +148,7 @@ impl RowParser<'_> {
         amount::parse_amount(number, &amount::resolve_currency(&signs, *of_plan)?, hints.decimal, self.unit)
     }
 
-    /// With a row for each ticket type, a category may lack that of the default.
+    /// Reports categories that lack a row for the default ticket type, in a table with one row per type.
     fn check_defaults(&mut self) {
         let lacking = self.parsed.lines.iter().filter(|line| !self.seen.contains_key(&(line.of.clone(), 0)));
         self.parsed.errors = lacking
@@ -156,7 +157,8 @@ impl RowParser<'_> {
             .collect();
     }
 
-    /// Without a price, the default type would still be sold.
+    /// Returns the error for a missing default price. The default ticket type is always on sale, so it needs
+    /// one.
     fn missing_default_error(&self, target: &PriceTarget) -> ImportError {
         let default = self.parsed.ticket_types.first().map_or("", String::as_str);
         ImportError::new(Cause::NoDefaultPrice, &[&target.noun(), &target.name(), &default])

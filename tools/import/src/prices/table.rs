@@ -23,7 +23,8 @@ impl Row {
         self.has_amount() && self.has_plan_name(names)
     }
 
-    /// Categories may be called `Standard` or `Category 1`, so one familiar word is not enough.
+    /// Returns whether the row is certainly a heading. Categories may be called `Standard` or `Category 1`,
+    /// so one familiar word is not enough.
     fn is_surely_heading(&self, names: &PlanNames) -> bool {
         let is_term = |cell: &str| heading::exact_role(cell).is_some() && !names.has(cell);
         let types = || {
@@ -61,7 +62,8 @@ impl Row {
         labels.peek().is_some_and(is_total) && !labels.any(|label| names.has(label))
     }
 
-    /// A price with a misspelt name or another separator is no footnote.
+    /// Returns whether the row is a footnote. A price with a misspelt name or another separator does not
+    /// count as one.
     fn is_footnote(&self, names: &PlanNames) -> bool {
         let first = self.non_empty_cells().next().unwrap_or("");
         let is_marked = first.starts_with(FOOTNOTE_MARKS);
@@ -84,7 +86,7 @@ impl Row {
 pub(super) struct TableNote {
     pub(super) line: usize,
     pub(super) text: String,
-    /// Whether it is an upper level of the heading.
+    /// Whether the line is an upper level of a multi-line heading.
     pub(super) is_heading: bool,
 }
 
@@ -147,11 +149,12 @@ impl PriceTable {
     }
 }
 
-/// Where the prices start, and whether the row before them is their heading.
+/// Returns the index of the first price row, and whether the row before it is the heading.
 fn find_first_price_row(rows: &[Row], names: &PlanNames) -> (usize, bool) {
     let above = rows.iter().take(SAMPLE_ROWS).take_while(|row| !row.is_price_row(names)).count();
     let last = |is: fn(&Row, &PlanNames) -> bool| rows[..above].iter().rposition(|row| is(row, names));
-    // A misspelt first price is no title: it has an amount, or stands below the heading.
+    // A first price with a misspelt name must not be taken for a title: it has an amount, or is below the
+    // heading.
     let first =
         rows.iter().position(|row| row.has_plan_name(names) || row.has_amount()).unwrap_or(rows.len());
     let unknown = first.checked_sub(1).filter(|at| rows[*at].non_empty_cells().count() > 1);

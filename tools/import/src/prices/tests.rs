@@ -12,7 +12,7 @@ fn plan_json(details: serde_json::Value) -> Vec<u8> {
     json!({"seating": seating, "details": details}).to_string().into_bytes()
 }
 
-/// The prices and ticket types that the plan has afterwards, or the faults.
+/// Summarises the plan's resulting prices and ticket types, or the errors.
 fn summary(result: ImportResult) -> String {
     if !result.faults.is_empty() {
         return Vec::from_iter(result.faults.iter().map(ImportError::to_string)).join("; ");
@@ -42,7 +42,8 @@ fn import_summary_with_mapping(table: &str, currency: &str, mapping: &TableMappi
     summary(ImportResult::with_mapping(plan_json(json!({})), Some(table.as_bytes()), &hints, mapping))
 }
 
-/// A table with `|` between its cells, as spreadsheets save it: with each separator, line ending and encoding.
+/// Encodes a table with `|` between its cells in each separator, line ending and encoding that spreadsheets
+/// use.
 pub(crate) fn csv_variants(table: &str) -> Vec<Vec<u8>> {
     let mut variants = Vec::new();
     for (separator, ending) in [(b',', "\r\n"), (b';', "\n"), (b'\t', "\r")] {
@@ -81,7 +82,7 @@ fn the_same_prices_are_read_however_a_spreadsheet_saved_them() {
 }
 
 #[test]
-fn what_can_be_read_in_two_ways_is_read_only_when_somebody_says_which() {
+fn ambiguous_amounts_and_names_are_rejected_until_disambiguated() {
     let read = |decimal| import_summary("Prime;27.000", "KRW", decimal);
     assert!(read(None).starts_with("line 1: `27.000` can be 27000 KRW or 27 KRW"));
     assert_eq!(read(Some(Decimal::Comma)), "Prime 27000 KRW");
@@ -91,7 +92,7 @@ fn what_can_be_read_in_two_ways_is_read_only_when_somebody_says_which() {
 }
 
 #[test]
-fn a_table_with_a_fault_gives_no_price_and_names_line_and_cause() {
+fn an_invalid_table_sets_no_prices_and_reports_the_line_and_cause() {
     for (table, start) in [
         ("Prime;1.234", "line 1: `1.234` can be 1234.00 EUR or have too many"),
         ("Prime,19,50", "line 1: `Prime,19,50`: expected"),
@@ -246,7 +247,7 @@ fn a_lone_column_of_numbers_is_a_price_only_if_its_heading_or_the_user_says_so()
 }
 
 #[test]
-fn uncertain_columns_are_named_and_can_be_chosen() {
+fn ambiguous_price_columns_are_listed_as_candidates_and_can_be_chosen() {
     for (one, other) in [
         ("Price", "Sale price"),
         ("Amount", "Online"),

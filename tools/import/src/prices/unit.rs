@@ -1,4 +1,5 @@
-//! Tables whose amounts are in cents or thousands. usher detects these, but scales amounts only when told to.
+//! Detects tables whose amounts are in cents or thousands. usher scales amounts only after the user confirms
+//! the unit.
 
 use serde::Deserialize;
 
@@ -10,21 +11,21 @@ use super::normalize_name;
 #[serde(rename_all = "kebab-case")]
 #[schema(as = AmountUnit)]
 pub enum Unit {
-    /// 50 is 50 euros or won.
+    /// Major units: 50 is 50 euros or won.
     #[default]
     Major,
-    /// 5000 is 50 euros.
+    /// Minor units: 5000 is 50 euros.
     Minor,
-    /// 270 is 27,000 won.
+    /// Hundreds: 270 is 27,000 won.
     Hundreds,
-    /// 27 is 27,000 won.
+    /// Thousands: 27 is 27,000 won.
     Thousands,
-    /// 2.7 is 27,000 won.
+    /// Ten thousands: 2.7 is 27,000 won.
     TenThousands,
 }
 
 impl Unit {
-    /// The decimals that an amount in this unit may have, in a currency with so many `digits`.
+    /// Returns how many decimals an amount in this unit may have, in a currency with `digits` minor digits.
     pub(super) fn decimals(self, digits: usize) -> usize {
         match self {
             Self::Major => digits,
@@ -35,7 +36,7 @@ impl Unit {
         }
     }
 
-    /// Its name in requests, and its meaning.
+    /// Returns the unit's name in requests, and an example of its meaning.
     pub(super) fn name_and_example(self) -> (&'static str, &'static str) {
         match self {
             Self::Major => ("major", "50 is 50 euros or won"),
@@ -47,7 +48,7 @@ impl Unit {
     }
 }
 
-/// A unit, or None for one that is not supported, and the text that suggests it.
+/// A unit (`None` if it is unsupported) and the text that suggests it.
 pub(super) type UnitMention = (Option<Unit>, String);
 
 const UNIT_WORDS: [(Option<Unit>, &str); 4] = [
@@ -58,10 +59,10 @@ const UNIT_WORDS: [(Option<Unit>, &str); 4] = [
 ];
 /// Korean, Japanese and Chinese powers of ten.
 const CJK_POWERS_OF_TEN: &str = "십백천만억十百千万萬億";
-/// These make a unit of the numerals before them.
+/// Suffixes that turn the preceding numerals into a unit, as in `천원` (thousand won).
 const UNIT_SUFFIXES: [&str; 8] = ["원", "엔", "円", "元", "圓", "단위", "won", "krw"];
 
-/// In a heading, every multiplier is a unit: `Price (1,000 won)`.
+/// Finds a unit in a heading, where every multiplier is one: `Price (1,000 won)`.
 pub(super) fn unit_in_heading(text: &str) -> Option<UnitMention> {
     let multiplier = |number: &str| {
         let unit = match number.replace([',', '.'], "").as_str() {
@@ -79,11 +80,12 @@ pub(super) fn unit_in_heading(text: &str) -> Option<UnitMention> {
         .or_else(|| {
             words(text).into_iter().find(|word| word == "k").map(|word| (Some(Unit::Thousands), word))
         })
-        // Stripe's name for a price in cents.
+        // `unit_amount` is Stripe's name for a price in cents.
         .or_else(|| words(text).concat().contains("unitamount").then(|| (Some(Unit::Minor), text.to_owned())))
 }
 
-/// In a title or footnote, `1,000원` is more often a fee.
+/// Finds a unit in a title or footnote. There, `1,000원` is usually a fee, so a number counts only if it is
+/// declared as a unit.
 pub(super) fn unit_in_note(text: &str) -> Option<UnitMention> {
     let words = words(text);
     let declares =
@@ -101,7 +103,7 @@ fn unit_in_words(text: &str, after_digits: bool) -> Option<UnitMention> {
         .or_else(|| unit_in_numerals(&normalize_name(text).replace(' ', ""), after_digits))
 }
 
-/// `천원`, `千원` or `(만)`, in text without spaces.
+/// Finds a unit such as `천원`, `千원` or `(만)` in text without spaces.
 fn unit_in_numerals(text: &str, after_digits: bool) -> Option<UnitMention> {
     let is_numeral = |c: char| CJK_POWERS_OF_TEN.contains(c);
     let mut rest = text;

@@ -11,7 +11,7 @@ use crate::cause::Cause;
 use crate::files::{ImportError, MappingCandidate, MappingField};
 
 const MAX_UNPACKED_BYTES: u64 = 64 * MB as u64;
-/// For each part that calamine keeps in memory. It streams only worksheets.
+/// Maximum size of each archive part that calamine loads into memory. It streams only worksheets.
 const MAX_LOADED_PART_BYTES: u64 = 8 * MB as u64;
 const MAX_STYLE_COPY_BYTES: usize = 512 * MB;
 const MAX_PATH_COPY_BYTES: u64 = 128 * MB as u64;
@@ -57,7 +57,8 @@ pub(super) fn read(bytes: &[u8], chosen: Option<&str>, field: MappingField) -> R
     }
 }
 
-/// Unpacks one part at a time, because the sizes that an archive declares may be false.
+/// Checks the archive's size limits and format. It unpacks one part at a time, because the declared sizes may
+/// be false.
 fn check_archive(bytes: &[u8]) -> Result<(), ImportError> {
     let mut archive = ZipArchive::new(Cursor::new(bytes)).map_err(broken_workbook_error)?;
     if archive.len() > MAX_PARTS {
@@ -98,14 +99,15 @@ fn check_archive(bytes: &[u8]) -> Result<(), ImportError> {
     if is_xlsx && format == "ZIP" { Ok(()) } else { Err(ImportError::new(Cause::Unsupported, &[&format])) }
 }
 
-/// An upper bound in bytes: calamine copies a font and a number format for each cell format.
+/// Returns an upper bound on the memory for styles: calamine copies a font and a number format for each cell
+/// format.
 fn style_copy_bytes(styles: &[u8]) -> usize {
     let text = String::from_utf8_lossy(styles);
     let formats = text.split_once("cellXfs").map_or("", |(_, formats)| formats);
     (formats.matches("<xf").count() + formats.matches(":xf").count()).saturating_mul(styles.len())
 }
 
-/// An upper bound of the `sheet` elements, with any namespace prefix.
+/// Returns an upper bound on the number of `sheet` elements, with any namespace prefix.
 fn sheet_entries(xml: &[u8]) -> u64 {
     let is_entry = |[start, name @ .., end]: &&[u8; 7]| {
         matches!(start, b'<' | b':') && name == b"sheet" && !end.is_ascii_alphabetic()
@@ -123,7 +125,8 @@ fn has_values(workbook: &mut Workbook<'_>, name: &str) -> Result<bool, ImportErr
     Ok(false)
 }
 
-/// Reads cell by cell. A `Range` would allocate the whole rectangle around two distant cells.
+/// Reads a sheet cell by cell, because calamine's `Range` would allocate the whole rectangle around two
+/// distant cells.
 fn sheet_text(workbook: &mut Workbook<'_>, name: &str) -> Result<String, ImportError> {
     let mut cells = workbook.worksheet_cells_reader(name).map_err(broken_workbook_error)?;
     let (mut text, mut last, mut count) = (String::new(), None, 0);
@@ -167,7 +170,8 @@ fn sheet_text(workbook: &mut Workbook<'_>, name: &str) -> Result<String, ImportE
     Ok(text)
 }
 
-/// Without the rounding noise of formulas, and never with three decimals, which could be read as thousands.
+/// Formats a number without the rounding noise of formulas, and never with three decimals, which could be
+/// read as thousands.
 fn format_number(number: f64) -> String {
     let text = format!("{number:.8}");
     let text = text.trim_end_matches('0').trim_end_matches('.');
@@ -175,7 +179,7 @@ fn format_number(number: f64) -> String {
     format!("{text}{}", if is_doubtful { "0" } else { "" })
 }
 
-/// `B3`.
+/// Returns a cell's spreadsheet address, such as `B3`.
 fn cell_address(row: usize, column: usize) -> String {
     let columns = std::iter::successors(Some(column), |column| (column / 26).checked_sub(1));
     let letters: Vec<char> = columns.filter_map(|column| ('A'..='Z').nth(column % 26)).collect();

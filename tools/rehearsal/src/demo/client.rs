@@ -1,4 +1,4 @@
-//! Sends the demo's requests to the routes of this process, without a network.
+//! Sends the demo's requests directly to this process's router, without a network.
 
 use std::net::{IpAddr, Ipv4Addr};
 
@@ -19,17 +19,17 @@ use crate::request_factory::basic_request;
 const NETWORK: Ipv4Addr = Ipv4Addr::new(198, 18, 0, 0);
 const NETWORK_SIZE: u32 = 1 << 17;
 
-/// The API as simulated visitors reach it. It has no API key.
+/// An in-process API client for simulated visitors. It has no API key.
 #[derive(Debug, Clone)]
 pub struct Client(Router);
 
 impl Client {
-    /// `routes` must have the commands and the queries.
+    /// Creates a client. `routes` must include both the command and the query routes.
     pub fn new(routes: Router) -> Self {
         Self(routes)
     }
 
-    /// An opening's status; none if it cannot be read.
+    /// Fetches an opening's status, or returns `None` if it cannot be read.
     pub async fn status(&self, opening: &OpeningId) -> Option<Status> {
         let api_request = ApiRequest {
             keep_body: true,

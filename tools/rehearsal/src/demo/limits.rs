@@ -1,4 +1,4 @@
-//! The limits that keep the demo usable for a person who arrives at any time. Pure.
+//! The limits that keep the demo usable for a person who arrives at any time. The functions do no I/O.
 
 use std::time::Duration;
 
@@ -9,21 +9,21 @@ use crate::plan::SeededRng;
 use crate::request::Occupancy;
 use crate::tally::QueueGauges;
 
-/// The admission rate for which the crowd is sized.
+/// The admission rate for which the number of simulated visitors is sized.
 pub const ADMISSIONS_PER_MINUTE: u32 = 180;
-/// The longest queue: 20 seconds of admissions.
+/// Maximum queue length, which is 20 seconds of admissions.
 const MAX_QUEUE: u32 = ADMISSIONS_PER_MINUTE / 3;
-/// Below the capacity of 200, so that a person never waits for a slot, even while the visitors of
-/// an earlier process time out.
+/// Maximum number of visitors queueing or in the seat window. It is below the capacity of 200, so that a
+/// person never waits for a slot, even while the visitors of an earlier process time out.
 const MAX_PRESENT: u32 = 180;
-/// Bounds the opening's log and memory, across restarts.
+/// Maximum number of tickets over the opening's lifetime, which bounds its log and memory across restarts.
 const MAX_TOTAL_TICKETS: u32 = 20_000;
 /// How long visitors keep arriving after a person's last action. The log only grows, so an
 /// unattended demo must not write to it.
 const IDLE_TIMEOUT: Duration = Duration::from_secs(300);
-/// The crowd never leaves fewer free seats in a hall.
+/// Simulated visitors always leave at least this percentage of a hall's seats free.
 const MIN_FREE_PERCENT: usize = 30;
-/// With fewer free seats, earlier buyers cancel, so that sales go on.
+/// Below this percentage of free seats, earlier simulated buyers cancel, so that sales can continue.
 const CANCEL_BELOW_FREE_PERCENT: usize = 40;
 
 /// The part of an opening's status that the demo reads.
@@ -55,7 +55,7 @@ impl Status {
         !self.sold_out && !matches!(self.state, OpeningState::Draining | OpeningState::Closed)
     }
 
-    /// Whether the crowd has nothing left to do. A draining opening first serves its queue.
+    /// Returns whether the simulation has nothing left to do. A draining opening first serves its queue.
     pub(super) fn is_over(&self) -> bool {
         !self.is_on_sale()
             && (self.state != OpeningState::Draining || self.sold_out || self.present_count() == 0)
@@ -75,7 +75,7 @@ impl Status {
     }
 }
 
-/// How many visitors join in this second, if no person has done anything for `idle`.
+/// Returns how many visitors join in this second, given that no person has been active for `idle`.
 pub(super) fn arrival_count(status: &Status, idle: Duration, rng: &mut SeededRng) -> u64 {
     if idle > IDLE_TIMEOUT || !status.is_on_sale() {
         return 0;
@@ -86,7 +86,8 @@ pub(super) fn arrival_count(status: &Status, idle: Duration, rng: &mut SeededRng
         .saturating_sub(status.queue_length())
         .min(MAX_PRESENT.saturating_sub(status.present_count()))
         .min(MAX_TOTAL_TICKETS.saturating_sub(total));
-    // After a rest, the queue is back by the time the person who ended it has pressed the button.
+    // Refill a short queue quickly, so that after an idle period it is back by the time the person presses
+    // the join button.
     let is_rush = status.state != OpeningState::Scheduled && status.queue_length() < MAX_QUEUE * 2 / 3;
     let wanted = if is_rush { rng.between(10, 20) } else { rng.between(1, 5) };
     wanted.min(room.into())

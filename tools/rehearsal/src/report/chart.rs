@@ -1,38 +1,38 @@
-//! Charts as inline SVG: lines over time, and points.
+//! Line charts and scatter plots as inline SVG.
 
 use maud::{Markup, html};
 
-/// The drawing's size, in its own units.
+/// The chart's width, in SVG units.
 const WIDTH: f64 = 480.0;
 const HEIGHT: f64 = 240.0;
-/// What is left for labels.
+/// The margins leave room for axis labels.
 const MARGIN_LEFT: f64 = 58.0;
 const MARGIN_RIGHT: f64 = 10.0;
 const MARGIN_TOP: f64 = 10.0;
 const MARGIN_BOTTOM: f64 = 28.0;
 
-/// A line. Its colour is its place in the chart.
+/// A named series of points. Its index in the chart determines its colour.
 pub(super) struct Series {
     pub(super) name: &'static str,
     pub(super) points: Vec<(f64, f64)>,
 }
 
-/// A chart.
+/// A line chart or scatter plot.
 pub(super) struct Chart {
     pub(super) title: &'static str,
-    /// Of the vertical axis.
+    /// The unit of the vertical axis.
     pub(super) y_unit: &'static str,
-    /// Of the horizontal axis.
+    /// The unit of the horizontal axis.
     pub(super) x_unit: &'static str,
     pub(super) series: Vec<Series>,
-    /// A level that matters, with its name.
+    /// The name and value of a horizontal reference line, such as the capacity.
     pub(super) reference_line: Option<(&'static str, f64)>,
-    /// Points instead of lines, and the line where both axes say the same.
+    /// Whether to draw dots instead of lines, with a diagonal where x equals y.
     pub(super) is_scatter: bool,
 }
 
 impl Chart {
-    /// The chart with its title and legend.
+    /// Renders the chart with its title and legend.
     pub(super) fn draw(&self) -> Markup {
         let all = || self.series.iter().flat_map(|series| &series.points);
         let max_x = all().map(|point| point.0).fold(0.0, f64::max);
@@ -97,7 +97,7 @@ impl Chart {
     }
 }
 
-/// From 0 to a round number.
+/// A chart axis that runs from 0 to a round number.
 struct Axis {
     end: f64,
     step: f64,
@@ -106,7 +106,7 @@ struct Axis {
 }
 
 impl Axis {
-    /// An axis for values up to `high`, drawn from `from` to `to`.
+    /// Creates an axis for values up to `high`, drawn between the coordinates `from` and `to`.
     fn new(high: f64, from: f64, to: f64) -> Self {
         let rough = (high / 4.0).max(0.25);
         let unit = 10f64.powf(rough.log10().floor());
@@ -126,7 +126,7 @@ impl Axis {
     }
 }
 
-/// A number that fits beside an axis.
+/// Formats an axis label compactly, such as `25k` or `1.5M`.
 fn format_tick(value: f64) -> String {
     let trimmed = |value: f64, suffix: &str| {
         let text = format!("{value:.2}");
@@ -148,7 +148,7 @@ mod tests {
     }
 
     #[test]
-    fn an_axis_has_a_few_round_numbers_and_ends_beyond_what_it_shows() {
+    fn axis_ticks_are_round_numbers_that_cover_the_maximum() {
         assert_eq!(ticks(0.0), ["0", "0.25"]);
         assert_eq!(ticks(7.0), ["0", "2", "4", "6", "8"]);
         assert_eq!(ticks(100_000.0), ["0", "25k", "50k", "75k", "100k"]);
@@ -156,7 +156,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_drawn_stays_in_its_frame() {
+    fn chart_points_are_scaled_into_the_plot_area() {
         let points = vec![(0.0, 3.0), (10.0, 700.0), (20.0, 0.0)];
         let series = vec![Series { name: "waiting", points }];
         let level = Some(("capacity", 900.0));

@@ -7,10 +7,10 @@ use super::text::display_name;
 use super::{EstimateAccuracy, GroupResults, Report, RequestStats, ResourceUsage, Verdict};
 use crate::tally::{Quantiles, SecondStats};
 
-/// The most points of a line.
+/// Maximum number of points in a chart line.
 const MAX_LINE_POINTS: usize = 240;
 
-/// The report as a page.
+/// Renders the report as an HTML page.
 pub(crate) fn html(report: &Report) -> String {
     let title = format!("Rehearsal of {}", report.rehearsed.opening);
     let page = html! {
@@ -216,8 +216,8 @@ fn to_f64(count: u64) -> f64 {
     count as f64
 }
 
-/// At most so many points: of each stretch the last state, the mean flow and
-/// the worst time.
+/// Reduces the statistics to at most `MAX_LINE_POINTS` buckets, each with its last gauges, mean rates and
+/// worst latencies.
 fn downsample(seconds: &[SecondStats]) -> Vec<SecondStats> {
     let every = seconds.len().div_ceil(MAX_LINE_POINTS).max(1);
     let one = |bucket: &[SecondStats]| {
@@ -345,7 +345,7 @@ fn format_duration(ms: f64) -> String {
     if ms < 1_000.0 { format!("{ms:.0} ms") } else { format!("{:.1} s", ms / 1_000.0) }
 }
 
-/// A number with thin spaces between thousands.
+/// Formats a number with thin spaces between thousands.
 fn format_count(number: u64) -> String {
     let digits = number.to_string();
     let mut text = String::new();

@@ -1,4 +1,4 @@
-//! What a script and the signed-in fans got, beside the other fans.
+//! Compares what the bot and the signed-in fans got with what the other fans got.
 
 use std::collections::BTreeMap;
 
@@ -8,10 +8,11 @@ use crate::identity::{GroupAssignment, VisitorGroup};
 use crate::ledger::{Acknowledgement, ResponseLedger};
 use crate::options::Options;
 
-/// By what the visitors were told, so it needs no log.
+/// The tickets and seats that each visitor group got. It is computed from responses, so it needs no log.
 #[derive(Debug, Serialize)]
 pub(crate) struct GroupResults {
-    /// How many numbers could take every seat: the seats divided by the limit per person.
+    /// How many of the first queue numbers could take all seats: the number of seats divided by the limit per
+    /// person.
     pub(super) first_numbers: u32,
     pub(super) groups: BTreeMap<VisitorGroup, GroupResult>,
 }
@@ -27,7 +28,7 @@ pub(super) struct GroupResult {
 }
 
 impl GroupResults {
-    /// None if all visitors are alike.
+    /// Computes the results per group, or returns `None` if there is neither a bot nor signed-in fans.
     pub(crate) fn from_ledger(options: &Options, ledger: &ResponseLedger) -> Option<Self> {
         if options.script == 0 && options.signed_in == 0 {
             return None;
@@ -55,7 +56,7 @@ impl GroupResults {
         Some(Self { first_numbers, groups })
     }
 
-    /// The headings of [`Share::figures`].
+    /// Returns the column headings for [`GroupResult::figures`].
     pub(super) fn headings(&self) -> [String; 6] {
         let first = format!("of first {}", self.first_numbers);
         ["tried", "tickets", "in the draw", &first, "seats held", "seats booked"].map(str::to_owned)

@@ -1,4 +1,4 @@
-//! The report as text.
+//! Renders a rehearsal's report as plain text.
 
 use std::fmt::{self, Write};
 
@@ -7,7 +7,7 @@ use super::{
 };
 use crate::tally::Quantiles;
 
-/// The report as people read it at a terminal.
+/// Returns the report formatted for a terminal.
 pub(crate) fn text(report: &Report) -> Result<String, fmt::Error> {
     let mut text = String::new();
     write_report(&mut text, report)?;
@@ -65,7 +65,7 @@ fn write_report(out: &mut String, report: &Report) -> fmt::Result {
     write_resource_usage(out, &report.load)
 }
 
-/// A value's name, as JSON has it.
+/// Returns an enum value's JSON name, with spaces instead of hyphens.
 pub(super) fn display_name(value: &impl serde::Serialize) -> String {
     let json = serde_json::to_value(value).unwrap_or_default();
     json.as_str().unwrap_or_default().replace('-', " ")

@@ -1,4 +1,4 @@
-//! Logs that keep the rules, and logs that break one: the verdict bites.
+//! Tests that the rehearsal's verdict accepts valid logs and detects each kind of violation.
 
 use std::collections::BTreeMap;
 
@@ -41,7 +41,7 @@ fn actor_of(event: &Event) -> Actor {
     }
 }
 
-/// The log of one tenure that holds these events.
+/// Builds a log with a single tenure that contains `events`.
 fn log_of(events: Vec<Event>) -> Vec<StoredRecord> {
     let (address, version) = ("http://127.0.0.1:1".to_owned(), "0".to_owned());
     let takeover = WriterClaimed { at: NOW, address, version, partitions: 1 };
@@ -62,20 +62,20 @@ fn log_of(events: Vec<Event>) -> Vec<StoredRecord> {
     (0..).zip(records).map(stored).collect()
 }
 
-/// The verdict on a log with three visitors, who were told what `ledger` says.
+/// Returns the verdict on a log with three visitors, whose responses are recorded in `ledger`.
 fn verdict_for(script: &RequestFactory, events: Vec<Event>, ledger: &ResponseLedger) -> Verdict {
     let mut verifier = LogVerifier::new(opening(), script, 3);
     log_of(events).iter().for_each(|record| verifier.apply(0, record).unwrap());
     Verdict::from_findings("a log".to_owned(), &verifier, verifier.findings(script, ledger), ledger)
 }
 
-/// How often each rule was broken, of those that were.
+/// Returns the number of violations of each violated rule.
 fn violation_counts(verdict: &Verdict) -> BTreeMap<Rule, u64> {
     let rules = verdict.rules.iter().map(|rule| (rule.rule, rule.finding.broken));
     rules.filter(|(_, broken)| *broken > 0).collect()
 }
 
-/// With so many places in the window, and a hall of two seats.
+/// Returns the event that schedules an opening with the given capacity and a hall of two seats.
 fn scheduled(capacity: u32) -> Event {
     let seats = ["G7", "G8"].map(|seat| json!({"seat_guid": seat}));
     let hall = json!({"seating": {"name": "Hall", "zones": [{"rows": [{"seats": seats}]}]}});
@@ -151,7 +151,7 @@ fn booked(script: &RequestFactory, visitor: u32) -> Event {
     .into()
 }
 
-/// All three in line, with two places in the window.
+/// Returns the events that open a sale with a capacity of two and queue all three visitors.
 fn three_waiting(script: &RequestFactory) -> Vec<Event> {
     let empty_root = merkle_root(&[]);
     let open = vec![
@@ -163,7 +163,7 @@ fn three_waiting(script: &RequestFactory) -> Vec<Event> {
     followed_by(open, [0, 1, 2].map(|visitor| joined(script, visitor)))
 }
 
-/// The first two may choose.
+/// Returns the events that bring the first two visitors into the seat window.
 fn two_inside(script: &RequestFactory) -> Vec<Event> {
     vec![admitted(script, &[0, 1]), entered(script, 0), entered(script, 1)]
 }
@@ -178,12 +178,12 @@ fn ledger_with(acknowledgements: impl IntoIterator<Item = (u32, Acknowledgement)
 }
 
 fn acknowledged_seats() -> Box<[Box<str>]> {
-    // In whatever order they were asked for.
+    // The order differs from the log's on purpose, because it must not matter.
     Box::from([Box::from("G8"), Box::from("G7")])
 }
 
 #[test]
-fn an_evening_in_order_breaks_nothing_and_ends_with_0() {
+fn a_valid_sale_violates_no_rule_and_exits_with_0() {
     let script = request_factory();
     let events = [
         admitted(&script, &[0, 1]),
@@ -207,7 +207,7 @@ fn an_evening_in_order_breaks_nothing_and_ends_with_0() {
 }
 
 #[test]
-fn an_inversion_in_the_log_ends_with_1() {
+fn an_out_of_order_admission_exits_with_1() {
     let script = request_factory();
     let verdict = verdict_for(
         &script,
@@ -221,7 +221,7 @@ fn an_inversion_in_the_log_ends_with_1() {
 }
 
 #[test]
-fn too_many_in_the_window_a_seat_for_two_and_an_entry_unasked_are_found() {
+fn excess_capacity_double_holds_and_unadmitted_entries_are_detected() {
     let script = request_factory();
     let more = [admitted(&script, &[0, 1, 2])];
     let found = |more: Vec<Event>| {
@@ -238,7 +238,7 @@ fn too_many_in_the_window_a_seat_for_two_and_an_entry_unasked_are_found() {
 }
 
 #[test]
-fn what_was_acknowledged_and_is_not_in_the_log_is_found() {
+fn an_acknowledged_command_missing_from_the_log_is_detected() {
     let script = request_factory();
     let lost = ledger_with([
         (0, Acknowledgement::Joined),
@@ -253,7 +253,7 @@ fn what_was_acknowledged_and_is_not_in_the_log_is_found() {
 }
 
 #[test]
-fn other_seats_than_were_told_are_not_what_was_told() {
+fn logged_seats_that_differ_from_the_acknowledged_ones_are_detected() {
     let script = request_factory();
     let other = ledger_with([(0, Acknowledgement::Held { seats: Box::from([Box::from("G7")]) })]);
     let history = followed_by(followed_by(three_waiting(&script), two_inside(&script)), [held(&script, 0)]);
@@ -264,7 +264,7 @@ fn other_seats_than_were_told_are_not_what_was_told() {
 }
 
 #[test]
-fn a_record_of_a_broken_tenure_counts_for_nobody() {
+fn an_acknowledged_join_whose_record_was_fenced_out_counts_as_lost() {
     let script = request_factory();
     let mut verifier = LogVerifier::new(opening(), &script, 3);
     let mut records = log_of(three_waiting(&script));
@@ -276,7 +276,7 @@ fn a_record_of_a_broken_tenure_counts_for_nobody() {
 }
 
 #[test]
-fn a_second_effect_and_another_number_are_found() {
+fn a_duplicated_hold_and_a_mismatched_queue_number_are_detected() {
     let script = request_factory();
     let twice = followed_by(
         followed_by(three_waiting(&script), two_inside(&script)),
@@ -295,7 +295,7 @@ fn a_second_effect_and_another_number_are_found() {
 }
 
 #[test]
-fn promises_broken_before_the_visitors_eyes_count() {
+fn inconsistent_responses_count_as_violations() {
     let mut ledger = ResponseLedger::default();
     ledger.record_inconsistency(0, Inconsistency::NumberChanged { before: 1, now: 2 });
     ledger.record_inconsistency(
@@ -311,7 +311,7 @@ fn promises_broken_before_the_visitors_eyes_count() {
 }
 
 #[test]
-fn without_a_log_there_is_no_verdict_and_another_exit_code() {
+fn an_unreadable_log_gives_no_verdict_and_its_own_exit_code() {
     let verdict = Verdict::unavailable("as it cannot be reached".to_owned(), &ResponseLedger::default());
     assert_eq!((verdict.held, exit_code(&verdict)), (None, EXIT_NO_VERDICT));
 }

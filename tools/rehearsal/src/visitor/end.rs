@@ -1,26 +1,26 @@
-//! The outcomes that a report counts.
+//! The visitor outcomes that a report counts.
 
-/// How a visitor's evening ended.
+/// How a simulated visitor's attempt to buy ended.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, PartialOrd, Ord, serde::Serialize)]
 #[serde(rename_all = "kebab-case")]
 pub(crate) enum VisitorOutcome {
     Booked,
-    /// Left the seat window without seats, as planned.
+    /// The visitor released the seats and left the seat window, as planned.
     GaveBack,
     /// There were not enough free seats.
     SoldOut,
-    /// Closed the page with seats held, as planned.
+    /// The visitor closed the page while holding seats, as planned.
     Vanished,
-    /// Gave up waiting, as planned.
+    /// The visitor left the queue, as planned.
     LeftLine,
-    /// Never came to their turn, as planned.
+    /// The visitor never entered after being admitted, as planned.
     NoShow,
-    /// Their visit or their place ran out.
+    /// The visitor's admission, visit or hold expired.
     Spent,
     /// The payment became a refund.
     Refunded,
-    /// The opening took no more, or was closed.
+    /// The opening refused the visitor, or was closed.
     TurnedAway,
-    /// Something that must not be: see the verdict.
+    /// The visitor got a response that should be impossible. The verdict has the details.
     Astray,
 }

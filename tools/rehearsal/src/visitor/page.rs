@@ -1,11 +1,11 @@
-//! What a waiting visitor's page knows, and when its next requests are due.
+//! The state of a waiting visitor's page, and when its next requests are due.
 
 use usher_events::event::TicketState;
 
 use crate::request::RequestKind;
 
 const NEVER: u64 = u64::MAX;
-/// The requests that a page schedules. Of two that are due at the same time, the earlier here goes first.
+/// The requests that a page schedules, in order of priority when two are due at the same time.
 const SCHEDULED_KINDS: [RequestKind; 6] = [
     RequestKind::Place,
     RequestKind::Presence,
@@ -14,19 +14,19 @@ const SCHEDULED_KINDS: [RequestKind; 6] = [
     RequestKind::Proof,
     RequestKind::Receipt,
 ];
-/// So many visitors behind the serving number ask for their place at once.
+/// Visitors up to this many places behind the serving number request their place without delay.
 const FRONT_GROUP_SIZE: u32 = 2_000;
-/// The others follow at this rate.
+/// The rate, in visitors per millisecond, at which those further back request their place.
 const BACK_REQUESTS_PER_MS: u32 = 2;
 
-/// How far a visitor from the lobby is in learning their number.
+/// A lobby visitor's progress in learning their queue number.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum RankState {
     /// The draw has not been held.
     Undrawn,
     /// The draw is being fetched.
     Wanted,
-    /// Estimated from the draw, which arrived at `at`.
+    /// The rank was estimated from the draw, which was received at `at`.
     Estimated { at: u64, lowest: u32 },
     /// The visitor has their number.
     Known,
@@ -39,9 +39,9 @@ pub(super) struct PageState {
     pub(super) was_in_lobby: bool,
     pub(super) rank: RankState,
     pub(super) has_sent_heartbeat: bool,
-    /// Whether a status has shown the serving number reaching the visitor's.
+    /// Whether a status has shown that the serving number reached the visitor's number.
     pub(super) was_reached: bool,
-    /// The rest is from the latest status.
+    /// The opening's state. This and the following fields come from the latest status.
     pub(super) opening_state: Option<Box<str>>,
     pub(super) serving_number: u32,
     pub(super) poll_after_ms: u64,
@@ -60,14 +60,15 @@ impl Default for PageState {
             opening_state: None,
             serving_number: 0,
             poll_after_ms: 5_000,
-            // As the page assumes of releases before 0.4.0, whose status lacks the field.
+            // The waiting room page assumes this value for releases before 0.4.0, whose status lacks the
+            // field.
             poll_within_ms: 50_000,
         }
     }
 }
 
 impl PageState {
-    /// The next request, and when it is due.
+    /// Returns the next request and when it is due.
     pub(super) fn next(&self) -> (RequestKind, u64) {
         SCHEDULED_KINDS
             .into_iter()
@@ -95,7 +96,8 @@ impl PageState {
         }
     }
 
-    /// How long the visitor with this number lets those ahead ask first.
+    /// Returns how long the visitor with this number delays a request, so that those further ahead are served
+    /// first.
     pub(super) fn back_delay_ms(&self, number: u32) -> u64 {
         (number.saturating_sub(self.serving_number).saturating_sub(FRONT_GROUP_SIZE) / BACK_REQUESTS_PER_MS)
             .into()

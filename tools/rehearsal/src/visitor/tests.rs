@@ -1,4 +1,4 @@
-//! What a visitor does next, told step by step.
+//! Step-by-step tests of the simulated visitor's state machine.
 
 use serde_json::{Value, json};
 
@@ -6,7 +6,7 @@ use super::*;
 use crate::plan::{Absence, VisitEnding};
 use crate::request::NoResponse;
 
-/// Arrives at once, and does nothing but wait, enter, hold two seats and pay.
+/// A plan to arrive at once, wait, enter, hold two seats and pay.
 fn basic_plan() -> VisitorPlan {
     VisitorPlan {
         arrives_ms: 0,
@@ -29,7 +29,7 @@ fn basic_plan() -> VisitorPlan {
     }
 }
 
-/// A visitor with their ledger, at a time.
+/// Drives one visitor with a ledger and a simulated clock.
 struct VisitorHarness {
     visitor: Visitor,
     ledger: ResponseLedger,
@@ -51,7 +51,7 @@ impl VisitorHarness {
         self.visitor.step(self.now)
     }
 
-    /// What is asked next, as soon as something is, and when.
+    /// Advances the clock until the visitor sends a request, and returns its kind.
     fn next_request(&mut self) -> RequestKind {
         loop {
             match self.next_action() {
@@ -73,7 +73,7 @@ impl VisitorHarness {
         self
     }
 
-    /// In line as number 7, with only the status and the place still scheduled.
+    /// Returns a visitor who is queueing as number 7, with only the status and place requests scheduled.
     fn queueing(plan: VisitorPlan) -> Self {
         let mut harness = Self::new(plan);
         harness.respond(RequestKind::Join, 201, json!({"state": "waiting", "number": 7, "as_of": "0.5"}));
@@ -89,7 +89,8 @@ impl VisitorHarness {
         harness
     }
 
-    /// Has joined the lobby, and sent what a page sends there. No heartbeat is scheduled.
+    /// Returns a visitor who has joined the lobby and sent the page's first requests. No heartbeat is
+    /// scheduled.
     fn in_lobby() -> Self {
         let mut harness = Self::new(basic_plan());
         harness.respond(RequestKind::Join, 201, json!({"state": "lobby", "as_of": "3.14"}));
@@ -101,7 +102,7 @@ impl VisitorHarness {
         harness
     }
 
-    /// Hears of the draw, which puts the visitor at `lowest_rank` or behind.
+    /// Returns a lobby visitor who has fetched the draw and estimated a rank of at least `lowest_rank`.
     fn after_draw(lowest_rank: u32) -> Self {
         let mut harness = Self::in_lobby();
         assert_eq!(harness.next_request(), RequestKind::Status);
@@ -111,7 +112,7 @@ impl VisitorHarness {
         harness
     }
 
-    /// Answers polls of the status until something else is requested.
+    /// Responds to status polls until the visitor sends another kind of request, and returns that kind.
     fn next_request_besides_status(&mut self, serving_number: u32) -> RequestKind {
         while self.next_request() == RequestKind::Status {
             self.respond(RequestKind::Status, 200, open_status(serving_number));
@@ -119,7 +120,7 @@ impl VisitorHarness {
         self.next_request()
     }
 
-    /// In the seat window.
+    /// Returns a visitor who has entered the seat window.
     fn inside(plan: VisitorPlan) -> Self {
         let mut harness = Self::queueing(plan);
         harness.admit();
@@ -128,7 +129,7 @@ impl VisitorHarness {
         harness
     }
 
-    /// Is told that it may be their turn, and that it is.
+    /// Advances the serving number to the visitor's, and responds to their place query with `admitted`.
     fn admit(&mut self) {
         assert_eq!(self.next_request(), RequestKind::Status);
         self.respond(RequestKind::Status, 200, open_status(7));
@@ -164,7 +165,7 @@ fn problem(kind: &str) -> Value {
 }
 
 #[test]
-fn a_visitor_joins_when_planned_and_asks_for_a_place_that_reflects_the_join() {
+fn a_visitor_joins_on_schedule_and_queries_its_place_after_the_joins_position() {
     let mut harness = VisitorHarness::new(VisitorPlan { arrives_ms: 900, ..basic_plan() });
     assert_eq!(harness.next_action(), NextAction::SleepUntil(900));
     assert_eq!(harness.next_request(), RequestKind::Join);
@@ -177,7 +178,7 @@ fn a_visitor_joins_when_planned_and_asks_for_a_place_that_reflects_the_join() {
 }
 
 #[test]
-fn after_the_draw_the_front_asks_for_its_number_at_once_and_the_back_later() {
+fn after_the_draw_front_visitors_fetch_their_number_at_once_and_others_later() {
     assert_eq!(VisitorHarness::after_draw(1_500).next_action(), NextAction::Send(RequestKind::Place));
     let mut back = VisitorHarness::after_draw(102_000);
     let drawn_at = back.now;
@@ -185,14 +186,14 @@ fn after_the_draw_the_front_asks_for_its_number_at_once_and_the_back_later() {
 }
 
 #[test]
-fn the_back_asks_sooner_when_the_serving_number_nears_its_estimate() {
+fn a_visitor_fetches_their_number_sooner_when_the_serving_number_gets_close() {
     let mut back = VisitorHarness::after_draw(102_000);
     let drawn_at = back.now;
     assert_eq!((back.next_request_besides_status(100_000), back.now - drawn_at), (RequestKind::Place, 4_000));
 }
 
 #[test]
-fn a_drawn_number_is_followed_by_one_proof_and_one_receipt() {
+fn a_visitor_fetches_one_proof_and_one_receipt_after_getting_a_drawn_number() {
     let mut harness = VisitorHarness::after_draw(0);
     harness.respond(
         RequestKind::Place,
@@ -209,7 +210,7 @@ fn a_drawn_number_is_followed_by_one_proof_and_one_receipt() {
 }
 
 #[test]
-fn the_status_is_asked_for_at_the_pace_that_the_server_tells() {
+fn the_status_is_polled_at_the_interval_that_the_server_sets() {
     let mut harness = VisitorHarness::queueing(basic_plan());
     assert_eq!(harness.next_action(), NextAction::SleepUntil(4_000));
     harness.now = 4_000;
@@ -220,7 +221,7 @@ fn the_status_is_asked_for_at_the_pace_that_the_server_tells() {
 }
 
 #[test]
-fn the_place_is_asked_for_at_its_own_interval_and_at_the_turn() {
+fn the_place_is_polled_periodically_and_when_the_serving_number_reaches_it() {
     let mut harness = VisitorHarness::queueing(basic_plan());
     assert_eq!(harness.next_request_besides_status(3), RequestKind::Place);
     assert!((100_000..=125_000).contains(&harness.now), "{}", harness.now);
@@ -235,7 +236,7 @@ fn the_place_is_asked_for_at_its_own_interval_and_at_the_turn() {
 }
 
 #[test]
-fn whoever_listens_polls_seldom() {
+fn a_visitor_with_an_event_stream_polls_rarely() {
     let mut harness = VisitorHarness::queueing(VisitorPlan { listens: true, ..basic_plan() });
     assert!(harness.visitor.wants_event_stream());
     harness.visitor.receives_events = true;
@@ -248,7 +249,7 @@ fn whoever_listens_polls_seldom() {
 }
 
 #[test]
-fn a_whole_evening_ends_in_a_booking() {
+fn a_paying_visitor_joins_enters_holds_and_books() {
     let mut harness = VisitorHarness::holding(basic_plan());
     assert_eq!(harness.next_request(), RequestKind::Booking);
     harness.respond(RequestKind::Booking, 201, json!({"state": "booked"}));
@@ -267,7 +268,7 @@ fn a_whole_evening_ends_in_a_booking() {
 }
 
 #[test]
-fn whoever_does_not_show_up_comes_back_or_does_not() {
+fn a_no_show_visitor_returns_only_if_planned() {
     let mut harness = VisitorHarness::queueing(VisitorPlan { no_show: true, ..basic_plan() });
     harness.admit();
     assert_eq!(
@@ -289,7 +290,7 @@ fn whoever_does_not_show_up_comes_back_or_does_not() {
 }
 
 #[test]
-fn whoever_falls_silent_asks_nothing_until_they_are_back() {
+fn an_away_visitor_sends_no_requests_until_they_return() {
     let away = Absence { after_ms: 1_000, for_ms: 60_000 };
     let mut harness =
         VisitorHarness::queueing(VisitorPlan { away: Some(away), listens: true, ..basic_plan() });
@@ -300,7 +301,7 @@ fn whoever_falls_silent_asks_nothing_until_they_are_back() {
 }
 
 #[test]
-fn whoever_gives_up_leaves_and_whoever_reloads_asks_for_their_place() {
+fn giving_up_sends_a_leave_and_reloading_queries_the_place() {
     let mut harness = VisitorHarness::queueing(VisitorPlan { leaves_ms: Some(2_000), ..basic_plan() });
     assert_eq!((harness.next_request(), harness.now), (RequestKind::Leave, 2_000));
     harness.respond(RequestKind::Leave, 200, json!({"state": "left"}));
@@ -312,7 +313,7 @@ fn whoever_gives_up_leaves_and_whoever_reloads_asks_for_their_place() {
 }
 
 #[test]
-fn whoever_gives_up_after_missing_their_turns_was_not_told_that_they_left() {
+fn leaving_with_a_spent_ticket_records_no_acknowledgement() {
     let mut harness = VisitorHarness::queueing(VisitorPlan { leaves_ms: Some(2_000), ..basic_plan() });
     harness.now = 2_000;
     harness.respond(RequestKind::Leave, 200, json!({"state": "spent"}));
@@ -321,7 +322,7 @@ fn whoever_gives_up_after_missing_their_turns_was_not_told_that_they_left() {
 }
 
 #[test]
-fn a_command_without_a_definite_answer_is_sent_again_until_it_has_one() {
+fn a_command_with_an_unknown_outcome_is_retried_until_it_gets_a_response() {
     let mut harness = VisitorHarness::holding(basic_plan());
     assert_eq!(harness.next_request(), RequestKind::Booking);
     let begun = harness.now;
@@ -339,7 +340,7 @@ fn a_command_without_a_definite_answer_is_sent_again_until_it_has_one() {
 }
 
 #[test]
-fn whoever_finds_seats_taken_chooses_others_and_goes_when_there_are_none() {
+fn a_visitor_retries_when_seats_are_taken_and_leaves_when_none_are_free() {
     let mut harness = VisitorHarness::inside(basic_plan());
     for _ in 1..MAX_SEAT_ATTEMPTS {
         assert_eq!(harness.next_request(), RequestKind::SeatMap);
@@ -357,7 +358,7 @@ fn whoever_finds_seats_taken_chooses_others_and_goes_when_there_are_none() {
 }
 
 #[test]
-fn whoever_does_not_pay_gives_the_seats_back_or_vanishes() {
+fn a_visitor_who_does_not_pay_releases_the_hold_or_abandons_it() {
     let mut harness = VisitorHarness::holding(VisitorPlan { ending: VisitEnding::Releases, ..basic_plan() });
     assert_eq!(harness.next_request(), RequestKind::Release);
     harness.respond(RequestKind::Release, 200, json!({"state": "released"}));
@@ -377,7 +378,7 @@ fn whoever_does_not_pay_gives_the_seats_back_or_vanishes() {
 }
 
 #[test]
-fn a_success_that_is_asked_for_again_must_be_told_again() {
+fn a_repeated_command_that_does_not_return_200_is_an_inconsistency() {
     let mut harness = VisitorHarness::repeating(basic_plan(), 100.0);
     harness.respond(RequestKind::Join, 201, json!({"state": "waiting", "number": 7}));
     assert_eq!(harness.next_request(), RequestKind::Join);
@@ -396,7 +397,7 @@ fn a_success_that_is_asked_for_again_must_be_told_again() {
 }
 
 #[test]
-fn an_entry_that_is_said_again_after_an_outage_may_find_the_visit_over() {
+fn a_repeated_entry_may_return_410_after_an_outage() {
     let mut harness = VisitorHarness::repeating(basic_plan(), 100.0);
     (harness.visitor.phase, harness.visitor.number) = (Phase::Admitted { enter_at: 0 }, Some(7));
     harness.respond(RequestKind::Entry, 200, json!({"state": "inside", "number": 7}));
@@ -408,7 +409,7 @@ fn an_entry_that_is_said_again_after_an_outage_may_find_the_visit_over() {
 }
 
 #[test]
-fn a_number_that_changes_and_a_ticket_that_is_forgotten_are_broken_promises() {
+fn a_changed_number_and_a_forgotten_ticket_are_recorded_as_inconsistencies() {
     let mut harness = VisitorHarness::queueing(basic_plan());
     assert_eq!(harness.next_request(), RequestKind::Status);
     harness.respond(RequestKind::Status, 200, open_status(7));
@@ -424,7 +425,7 @@ fn a_number_that_changes_and_a_ticket_that_is_forgotten_are_broken_promises() {
 }
 
 #[test]
-fn what_is_told_of_the_turn_is_noted_to_be_compared() {
+fn wait_estimates_are_recorded_in_the_ledger() {
     let mut harness = VisitorHarness::new(basic_plan());
     harness.respond(RequestKind::Join, 201, json!({"state": "waiting", "number": 7}));
     let eta = json!({"expected": "2026-03-01T11:20:00Z", "early": "2026-03-01T11:18:30Z", "late": "2026-03-01T11:22:10Z"});

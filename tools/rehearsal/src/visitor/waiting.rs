@@ -1,7 +1,7 @@
-//! The requests of a waiting visitor, on the schedule of `web/waiting-room/`.
+//! The requests of a waiting visitor, on the same schedule as `web/waiting-room/`.
 //!
-//! Left out are the page's files, the hall that it shows meanwhile, and the receipt keys. They are cacheable, and the
-//! same for all visitors.
+//! It omits the page's static files, the hall preview and the receipt keys, which are cacheable and the same
+//! for all visitors.
 
 use usher_events::event::TicketState;
 
@@ -11,7 +11,7 @@ use crate::ledger::{Acknowledgement, Inconsistency, ResponseLedger, WaitEstimate
 use crate::plan::Absence;
 use crate::request::{RequestKind, ResponseData};
 
-/// The wait after a refused heartbeat, and when a response names no interval.
+/// The interval used after a refused heartbeat, and when a response specifies none.
 const DEFAULT_INTERVAL_MS: u64 = 5_000;
 /// The receipt is requested within this time of learning the number.
 const RECEIPT_WITHIN_MS: u64 = 60_000;
@@ -74,7 +74,8 @@ impl Visitor {
             response.next_in_s.map_or(DEFAULT_INTERVAL_MS, |seconds| seconds.saturating_mul(1_000));
         wait_ms = self.rng.between(wait_ms / 1_000 * 855, wait_ms / 1_000 * 1_045);
         if !std::mem::replace(&mut self.page.has_sent_heartbeat, true) {
-            // A crowd that joined together must not stay together.
+            // Randomise the first interval, so that visitors who joined together do not keep sending
+            // heartbeats together.
             wait_ms = self.rng.below(wait_ms);
         }
         self.page.schedule(RequestKind::Presence, now.saturating_add(wait_ms));
@@ -94,7 +95,7 @@ impl Visitor {
         self.page.schedule(RequestKind::Status, now + wait_ms);
     }
 
-    /// Takes note of the opening's status, from a poll or an event.
+    /// Handles the opening's status, from a poll or a server-sent event.
     pub(crate) fn handle_status(&mut self, now: u64, response: &ResponseData) {
         if !matches!(self.phase, Phase::Queueing) {
             return;
@@ -139,7 +140,7 @@ impl Visitor {
     pub(super) fn handle_draw(&mut self, now: u64, response: &ResponseData) {
         self.page.cancel(RequestKind::Draw);
         if self.needs_rank() {
-            // Without an estimate, the visitor may be at the front.
+            // Without an estimate, assume that the visitor is at the front.
             self.page.rank = RankState::Estimated { at: now, lowest: response.lowest_rank.unwrap_or(0) };
             self.page.follow_estimate();
         }
@@ -152,7 +153,8 @@ impl Visitor {
                 let after_ms = response.poll_after_ms.unwrap_or(DEFAULT_INTERVAL_MS);
                 let mut wait_ms = self.rng.between(after_ms, after_ms + after_ms / 4);
                 if number <= self.page.serving_number {
-                    // The status cannot announce the turn of a visitor who was passed.
+                    // Poll sooner, because the serving number has already passed this visitor and so cannot
+                    // signal their admission.
                     wait_ms = wait_ms.min(self.page.poll_within_ms);
                 }
                 self.page.schedule(RequestKind::Place, now + wait_ms);
@@ -187,7 +189,7 @@ impl Visitor {
         }
     }
 
-    /// Takes note of a join's or a query's description of the visitor's ticket.
+    /// Updates the visitor from the ticket in a join or place response.
     fn update_ticket(&mut self, now: u64, response: &ResponseData, ledger: &mut ResponseLedger) {
         self.page.ticket = response.ticket_state();
         self.track_as_of(response);
@@ -209,7 +211,7 @@ impl Visitor {
         }
     }
 
-    /// Makes later queries reflect this response.
+    /// Stores the response's log position, so that later queries wait for it.
     fn track_as_of(&mut self, response: &ResponseData) {
         if response.as_of.is_some() {
             self.after.clone_from(&response.as_of);

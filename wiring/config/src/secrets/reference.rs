@@ -1,5 +1,5 @@
-//! What a setting says where its value stands elsewhere: `{ file = "..." }`, or
-//! `{ aws_secret = "..." }`, each with a `key` if that is JSON.
+//! Secret references in the settings: `{ file = "..." }` or `{ aws_secret = "..." }`, each with an optional
+//! `key` into a JSON secret.
 
 use std::collections::BTreeSet;
 use std::path::PathBuf;
@@ -9,7 +9,7 @@ use secrecy::ExposeSecret;
 
 use super::SecretContents;
 
-/// Where a value stands.
+/// The location of a referenced secret.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
 pub enum SecretSource {
     File(PathBuf),
@@ -17,7 +17,7 @@ pub enum SecretSource {
     Aws(String),
 }
 
-/// Why a setting has no value.
+/// A setting's secret reference is malformed or cannot be resolved.
 #[derive(Debug, thiserror::Error)]
 #[error("{setting}: {why}")]
 pub struct SecretReferenceError {
@@ -40,11 +40,11 @@ enum ReferenceError {
     MissingKey(String),
 }
 
-/// What a setting says instead of its value.
+/// A reference to a secret, written in place of a setting's value.
 #[derive(Debug)]
 pub struct SecretReference {
     source: SecretSource,
-    /// Which part of it, if it is JSON.
+    /// The field to extract, if the secret is a JSON object.
     key: Option<String>,
 }
 
@@ -53,12 +53,12 @@ const AWS_FIELD: &str = "aws_secret";
 const KEY_FIELD: &str = "key";
 
 impl SecretReference {
-    /// Whether `value` is one: no setting is a table with such keys.
+    /// Whether `value` is a secret reference. No real setting is a table with these keys.
     pub fn is_reference(value: &Value) -> bool {
         value.as_dict().is_some_and(|table| table.contains_key(FILE_FIELD) || table.contains_key(AWS_FIELD))
     }
 
-    /// None: `value` is the setting itself.
+    /// Parses `value` as a reference. Returns `None` if it is a plain setting.
     fn parse(value: &Value) -> Option<Result<Self, ReferenceError>> {
         let table = value.as_dict().filter(|_| Self::is_reference(value))?;
         Some(Self::from_table(table).ok_or(ReferenceError::Malformed))
@@ -79,17 +79,17 @@ impl SecretReference {
         (table.len() == known).then_some(Self { source: place, key })
     }
 
-    /// What `contents` say, for a setting that is like `default`.
+    /// Resolves the reference from `contents`, to a value of the same type as `default`.
     fn resolve(&self, default: Option<&Value>, contents: &SecretContents) -> Result<Value, ReferenceError> {
         let text = contents.get(&self.source).ok_or(ReferenceError::NotFetched)?.expose_secret();
         let part = match &self.key {
             Some(key) => &json_field(text, key)?,
-            // Editors end the last line, too.
+            // Strip the trailing newline that editors add.
             None => text.strip_suffix('\n').map_or(text, |line| line.strip_suffix('\r').unwrap_or(line)),
         };
         match default {
             None | Some(Value::String(..)) => Ok(part.into()),
-            // A list, as JSON or as it stands in the environment.
+            // Parse a non-text setting as JSON, or else in the syntax of environment variables.
             Some(_) => match serde_json::from_str::<serde_json::Value>(part) {
                 Ok(json) => Value::serialize(json).map_err(|_| ReferenceError::InvalidValue),
                 Err(_) => {
@@ -101,9 +101,9 @@ impl SecretReference {
     }
 }
 
-/// The value of `key` in an object.
+/// Returns the value of `key` in a JSON object.
 fn json_field(json: &str, key: &str) -> Result<String, ReferenceError> {
-    // What is wrong with it is not told: that would tell of the secret.
+    // Omit the parse error, because it could reveal part of the secret.
     let object: serde_json::Map<String, serde_json::Value> =
         serde_json::from_str(json).map_err(|_| ReferenceError::NotAnObject(key.to_owned()))?;
     match object.get(key) {
@@ -117,7 +117,7 @@ fn child_path(setting: &str, key: impl std::fmt::Display) -> String {
     if setting.is_empty() { key.to_string() } else { format!("{setting}.{key}") }
 }
 
-/// Adds all places that `value` names, which is the setting called `setting`.
+/// Adds the sources of all references in `value`, whose setting path is `setting`, to `sources`.
 pub(super) fn collect_sources(
     value: &Value,
     setting: &str,
@@ -140,8 +140,8 @@ pub(super) fn collect_sources(
     }
 }
 
-/// What of `value` stands elsewhere, with its own value; none if nothing does.
-/// Lists are whole, since layers of settings replace them as a whole.
+/// Returns the parts of `value` that contain references, resolved; `None` if there are none. Lists are
+/// returned whole, because a settings layer replaces a list as a whole.
 pub(super) fn resolved_overrides(
     value: &Value,
     default: Option<&Value>,
@@ -171,7 +171,7 @@ pub(super) fn resolved_overrides(
     }
 }
 
-/// All of `value`, with what stands elsewhere.
+/// Returns all of `value`, with its references resolved.
 fn resolve_all(
     value: &Value,
     default: Option<&Value>,
@@ -201,7 +201,7 @@ fn resolve_all(
 mod tests {
     use super::*;
 
-    /// What becomes of `settings` where a file and a secret say `text`.
+    /// Resolves `settings` when both the referenced file and the AWS secret contain `text`.
     fn read(settings: &str, text: &str) -> Result<Option<Value>, String> {
         let contents = SecretContents::from([
             (SecretSource::File("/secret".into()), text.into()),
@@ -219,7 +219,7 @@ mod tests {
     }
 
     #[test]
-    fn a_text_is_taken_as_it_stands_without_the_end_of_its_line() {
+    fn a_text_secret_is_used_verbatim_without_its_trailing_newline() {
         for (text, password) in
             [("12345\n", "12345"), ("true", "true"), (" a b \r\n", " a b "), ("[a]", "[a]")]
         {
@@ -229,7 +229,7 @@ mod tests {
     }
 
     #[test]
-    fn a_part_of_a_secret_in_json_is_named_by_its_key() {
+    fn a_key_selects_one_field_of_a_json_secret() {
         let setting = "{postgres = {password = {aws_secret = \"usher/db\", key = \"password\"}}}";
         let json = r#"{"username": "usher", "password": "p@ss \"word\"", "port": 5432}"#;
         let found = read(setting, json).unwrap().unwrap();
@@ -243,7 +243,7 @@ mod tests {
     }
 
     #[test]
-    fn a_list_may_stand_elsewhere_and_so_may_texts_in_it() {
+    fn a_whole_list_or_a_value_inside_it_can_be_a_secret_reference() {
         let ring = value("{draw = {keys = [{id = \"a\", secret = \"s\"}]}}");
         for text in [r#"[{"id": "a", "secret": "s"}]"#, r#"[{id = "a", secret = "s"}]"#] {
             assert_eq!(read("{draw = {keys = {file = \"/secret\"}}}", text).unwrap(), ring);
@@ -253,12 +253,12 @@ mod tests {
     }
 
     #[test]
-    fn what_stands_in_the_settings_stays_there() {
+    fn settings_without_references_produce_no_overrides() {
         assert_eq!(read("{postgres = {password = \"plain\"}, log = {partitions = 4}}", "").unwrap(), None);
     }
 
     #[test]
-    fn a_place_that_nobody_understands_is_an_error_that_names_the_setting() {
+    fn a_malformed_secret_reference_is_reported_with_its_setting() {
         for table in ["{file = 7}", "{file = \"a\", aws_secret = \"b\"}", "{file = \"a\", name = \"b\"}"] {
             let fault = read(&format!("{{postgres = {{password = {table}}}}}"), "").unwrap_err();
             assert!(fault.starts_with("postgres.password: expected { file"), "{fault}");

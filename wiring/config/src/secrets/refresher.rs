@@ -1,5 +1,5 @@
-//! Fetches secrets again while usher runs, on a schedule and when a server
-//! refuses one, and has those who use them go on with what is new.
+//! Refreshes secrets while usher runs, periodically and whenever a server rejects one, and passes new values
+//! to their users.
 
 use std::fmt;
 use std::sync::Arc;
@@ -16,16 +16,16 @@ use crate::Config;
 /// Differs from the module path because operators' log filters match on it.
 const LOG_TARGET: &str = "usher_config::secrets::keeper";
 
-/// How often it is looked for a new secret after a server refused one, and how
-/// many times: a rotation changes the server's password first.
+/// The interval and number of refetches after a server rejects a secret. Several are needed because a
+/// rotation changes the server's password first.
 const REFETCH_INTERVAL: Duration = Duration::from_secs(1);
 const MAX_REFETCHES: u32 = 5;
-/// How long nobody is asked after that was in vain.
+/// The pause after a requested refresh that found no new secret.
 const REFETCH_COOLDOWN: Duration = Duration::from_secs(10);
 
 type Subscriber = Box<dyn Fn(&Config) + Send>;
 
-/// Tells whoever wants to know when secrets were renewed. Cheap to clone.
+/// Notifies subscribers when secrets are rotated. Cheap to clone.
 #[derive(Clone, Default)]
 pub struct Rotation(Option<Arc<RotationState>>);
 
@@ -38,7 +38,7 @@ struct RotationState {
 #[derive(Default)]
 struct Subscribers {
     all: Vec<Subscriber>,
-    /// The settings since the first renewal.
+    /// The settings after the latest rotation; `None` before the first.
     newest: Option<Config>,
 }
 
@@ -49,13 +49,13 @@ impl fmt::Debug for Rotation {
 }
 
 impl Rotation {
-    /// For those who are refused with a secret.
+    /// Returns a handle with which a client whose secret was rejected can request a refresh.
     pub fn trigger(&self) -> RotationTrigger {
         self.0.as_ref().map(|shared| shared.listener.trigger()).unwrap_or_default()
     }
 
-    /// Whenever a secret is renewed, has `take` take what `make` makes of the
-    /// settings. What cannot be made of them is not taken.
+    /// After each rotation, calls `build` with the new settings and passes the result to `apply`. If `build`
+    /// fails, the previous value stays in use.
     pub fn subscribe<T, E: fmt::Display>(
         &self,
         build: impl Fn(&Config) -> Result<T, E> + Send + 'static,
@@ -76,11 +76,11 @@ impl Rotation {
     }
 }
 
-/// Keeps secrets fresh, in a thread of its own for as long as the process runs.
+/// Refreshes secrets on its own thread for as long as the process runs.
 pub struct SecretRefresher {
-    /// All settings but what stands elsewhere.
+    /// The settings layers, with secret references unresolved.
     pub layers: Figment,
-    /// What stood there last.
+    /// The most recently fetched secrets.
     pub contents: SecretContents,
     pub every: Duration,
 }
@@ -98,7 +98,7 @@ impl SecretRefresher {
     async fn run(mut self, shared: &RotationState) {
         let (fetch, mut is_failing) = (SecretFetcher::default(), false);
         loop {
-            // So that not all instances ask together.
+            // Add jitter, so that instances do not all fetch at the same time.
             let pause = self.every.mul_f64(rand::random_range(0.9..1.1));
             let is_requested = tokio::time::timeout(pause, shared.listener.wait_for_request()).await.is_ok();
             let mut rotated = self.refresh(&fetch, &mut is_failing, shared).await;
@@ -119,7 +119,8 @@ impl SecretRefresher {
         }
     }
 
-    /// Fetches all; whether something is new.
+    /// Fetches all secrets and notifies the subscribers of any change. Returns whether new secrets were
+    /// applied.
     async fn refresh(
         &mut self,
         fetch: &SecretFetcher,

@@ -1,4 +1,4 @@
-//! How Kafka's brokers are reached.
+//! Builds the connection settings for the Kafka brokers.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -17,7 +17,7 @@ use super::client_identity;
 use super::tokens::{self, TokenSource};
 use crate::RoleError;
 
-/// How Kafka is reached.
+/// Builds the Kafka configuration from the settings.
 pub fn kafka(config: &Config) -> Result<KafkaConfig, RoleError> {
     let kafka = &config.kafka;
     if kafka.brokers.is_empty() {
@@ -41,7 +41,7 @@ fn setting_error(what: impl Into<String>) -> RoleError {
     RoleError::Setting(what.into())
 }
 
-/// What is shown to the brokers, and goes on being shown when it is renewed.
+/// Builds the brokers' TLS and login settings, and keeps them current when secrets or tokens are rotated.
 fn security(config: &Config) -> Result<Security, RoleError> {
     let (trigger, refused) = (config.rotation.trigger(), Arc::new(Notify::new()));
     let notify_refused = Arc::clone(&refused);
@@ -103,7 +103,7 @@ fn login(kafka: &Kafka) -> Result<Option<Login>, RoleError> {
     Ok(Some(Login::Password { mechanism, username, password }))
 }
 
-/// Who gives tokens, if brokers want some.
+/// Returns the source of login tokens, if the SASL mechanism uses them.
 fn token_source(config: &Config) -> Result<Option<TokenSource>, RoleError> {
     match config.kafka.mechanism {
         Mechanism::AwsMskIam => Ok(Some(TokenSource::Aws(config.kafka.region.clone()))),
@@ -119,7 +119,7 @@ fn token_source(config: &Config) -> Result<Option<TokenSource>, RoleError> {
     }
 }
 
-/// Whom an identity provider gives tokens.
+/// Returns the OAuth client credentials for the identity provider.
 fn client_credentials(kafka: &Kafka) -> Result<ClientCredentials, RoleError> {
     let Kafka { token_endpoint, client_id, client_secret, scope, .. } = kafka;
     if token_endpoint.is_empty() || client_id.is_empty() || client_secret.expose_secret().is_empty() {

@@ -1,5 +1,4 @@
-//! Tokens that Kafka's brokers take for a password. Each is good for a while,
-//! so there is always a newer one.
+//! Refreshes the short-lived tokens with which usher logs in to the Kafka brokers.
 
 use std::sync::Arc;
 use std::time::{Duration, SystemTime};
@@ -13,18 +12,18 @@ use usher_reach::fetch::Fetcher;
 use usher_reach::rotation::Rotating;
 use usher_reach::token::{self, ClientCredentials};
 
-/// The least time between two tokens, and the most after a failure.
+/// The minimum time between two token requests, and the maximum backoff after a failure.
 const MIN_REFRESH_INTERVAL: Duration = Duration::from_secs(1);
 const AFTER_FAILURE: Backoff = Backoff::new(MIN_REFRESH_INTERVAL, Duration::from_secs(30));
-/// A token is replaced after this part of its life. Clients ask for another
-/// after four fifths.
+/// The fraction of a token's lifetime after which it is replaced. Kafka clients request a new one at four
+/// fifths.
 const REFRESH_AT_LIFETIME_FRACTION: f64 = 0.6;
 
-/// Who gives tokens.
+/// The source of Kafka login tokens.
 pub(super) enum TokenSource {
-    /// An identity provider.
+    /// An OAuth identity provider.
     Provider(Box<Fetcher>, Rotating<ClientCredentials>),
-    /// The account at Amazon signs them, for a region.
+    /// Amazon MSK tokens, signed with the AWS credentials for this region.
     Aws(String),
 }
 
@@ -49,8 +48,8 @@ impl TokenSource {
     }
 }
 
-/// Shows tokens of `giver` to the brokers, for ever: a new one in time, and at
-/// once when one was `refused`.
+/// Supplies tokens from `source` to the Kafka clients forever: a new one before each expires, and promptly
+/// when one is `refused`.
 pub(super) async fn refresh_forever(source: TokenSource, security: Security, refused: Arc<Notify>) {
     let aws = match &source {
         TokenSource::Aws(_) => Some(Aws::new().await),

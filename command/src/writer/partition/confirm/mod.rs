@@ -48,7 +48,8 @@ impl<T> Partition<T> {
     /// Handles the delivery reports of appended records.
     pub fn on_delivery_reports(&mut self, reports: Vec<AppendReport>, now: Timestamp, random: u64) {
         let was_over = !self.tenure.is_active();
-        // Read first: if a report ends the tenure, the records confirmed before it still count.
+        // Read the epoch before applying the reports: if one ends the tenure, the records confirmed before it
+        // still count.
         let epoch = self.tenure.epoch();
         let mut confirmed = self.tenure.confirmed();
         for report in reports {
@@ -107,7 +108,8 @@ impl<T> Partition<T> {
                             PresenceChange::list_for(opening, &mut changes),
                         ),
                         Ok(None) => {}
-                        // Unexpected: the working copy, which is built from the same events, accepted it.
+                        // This should not happen, because the working copy, built from the same events,
+                        // accepted the event.
                         Err(fault) => {
                             error!(
                                 target: PARTITION, partition = self.id, %opening, %fault,

@@ -15,7 +15,7 @@ const OWNERSHIP_PROOF_MS: i64 = 1_000;
 /// What a record changes in the confirmed state once it is durable.
 #[derive(Debug)]
 pub(crate) enum RecordEffect {
-    /// Nothing: the record only proves ownership.
+    /// No change: the record only proves ownership.
     Heartbeat,
     /// An opening's event, with its position in the opening's hash chain.
     Opening { opening: OpeningId, fact: EventEnvelope, seq: u64, chain: Hash },

@@ -11,7 +11,7 @@ use crate::writer::{Reply, SubmittedCommand};
 /// A decided command's [`Reply`], without its log position.
 #[derive(Debug)]
 pub(crate) enum CommandOutcome {
-    /// `created` is whether this command caused the change.
+    /// The command succeeded. `created` is whether this attempt caused the change.
     Done {
         created: bool,
         resource: Box<CommandResult>,

@@ -15,7 +15,7 @@ type CommandQueue<T> = VecDeque<Box<SubmittedCommand<T>>>;
 /// returns ahead of later ones.
 #[derive(Debug)]
 pub(crate) struct Backlog<T> {
-    /// Commands that wait for the writer to catch up, take over or have room.
+    /// Commands that wait for the writer to catch up, take over or have capacity.
     ready: ByPriority<CommandQueue<T>>,
     /// Openings with a hash job on another thread.
     hashing: HashMap<OpeningId, RunningHashJob<T>>,
@@ -23,8 +23,8 @@ pub(crate) struct Backlog<T> {
 
 #[derive(Debug)]
 struct RunningHashJob<T> {
-    /// While the lobby closes, all of the opening's commands are parked, because they would change it. During the
-    /// draw, only commands that draw are.
+    /// Whether the job closes the lobby. If so, all of the opening's commands are parked, because they would
+    /// change the lobby. During the draw, only commands that draw are parked.
     closes_lobby: bool,
     parked: CommandQueue<T>,
 }
@@ -81,7 +81,7 @@ impl<T> Backlog<T> {
         let parked = std::mem::take(&mut self.hashing).into_values().flat_map(|job| job.parked);
         let ByPriority { high, low } = std::mem::take(&mut self.ready);
         for mut submitted in unconfirmed.chain(parked).chain(high).chain(low) {
-            // The lobby may have changed by the time it is closed again.
+            // Discard the hashes, because the lobby may change before it is closed again.
             submitted.request.command.drop_hashes();
             self.push_back(submitted);
         }

@@ -25,9 +25,9 @@ use crate::writer::{OpeningWithChainHead, Reply};
 /// Why an event was not appended.
 #[derive(Debug)]
 pub(super) enum AppendFailure {
-    /// Its record would exceed the log's size limit.
+    /// The event's record would exceed the log's size limit.
     TooLarge { max_bytes: usize },
-    /// A running instance cannot read its format.
+    /// A running instance cannot read the event's format.
     TooNew,
     /// The tenure has ended, or the event cannot be encoded or applied.
     Failed,
@@ -71,7 +71,7 @@ impl<T> Partition<T> {
         }
     }
 
-    /// Decides commands from the backlog while there is room.
+    /// Decides commands from the backlog while the in-flight limits allow.
     pub(super) fn decide_backlog(&mut self, now: Timestamp) {
         while self.is_deciding() && self.has_capacity() {
             let Some(submitted) = self.backlog.pop_front() else { break };
@@ -93,7 +93,8 @@ impl<T> Partition<T> {
         if matches!(submitted.request.command, Command::AskWhenOver)
             && let Some(evicted) = self.confirmed.evicted.get(&submitted.opening)
         {
-            // Every opening is asked this once an hour, which must not reload them all.
+            // Key expiry queries every opening's end time hourly, so respond without reloading an evicted
+            // opening.
             let resource = Box::new(CommandResult::Over { over_at: evicted.over_at });
             let (sent, outcome) = (self.tenure.sent(), CommandOutcome::Done { created: false, resource });
             return self.replies.push(sent + 1, sent, submitted, outcome);
@@ -119,9 +120,10 @@ impl<T> Partition<T> {
                     return self.outputs.push(Output::Reply(submitted.reply_to, Reply::Unknown));
                 }
             },
-            // The original's record is either confirmed or in flight.
+            // A retry: the original command's record is either confirmed or in flight.
             Ok(Decision::Repeated) => (sent, sent, self.success_outcome(&submitted, false)),
-            // True only if this writer still owns the partition, which one more record proves.
+            // The state is current only if this writer still owns the partition, so wait for one more record
+            // to prove it.
             Ok(Decision::Already) => (sent + 1, sent, self.success_outcome(&submitted, false)),
             Err(refusal) => (self.refusal_barrier(now), sent, refused(refusal)),
         };

@@ -8,7 +8,7 @@ use usher_events::ids::{OpeningId, SeatId, ShowingId};
 use usher_events::time::Timestamp;
 use usher_opening::{Command, Refusal};
 
-/// The most seats that one event lists.
+/// The maximum number of seats that one refusal count event lists.
 const MAX_COUNTED_SEATS: usize = 1_000;
 
 /// Refusals that have not been recorded yet.
@@ -27,7 +27,7 @@ struct RefusalTally {
 impl RefusalCounts {
     /// Counts one refusal. The opening must exist.
     pub(crate) fn add(&mut self, opening: &OpeningId, refusal: &Refusal, now: Timestamp) {
-        // The handler retries with the key, so no client is refused.
+        // Do not count `KeyNeeded`: the handler retries with the subject key, so no client sees it.
         if *refusal == Refusal::KeyNeeded {
             return;
         }

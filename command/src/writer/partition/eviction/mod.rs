@@ -19,8 +19,8 @@ const EVICT_AFTER_IDLE_MS: i64 = 60_000;
 const EVICTION_BUDGET: usize = 20_000;
 
 impl<T> Partition<T> {
-    /// Evicts idle closed openings, a few at a time. Without a [`shelf`](crate::writer::WriterConfig::shelf), only
-    /// drops their working copies.
+    /// Evicts idle closed openings, a few at a time. Without a [spill
+    /// file](crate::writer::WriterConfig::shelf), only drops their working copies.
     pub fn evict(&mut self, now: Timestamp) {
         if self.eviction.is_scan_due(now) {
             self.working.drop_idle_copies(&self.confirmed, |copy| is_evictable(copy, now));

@@ -1,4 +1,4 @@
-//! Which openings to evict next.
+//! The queue of openings to evict next.
 
 use hashbrown::HashMap;
 use usher_events::ids::OpeningId;
@@ -50,7 +50,8 @@ impl EvictionQueue {
         self.is_failing = false;
     }
 
-    /// Gives up until the next scan. Returns whether this is the first failure in a row.
+    /// Records a failed eviction and gives up until the next scan. Returns whether it is the first failure in
+    /// a row.
     pub(super) fn note_failure(&mut self) -> bool {
         self.candidates.clear();
         !std::mem::replace(&mut self.is_failing, true)

@@ -127,7 +127,7 @@ impl<T> Partition<T> {
         }
     }
 
-    /// The hash job for `stored`, if it is a draw that is too large to hash during the fold.
+    /// Returns the hash job for `stored`, if it is a draw that is too large to hash inline.
     fn large_draw_job(&self, stored: &StoredRecord) -> Option<HashRequest> {
         let opening = stored.record.key.as_ref()?;
         let chained = self.confirmed.openings.get(opening)?;
@@ -164,11 +164,12 @@ impl<T> Partition<T> {
         self.outputs.push(Output::Follow(0));
     }
 
-    /// The reply to a request for a receipt, if this follower knows the ticket's number. This spares the owner the
-    /// crowd's requests after a draw.
+    /// Returns the reply to a receipt request, if this follower knows the ticket's number. This spares the
+    /// owner the burst of such requests after a draw.
     ///
-    /// A number never changes, and a receipt names the log position that it describes, so it stays true even if the
-    /// owner is slightly ahead. A ticket that is unknown here, or has no number yet, may be out of date.
+    /// A number never changes, and a receipt names the log position that it describes, so it stays true even
+    /// if the owner is slightly ahead. A ticket that is unknown here, or has no number yet, may be out of
+    /// date.
     pub(super) fn receipt_from_follower(&self, submitted: &SubmittedCommand<T>) -> Option<Reply> {
         let command = &submitted.request.command;
         if !matches!(command, Command::AskReceipt { .. }) || !self.is_caught_up() {

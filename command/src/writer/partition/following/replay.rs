@@ -59,8 +59,8 @@ impl Replay {
         state.position - u64::from(self.unverified)
     }
 
-    /// Verifies the snapshot if `batch` starts at its last record. Tenures are random, so no other log has the same
-    /// stamp at the same offset.
+    /// Verifies the snapshot if `batch` starts at its last record. Tenure ids are random, so no other log has
+    /// the same fencing token at the same offset.
     pub(super) fn verify(
         &mut self,
         batch: &[DecodedRecord],

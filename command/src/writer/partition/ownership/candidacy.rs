@@ -12,11 +12,11 @@ const TAKEOVER_BACKOFF: Backoff =
     Backoff::new(Duration::from_millis(50), Duration::from_secs(5)).with_jitter(1.0, 1.5);
 /// An instance whose takeover is younger than this is assumed to be alive.
 const RECENT_TAKEOVER_MS: i64 = 5_000;
-/// How long such a takeover is left uncontested.
+/// How long another instance's recent takeover is left uncontested.
 const TAKE_BACK_AFTER_MS: i64 = 1_000;
 
-/// The partition's assignment to this instance, and the backoff between takeovers. Every attempt counts as failed
-/// until [`Self::succeed`].
+/// The partition's assignment to this instance, and the backoff between takeovers. Every attempt counts as
+/// failed until [`Self::record_success`].
 #[derive(Debug)]
 pub(crate) struct TakeoverState {
     wanted: bool,

@@ -16,7 +16,7 @@ use super::{
 use crate::writer::config::LogLocation;
 use crate::writer::state::PartitionState;
 
-/// How long a broker may be away, e.g. while it restarts.
+/// How long a broker may be unavailable, e.g. while it restarts.
 const READ_TIMEOUT: Duration = Duration::from_secs(60);
 const RETRY_INTERVAL: Duration = Duration::from_secs(1);
 
@@ -115,7 +115,8 @@ impl SnapshotBuilder {
             let folded = self.state.fold_with(record.into(), None, is_skipped);
             folded.map_err(|error| SharedSnapshotError::Record(self.partition, Box::new(error)))?;
         }
-        // Once per day of the log: this bounds memory, and late check-ins do not reload an opening for each batch.
+        // Evict closed openings once per day of the log. This bounds memory without reloading an opening for
+        // each batch of late check-ins.
         if self.state.day > day {
             let closed = self.state.openings.iter().filter(|(_, it)| it.opening.archived_from().is_some());
             for opening in closed.map(|(opening, _)| opening.clone()).collect::<Vec<_>>() {

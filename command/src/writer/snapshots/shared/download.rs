@@ -15,9 +15,9 @@ use super::{
     with_timeout,
 };
 
-/// How long a slow database may delay the start. A silent one is given up much sooner.
+/// How long a slow database may delay startup. An unresponsive one times out much sooner.
 const DOWNLOAD_TIMEOUT: Duration = Duration::from_secs(600);
-/// The most chunks of one partition that wait for the disk.
+/// The maximum number of chunks per partition that wait to be written to disk.
 const BUFFERED_CHUNKS: usize = 8;
 
 impl SharedSnapshots {
@@ -81,7 +81,7 @@ impl SharedSnapshots {
     }
 }
 
-/// The partition's snapshot of this version.
+/// Returns the head of the partition's snapshot for this snapshot version.
 fn find_current_version(listed: &[StoredSnapshot], partition: PartitionId) -> Option<SnapshotHead> {
     let needed = version();
     let (ours, others): (Vec<_>, Vec<_>) =
@@ -97,7 +97,7 @@ fn find_current_version(listed: &[StoredSnapshot], partition: PartitionId) -> Op
     ours.first().map(|it| it.head)
 }
 
-/// Verifies each part and writes it to `shelf`. Only one part is in memory at a time.
+/// Verifies each snapshot part and writes it to the spill file. Only one part is in memory at a time.
 fn assemble(mut chunks: mpsc::Receiver<Chunk>, spill_file: &SpillFile) -> Result<SnapshotIndex, SpillError> {
     let mut chunks = std::iter::from_fn(|| chunks.blocking_recv()).peekable();
     let (mut index, mut extents) = (None::<SnapshotIndex<String>>, HashMap::new());

@@ -1,7 +1,8 @@
-//! The tables of `usher_snapshots`.
+//! Queries on the `usher_snapshots` tables.
 //!
-//! An upload is one transaction that locks the snapshot's head, and a download is one statement. So instances need
-//! no other coordination, nobody sees half a snapshot, and an interrupted upload leaves nothing behind.
+//! An upload is one transaction that locks the snapshot's head, and a download is one statement. Instances
+//! therefore need no other coordination, no reader sees a partial snapshot, and an interrupted upload leaves
+//! nothing behind.
 
 use std::collections::HashSet;
 
@@ -16,7 +17,7 @@ use usher_shelf::Packed;
 use super::{RESPONSE_TIMEOUT, Result, SnapshotHead, version, with_timeout};
 
 const CHUNK_BYTES: usize = 1 << 20;
-/// A snapshot can have gigabytes, so the pool's limits are too short.
+/// Longer timeouts for transfers, because a snapshot can be gigabytes in size.
 const TRANSFER_LIMITS: &str =
     "SET LOCAL statement_timeout = '15min'; SET LOCAL idle_in_transaction_session_timeout = '1min'";
 
@@ -27,7 +28,7 @@ pub(super) struct StoredSnapshot {
     pub(super) head: SnapshotHead,
 }
 
-/// A slice of a part.
+/// One chunk of a snapshot part, stored as a single row.
 pub(super) struct Chunk {
     pub(super) part: String,
     pub(super) digest: Vec<u8>,
@@ -113,14 +114,15 @@ pub(super) async fn prune(database: &Database) -> Result<()> {
     Ok(transaction.commit().await?)
 }
 
-/// The replacement of one snapshot. Dropping it changes nothing.
+/// A transaction that replaces one snapshot. Dropping it rolls back.
 pub(super) struct SnapshotUpload {
     transaction: Transaction<'static, Postgres>,
     partition: i64,
 }
 
 impl SnapshotUpload {
-    /// Waits for other uploads of this snapshot, and returns where it ends after them.
+    /// Starts an upload once other uploads of this snapshot have finished, and returns the stored snapshot's
+    /// head.
     pub(super) async fn begin(
         database: &Database,
         partition: PartitionId,
@@ -137,7 +139,7 @@ impl SnapshotUpload {
         Ok((upload, head(stored)))
     }
 
-    /// The names of the stored parts.
+    /// Returns the names of the snapshot's stored parts.
     pub(super) async fn parts(&mut self) -> Result<HashSet<String>> {
         let query = sqlx::query_scalar(
             "SELECT part FROM usher_snapshots.chunks WHERE version = $1 AND partition = $2 AND n = 0",
@@ -146,7 +148,7 @@ impl SnapshotUpload {
         Ok(parts.into_iter().collect())
     }
 
-    /// Deletes all parts but these.
+    /// Deletes all of the snapshot's parts except `parts`.
     pub(super) async fn retain(&mut self, parts: &[String]) -> Result<()> {
         let query = sqlx::query(
             "DELETE FROM usher_snapshots.chunks WHERE version = $1 AND partition = $2 AND part IN (

@@ -58,7 +58,8 @@ impl SharedSnapshots {
         with_timeout("deleting snapshots", UPLOAD_TIMEOUT, store::prune(&self.database)).await
     }
 
-    /// Uploads the partition's local snapshot, unless it is of another log or the shared one is about as recent.
+    /// Uploads the partition's local snapshot, unless it belongs to another log or the shared one is about as
+    /// recent.
     pub async fn upload(&self, partition: PartitionId) -> Result<()> {
         match self.read_local(partition).await? {
             Some(local) if self.is_in_log(partition, local.head).await? => {
@@ -104,7 +105,8 @@ fn name_parts(index: SnapshotIndex) -> Result<(Packed, Vec<(String, Extent)>), S
     let mut named = SnapshotIndex { state: index.state, openings: Vec::new(), halls: Vec::new() };
     for (opening, evicted) in index.openings {
         let mut part = format!("opening/{opening}/{}", evicted.chain);
-        // A takeover extends deadlines without adding to the opening's chain.
+        // Include the takeover time in the name, because a takeover extends deadlines without changing the
+        // opening's hash chain.
         if evicted.archived_from.is_none() {
             part = format!("{part}/{}", named.state.taken_over_at.0);
         }

@@ -1,4 +1,4 @@
-//! Who had which seat, who paid, and whose time was over.
+//! Tests of the rules for seats, payments, deadlines and the seat limit per person.
 
 use usher_events::ids::{BookingId, HoldId, PaymentReference, SeatId, ShowingId};
 use usher_events::states::HoldState;
@@ -7,7 +7,7 @@ use uuid::Uuid;
 use super::*;
 use crate::rule_checker::DeadlineKind;
 
-// --- seats ----------------------------------------------------------------------
+// Seat ownership.
 
 fn hold_id(id: u128) -> HoldId {
     HoldId(Uuid::from_u128(id))
@@ -21,12 +21,12 @@ fn seats(names: &[&str]) -> Vec<SeatId> {
     names.iter().map(|name| SeatId::new(name).unwrap()).collect()
 }
 
-/// Ann and Ben are inside: four events.
+/// The events that bring Ann and Ben into the seat window.
 fn two_visitors_inside() -> Vec<Event> {
     vec![joined(ANN, 1), joined(BEN, 2), admitted(&[(ANN, 1), (BEN, 2)]), entered(ANN), entered(BEN)]
 }
 
-/// What breaks when they do this: `offset` counts from there.
+/// Returns the violations in `events`, which follow Ann and Ben entering. Offsets are relative to that point.
 fn violations_inside(events: impl IntoIterator<Item = Event>) -> Vec<(u64, ViolationKind)> {
     let first = two_visitors_inside().len() as u64;
     violations_in(followed_by(two_visitors_inside(), events))
@@ -119,7 +119,7 @@ fn a_seat_in_two_live_holds_is_a_violation() {
 }
 
 #[test]
-fn a_booked_seat_is_nobody_elses_until_the_booking_is_cancelled() {
+fn holding_a_booked_seat_is_a_violation_until_the_booking_is_cancelled() {
     let bought = [held(1, &["G7"]), booked(1, &["G7"])];
     assert_eq!(violations_inside(followed_by(bought.to_vec(), [held(2, &["G7"])])), [(3, seat_twice(2, 1))]);
     let cancelled = followed_by(bought.to_vec(), [cancelled(1, &["G7"]), held(2, &["G7"])]);
@@ -127,27 +127,27 @@ fn a_booked_seat_is_nobody_elses_until_the_booking_is_cancelled() {
 }
 
 #[test]
-fn a_hold_gives_back_only_what_it_has() {
+fn releasing_a_seat_that_the_hold_lacks_is_a_violation() {
     let seat = seats(&["G8"]).remove(0);
     let not_theirs = ViolationKind::NotTheirs { showing: evening_showing(), seat, hold: hold_id(1) };
     assert_eq!(violations_inside([held(1, &["G7"]), released(1, &["G8"])]), [(2, not_theirs)]);
 }
 
 #[test]
-fn a_seat_that_is_not_for_sale_is_given_to_nobody() {
+fn holding_a_blocked_seat_is_a_violation() {
     let seat = seats(&["G9"]).remove(0);
     let not_for_sale = ViolationKind::NotForSale { showing: evening_showing(), seat, hold: hold_id(1) };
     assert_eq!(violations_inside([held(1, &["G9"])]), [(1, not_for_sale)]);
 }
 
 #[test]
-fn seats_are_chosen_inside_and_by_the_house() {
+fn only_visitors_inside_and_the_box_office_may_hold_seats() {
     let outside = ViolationKind::HeldOutside { ticket: CAT, state: None };
     assert_eq!(violations_in([held_by(CAT, 1, &["G7"])]), [(1, outside)]);
     assert_eq!(violations_in([held_by(Ticket::HOUSE, 1, &["G7"])]), []);
 }
 
-// --- payments -------------------------------------------------------------------
+// Payments and refunds.
 
 fn refund(id: u128, name: &str, reason: RefundReason) -> Event {
     let (booking, hold, payment_reference) = (BookingId(Uuid::from_u128(9)), hold_id(id), payment(name));
@@ -179,7 +179,7 @@ fn a_late_payment_books_if_the_seats_are_still_free() {
 }
 
 #[test]
-fn a_payment_is_settled_once_and_goes_back_only_for_a_true_reason() {
+fn settling_a_payment_twice_or_refunding_for_a_false_reason_is_a_violation() {
     let bought = [held(1, &["G7"]), booked(1, &["G7"])];
     let again = followed_by(bought.to_vec(), [refund(1, "q", RefundReason::AlreadyBooked)]);
     assert_eq!(violations_inside(again), []);
@@ -194,7 +194,7 @@ fn a_payment_is_settled_once_and_goes_back_only_for_a_true_reason() {
     assert_eq!(violations_inside(untrue), [(3, refused)]);
 }
 
-// --- time -----------------------------------------------------------------------
+// Deadlines.
 
 fn delayed_by(mut event: Event, seconds: u32) -> Event {
     let at = NOW.plus_s(seconds);
@@ -208,7 +208,7 @@ fn delayed_by(mut event: Event, seconds: u32) -> Event {
 }
 
 #[test]
-fn nobodys_time_ends_before_they_were_told() {
+fn expiring_a_hold_before_its_deadline_is_a_violation() {
     let hold = |seconds| {
         let until = NOW.plus_s(60);
         let showing = evening_showing();
@@ -233,7 +233,7 @@ fn nobodys_time_ends_before_they_were_told() {
 }
 
 #[test]
-fn a_takeover_gives_everybody_half_a_minute() {
+fn a_writer_takeover_extends_deadlines_by_thirty_seconds() {
     let ended = |ticket| EndedVisit { ticket, state: TicketState::Spent, released: vec![] };
     let ended: Event = VisitsEnded { at: NOW, visits: vec![ended(ANN)] }.into();
     for (seconds, early) in [(29, 1), (30, 0)] {
@@ -250,7 +250,7 @@ fn a_takeover_gives_everybody_half_a_minute() {
     }
 }
 
-// --- shares ---------------------------------------------------------------------
+// The seat limit per person.
 
 fn max_seats_changed(max_seats: u32) -> Event {
     let policy = Policy { max_seats, ..Policy::default() };
@@ -258,7 +258,7 @@ fn max_seats_changed(max_seats: u32) -> Event {
 }
 
 #[test]
-fn all_that_a_person_booked_counts_together_whatever_the_ticket() {
+fn max_seats_counts_bookings_across_all_tickets_of_a_person() {
     let more = |ticket, booked| ViolationKind::MoreThanTheirShare { ticket, booked, max_seats: 2 };
     let two_each = |subjects: [u8; 2]| {
         let join = |(ticket, number, subject)| {
@@ -286,7 +286,7 @@ fn all_that_a_person_booked_counts_together_whatever_the_ticket() {
 }
 
 #[test]
-fn a_stricter_limit_is_not_for_seats_that_were_held_before_it() {
+fn a_lowered_max_seats_does_not_apply_to_seats_already_held() {
     let seats = ["G1", "G2"];
     assert_eq!(
         violations_inside([max_seats_changed(2), held(1, &seats), max_seats_changed(1), booked(1, &seats)]),

@@ -1,8 +1,8 @@
-//! The thread that answers readers' requests from two consumers.
+//! The thread that serves readers' requests from two consumers.
 //!
-//! One would not do. A consumer has one position per partition and one fetch in
-//! flight per broker, so a reader that is behind would take the position from those
-//! at the end, and would wait for their long poll at every step.
+//! One consumer is not enough, because it has one position per partition and one fetch in flight per broker.
+//! A lagging reader would take the position from the readers at the end, and would wait for their long poll
+//! at every step.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -28,8 +28,8 @@ pub(super) type Response = Result<Vec<StoredRecord>, ReadError>;
 /// Asks for the records from `offset` on.
 pub(super) struct Request {
     pub(super) offset: Offset,
-    /// When the reader was created. It gets nothing that was fetched earlier: a new
-    /// reader is how a projection finds out that the topic was replaced.
+    /// When the reader was created. It gets no records fetched earlier, because a projection creates a new
+    /// reader to detect that the topic was replaced.
     pub(super) since: Instant,
     pub(super) reply: oneshot::Sender<Response>,
 }
@@ -74,7 +74,7 @@ impl Drop for Handle {
 #[derive(Default)]
 struct PendingRequests {
     requests: Vec<Request>,
-    /// The partition is known to be this long, so the tail stream will get here.
+    /// The partition is known to reach this offset, so the tail stream will eventually get there.
     known_end: Offset,
 }
 
@@ -85,7 +85,7 @@ impl PendingRequests {
         }
     }
 
-    /// Answers from the fetcher's window, after pulling new records into it if `pull`.
+    /// Responds to requests from the fetcher's window, first pulling new records into it if `pull` is set.
     fn respond_from(&mut self, fetcher: &mut Fetcher, partition: Partition, pull: bool) {
         let pulled = if pull { fetcher.pull(partition) } else { Ok(()) };
         let Some(stream) = fetcher.stream(partition) else { return };
@@ -193,7 +193,7 @@ impl Dispatcher {
             waiting.known_end = end;
             return Ok(());
         }
-        // Readers that were further ahead keep waiting for it.
+        // Readers that were further ahead keep waiting for the restarted tail stream.
         waiting.known_end = self.tail.stream(partition).map_or(end, |stream| stream.window.end());
         self.tail.open(partition, end)
     }

@@ -20,7 +20,7 @@ use crate::{Partition, ReadError};
 
 /// A stream that no reader has used for this long is closed.
 const IDLE_TIMEOUT: Duration = Duration::from_secs(2);
-/// With no timeout at all, a poll would return after one log line.
+/// With a zero timeout, a poll would return after one log line.
 const EVENT_POLL: Duration = Duration::from_micros(50);
 /// The most client errors that are handled at once.
 const MAX_EVENTS: usize = 256;
@@ -29,7 +29,7 @@ const MAX_EVENTS: usize = 256;
 pub(super) struct Stream {
     queue: PartitionQueue<BrokerHealth>,
     pub(super) window: Window,
-    /// The partition ended where the window does. Needs `enable.partition.eof`.
+    /// Whether the window reaches the end of the partition. Needs `enable.partition.eof`.
     pub(super) at_end: bool,
     pub(super) used_at: Instant,
 }
@@ -37,7 +37,7 @@ pub(super) struct Stream {
 /// Why a stream cannot continue after the end of its window.
 pub(super) enum Failure {
     Kafka(KafkaError),
-    /// The next record counts, but cannot be read.
+    /// The next record is valid, but this build cannot decode it.
     Record(DecodeError),
 }
 
@@ -46,11 +46,11 @@ pub(super) enum Failure {
 enum Remedy {
     /// Nothing: librdkafka continues by itself.
     Ignore,
-    /// Tell the readers; librdkafka reconnects by itself.
+    /// Report the error to readers while librdkafka reconnects.
     Wait,
     /// Read the same offset with a new consumer. This one might skip it.
     Reconnect,
-    /// None: the offset does not exist.
+    /// Fail permanently, because the offset does not exist.
     None,
 }
 
@@ -95,7 +95,7 @@ impl Fetcher {
         }
         self.certificates = self.config.security.certificate_generation();
         let consumer = self.config.create_client(&self.settings, self.contact.clone()).map_err(retryable)?;
-        // It may need a token before it connects.
+        // The consumer may need a token before it connects.
         health::drain_events(&consumer);
         Ok(Arc::clone(self.consumer.insert(consumer)))
     }
@@ -103,10 +103,10 @@ impl Fetcher {
     /// Restarts the partition's stream at `offset`, over the existing connections.
     /// The calling thread is unparked whenever the stream has something new.
     pub(super) fn open(&mut self, partition: Partition, offset: Offset) -> Result<(), ReadError> {
-        // Not a seek: that fails once an offset was out of range.
+        // Reassign instead of seeking, because a seek fails once an offset was out of range.
         self.close(partition);
         let (consumer, topic) = (self.consumer()?, &self.config.topic);
-        // Before the assignment, so that no record goes to the consumer's own queue.
+        // Split the queue before assigning, so that no record goes to the consumer's main queue.
         let queue = consumer.split_partition_queue(topic, kafka_partition(partition));
         let mut queue = queue.ok_or_else(|| retryable(format!("partition {partition} is unknown")))?;
         let thread = std::thread::current();
@@ -145,7 +145,7 @@ impl Fetcher {
         }
     }
 
-    /// Moves what has arrived into the partition's window, without waiting.
+    /// Moves received records into the partition's window, without waiting.
     pub(super) fn pull(&mut self, partition: Partition) -> Result<(), Failure> {
         let Some(Stream { queue, window, at_end, .. }) = self.streams.get_mut(&partition) else {
             return Ok(());
@@ -202,7 +202,7 @@ impl Fetcher {
         let (mut outcome, mut reconnect) = (Ok(()), false);
         for event in std::iter::from_fn(|| consumer.poll(EVENT_POLL)).take(MAX_EVENTS) {
             match event {
-                // A record here is missing from its stream.
+                // A record on the main queue is missing from its partition's stream, so reconnect.
                 Ok(_) => reconnect = true,
                 Err(error) if remedy(&error) == Remedy::Ignore => {}
                 Err(error) => {
@@ -267,7 +267,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_fault_that_might_skip_records_has_the_same_place_read_again() {
+    fn errors_that_could_skip_records_cause_a_reconnect() {
         let remedy = |code| remedy(&KafkaError::MessageConsumption(code));
         assert_eq!(remedy(RDKafkaErrorCode::BadMessage), Remedy::Reconnect);
         assert_eq!(remedy(RDKafkaErrorCode::AllBrokersDown), Remedy::Wait);

@@ -9,11 +9,11 @@ use crate::record::{Offset, StoredRecord};
 /// The size of a window, and of a response. One record may exceed it.
 pub(super) const WINDOW_BYTES: usize = 2 * 1024 * 1024;
 
-/// Every record from `start` up to `end`.
+/// A cache of all records with offsets in `start..end`.
 pub(super) struct Window {
     start: Offset,
     end: Offset,
-    /// Each with the time when it was fetched.
+    /// The records, each with the time when it was fetched.
     records: VecDeque<(StoredRecord, Instant)>,
     bytes: usize,
 }
@@ -46,7 +46,7 @@ impl Window {
         self.records.range(self.records.partition_point(|(stored, _)| stored.offset < offset)..)
     }
 
-    /// Whether it has the first record from `offset` on, fetched no earlier than `since`.
+    /// Whether the window has the first record at or after `offset`, fetched no earlier than `since`.
     pub(super) fn contains(&self, offset: Offset, since: Instant) -> bool {
         offset >= self.start && self.records_from(offset).next().is_some_and(|(_, at)| *at >= since)
     }

@@ -1,7 +1,7 @@
-//! The contract of the log port: one suite for all adapters.
+//! The contract suite that every log adapter must pass.
 //!
-//! A `Place` opens handles of one log; opening it again after all handles
-//! are dropped is a restart.
+//! Each test gets a function that opens handles to one log. Reopening it after all handles are dropped
+//! simulates a restart.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -15,13 +15,13 @@ use usher_log::tenure::{Cursor, FencingToken, Verdict, tenure_id};
 use usher_log::tenure::{Progress, TenureState};
 use usher_log::{AppendError, AppendReport, Log, LogReader, ReportSink};
 
-/// How long anything may take before it is broken.
+/// The timeout for any single wait.
 const TIMEOUT: Duration = Duration::from_secs(30);
 
-/// Opens a log: each call is another handle of the same one.
+/// Opens another handle to the same log.
 pub(crate) type OpenLog<'a> = &'a dyn Fn() -> Arc<dyn Log>;
 
-/// Takes reports, and hands them out.
+/// Collects append reports for a test to await.
 pub(crate) struct ReportCollector {
     pub(crate) sink: ReportSink,
     reports: UnboundedReceiver<AppendReport>,
@@ -46,7 +46,7 @@ impl ReportCollector {
     }
 }
 
-/// A takeover.
+/// A takeover record whose nonce is `tenure`.
 pub(crate) fn takeover(tenure: u64) -> Record {
     let takeover = WriterClaimed {
         at: Timestamp(1),
@@ -71,12 +71,12 @@ fn record(tenure: u64, n: u64) -> Record {
     Record { key: Some(OpeningId::new("concert").unwrap()), value: value.into(), headers }
 }
 
-/// Records of one tenure.
+/// Records of one tenure with the sequence numbers in `n`.
 pub(crate) fn burst(tenure: u64, n: std::ops::Range<u64>) -> Vec<Record> {
     n.map(|n| record(tenure, n)).collect()
 }
 
-/// The next records, at least `count`.
+/// Reads until at least `count` records have arrived.
 pub(crate) async fn read(reader: &mut dyn LogReader, count: usize) -> Vec<StoredRecord> {
     let mut records = Vec::new();
     while records.len() < count {
@@ -85,7 +85,7 @@ pub(crate) async fn read(reader: &mut dyn LogReader, count: usize) -> Vec<Stored
     records
 }
 
-/// Folds a partition as every reader does; the stamps of the valid records.
+/// Runs a partition through a `Cursor` and returns the fencing tokens of the records that are not void.
 fn valid_tokens(records: &[StoredRecord]) -> Vec<(u64, u64)> {
     let mut cursor = Cursor::default();
     let judged = |stored: &StoredRecord| {
@@ -99,7 +99,7 @@ fn valid_tokens(records: &[StoredRecord]) -> Vec<(u64, u64)> {
         .collect()
 }
 
-/// Runs the whole suite. Each part uses partitions of a log of its own.
+/// Runs the whole suite, with a new log for each test.
 pub(crate) async fn suite(open_new: &dyn Fn() -> Box<dyn Fn() -> Arc<dyn Log>>) {
     order_and_reports(&*open_new()).await;
     durability(&*open_new()).await;
@@ -109,8 +109,7 @@ pub(crate) async fn suite(open_new: &dyn Fn() -> Box<dyn Fn() -> Arc<dyn Log>>) 
     an_unknown_partition_is_refused(&*open_new()).await;
 }
 
-/// Records land in the order they were handed over, each reported once with
-/// the offset where it is then read.
+/// Records are stored in append order, and each is reported once with the offset at which it is read.
 pub(crate) async fn order_and_reports(open: OpenLog<'_>) {
     let (log, mut sink) = (open(), ReportCollector::new());
     log.append(0, vec![takeover(1)], &sink.sink);
@@ -138,7 +137,7 @@ pub(crate) async fn order_and_reports(open: OpenLog<'_>) {
     assert!(sink.reports.try_recv().is_err(), "each record is reported once");
 }
 
-/// What was acknowledged is there after a restart, and the next offset follows.
+/// Acknowledged records survive a restart, and offsets continue after them.
 pub(crate) async fn durability(open: OpenLog<'_>) {
     let mut sink = ReportCollector::new();
     {
@@ -154,7 +153,6 @@ pub(crate) async fn durability(open: OpenLog<'_>) {
     assert_eq!(valid_tokens(&read(&mut *log.read(0, 0), 51).await).len(), 51);
 }
 
-/// Offsets count in each partition.
 pub(crate) async fn partitions_have_independent_offsets(open: OpenLog<'_>) {
     let (log, mut sink) = (open(), ReportCollector::new());
     log.append(0, vec![takeover(1)], &sink.sink);
@@ -168,7 +166,7 @@ pub(crate) async fn partitions_have_independent_offsets(open: OpenLog<'_>) {
     assert_eq!((log.end(0).await.unwrap(), log.end(1).await.unwrap()), (1, 4));
 }
 
-/// A reader starts in the middle, also of one append, and waits at the end.
+/// A reader can start in the middle of an append, and waits at the end of the log.
 pub(crate) async fn reading_from_a_position_and_from_the_end(open: OpenLog<'_>) {
     let (log, mut sink) = (open(), ReportCollector::new());
     log.append(0, vec![takeover(1)], &sink.sink);
@@ -184,8 +182,8 @@ pub(crate) async fn reading_from_a_position_and_from_the_end(open: OpenLog<'_>) 
     assert_eq!(next.iter().map(|stored| stored.offset).collect::<Vec<_>>(), [20, 21]);
 }
 
-/// A writer that lost the partition still appends; readers void it, and it
-/// sees by its reports that it is over.
+/// A writer that lost the partition keeps appending. Readers treat its records as void, and its reports show
+/// that its tenure has ended.
 pub(crate) async fn a_zombie_writer_is_fenced(open: OpenLog<'_>) {
     let log = open();
     let (mut old_sink, mut new_sink) = (ReportCollector::new(), ReportCollector::new());
@@ -237,7 +235,7 @@ fn apply_reports(state: &mut TenureState, reports: Vec<AppendReport>) -> Vec<Pro
         .collect()
 }
 
-/// A partition that is not there is refused for good, and nothing hangs.
+/// Using a nonexistent partition fails instead of hanging.
 pub(crate) async fn an_unknown_partition_is_refused(open: OpenLog<'_>) {
     let (log, mut sink) = (open(), ReportCollector::new());
     log.append(99, vec![takeover(1)], &sink.sink);
@@ -245,7 +243,6 @@ pub(crate) async fn an_unknown_partition_is_refused(open: OpenLog<'_>) {
     assert!(log.end(99).await.is_err());
 }
 
-/// Some record.
 #[allow(dead_code, reason = "not every adapter's tests need it")]
 pub(crate) fn any_record() -> Record {
     record(1, 1)

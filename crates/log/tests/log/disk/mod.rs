@@ -1,4 +1,4 @@
-//! A disk in memory that fails when it is told to.
+//! An in-memory disk with failure injection.
 
 use std::io;
 use std::sync::{Arc, Mutex};
@@ -6,16 +6,16 @@ use std::sync::{Arc, Mutex};
 use bytes::Bytes;
 use usher_log::embedded::{BLOCK_BYTES, Storage};
 
-/// Cheap to clone: each is a handle of the same disk.
+/// An in-memory disk. Clones are handles to the same one.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct FaultyDisk(Arc<Mutex<State>>);
 
 #[derive(Default)]
 struct State {
     written: Vec<u8>,
-    /// What a power cut leaves.
+    /// The bytes that survive a power cut.
     synced: Vec<u8>,
-    /// So many changes succeed before one fails.
+    /// The number of operations that succeed before the injected failure.
     successes_until_failure: Option<usize>,
 }
 
@@ -36,7 +36,7 @@ impl State {
         }
     }
 
-    /// Changes what is written, then makes it durable; either may fail.
+    /// Applies a change and then syncs it. Either step may fail.
     fn change(&mut self, change: impl FnOnce(&mut Vec<u8>)) -> io::Result<()> {
         self.may_fail()?;
         change(&mut self.written);
@@ -47,13 +47,13 @@ impl State {
 }
 
 impl FaultyDisk {
-    /// After `succeeding` more changes, one fails.
+    /// Injects a failure after `succeeding` more operations.
     pub(crate) fn fail_after(&self, succeeding: usize) {
         self.0.lock().unwrap().successes_until_failure = Some(succeeding);
     }
 
-    /// What may be there when the process is killed now, and when the power is
-    /// cut: nothing of what was not synced, or some sectors of it.
+    /// The possible contents after a crash: everything written, only what was synced, or that plus
+    /// alternating unsynced sectors.
     pub(crate) fn crash_states(&self) -> [Self; 4] {
         const SECTOR: usize = 512;
         let state = self.0.lock().unwrap();
@@ -76,7 +76,7 @@ impl FaultyDisk {
         })))
     }
 
-    /// All that was written.
+    /// All written bytes, synced or not.
     pub(crate) fn bytes(&self) -> Vec<u8> {
         self.0.lock().unwrap().written.clone()
     }

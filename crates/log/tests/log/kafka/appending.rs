@@ -1,4 +1,4 @@
-//! What becomes of appended records.
+//! Tests of appending to Kafka and of the resulting reports.
 
 use std::sync::LazyLock;
 use std::time::Duration;
@@ -23,7 +23,7 @@ async fn a_record_is_read_as_it_was_appended() {
 }
 
 #[tokio::test]
-async fn each_record_is_reported_once_with_its_own_stamp_and_offset() {
+async fn each_record_is_reported_once_with_its_token_and_offset() {
     let topics = TestTopics::new(3).await;
     let (log, mut reports) = (topics.log(), ReportCollector::new());
     for burst in 0..50 {
@@ -43,7 +43,7 @@ async fn each_record_is_reported_once_with_its_own_stamp_and_offset() {
 }
 
 #[tokio::test]
-async fn one_call_of_the_sink_tells_of_one_partition() {
+async fn each_report_callback_covers_a_single_partition() {
     let topics = TestTopics::new(2).await;
     let log = KafkaLog::new(KafkaConfig { producers: 1, ..topics.config.clone() }).unwrap();
     let mut reports = ReportCollector::new();
@@ -64,7 +64,7 @@ async fn one_call_of_the_sink_tells_of_one_partition() {
 }
 
 #[tokio::test]
-async fn the_largest_record_is_taken_and_a_larger_one_is_refused_for_good() {
+async fn a_maximum_size_record_is_stored_and_a_larger_one_fails_permanently() {
     let topics = TestTopics::new(1).await;
     let (log, mut reports) = (topics.log(), ReportCollector::new());
     let mut largest = record(1, 1);
@@ -82,7 +82,7 @@ async fn the_largest_record_is_taken_and_a_larger_one_is_refused_for_good() {
 }
 
 #[tokio::test]
-async fn a_partition_that_does_not_exist_is_refused_for_good() {
+async fn an_unknown_partition_is_a_terminal_error() {
     let topics = TestTopics::new(1).await;
     let (log, mut reports) = (topics.log(), ReportCollector::new());
     log.append(1, vec![record(1, 0)], &reports.sink);
@@ -90,7 +90,7 @@ async fn a_partition_that_does_not_exist_is_refused_for_good() {
     assert!(matches!(log.end(1).await, Err(ReadError::Terminal(_))));
 }
 
-/// A log whose broker is not there. The socket stays bound, so that no other test gets its port.
+/// A log whose broker is unreachable. The socket stays bound, so that no other test gets its port.
 fn unreachable_log(message_timeout: Duration) -> KafkaLog {
     static RESERVED: LazyLock<TcpSocket> = LazyLock::new(|| {
         let socket = TcpSocket::new_v4().unwrap();
@@ -113,7 +113,7 @@ async fn without_a_broker_each_record_is_reported_as_unknown_after_the_message_t
 
 #[tokio::test]
 async fn without_a_broker_the_queue_fills_and_then_refuses_without_waiting() {
-    // An append that waited for room would have it after this timeout, and would refuse nothing.
+    // An append that blocked on a full queue would get space after this timeout, and so would refuse nothing.
     let (log, mut reports) = (unreachable_log(5 * TIMEOUT), ReportCollector::new());
     log.append(0, (0..150_000).map(|n| record(1, n)).collect(), &reports.sink);
     let refused = reports.take(50_000).await;
@@ -132,7 +132,7 @@ async fn a_log_that_is_dropped_still_reports_what_was_in_flight() {
 }
 
 #[tokio::test]
-async fn without_a_broker_the_end_is_not_known_now() {
+async fn without_a_broker_fetching_the_end_offset_is_a_retryable_error() {
     let log = unreachable_log(TIMEOUT);
     assert!(matches!(log.end(0).await, Err(ReadError::Retryable(_))));
 }

@@ -1,4 +1,4 @@
-//! Brokers that a test may kill: a stack of its own.
+//! Private Kafka clusters, whose brokers a test may kill.
 
 use std::path::Path;
 use std::sync::{Arc, Weak};
@@ -13,7 +13,7 @@ use super::test_topics::{TIMEOUT, config};
 
 /// Held while a test uses private brokers, so that two clusters never compete for the CPU.
 static CLUSTER_LOCK: Mutex<()> = Mutex::const_new(());
-/// The single broker. It lives while a test uses it or waits for it.
+/// The shared single-broker stack. It lives while a test uses it or waits for it.
 static SINGLE_BROKER_STACK: std::sync::Mutex<Weak<Stack>> = std::sync::Mutex::new(Weak::new());
 
 /// Exclusive use of running brokers.
@@ -61,7 +61,7 @@ impl Cluster {
         self.stack.call(&["kill-broker", &broker.to_string()]);
     }
 
-    /// Starts a broker again that was killed, and waits until it serves.
+    /// Restarts a killed broker and waits until it serves.
     pub(crate) fn restart(&self, broker: i32) {
         self.stack.call(&["start-broker", &broker.to_string()]);
     }
@@ -73,7 +73,7 @@ impl Cluster {
     }
 }
 
-/// The process that the stack noted in `file`.
+/// Reads a process id from the stack's pid file.
 fn read_pid(file: &Path) -> String {
     std::fs::read_to_string(file).unwrap().split_whitespace().next().unwrap().to_owned()
 }

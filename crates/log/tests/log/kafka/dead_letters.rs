@@ -1,4 +1,4 @@
-//! Dead letters come back as they were kept.
+//! Tests of writing and listing dead letters.
 
 use usher_log::kafka::{DeadLetter, DeadLetters, KafkaConfig};
 
@@ -16,7 +16,7 @@ fn letter(offset: u64) -> DeadLetter {
 }
 
 #[tokio::test]
-async fn a_dead_letter_keeps_the_record_and_says_why_and_where_from() {
+async fn a_dead_letter_stores_the_record_its_origin_and_the_reason() {
     let topics = TestTopics::new(1).await;
     let letters = DeadLetters::new(topics.config.clone()).unwrap();
     assert_eq!(letters.append(&letter(5)).await, Ok(0));
@@ -39,14 +39,14 @@ async fn the_newest_dead_letters_are_listed_oldest_first() {
 }
 
 #[tokio::test]
-async fn no_dead_letters_is_an_empty_list() {
+async fn listing_an_empty_dead_letter_topic_returns_nothing() {
     let topics = TestTopics::new(1).await;
     let letters = DeadLetters::new(topics.config.clone()).unwrap();
     assert_eq!(letters.list(10).await.unwrap(), []);
 }
 
 #[tokio::test]
-async fn an_endless_reason_is_cut_and_the_letter_kept() {
+async fn an_overlong_dead_letter_reason_is_truncated() {
     let topics = TestTopics::new(1).await;
     let letters = DeadLetters::new(topics.config.clone()).unwrap();
     letters.append(&DeadLetter { reason: "ü".repeat(1_000_000), ..letter(0) }).await.unwrap();

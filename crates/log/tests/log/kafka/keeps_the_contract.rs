@@ -1,4 +1,4 @@
-//! The contract of the log port, on Kafka.
+//! Runs the log contract suite on Kafka.
 
 use std::sync::{Arc, Mutex};
 
@@ -7,11 +7,11 @@ use usher_log::Log;
 use super::test_topics::TestTopics;
 use crate::contract;
 
-/// How many logs the suite asks for.
+/// The number of logs that the suite creates.
 const LOGS: usize = 6;
 
 #[tokio::test]
-async fn the_kafka_log_keeps_the_contract() {
+async fn the_kafka_log_passes_the_contract_suite() {
     let mut unused_topics = Vec::new();
     for _ in 0..LOGS {
         unused_topics.push(TestTopics::new(2).await);

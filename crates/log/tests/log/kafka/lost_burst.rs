@@ -1,6 +1,6 @@
-//! The fault that tenures are for, on three real brokers: when a leader dies,
-//! librdkafka gives up old records and still delivers younger ones, at offsets
-//! without a gap. `compose/stack run -- cargo test` says where the stack is.
+//! Reproduces, on three real brokers, the failure that tenures protect against. When a leader dies,
+//! librdkafka times out old records but still delivers newer ones, at consecutive offsets. Run it with
+//! `compose/stack run -- cargo test`.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -15,16 +15,16 @@ use usher_log::{AppendReport, Log};
 use super::cluster::Cluster;
 use super::test_topics::{ReportCollector, TIMEOUT, read, record};
 
-/// How many records are sent every [`BEAT`].
+/// The number of records sent every [`BURST_INTERVAL`].
 const RECORDS_PER_BURST: usize = 10;
 const BURST_INTERVAL: Duration = Duration::from_millis(2);
 
 #[tokio::test(flavor = "multi_thread")]
 #[ignore = "a trial: needs three brokers"]
-async fn records_that_land_behind_lost_ones_are_void_and_end_the_reign() {
+async fn records_stored_after_lost_ones_are_void_and_the_tenure_ends() {
     let cluster = Cluster::with_three_brokers().await;
-    // Longer than the followers need to elect a leader once they may: what is
-    // sent just before the first record is given up must live to land.
+    // The timeout must exceed the election time, so that records sent just before the first timeout survive
+    // to be stored.
     let config = KafkaConfig { message_timeout: Duration::from_secs(12), ..cluster.config(1) };
     ensure_topics(&config).await.unwrap();
     let mut writer = Writer::new(&config, 71);
@@ -68,7 +68,7 @@ async fn records_that_land_behind_lost_ones_are_void_and_end_the_reign() {
 
 #[tokio::test(flavor = "multi_thread")]
 #[ignore = "a trial: needs three brokers"]
-async fn a_leader_that_dies_costs_no_tenure_when_records_may_wait_for_the_next() {
+async fn a_tenure_survives_leader_failover_within_the_message_timeout() {
     let cluster = Cluster::with_three_brokers().await;
     let config = KafkaConfig { message_timeout: TIMEOUT, ..cluster.config(1) };
     ensure_topics(&config).await.unwrap();
@@ -97,16 +97,16 @@ fn offsets(stored: &[StoredRecord]) -> Vec<Offset> {
     stored.iter().map(|stored| stored.offset).collect()
 }
 
-/// A writer as the protocol wants it, with nothing to decide.
+/// A minimal writer that follows the fencing protocol.
 struct Writer {
     log: Arc<dyn Log>,
     reports: ReportCollector,
     tenure_state: TenureState,
-    /// What the takeover drew, and where it stands.
+    /// The takeover's nonce. `epoch` is its offset.
     nonce: u64,
     epoch: Offset,
     reported: u64,
-    /// Rank and offset of what was reported as durable, in this tenure.
+    /// The sequence number and offset of each record acknowledged in this tenure.
     acknowledged: BTreeSet<(u64, Offset)>,
     first_lost: Option<u64>,
 }
@@ -125,7 +125,7 @@ impl Writer {
         }
     }
 
-    /// Takes over, folds up to the takeover, serves.
+    /// Takes the partition over, replays up to the takeover, and starts serving.
     async fn take_over_and_serve(&mut self) {
         let stamp = self.tenure_state.take_over(self.nonce);
         (self.reported, self.first_lost) = (0, None);
@@ -141,7 +141,7 @@ impl Writer {
         assert!(self.tenure_state.on_folded(offset + 1, &cursor));
     }
 
-    /// Sends on and on, as a queue of visitors would have it.
+    /// Sends bursts at a steady rate until `done` returns true.
     async fn send_until(&mut self, done: impl Fn(&Self) -> bool) {
         let start = Instant::now();
         while !done(self) {
@@ -183,7 +183,7 @@ impl Writer {
         read(&mut *self.log.read(0, 0), usize::try_from(end).unwrap()).await
     }
 
-    /// The last rank of this tenure that counts.
+    /// The highest valid sequence number of this tenure.
     fn last_valid_sequence(&self, stored: &[StoredRecord]) -> u64 {
         let mut cursor = Cursor::default();
         let (tenure, mut last) = (tenure_id(self.nonce, self.epoch), 0);

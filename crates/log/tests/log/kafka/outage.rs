@@ -1,5 +1,4 @@
-//! What an outage of all brokers does, and what three brokers need, on
-//! private brokers.
+//! Tests of broker outages and replication settings, on private clusters.
 
 use std::time::{Duration, Instant};
 
@@ -16,7 +15,7 @@ use super::cluster::Cluster;
 use super::test_topics::{ReportCollector, TIMEOUT, read, record};
 
 #[tokio::test(flavor = "multi_thread")]
-async fn writer_and_reader_go_on_after_an_outage_of_all_brokers() {
+async fn writer_and_reader_recover_after_an_outage_of_all_brokers() {
     let cluster = Cluster::single().await;
     let config = KafkaConfig { message_timeout: Duration::from_secs(2), ..cluster.config(1) };
     ensure_topics(&config).await.unwrap();
@@ -48,7 +47,7 @@ async fn writer_and_reader_go_on_after_an_outage_of_all_brokers() {
 
 #[tokio::test(flavor = "multi_thread")]
 #[ignore = "a trial: a long outage"]
-async fn a_reader_that_asks_seldom_is_not_told_of_an_outage_that_is_over() {
+async fn a_slow_reader_gets_no_backlog_of_stale_errors_after_an_outage() {
     let cluster = Cluster::single().await;
     let config = cluster.config(1);
     ensure_topics(&config).await.unwrap();
@@ -73,7 +72,7 @@ async fn a_reader_that_asks_seldom_is_not_told_of_an_outage_that_is_over() {
 
 #[tokio::test(flavor = "multi_thread")]
 #[ignore = "a trial: a long outage"]
-async fn without_contact_the_last_suggestion_stands_and_leaving_does_not_hang() {
+async fn during_an_outage_the_assignment_persists_and_leaving_does_not_hang() {
     let cluster = Cluster::single().await;
     let config = KafkaConfig { owners_session: Duration::from_secs(2), ..cluster.config(4) };
     ensure_topics(&config).await.unwrap();
@@ -102,7 +101,7 @@ async fn without_contact_the_last_suggestion_stands_and_leaving_does_not_hang() 
 
 #[tokio::test(flavor = "multi_thread")]
 #[ignore = "a trial: needs three brokers"]
-async fn on_three_brokers_a_record_is_acknowledged_by_two_at_least() {
+async fn a_topic_on_three_brokers_requires_two_in_sync_replicas() {
     let cluster = Cluster::with_three_brokers().await;
     let config = cluster.config(2);
     let facts = ensure_topics(&config).await.unwrap();
@@ -147,8 +146,7 @@ async fn the_end_of_a_partition_is_found_at_its_new_leader() {
     }
 }
 
-/// Makes a topic as the log needs it, but for `min.insync.replicas`.
-/// Checks the topic when the broker that is asked has heard of it.
+/// Checks the topic, retrying until the queried broker knows about it.
 async fn check_topic_once_visible(config: &KafkaConfig) -> Result<TopicInfo, TopicAdminError> {
     let start = Instant::now();
     loop {

@@ -1,4 +1,4 @@
-//! Who should own what, as the group of owners suggests it.
+//! Tests of partition assignment in the writers' consumer group.
 
 use std::collections::BTreeSet;
 use std::io::{BufRead, BufReader, Write};
@@ -15,7 +15,7 @@ use super::test_topics::{ReportCollector, TIMEOUT, TestTopics, record};
 
 type AssignmentWatch = watch::Receiver<BTreeSet<Partition>>;
 
-/// A member whose silence is noticed soon; the stack's brokers allow it.
+/// A member configuration with a short session timeout, which the test brokers allow.
 fn config(topics: &TestTopics) -> KafkaConfig {
     KafkaConfig { owners_session: Duration::from_secs(2), ..topics.config.clone() }
 }
@@ -30,16 +30,16 @@ fn all_partitions(partitions: u32) -> BTreeSet<Partition> {
 }
 
 #[tokio::test]
-async fn one_member_is_suggested_all_partitions() {
+async fn a_sole_member_is_assigned_all_partitions() {
     let topics = TestTopics::new(6).await;
     let member = OwnerGroup::join(&config(&topics)).unwrap();
     wait_for_assignment(&mut member.watch(), |now| *now == all_partitions(6)).await;
 }
 
 #[tokio::test]
-async fn two_members_share_and_who_stays_takes_over_from_who_leaves() {
+async fn two_members_split_the_partitions_and_one_gets_all_when_the_other_leaves() {
     let topics = TestTopics::new(6).await;
-    // Its silence would be noticed only after this test has given up: so it must say that it leaves.
+    // This session timeout outlasts the test, so the member must leave explicitly.
     let leaver = KafkaConfig { owners_session: TIMEOUT * 3 / 2, ..topics.config.clone() };
     let (first, second) = (OwnerGroup::join(&leaver).unwrap(), OwnerGroup::join(&config(&topics)).unwrap());
     let (mut of_first, mut of_second) = (first.watch(), second.watch());
@@ -53,7 +53,7 @@ async fn two_members_share_and_who_stays_takes_over_from_who_leaves() {
 }
 
 #[tokio::test]
-async fn who_stays_keeps_what_it_had_when_another_joins() {
+async fn a_member_keeps_its_share_of_partitions_when_another_joins() {
     let topics = TestTopics::new(6).await;
     let first = OwnerGroup::join(&config(&topics)).unwrap();
     let mut of_first = first.watch();
@@ -75,14 +75,14 @@ async fn who_stays_keeps_what_it_had_when_another_joins() {
 }
 
 #[tokio::test]
-async fn the_partitions_of_a_killed_member_are_suggested_to_who_stays() {
+async fn a_killed_members_partitions_are_reassigned() {
     let topics = TestTopics::new(6).await;
     let (member, other) =
         (OwnerGroup::join(&config(&topics)).unwrap(), OtherProcess::start(&config(&topics)));
     let mut suggested = member.watch();
     wait_for_assignment(&mut suggested, |now| now.len() == 3).await;
     drop(other);
-    // By the session that is set, and not by Kafka's own of 45 seconds.
+    // The configured session timeout must apply, not Kafka's default of 45 seconds.
     tokio::time::timeout(
         Duration::from_secs(40),
         wait_for_assignment(&mut suggested, |now| *now == all_partitions(6)),
@@ -118,7 +118,7 @@ async fn committed_offset(config: &KafkaConfig) -> rdkafka::Offset {
     asked.await.unwrap()
 }
 
-/// As instances of a9d1706 join the group.
+/// Joins the group as a build of commit a9d1706 does, with no log format in its client id.
 fn join_as_legacy_instance(config: &KafkaConfig) -> rdkafka::consumer::BaseConsumer {
     use rdkafka::consumer::{BaseConsumer, Consumer};
     let mut client = rdkafka::ClientConfig::new();
@@ -135,7 +135,7 @@ fn join_as_legacy_instance(config: &KafkaConfig) -> rdkafka::consumer::BaseConsu
 }
 
 #[tokio::test]
-async fn each_member_knows_what_the_oldest_of_them_reads() {
+async fn members_see_the_log_format_of_the_oldest_member() {
     let topics = TestTopics::new(6).await;
     let config = config(&topics);
     let member = OwnerGroup::join(&config).unwrap();
@@ -169,16 +169,16 @@ async fn each_member_knows_what_the_oldest_of_them_reads() {
     until(0, 1).await;
 }
 
-/// What the other process needs to know: topic and group.
+/// The environment variable that passes the topic and group to the child process.
 const MEMBER_ENV_VAR: &str = "USHER_TEST_MEMBER";
 
-/// A member of the group in a process of its own, which is killed at the end.
+/// A group member in a child process, which is killed on drop.
 struct OtherProcess {
     _child: ChildGuard,
 }
 
 impl OtherProcess {
-    /// Returns once it has been suggested something.
+    /// Starts the process and waits until it has an assignment.
     fn start(config: &KafkaConfig) -> Self {
         let mut child = Command::new(std::env::current_exe().unwrap())
             .args(["--exact", "kafka::owners::a_member_in_another_process", "--nocapture"])
@@ -194,7 +194,7 @@ impl OtherProcess {
     }
 }
 
-/// Not a test by itself: what [`OtherProcess`] runs.
+/// Not a real test: this is the entry point of [`OtherProcess`].
 #[tokio::test]
 async fn a_member_in_another_process() {
     let Ok(member) = std::env::var(MEMBER_ENV_VAR) else { return };
@@ -208,6 +208,6 @@ async fn a_member_in_another_process() {
     let member = OwnerGroup::join(&config).unwrap();
     wait_for_assignment(&mut member.watch(), |now| now.len() == 3).await;
     writeln!(std::io::stdout(), "this member is suggested 3").unwrap();
-    // Until it is killed, or the test that started it is gone.
+    // Block until this process is killed or its parent exits.
     tokio::task::spawn_blocking(|| std::io::stdin().lines().count()).await.unwrap();
 }

@@ -1,4 +1,4 @@
-//! What readers see.
+//! Tests of reading from Kafka.
 
 use std::time::Duration;
 
@@ -29,7 +29,7 @@ async fn a_reader_at_the_end_waits_for_the_next_record() {
     log.append(0, vec![record(1, 0)], &reports.sink);
     reports.offsets(1).await;
     let mut reader = log.read(0, log.end(0).await.unwrap());
-    // Once to connect; then given up several times, as by a `select!`.
+    // The first call connects. Each call is cancelled, as `select!` would do.
     for _ in 0..3 {
         let waited = tokio::time::timeout(Duration::from_millis(300), reader.next()).await;
         assert!(waited.is_err(), "{waited:?}");
@@ -68,7 +68,7 @@ async fn a_position_beyond_the_end_cannot_be_read() {
 }
 
 #[tokio::test]
-async fn the_time_of_a_record_is_the_brokers() {
+async fn a_records_append_time_comes_from_the_broker() {
     let topics = TestTopics::new(1).await;
     let (log, mut reports) = (topics.log(), ReportCollector::new());
     let before = Timestamp::now();
@@ -80,7 +80,7 @@ async fn the_time_of_a_record_is_the_brokers() {
 }
 
 #[tokio::test]
-async fn a_record_that_is_not_ours_is_void_and_followers_go_on() {
+async fn a_foreign_record_is_void_and_readers_continue() {
     let topics = TestTopics::new(1).await;
     let (log, mut reports) = (topics.log(), ReportCollector::new());
     log.append(0, vec![record(8, 0), record(8, 1)], &reports.sink);
@@ -108,7 +108,7 @@ async fn a_record_that_is_not_ours_is_void_and_followers_go_on() {
 }
 
 #[tokio::test]
-async fn what_a_newer_usher_wrote_is_not_passed_over() {
+async fn a_record_in_a_newer_format_stops_the_reader() {
     let topics = TestTopics::new(1).await;
     let (log, mut reports) = (topics.log(), ReportCollector::new());
     log.append(0, vec![record(8, 0)], &reports.sink);
@@ -130,7 +130,7 @@ async fn what_a_newer_usher_wrote_is_not_passed_over() {
 }
 
 #[tokio::test]
-async fn dropping_a_reader_does_not_hold_up_the_runtime() {
+async fn dropping_a_reader_does_not_block_the_runtime() {
     let topics = TestTopics::new(4).await;
     let (log, mut reports) = (topics.log(), ReportCollector::new());
     let mut readers = Vec::new();
@@ -147,7 +147,7 @@ async fn dropping_a_reader_does_not_hold_up_the_runtime() {
     assert!(waited < 4, "this thread waited {waited} times for 4 readers");
 }
 
-/// How often this thread has waited for something: a busy machine does not count.
+/// How often this thread has blocked. Preemption on a busy machine is not counted.
 fn voluntary_context_switches() -> u64 {
     let status = std::fs::read_to_string("/proc/thread-self/status").unwrap();
     let count = status.lines().find_map(|line| line.strip_prefix("voluntary_ctxt_switches:"));

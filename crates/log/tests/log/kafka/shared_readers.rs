@@ -10,7 +10,7 @@ use usher_log::{Log, LogReader, ReadError};
 
 use super::test_topics::{ReportCollector, TIMEOUT, TestTopics, admin, read, record};
 
-/// Appends records of 8 KiB: a thousand are several times what is buffered.
+/// Appends 8 KiB records. A thousand of them exceed the readers' buffers several times.
 async fn append(log: &dyn Log, partition: u32, offsets: Range<u64>) {
     let mut records: Vec<_> = offsets.map(|n| record(1, n)).collect();
     records.iter_mut().for_each(|record| record.value = vec![b'x'; 8 * 1024].into());
@@ -54,7 +54,7 @@ async fn readers_at_different_offsets_each_get_every_record_while_the_log_grows(
 }
 
 #[tokio::test]
-async fn short_lived_and_abandoned_readers_leave_nothing_behind_for_the_next() {
+async fn abandoned_readers_do_not_affect_later_readers() {
     let topics = TestTopics::new(1).await;
     let log = topics.log();
     append(&*log, 0, 0..1_000).await;
@@ -68,7 +68,7 @@ async fn short_lived_and_abandoned_readers_leave_nothing_behind_for_the_next() {
 }
 
 #[tokio::test]
-async fn a_reader_beyond_the_end_fails_alone() {
+async fn a_reader_beyond_the_end_fails_without_affecting_others() {
     let topics = TestTopics::new(1).await;
     let log = topics.log();
     let mut waiting = log.read(0, 0);
@@ -82,7 +82,7 @@ async fn a_reader_beyond_the_end_fails_alone() {
 }
 
 #[tokio::test]
-async fn ends_requested_together_are_each_current() {
+async fn concurrent_end_offset_lookups_are_all_current() {
     let topics = TestTopics::new(3).await;
     let log = topics.log();
     for n in 0..5 {

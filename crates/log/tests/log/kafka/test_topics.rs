@@ -1,4 +1,4 @@
-//! A place for one test: topics of its own on the stack's broker.
+//! Per-test topics on the shared test broker.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -13,15 +13,15 @@ use usher_log::record::{Headers, Offset, Record, StoredRecord};
 use usher_log::{AppendReport, Log, LogReader, ReadError, ReportSink};
 use uuid::Uuid;
 
-/// Longer than anything here takes, however loaded the machine is.
+/// A timeout that is generous even on a heavily loaded machine.
 pub(crate) const TIMEOUT: Duration = Duration::from_secs(60);
 
-/// Where the stack's brokers are.
+/// The addresses of the test stack's brokers.
 pub(crate) fn brokers() -> String {
     usher_testing::stack_env("USHER_KAFKA__BROKERS")
 }
 
-/// A configuration whose topics are nobody else's; they are not made yet.
+/// A configuration with unique topic names. It does not create the topics.
 pub(crate) fn config(partitions: u32) -> KafkaConfig {
     let unique = Uuid::new_v4().simple().to_string();
     KafkaConfig {
@@ -66,7 +66,7 @@ pub(crate) fn admin() -> AdminClient<DefaultClientContext> {
     ClientConfig::new().set("bootstrap.servers", brokers()).create().unwrap()
 }
 
-/// Reports, as they come.
+/// Collects append reports in arrival order.
 pub(crate) struct ReportCollector {
     pub(crate) sink: ReportSink,
     received: mpsc::UnboundedReceiver<Vec<AppendReport>>,
@@ -78,7 +78,7 @@ impl ReportCollector {
         Self { sink: Arc::new(move |reports| drop(send.send(reports))), received: came }
     }
 
-    /// The next `count` reports, in the order in which they came.
+    /// Waits for at least `count` reports and returns them in arrival order.
     pub(crate) async fn take(&mut self, count: usize) -> Vec<AppendReport> {
         let mut reports = Vec::new();
         while reports.len() < count {
@@ -88,23 +88,23 @@ impl ReportCollector {
         reports
     }
 
-    /// The offsets of the next `count` records, all of which must land.
+    /// Waits for the offsets of the next `count` records, all of which must succeed.
     pub(crate) async fn offsets(&mut self, count: usize) -> Vec<Offset> {
         self.take(count).await.into_iter().map(|report| report.outcome.unwrap()).collect()
     }
 
-    /// The reports that have come by now.
+    /// The reports received so far, without waiting.
     pub(crate) fn drain_received(&mut self) -> Vec<AppendReport> {
         std::iter::from_fn(|| self.received.try_recv().ok()).flatten().collect()
     }
 
-    /// Whether nothing more is to be had now.
+    /// Whether no report is waiting.
     pub(crate) fn is_drained(&mut self) -> bool {
         self.received.try_recv().is_err()
     }
 }
 
-/// A record of `tenure` at rank `n`; a takeover's stamp when `n` is 0.
+/// A record of `tenure` with sequence number `n`. It has a takeover's token if `n` is 0.
 pub(crate) fn record(tenure: u64, n: u64) -> Record {
     let id = Uuid::from_u128(u128::from(tenure) << 64 | u128::from(n));
     Record {
@@ -122,7 +122,7 @@ pub(crate) fn record(tenure: u64, n: u64) -> Record {
     }
 }
 
-/// The next `count` records that `reader` has, however often it has none now.
+/// Reads at least `count` records, retrying after transient errors.
 pub(crate) async fn read(reader: &mut dyn LogReader, count: usize) -> Vec<StoredRecord> {
     let mut records = Vec::new();
     while records.len() < count {

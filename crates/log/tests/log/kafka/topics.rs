@@ -1,4 +1,4 @@
-//! The topics: how they are made, and what a start refuses.
+//! Tests of topic creation, startup checks and repair.
 
 use rdkafka::admin::{AdminOptions, NewTopic, TopicReplication};
 use usher_log::kafka::{
@@ -9,7 +9,7 @@ use usher_log::kafka::{
 use super::test_topics::{ReportCollector, TestTopics, admin, config, read, record};
 
 #[tokio::test]
-async fn the_topics_that_migrate_makes_are_fit_for_the_log() {
+async fn topics_created_by_migrate_pass_the_startup_check() {
     let topics = TestTopics::new(16).await;
     let facts = check_topic(&topics.config).await.unwrap();
     assert_eq!(facts.partitions, 16);
@@ -19,7 +19,7 @@ async fn the_topics_that_migrate_makes_are_fit_for_the_log() {
 }
 
 #[tokio::test]
-async fn with_one_broker_a_start_warns_that_its_loss_is_the_logs() {
+async fn a_topic_with_one_replica_causes_a_startup_warning() {
     let topics = TestTopics::new(1).await;
     let facts = check_topic(&topics.config).await.unwrap();
     let warned: Vec<_> = facts.warnings.iter().map(|fault| (fault.setting, fault.severity)).collect();
@@ -27,7 +27,7 @@ async fn with_one_broker_a_start_warns_that_its_loss_is_the_logs() {
 }
 
 #[tokio::test]
-async fn a_missing_topic_is_named_and_not_made_by_asking() {
+async fn checking_a_missing_topic_reports_it_and_does_not_create_it() {
     let config = config(1);
     for _ in 0..2 {
         let fault = check_topic(&config).await.unwrap_err();
@@ -60,7 +60,7 @@ async fn each_setting_that_could_lose_records_is_refused_by_name() {
 }
 
 #[tokio::test]
-async fn a_start_warns_of_brokers_that_compress_anew_and_a_repair_ends_it() {
+async fn broker_recompression_causes_a_warning_that_repair_removes() {
     let topics = topic_with_settings(&[("compression.type", "zstd")]).await;
     let warned = async || -> Vec<Setting> {
         check_topic(&topics.config).await.unwrap().warnings.iter().map(|fault| fault.setting).collect()
@@ -71,7 +71,7 @@ async fn a_start_warns_of_brokers_that_compress_anew_and_a_repair_ends_it() {
 }
 
 #[tokio::test]
-async fn whatever_brokers_compress_by_is_read() {
+async fn records_are_readable_with_every_broker_compression_type() {
     for compression in ["producer", "uncompressed", "gzip", "snappy", "lz4", "zstd"] {
         let topics = topic_with_settings(&[("compression.type", compression)]).await;
         let (log, mut reports) = (topics.log(), ReportCollector::new());
@@ -98,7 +98,7 @@ async fn a_topic_with_a_lower_limit_accepts_a_burst_with_its_largest_record() {
 }
 
 #[tokio::test]
-async fn all_faults_are_told_at_once() {
+async fn all_topic_problems_are_reported_together() {
     let topics = topic_with_settings(&[("cleanup.policy", "compact"), ("retention.ms", "1000")]).await;
     let message = check_topic(&topics.config).await.unwrap_err().to_string();
     assert!(message.contains("cleanup.policy is compact, expected delete"), "{message}");
@@ -106,7 +106,7 @@ async fn all_faults_are_told_at_once() {
 }
 
 #[tokio::test]
-async fn a_repair_mends_what_is_wrong_and_says_what_it_was() {
+async fn repair_fixes_wrong_settings_and_reports_their_old_values() {
     let wrong = [("cleanup.policy", "compact"), ("retention.ms", "1000"), ("max.message.bytes", "1048588")];
     let topics = topic_with_settings(&wrong).await;
     let repaired = repair_topic(&topics.config).await.unwrap();
@@ -120,13 +120,13 @@ async fn a_repair_mends_what_is_wrong_and_says_what_it_was() {
 }
 
 #[tokio::test]
-async fn brokers_that_are_not_there_are_not_a_missing_topic() {
+async fn unreachable_brokers_are_not_reported_as_a_missing_topic() {
     let config = KafkaConfig { brokers: "127.0.0.1:1".to_owned(), ..config(1) };
     let fault = check_topic(&config).await.unwrap_err();
     assert!(matches!(fault, TopicAdminError::Unreachable(_)), "{fault}");
 }
 
-/// A topic as the log needs it, but for `settings`.
+/// Creates a topic with the required settings, overridden by `settings`.
 pub(crate) async fn topic_with_settings(settings: &[(&str, &str)]) -> TestTopics {
     let topics = TestTopics { config: config(1) };
     let largest = MAX_MESSAGE_BYTES.to_string();
@@ -148,12 +148,12 @@ pub(crate) async fn topic_with_settings(settings: &[(&str, &str)]) -> TestTopics
     let options = AdminOptions::new().operation_timeout(Some(super::test_topics::TIMEOUT));
     let made = admin().create_topics([&topic], &options).await.unwrap();
     assert!(made.iter().all(Result::is_ok), "{made:?}");
-    // The broker has it before everybody who asks is told of it.
+    // A new topic takes a moment to appear in metadata.
     while let Err(TopicAdminError::Missing(_)) = check_topic(&topics.config).await {}
     topics
 }
 
-/// What the start is refused for: setting, expected, actual.
+/// The problems that prevent startup, as (setting, expected, actual).
 async fn fatal_problems(config: &KafkaConfig) -> Vec<(Setting, String, String)> {
     match check_topic(config).await {
         Err(TopicAdminError::Unfit { faults, .. }) => faults

@@ -1,4 +1,4 @@
-//! What the producer does while a broker does not acknowledge.
+//! Tests of the producer while a broker sends no acknowledgements.
 
 use std::collections::BTreeMap;
 use std::path::PathBuf;

@@ -1,8 +1,7 @@
-//! The writer's protocol, explored exhaustively: the code of [`Reign`] and
-//! [`Cursor`] as it runs in production, as two nodes over a log with every
-//! fault, in every order in which things can happen.
+//! Exhaustive model checking of the fencing protocol. It runs the production [`TenureState`] and [`Cursor`]
+//! as two nodes over a faulty log, in every possible interleaving.
 //!
-//! [`Reign`]: usher_log::tenure::Reign
+//! [`TenureState`]: usher_log::tenure::TenureState
 //! [`Cursor`]: usher_log::tenure::Cursor
 
 mod mutations;
@@ -16,9 +15,8 @@ use stateright::{Checker, Expectation, Model};
 
 use self::world::{Bounds, Protocol};
 
-/// Explores all that may happen, and asserts that nothing goes wrong and that
-/// what makes it hard does happen. At least so many states show that the model
-/// does not do less than it did.
+/// Explores every state within `bounds`, and asserts that all invariants hold and all hard cases are reached.
+/// The minimum state count guards against the model shrinking unnoticed.
 fn explore(bounds: Bounds, min_states: usize) {
     let start = Instant::now();
     let checker = Protocol::within(bounds).checker().spawn_dfs().join();
@@ -35,16 +33,16 @@ fn explore(bounds: Bounds, min_states: usize) {
 }
 
 #[test]
-fn whatever_two_things_go_wrong_what_is_confirmed_stays_true() {
+fn confirmed_records_stay_valid_under_any_two_faults() {
     explore(Bounds { takeovers: 2, records: 2, faults: 2, questions: 0 }, 350_000);
 }
 
 #[test]
-fn whoever_takes_over_in_whatever_order_what_is_confirmed_stays_true() {
+fn confirmed_records_stay_valid_under_any_order_of_three_takeovers() {
     explore(Bounds { takeovers: 3, records: 2, faults: 1, questions: 0 }, 1_000_000);
 }
 
 #[test]
-fn answers_without_an_event_are_true() {
+fn responses_without_an_event_reflect_a_real_log_state() {
     explore(Bounds { takeovers: 2, records: 2, faults: 1, questions: 1 }, 250_000);
 }

@@ -1,4 +1,4 @@
-//! Each rule taken away in turn: the checker must notice.
+//! Mutation tests: disabling any protocol rule must make the model checker find a violation.
 
 use std::time::Instant;
 
@@ -12,19 +12,18 @@ use super::properties::{
 };
 use super::world::{Bounds, NonceStrategy, Protocol};
 
-/// What is enough to break one rule: takeovers, records of a tenure, faults,
-/// questions.
+/// The model's bounds, in order: takeovers, records per tenure, faults and read-only commands.
 const fn with_bounds(takeovers: u64, records: u64, faults: u8, questions: u8) -> Bounds {
     Bounds { takeovers, records, faults, questions }
 }
 
-/// Takes a rule away and asserts that `broken`, which must always be so, is
-/// not, by the shortest way there is.
+/// Disables a rule, asserts that the invariant `broken` is then violated, and prints the shortest
+/// counterexample.
 fn assert_rule_is_needed(rule: &str, bounds: Bounds, broken: &'static str, disable_rule: fn(&mut Protocol)) {
     let start = Instant::now();
     let mut protocol = Protocol::within(bounds);
     disable_rule(&mut protocol);
-    // A search that goes one step deeper each time finds the shortest way first.
+    // Iterative deepening finds the shortest counterexample first.
     for depth in 1..MAX_SEARCH_DEPTH {
         let checker = protocol.checker().target_max_depth(depth + 1).spawn_bfs().join();
         if let Some(path) = checker.discovery(broken) {
@@ -40,11 +39,11 @@ fn assert_rule_is_needed(rule: &str, bounds: Bounds, broken: &'static str, disab
     panic!("without `{rule}` it is still so: {broken}");
 }
 
-/// More steps than any of these worlds lasts.
+/// Deeper than any path in these models.
 const MAX_SEARCH_DEPTH: usize = 50;
 
 #[test]
-fn a_writer_must_not_be_recognised_by_its_nodes_name() {
+fn using_the_node_name_as_tenure_id_admits_stale_records() {
     assert_rule_is_needed(
         "a node's name is no tenure",
         with_bounds(2, 2, 1, 0),
@@ -57,7 +56,7 @@ fn a_writer_must_not_be_recognised_by_its_nodes_name() {
 }
 
 #[test]
-fn a_tenure_must_be_named_by_where_its_takeover_landed_too() {
+fn a_tenure_id_without_the_takeover_offset_admits_stale_records() {
     assert_rule_is_needed(
         "a record names its takeover's place",
         with_bounds(2, 1, 1, 0),
@@ -69,7 +68,7 @@ fn a_tenure_must_be_named_by_where_its_takeover_landed_too() {
 }
 
 #[test]
-fn readers_must_void_records() {
+fn disabling_reader_fencing_admits_stale_records() {
     assert_rule_is_needed(
         "some records are void",
         with_bounds(2, 1, 0, 0),
@@ -93,7 +92,7 @@ fn readers_must_void_records_of_another_tenure() {
 }
 
 #[test]
-fn readers_must_void_records_behind_a_gap() {
+fn readers_must_void_records_after_a_gap() {
     assert_rule_is_needed(
         "records out of their rank are void",
         with_bounds(1, 2, 1, 0),
@@ -117,7 +116,7 @@ fn a_void_record_must_close_the_tenure() {
 }
 
 #[test]
-fn a_takeover_must_win_over_a_tenure_that_is_open() {
+fn failover_is_impossible_unless_a_takeover_ends_an_intact_tenure() {
     let mut protocol = Protocol::within(with_bounds(2, 1, 0, 0));
     let possible =
         |protocol: Protocol| protocol.checker().spawn_dfs().join().discovery(FAILOVER_IS_POSSIBLE).is_some();
@@ -134,7 +133,7 @@ fn a_writer_must_fold_up_to_its_takeover_before_it_serves() {
 }
 
 #[test]
-fn a_writer_must_not_believe_a_success_out_of_its_place() {
+fn a_writer_must_reject_an_acknowledgement_at_an_unexpected_offset() {
     assert_rule_is_needed(
         "a success counts in its place",
         with_bounds(2, 1, 0, 0),
@@ -165,7 +164,7 @@ fn a_writer_must_end_its_tenure_at_the_first_failure() {
 }
 
 #[test]
-fn what_was_decided_in_a_tenure_that_is_over_must_be_dropped() {
+fn unconfirmed_state_must_be_discarded_when_a_tenure_ends() {
     assert_rule_is_needed(
         "dirty state dies",
         with_bounds(2, 1, 1, 0),
@@ -177,14 +176,14 @@ fn what_was_decided_in_a_tenure_that_is_over_must_be_dropped() {
 }
 
 #[test]
-fn answers_must_wait_until_what_they_tell_is_confirmed() {
+fn responses_must_wait_until_the_state_they_reflect_is_confirmed() {
     assert_rule_is_needed("answers wait", with_bounds(1, 1, 1, 1), REFUSALS_WERE_TRUE, |protocol| {
         protocol.driver.responses_wait = false
     });
 }
 
 #[test]
-fn a_positive_answer_from_state_must_wait_for_an_own_record() {
+fn a_success_without_an_event_must_wait_for_proof_of_ownership() {
     assert_rule_is_needed(
         "a positive answer shows ownership",
         with_bounds(2, 1, 0, 1),
@@ -195,10 +194,9 @@ fn a_positive_answer_from_state_must_wait_for_an_own_record() {
     );
 }
 
-/// A refusal promises nothing: the same command may be accepted at any later
-/// time, when its caller has long done something else.
+/// A refusal is not permanent, so a resent command could be accepted long after its caller has moved on.
 #[test]
-fn a_forwarder_must_not_send_again_what_was_refused() {
+fn a_forwarder_must_not_resend_a_refused_command() {
     assert_rule_is_needed(
         "a forwarder sends once",
         with_bounds(1, 1, 0, 1),
@@ -209,10 +207,10 @@ fn a_forwarder_must_not_send_again_what_was_refused() {
     );
 }
 
-/// The same takeover in two places is two tenures, so nobody depends on it that
-/// a takeover of unknown outcome is followed by one that drew another number.
+/// The same takeover at two offsets starts two tenures, so safety does not depend on using a new nonce after
+/// an unknown outcome.
 #[test]
-fn a_takeover_that_is_sent_again_harms_nobody() {
+fn resending_a_takeover_violates_no_invariant() {
     let mut protocol = Protocol::within(with_bounds(2, 1, 1, 0));
     protocol.driver.mint = NonceStrategy::ReuseIfUnknown;
     let checker = protocol.checker().spawn_dfs().join();

@@ -1,4 +1,4 @@
-//! One node: the production code, driven as the writer's thread drives it.
+//! One modelled node, which drives the production code as the writer's thread does.
 
 use std::collections::VecDeque;
 
@@ -8,41 +8,41 @@ use usher_log::tenure::{Progress, TenureState};
 
 use super::world::{Confirmation, Entry, LastRecordId, NonceStrategy, Protocol, Reader, StoredEntry};
 
-/// A command that needs no event, and waits for its answer.
+/// A command that produces no event and is waiting for its response.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub(crate) struct PendingRead {
-    /// Every own record up to this one must be confirmed first.
+    /// The node's records up to this sequence number must be confirmed first.
     wait_for: u64,
     response: ReadResponse,
 }
 
-/// What is answered without an event.
+/// A response that is based on state alone, without an event.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, PartialOrd, Ord)]
 pub(crate) struct ReadResponse {
-    /// Whether it says that something is so; else it is a refusal.
+    /// Whether the response is a success rather than a refusal.
     pub(crate) positive: bool,
-    /// The state that it was read from.
+    /// The state that the response was read from.
     pub(crate) based_on: LastRecordId,
-    /// Whether that was the log's state at some time since the question.
+    /// Whether that state was the log's actual state at some time since the request.
     pub(crate) was_current: bool,
 }
 
-/// One instance over one partition.
+/// One writer instance on one partition.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub(crate) struct Node {
     pub(crate) tenure_state: TenureState,
-    /// What is durable and valid, as far as it knows.
+    /// The node's view of the durable, valid records.
     pub(crate) confirmed: Reader,
     /// The next offset to fold.
     pub(crate) position: Offset,
-    /// The last record that its decisions build on, while it serves.
+    /// The last record that the node's decisions build on, while it serves.
     pub(crate) working: LastRecordId,
-    /// On the way to the log, in order.
+    /// Records sent to the log but not yet stored, in order.
     pub(crate) in_flight: VecDeque<Entry>,
-    /// What it is not told yet, in no order.
+    /// Reports that have not reached the node yet, unordered.
     pub(crate) reports: Vec<(Entry, Result<Offset, ()>)>,
     pub(crate) pending_read: Option<PendingRead>,
-    /// Its last takeover was reported as unknown.
+    /// Whether the node's last takeover had an unknown outcome.
     takeover_unknown: bool,
 }
 
@@ -60,9 +60,9 @@ impl Node {
         }
     }
 
-    /// Takes the partition, as the `attempt`th of all that try.
+    /// Starts a takeover, as attempt number `attempt` across all nodes.
     pub(crate) fn take_over(&mut self, protocol: &Protocol, name: usize, attempt: u64) {
-        // Far enough from each other that no two name the same tenure.
+        // Nonces are spaced widely enough that tenure ids never collide.
         let nonce = match protocol.driver.mint {
             NonceStrategy::NodeName => (name as u64 + 1) << 32,
             NonceStrategy::ReuseIfUnknown if self.takeover_unknown => self.tenure_state.nonce(),
@@ -73,7 +73,7 @@ impl Node {
         self.in_flight.push_back(Entry { tenure: stamp.tenure, n: stamp.n, epoch: 0, based_on: None });
     }
 
-    /// Decides a command: its record builds on all before.
+    /// Decides a command, whose record builds on all earlier ones.
     pub(crate) fn decide(&mut self) {
         let stamp = self.tenure_state.next_token().expect("it serves");
         let epoch = self.tenure_state.epoch().expect("it serves");
@@ -82,7 +82,7 @@ impl Node {
         self.working = Some(entry.id());
     }
 
-    /// Whether a report of `entry` may still change anything for it.
+    /// Whether a report for `entry` can still affect the node.
     pub(crate) fn awaits_report_for(&self, entry: &Entry) -> bool {
         let of_tenure = || {
             self.tenure_state
@@ -93,7 +93,7 @@ impl Node {
         self.tenure_state.is_active() && own
     }
 
-    /// Keeps an answer without an event until it may go out.
+    /// Prepares a response without an event, to be sent once it is safe.
     pub(crate) fn start_read(&mut self, protocol: &Protocol, positive: bool, log_is_at: LastRecordId) {
         let driver = protocol.driver;
         let in_flight = if driver.responses_wait { self.tenure_state.sent() } else { 0 };
@@ -103,20 +103,20 @@ impl Node {
         self.pending_read = Some(PendingRead { wait_for, response: answer });
     }
 
-    /// The log's last valid record is this one now.
+    /// Notes that `last` is now the log's last valid record.
     pub(crate) fn observe_log_head(&mut self, last: LastRecordId) {
         if let Some(question) = &mut self.pending_read {
             question.response.was_current |= question.response.based_on == last;
         }
     }
 
-    /// The answer that may go out now.
+    /// Takes the pending response if it may be sent now.
     pub(crate) fn take_ready_response(&mut self) -> Option<ReadResponse> {
         let confirmed = self.tenure_state.confirmed();
         self.pending_read.take_if(|question| question.wait_for <= confirmed).map(|question| question.response)
     }
 
-    /// Folds what the log holds beyond its position.
+    /// Replays the log from the node's position to the end.
     pub(crate) fn read(&mut self, protocol: &Protocol, log: &[StoredEntry]) {
         for landed in &log[usize::try_from(self.position).unwrap()..] {
             self.confirmed.read(protocol, self.position, landed.entry);
@@ -131,18 +131,18 @@ impl Node {
         }
     }
 
-    /// Its first record on the way, which is on the way no more.
+    /// Removes and returns the oldest in-flight record.
     pub(crate) fn pop_in_flight(&mut self) -> Entry {
         self.in_flight.pop_front().expect("something is on the way")
     }
 
-    /// What became of `entry` is on the way back.
+    /// Queues the report for `entry`, for later delivery.
     pub(crate) fn report(&mut self, entry: Entry, outcome: Result<Offset, ()>) {
         self.reports.push((entry, outcome));
         self.reports.sort_unstable();
     }
 
-    /// Is told at once what it will never care for: of a tenure that is over.
+    /// Immediately delivers the reports for ended tenures, which must have no effect.
     pub(crate) fn discard_stale_reports(&mut self) {
         for (entry, outcome) in std::mem::take(&mut self.reports) {
             if self.awaits_report_for(&entry) {
@@ -154,7 +154,7 @@ impl Node {
         }
     }
 
-    /// Is told what became of a record; what is confirmed by that.
+    /// Delivers one queued report, and returns the records that it confirms.
     pub(crate) fn deliver_report(
         &mut self,
         protocol: &Protocol,
@@ -184,7 +184,7 @@ impl Node {
         Vec::new()
     }
 
-    /// Own records are folded when they are confirmed, without reading them.
+    /// Applies the node's own confirmed records without reading them from the log.
     fn confirm(&mut self, epoch: Offset, tenure: u64, through: u64) {
         let Reader { cursor, last, .. } = &mut self.confirmed;
         while cursor.n < through {

@@ -1,4 +1,4 @@
-//! What must always be so, and what must be possible.
+//! The model's invariants and reachability properties.
 
 use std::collections::BTreeSet;
 
@@ -22,7 +22,7 @@ pub(crate) const REFUSED_COMMANDS_NEVER_APPLY: &str =
 pub(crate) const NEVER_STUCK: &str = "a writer all of whose records are reported has confirmed them";
 pub(crate) const FAILOVER_IS_POSSIBLE: &str = "two nodes confirmed records, one after the other";
 
-/// What must be so in every state.
+/// The invariants, which must hold in every state.
 const ALWAYS: [Rule; 9] = [
     (CONFIRMED_RECORDS_ARE_VALID, confirmed_records_are_valid),
     (SERVES_AFTER_FULL_REPLAY, serves_after_full_replay),
@@ -35,7 +35,7 @@ const ALWAYS: [Rule; 9] = [
     (NEVER_STUCK, never_stuck),
 ];
 
-/// What must be possible, or the model is too tame to show anything.
+/// Cases that must be reachable, or the model is too weak to prove anything.
 const SOMETIMES: [Rule; 8] = [
     (FAILOVER_IS_POSSIBLE, two_nodes_confirmed_records),
     ("a node confirmed records in two tenures", one_node_confirmed_in_two_tenures),
@@ -52,7 +52,7 @@ const SOMETIMES_WITH_READS: [Rule; 2] = [
     ("a refusal was given", |_, world| world.answers.iter().any(|answer| !answer.positive)),
 ];
 
-/// The properties that fit what may happen.
+/// The properties that apply within the protocol's bounds.
 pub(crate) fn all(protocol: &Protocol) -> Vec<Property<Protocol>> {
     let always = ALWAYS.into_iter().map(|(name, rule)| Property::always(name, rule));
     let possible = if protocol.bounds.questions > 0 { &SOMETIMES_WITH_READS[..] } else { &SOMETIMES };
@@ -114,8 +114,7 @@ fn refused_commands_never_apply(_: &Protocol, world: &World) -> bool {
     world.refused_before.is_none() || valid_records(world).all(|l| Some(l.entry.id()) != world.refused_before)
 }
 
-/// Whoever waits for a writer is answered, or the tenure ends, once all that
-/// was sent is reported.
+/// Once all of a serving writer's records are reported, all are confirmed, so no caller waits forever.
 fn never_stuck(_: &Protocol, world: &World) -> bool {
     let mut serving = world.nodes.iter().filter(|node| node.tenure_state.is_serving());
     serving.all(|node| {
@@ -125,7 +124,7 @@ fn never_stuck(_: &Protocol, world: &World) -> bool {
     })
 }
 
-// --- what must be possible ----------------------------------------------------
+// --- reachability properties ---
 
 fn two_nodes_confirmed_records(_: &Protocol, world: &World) -> bool {
     let mut nodes = world.confirmations.iter().map(|promise| promise.node);

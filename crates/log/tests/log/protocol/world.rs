@@ -1,4 +1,4 @@
-//! The world that is explored: nodes, and a log in which things go wrong.
+//! The model's state and transitions: writer nodes and a faulty log.
 
 use std::collections::BTreeSet;
 use std::hash::{Hash, Hasher};
@@ -11,18 +11,18 @@ use usher_log::tenure::{Cursor, CursorRules, FencingToken, Verdict, tenure_id};
 use super::node::{Node, ReadResponse};
 use super::properties;
 
-/// A record: its stamp, and the last record that its writer knew when it was
-/// decided, which stands for all of a history, as a chain of hashes does.
+/// A modelled record: its fencing token, and the last record that its writer had seen. That record identifies
+/// the whole history, like a hash chain.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, PartialOrd, Ord)]
 pub(crate) struct Entry {
     pub(crate) tenure: u64,
     pub(crate) n: u64,
-    /// Where its writer's takeover stands; a takeover has 0.
+    /// The offset of the writer's takeover, or 0 for a takeover itself.
     pub(crate) epoch: Offset,
     pub(crate) based_on: LastRecordId,
 }
 
-/// Which record is the last of a history: its tenure and rank.
+/// The tenure and sequence number of a history's last record.
 pub(crate) type LastRecordId = Option<(u64, u64)>;
 
 impl Entry {
@@ -31,28 +31,28 @@ impl Entry {
     }
 }
 
-/// A record in the log, with what readers make of all up to it.
+/// A stored record, with its verdict and the reader state after it.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) struct StoredEntry {
     pub(crate) entry: Entry,
     pub(crate) verdict: Verdict,
-    /// What a reader keeps that has read it.
+    /// A reader's state after reading this record.
     pub(crate) reader: Reader,
 }
 
 impl Hash for StoredEntry {
     fn hash<H: Hasher>(&self, state: &mut H) {
-        // The rest follows from the entries.
+        // The other fields are derived from the entries.
         self.entry.hash(state);
     }
 }
 
-/// What a reader knows: which records count next, and the last that did.
+/// A reader's state: its fencing cursor and the last valid record.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub(crate) struct Reader {
     pub(crate) cursor: Cursor,
     pub(crate) last: LastRecordId,
-    /// Where the newest takeover stands.
+    /// The offset of the newest takeover.
     epoch: Offset,
 }
 
@@ -65,7 +65,7 @@ impl Reader {
     pub(crate) fn read(&mut self, protocol: &Protocol, offset: Offset, entry: Entry) -> Verdict {
         let Entry { mut tenure, n, epoch, .. } = entry;
         if !protocol.driver.tenure_includes_offset && n > 0 {
-            // All that it could say then is what the takeover drew.
+            // Under this mutation, a record carries only its takeover's nonce, without the offset.
             tenure = tenure_id(tenure - epoch, self.epoch);
         }
         let verdict = self.cursor.advance(offset, FencingToken { tenure, n });
@@ -78,47 +78,47 @@ impl Reader {
     }
 }
 
-/// How much happens at most, so that the exploration ends.
+/// Limits that keep the state space finite.
 #[derive(Debug, Clone, Copy)]
 pub(crate) struct Bounds {
-    /// Takeovers, of all nodes.
+    /// The maximum takeovers across all nodes.
     pub(crate) takeovers: u64,
-    /// Records of one tenure, beside its takeover.
+    /// The maximum records per tenure, excluding its takeover.
     pub(crate) records: u64,
-    /// Faults.
+    /// The maximum number of injected faults.
     pub(crate) faults: u8,
-    /// Commands that are answered without an event.
+    /// The maximum number of commands that get a response without an event.
     pub(crate) questions: u8,
 }
 
-/// Which tenure an attempt to take over gets.
+/// How a takeover attempt chooses its nonce.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum NonceStrategy {
-    /// One that was never used.
+    /// A nonce that was never used.
     New,
-    /// The node's name.
+    /// The node's id.
     NodeName,
-    /// The one before, when nobody knows what became of its takeover.
+    /// The previous nonce, if that takeover's outcome is unknown.
     ReuseIfUnknown,
 }
 
-/// What a node's driver does beside the pure code, rule by rule.
+/// The rules that a writer follows outside the pure state machine, each of which can be disabled.
 #[derive(Debug, Clone, Copy)]
 pub(crate) struct DriverRules {
     pub(crate) mint: NonceStrategy,
-    /// A record says behind which landing of its takeover it belongs.
+    /// A record's tenure id includes its takeover's offset.
     pub(crate) tenure_includes_offset: bool,
-    /// What was decided in a tenure that is over is dropped.
+    /// Unconfirmed decisions are discarded when a tenure ends.
     pub(crate) drops_dirty_state: bool,
-    /// Answers wait until what they tell is confirmed.
+    /// Responses wait until the state that they reflect is confirmed.
     pub(crate) responses_wait: bool,
-    /// A positive answer waits for one own record that was sent after the question.
+    /// A success response waits for the confirmation of a record sent after the request.
     pub(crate) proves_ownership: bool,
-    /// A forwarder sends a command on once, whatever the answer is.
+    /// A forwarder sends each command only once, whatever the response.
     pub(crate) forwards_once: bool,
 }
 
-/// The protocol, and the rules that are in force.
+/// The model's bounds and enabled rules.
 #[derive(Debug, Clone, Copy)]
 pub(crate) struct Protocol {
     pub(crate) bounds: Bounds,
@@ -128,7 +128,7 @@ pub(crate) struct Protocol {
 }
 
 impl Protocol {
-    /// Every rule is in force.
+    /// Creates the model with every rule enabled.
     pub(crate) fn within(bounds: Bounds) -> Self {
         let driver = DriverRules {
             mint: NonceStrategy::New,
@@ -142,64 +142,64 @@ impl Protocol {
     }
 }
 
-/// What a node confirmed to those who wait for it.
+/// A record that a node confirmed to its clients.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, PartialOrd, Ord)]
 pub(crate) struct Confirmation {
     pub(crate) node: usize,
     pub(crate) tenure: u64,
     pub(crate) n: u64,
-    /// Where it is said to stand.
+    /// The offset at which the node believes the record is stored.
     pub(crate) offset: Offset,
 }
 
-/// Everything at one moment.
+/// The complete state of the model.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub(crate) struct World {
     pub(crate) log: Vec<StoredEntry>,
     pub(crate) nodes: Vec<Node>,
-    /// Reported already, and yet to land, perhaps.
+    /// Records that were reported or abandoned, but may still be stored.
     pub(crate) delayed: Vec<Entry>,
     pub(crate) confirmations: BTreeSet<Confirmation>,
     pub(crate) answers: Vec<ReadResponse>,
-    /// The record of a command that had been refused before.
+    /// The record of a command that was refused and then resent.
     pub(crate) refused_before: LastRecordId,
     pub(crate) takeovers: u64,
     pub(crate) faults: u8,
     pub(crate) questions: u8,
 }
 
-/// The next thing that happens; the first number is the node's.
+/// A state transition. The first field is the node's index, except in `StoresDelayed`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Step {
-    /// It sends a takeover.
+    /// The node sends a takeover.
     TakesOver(usize),
-    /// It decides a command and sends its record.
+    /// The node decides a command and sends its record.
     Decides(usize),
-    /// Somebody asks what needs no event: the answer is positive, or a refusal.
+    /// The node gets a command that produces no event. The flag selects success or refusal.
     ReceivesRead(usize, bool),
-    /// A forwarder sends it a command that was refused; now it is accepted.
+    /// A forwarder resends a refused command, which the node now accepts.
     ReceivesResentCommand(usize),
-    /// It reads the log to its end.
+    /// The node reads the log to its end.
     Reads(usize),
-    /// It is told what became of a record: the report at this place.
+    /// The node receives its queued report at the given index.
     ReceivesReport(usize, usize),
-    /// It is gone, with what it knew; what it sent may still land.
+    /// The node restarts and loses its state. Its in-flight records may still be stored.
     Restarts(usize),
-    /// Its first record on the way lands.
+    /// The node's oldest in-flight record is stored.
     StoresRecord(usize),
-    /// The same, but nobody tells it.
+    /// The node's oldest in-flight record is stored, but reported as unknown.
     StoresUnacknowledged(usize),
-    /// Its first record on the way is lost; later ones may land.
+    /// The node's oldest in-flight record is lost. Later ones may still be stored.
     IsDropped(usize),
-    /// It is told that nobody knows; the record may land at any later time.
+    /// The node's oldest in-flight record is reported as unknown, and may be stored at any later time.
     IsDelayed(usize),
-    /// It lands, and may land again.
+    /// The node's oldest in-flight record is stored, and may be stored again later.
     StoresWithDuplicate(usize),
-    /// It lands, and the report tells its place in the batch.
+    /// The node's oldest in-flight record is stored, but reported with its batch index as its offset.
     StoresMisreported(usize, Offset),
-    /// Its second record on the way overtakes the first.
+    /// The node's second in-flight record overtakes the first.
     Overtakes(usize),
-    /// What had been given up lands.
+    /// The delayed record at the given index is stored.
     StoresDelayed(usize),
 }
 
@@ -243,7 +243,7 @@ impl Model for Protocol {
 impl Protocol {
     fn add_node_steps(&self, world: &World, i: usize, node: &Node, steps: &mut Vec<Step>) {
         let Bounds { takeovers, records, faults, questions } = self.bounds;
-        // Nodes differ by their names only: the first takeover is the first one's.
+        // The nodes are symmetric, so node 0 always makes the first takeover.
         if !node.tenure_state.is_active() && world.takeovers < takeovers && (i == 0 || world.takeovers > 0) {
             steps.push(Step::TakesOver(i));
         }
@@ -281,12 +281,12 @@ impl Protocol {
         if node.in_flight.len() > 1 {
             steps.push(Step::Overtakes(i));
         }
-        // What it is told of a tenure that is over is no matter.
+        // Reports for an ended tenure have no effect, so their variations are skipped.
         if node.awaits_report_for(first) {
             steps.push(Step::StoresUnacknowledged(i));
-            // A batch that was a duplicate is reported as -1, 0, 1, ...; the
-            // log tells -1 as an unknown outcome. A takeover may share a batch
-            // with records of earlier tenures; others only with those before.
+            // librdkafka reports a duplicate batch at offsets -1, 0, 1 and so on, and the adapter turns -1
+            // into an unknown outcome. A takeover may share a batch with records of earlier tenures; other
+            // records only with their predecessors.
             let in_batch = first.n.checked_sub(1).unwrap_or(2);
             let elsewhere = in_batch.min(world.log.len() as Offset);
             steps.extend((0..elsewhere).map(|offset| Step::StoresMisreported(i, offset)));
@@ -378,13 +378,12 @@ impl World {
         }
     }
 
-    /// What a reader knows that has read all.
+    /// A reader's state after reading the whole log.
     pub(crate) fn reader(&self, protocol: &Protocol) -> Reader {
         self.reader_at(protocol, self.log.len() as Offset).expect("there is an end")
     }
 
-    /// What a reader knows that has read up to `position`, the next offset;
-    /// none beyond the end.
+    /// A reader's state when its next offset is `position`. `None` beyond the end of the log.
     pub(crate) fn reader_at(&self, protocol: &Protocol, position: Offset) -> Option<Reader> {
         match usize::try_from(position).unwrap().checked_sub(1) {
             None => Some(Reader::new(protocol)),

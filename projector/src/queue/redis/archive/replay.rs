@@ -14,7 +14,7 @@ use crate::queue::memory::MemoryQueues;
 use crate::store::{Batch, Checkpoint, Store, StoreError};
 use crate::validation::validate_records;
 
-/// One opening's queue, in partition 0 of a view of its own.
+/// One opening's queue, replayed into partition 0 of a private in-memory view.
 pub(super) struct ReplayedQueue {
     pub(super) closed: ClosedOpening,
     pub(super) queues: MemoryQueues,
@@ -30,14 +30,15 @@ impl ReplayedQueue {
             _ => {}
         }
         match self.queues.apply(&Batch { follows: self.queues.checkpoint(0).await?, ..batch }).await {
-            // Redis is past this record, so an operator has skipped it.
+            // The Redis view is past this record, so an operator must have skipped it.
             Err(StoreError::Poison { .. }) => Ok(()),
             applied => applied,
         }
     }
 }
 
-/// The checkpoint before the record at `hint` if that schedules the opening, else the log's start.
+/// Returns the checkpoint before the record at `hint` if that schedules the opening, and otherwise the log's
+/// start.
 async fn replay_start(
     log: &dyn Log,
     partition: Partition,
@@ -61,8 +62,8 @@ async fn replay_start(
 }
 
 impl RedisQueues {
-    /// Archives `openings` in one pass. Each comes with the offset of its first
-    /// event, if known, and leaves memory after its last one.
+    /// Archives `openings` in one pass over the log. Each comes with the offset of its first event, if known,
+    /// and is dropped from memory after its last one.
     pub(super) async fn archive_from_log(
         &self,
         archive: &Archive,

@@ -1,5 +1,5 @@
-//! Archived queues in Postgres. Readers name the `source` that Redis has, and get
-//! an error, never "no such ticket", while that archive is missing.
+//! Archived queues in Postgres. Readers pass the `source` checkpoint stored in Redis. While that archive is
+//! missing they get an error, never "no such ticket".
 
 use std::collections::HashMap;
 use std::convert::identity;
@@ -22,27 +22,26 @@ use crate::queue::{QueueReader, TicketView};
 use crate::store::{Deadline, ViewError};
 use crate::view_queries::Query;
 
-/// Tickets per statement.
 const TICKETS_PER_INSERT: usize = 4_096;
 
-/// The archive. Cheap to clone.
+/// The archive of closed openings' queues in Postgres. Cheap to clone.
 #[derive(Clone)]
 pub(crate) struct Archive {
     pool: Database,
     pub(super) replaying: Arc<tokio::sync::Mutex<()>>,
 }
 
-/// The lists of a draw.
+/// One of a draw's two ticket lists: the sorted cohort or the drawn order.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum DrawList {
     Cohort,
     Order,
 }
 
-/// What Postgres knows of a closed opening.
+/// What Postgres has recorded about a closed opening.
 pub(super) struct ArchiveStatus {
     pub(super) is_archived: bool,
-    /// The later of its closing and its last showing; none while those views lag.
+    /// The later of the opening's close and its last showing; `None` while the booking or history view lags.
     pub(super) over_at: Option<Timestamp>,
     pub(super) scheduled_offset: Option<Offset>,
 }
@@ -97,13 +96,13 @@ impl Archive {
         Self { pool, replaying: Arc::default() }
     }
 
-    /// One answer for each of `openings`, in order.
+    /// Returns the archive status of each of `openings`, in order.
     pub(super) async fn look_up(
         &self,
         partition: Partition,
         openings: &[ClosedOpening],
     ) -> Result<Vec<ArchiveStatus>, sqlx::Error> {
-        // The history files events that concern all visitors under the house's ticket.
+        // The history stores events that concern all visitors under the house's ticket.
         let query = sqlx::query_as(
             "SELECT archived.opening IS NOT NULL,
                     CASE WHEN archived.opening IS NULL AND 2 = (
@@ -144,7 +143,7 @@ impl Archive {
         if queues.status(opening, 0).await?.value.is_none() {
             return Err(view_error(format!("the replay missed the first event of `{opening}`")).into());
         }
-        // This row comes first: its lock makes a second projector wait.
+        // Write this row first, so that its lock makes a second projector wait.
         let upsert = sqlx::query(
             "INSERT INTO archived_queues (opening, source, cohort, drawn) VALUES ($1, $2, $3, $4)
              ON CONFLICT (opening) DO UPDATE
@@ -173,13 +172,14 @@ impl Archive {
         Ok(())
     }
 
-    /// The rows of a query of `archived_queues`: at least one.
+    /// Runs a query on `archived_queues`. Fails if there is no row, which means that the archive is being
+    /// rebuilt.
     async fn fetch_rows(&self, query: Query<'_>) -> Result<Vec<PgRow>, ViewError> {
         let rows = with_statement_timeout(query.fetch_all(&self.pool), identity).await.map_err(view_error)?;
         if rows.is_empty() { Err(view_error("it is being rebuilt from the log")) } else { Ok(rows) }
     }
 
-    /// One answer for each of `tickets`, in order.
+    /// Looks up each of `tickets`, in order.
     pub(crate) async fn tickets(
         &self,
         opening: &OpeningId,

@@ -1,4 +1,5 @@
-//! Random histories that go on after the sale: prices, moves, check-ins, refunds and changed showings.
+//! Random histories that continue after the sale, with prices, moves, check-ins, refunds and changed
+//! showings.
 
 use serde_json::json;
 use usher_events::ids::{CheckInId, RefundId};
@@ -8,7 +9,7 @@ use usher_opening::{Arrival, ShowingPatch};
 
 use super::*;
 
-/// What one opening decides on `choices`. Most of them lead to bookings, or change them.
+/// Returns the events that one opening produces for `choices`. Most choices create or change bookings.
 pub(crate) fn generate_box_office_history(choices: &[Choice]) -> Vec<LogEntry> {
     let mut generator = HistoryGenerator::new(["premiere", "encore"]);
     for (name, amount) in [("cheap", 100), ("dear", 250)] {
@@ -48,7 +49,7 @@ impl HistoryGenerator {
         self.staff_command(Command::ChangeShowing { showing: ShowingId::new(showing).unwrap(), patch });
     }
 
-    /// A visitor joins, enters and holds seats. Some begin to pay, and half book.
+    /// A visitor joins, enters and holds seats. Some start a payment, and half book.
     fn simulate_purchase(&mut self, action: u8, pick: u8, variant: u8) {
         let paying = (20, 0, 0);
         let booking = (22, 0, variant);
@@ -58,7 +59,7 @@ impl HistoryGenerator {
         }
     }
 
-    /// One of the latest three things that `find` finds in events.
+    /// Picks one of the three latest values that `find` extracts from ledger entries.
     fn pick_recent<T>(&self, pick: u8, find: impl Fn(&ledger::Entry<'_>) -> Option<T>) -> Option<T> {
         let events = self.facts.iter().rev().filter_map(|fact| match fact {
             LogEntry::Event(_, event) => Some(event),

@@ -18,7 +18,7 @@ fn archive(parts: &[(String, String)]) -> Vec<u8> {
     zip.finish().unwrap().into_inner()
 }
 
-/// A workbook of these sheets, each given as its name and its rows in XML, and other parts.
+/// Builds a workbook from sheets, each given as its name and its rows in XML, and from other archive parts.
 fn workbook(sheets: &[(&str, &str)], others: &[(&str, &str)]) -> Vec<u8> {
     let link = |id, kind, target: &str| {
         format!(r#"<Relationship Id="r{id}" Type="{RELATIONSHIPS}/{kind}" Target="{target}"/>"#)
@@ -44,7 +44,8 @@ fn workbook(sheets: &[(&str, &str)], others: &[(&str, &str)]) -> Vec<u8> {
     archive(&parts)
 }
 
-/// A table with `|` between its cells. Numbers become number cells, and XML stays as it is.
+/// Converts a table with `|` between its cells to sheet XML. Numbers become number cells, and XML is passed
+/// through.
 fn rows_xml(table: &str) -> String {
     let cell = |text: &str| match text.parse::<f64>() {
         Ok(_) => format!("<c><v>{text}</v></c>"),
@@ -81,7 +82,7 @@ fn a_hall_and_its_prices_are_read_from_the_chosen_sheets_as_from_csv() {
 }
 
 #[test]
-fn cells_without_a_usable_value_and_other_archives_are_named() {
+fn errors_name_unusable_cells_and_unsupported_archive_formats() {
     let styles = r#"<styleSheet><cellXfs><xf numFmtId="0"/><xf numFmtId="14"/></cellXfs></styleSheet>"#;
     for (cell, start) in [
         (r#"<c t="e"><v>#REF!</v></c>"#, "cell B2 has the error #REF!"),
