@@ -1,7 +1,7 @@
 //! Joins an ES module and everything it imports into one module, so that a page loads one script.
 //!
 //! Each module becomes a block, in the order in which a browser would run them. This is not a JavaScript parser. It
-//! reads lines that start with `import` or `export`, and refuses all but these forms:
+//! reads lines that start with `import` or `export`, and refuses all but these forms. A list of names may span lines.
 //!
 //! ```js
 //! import { a, b as c } from "./file.js";
@@ -44,7 +44,7 @@ pub(super) fn bundle<'a>(
     let mut bundle = Bundle { source, text, importers: Vec::new(), added: Vec::new() };
     let exports = bundle.add(entry)?;
     // Aliases keep these names out of the scope of the other modules.
-    let each = |form: fn(&str) -> String| exports.iter().copied().map(form).collect::<String>();
+    let each = |form: fn(&str) -> String| exports.iter().map(|name| form(name)).collect::<String>();
     let (locals, aliases) =
         (each(|name| format!("{name}: ${name}, ")), each(|name| format!("${name} as {name}, ")));
     Ok(format!("{}const {{ {locals}}} = $modules[\"{entry}\"];\nexport {{ {aliases}}};\n", bundle.text))
@@ -60,7 +60,7 @@ struct Bundle<'s, 'a> {
 
 impl<'a> Bundle<'_, 'a> {
     /// Appends `module` after its imports, and returns the names that it exports.
-    fn add(&mut self, module: &str) -> Result<Vec<&'a str>, BundleError> {
+    fn add(&mut self, module: &str) -> Result<Vec<String>, BundleError> {
         if self.importers.iter().any(|importer| importer == module) {
             return Err(BundleError::Cycle { module: module.to_owned() });
         }
@@ -69,7 +69,8 @@ impl<'a> Bundle<'_, 'a> {
         let folder = module.split('/').next().unwrap_or_default();
         let (mut block, mut exports) = (vec![format!("{{ // {module}")], Vec::new());
         self.importers.push(module.to_owned());
-        for line in source.lines() {
+        for line in logical_lines(source) {
+            let line = line.as_str();
             let unsupported =
                 || BundleError::Unsupported { module: module.to_owned(), line: line.to_owned() };
             // `var` and `import.meta` would change their meaning inside a block of a shared file.
@@ -84,7 +85,7 @@ impl<'a> Bundle<'_, 'a> {
                 block.push(format!("const {pattern} = $modules[\"{imported}\"];"));
             } else if let Some(rest) = line.strip_prefix("export ") {
                 let (names, declaration) = parse_export(rest).ok_or_else(unsupported)?;
-                exports.extend(names);
+                exports.extend(names.into_iter().map(str::to_owned));
                 block.push(declaration.to_owned());
             } else {
                 block.push(line.to_owned());
@@ -98,12 +99,31 @@ impl<'a> Bundle<'_, 'a> {
     }
 }
 
+/// The lines of `source`, with each multi-line `import {` or `export {` joined into one.
+fn logical_lines(source: &str) -> impl Iterator<Item = String> {
+    let mut lines = source.lines();
+    std::iter::from_fn(move || {
+        let mut joined = lines.next()?.to_owned();
+        if matches!(joined.as_str(), "import {" | "export {") {
+            for line in lines.by_ref() {
+                if line.starts_with('}') {
+                    return Some(format!("{} {line}", joined.trim_end_matches(',')));
+                }
+                joined = format!("{joined} {}", line.trim());
+            }
+        }
+        Some(joined)
+    })
+}
+
 /// Parses an import statement into its binding pattern and the imported module's name.
 fn parse_import(statement: &str, folder: &str) -> Option<(String, String)> {
     let (bindings, path) = statement.strip_suffix("\";")?.split_once(" from \"")?;
     let pattern = match bindings.strip_prefix("* as ") {
         Some(name) => name.to_owned(),
-        None => bindings.starts_with('{').then(|| bindings.replace(" as ", ": "))?,
+        // A comment would swallow the rest of the joined line.
+        None if bindings.starts_with('{') && !bindings.contains('/') => bindings.replace(" as ", ": "),
+        None => return None,
     };
     match path.split_once('/')? {
         (".", file) => Some((pattern, format!("{folder}/{file}"))),
@@ -166,10 +186,18 @@ export { $Z as Z, };
     }
 
     #[test]
+    fn lists_of_names_may_span_lines() {
+        let wrapped = "import {\n  x as y,\n  z,\n} from \"./one.js\";\nexport {\n  y,\n  z,\n};";
+        let unwrapped = "import { x as y, z } from \"./one.js\";\nexport { y, z };";
+        assert_eq!(bundled(wrapped).unwrap(), bundled(unwrapped).unwrap());
+    }
+
+    #[test]
     fn unsupported_syntax_cycles_and_missing_modules_are_rejected() {
         for line in [
             "import one from \"./one.js\";",
             "import {",
+            "import {\n  x, // a comment\n} from \"./one.js\";",
             "export let x = 1;",
             "export default 1;",
             "export const { x } = y;",
