@@ -1,6 +1,7 @@
 //! The outbox for single-process mode, stored in one redb file.
 
 mod backup;
+mod lease;
 
 use std::collections::{BTreeMap, HashMap};
 use std::path::Path;
@@ -19,6 +20,7 @@ use usher_events::time::Timestamp;
 use usher_log::Partition;
 use uuid::Uuid;
 
+use self::lease::QueueLease;
 use super::PROJECTION_NAME;
 use super::message::{AddressedMessage, Message, MessageOrder, address_messages};
 use super::outbox::{DeliveryFailure, DeliveryQueue, DeliveryQueueStatus, Outbox, OutboxError};
@@ -43,39 +45,6 @@ const CACHE_BYTES: usize = 4 * 1024 * 1024;
 struct StoredMessage {
     message: Message,
     dead: bool,
-}
-
-/// The lease, retry time and counts of a delivery queue. Not persisted, so pending messages are sent at once
-/// after a restart.
-#[derive(Debug)]
-struct QueueLease {
-    due_at: Instant,
-    lease: Option<Uuid>,
-    leased_until: Instant,
-    waiting: u64,
-    dead: u64,
-}
-
-impl QueueLease {
-    /// Whether a dispatcher may lease the queue now. An expired lease means that its holder failed to record
-    /// a delivery's result.
-    fn is_due(&self, now: Instant) -> bool {
-        let is_free = self.lease.is_none() || self.leased_until <= now;
-        self.waiting > 0 && is_free && self.due_at <= now
-    }
-
-    /// Removes the first message from the pending count, and extends the lease.
-    fn advance(&mut self, lease: Duration) {
-        self.waiting = self.waiting.saturating_sub(1);
-        self.leased_until = Instant::now() + lease;
-    }
-}
-
-impl Default for QueueLease {
-    fn default() -> Self {
-        let now = Instant::now();
-        Self { due_at: now, lease: None, leased_until: now, waiting: 0, dead: 0 }
-    }
 }
 
 /// A partition's latest checkpoint, and when one was last persisted.

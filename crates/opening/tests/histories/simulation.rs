@@ -14,6 +14,7 @@ use usher_opening::{
 use usher_rule_check::{HistoryChecker, rule};
 use uuid::Uuid;
 
+use crate::command_ids::{has_client_chosen_id, id_owner, is_state_setting, reserves_its_id};
 use crate::faults::Checked;
 use crate::steps::{SEED, START_TIME, Step, audited_actor, holder, join};
 
@@ -451,55 +452,5 @@ fn sender(actor: &Actor, command: &Command) -> Actor {
         | Command::Extend { ticket, .. }
         | Command::Release { ticket, .. } => holder(*ticket),
         _ => actor.clone(),
-    }
-}
-
-/// Whether `command` requests a state, so that a retry takes effect again after that state changes.
-fn is_state_setting(command: &Command) -> bool {
-    matches!(
-        command,
-        Command::JoinWaitlist { .. } | Command::RemoveSource { .. } | Command::RuleSource { .. }
-    )
-}
-
-/// Whether the sender chooses the command's id.
-fn has_client_chosen_id(command: &Command) -> bool {
-    use Command::*;
-    matches!(command, Hold { .. } | HoldBest { .. } | Extend { .. } | Confirm { .. } | AdmitByHand { .. })
-}
-
-/// Whether the command behind `event` permanently reserves its id, as client-chosen ids and idempotency keys
-/// do.
-fn reserves_its_id(event: &Event) -> bool {
-    use Event::*;
-    !matches!(
-        event,
-        VisitorJoined(_)
-            | TicketMoved(_)
-            | VisitorLeft(_)
-            | VisitorsReturned(_)
-            | VisitorEntered(_)
-            | VisitsEnded(_)
-            | VisitorWaitlisted(_)
-            | TicketsRemoved(_)
-            | SourceRuled(_)
-            | HoldReleased(_)
-            | OpeningOpened(_)
-            | HoldsExpired(_)
-            | AdmissionsExpired(_)
-            | LobbyClosed(_)
-            | DrawHeld(_)
-    )
-}
-
-/// The visitor who owns the command id behind `event`.
-fn id_owner(event: &Event) -> Option<Ticket> {
-    match event {
-        Event::SeatsHeld(event) => Some(event.ticket),
-        Event::HoldSwapped(event) => Some(event.ticket),
-        Event::HoldExtended(event) => Some(event.ticket),
-        Event::BookingConfirmed(event) => Some(event.ticket),
-        Event::RefundDue(event) => Some(event.ticket),
-        _ => None,
     }
 }

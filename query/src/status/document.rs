@@ -1,0 +1,330 @@
+//! The JSON document of an opening's status.
+
+use serde::Serialize;
+use serde_json::value::RawValue;
+use usher_events::event::TicketState;
+use usher_events::ids::OpeningId;
+use usher_events::plan::Titles;
+use usher_events::policy::Payment;
+use usher_events::states::{OpeningState, SeatState};
+use usher_events::time::{Timestamp, rfc3339};
+use usher_http::as_of::AsOf;
+use usher_projector::queue::OpeningStatus;
+use utoipa::ToSchema;
+
+use super::halls::{HallSummary, ShowingDocument};
+use super::inventory::Inventory;
+use super::polling::{POLL_JITTER, poll_after_ms, poll_within_ms};
+use crate::queue::admission_rate::AdmissionRate;
+
+/// Seat counts across all showings. The seats of a cancelled showing are not free.
+#[derive(Debug, Clone, Copy, Default, Serialize, ToSchema)]
+pub(super) struct SeatCountsDocument {
+    #[schema(example = 812)]
+    pub(super) free: u64,
+    #[schema(example = 64)]
+    pub(super) held: u64,
+    #[schema(example = 120)]
+    pub(super) booked: u64,
+}
+
+impl SeatCountsDocument {
+    pub(super) fn from_halls(halls: &HallSummary) -> Self {
+        Self {
+            free: halls.free(),
+            held: halls.count(SeatState::Held),
+            booked: halls.count(SeatState::Booked),
+        }
+    }
+}
+
+/// Admission limits.
+#[derive(Serialize, ToSchema)]
+struct Rate {
+    /// Maximum admissions per minute. If null, only the capacity applies.
+    #[schema(required = true, example = 600)]
+    limit_per_minute: Option<u32>,
+    /// Maximum number of visitors admitted or inside at once.
+    #[schema(example = 200)]
+    capacity: u32,
+    /// Number of admissions in the last five minutes that had any.
+    #[schema(example = 2950)]
+    admitted_in_last_5_min: u32,
+}
+
+/// Inputs for wait estimates.
+///
+/// A visitor with `n` present visitors ahead is admitted after about `(n + 1) / per_minute` minutes.
+#[derive(Serialize, ToSchema)]
+struct Estimate {
+    /// `measured`: based on admissions in the last few minutes. `policy`: based on what the policy allows, until
+    /// enough admissions have been measured.
+    #[schema(example = "measured")]
+    basis: &'static str,
+    /// Length of the measurement period in seconds.
+    #[schema(example = 290)]
+    measured_s: u32,
+    /// Admissions in that period.
+    #[schema(example = 2950)]
+    admitted: u32,
+    /// Admissions per minute.
+    #[schema(example = 610.3)]
+    per_minute: f64,
+    /// Lower bound of the rate, given the measured variation.
+    #[schema(example = 585.0)]
+    slowest_per_minute: f64,
+    /// Upper bound of the rate; null if unbounded.
+    #[schema(required = true, example = 635.7)]
+    fastest_per_minute: Option<f64>,
+}
+
+/// The rules for visitors in the seat window.
+#[derive(Serialize, ToSchema)]
+struct Rules {
+    /// `merchant`: the merchant confirms a hold after payment. `none`: the visitor confirms it without payment.
+    #[schema(value_type = String, example = "merchant")]
+    payment: Payment,
+    /// Maximum number of held and booked seats per visitor.
+    #[schema(example = 4)]
+    max_seats: u32,
+    /// Maximum number of extensions per visitor, across all holds.
+    #[schema(example = 1)]
+    max_extensions: u32,
+    /// Seconds after a showing starts at which sales stop.
+    #[schema(example = 0)]
+    sold_until_s: i32,
+    /// Admissions that a visitor can miss without losing their place.
+    #[schema(example = 1)]
+    misses: u32,
+    /// Whether a visit continues after a booking.
+    books_again: bool,
+    /// Visitors can cancel until this many seconds before a showing. If null, they cannot cancel.
+    #[schema(required = true, example = 86_400)]
+    cancel_until_s: Option<u32>,
+    /// Whether a person can join again after their turn, while under `max_seats`.
+    rejoin: bool,
+    /// Whether visitors can join a waitlist while no seat is left.
+    waitlist: bool,
+    /// When the next phase starts, if there is one.
+    #[serde(with = "rfc3339::option", skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = Option<String>, format = DateTime, example = "2026-03-02T11:00:00Z")]
+    next_phase_at: Option<Timestamp>,
+}
+
+/// The `showings` field of a status: the full list, or empty in a compact status, whose clients fetch
+/// `.../showings`.
+#[derive(Serialize)]
+#[serde(untagged)]
+enum ShowingsField<'a> {
+    Listed(&'a RawValue),
+    Omitted([(); 0]),
+}
+
+/// An opening's status, byte-identical for all requests within a second. `ETag` covers all fields except
+/// `server_time` and `as_of`.
+#[derive(Serialize, ToSchema)]
+pub(crate) struct StatusDocument<'a> {
+    #[schema(value_type = String, example = "concert-2026")]
+    opening: &'a OpeningId,
+    /// scheduled, drawing, open, paused, draining or closed.
+    #[schema(value_type = String, example = "open")]
+    state: OpeningState,
+    #[schema(example = "Northern Lights: the concert film")]
+    title: &'a str,
+    /// Translations of the title, if any.
+    #[serde(skip_serializing_if = "Titles::is_empty")]
+    #[schema(value_type = std::collections::BTreeMap<String, String>, required = false, example = json!({"ko": "노던 라이츠"}))]
+    titles: &'a Titles,
+    /// URL of the poster, if any.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(example = "https://tickets.example/poster.jpg")]
+    poster: Option<&'a str>,
+    /// Present only if the visitors are simulated by `usher rehearse`.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    #[schema(required = false, example = false)]
+    rehearsal: bool,
+    /// When the lobby closes and the opening opens.
+    #[serde(with = "rfc3339")]
+    #[schema(value_type = String, format = DateTime, example = "2026-03-01T11:00:00Z")]
+    opens_at: Timestamp,
+    /// When the opening starts draining automatically.
+    #[serde(with = "rfc3339::option")]
+    #[schema(value_type = Option<String>, format = DateTime, required = true, example = json!(null))]
+    drains_at: Option<Timestamp>,
+    #[serde(with = "rfc3339")]
+    #[schema(value_type = String, format = DateTime, example = "2026-03-01T15:00:00Z")]
+    closes_at: Timestamp,
+    /// The highest number admitted so far. Visitors at or below it should fetch their own ticket.
+    #[schema(example = 1250)]
+    serving_number: u32,
+    #[schema(example = 0)]
+    lobby: u32,
+    #[schema(example = 8640)]
+    waiting: u32,
+    #[schema(example = 120)]
+    away: u32,
+    #[schema(example = 12)]
+    admitted: u32,
+    #[schema(example = 188)]
+    inside: u32,
+    #[schema(example = 900)]
+    done: u32,
+    #[schema(example = 100)]
+    left: u32,
+    #[schema(example = 50)]
+    spent: u32,
+    seats: SeatCountsDocument,
+    /// Present only while the booking view is unavailable: `seats`, `sold_out` and the
+    /// showings are the last known ones, and `as_of` covers only the rest.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    #[schema(required = false, example = false)]
+    seats_stale: bool,
+    /// Present only with `seats_stale`, if there are no last known values: `seats` is all
+    /// zeros, `sold_out` is false and no showings are listed. Do not display them.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    #[schema(required = false, example = false)]
+    seats_unknown: bool,
+    /// Whether a visitor entering now would find no seat, because all are taken, reserved or no longer on sale.
+    /// Held seats may become available again.
+    #[schema(example = false)]
+    sold_out: bool,
+    /// Present only if every showing is cancelled.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    #[schema(required = false, example = false)]
+    cancelled: bool,
+    rules: Rules,
+    rate: Rate,
+    /// Null while no visitors are being admitted.
+    #[schema(required = true)]
+    estimate: Option<Estimate>,
+    /// The operator's message to all visitors.
+    #[schema(required = true, example = json!(null))]
+    message: Option<&'a str>,
+    /// Empty in a compact status. The status of an opening with more than 500 showings is always compact.
+    #[schema(value_type = Vec<ShowingDocument>)]
+    showings: ShowingsField<'a>,
+    /// Only in a compact status: the version of the list of showings. When it changes, fetch `.../showings`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(example = "3f1b6c0d9a27e854")]
+    showings_version: Option<&'a str>,
+    /// Polling interval in milliseconds. It grows with the number of waiting visitors, but with its jitter never
+    /// exceeds `poll_within_ms`.
+    #[schema(example = 10_640)]
+    poll_after_ms: u32,
+    /// Each client adds a random delay, from 0 to this fraction of `poll_after_ms`. Jitter is applied by the client
+    /// because all clients get the same response.
+    #[schema(example = 0.25)]
+    poll_jitter: f64,
+    /// The longest gap between polls, in milliseconds, with which a visitor learns of their turn within half of the
+    /// policy's `enter_within_s`. Use it to limit backoff.
+    #[schema(example = 50_000)]
+    poll_within_ms: u32,
+    /// Server time when the response was generated. A conditional request gets 304 while the other fields are
+    /// unchanged; use the `Date` header as the clock then.
+    #[serde(with = "rfc3339")]
+    #[schema(value_type = String, format = DateTime, example = "2026-03-01T11:04:32.118Z")]
+    server_time: Timestamp,
+    #[schema(value_type = String, example = "3.1042")]
+    as_of: AsOf,
+}
+
+impl<'a> StatusDocument<'a> {
+    /// Adds the time and the log position, which the `ETag` does not cover.
+    pub(super) fn at(self, server_time: Timestamp, as_of: AsOf) -> Self {
+        Self { server_time, as_of, ..self }
+    }
+
+    /// Turns a compact status into a full one. `list` is `None` while the showings are unknown.
+    pub(super) fn with_showings(self, list: Option<&'a RawValue>) -> Self {
+        let showings = list.map_or(ShowingsField::Omitted([]), ShowingsField::Listed);
+        Self { showings, showings_version: None, ..self }
+    }
+}
+
+/// Whether an opening is a rehearsal, by the same test as the analytics views. `usher rehearse` always sets
+/// this title, and by default such an id.
+pub(crate) fn is_rehearsal(opening: &OpeningId, title: &str) -> bool {
+    opening.as_str().starts_with("rehearsal-") || title == "A rehearsal"
+}
+
+/// Whether visitors are still admitted, given whether the opening is sold out.
+pub(super) fn is_admitting(status: &OpeningStatus, sold_out: bool) -> bool {
+    !sold_out || !status.policy.only_while_seats_last
+}
+
+/// Builds the status document, with default `server_time` and `as_of`.
+pub(super) fn status_document<'a>(
+    opening: &'a OpeningId,
+    status: &'a OpeningStatus,
+    pace: Option<&AdmissionRate>,
+    inventory: &'a Inventory,
+    seats: SeatCountsDocument,
+) -> StatusDocument<'a> {
+    let (halls, sold_out) = (inventory.halls.as_ref(), inventory.sold_out);
+    let count = |state| status.count(state);
+    let queue_length = count(TicketState::Waiting) + count(TicketState::Lobby);
+    StatusDocument {
+        opening,
+        state: status.state,
+        title: &status.title,
+        titles: &status.titles,
+        poster: status.poster.as_deref(),
+        rehearsal: is_rehearsal(opening, &status.title),
+        opens_at: status.opens_at,
+        drains_at: status.drains_at,
+        closes_at: status.closes_at,
+        serving_number: status.serving_number,
+        lobby: count(TicketState::Lobby),
+        waiting: count(TicketState::Waiting),
+        away: count(TicketState::Away),
+        admitted: count(TicketState::Admitted),
+        inside: count(TicketState::Inside),
+        done: count(TicketState::Done),
+        left: count(TicketState::Left),
+        spent: count(TicketState::Spent),
+        seats,
+        seats_stale: inventory.is_stale(),
+        seats_unknown: halls.is_none(),
+        sold_out,
+        cancelled: halls.is_some_and(|halls| halls.showings.value.are_all_cancelled()),
+        rules: Rules {
+            payment: status.policy.payment,
+            max_seats: status.policy.max_seats,
+            max_extensions: status.policy.max_extensions,
+            sold_until_s: status.policy.sold_until_s,
+            misses: status.policy.misses,
+            books_again: status.policy.books_again,
+            cancel_until_s: status.policy.cancel_until_s,
+            rejoin: status.policy.rejoin,
+            waitlist: status.policy.waitlist_enter_within_s.is_some(),
+            next_phase_at: status.policy.phases.first().map(|phase| phase.starts_at),
+        },
+        rate: Rate {
+            limit_per_minute: status.policy.admissions_per_minute,
+            capacity: status.policy.capacity,
+            admitted_in_last_5_min: status.outflow.values().sum(),
+        },
+        estimate: pace.filter(|_| is_admitting(status, sold_out)).map(estimate),
+        message: status.message.as_deref(),
+        showings: ShowingsField::Omitted([]),
+        showings_version: Some(halls.map_or("unknown", |halls| &halls.showings.value.version)),
+        poll_after_ms: poll_after_ms(queue_length, status.policy.enter_within_s),
+        poll_jitter: POLL_JITTER,
+        poll_within_ms: poll_within_ms(status.policy.enter_within_s),
+        server_time: Timestamp::default(),
+        as_of: AsOf::default(),
+    }
+}
+
+fn estimate(pace: &AdmissionRate) -> Estimate {
+    let speed = pace.rate_bounds();
+    let rounded = |per_s: f64| (per_s * 600.0).round() / 10.0;
+    Estimate {
+        basis: pace.basis(),
+        measured_s: pace.measured_s(),
+        admitted: pace.admitted(),
+        per_minute: rounded(speed.expected),
+        slowest_per_minute: rounded(speed.slowest),
+        fastest_per_minute: speed.fastest.map(rounded),
+    }
+}
